@@ -11,7 +11,10 @@ internal sealed class AccountsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Settings(new HashCost()).Service<SecretHasher>().Service<AttemptLimits>().Service<DoneCommands>()
-        .Service<UserAccounts>(on => [CodesOf(on, Invitation), (TenantId id) => on.IsSuspended(id)])
+        .Service<UserAccounts>(on =>
+        [
+            CodesOf(on, Invitation), (TenantId id) => on.IsSuspended(id), () => on.Release.TryRequire(Releases.Fourth),
+        ])
         .Service<Members>().Service<AdminAccounts>().Service<Profiles>()
         .Service<Invitations>(on => [CodesOf(on, Invitation)])
         .Service<MemberImports>(on => [CodesOf(on, Invitation)])
@@ -29,6 +32,7 @@ internal sealed class AccountsFeature : IFeature
         .Table<UserRow>("users", TableOwner.Organization, user =>
         {
             user.HasIndex(row => row.ContactHash).IsUnique();
+            user.HasIndex(row => row.SharedHash);
             user.HasIndex(row => row.TenantId);
             user.HasIndex(row => new { row.TenantId, row.Type });
             user.HasIndex(row => new { row.TenantId, row.ChangeRound });
@@ -107,5 +111,10 @@ internal static class AccountsTables
         public DbSet<CommandRow> Commands => db.Set<CommandRow>();
         public DbSet<IdentityRow> Identities => db.Set<IdentityRow>();
         public DbSet<SubjectRow> Subjects => db.Set<SubjectRow>();
+
+        /// <summary>The accounts that a contact opens, oldest first.</summary>
+        public IQueryable<UserRow> OpenedBy(string contactHash) => db.Users
+            .Where(row => row.ContactHash == contactHash || row.SharedHash == contactHash)
+            .OrderBy(row => row.SharedHash != null).ThenBy(row => row.CreatedAt).ThenBy(row => row.Id);
     }
 }

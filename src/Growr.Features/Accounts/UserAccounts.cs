@@ -14,7 +14,8 @@ namespace Growr.Features.Accounts;
 /// </summary>
 internal sealed class UserAccounts(
     AccountsStore store, AccountKeys keys, SecretHasher hasher, AttemptLimits doors, OneTimeCodes codes,
-    DoneCommands commands, Func<TenantId, bool> isSuspended, TimeProvider clock, NodeFeatures features)
+    DoneCommands commands, Func<TenantId, bool> isSuspended, TimeProvider clock, NodeFeatures features,
+    Func<bool> maySharePhones)
 {
     /// <summary>Where users stand who belong to no organization.</summary>
     public static readonly TenantId NodeTenant = MembershipRules.Node;
@@ -41,6 +42,7 @@ internal sealed class UserAccounts(
             Answer<UserRow>.Granted { Value: var row } => Registered(row, profile),
             _ => throw new System.Diagnostics.UnreachableException(),
         });
+        if (used is Answer<User>.Granted && contact.IsPhone) await SecretChosenAsync(invited, contact);
         // A copy of this request may have used the code while the secret was hashed.
         return used is Answer<User>.Refused late ? await DoneByAsync(contact, attempt, late.Refusal) : used;
     }
@@ -48,12 +50,14 @@ internal sealed class UserAccounts(
     public async Task<User?> FindAsync(ActorId id) =>
         (await store.ReadAsync(ShownColumns.Of(id), row => Shown(ShownColumns.Read(row)))).SingleOrDefault();
 
-    /// <summary>Who is reached by a contact; null when nobody is.</summary>
-    public Task<User?> FindAsync(Contact contact) => store.DoAsync(async db =>
-    {
-        var hash = ContactHash(contact);
-        return await db.Users.AsNoTracking().SingleOrDefaultAsync(row => row.ContactHash == hash) is { } row ? Shown(row) : null;
-    });
+    /// <summary>The oldest account of a contact; null if there is none.</summary>
+    public async Task<User?> FindAsync(Contact contact) => (await AllAsync(contact)).FirstOrDefault();
+
+    /// <summary>The accounts of a contact in all organizations, oldest first.</summary>
+    public async Task<List<User>> AllAsync(Contact contact) => (await RowsAsync(contact)).ConvertAll(Shown);
+
+    internal Task<List<UserRow>> RowsAsync(Contact contact) =>
+        store.DoAsync(db => db.OpenedBy(ContactHash(contact)).AsNoTracking().ToListAsync());
 
     /// <summary>The account that a contact has in an organization; null if there is none.</summary>
     public Task<User?> FindAsync(TenantId tenant, Contact contact) => store.DoAsync(async db =>
@@ -72,7 +76,9 @@ internal sealed class UserAccounts(
         var phone = Contact.Phone(typed, country);
         Contact[] forms = [.. TypedPhone.StoredForms(typed, phone?.Value).Select(Contact.Stored)];
         List<string> hashes = [.. forms.Select(ContactHash)];
-        var found = await store.DoAsync(db => db.Users.AsNoTracking().Where(row => hashes.Contains(row.ContactHash)).Select(row => row.ContactHash).ToListAsync());
+        var found = await store.DoAsync(db => db.Users
+            .Where(row => hashes.Contains(row.ContactHash) || hashes.Contains(row.SharedHash!))
+            .Select(row => row.SharedHash ?? row.ContactHash).ToListAsync());
         return forms.Where((_, place) => found.Contains(hashes[place])).FirstOrDefault() ?? phone;
     }
 
@@ -114,7 +120,7 @@ internal sealed class UserAccounts(
     {
         (row.Contact, row.ContactHash) = (keys.Seal(row, "contact", ""), keys.Lookup("nobody", row.Id));
         (row.SecretHash, row.TotpSecret, row.TotpPending, row.InvitationHash, row.InvitationExpiresAt, row.SignInExpiresAt, row.StatusReason, row.InvestorProfile) = (null, null, null, null, null, null, null, null);
-        (row.ContactCodeHash, row.ContactCodeExpiresAt) = (null, null);
+        (row.ContactCodeHash, row.ContactCodeExpiresAt, row.SharedHash) = (null, null, null);
         (row.Profile, row.ConsentVersion, row.ConsentAt) = (null, null, null);
         (row.Membership, row.MemberNumberHash) = (null, null);
         row.Version++;
@@ -137,16 +143,57 @@ internal sealed class UserAccounts(
 
     internal string ContactHash(Contact contact) => keys.Lookup(contact.ToString(), contact.Value);
 
-    /// <summary>By what somebody's invitation is known whose contact belongs to an account with somebody else.</summary>
+    /// <summary>The unique hash of an account whose contact already had one in another organization.</summary>
     internal string WaitingHash(TenantId tenant, Contact contact) => keys.Lookup($"waiting {tenant} {contact}", contact.Value);
+
+    /// <summary>
+    /// Lets a contact find an account. If it is taken in another organization, a phone number is shared. An e-mail
+    /// address waits until it is free, and so does a number while a cluster has members of an older release.
+    /// </summary>
+    /// <returns>False if the account waits.</returns>
+    internal bool Bind(UserRow row, Contact contact, bool isTaken)
+    {
+        row.ContactHash = isTaken ? WaitingHash(new TenantId(row.TenantId), contact) : ContactHash(contact);
+        row.SharedHash = isTaken && contact.IsPhone && maySharePhones() ? ContactHash(contact) : null;
+        return !Waits(row, contact);
+    }
+
+    internal bool Waits(UserRow row, Contact contact) => (row.SharedHash ?? row.ContactHash) != ContactHash(contact);
+
+    /// <summary>The organizations of the other accounts that an account would meet at a contact.</summary>
+    internal Task<List<string>> TakenInAsync(AccountsDb db, UserRow row, Contact contact)
+    {
+        var (hash, waiting) = (ContactHash(contact), WaitingHash(new TenantId(row.TenantId), contact));
+        return db.Users.Where(one => one.ContactHash == hash || one.SharedHash == hash || one.ContactHash == waiting)
+            .Where(one => one.Id != row.Id).Select(one => one.TenantId).ToListAsync();
+    }
+
+    /// <summary>
+    /// Unlocks an account that has a new secret or contact. Signing in will try its PIN on the number's other accounts
+    /// for free, so after three new PINs in a day each one counts there as a wrong try.
+    /// </summary>
+    internal async Task SecretChosenAsync(UserRow row, Contact contact)
+    {
+        await doors.ForgiveAsync(Door("login", contact, row));
+        var others = (await RowsAsync(contact)).FindAll(one => one.Id != row.Id);
+        if (others is []
+            || await doors.TryAsync(Door("new PIN", contact), LockPolicy.Resend) is Answer<SecretLock>.Granted) return;
+        foreach (var other in others) await doors.TryAsync(Door("login", contact, other), LockPolicy.Pin);
+    }
 
     /// <summary>Each organization has its own, so that none learns of another's invitations.</summary>
     internal string ResendDoor(TenantId tenant, Contact contact) => Door($"resend {tenant}", contact);
 
-    /// <summary>All doors at one's own contact.</summary>
-    internal IEnumerable<string> DoorsOf(TenantId tenant, Contact contact) => [.. ((string[])["login", "otp", "ask", "reset", PhoneCodes.MessageDoor, PhoneCodes.CodeDoor]).Select(purpose => Door(purpose, contact)), ResendDoor(tenant, contact)];
+    /// <summary>All doors of an account at its contact.</summary>
+    internal IEnumerable<string> DoorsOf(UserRow row, Contact contact) =>
+        ((string[])["login", "otp", "ask", "reset", PhoneCodes.MessageDoor, PhoneCodes.CodeDoor])
+        .Select(purpose => Door(purpose, contact, row)).Append(ResendDoor(new TenantId(row.TenantId), contact));
 
     internal string Door(string purpose, Contact contact) => keys.Lookup($"{purpose} {contact}", contact.Value);
+
+    /// <summary>Each account of a number has its own locks, so that no office can reset another's.</summary>
+    internal string Door(string purpose, Contact contact, UserRow? row) =>
+        Door(row is null || row.ContactHash == ContactHash(contact) ? purpose : $"{purpose} {row.TenantId}", contact);
 
     /// <summary>Where somebody who is signed in proves who he is.</summary>
     internal string ProofDoor(ActorId user) => keys.Lookup("proof", user.Value);
@@ -185,7 +232,8 @@ internal sealed class UserAccounts(
     /// </summary>
     internal async Task<UserRow?> RenewAsync(AccountsDb db, string contactHash, CommandId command)
     {
-        if (await db.Users.SingleOrDefaultAsync(row => row.ContactHash == contactHash) is not { } row || isSuspended(new TenantId(row.TenantId))) return null;
+        if ((await db.OpenedBy(contactHash).ToListAsync()).Where(one => !isSuspended(new TenantId(one.TenantId)))
+            .MinBy(one => one.Status != UserStatus.Invited) is not { } row) return null;
         var isInvited = UserLifecycle.After(row.Status, UserStep.Invite) is not null;
         if (!isInvited && (UserLifecycle.After(row.Status, UserStep.ResetPassword) is null || UserLifecycle.UsesPhone(row.Type) || row.SecretHash is null)) return null;
         (row.InvitationHash, row.InvitationExpiresAt) = (codes.Hash(EntityId.Of(new TenantId(row.TenantId), "users", row.Id), AskedCode(row, command)), clock.GetUtcNow() + (isInvited ? Invitation.Lifetime : PasswordCodeLifetime));
@@ -205,26 +253,35 @@ internal sealed class UserAccounts(
     internal async Task<Answer<UserRow>> ProveCodeAsync(Contact contact, IReadOnlyCollection<UserType> types, UserStep step, string code, string? secret, string? from)
     {
         if (secret is not null && SecretFault(contact, secret) is { } fault) return fault;
-        if (step == UserStep.ResetPassword)
-            return await InvitedAsync(contact, types, step, code) is { } known ? known : new Refusal(Codes.OtpInvalid,
-                "That code is wrong or has already been used.");
-        var door = Door("otp", contact);
+        var rows = await RowsAsync(contact);
+        if (step != UserStep.ResetPassword) return await ProveCodeAsync(contact, rows, MayUse, code, from);
+        return WithCode(rows.Where(MayUse), code) is { } known ? known : WrongCode;
+
+        bool MayUse(UserRow row) => types.Contains(row.Type) && UserLifecycle.After(row.Status, step) is not null;
+    }
+
+    /// <summary>Finds the one among some accounts of a contact that a code was made for.</summary>
+    internal Task<Answer<UserRow>> ProveCodeAsync(
+        Contact contact, List<UserRow> rows, Func<UserRow, bool> mayUse, string code, string? from)
+    {
         // A stranger shuts the door to his own network first, and not to who was sent the code.
-        var network = door + keys.Lookup($"network {door}", from ?? "");
-        var tried = await doors.TryAsync(network, LockPolicy.Invitation);
-        if (tried is Answer<SecretLock>.Refused shut) return shut.Refusal;
-        if (await doors.TryAsync(door, LockPolicy.InvitationEverywhere) is Answer<SecretLock>.Refused toAll) return toAll.Refusal;
-        UserRow? invited;
-        try { invited = await InvitedAsync(contact, types, step, code); }
-        catch
+        var networks = rows.DefaultIfEmpty().Select(DoorOf)
+            .ToDictionary(door => door + keys.Lookup($"network {door}", from ?? ""));
+        return doors.GuessAsync(networks.Keys, LockPolicy.Invitation, EverywhereAsync, _ => []);
+
+        async Task<Answer<UserRow>?> EverywhereAsync(ICollection<string> open)
         {
-            await doors.GiveBackAsync(network, LockPolicy.Invitation);
-            await doors.GiveBackAsync(door, LockPolicy.InvitationEverywhere);
-            throw;
+            var answer = await doors.GuessAsync(open.Select(network => networks[network]),
+                LockPolicy.InvitationEverywhere, CompareAsync, row => [DoorOf(row)], WrongCode);
+            return answer is Answer<UserRow>.Refused { Refusal.Code: Codes.OtpInvalid } ? null : answer;
         }
-        if (invited is null) return ((Answer<SecretLock>.Granted)tried).Value.Wrong(LockPolicy.Invitation, clock.GetUtcNow());
-        await doors.ForgiveAsync(door);
-        return invited;
+
+        Task<Answer<UserRow>?> CompareAsync(ICollection<string> open) => Task.FromResult<Answer<UserRow>?>(
+            WithCode(rows.Where(row => mayUse(row) && open.Contains(DoorOf(row))), code) is { } found
+                ? new Answer<UserRow>.Granted(found)
+                : null);
+
+        string DoorOf(UserRow? row) => Door("otp", contact, row);
     }
 
     /// <summary>Takes a code that was proven, once, and the secret that was chosen with it, as part of a unit of work.</summary>
@@ -236,7 +293,7 @@ internal sealed class UserAccounts(
         if (UserLifecycle.After(row.Status, step) is not { } next) return UserLifecycle.Impossible(row.Status, step);
         (row.Status, row.SecretHash, row.InvitationHash, row.InvitationExpiresAt) = (next, secretHash, null, null);
         row.Version++;
-        db.Commands.Add(new CommandRow { Id = attempt.Id, Digest = "", At = clock.GetUtcNow() });
+        db.Commands.Add(new CommandRow { Id = attempt.Id, Digest = row.Id, At = clock.GetUtcNow() });
         return row;
     }
 
@@ -244,22 +301,19 @@ internal sealed class UserAccounts(
     internal async Task<Answer<User>> DoneByAsync(Contact contact, Attempt attempt, Refusal refusal)
     {
         if (refusal.Code != Codes.OtpInvalid) return refusal;
-        var done = await store.DoAsync(async db => await db.Commands.FindAsync(attempt.Id) is { } command && clock.GetUtcNow() < command.At + Attempt.RepeatedWithin
-            && ContactHash(contact) is var hash && await db.Users.SingleOrDefaultAsync(row => row.ContactHash == hash) is { } row ? Shown(row) : null);
-        if (done is null) return refusal;
-        await doors.ForgiveAsync(Door("otp", contact));
-        return done;
+        var command = await store.DoAsync(async db => await db.Commands.FindAsync(attempt.Id));
+        // Releases before 1.3.0 did not note the account.
+        if (command is null || clock.GetUtcNow() >= command.At + Attempt.RepeatedWithin
+            || (await RowsAsync(contact)).Find(row => command.Digest == row.Id || command.Digest == "") is not { } done)
+            return refusal;
+        await doors.ForgiveAsync(Door("otp", contact, done));
+        return Shown(done);
     }
 
-    private Task<UserRow?> InvitedAsync(Contact contact, IReadOnlyCollection<UserType> types, UserStep step, string code) => store.DoAsync(async db =>
-    {
-        var hash = ContactHash(contact);
-        var row = await db.Users.AsNoTracking().SingleOrDefaultAsync(row => row.ContactHash == hash);
-        // The same is done for who is unknown or has registered.
-        var invited = row is { InvitationHash: not null } && types.Contains(row.Type) && UserLifecycle.After(row.Status, step) is not null ? row : null;
-        var given = codes.Hash(EntityId.Of(invited is null ? NodeTenant : new TenantId(invited.TenantId), "users", invited?.Id ?? "nobody"), code);
-        return OneTimeCodes.IsSame(invited?.InvitationHash ?? NoHash, given) ? invited : null;
-    });
+    // The same work is done for a contact that is unknown or has no code.
+    private UserRow? WithCode(IEnumerable<UserRow> rows, string code) => rows.DefaultIfEmpty().FirstOrDefault(row =>
+        OneTimeCodes.IsSame(row?.InvitationHash ?? NoHash,
+            codes.Hash(EntityId.Of(new(row?.TenantId ?? NodeTenant.Value), "users", row?.Id ?? "nobody"), code)));
 
     internal UserRow Row(string id, UserType type, TenantId tenant, string name, Contact contact, string locale, UserStatus status)
     {
@@ -272,6 +326,8 @@ internal sealed class UserAccounts(
     internal static readonly TimeSpan PasswordCodeLifetime = TimeSpan.FromDays(1);
 
     internal static readonly Refusal CodeUsed = new(Codes.OtpInvalid, "This code has already been used.");
+
+    private static readonly Refusal WrongCode = new(Codes.OtpInvalid, "That code is wrong or has already been used.");
 
     private const int PasswordCodeBytes = 10;
 

@@ -19,6 +19,11 @@ internal sealed class UserRow : ISealedRow
     /// <summary>Unique on the node.</summary>
     public required string ContactHash { get; set; }
 
+    /// <summary>
+    /// The hash of a phone number that already had an account in another organization; null for its first account.
+    /// </summary>
+    public string? SharedHash { get; set; }
+
     /// <summary>Of the password or the PIN; null until registered.</summary>
     public string? SecretHash { get; set; }
 

@@ -53,7 +53,7 @@ internal sealed class ReplyEndpoint(
 
     private async Task FollowAsync(SmsCallback.Consent consent)
     {
-        if (await BorrowerAsync(consent.From) is { } user)
+        foreach (var user in await BorrowersAsync(consent.From))
             await SetRemindersAsync(user, consent.IsGiven);
     }
 
@@ -61,9 +61,14 @@ internal sealed class ReplyEndpoint(
     {
         var word = reply.Text.Split([' ', '\n'], 3, StringSplitOptions.RemoveEmptyEntries).Take(2)
             .Select(Reference.Canonical).FirstOrDefault(one => one != delivery.Sms!.Keyword, "");
-        if (!(Stops.Contains(word) || Starts.Contains(word) || word == "INFO")
-            || await BorrowerAsync(reply.From) is not { } user)
+        if (!(Stops.Contains(word) || Starts.Contains(word) || word == "INFO"))
             return;
+        foreach (var user in await BorrowersAsync(reply.From))
+            await AnswerAsync(user, word);
+    }
+
+    private async Task AnswerAsync(User user, string word)
+    {
         var texts = PhoneTexts.Of(user.Locale);
         var id = word == "INFO" ? "sms.info" : Starts.Contains(word) ? "sms.started" : "sms.stopped";
         if (word != "INFO")
@@ -74,9 +79,11 @@ internal sealed class ReplyEndpoint(
             $"{texts.Message(id, outbox.NameOf(user.Tenant), delivery.Sms!.ReplyWords)} {help}".TrimEnd());
     }
 
-    private async Task<User?> BorrowerAsync(string number) =>
+    // All organizations send from one number, so a reply is meant for each of them.
+    private async Task<List<User>> BorrowersAsync(string number) =>
         await users.KnownAsync($"+{number.Trim().TrimStart('+')}") is { } phone
-        && await users.FindAsync(phone) is { Type: UserType.Borrower } user ? user : null;
+            ? (await users.AllAsync(phone)).FindAll(user => user.Type == UserType.Borrower)
+            : [];
 
     private Task<User> SetRemindersAsync(User user, bool areWanted) =>
         gate.DoAsync(new Caller(UserLifecycle.RoleOf(user.Type), user.Id, user.Tenant, Session: "sms"),

@@ -160,14 +160,16 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         .Where(one => one.Value is not null));
 
     /// <summary>
-    /// People type their number as they dial it at home. Before they are signed in, that can be read only if all
-    /// organizations of the node are in one country; otherwise they are asked for the country's code.
+    /// People type their number as they dial it at home. Before they are signed in, it is read in the country of the
+    /// oldest organization where it can be a number, with sandboxes last, so that a new one changes nobody's sign-in.
     /// </summary>
-    public string Dialled(string contact) =>
-        gate.Node.Organizations.Select(one => one.Country).Distinct().ToList() is [var only]
-        && contact.TrimStart() is not ['+', ..] && !contact.Contains('@', StringComparison.Ordinal)
-            ? TypedPhone.Read(contact, only) ?? contact
-            : contact;
+    public string Dialled(string contact) => contact.TrimStart() is ['+', ..] ? contact
+        : Countries.Select(country => TypedPhone.Read(contact, country)).OfType<string>().FirstOrDefault(contact);
+
+    public bool HasSeveralCountries => Countries.Skip(1).Any();
+
+    private IEnumerable<string> Countries =>
+        gate.Node.Organizations.OrderBy(one => one.IsSandbox).Select(one => one.Country).Distinct();
 
     /// <summary>An address as somebody can be given it.</summary>
     public string Absolute(string path) => gate.Node.Settings.PublicUrl is var url

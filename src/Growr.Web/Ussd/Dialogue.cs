@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Akka.Actor;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
@@ -21,11 +22,13 @@ internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial f
     private readonly ActorId _user = first.User;
     private readonly TenantId _tenant = first.EntityId.Tenant;
     private readonly int _lengthMax = first.LengthMax;
+    private readonly bool _isChoosing = first.Accounts is not null;
     private readonly string _id = Ids.NewRandom();
     private readonly Lock _turn = new();
     private Step? _step, _notUnderstood;
     private Caller _caller = Caller.Public;
     private IDisposable? _keys;
+    private Handover? _handover;
     private string? _stamp;
     private DateTimeOffset _answeredAt;
     private int _commands, _wrong;
@@ -46,8 +49,31 @@ internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial f
     /// <param name="input">What is new in it; null at the start.</param>
     public async Task<Screen> AnswerAsync(Dial dial, string? input)
     {
+        var began = Stopwatch.GetTimestamp();
+        if (_handover is null)
+        {
+            var screen = await AnswerHereAsync(dial, input);
+            if (_handover is null || _isOver)
+                return screen;
+            input = null;
+        }
+        return await _handover.AskAsync(dial, input ?? "", Stopwatch.GetElapsedTime(began))
+            ?? new(Say("err"), IsLast: true);
+    }
+
+    /// <summary>Lets another account's dialogue answer this request and all later ones.</summary>
+    public Step HandOver(User account, string? stamp = null, string? code = null)
+    {
+        _handover = new(gate.Node, account, stamp, code);
+        return End("err");
+    }
+
+    public string NameOf(TenantId tenant) => PhoneTexts.NameOf(Sender.Of(gate.Node.FindOrganization(tenant)!));
+
+    private async Task<Screen> AnswerHereAsync(Dial dial, string? input)
+    {
         _mayHaveChanged = false;
-        var work = StepAsync(dial.Stamp, input?.Trim());
+        var work = StepAsync(dial, input?.Trim());
         try
         {
             _step = await work.WaitAsync(TimeSpan.FromMilliseconds(dial.WithinMilliseconds));
@@ -107,6 +133,7 @@ internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial f
 
     public void Dispose()
     {
+        _handover?.End();
         lock (_turn)
         {
             _keys?.Dispose();
@@ -119,15 +146,15 @@ internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial f
     // A screen that speaks of a code has a second text, for nodes that send none.
     private string Say(string id, params (string, object?)[] values) =>
         Texts.Say(!SendsCodes && Texts.Templates.ContainsKey($"{id}.nosms") ? $"{id}.nosms" : id,
-            [("org", PhoneTexts.NameOf(Sender.Of(Organization))), .. values]);
+            [("org", _isChoosing ? "Growr" : NameOf(_tenant)), .. values]);
 
-    private async Task<Step> StepAsync(string stamp, string? input)
+    private async Task<Step> StepAsync(Dial dial, string? input)
     {
         try
         {
             if (input is null)
-                return await this.GreetAsync();
-            if ((_caller.IsSignedIn && stamp != _stamp) || Now >= _answeredAt + UssdSessionActor.Lifetime)
+                return await (dial.Accounts is { } all ? this.ChooseAccountAsync(all) : this.GreetAsync(dial));
+            if ((_caller.IsSignedIn && dial.Stamp != _stamp) || Now >= _answeredAt + UssdSessionActor.Lifetime)
                 return End("ended");
             if (input != "00" || !_caller.IsSignedIn)
                 return await Follow(_step!, input);
@@ -175,7 +202,7 @@ internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial f
         {
             if (_mayHaveChanged && await gate.Get<UserAccounts>().FindAsync(_user) is { } user)
                 await gate.Get<TextQueue>().AddAsync(user, $"{_id}:late", MessageKind.News,
-                    $"{PhoneTexts.NameOf(Sender.Of(Organization))}: {text}");
+                    $"{NameOf(_tenant)}: {text}");
         }
         catch (StorageException)
         {

@@ -51,10 +51,11 @@ internal sealed class UssdEndpoint(GrowrNode node, DialIns dialIns, AccountKeys 
         var isAsked = false;
         try
         {
-            if (await dialIns.FindAsync(dialled.Phone).WaitAsync(settings.AnswerWithin) is not { } owner
-                || !node.Has(new(owner.TenantId)))
+            var accounts = (await dialIns.FindAsync(dialled.Phone).WaitAsync(settings.AnswerWithin))
+                .FindAll(one => node.Has(new(one.TenantId)));
+            if (accounts is [])
                 return Last("start.unknown");
-            if (node.WhyStopped(new(owner.TenantId)) is not null)
+            if (accounts.Find(one => node.WhyStopped(new(one.TenantId)) is null) is not { } owner)
                 return Last("err");
             var key = keys.Lookup("dialogue", $"{gateway.Name}\0{owner.Id}\0{dialled.Session}")[..32];
             var left =
@@ -62,7 +63,12 @@ internal sealed class UssdEndpoint(GrowrNode node, DialIns dialIns, AccountKeys 
             isAsked = true;
             return (Screen)await node.Router.Ask(
                 new Dial(new(new(owner.TenantId), EntityKinds.Dialogues, key), new(owner.Id), owner.Stamp(),
-                    dialled.Step, dialled.Input, dialled.Sequence, gateway.LengthMax, (int)left.TotalMilliseconds),
+                    dialled.Step, dialled.Input, dialled.Sequence, gateway.LengthMax, (int)left.TotalMilliseconds)
+                {
+                    Accounts = accounts is [_]
+                        ? null
+                        : [.. accounts.Select(one => new DialledAccount(new(one.Id), one.Stamp()))],
+                },
                 left + WayBack);
         }
         catch (Exception fault) when (fault is AskTimeoutException or TimeoutException or StorageException)
@@ -80,5 +86,5 @@ internal sealed class UssdEndpoint(GrowrNode node, DialIns dialIns, AccountKeys 
     }
 
     private const int BodyBytesMax = 8 * 1024;
-    private static readonly TimeSpan WayBack = TimeSpan.FromMilliseconds(400);
+    internal static readonly TimeSpan WayBack = TimeSpan.FromMilliseconds(400);
 }

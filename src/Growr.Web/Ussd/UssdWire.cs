@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Growr.Features.Accounts;
 using Growr.Web.Ussd.Gateways;
 
@@ -18,8 +20,23 @@ internal sealed record Dial(
     EntityId EntityId, ActorId User, string Stamp, DialStep Step, string Input, int? Sequence, int LengthMax,
     int WithinMilliseconds) : IEntityMessage
 {
+    /// <summary>All accounts of a number that has several; otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<DialledAccount>? Accounts { get; init; }
+
+    /// <summary>In the first request of a <see cref="Handover"/>: the stamp with which the PIN has matched.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? MatchedStamp { get; init; }
+
+    /// <summary>The same for a code that has matched.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? MatchedCode { get; init; }
+
     public override string ToString() => $"{Step} for {EntityId}";
 }
+
+/// <summary>One account of the number that dials, with its <see cref="Dialler.Stamp"/>.</summary>
+internal sealed record DialledAccount(ActorId User, string Stamp);
 
 /// <summary>What dialogues say, by their names on the wire. Nothing of it is stored.</summary>
 internal static class UssdWire

@@ -266,7 +266,10 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         var shown = _users.Shown(user);
         var to = Contact.Stored(shown.Phone ?? shown.Email!);
         var from = _nameOf(new TenantId(isAsked ? user.TenantId : row.FromTenant));
-        return (to, user.Status == UserStatus.Active ? Letter.NewSecret(row.Channel, user.Locale, from, code) : user.ContactHash == _users.ContactHash(to) ? Letter.Invitation(row.Channel, user.Locale, from, shown.Name, code) : Letter.TakenContact(row.Channel, user.Locale, from, shown.Name), $"{user.Id}-{hash[..16]}");
+        var letter = user.Status == UserStatus.Active ? Letter.NewSecret(row.Channel, user.Locale, from, code)
+            : _users.Waits(user, to) ? Letter.TakenContact(row.Channel, user.Locale, from, shown.Name)
+            : Letter.Invitation(row.Channel, user.Locale, from, shown.Name, code);
+        return (to, letter, $"{user.Id}-{hash[..16]}");
     });
 
     private static bool IsStillTrue(Notice? notice, UserStatus status) => notice switch

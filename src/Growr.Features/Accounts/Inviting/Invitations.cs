@@ -13,7 +13,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
 {
     /// <summary>
     /// Makes an account for somebody, who then is a borrower of the agent, if an agent invites. Who has an account with somebody else here is invited all the same, as far as
-    /// others can tell; she alone is told that her contact is taken, and the account waits until it is free.
+    /// others can tell; see <see cref="UserAccounts.Bind"/>.
     /// </summary>
     /// <returns>The same for a repeated command. DUPLICATE when the contact is taken by somebody the inviter may know of.</returns>
     public async Task<Answer<Invited>> InviteAsync(UserType type, TenantId tenant, string name, Contact contact, string locale, ActorId by, TenantId from, CommandId command, ActorId? agent = null, bool mayKnowAll = false)
@@ -32,12 +32,12 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
                 return (same.ContactHash == hash || same.ContactHash == waiting) && same.Type == type && same.TenantId == tenant.Value
                     ? new Invited(users.Shown(same), channel is null ? code : null, channel)
                     : new Refusal(Codes.Conflict, "This command id was used for something else.");
-            var known = await db.Users.Where(row => row.ContactHash == hash || row.ContactHash == waiting).ToListAsync();
-            if (known.Any(row => mayKnowAll || row.TenantId == tenant.Value || row.TenantId == from.Value)) return Known;
             var row = users.Row(id, type, tenant, name, contact, locale, UserStatus.Invited);
-            var shut = await AttemptLimits.LocksOf(db, users.Door("otp", contact)).ToListAsync();
-            if (known.Count > 0) row.ContactHash = waiting;
-            else db.Locks.RemoveRange(shut);       // by wrong codes of an earlier invitation
+            var known = await users.TakenInAsync(db, row, contact);
+            if (known.Exists(other => mayKnowAll || other == tenant.Value || other == from.Value)) return Known;
+            users.Bind(row, contact, isTaken: known.Count > 0);
+            // Wrong codes of an earlier invitation may have locked it.
+            db.Locks.RemoveRange(await AttemptLimits.LocksOf(db, users.Door("otp", contact, row)).ToListAsync());
             (row.InvitationHash, row.InvitationExpiresAt) = (codes.Hash(subject, code), clock.GetUtcNow() + Invitation.Lifetime);
             row.AgentId = agent?.Value;
             await AdminAccounts.NoteAsync(db, row, mayKnowAll ? null : by);
@@ -68,15 +68,15 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
         var hash = codes.Hash(subject, code);
         if (await store.DoAsync(db => db.Users.AnyAsync(row => row.Id == user.Id.Value && row.InvitationHash == hash))) return new Invited(user, channel is null ? code : null, channel);
         if (UserLifecycle.After(user.Status, UserStep.Invite) is null) return UserLifecycle.Impossible(user.Status, UserStep.Invite);
-        var isOwn = false;
+        var door = "";
         var answer = await doors.CountAsync(users.ResendDoor(user.Tenant, contact), LockPolicy.Resend, () => store.DoAsync<Answer<Invited>>(async db =>
         {
             var row = (await db.Users.FindAsync(user.Id.Value))!;
             if (UserLifecycle.After(row.Status, UserStep.Invite) is null) return UserLifecycle.Impossible(row.Status, UserStep.Invite);
             (row.InvitationHash, row.InvitationExpiresAt) = (hash, clock.GetUtcNow() + Invitation.Lifetime);
-            var own = users.ContactHash(contact);
-            if (row.ContactHash != own && !await db.Users.AnyAsync(one => one.ContactHash == own)) row.ContactHash = own;
-            isOwn = row.ContactHash == own;
+            if (users.Waits(row, contact))
+                users.Bind(row, contact, await users.TakenInAsync(db, row, contact) is not []);
+            door = users.Door("otp", contact, row);
             await AdminAccounts.NoteAsync(db, row, admin);
             row.Version++;
             if (channel is { } way) await outbox.AddAsync(db, row, way, from, command);
@@ -84,7 +84,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
         }));
         if (answer is not Answer<Invited>.Granted) return answer;
         // The lock was that of the old code; one of somebody else's account stays.
-        if (isOwn) await doors.ForgiveAsync(users.Door("otp", contact));
+        await doors.ForgiveAsync(door);
         outbox.Wake();
         return answer;
     }

@@ -41,6 +41,9 @@ internal sealed class MemberImports(
         var fates = await store.DoAsync(async db =>
         {
             var known = await KnownAsync(db, tenant, members);
+            // Sharing a number raises the release that the data needs, which a dry run must not do.
+            if (isDryRun)
+                known.Taken.Clear();
             var found = new List<MemberFate>(members.Count);
             foreach (var member in members)
             {
@@ -86,7 +89,7 @@ internal sealed class MemberImports(
         var numbered = number is null ? null : known.ByNumber.GetValueOrDefault(number);
         var row = member
             .Forms.Select(form => known.ByContact.GetValueOrDefault(users.ContactHash(form)))
-            .Append(known.ByContact.GetValueOrDefault(users.WaitingHash(tenant, member.Phone)))
+            .Concat(member.Forms.Select(form => known.ByContact.GetValueOrDefault(users.WaitingHash(tenant, form))))
             .FirstOrDefault(one => one?.TenantId == tenant.Value);
         if (numbered is not null && numbered != row)
             return Refused(
@@ -132,18 +135,17 @@ internal sealed class MemberImports(
         string locale
     )
     {
+        var taken = member.Forms.FirstOrDefault(form => known.Taken.Contains(users.ContactHash(form)));
         var row = users.Row(
             Ids.NewRandom(),
             UserType.Borrower,
             tenant,
             member.Name,
-            member.Phone,
+            taken ?? member.Phone,
             locale,
             UserStatus.Invited
         );
-        // Nobody learns here that the number belongs to an account with somebody else; it waits until it is free.
-        if (member.Forms.Any(form => known.ByContact.ContainsKey(users.ContactHash(form))))
-            row.ContactHash = users.WaitingHash(tenant, member.Phone);
+        users.Bind(row, taken ?? member.Phone, isTaken: taken is not null);
         Note(row, member.Membership, number);
         db.Users.Add(row);
         return row;
@@ -185,18 +187,19 @@ internal sealed class MemberImports(
         List<string> contacts =
         [
             .. members.SelectMany(one =>
-                one.Forms.Select(users.ContactHash).Append(users.WaitingHash(tenant, one.Phone))
+                one.Forms.Select(users.ContactHash).Concat(one.Forms.Select(form => users.WaitingHash(tenant, form)))
             ),
         ];
         List<string> numbers = [.. members.Select(one => NumberHash(tenant, one.Membership.Number)).OfType<string>()];
         var rows = await db
             .Users.Where(row =>
-                contacts.Contains(row.ContactHash)
+                contacts.Contains(row.ContactHash) || contacts.Contains(row.SharedHash!)
                 || (row.MemberNumberHash != null && numbers.Contains(row.MemberNumberHash))
             )
             .ToListAsync();
         return new Known(
             rows.ToDictionary(row => row.ContactHash),
+            [.. rows.Select(row => row.SharedHash ?? row.ContactHash)],
             rows.Where(row => row.MemberNumberHash is not null).ToDictionary(row => row.MemberNumberHash!)
         );
     }
@@ -213,5 +216,6 @@ internal sealed class MemberImports(
     private static (MemberFate, UserRow?) Refused(string field, string message) =>
         (new MemberFate(MemberOutcome.Refused, Refusal: new Refusal(Codes.Duplicate, message) { Field = field }), null);
 
-    private sealed record Known(Dictionary<string, UserRow> ByContact, Dictionary<string, UserRow> ByNumber);
+    private sealed record Known(
+        Dictionary<string, UserRow> ByContact, HashSet<string> Taken, Dictionary<string, UserRow> ByNumber);
 }

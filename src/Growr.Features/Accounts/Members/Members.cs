@@ -89,16 +89,13 @@ internal sealed class Members(AccountsStore store, AccountKeys keys, UserAccount
             if (row.Status != UserStatus.Invited)
                 return UserAccounts.Dropped(db, new Refusal(Codes.IllegalState, "This person has no open invitation. "
                     + "Change the number of somebody who has registered with requestContactChange."));
-            var (hash, waiting) = (users.ContactHash(phone), users.WaitingHash(user.Tenant, phone));
-            var others = await db.Users
-                .Where(one => (one.ContactHash == hash || one.ContactHash == waiting) && one.Id != row.Id)
-                .Select(one => one.TenantId).ToListAsync();
+            var others = await users.TakenInAsync(db, row, phone);
             if (others.Contains(row.TenantId))
                 return UserAccounts.Dropped(db,
                     new Refusal(Codes.Duplicate, "Another account already uses this phone number or e-mail address."));
-            // Nobody learns here that the number has an account with somebody else; it waits until it is free.
+            // Nobody learns here that the number has an account with somebody else.
             (row.Contact, row.InvitationHash) = (keys.Seal(row, "contact", phone.Value), null);
-            row.ContactHash = others.Count > 0 ? waiting : hash;
+            users.Bind(row, phone, isTaken: others.Count > 0);
             row.Version++;
             return users.Shown(row);
         });

@@ -61,7 +61,7 @@ internal sealed class ContactChanges(AccountsStore store, AccountKeys keys, User
         if (await doors.LookAsync(known, LockPolicy.KnownContacts) is { } often) return often;
         var changed = await doors.GuessAsync(door, LockPolicy.SignInCode, () => store.DoAsync<Answer<(User, IReadOnlyList<EntityId>)>?>(async db =>
         {
-            var (row, hash, waiting, now) = ((await db.Users.FindAsync(user.Id.Value))!, users.ContactHash(contact), users.WaitingHash(user.Tenant, contact), clock.GetUtcNow());
+            var (row, now) = ((await db.Users.FindAsync(user.Id.Value))!, clock.GetUtcNow());
             var taken = await commands.TakeAsync(db, command, "contact", row.Id, contact.Value);
             if (taken is Answer<bool>.Refused reused) return reused.Refusal;
             if (taken is Answer<bool>.Granted { Value: true }) return new Answer<(User, IReadOnlyList<EntityId>)>.Granted((users.Shown(row), await Logins.EndedAsync(db, row.Id, SessionEnd.ContactChanged)));
@@ -71,10 +71,11 @@ internal sealed class ContactChanges(AccountsStore store, AccountKeys keys, User
                 db.Drop();
                 return null;
             }
-            if (await db.Users.AnyAsync(one => (one.ContactHash == hash || one.ContactHash == waiting)
-                && one.Id != row.Id)) return UserAccounts.Dropped(db,
-                new Refusal(Codes.Duplicate, "Another account already uses this phone number or e-mail address."));
-            (row.Contact, row.ContactHash, row.PinResetAt) = (keys.Seal(row, "contact", contact.Value), hash, now);
+            var others = await users.TakenInAsync(db, row, contact);
+            if (others.Contains(row.TenantId) || !users.Bind(row, contact, isTaken: others.Count > 0))
+                return UserAccounts.Dropped(db,
+                    new Refusal(Codes.Duplicate, "Another account already uses this phone number or e-mail address."));
+            (row.Contact, row.PinResetAt) = (keys.Seal(row, "contact", contact.Value), now);
             (row.ContactCodeHash, row.ContactCodeExpiresAt) = (null, null);
             // Codes that went to the old one.
             (row.InvitationHash, row.InvitationExpiresAt, row.SignInExpiresAt) = (null, null, null);
@@ -87,7 +88,8 @@ internal sealed class ContactChanges(AccountsStore store, AccountKeys keys, User
         }));
         if (changed is Answer<(User, IReadOnlyList<EntityId>)>.Refused { Refusal.Code: Codes.Duplicate }) await doors.TryAsync(known, LockPolicy.KnownContacts);
         if (changed is not Answer<(User, IReadOnlyList<EntityId>)>.Granted) return changed;
-        await doors.ForgiveAsync(users.Door("login", contact));
+        if ((await users.RowsAsync(contact)).Find(row => row.Id == user.Id.Value) is { } moved)
+            await users.SecretChosenAsync(moved, contact);
         return changed;
     }
 

@@ -71,8 +71,7 @@ internal sealed class Profiles(AccountsStore store, AccountKeys keys, UserAccoun
             if (UserLifecycle.After(row.Status, UserStep.Erase) is not { } next) return UserAccounts.Dropped(db, UserLifecycle.Impossible(row.Status, UserStep.Erase));
             if (await Members.IsLastAdminAsync(db, row)) return UserAccounts.Dropped(db, Members.LastAdmin);
             var contact = row.Status == UserStatus.Left ? null : users.ContactOf(row);
-            // Of a contact that belongs to somebody else's account the doors stay as they are.
-            foreach (var door in contact is not null && row.ContactHash == users.ContactHash(contact) ? users.DoorsOf(new TenantId(row.TenantId), contact) : [])
+            foreach (var door in contact is null ? [] : users.DoorsOf(row, contact))
                 db.Locks.RemoveRange(await AttemptLimits.LocksOf(db, door).ToListAsync());
             (row.Status, row.ErasedAt, row.Name, row.AgentId, row.LastLoginAt, row.Locale) = (next, clock.GetUtcNow(), keys.Seal(row, "name", ""), null, null, "");
             await users.StripAsync(db, row);

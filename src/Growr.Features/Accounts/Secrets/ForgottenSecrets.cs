@@ -24,14 +24,15 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
     {
         var contact = Contact.Stored(user.Phone!);
         var subject = EntityId.Of(user.Tenant, "users", user.Id.Value);
-        var before = await store.DoAsync(db => db.Users.AsNoTracking().Where(row => row.Id == user.Id.Value).Select(row => new { row.SecretHash, row.InvitationHash, row.InvitationExpiresAt }).SingleAsync());
+        var before = await store.DoAsync(db => db.Users.AsNoTracking().SingleAsync(row => row.Id == user.Id.Value));
         // With another PIN the same command makes another code: who saw one used cannot have it count again.
         var made = new CommandId(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{command}\0{before.SecretHash}"))));
         var (channel, code) = (outbox.ChannelTo(contact), codes.Make(subject, made));
         var hash = codes.Hash(subject, code);
         if (before.InvitationHash == hash && before.InvitationExpiresAt is { } until) return new PinReset(until, channel is null ? code : null, channel);
         if (UserLifecycle.After(user.Status, UserStep.ResetPin) is null) return UserLifecycle.Impossible(user.Status, UserStep.ResetPin);
-        var answer = await doors.CountAsync(users.Door("reset", contact), LockPolicy.Resend, () => store.DoAsync<Answer<PinReset>>(async db =>
+        var door = users.Door("reset", contact, before);
+        var answer = await doors.CountAsync(door, LockPolicy.Resend, () => store.DoAsync<Answer<PinReset>>(async db =>
         {
             var row = (await db.Users.FindAsync(user.Id.Value))!;
             if (UserLifecycle.After(row.Status, UserStep.ResetPin) is null) return UserLifecycle.Impossible(row.Status, UserStep.ResetPin);
@@ -43,7 +44,7 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
         }));
         if (answer is not Answer<PinReset>.Granted) return answer;
         // The lock was that of the old code.
-        await doors.ForgiveAsync(users.Door("otp", contact));
+        await doors.ForgiveAsync(users.Door("otp", contact, before));
         outbox.Wake();
         return answer;
     }
@@ -66,7 +67,7 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
         });
         if (chosen is Answer<(User, IReadOnlyList<EntityId>)>.Refused late)
             return await UnlessRepeatedAsync(late.Refusal);
-        await doors.ForgiveAsync(users.Door("login", contact));
+        await users.SecretChosenAsync(invited, contact);
         await doors.ForgiveAsync(users.ProofDoor(new ActorId(invited.Id)));
         return chosen;
 

@@ -23,21 +23,46 @@ internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)
     /// <param name="guess">Looks at the secret: null says that it was wrong.</param>
     /// <param name="wrong">What is said of a wrong one; null for the words of the policy, which say how many tries are
     /// left.</param>
+    public Task<Answer<T>> GuessAsync<T>(
+        string door, LockPolicy policy, Func<Task<Answer<T>?>> guess, Refusal? wrong = null) =>
+        GuessAsync([door], policy, _ => guess(), _ => [door], wrong);
+
+    /// <summary>
+    /// The same for a secret that is tried on several accounts. A wrong one counts at every door, and a right one
+    /// resets only the doors that it opens. A refusal is that of the door with the most tries left.
+    /// </summary>
+    /// <param name="doors">At least one.</param>
+    /// <param name="policy">Their rules.</param>
+    /// <param name="guess">Gets the doors that are not locked, and must try only those.</param>
+    /// <param name="opened">The doors at which the secret was right.</param>
+    /// <param name="wrong">Replaces the policy's words for a wrong secret.</param>
     public async Task<Answer<T>> GuessAsync<T>(
-        string door, LockPolicy policy, Func<Task<Answer<T>?>> guess, Refusal? wrong = null)
+        IEnumerable<string> doors, LockPolicy policy, Func<ICollection<string>, Task<Answer<T>?>> guess,
+        Func<T, IEnumerable<string>> opened, Refusal? wrong = null)
     {
-        var tried = await TryAsync(door, policy);
-        if (tried is not Answer<SecretLock>.Granted charged) return ((Answer<SecretLock>.Refused)tried).Refusal;
-        Answer<T>? answer;
-        try { answer = await guess(); }
+        var charged = new Dictionary<string, SecretLock>();
+        Answer<T>? answer = null;
+        try
+        {
+            foreach (var door in doors)
+            {
+                var tried = await TryAsync(door, policy);
+                if (tried is Answer<SecretLock>.Refused locked) answer = locked.Refusal;
+                else charged[door] = tried.OrThrow();
+            }
+            if (charged.Count > 0) answer = await guess(charged.Keys);
+        }
         catch
         {
-            await GiveBackAsync(door, policy);
+            foreach (var door in charged.Keys) await GiveBackAsync(door, policy);
             throw;
         }
-        if (answer is null) return wrong ?? charged.Value.Wrong(policy, clock.GetUtcNow());
-        if (answer is Answer<T>.Granted) await ForgiveAsync(door);
-        else await GiveBackAsync(door, policy);
+        var now = clock.GetUtcNow();
+        if (answer is null)
+            return wrong ?? charged.Values.MinBy(one => (one.IsShut(now), one.Tries, one.Until))!.Wrong(policy, now);
+        List<string> right = answer is Answer<T>.Granted granted ? [.. opened(granted.Value)] : [];
+        foreach (var door in charged.Keys)
+            await (right.Contains(door) ? ForgiveAsync(door) : GiveBackAsync(door, policy));
         return answer;
     }
 

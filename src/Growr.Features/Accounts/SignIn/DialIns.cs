@@ -13,53 +13,73 @@ internal sealed class DialIns(
     AccountsStore store, UserAccounts users, SecretHasher hasher, AttemptLimits doors, TimeProvider clock)
 {
     private readonly RecentPins _pins = new(hasher, clock);
-    private readonly Func<AccountsDb, string, Task<Dialler?>> _byHash = EF.CompileAsyncQuery(
-        (AccountsDb db, string hash) => db.Set<UserRow>().Where(row => row.ContactHash == hash)
-            .Select(row => new Dialler(row.Id, row.TenantId, row.Status, row.SecretHash)).SingleOrDefault());
+    private readonly Func<AccountsDb, string, IAsyncEnumerable<Dialler>> _byHash = EF.CompileAsyncQuery(
+        (AccountsDb db, string hash) => db.Set<UserRow>()
+            .Where(row => row.ContactHash == hash || row.SharedHash == hash)
+            .OrderBy(row => row.SharedHash != null).ThenBy(row => row.CreatedAt).ThenBy(row => row.Id)
+            .Select(row => new Dialler(row.Id, row.TenantId, row.Status, row.SecretHash)));
 
-    /// <summary>Whose a number is; null for nobody's. It is asked with every request.</summary>
-    public Task<Dialler?> FindAsync(string phone) => store.DoAsync(async db =>
+    /// <summary>The accounts of a number, oldest first. It is asked with every request.</summary>
+    public Task<List<Dialler>> FindAsync(string phone) => store.DoAsync<List<Dialler>>(async db =>
     {
         foreach (var form in TypedPhone.StoredForms(phone, phone))
-            if (await _byHash(db, users.ContactHash(Contact.Stored(form))) is { } found)
+            if (await _byHash(db, users.ContactHash(Contact.Stored(form))).ToListAsync() is [_, ..] found)
                 return found;
-        return null;
+        return [];
     });
 
     public async Task<Greeting> GreetAsync(ActorId id)
     {
         var row = await RowAsync(id);
-        return new(users.Shown(row), await doors.LookAsync(users.Door("login", users.ContactOf(row)), LockPolicy.Pin),
+        return new(users.Shown(row), await doors.LookAsync(DoorOf(row), LockPolicy.Pin),
             HasCode: row.InvitationHash is not null && clock.GetUtcNow() < row.InvitationExpiresAt,
             HasSecondFactor: row.TotpSecret is not null);
     }
 
-    public async Task<Answer<DialledIn>> SignInAsync(ActorId id, string pin)
+    /// <summary>Finds those among some accounts of one number that a PIN opens.</summary>
+    public async Task<Answer<List<DialledIn>>> MatchAsync(IEnumerable<ActorId> ids, string pin)
     {
-        var (row, now) = (await RowAsync(id), clock.GetUtcNow());
-        if (row.Status != UserStatus.Active || row.TotpSecret is not null)
-            return new Refusal(Codes.Unauthenticated, "Sign in again.");
-        var answer = await doors.GuessAsync<DialledIn>(users.Door("login", users.ContactOf(row)), LockPolicy.Pin,
-            async () => await _pins.IsRightAsync(row.Id, pin, row.SecretHash)
-                ? new Answer<DialledIn>.Granted(In(row))
-                : null);
-        // People dial many times a day.
-        if (answer is Answer<DialledIn>.Granted && !(row.LastLoginAt > now.AddHours(-1)))
-            await store.ChangeAsync(db => db.Users.Where(one => one.Id == row.Id)
-                .ExecuteUpdateAsync(set => set.SetProperty(one => one.LastLoginAt, now)));
-        return answer;
+        var rows = (await Task.WhenAll(ids.Select(RowAsync))).Where(TakesPin).ToDictionary(DoorOf);
+        if (rows.Count == 0)
+            return NotSignedIn;
+        var right = new List<string>();
+        return await doors.GuessAsync<List<DialledIn>>(rows.Keys, LockPolicy.Pin, async open =>
+        {
+            foreach (var door in open)
+                if (await _pins.IsRightAsync(rows[door].Id, pin, rows[door].SecretHash))
+                    right.Add(door);
+            return right is [] ? null : new Answer<List<DialledIn>>.Granted(right.ConvertAll(door => In(rows[door])));
+        }, _ => right);
     }
 
-    /// <summary>Takes the code of an invitation, or one for a new PIN.</summary>
-    public async Task<Answer<ProvenCode>> ProveCodeAsync(ActorId id, string code)
+    /// <summary>The account whose PIN has matched in another dialogue, unless it has changed since.</summary>
+    public async Task<Answer<DialledIn>> MatchedAsync(ActorId id, string stamp) =>
+        await RowAsync(id) is var row && TakesPin(row) && In(row) is var found && found.Stamp == stamp
+            ? found
+            : NotSignedIn;
+
+    public async Task<DialledIn> SignInAsync(DialledIn matched)
     {
-        var row = await RowAsync(id);
-        var step = row.Status == UserStatus.Invited ? UserStep.Register : UserStep.ResetPin;
-        var proven = await users.ProveCodeAsync(users.ContactOf(row), [row.Type], step, code, secret: null, "ussd");
+        var (id, now) = (matched.User.Id.Value, clock.GetUtcNow());
+        // People dial many times a day.
+        if (!(matched.User.LastLoginAt > now.AddHours(-1)))
+            await store.ChangeAsync(db => db.Users.Where(one => one.Id == id)
+                .ExecuteUpdateAsync(set => set.SetProperty(one => one.LastLoginAt, now)));
+        return matched;
+    }
+
+    /// <summary>Takes the code of an invitation, or one for a new PIN, for one of some accounts of a number.</summary>
+    public async Task<Answer<ProvenCode>> ProveCodeAsync(IEnumerable<ActorId> ids, string code)
+    {
+        var rows = await Task.WhenAll(ids.Select(RowAsync));
+        var proven = await users.ProveCodeAsync(users.ContactOf(rows[0]), [.. rows],
+            row => UserLifecycle.After(row.Status, StepOf(row)) is not null, code, "ussd");
         return proven is not Answer<UserRow>.Granted { Value: var invited } ? ((Answer<UserRow>.Refused)proven).Refusal
             : new Invitation(invited.InvitationHash!, invited.InvitationExpiresAt!.Value).RefusalAt(clock.GetUtcNow())
                 is { } old ? old
-            : new ProvenCode(invited, step);
+            : new ProvenCode(invited, StepOf(invited));
+
+        static UserStep StepOf(UserRow row) => row.Status == UserStatus.Invited ? UserStep.Register : UserStep.ResetPin;
     }
 
     public Task<bool> IsSameAsync(ActorId id, string pin, string hash) => hasher.IsRightAsync(id.Value, pin, hash);
@@ -78,19 +98,26 @@ internal sealed class DialIns(
                 return no.Refusal;
             var (row, now) = ((await db.Users.FindAsync(id.Value))!, clock.GetUtcNow());
             if (row.Status != UserStatus.Active)
-                return new Refusal(Codes.Unauthenticated, "Sign in again.");
+                return NotSignedIn;
             (row.SecretHash, row.LastLoginAt, row.Version) = (hash, now, row.Version + 1);
             if (code?.Step == UserStep.ResetPin)
                 row.PinResetAt = now;
             return (In(row), await Logins.EndAllAsync(db, row.Id, SessionEnd.PinReset, now));
         });
-        if (chosen is Answer<(DialledIn, IReadOnlyList<EntityId>)>.Granted && code is not null)
-        {
-            await doors.ForgiveAsync(users.Door("login", users.ContactOf(code.Row)));
+        if (chosen is Answer<(DialledIn, IReadOnlyList<EntityId>)>.Refused)
+            return chosen;
+        var stored = await RowAsync(id);
+        await users.SecretChosenAsync(stored, users.ContactOf(stored));
+        if (code is not null)
             await doors.ForgiveAsync(users.ProofDoor(id));
-        }
         return chosen;
     }
+
+    private static Refusal NotSignedIn => new(Codes.Unauthenticated, "Sign in again.");
+
+    private static bool TakesPin(UserRow row) => row is { Status: UserStatus.Active, TotpSecret: null };
+
+    private string DoorOf(UserRow row) => users.Door("login", users.ContactOf(row), row);
 
     private DialledIn In(UserRow row) =>
         new(users.Shown(row), new Dialler(row.Id, row.TenantId, row.Status, row.SecretHash).Stamp());

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Tenancy;
 using Growr.Features.Credentials;
 
@@ -10,12 +11,33 @@ internal sealed record GreetDialler(ActorId Id) : Query<Greeting>
     protected override Task<Greeting> RunAsync(Call call) => call.Get<DialIns>().GreetAsync(Id);
 }
 
-/// <summary>Signs somebody in for one dialogue.</summary>
-[TakesSecret, ForDiallers, Undated]
-internal sealed record LoginByUssd(ActorId Id, string Pin) : WayIn<DialledIn>
+/// <summary>Those among the accounts of one number that a PIN opens. No organization's log notes this.</summary>
+[Anyone, TakesSecret, ForDiallers]
+internal sealed record MatchPin(ImmutableArray<ActorId> Accounts, string Pin) : Query<List<DialledIn>>
 {
-    protected override async Task<DialledIn> RunAsync(Call call) =>
-        (await call.Get<DialIns>().SignInAsync(Id, Input.Pin(Pin))).OrThrow();
+    protected override async Task<List<DialledIn>> RunAsync(Call call) =>
+        (await call.Get<DialIns>().MatchAsync(Accounts, Input.Pin(Pin))).OrThrow();
+}
+
+/// <summary>The one among the accounts of a number that a code was made for.</summary>
+[Anyone, TakesSecret, ForDiallers]
+internal sealed record MatchCode(ImmutableArray<ActorId> Accounts, string Otp) : Query<ActorId>
+{
+    protected override async Task<ActorId> RunAsync(Call call) =>
+        new((await call.Get<DialIns>().ProveCodeAsync(Accounts, Input.Code(Otp))).OrThrow().Row.Id);
+}
+
+/// <summary>Signs somebody in for one dialogue, by their PIN or by the stamp from <see cref="MatchPin"/>.</summary>
+[TakesSecret, ForDiallers, Undated]
+internal sealed record LoginByUssd(ActorId Id, string? Pin, string? Stamp = null) : WayIn<DialledIn>
+{
+    protected override async Task<DialledIn> RunAsync(Call call)
+    {
+        var dialIns = call.Get<DialIns>();
+        return await dialIns.SignInAsync(Pin is null
+            ? (await dialIns.MatchedAsync(Id, Stamp!)).OrThrow()
+            : (await dialIns.MatchAsync([Id], Input.Pin(Pin))).OrThrow()[0]);
+    }
 }
 
 /// <summary>Takes the code of an invitation, or one for a new PIN.</summary>
@@ -23,7 +45,7 @@ internal sealed record LoginByUssd(ActorId Id, string Pin) : WayIn<DialledIn>
 internal sealed record ProveCodeByUssd(ActorId Id, string Otp) : WayIn<ProvenCode>
 {
     protected override async Task<ProvenCode> RunAsync(Call call) =>
-        (await call.Get<DialIns>().ProveCodeAsync(Id, Input.Code(Otp))).OrThrow();
+        (await call.Get<DialIns>().ProveCodeAsync([Id], Input.Code(Otp))).OrThrow();
 }
 
 /// <summary>A PIN that is good enough, as it would be stored.</summary>

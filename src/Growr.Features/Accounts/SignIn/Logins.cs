@@ -21,31 +21,53 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
     /// <param name="secret">The password or the PIN.</param>
     /// <param name="further">A code of the authenticator, or the one that was sent to the phone.</param>
     /// <param name="attempt">A repeat gets the same session.</param>
-    public async Task<Answer<SignedIn>> SignInAsync(Contact contact, string secret, string? further = null, Attempt? attempt = null)
+    /// <param name="organization">Where to sign in; null for the oldest account that the secret fits.</param>
+    /// <param name="choice">If given, makes the refusal for a secret that fits in several organizations.</param>
+    public async Task<Answer<SignedIn>> SignInAsync(
+        Contact contact, string secret, string? further = null, Attempt? attempt = null, TenantId? organization = null,
+        Func<IEnumerable<TenantId>, Refusal>? choice = null)
     {
         attempt ??= Attempt.New();
-        var known = await doors.GuessAsync(users.Door("login", contact), contact.IsPhone ? LockPolicy.Pin : LockPolicy.Password, () => KnownAsync(contact, secret, further, attempt));
-        if (known is not Answer<(UserRow, bool)>.Granted { Value: var (row, isRepeat) }) return ((Answer<(UserRow, bool)>.Refused)known).Refusal;
-        if (contact.IsPhone && phones.AreAsked && !isRepeat && (RefusalOf(row) ?? (further is null ? await phones.SendAsync(row, contact) : await phones.TakeAsync(row, contact, further))) is { } notYet) return notYet;
-        return await BeginAsync(row, attempt, isRepeat);
-    }
-
-    /// <returns>Whom the secret belongs to, and whether the request is a repeat; null when something was wrong.</returns>
-    private async Task<Answer<(UserRow Row, bool IsRepeat)>?> KnownAsync(Contact contact, string secret, string? further, Attempt attempt)
-    {
-        var hash = users.ContactHash(contact);
-        var row = await store.DoAsync(db => db.Users.AsNoTracking().SingleOrDefaultAsync(row => row.ContactHash == hash));
-        if (!await hasher.IsRightAsync(row?.Id ?? "", secret, row?.SecretHash)) return null;
-        // Codes are taken once: a repeat has shown its own the first time.
-        var isRepeat = await store.DoAsync(async db => IsLately(await db.Sessions.FindAsync(attempt.SessionId)));
-        if (row!.TotpSecret is not null && !isRepeat)
+        // A wrong secret counts everywhere, or the tries that are left would show where somebody is a member.
+        var rows = (await users.RowsAsync(contact)).Where(row => row.SecretHash is not null).DefaultIfEmpty()
+            .ToDictionary(row => users.Door("login", contact, row));
+        var (fits, isRepeat) = (new List<UserRow>(), false);
+        var known = await doors.GuessAsync(rows.Keys, contact.IsPhone ? LockPolicy.Pin : LockPolicy.Password,
+            KnownAsync, chosen => fits.Where(row => row.TotpSecret is null || (row == chosen && !MustChoose()))
+                .Select(row => users.Door("login", contact, row)));
+        if (known is not Answer<UserRow>.Granted { Value: var account })
+            return ((Answer<UserRow>.Refused)known).Refusal;
+        var needsCode = contact.IsPhone && phones.AreAsked && !isRepeat;
+        if (MustChoose())
         {
+            // The code proves the phone, whichever account is chosen, so one more request is enough.
+            return needsCode && further is null && await phones.SendAsync(account, contact) is { Field: null } unsent
+                ? unsent
+                : choice!(fits.Select(row => new TenantId(row.TenantId))) with { Field = needsCode ? "otp" : null };
+        }
+        if (needsCode && (RefusalOf(account) ?? (further is null
+                ? await phones.SendAsync(account, contact)
+                : await phones.TakeAsync(fits.MaxBy(row => (row.SignInExpiresAt, row == account))!, contact, further)))
+            is { } notYet) return notYet;
+        return await BeginAsync(account, attempt, isRepeat);
+
+        bool MustChoose() => choice is not null && organization is null && fits.Count > 1;
+
+        async Task<Answer<UserRow>?> KnownAsync(ICollection<string> open)
+        {
+            foreach (var one in open.Select(door => rows[door]))
+                if (await hasher.IsRightAsync(one?.Id ?? "", secret, one?.SecretHash)) fits.Add(one!);
+            if (fits.Find(one => one.TenantId == (organization?.Value ?? one.TenantId)) is not { } row) return null;
+            // Codes are taken once: a repeat has shown its own the first time.
+            var session = await store.DoAsync(async db => await db.Sessions.FindAsync(attempt.SessionId));
+            isRepeat = IsLately(session);
+            if (isRepeat) return fits.Find(one => one.Id == session!.UserId) is { } same ? same : NotSignedIn;
+            if (row.TotpSecret is null || MustChoose()) return row;
             if (further is null)
                 return new Refusal(Codes.Unauthenticated,
                     "A code of your authenticator, or a recovery code, is needed too.") { Field = "secondFactor" };
-            if (!await factors.UseAsync(row.Id, further)) return null;
+            return await factors.UseAsync(row.Id, further) ? new Answer<UserRow>.Granted(row) : null;
         }
-        return (row, isRepeat);
     }
 
     /// <summary>What a repeated request got the first time; null when it is none, or the session went on since. For requests that hold a secret nobody can guess.</summary>

@@ -30,7 +30,7 @@ internal sealed class PhoneCodes(AccountsStore store, UserAccounts users, Attemp
     /// <returns>What to do now: UNAUTHENTICATED, with the code. RATE_LIMITED after five without a right code, RAIL_UNAVAILABLE when it was not taken.</returns>
     public async Task<Refusal> SendAsync(UserRow user, Contact phone)
     {
-        var door = users.Door(MessageDoor, phone);
+        var door = users.Door(MessageDoor, phone, user);
         if (await doors.TryAsync(door, LockPolicy.SignInMessage) is Answer<SecretLock>.Refused often) return often.Refusal;
         var until = clock.GetUtcNow() + Lifetime;
         try { await SetAsync(user.Id, until); }
@@ -57,7 +57,8 @@ internal sealed class PhoneCodes(AccountsStore store, UserAccounts users, Attemp
     /// <returns>OTP_INVALID, and OTP_LOCKED after three wrong ones; null when it is right.</returns>
     public async Task<Refusal?> TakeAsync(UserRow user, Contact phone, string code)
     {
-        var taken = await doors.GuessAsync(users.Door(CodeDoor, phone), LockPolicy.SignInCode, () => store.DoAsync<Answer<bool>?>(async db =>
+        var door = users.Door(CodeDoor, phone, user);
+        var taken = await doors.GuessAsync(door, LockPolicy.SignInCode, () => store.DoAsync<Answer<bool>?>(async db =>
         {
             if (await db.Users.FindAsync(user.Id) is not { SignInExpiresAt: { } until } row || clock.GetUtcNow() >= until) return null;
             if (!OneTimeCodes.IsSame(codes.Hash(SubjectOf(row), CodeOf(row, until)), codes.Hash(SubjectOf(row), code))) return null;
@@ -67,7 +68,7 @@ internal sealed class PhoneCodes(AccountsStore store, UserAccounts users, Attemp
         }));
         if (taken is Answer<bool>.Refused no) return no.Refusal;
         // Who has PIN and phone signs in as often as he likes.
-        await doors.ForgiveAsync(users.Door(MessageDoor, phone));
+        await doors.ForgiveAsync(users.Door(MessageDoor, phone, user));
         return null;
     }
 

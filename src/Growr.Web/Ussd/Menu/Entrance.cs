@@ -9,10 +9,14 @@ namespace Growr.Web.Ussd.Menu;
 /// <summary>From the first screen to the main menu: registering, the PIN, and what waits for somebody.</summary>
 internal static class Entrance
 {
-    public static async Task<Step> GreetAsync(this Dialogue d)
+    public static async Task<Step> GreetAsync(this Dialogue d, Dial dial)
     {
         var greeting = await d.AskAsync(new GreetDialler(d.User));
         d.Texts = PhoneTexts.Of(greeting.User.Locale);
+        if (dial.MatchedStamp is { } stamp)
+            return await EnterAsync(new(d.User, Pin: null, stamp));
+        if (dial.MatchedCode is { } code)
+            return await d.TakeCodeAsync(code);
         var locked = greeting.Lock;
         return greeting switch
         {
@@ -26,11 +30,14 @@ internal static class Entrance
 
         Task<Step> Bye() => d.End("bye");
 
-        Step AskPin() => locked is not null ? d.Locked(locked) : d.Pin("pin", [], async pin =>
+        Step AskPin() => locked is not null ? d.Locked(locked)
+            : d.Pin("pin", [], pin => EnterAsync(new(d.User, pin)), Bye);
+
+        async Task<Step> EnterAsync(LoginByUssd login)
         {
-            d.Enter(await d.DoAsync(new LoginByUssd(d.User, pin)));
+            d.Enter(await d.DoAsync(login));
             return await d.WelcomeAsync();
-        }, Bye);
+        }
     }
 
     public static Step MainMenu(this Dialogue d) => d.IsAgent ? d.AgentMain() : d.Ask("main", [("name", d.Name)], key =>
@@ -83,13 +90,16 @@ internal static class Entrance
     public static async Task<User> UpdateMeAsync(this Dialogue d, UserTexts changes) =>
         await d.DoAsync(new UpdateUser(changes, (int)(await d.AskAsync(new GetMe())).Version));
 
-    private static Step AskCode(this Dialogue d, string id, Func<Task<Step>> back) => d.Code(id, [], async otp =>
+    private static Step AskCode(this Dialogue d, string id, Func<Task<Step>> back) =>
+        d.Code(id, [], d.TakeCodeAsync, back);
+
+    private static async Task<Step> TakeCodeAsync(this Dialogue d, string otp)
     {
         var code = await d.DoAsync(new ProveCodeByUssd(d.User, otp));
         if (code.Step == UserStep.Register)
             d.Leave(code, static (again, proven) => again.NewPin(proven));
         return d.NewPin(code);
-    }, back);
+    }
 
     private static Step RepeatPin(this Dialogue d, ProvenCode? code, string hash) => d.Ask("reg.pin2", [], async pin =>
         !await d.AskAsync(new IsSamePin(d.User, pin, hash)) ? d.NewPin(code, "reg.pin.other")

@@ -101,7 +101,9 @@ public sealed class ForeignIdTests
     private static IEnumerable<(string Kind, FieldType Field)> FieldsOf(GrowrSchema schema)
     {
         (string Kind, IObjectGraphType Root)[] roots = [("query", schema.Query), ("mutation", schema.Mutation!), ("subscription", schema.Subscription!)];
-        return roots.SelectMany(one => one.Root.Fields.Select(field => (one.Kind, field))).Where(one => SchemaCall.TakesIds(one.field));
+        // The answer to a sign-in changes with the tries that are left. SharedPhoneTests names an organization in it.
+        return roots.SelectMany(one => one.Root.Fields.Select(field => (one.Kind, field)))
+            .Where(one => SchemaCall.TakesIds(one.field) && one.field.Name != "loginByPhone");
     }
 
     private static async Task<ApiClient[]> StrangersAsync(LendingHouse house) =>

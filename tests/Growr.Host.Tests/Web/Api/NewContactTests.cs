@@ -39,9 +39,10 @@ public sealed class NewContactTests(ApiNode node)
     }
 
     [Fact]
-    public async Task A_contact_of_somebody_else_is_not_taken()
+    public async Task A_contact_of_another_member_is_not_taken()
     {
-        var (id, _) = (await IdAsync(await node.MemberAsync("BORROWER", "+254728500021")), await node.MemberAsync("BORROWER", "+254728500022", by: node.Stranger));
+        var id = await IdAsync(await node.MemberAsync("BORROWER", "+254728500021"));
+        await node.MemberAsync("BORROWER", "+254728500022");
         Assert.Equal("DUPLICATE", await node.Admin.CodeAsync(Change(id, "+254728500022", await AskedAsync(node.Admin, id, "+254728500022"))));
     }
 

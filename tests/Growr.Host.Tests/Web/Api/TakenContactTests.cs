@@ -9,7 +9,7 @@ public sealed class TakenContactTests(ApiNode node)
     private const string Fields = "{ otp sentBy user { id type status name phone organizationId isRestricted version } }";
 
     [Fact]
-    public async Task Who_has_an_account_elsewhere_is_invited_like_everybody_and_comes_in_when_it_is_gone()
+    public async Task Who_has_an_account_elsewhere_is_invited_like_everybody_and_keeps_both()
     {
         var there = await node.MemberAsync("BORROWER", "+254728300001");
         var (known, unknown) = (await InvitedAsync(node.Stranger, "t1", "+254728300001"), await InvitedAsync(node.Stranger, "t2", "+254728300002"));
@@ -21,12 +21,8 @@ public sealed class TakenContactTests(ApiNode node)
             Assert.Equal("DUPLICATE", await node.Stranger.CodeAsync(Invite("t3", phone)));
             Assert.Equal("ILLEGAL_STATE", await node.Stranger.CodeAsync($$"""mutation { resetPIN(commandId: "t4", phone: "{{phone}}") { otp } }"""));
         }
-        var (id, otp) = (known.GetProperty("user").GetProperty("id").GetString()!, known.GetProperty("otp").GetString()!);
-        Assert.Equal("OTP_INVALID", await node.Public.CodeAsync($"mutation {{ registerBorrower({With(otp)}) {ApiClient.SignedIn} }}"));
+        var here = await node.Public.SignedInAsync("registerBorrower", With(known.GetProperty("otp").GetString()!));
         Assert.True(await there.IsInAsync());
-        await there.DataAsync($$"""mutation { eraseUser(commandId: "gone", secret: "{{ApiClient.Pin}}") { userId } }""");
-        var again = (await node.Stranger.DataAsync($$"""mutation { resendInvitation(commandId: "t5", userId: "{{id}}") {{Fields}} }""")).GetProperty("resendInvitation");
-        var here = await node.Public.SignedInAsync("registerBorrower", With(again.GetProperty("otp").GetString()!));
         Assert.Equal(node.StrangeOrganization, (await here.DataAsync("{ me { organizationId } }")).GetProperty("me").GetProperty("organizationId").GetString());
     }
 

@@ -126,7 +126,7 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
     {
         var member = await house.Lender.BorrowerAsync();
         var dial = new Dial(new(house.Lender.Tenant, "dialogues", "slow"), member.Id,
-            (await house.Gate.Get<DialIns>().FindAsync(member.Phone))!.Stamp(), DialStep.Answer,
+            (await house.Gate.Get<DialIns>().FindAsync(member.Phone))[0].Stamp(), DialStep.Answer,
             "",
             null, 160, WithinMilliseconds: 60_000);
         using var dialogue = house.Portal.Node.Get<Switchboard>().Open(dial)!;
