@@ -1,0 +1,66 @@
+using System.Text;
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Lending;
+using Growr.Actors.Projects;
+using Growr.Features.Documents;
+using Growr.Node.Documents;
+using static Growr.Host.Tests.Features.Documents.DocumentSamples;
+
+namespace Growr.Host.Tests.Features.Documents;
+
+/// <summary>One hash covers the papers of many kinds of loans. If it changes, the text needs a new version.</summary>
+public sealed class FrozenAgreementTests
+{
+    /// <summary>The hash is from before agreements had languages.</summary>
+    [Fact]
+    public void Every_earlier_agreement_keeps_its_hash() =>
+        Assert.Equal("EN", HashOf(Papers(Loan(6), null, 4, 5, 6).Select(paper => paper.Hash)));
+
+    private static string HashOf(IEnumerable<string> parts) =>
+        SignableDocument.HashOf(Encoding.UTF8.GetBytes(string.Concat(parts)))[..32];
+
+    private static IEnumerable<SignableDocument> Papers(LoanView usual, params int?[] versions)
+    {
+        var (did, sum, on) = (Lender.Did(), Shillings(1_234_56), usual.AppliedOn);
+        foreach (var loan in Loans(usual))
+        {
+            foreach (var version in versions)
+                yield return LoanAgreement.Of(Organization, did, "Maji", loan with { AgreementVersion = version });
+            yield return NewPlanAgreement.Of(Organization, did, loan,
+                new(on, on, loan.Terms, sum, sum, sum, true, [new(1, on, sum, sum, sum, sum, sum, sum, sum, sum)]));
+        }
+    }
+
+    private static IEnumerable<LoanView> Loans(LoanView loan)
+    {
+        var free = new LoanTerms { Type = LoanType.Flat, InterestRate = RateE4.Zero };
+        var dear = free with { InterestRate = RateE4.Parse("18.5") };
+        LoanTerms[] terms =
+        [
+            .. PlainAgreementTests.Sentences.Select(row => row.Data.Item2).Distinct(),
+            .. Enum.GetValues<PeriodUnit>().Select(unit => free with { PeriodUnit = unit }),
+            .. Enum.GetValues<PeriodUnit>().Select(unit => dear with { PeriodUnit = unit, PeriodEvery = 3 }),
+            free with { DisbursementFeeRate = RateE4.FromPercent(2), FeeMode = FeeMode.Finance },
+            dear with { EarlySettlementRebate = EarlySettlementRebate.ProRata, ToleranceDays = 1 },
+            dear with { Type = LoanType.EqualPrincipal, PrepaymentMode = PrepaymentMode.ReduceInstalment },
+        ];
+        var off = new WorkingDays
+        {
+            DaysOff = [Weekday.Sunday],
+            Holidays = [new("Madaraka", new(2026, 6, 1), true), new("Idi", new(2026, 5, 27), false)],
+        };
+        return
+        [
+            .. terms.Select(one => loan with { Terms = one }),
+            .. ((PaymentRail[])[PaymentRail.Cash, PaymentRail.MobileMoney, PaymentRail.Bank, PaymentRail.Bitcoin])
+                .Select(rail => loan with { PayoutTo = new(rail) }),
+            loan with { PayoutTo = new(PaymentRail.Bank) { Receiver = DisbursementTarget.ThirdParty } },
+            loan with { DueDates = DueDates.Of(null, 1, off with { DueOnDayOff = DueOnDayOff.Next }) },
+            loan with
+            {
+                DueDates = DueDates.Of(null, null, off with { DueOnDayOff = DueOnDayOff.Previous })?.For(loan.Terms),
+            },
+        ];
+    }
+}
