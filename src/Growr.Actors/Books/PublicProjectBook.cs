@@ -31,7 +31,7 @@ public sealed class PublicProjectBook : IBook
         var shown = record.Only(
             "key", "status", "profileUrl", "bannerUrl", "startDate", "endDate", "amount", "currency", "loanType", "repaymentModel",
             "riskDepositRate", "loanMinDuration", "loanMaxDuration", "loanMinAmount", "loanMaxAmount", "loanTerms", "debtSharing",
-            "isInviteOnly", "criteriaVersion", "v");
+            "isInviteOnly", "isOpenToNewcomers", "criteriaVersion", "v");
         shown["name"] = Cleaned(record, "name");
         shown["description"] = Cleaned(record, "description");
         if (record["impact"] is JsonObject impact) shown["impact"] = impact.Only("sdg", "sector", "borrowersTarget", "region");

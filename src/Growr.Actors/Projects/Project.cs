@@ -107,7 +107,11 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
     private Decision<IProjectEvent> Update(UpdateProject update, ProjectOffer offer, EventMeta meta)
     {
         var updated = new ProjectUpdated(meta, Key, update.Name ?? offer.Name, update.Description ?? offer.Description,
-            update.ProfileUrl ?? offer.ProfileUrl, update.BannerUrl ?? offer.BannerUrl, update.IsPublic ?? offer.IsPublic);
+            update.ProfileUrl ?? offer.ProfileUrl, update.BannerUrl ?? offer.BannerUrl,
+            update.IsPublic ?? offer.IsPublic)
+        {
+            IsOpenToNewcomers = update.IsOpenToNewcomers ?? offer.IsOpenToNewcomers,
+        };
         var faults = ProjectValidation.TextFaults(updated.Name, updated.Description, updated.ProfileUrl, updated.BannerUrl).ToImmutableArray();
         return faults.IsEmpty ? Accept<IProjectEvent>(updated) : Invalid(faults);
     }
@@ -221,7 +225,15 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
         ProjectCreated e => WithCriteria(this with { Offer = e.Offer, CreatedBy = e.Meta.By, Loans = ProjectLoans.None(e.Offer.Amount.Currency) }),
         ProjectUpdated e => this with
         {
-            Offer = Offer! with { Name = e.Name, Description = e.Description, ProfileUrl = e.ProfileUrl, BannerUrl = e.BannerUrl, IsPublic = e.IsPublic },
+            Offer = Offer! with
+            {
+                Name = e.Name,
+                Description = e.Description,
+                ProfileUrl = e.ProfileUrl,
+                BannerUrl = e.BannerUrl,
+                IsPublic = e.IsPublic,
+                IsOpenToNewcomers = e.IsOpenToNewcomers,
+            },
         },
         ProjectParamsModified e => WithCriteria(this with { Offer = e.Params.AppliedTo(Offer!), Loans = Loans.CountedIn((e.Params.Amount ?? Offer!.Amount).Currency) }),
         FundingAdded e => this with { Sources = Sources.Add(e.Source) },

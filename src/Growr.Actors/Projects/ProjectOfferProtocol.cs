@@ -206,6 +206,10 @@ public sealed record ProjectOffer
     /// <summary>True if people outside the organization can see the project.</summary>
     public bool IsPublic { get; init; }
 
+    /// <summary>True if anybody can ask to join the organization for a loan, while the project is public.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOpenToNewcomers { get; init; }
+
     /// <summary>Address of a small picture, with https; null if there is none.</summary>
     public string? ProfileUrl { get; init; }
 

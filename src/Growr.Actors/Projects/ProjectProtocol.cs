@@ -56,6 +56,7 @@ public static class ProjectCommands
         public string? ProfileUrl { get; init; }
         public string? BannerUrl { get; init; }
         public bool? IsPublic { get; init; }
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public bool? IsOpenToNewcomers { get; init; }
         public long? ExpectedVersion { get; init; }
     }
 
@@ -128,7 +129,11 @@ public static class ProjectEvents
 
     /// <summary>All fields as they now are.</summary>
     public sealed record ProjectUpdated(EventMeta Meta, ProjectKey ProjectKey, string Name, string Description, string? ProfileUrl,
-        string? BannerUrl, bool IsPublic) : IProjectEvent;
+        string? BannerUrl, bool IsPublic) : IProjectEvent
+    {
+        [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsOpenToNewcomers { get; init; }
+    }
 
     /// <summary>Only what changed; a new criteria version holds for future applications.</summary>
     public sealed record ProjectParamsModified(EventMeta Meta, ProjectKey ProjectKey, ProjectParams Params, int CriteriaVersion) : IProjectEvent;

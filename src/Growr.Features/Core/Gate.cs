@@ -109,6 +109,8 @@ internal sealed class Gate(IServiceProvider services, GrowrNode node, AuditLog l
         CancellationToken stop)
     {
         using var span = Tracing.Begin(info.Name);
+        if (caller.Session is not null && info.Type.IsAssignableTo(typeof(IAnonymous)))
+            caller = Caller.Public with { From = caller.From, Language = caller.Language };
         var audited = info.IsCommand ? new Audited(log, info, caller, asked) : null;
         if (audited is null)
             return await AnswerAsync();

@@ -52,6 +52,9 @@ internal abstract record Command<TAnswer> : UseCase<TAnswer>;
 [Anyone]
 internal abstract record WayIn<TAnswer> : Command<TAnswer>;
 
+/// <summary>Marks a command that ignores a session, so that the sender's own office never reads of it.</summary>
+internal interface IAnonymous;
+
 /// <summary>Goes on answering, for as long as the caller listens.</summary>
 internal abstract record Subscription<TValue> : UseCase
 {

@@ -5,7 +5,7 @@ using Growr.Features.Projects;
 namespace Growr.Features.Investing;
 
 /// <summary>
-/// Whom investors can ask for an invitation to a project. Null if its organization names nobody, or if there is no
+/// Whom investors and newcomers can ask for an invitation to a project. Null if its organization names nobody, or if there is no
 /// project that you may see.
 /// </summary>
 /// <param name="ProjectKey">Key of the project.</param>

@@ -18,6 +18,9 @@ internal sealed record ProjectTexts
     /// <summary>Whether people outside the organization can see the project.</summary>
     public bool? IsPublic { get; init; }
 
+    /// <summary>Whether anybody can ask to join the organization for a loan, while the project is public.</summary>
+    public bool? IsOpenToNewcomers { get; init; }
+
     /// <summary>`version` of the project when you read it. CONFLICT if it has changed since.</summary>
     public long? ExpectedVersion { get; init; }
 }

@@ -19,6 +19,7 @@ internal sealed record UpdateProject(ProjectKey Key, ProjectTexts Changes) : Com
             ProfileUrl = Changes.ProfileUrl,
             BannerUrl = Changes.BannerUrl,
             IsPublic = Changes.IsPublic,
+            IsOpenToNewcomers = Changes.IsOpenToNewcomers,
             ExpectedVersion = Changes.ExpectedVersion,
         });
     }

@@ -12,6 +12,7 @@ internal static class PublicSchema
         [
             "key", "status", "name", "description", "profileUrl", "bannerUrl", "startDate", "endDate", "amount", "currency", "loanType", "repaymentModel",
             "riskDepositRate", "loanMinDuration", "loanMaxDuration", "loanMinAmount", "loanMaxAmount", "loanTerms", "debtSharing", "isInviteOnly",
+            "isOpenToNewcomers",
             "criteriaVersion", "eligibilityCriteria", "funding", "impact", "v",
         ],
         ["loans/l"] =

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
@@ -24,6 +25,11 @@ public sealed partial record ListedProject(ProjectKey Key, string Status, string
 
     public bool IsInviteOnly { get; init; }
 
+    public bool IsOpenToNewcomers { get; init; }
+
+    /// <summary>Null if the row's terms are incomplete, or such as no project can have.</summary>
+    public ListedLoans? Loans { get; init; }
+
     public ImmutableArray<ListedSource> Sources { get; init; } = [];
 
     /// <summary>The whole row as JSON, if it came through <see cref="Read"/>.</summary>
@@ -32,6 +38,9 @@ public sealed partial record ListedProject(ProjectKey Key, string Status, string
     public bool GivesLoans => Status == "ACTIVATED";
 
     public bool TakesCapital => GivesLoans && Sources.Any(source => source.IsOpen);
+
+    /// <summary>The open senior source with the best yield, or else a junior one.</summary>
+    public ListedSource? BestSource => Sources.Where(one => one.IsOpen).MaxBy(one => (one.Tranche, one.InterestRate));
 
     /// <summary>The row for an answer, without fields that are nested so deeply that they would break it.</summary>
     public JsonObject ToJson()
@@ -53,7 +62,7 @@ public sealed partial record ListedProject(ProjectKey Key, string Status, string
             var project = Of(row);
             return project is { Name.Length: > 0 and <= NameLengthMax } && !Markup().IsMatch(project.Name)
                 && project.Sources.Length <= ProjectValidation.FundingSourcesMax
-                ? project with { Row = row.ToJsonString() }
+                ? project.WithLoans(row) with { Row = row.ToJsonString() }
                 : null;
         }
         catch (Exception wrong) when (wrong is FormatException or InvalidOperationException)
@@ -61,6 +70,13 @@ public sealed partial record ListedProject(ProjectKey Key, string Status, string
             return null;
         }
     }
+
+    /// <summary>Adds the terms of the loans, which a search does not need.</summary>
+    public ListedProject WithLoans(JsonObject row) => this with
+    {
+        IsOpenToNewcomers = row["isOpenToNewcomers"]?.GetValueKind() == JsonValueKind.True,
+        Loans = ListedLoans.Read(row, Currency),
+    };
 
     /// <summary>Reads a row of one of our own books.</summary>
     public static ListedProject Of(JsonObject row)

@@ -14,6 +14,11 @@ internal sealed class DataKeys(AccountsStore store, AccountKeys keys, PersonKeyF
         // Who began before there was the new key may still seal with the old one.
         await store.SealFromAsync(tenant, persons.Ring.NewestOf(tenant));
         for (var last = ""; last is not null;) last = await SealAnewAsync(tenant, last);
+        await store.DoAsync(async db =>
+        {
+            foreach (var encrypt in features.All<OrganizationKeyStep>()) await encrypt(db, keys, tenant);
+            return true;
+        });
         // And who has read a row of before still opens it.
         await store.SettleAsync();
     });

@@ -2,6 +2,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
 using Growr.Features.Registers;
+using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;
@@ -9,7 +10,8 @@ namespace Growr.Features.Accounts;
 /// <summary>Takes away what nobody needs any more, at the start and then once a day: sessions that are over, and people who were invited and never came.</summary>
 /// <remarks>Members whom an organization had before stay: they may have a loan.</remarks>
 internal sealed class Retention(
-    AccountsStore store, Members members, Func<bool> isInCharge, TimeProvider clock, PeopleIndex? index = null)
+    AccountsStore store, Members members, Func<bool> isInCharge, TimeProvider clock, PeopleIndex? index = null,
+    NodeFeatures? features = null)
     : Job<WholeNode>("retention")
 {
     /// <summary>So long whoever invited somebody sees that the code has ended, and may send another one.</summary>
@@ -26,6 +28,7 @@ internal sealed class Retention(
         var told = now - SentRow.Kept;
         await store.ChangeAsync(db => db.SentMessages.Where(message => message.At <= told).ExecuteDeleteAsync());
         await store.ChangeAsync(db => db.DeliveryReports.Where(report => report.At <= told).ExecuteDeleteAsync());
+        foreach (var delete in features?.All<RetentionStep>() ?? []) await store.ChangeAsync(db => delete(db, now));
         var ended = now - InvitationKept;
         foreach (var id in await store.DoAsync(db => db.Users.Where(user => user.Status == UserStatus.Invited
             && user.Membership == null && user.InvitationExpiresAt <= ended).Select(user => user.Id).ToListAsync()))

@@ -17,7 +17,20 @@ internal static class AccountSteps
 
     /// <summary>Encrypts the rows of some users again, before the old data key is destroyed.</summary>
     public static NodeBuilder OnNewDataKey(this NodeBuilder node, DataKeyStep encrypt) => node.Add(encrypt);
+
+    /// <summary>The same for an organization's rows that belong to no user.</summary>
+    public static NodeBuilder OnNewOrganizationKey(this NodeBuilder node, OrganizationKeyStep encrypt) =>
+        node.Add(encrypt);
+
+    /// <summary>Has the daily <see cref="Retention"/> delete the rows that have reached an age.</summary>
+    public static NodeBuilder DeletedAfter<TRow>(
+        this NodeBuilder node, TimeSpan age, Func<AccountsDb, DateTimeOffset, IQueryable<TRow>> rowsBefore) =>
+        node.Add(new RetentionStep((db, now) => rowsBefore(db, now - age).ExecuteDeleteAsync()));
 }
+
+internal delegate Task OrganizationKeyStep(AccountsDb db, AccountKeys keys, TenantId tenant);
+
+internal delegate Task RetentionStep(AccountsDb db, DateTimeOffset now);
 
 internal delegate Task DepartureStep(AccountsDb db, UserRow admin);
 

@@ -1,5 +1,6 @@
 using Growr.Features.Core.Store;
 using Growr.Features.Impact;
+using Growr.Features.Newcomers;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Network.Watching;
@@ -10,6 +11,7 @@ internal sealed class WatchingFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Service<CopySpace>().Service<WatchedRows>().Service<WatchedProjects>()
         .Service<INetworkFigures, Lenders>().Service<ICopiedProofs, CopiedProofs>()
+        .Service<INetworkMarket, NetworkMarket>()
         .Service<RowIntake>().VisitStep<WatchStep>().Job<BlockedRows>()
         .Table<ReadingRow>("watched_readings", TableOwner.Nobody, table => table.HasKey(row => row.Did))
         .Table<CopiedRow>("watched_rows", TableOwner.Nobody, table => table.HasKey(row => row.Did))

@@ -1,0 +1,34 @@
+using System.Collections.Immutable;
+
+namespace Growr.Features.Newcomers;
+
+/// <summary>What this node and the nodes that it watches offer to people without an account.</summary>
+[Named("marketSummary"), Anyone, Costly]
+internal sealed record GetMarketSummary : Query<MarketSummary>
+{
+    /// <summary>For the page of one project of this node.</summary>
+    internal ProjectKey? Only { get; init; }
+
+    protected override async Task<MarketSummary> RunAsync(Call call)
+    {
+        var lenders = await call.Get<Market>().AllAsync(Only);
+        var open = lenders.SelectMany(one => one.ForBorrowers(), (lender, project) => (lender, project)).ToList();
+        return new(open.Count, lenders.Sum(one => one.ForInvestors().Count()),
+            [.. open.Select(one => one.lender.Country).Distinct().Order(StringComparer.Ordinal)])
+        {
+            Examples = [.. open.GroupBy(one => one.project.Currency)
+                .OrderByDescending(some => (some.First().lender.Own is not null, some.Count()))
+                .Select(some => some.First().project.Loans!.Example())],
+        };
+    }
+}
+
+/// <summary>The size of the marketplace.</summary>
+/// <param name="ForBorrowers">Number of projects that are open to newcomers today.</param>
+/// <param name="ForInvestors">Number of projects that take capital.</param>
+/// <param name="Countries">The countries in which newcomers can borrow, such as KE.</param>
+internal sealed record MarketSummary(int ForBorrowers, int ForInvestors, ImmutableArray<string> Countries)
+{
+    /// <summary>A loan for each currency, with which a form can begin. The usual currency comes first.</summary>
+    internal List<(Money Amount, int Months)> Examples { get; init; } = [];
+}

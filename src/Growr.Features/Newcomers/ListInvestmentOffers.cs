@@ -1,0 +1,57 @@
+using System.Text.Json.Serialization;
+
+namespace Growr.Features.Newcomers;
+
+/// <summary>
+/// Public projects that take capital, on this node and on the nodes that it watches. Lenders with a conflict are left
+/// out.
+/// </summary>
+/// <param name="OrderBy">The order; by default SCORE. Projects without that figure come last.</param>
+[Named("investmentOffers"), Anyone, Costly]
+internal sealed record ListInvestmentOffers(InvestmentOrder? OrderBy = null) : ListQuery<Page<InvestmentOffer>>
+{
+    /// <summary>For the page of one project of this node.</summary>
+    internal ProjectKey? Only { get; init; }
+
+    protected override async Task<Page<InvestmentOffer>> RunAsync(Call call)
+    {
+        var market = call.Get<Market>();
+        var offers =
+            from lender in await market.AllAsync(Only, withScores: true)
+            let months = lender.Figures.ToDictionary(one => (one.Key, one.Currency), one => one.Months)
+            from project in lender.ForInvestors()
+            select InvestmentOffer.Of(lender, project, months.GetValueOrDefault((project.Key, project.Currency), []));
+        return this.PageOf(offers, $"offers/{OrderBy ?? InvestmentOrder.Score}/",
+            one => $"{RankOf(one) ?? long.MaxValue:D19}/{one.OrganizationDid}/{one.ProjectKey}",
+            one => one.Lender.Own is { } own ? one with { Raised = market.Raised(own, one.Listed) } : one);
+    }
+
+    private long? RankOf(InvestmentOffer offer) => OrderBy switch
+    {
+        InvestmentOrder.Yield => LoanTerms.InterestRateMax.Value - offer.Yield?.Value,
+        InvestmentOrder.Term => offer.EndDate?.DayNumber,
+        InvestmentOrder.Progress => 100 - offer.LentPercent,
+        InvestmentOrder.Risk => offer.Risk?.To,
+        _ => 100 - offer.Score,
+    };
+}
+
+/// <summary>The order of projects for investors.</summary>
+[JsonConverter(typeof(CodeEnumConverter<InvestmentOrder>))]
+internal enum InvestmentOrder
+{
+    /// <summary>The lender with the highest score comes first.</summary>
+    Score,
+
+    /// <summary>The highest yield comes first.</summary>
+    Yield,
+
+    /// <summary>The project that ends soonest comes first.</summary>
+    Term,
+
+    /// <summary>The project that has lent out the largest share of its amount comes first.</summary>
+    Progress,
+
+    /// <summary>The lowest risk comes first. Of a range, the upper end counts.</summary>
+    Risk,
+}

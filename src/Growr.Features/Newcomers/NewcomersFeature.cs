@@ -1,0 +1,26 @@
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+using Growr.Node.Hosting;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Newcomers;
+
+/// <summary>The offers that people without an account compare, and their requests to join or to invest.</summary>
+internal sealed class NewcomersFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Service<Market>().Service<JoinRequests>().Exported<JoinRequestsFile>()
+        .DeletedWithAccount((db, user) => db.Set<JoinRow>().Where(row => row.UserId == user))
+        .DeletedAfter(JoinRow.Kept, (db, before) => db.Set<JoinRow>().Where(row => row.AskedAt <= before))
+        .OnNewOrganizationKey(async (db, keys, tenant) =>
+        {
+            foreach (var row in await db.Set<JoinRow>()
+                .Where(row => row.TenantId == tenant.Value && row.Person != null).ToListAsync())
+                row.Seal(keys, row.Open(keys));
+        })
+        .Table<JoinRow>("join_requests", TableOwner.Organization, table =>
+        {
+            table.HasIndex(row => new { row.TenantId, row.ContactHash }).IsUnique();
+            table.Property(row => row.DecidedBy).IsConcurrencyToken();
+        });
+}
