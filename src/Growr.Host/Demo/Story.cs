@@ -116,6 +116,7 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         Name = "Dairy goats in Nyando",
         Description = "Goats, feed and vaccines for members who sell milk to the cooperative.",
         IsPublic = true,
+        IsOpenToNewcomers = true,
         StartDate = today,
         EndDate = today.AddYears(60),
         Amount = Shillings.Of(9_000_000),

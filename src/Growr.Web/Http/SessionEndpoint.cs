@@ -24,6 +24,9 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
     private const string Cookie = "__Host-growr";
     private const string RefreshCookie = "__Secure-growr-refresh";
 
+    // Pages never get the refresh cookie. This one holds no secret, and only shows that there is one.
+    private const string HintCookie = "__Host-growr-member";
+
     // As browsers see it: the public URL may have a path, which a proxy takes away.
     private readonly string _place = new Uri(publicUrl).AbsolutePath.TrimEnd('/') + Path;
 
@@ -89,7 +92,21 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
             ? wanted[1..]
             : "";
 
+    /// <summary>Whether an open page should try to renew a session. It is true once for each renewal.</summary>
+    public static bool TakeHint(HttpContext http)
+    {
+        if (http.Request.Cookies[HintCookie] != "1") return false;
+        http.Response.Cookies.Append(HintCookie, "", Options(TimeSpan.Zero));
+        return true;
+    }
+
     public void Keep(HttpContext http, string access, string refresh)
+    {
+        KeepTokens(http, access, refresh);
+        http.Response.Cookies.Append(HintCookie, "1", Options(Logins.RefreshLifetime));
+    }
+
+    private void KeepTokens(HttpContext http, string access, string refresh)
     {
         http.Response.Cookies.Append(Cookie, access, Options(IdentitySession.TokenLifetime));
         http.Response.Cookies.Append(RefreshCookie, refresh, Options(Logins.RefreshLifetime, _place));
@@ -98,6 +115,7 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
     public void ForgetBoth(HttpContext http)
     {
         Forget(http);
+        TakeHint(http);
         http.Response.Cookies.Append(RefreshCookie, "", Options(TimeSpan.Zero, _place));
     }
 
@@ -120,7 +138,7 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
         if (http.Request.Cookies.TryGetValue(RefreshCookie, out var refresh) && await logins.RefreshAsync(refresh, Renewal) is Answer<SignedIn>.Granted { Value: var renewed })
         {
             // The other tab's answer has the new cookies for both. Who stole the old one gets nothing by following its owner.
-            if (!renewed.IsRepeat) Keep(http, renewed.Access.Reveal(), renewed.Refresh.Reveal());
+            if (!renewed.IsRepeat) KeepTokens(http, renewed.Access.Reveal(), renewed.Refresh.Reveal());
             return;
         }
         ForgetBoth(http);

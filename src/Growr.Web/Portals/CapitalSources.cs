@@ -18,6 +18,14 @@ internal static class CapitalSources
                source.FundingMaxAmount, IsOpen: true, source.LeverageFactor),
     ];
 
+    /// <summary>A project of this node in the form in which those of other nodes are shown.</summary>
+    public static ListedProject Listed(this ProjectShown project) =>
+        new(project.Key, $"{project.Status}".ToUpperInvariant(), project.Offer.Name, project.Offer.Amount.Currency)
+        {
+            Sources = [.. project.Offered()],
+            Loans = ListedLoans.Of(project.Offer),
+        };
+
     /// <summary>Junior capital has no rate, whatever its source says.</summary>
     public static string Yield(this Words words, Tranche tranche, RateE4 rate) =>
         tranche == Tranche.Senior ? words["{0} a year", rate] : words["a share of the profit"];

@@ -9,7 +9,7 @@ internal static class Places
     {
         var (T, loans) = (visit.Words, Rights.Of(visit.Caller.Role, Act.ReadLoans));
         var (isInvestor, isOperator) = (loans == Scope.FundedPseudonymously, visit.May(Act.ManageNode));
-        var isGuest = !visit.Caller.IsSignedIn && visit.Path.StartsWith("impact", StringComparison.Ordinal);
+        var isGuest = !visit.Caller.IsSignedIn && visit.Path.Split('/')[0] is "" or "borrow" or "projects" or "impact";
         (string Path, string Name, bool IsOpen)[] all =
         [
             ("my", T["Loan"], loans == Scope.Self),
@@ -39,8 +39,9 @@ internal static class Places
             ("node/keys", T["Keys"], isOperator),
             ("node/jobs", T["Jobs"], isOperator),
             ("node/settings", T["Settings"], isOperator),
+            ("borrow", T["Borrow"], isGuest),
+            ("projects", T["Invest"], isGuest),
             ("impact", T["Impact"], isGuest),
-            ("impact/how", T["How we count"], isGuest),
             ("sign-in", T["Sign in"], isGuest),
         ];
         return all.Where(place => place.IsOpen && !visit.Caller.IsLimited).Select(place => (place.Path, place.Name));

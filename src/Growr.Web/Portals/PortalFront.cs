@@ -59,7 +59,7 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
     private async Task HandleAsync(HttpContext http, PortalRoute route)
     {
         var caller = route.IsPayLink ? Caller.Public : await callers.ReadCookieAsync(http);
-        if (!caller.IsSignedIn && !route.IsOpen)
+        if (!caller.IsSignedIn && (!route.IsOpen || (route.Template == "/" && SessionEndpoint.TakeHint(http))))
         {
             browsers.SendToRenewal(http);
             return;

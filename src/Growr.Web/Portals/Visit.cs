@@ -177,6 +177,12 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             ? $"{url.TrimEnd('/')}/{path}"
             : $"{http.Request.Scheme}://{http.Request.Host}/{path}";
 
+    /// <summary>Where other programs can copy this node's books, as HOST:PORT.</summary>
+    public string PeerAddress => gate.Node.Peers is not null && gate.Node.Endpoint is { } listener
+        ? gate.Node.Settings.Find<Actors.Marketplace.NetworkSettings>()?.AddressOf(listener)
+            ?? $"{new Uri(Absolute("")).Host}:{listener.Port}"
+        : "HOST:PORT";
+
     public Task<T> AskAsync<T>(Query<T> query) => InTimeAsync(gate.AskAsync(Caller, query, Stop));
 
     /// <summary>For a page that is the same for everybody.</summary>

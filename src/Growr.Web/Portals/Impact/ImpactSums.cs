@@ -57,6 +57,24 @@ internal sealed class ImpactSums
         return sums;
     }
 
+    /// <summary>The running sums of the last twelve months, without gaps, from the first one that has any.</summary>
+    public static List<(DateOnly Month, Money Lent, Money Repaid, bool IsWhole)> Trend(List<PublishedProject> projects)
+    {
+        var last = projects.Max(one => one.Months[^1].Month);
+        return
+        [
+            .. from ahead in Enumerable.Range(-11, 12)
+               let month = last.AddMonths(ahead)
+               let sums = Of(projects, month)
+               let lent = sums.Disbursed
+               where lent is not null
+               let isCurrent = sums._newest.TrueForAll(one => one.Month == month || !one.MayOwe())
+               select (month, lent.Amount, sums.Repaid?.Amount ?? Money.Zero(lent.Amount.Currency),
+                   isCurrent && sums.Repaid is { } repaid && repaid.Loans == sums.Loans
+                       && sums._newest.TrueForAll(one => one.Disbursed is not null)),
+        ];
+    }
+
     private Money? LastLent(PublishedMonth newest) => _lent.GetValueOrDefault(newest);
 
     private DatedSum? Sum(Func<PublishedMonth, Money?> amount) =>

@@ -10,6 +10,9 @@ internal sealed record InboxItem(string Title, string Path, ActorId By, bool IsF
     /// <summary>Names somebody whom the office cannot look up.</summary>
     public string? Asker { get; init; }
 
+    /// <summary>True for the request of a newcomer, which one admin decides.</summary>
+    public bool IsFromOutside { get; init; }
+
     /// <summary>Loads what only the inbox shows.</summary>
     public required Func<Task<InboxDetails>> Details { get; init; }
 }

@@ -32,6 +32,7 @@ internal static class ProjectForm
         Name = form.Text("name"),
         Description = form["description"],
         IsPublic = form["isPublic"] == "yes",
+        IsOpenToNewcomers = form["isOpenToNewcomers"] == "yes",
     };
 
     public static ProjectOffer WithSize(this ProjectOffer offer, SentForm form) =>
