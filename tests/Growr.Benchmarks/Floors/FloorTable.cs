@@ -26,7 +26,8 @@ internal static class FloorTable
         foreach (var name in names is [] ? [.. Groups.Keys] : names)
             await TryAsync(name, async () =>
             {
-                if (name != BlockRows.Group) program ??= await Bench.PublishAsync("HEAD", stop);
+                if (name is not (BlockRows.Group or OfferRows.Group))
+                    program ??= await Bench.PublishAsync("HEAD", stop);
                 var began = Stopwatch.StartNew();
                 await using var site = new Site { IsSmall = isSmall, Kept = kept, Stop = stop };
                 await Groups[name](new Bench(site, program ?? "") { Beside = beside });
@@ -75,5 +76,6 @@ internal static class FloorTable
         ["members"] = ClusterRows.MembersAsync,
         ["silence"] = ClusterRows.SilenceAsync,
         [BlockRows.Group] = BlockRows.ByAddressesAsync,
+        [OfferRows.Group] = OfferRows.ByProjectsAsync,
     };
 }

@@ -11,7 +11,7 @@ public sealed class MoneyCommandTests
     private static readonly string[] FeaturesWithoutMoney =
     [
         "Accounts", "Backups", "Credentials", "Help", "Integrations", "Network", "Nostr", "OpenId", "Operating",
-        "Tenancy", "Timelines",
+        "Newcomers", "Tenancy", "Timelines",
     ];
 
     private static readonly string[] WithoutMoney =

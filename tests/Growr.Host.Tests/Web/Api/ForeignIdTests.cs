@@ -28,6 +28,8 @@ public sealed class ForeignIdTests
         "confirmRail", "rejectRail", "orderRefund", "raiseFee", "renewPayout", "submitSigned", "sendPayouts",
         // These are asked in CashBookTests.
         "cashEntries", "reverseCashEntry", "confirmCashEntry", "rejectCashEntry",
+        // These are asked in JoinRequestTests.
+        "askToJoin", "askToInvest", "admitApplicant", "admitInvestor", "declineApplicant",
         // Its code is the only way to it.
         "payLink",
         // These need a network, and are asked in its tests.

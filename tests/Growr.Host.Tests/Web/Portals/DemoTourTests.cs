@@ -22,7 +22,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         foreach (var name in (string?[])[null, "Grace", "Wanjiru", "Halima", "Juma", "Lakeside", "Kofi"])
         {
             await using var visitor = await AsAsync(demo.Node, name, inspector);
-            await WalkAsync(visitor, name is null ? "impact" : "");
+            await WalkAsync(visitor, "");
             // No page links to these.
             foreach (var place in name == "Juma" ? Unlinked : [])
                 Assert.Equal(200, await visitor.GoAsync(place));
@@ -32,7 +32,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         // Files and redirects, and what only the story comes to.
         string[] elsewhere =
         [
-            "/", "/books/{Key}/rows", "/contracts/{Id}", "/impact.csv", "/impact.json",
+            "/office/newcomers", "/books/{Key}/rows", "/contracts/{Id}", "/impact.csv", "/impact.json",
             "/invest/statements/{Year}/{Kind}", "/join/{Code}", "/loans/{Key}/{Kind}", "/my/sign/{Key}", "/setup",
             "/give/{Key}", "/pay/{Code}", "/office/projects/{Key}/posts", "/office/money/payouts",
             "/office/money/payouts/{Key}",
@@ -43,6 +43,25 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         Assert.DoesNotContain(
             PortalPages.All.Select(route => route.Template).Except(inspector.Pages).Except(elsewhere),
             page => page.Split('/') is not [_, "invest", "lenders" or "remote", ..]);
+    }
+
+    [Fact]
+    public async Task Guests_and_investors_read_the_deciding_facts_first_without_scripts()
+    {
+        await using var guest = await AsAsync(demo.Node, null, hasScripts: false);
+        await guest.GoAsync("");
+        await guest.FollowAsync("Borrow");
+        await guest.LeaveByAsync(guest.Page.Locator(".card:has-text('Dairy goats') .button"), "");
+        Assert.Matches(@"(?s)With all costs, that is 19\.56.*Then the cost is 17\.", await guest.TextAsync());
+        await guest.GoAsync("impact");
+        await guest.SeesAsync("Pale bars are incomplete: sums of those months are withheld, so older ones are shown.");
+
+        await using var investor = await AsAsync(demo.Node, "Lakeside", hasScripts: false);
+        await investor.SeesAsync("Lends until");
+        await investor.GoAsync("invest/portfolio");
+        Assert.Matches("(?s)has no fixed day.*Your money up to each month", await investor.TextAsync());
+        await investor.GoAsync("invest/live");
+        Assert.Contains($"--peer {demo.Node.Pages.Host}:{demo.Node.Node.Endpoint.Port}", await investor.TextAsync());
     }
 
     [Fact]

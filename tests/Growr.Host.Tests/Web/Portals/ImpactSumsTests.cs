@@ -43,6 +43,16 @@ public sealed class ImpactSumsTests
     }
 
     [Fact]
+    public void A_trend_has_every_month_and_marks_those_that_are_missing_or_withheld()
+    {
+        var first = July with { Repaid = Of(1) };
+        var withheld = first with { Month = first.Month.AddMonths(2), Disbursed = null, Repaid = null };
+        var trend = ImpactSums.Trend([Project(first, withheld, first with { Month = first.Month.AddMonths(3) })]);
+        Assert.Equal([(7, true), (8, false), (9, false), (10, true)],
+            trend.Select(one => (one.Month.Month, one.IsWhole)));
+    }
+
+    [Fact]
     public void The_largest_counts_of_strangers_can_be_added()
     {
         var large = Project(July with { Loans = int.MaxValue, Borrowers = int.MaxValue });

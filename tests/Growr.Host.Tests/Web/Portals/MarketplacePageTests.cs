@@ -51,6 +51,29 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
     }
 
     [Fact]
+    public async Task A_guest_compares_and_sorts_the_lenders_without_the_one_that_has_two_histories()
+    {
+        var inspector = new Inspector("");
+        await using var guest = await ComeAsync(inspector);
+        await guest.GoAsync("");
+        await guest.FollowAsync("Borrow");
+        Assert.Equal(["Fishing nets Cheapest", "Laying hens"], await NamesAsync());
+        await guest.GoAsync("borrow?country=KE");
+        Assert.Equal(["Laying hens"], await NamesAsync());
+        Assert.Equal(422, await guest.GoAsync("borrow?months=0"));
+        await guest.GoAsync("projects");
+        foreach (var order in (string[])["Highest yield", "Lowest risk", "Shortest term", "Most lent out"])
+        {
+            await guest.FollowAsync(order);
+            Assert.Equal(order is "Highest yield" or "Shortest term" ? "Fishing nets" : "Laying hens",
+                Assert.Single((await NamesAsync()).SkipLast(1)));
+        }
+        inspector.Report("guest ");
+
+        async Task<string[]> NamesAsync() => [.. await guest.Page.Locator(".offers h2").AllInnerTextsAsync()];
+    }
+
+    [Fact]
     public async Task The_browser_counts_the_network_again_and_finds_a_total_that_boasts()
     {
         await using var visitor = await ComeAsync(null);
@@ -86,7 +109,8 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         internal ScriptedNode Peer { get; private set; } = null!;
 
         internal ScriptedLender Late { get; } = new ScriptedLender("Lake Fishers", "UG")
-            .Offers("p", "Fishing nets").Reports("p", new(2025, 7, 1), 7).Reports("p", new(2025, 12, 1), 13, KeepBack);
+            .Offers("p", "Fishing nets", Tempt)
+            .Reports("p", new(2025, 7, 1), 7).Reports("p", new(2025, 12, 1), 13, KeepBack);
 
         public async ValueTask InitializeAsync()
         {
@@ -113,6 +137,10 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
             await House.DisposeAsync();
             await Peer.DisposeAsync();
         }
+
+        private static void Tempt(JsonNode row) =>
+            (row["loanTerms"]!["interestRate"], row["funding"]![0]!["interestRate"], row["endDate"]) =
+                ("15", "11", "2027-06-30");
 
         private static void KeepBack(JsonNode row)
         {

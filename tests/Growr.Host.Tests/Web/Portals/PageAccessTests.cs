@@ -35,7 +35,8 @@ public sealed class PageAccessTests(LendingHouse house) : IClassFixture<LendingH
     {
         var borrower = await house.MemberAsync("BORROWER", "+254762000001");
         var odd = string.Concat(
-            "after search action from until country agent project show since prefix to wish lang".Split(' ')
+            "after search action from until country agent project show since prefix to wish lang amount months sort"
+            .Split(' ')
             .Select(name => $"&{name}=%00%7B0%7D%27"));
         foreach (var person in (ApiClient[])[house.Public, house.Operator, house.Admin, house.Agent, house.Investor,
             borrower])
@@ -65,6 +66,20 @@ public sealed class PageAccessTests(LendingHouse house) : IClassFixture<LendingH
                         || one.Page.Status == 403, one.Place));
         }
         Assert.Equal("/session?to=%2Fmy%2Frecord", (await PageClient.Of(house.Public).GetAsync("my/record")).Location);
+    }
+
+    [Fact]
+    public async Task The_front_page_is_for_guests_and_a_member_whose_token_has_ended_passes_it()
+    {
+        await house.MemberAsync("BORROWER", "+254762000009");
+        var browser = PageClient.Of(house.Public);
+        (await browser.GetAsync("")).Says("Growr is a marketplace");
+        await browser.PostAsync("sign-in", "phone", "phone=+254762000009", $"pin={ApiClient.Pin}");
+        browser.Cookies.Remove("__Host-growr");
+        await browser.GetAsync((await browser.GetAsync("")).Location!);
+        Assert.Equal("/my", (await browser.GetAsync("")).Location);
+        await browser.PostAsync("sign-out", await browser.FillAsync("my", "out"));
+        (await browser.GetAsync("")).Says("Growr is a marketplace");
     }
 
     [Fact]

@@ -23,18 +23,25 @@ internal sealed class ScriptedLender(string name, string country = "KE")
     /// <summary>Writes a project's row, of about the size of a real one.</summary>
     public ScriptedLender Offers(string key, string title, Action<JsonNode>? change = null)
     {
-        var row = JsonNode.Parse($$"""
-            {"key":"{{key}}","name":"{{title}}","status":"ACTIVATED","currency":"KES","v":1,
-             "description":"Small loans for members, repaid each month from what they sell.",
-             "bannerUrl":"https://pictures.example/banner.png","impact":{"sdg":[2],"sector":"Farming"},
-             "loanMinAmount":"5000.00","loanMaxAmount":"50000.00","loanTerms":{"interestRate":"20"},
-             "funding":[{"id":"senior","status":"ACTIVE","tranche":"SENIOR","interestRate":"7",
-               "fundingMinAmount":"10000.00","fundingMaxAmount":"900000.00","terms":"{{new string('x', 1_500)}}"}]}
-            """)!;
+        var row = Row(key, title);
         change?.Invoke(row);
         Projects.Put(($"p/{key}", row.ToJsonString()));
         return this;
     }
+
+    /// <summary>A project that is open to newcomers, at 20 % on the declining balance.</summary>
+    public static JsonObject Row(string key, string title) =>
+        JsonNode.Parse($$"""
+            {"key":"{{key}}","name":"{{title}}","status":"ACTIVATED","currency":"KES","v":1,
+             "description":"Small loans for members, repaid each month from what they sell.",
+             "bannerUrl":"https://pictures.example/banner.png","impact":{"sdg":[2],"sector":"Farming"},
+             "loanMinAmount":"5000.00","loanMaxAmount":"50000.00","loanMinDuration":3,"loanMaxDuration":12,
+             "loanTerms":{"type":"DECLINING","interestRate":"20"},"isOpenToNewcomers":true,
+             "amount":"900000.00","startDate":"2020-01-01","endDate":"2099-12-31",
+             "eligibilityCriteria":{"credentials":[{"id":"who","categories":["kyc"]}]},
+             "funding":[{"id":"senior","status":"ACTIVE","tranche":"SENIOR","interestRate":"7",
+               "fundingMinAmount":"10000.00","fundingMaxAmount":"900000.00","terms":"{{new string('x', 1_500)}}"}]}
+            """)!.AsObject();
 
     /// <summary>Writes the figures of a month: each loan is of 10,000, and half is still owed.</summary>
     public ScriptedLender Reports(string key, DateOnly month, int loans, Action<JsonNode>? change = null)

@@ -73,6 +73,20 @@ internal static class OutsideScenes
         await walk.FromAsync(PageClient.Of(await fund.OperatorAsync()), "node");
         var sandbox = await house.OrganizationAsync("Trial", isSandbox: true);
         await walk.AtAsync(PageClient.Of(sandbox.Admin), "office/month");
+        await NewcomersAsync(walk, house);
+    }
+
+    private static async Task NewcomersAsync(FormWalk walk, LendingHouse house)
+    {
+        var (guest, office) = (PageClient.Of(house.Public), await NewOffice.OpenAsync(house, "Welcoming"));
+        var project = NewOffice.KeyOf(await office.ProjectAsync("open=yes", "isPublic=yes", "isOpenToNewcomers=yes"));
+        await office.DoAsync($"office/projects/{project}/capital", "source",
+            "id=Bank", "interestRate=9", "fundingMinAmount=1000", "account=0110 2233 4455");
+        foreach (var page in (string[])["", "borrow", "projects", $"borrow/{project}", $"impact/projects/{project}"])
+            await walk.AtAsync(guest, page);
+        await guest.DoAsync($"borrow/{project}", "join", "name=Amina", "phone=0733000001");
+        await guest.DoAsync($"impact/projects/{project}", "ask", "name=Lake Fund", "email=desk@lake.example");
+        await walk.AtAsync(office.Pages, "office/newcomers");
     }
 
     private static async Task PayoutsAsync(PhoneHouse house, Scene scene)

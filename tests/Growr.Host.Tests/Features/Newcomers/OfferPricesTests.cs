@@ -1,0 +1,111 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Growr.Actors.Common;
+using Growr.Actors.Marketplace.Watching;
+using Growr.Features.Newcomers;
+using Growr.Host.Tests.Features.Network.Watching;
+using static Growr.Host.Tests.Support.Lender;
+
+namespace Growr.Host.Tests.Features.Newcomers;
+
+public sealed class OfferPricesTests
+{
+    private static readonly DateOnly Today = new(2026, 1, 12);
+
+    [Fact]
+    public void A_flat_18_percent_is_dearer_than_a_declining_24_whatever_its_cash_back()
+    {
+        var offers = Priced(12,
+            Row("loanTerms.type='FLAT'", "loanTerms.interestRate='18'", "loanTerms.cashBackRate='10'"),
+            Row("loanTerms.interestRate='24'"));
+        Assert.Equal([(2_694, 26.8m), (3_600, 36.8m)], offers.Select(one =>
+            ((int)(one.TotalCost.MinorUnits / 100), Math.Round(one.YearlyRate.Value / 10_000m, 1))));
+    }
+
+    [Fact]
+    public void A_fixed_fee_counts_and_only_known_categories_are_named()
+    {
+        var offer = Assert.Single(Priced(12, Row("loanTerms.interestRate='0'", "loanTerms.disbursementFeeFixed='500'",
+            "eligibilityCriteria.credentials=[{'categories':['kyc','Send money first']}]")));
+        Assert.Equal((Kes("500"), "kyc"), (offer.TotalCost, Assert.Single(offer.Categories)));
+    }
+
+    [Theory]
+    [InlineData("isOpenToNewcomers=null")]
+    [InlineData("isOpenToNewcomers='yes'")]
+    [InlineData("currency='USD'")]
+    [InlineData("loanMaxAmount='19999'")]
+    [InlineData("loanMaxDuration=11")]
+    [InlineData("loanMaxDuration=2000000000")]
+    [InlineData("startDate='2026-01-13'")]
+    [InlineData("endDate='2026-01-11'")]
+    [InlineData("loanTerms.interestRate='-5'")]
+    [InlineData("loanTerms.periodEvery=0")]
+    [InlineData("loanTerms.currencyMultiple=0")]
+    [InlineData("loanTerms.disbursementFeeFixed='20000'")]
+    [InlineData("loanTerms.insuranceRate='9'")]
+    public void A_row_that_does_not_give_the_loan_is_left_out(string change) =>
+        Assert.Single(Priced(12, Row(change, "loanTerms.feeMode='DEDUCT'"), Row()));
+
+    [Theory]
+    [InlineData("WEEK", 1, 2, 9)]
+    [InlineData("WEEK", 2, 3, 6)]
+    [InlineData("DAY", 1, 1, 12)]
+    [InlineData("MONTH", 3, 12, 4)]
+    public void Months_become_the_instalments_of_the_project(string unit, int every, int months, int instalments) =>
+        Assert.Equal(instalments, Assert.Single(Priced(
+            months, Row($"loanTerms.periodUnit='{unit}'", $"loanTerms.periodEvery={every}"))).Quote.Duration);
+
+    [Fact]
+    public void Only_the_cheapest_fifty_are_listed_and_one_node_gets_a_limited_number_of_schedules()
+    {
+        var free = Row("loanTerms.interestRate='900'", "loanTerms.totalCostCap='0'");
+        var others = Enumerable.Range(1, OfferPrices.TermsOfNodeMax).Reverse()
+            .Select(rate => Row($"loanTerms.interestRate='{rate}'")).ToArray();
+        Assert.True(Priced(3, [free, .. others[1..]])[0].TotalCost.IsZero);
+        Assert.Equal(Priced(3, others[^50..]).Select(one => one.TotalCost),
+            Priced(3, [free, .. others]).Select(one => one.TotalCost));
+    }
+
+    [Fact]
+    public void No_nonsense_in_a_row_is_a_fault_or_a_price_below_zero()
+    {
+        var fields = typeof(LoanTerms).GetProperties()
+            .Select(one => $"loanTerms.{JsonNamingPolicy.CamelCase.ConvertName(one.Name)}")
+            .Concat(Row().Select(one => one.Key)).Append("eligibilityCriteria.credentials");
+        var values = "null true [] {} [null] [{}] [[1]] '' 'x' '0.01' '-1' '99.99' '100' '1000' '92233720368547758.07' "
+            + "'9999-12-31' 'DAY' 0 2 -1 366 1.5 1e99 2147483647 9223372036854775807 {'lateFee':[]}";
+        var priced = 0;
+        foreach (var type in Enum.GetNames<LoanType>().Select(JsonNamingPolicy.SnakeCaseUpper.ConvertName))
+            foreach (var change in fields.SelectMany(_ => values.Split(' '), (field, value) => $"{field}={value}"))
+            {
+                var lender = LenderOf([Row($"loanTerms.type='{type}'", "loanMaxDuration=4", change)]);
+                foreach (var loans in lender.Projects.Select(one => one.Loans).OfType<ListedLoans>())
+                {
+                    var (amount, months) = loans.Example();
+                    Assert.False(OfferPrices.YearlyRate(loans, Today) < RateE4.Zero, change);
+                    var offers = OfferPrices.Cheapest([lender], amount, months, CancellationToken.None);
+                    Assert.DoesNotContain(offers, one => one.TotalCost.IsNegative);
+                    priced += offers.Length;
+                }
+            }
+        Assert.True(priced > 100);
+    }
+
+    private static List<LoanOffer> Priced(int months, params JsonObject[] rows) =>
+        [.. OfferPrices.Cheapest([LenderOf(rows)], Kes("20000"), months, CancellationToken.None)];
+
+    private static MarketLender LenderOf(JsonObject[] rows) =>
+        new("Hill", "KE", Today, [.. rows.Select(ListedProject.Read).OfType<ListedProject>()], []) { NodeDid = "n" };
+
+    private static JsonObject Row(params string[] changes)
+    {
+        var row = ScriptedLender.Row("p", "Hens");
+        foreach (var change in changes.Select(one => one.Replace('\'', '"').Split('=')))
+        {
+            var path = change[0].Split('.');
+            (path is [var owner, _] ? row[owner]! : row)[path[^1]] = JsonNode.Parse(change[1]);
+        }
+        return row;
+    }
+}
