@@ -136,6 +136,7 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
   await admin.page.goto(`${address}/office/month?month=2027-01`)
   save('month-end', await admin.top(860))
   await sendFiles(admin)
+  await lookAround(address)
 
   const investor = await signIn(address, /Lakeside/)
   await investor.press('Portfolio')
@@ -143,6 +144,17 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
   await investor.press('Discover')
   save('discover', await investor.top(540))
 })
+
+async function lookAround (address) {
+  const guest = await Visitor.at(address, PHONE)
+  await guest.page.locator('.notice').evaluate(aboutTheDemo => aboutTheDemo.remove())
+  const front = await guest.top(760)
+  await guest.press('Invest')
+  const projects = await guest.top(760)
+  await guest.press('Borrow')
+  await saveRow('front', front, await guest.top(760), projects)
+  save('borrow', await guest.top(640, 1120))
+}
 
 async function sendFiles (admin) {
   await admin.press('People', 'Import')
