@@ -157,7 +157,7 @@ public sealed class JoinRequestTests(LendingHouse house) : IClassFixture<Lending
         async Task<string> FundAsync(string amount) => LendingHouse.TextOf(await Admin.DataAsync(Change("fund", $$"""
             projectKey: "{{_key}}", funding: { sourceId: "own", proof: "SLIP-{{amount}}", valueDate: "2026-01-12",
               amount: { amount: "{{amount}}", currency: "KES" } }
-            """, "key")), "fund", "key");
+            """, "row { key }")), "fund", "row", "key");
     }
 
     private async Task OpenAsync(string name)

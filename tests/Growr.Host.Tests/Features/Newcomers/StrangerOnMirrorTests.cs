@@ -19,7 +19,7 @@ public sealed class StrangerOnMirrorTests
     {
         await using var inbox = await TextInbox.OpenAsync();
         await using var house = new LendingHouse { Inbox = inbox, Changed = usual => usual.In(TestNetwork.Usual) };
-        var office = await NewOffice.OpenAsync(house, "Hill Farmers");
+        var office = await NewOffice.OpenAsync(house, "Hillside");
         var key = NewOffice.KeyOf(await office.ProjectAsync("open=yes", "isPublic=yes", "isOpenToNewcomers=yes"));
         await using var mirror = await new TestNode(house.Clock)
             .StartAsync(TestNetwork.Trusting(house.Node) with { IsMirror = true });
@@ -31,7 +31,7 @@ public sealed class StrangerOnMirrorTests
 
         await mirror.Gate.Get<KnownNodes>().ChangeAsync(house.Node.Did(), row => row.Domain = "hill.example");
         var list = await there.GetAsync("borrow?amount=20,000&months=12");
-        Assert.All(["Hill Farmers", "12.68 %"], list.Says);
+        Assert.All(["Hillside", "12.68 %"], list.Says);
         var page = Regex.Match(list.Html, "https://hill.example/([^\"]+)").Groups[1].Value.Replace("&amp;", "&");
         var asked = await here.DoAsync(page, "join", "name=Amina Said", $"phone={Phone}");
         Assert.All(["The lender has your request.", "KES 20,000.00", "12.68 % a year"], asked.Says);
