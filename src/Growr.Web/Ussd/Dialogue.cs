@@ -3,6 +3,7 @@ using Akka.Actor;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Network.Partners;
 using Growr.Features.Rails.Paying;
 using Growr.Features.Registers;
 using Growr.Features.Texts;
@@ -164,6 +165,10 @@ internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial f
         catch (RefusedError refused) when (refused.Refusal.Code == Codes.PinLocked)
         {
             return this.Locked(refused.Refusal);
+        }
+        catch (RefusedError refused) when (refused.Refusal.Reasons is [Keepers.Away])
+        {
+            return End("keeper.away");
         }
         // A lock says for how long; a node that is busy does not.
         catch (RefusedError refused) when (!refused.Refusal.Retryable || Questions.CountIn(refused.Refusal) is not null)

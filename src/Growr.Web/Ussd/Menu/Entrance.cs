@@ -46,7 +46,7 @@ internal static class Entrance
             "1" => d.MyLoanAsync(),
             "2" => d.PayAsync(),
             "3" => d.OffersAsync(),
-            "4" => d.Record(),
+            "4" => d.RecordAsync(),
             "5" => d.ProfileAsync(),
             "6" => d.Help(),
             "0" => d.End("bye"),

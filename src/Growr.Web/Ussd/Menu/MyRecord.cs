@@ -16,8 +16,6 @@ internal static class MyRecord
         return d.Record(hasPartners).Offering(5, hasPartners).Offering(6, hasPartners);
     }
 
-    public static Task<Step> Record(this Dialogue d) => d.RecordAsync();
-
     private static Step Record(this Dialogue d, bool hasPartners) => d.Ask("rec", [], choice => choice switch
     {
         "1" => d.CredentialsAsync(),
