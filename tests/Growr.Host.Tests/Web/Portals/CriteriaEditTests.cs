@@ -37,6 +37,15 @@ public sealed class CriteriaEditTests
         criteria => Assert.Equal(criteria, After(criteria)));
 
     [Fact]
+    public void A_tick_asks_partners_for_debts_until_it_is_taken_away()
+    {
+        var asking = After(Written, ("debtsElsewhere", "yes"));
+
+        Assert.True(Presenting.CriteriaOf(After(asking)).DebtsElsewhere);
+        Assert.False(Presenting.CriteriaOf(After(asking, ("debtsElsewhere", null))).DebtsElsewhere);
+    }
+
+    [Fact]
     public void A_changed_number_keeps_all_other_rules_with_their_texts()
     {
         var (before, after) = (JsonNode.Parse(Written)!, JsonNode.Parse(After(Written, ("minAge", "25")))!);

@@ -1,5 +1,8 @@
 using Growr.Actors.Common;
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Marketplace.Partners;
 using Growr.Actors.Swarm;
+using Growr.Features.Network;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
@@ -21,6 +24,7 @@ public sealed class ClusterGuestTests(PostgresServer server)
         await using var peer = await LonePeer.StartAsync();
         var guest = await OfAsync(house, peer.Peers);
         Assert.False(house.Node.Serves(new(house.Organization)));
+        await AskAsPartnerAsync(house, guest);
         await guest.AskAsync(house.Project, "ask");
         Assert.Equal(Codes.Duplicate, await CodeAsync(() => guest.AskAsync(house.Project)));
         await guest.FundedAsync(house.Project);
@@ -44,5 +48,15 @@ public sealed class ClusterGuestTests(PostgresServer server)
 
         NodeSettings Home(string name) =>
             cluster.Settings(name, MemberRoles.Tenants).In(TestNetwork.Usual) with { Clock = house.Clock };
+    }
+
+    private static async Task AskAsPartnerAsync(LendingHouse house, TestGuest guest)
+    {
+        var other = house.Node.Identities.KeyOf(house.Node.Organizations.Single(one => one.Name == "Nakuru").Id);
+        await house.Admin.DataAsync(Mutation("setPartner", $"organizationDid: \"{other.Did()}\""));
+        var consent = DebtConsent.Sign(other.Did(), "n", house.Node.Now, guest.Key);
+        var call = new PartnerCall(other.Did(), guest.Organization, "debts", new(Consent: consent.Text), guest.Peer);
+        var answer = await guest.Line.CallAsync<SignedDebts>("debts", new { Call = call.Sign(other) }, null, Stop);
+        Assert.NotNull(DebtStatement.Read(answer.Debts, guest.Organization, other.Did(), consent));
     }
 }
