@@ -57,7 +57,7 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         await using var guest = await ComeAsync(inspector);
         await guest.GoAsync("");
         await guest.FollowAsync("Borrow");
-        Assert.Equal(["Fishing nets Cheapest", "Laying hens"], await NamesAsync());
+        Assert.Equal(["Fishing nets", "Laying hens"], await NamesAsync());
         await guest.GoAsync("borrow?country=KE");
         Assert.Equal(["Laying hens"], await NamesAsync());
         Assert.Equal(422, await guest.GoAsync("borrow?months=0"));
@@ -66,11 +66,14 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         {
             await guest.FollowAsync(order);
             Assert.Equal(order is "Highest yield" or "Shortest term" ? "Fishing nets" : "Laying hens",
-                Assert.Single((await NamesAsync()).SkipLast(1)));
+                (await NamesAsync())[0]);
         }
+        Assert.Equal(["Laying hens", "Fishing nets", "Dairy goats"], await NamesAsync());
+        await guest.SeesAsync("Score {0} of {1} possible so far", 6, 7);
         inspector.Report("guest ");
 
-        async Task<string[]> NamesAsync() => [.. await guest.Page.Locator(".offers h2").AllInnerTextsAsync()];
+        async Task<string[]> NamesAsync() =>
+            [.. await guest.Page.Locator(".offers :is(h2, h2 span)[translate]").AllInnerTextsAsync()];
     }
 
     [Fact]
