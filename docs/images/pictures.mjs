@@ -142,7 +142,7 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
   await investor.press('Portfolio')
   save('portfolio', await investor.top(610))
   await investor.press('Discover')
-  save('discover', await investor.top(540))
+  save('discover', await investor.top(760))
 })
 
 async function lookAround (address) {
