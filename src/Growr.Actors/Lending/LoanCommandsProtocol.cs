@@ -13,7 +13,10 @@ public static class LoanCommands
     /// <c>reasons</c>; then no loan exists, and a new application needs a new key.</summary>
     public sealed record Apply(EntityId EntityId, CommandId CommandId, ActorId By, LoanApplication Application) : ILoanCommand
     {
-        IEntityCommand IEntityCommand.AsMeant => this with { Application = Application with { On = default, DueDates = Application.DueDates?.Chosen() } };
+        IEntityCommand IEntityCommand.AsMeant => this with
+        {
+            Application = Application with { On = default, DueDates = Application.DueDates?.Chosen(), Language = null },
+        };
     }
 
     /// <summary>

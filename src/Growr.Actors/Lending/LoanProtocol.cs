@@ -258,6 +258,10 @@ public sealed record LoanApplication(string LoanRef, ProjectKey ProjectKey, Mone
     /// <summary>The number the loan had before the organization imported it; null for loans that began here.</summary>
     [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Reference { get; init; }
+
+    /// <summary>The language of the papers that the borrower signs; null for English.</summary>
+    [Since(Releases.Fourth)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Language { get; init; }
 }
 
 /// <summary>What was owed on a running loan when the organization imported it.</summary>

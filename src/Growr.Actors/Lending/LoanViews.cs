@@ -63,6 +63,7 @@ public static class LoanViews
             ResultId = application.Verification.ResultId,
             ApprovedBy = loan.Status == LoanStatus.Draft ? null : loan.ApprovedBy,
             AgreementVersion = loan.AgreementVersion,
+            AgreementLanguage = application.Language,
             Signature = loan.Signature,
             Disbursement = loan.Disbursement,
             PayoutUnderWay = loan.PayoutUnderWay,

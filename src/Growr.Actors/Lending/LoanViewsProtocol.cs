@@ -183,6 +183,10 @@ public sealed record LoanView : IWire
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? AgreementVersion { get; init; }
 
+    /// <summary>Language of the agreement and of new plans, such as fr; null for English.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? AgreementLanguage { get; init; }
+
     /// <summary>The borrower's signature; null before it.</summary>
     public LoanSignature? Signature { get; init; }
 

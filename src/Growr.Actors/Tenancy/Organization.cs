@@ -94,6 +94,16 @@ public sealed record Organization
     [Since(Releases.Second)]
     public string? HelpContact { get; init; }
 
+    /// <summary>The highest effective yearly rate of a new loan; null for no cap.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Fourth)]
+    public RateE4? YearlyRateMax { get; init; }
+
+    /// <summary>The languages in which borrowers get their agreements; null for English only.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Fourth)]
+    public ImmutableArray<string>? AgreementLanguages { get; init; }
+
     /// <summary>Until when whoever runs the node may look at its people, to help them; null for never.</summary>
     public DateTimeOffset? SupportUntil { get; init; }
 

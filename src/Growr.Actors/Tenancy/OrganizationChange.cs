@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
@@ -29,6 +30,12 @@ public abstract record OrganizationChange
 
         /// <summary>Empty to remove it.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? HelpContact { get; init; }
+
+        /// <summary>Zero to remove it.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public RateE4? YearlyRateMax { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<string>? AgreementLanguages { get; init; }
 
         /// <summary>A stricter policy counts at once, and a weaker one waits for a second person.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public PolicyRequest? Policy { get; init; }

@@ -76,6 +76,9 @@ public static class OrganizationRules
             Country = update.Country ?? before.Country, TimeZone = update.TimeZone ?? before.TimeZone, Locale = update.Locale ?? before.Locale, ProfileForm = update.ProfileForm ?? before.ProfileForm,
             WorkingDays = update.WorkingDays ?? before.WorkingDays,
             HelpContact = update.HelpContact is "" ? null : update.HelpContact ?? before.HelpContact,
+            YearlyRateMax = update.YearlyRateMax == RateE4.Zero ? null : update.YearlyRateMax ?? before.YearlyRateMax,
+            AgreementLanguages =
+                update.AgreementLanguages is [] ? null : update.AgreementLanguages ?? before.AgreementLanguages,
         },
         OrganizationChange.ConfirmPolicy confirm => before.Confirmed(confirm, now),
         OrganizationChange.RejectRequest reject => before.With(before.Request(reject.Id)!.AdminId, null),

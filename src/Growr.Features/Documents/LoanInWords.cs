@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using Growr.Actors.Lending;
 
 namespace Growr.Features.Documents;
@@ -9,13 +8,16 @@ namespace Growr.Features.Documents;
 internal sealed class LoanInWords
 {
     private readonly LoanContract _contract;
+    private readonly AgreementLanguage _language;
     private readonly RepaymentSchedule _plan;
     private readonly List<PlannedPayment> _payments = [];
 
     /// <param name="contract">What was agreed.</param>
     /// <param name="on">The day of the payout that the plan is for.</param>
-    public LoanInWords(LoanContract contract, DateOnly on)
+    /// <param name="language">Null for English.</param>
+    public LoanInWords(LoanContract contract, DateOnly on, AgreementLanguage? language = null)
     {
+        _language = language ?? AgreementLanguage.English;
         (_contract, _plan) = (contract, RepaymentSchedule.Of(contract, on));
         var (account, deposited) = (LoanAccount.Open(contract, on), None);
         foreach (var row in _plan.Rows)
@@ -39,51 +41,56 @@ internal sealed class LoanInWords
     /// <summary>The figures to look at first, each with its name.</summary>
     public IEnumerable<(string Name, string Value)> Facts()
     {
-        yield return ("You get", Fee.IsPositive && Terms.FeeMode == FeeMode.Deduct
-            ? $"{Text(_contract.Payout)}: the loan of {Text(_contract.Amount)} less a fee of {Text(Fee)}"
+        yield return (Say("You get"), Fee.IsPositive && Terms.FeeMode == FeeMode.Deduct
+            ? Say($"{Text(_contract.Payout)}: the loan of {Text(_contract.Amount)} less a fee of {Text(Fee)}")
             : Text(_contract.Payout));
-        yield return ("You pay back", Text(_plan.Total));
-        yield return ("It costs you", CostInParts());
+        yield return (Say("You pay back"), Text(_plan.Total));
+        yield return (Say("It costs you"), CostInParts());
         var cost = CostDisclosure.Of(_plan, deposit: Deposit);
         if (Cost.IsPositive && (cost.EffectiveYearlyRate ?? cost.EffectiveYearlyRateByDate) is { } rate)
-            yield return ("Yearly cost", $"{Percent(rate)} % a year, all costs included. Use this number to compare "
-                + "loans.");
-        yield return ("Your payments", Rhythm());
+            yield return (Say("Yearly cost"), Say($"{_language.Rounded(rate)} % a year, all costs included. Use this "
+                + $"number to compare loans."));
+        yield return (Say("Your payments"), Rhythm());
         if (Deposit.IsPositive)
-            yield return ("Deposit", $"{Text(Deposit)}, which you pay in parts with your payments. If other borrowers "
-                + "of this project do not pay back, it can be used for their loans. You get the rest back when the "
-                + "project ends.");
+            yield return (Say("Deposit"), Say($"{Text(Deposit)}, which you pay in parts with your payments. If other "
+                + $"borrowers of this project do not pay back, it can be used for their loans. You get the rest back "
+                + $"when the project ends."));
         var back = _contract.CashBackFor(_plan.Total);
         if (back.IsPositive)
-            yield return ("You can get back", $"{Text(back)} after the last payment, if you make every payment on "
-                + "time" + (_contract.HasEarlierCashBack ? "" : ". You never get back more than the loan has cost you. "
-                    + "If one of your payments is reversed afterwards, you owe this money again."));
+            yield return (Say("You can get back"), Say($"{Text(back)} after the last payment, if you make every "
+                + $"payment on time") + (_contract.HasEarlierCashBack ? ""
+                : Say(". You never get back more than the loan has cost you. If one of your payments is reversed "
+                    + "afterwards, you owe this money again.")));
     }
 
     /// <summary>How interest and the fee are counted, and what is special about the first and last payments.</summary>
     public IEnumerable<string> Interest()
     {
-        if (InterestBasis(Terms) is { } basis) yield return basis;
-        if (Fee.IsPositive && Terms.FeeMode == FeeMode.Add) yield return "You pay the fee with your first payment.";
+        if (InterestBasis(Terms, _language) is { } basis) yield return basis;
+        if (Fee.IsPositive && Terms.FeeMode == FeeMode.Add) yield return Say("You pay the fee with your first "
+            + "payment.");
         if (Fee.IsPositive && Terms.FeeMode == FeeMode.Finance)
-            yield return $"The fee is added to the loan{(HasInterest ? ", and you pay interest on it, too" : "")}.";
+            yield return HasInterest
+                ? Say("The fee is added to the loan, and you pay interest on it, too.")
+                : Say("The fee is added to the loan.");
         if (FreeOfInterest() is { } free) yield return free;
         if (Sum(row => row.CapitalisedInterest) is { IsPositive: true } added)
-            yield return $"At first you pay no interest. {Text(added)} of interest is added to the loan, and you pay "
-                + "interest on it, too.";
+            yield return Say($"At first you pay no interest. {Text(added)} of interest is added to the loan, and you "
+                + $"pay interest on it, too.");
         if (Sum(row => row.DeferredInterest).IsPositive)
-            yield return "At first you pay no interest. You pay it later, as the table shows.";
+            yield return Say("At first you pay no interest. You pay it later, as the table shows.");
         if (_payments.Count == 1) yield break;
         var (last, before) = (_payments[^1], _payments[^2]);
         if (last.Row.Principal.MinorUnits > 2 * before.Row.Principal.MinorUnits)
-            yield return $"Take care: the last payment is much larger than the others. It is {Text(last.Total)} "
-                + $"on {Day(last.Row.PayBy)}.";
+            yield return Say($"Take care: the last payment is much larger than the others. It is {Text(last.Total)} on "
+                + $"{Day(last.Row.PayBy)}.");
         else if (_payments.Find(one => one.Row.Principal.IsPositive) is { } first && first != _payments[0])
-            yield return $"You start to pay back the loan itself on {Day(first.Row.PayBy)}.";
+            yield return Say($"You start to pay back the loan itself on {Day(first.Row.PayBy)}.");
     }
 
     public IReadOnlyList<string> TableHead =>
-        Cells("Pay by", "You pay", "Loan", "Interest", "Fee", "Deposit", "Left to pay");
+        Cells(Say("Pay by"), Say("You pay"), Say("Loan"), Say("Interest"), Say("Fee"), Say("Deposit"),
+            Say("Left to pay"));
 
     /// <summary>Every payment, and their sum.</summary>
     public IReadOnlyList<IReadOnlyList<string>> TableRows()
@@ -92,20 +99,21 @@ internal sealed class LoanInWords
         foreach (var one in _payments)
         {
             left -= one.Total;
-            rows.Add(Cells(Day(one.Row.PayBy, "d MMM yyyy"), Number(one.Total),
+            rows.Add(Cells(_language.Day(one.Row.PayBy, "d MMM yyyy"), Number(one.Total),
                 Part(one.Row.Principal), Part(one.Row.Interest), Part(one.Row.Fee), Part(one.Deposit), Number(left)));
         }
-        rows.Add(Cells("Total", Number(_plan.Total + Deposit), Number(_plan.Principal), Number(_plan.Interest),
+        rows.Add(Cells(Say("Total"), Number(_plan.Total + Deposit), Number(_plan.Principal), Number(_plan.Interest),
             Number(_plan.Fees), Number(Deposit), ""));
         return rows;
     }
 
     /// <summary>What becomes of the dates if the money is paid out on another day than planned.</summary>
     public string OtherPayoutDay => (_contract.DueDates is { FirstOn: not null } or { DayOfMonth: not null }
-        ? "You chose the payment days. If you get the money too late for the first one, all of them move to later "
-            + "dates."
-        : "If you get the money on another day, the payment days move with it.")
-        + (HasInterest ? " The interest can then change a little." : "") + " Ask us for the new table.";
+        ? Say("You chose the payment days. If you get the money too late for the first one, all of them move to later "
+            + "dates.")
+        : Say("If you get the money on another day, the payment days move with it."))
+        + (HasInterest ? Say(" The interest can then change a little.") : "")
+        + Say(" Ask us for the new table.");
 
     /// <summary>What happens on days off; null where they make no difference.</summary>
     public string? DaysOff
@@ -113,108 +121,120 @@ internal sealed class LoanInWords
         get
         {
             if (_contract.DueDates?.WorkingDays is not { } working) return null;
-            var off = working.DaysOff.Select(day => $"every {day}").Concat(working.Holidays.OrderBy(one => one.On)
-                .Select(one => $"{Day(one.On, one.IsYearly ? "d MMMM" : "d MMMM yyyy")} ({one.Name})"));
-            return "If a payment day is a day off, you pay on the "
-                + (working.DueOnDayOff == DueOnDayOff.Next ? "next working day" : "last working day before it")
+            var off = working.DaysOff.Select(day => Say($"every {_language.Name(day)}"))
+                .Concat(working.Holidays.OrderBy(one => one.On).Select(one =>
+                    _language.Day(one.On, one.IsYearly ? "d MMMM" : "d MMMM yyyy") + $" ({one.Name})"));
+            return Say("If a payment day is a day off, you pay on the ")
+                + (working.DueOnDayOff == DueOnDayOff.Next
+                    ? Say("next working day")
+                    : Say("last working day before it"))
                 + (_contract.DueDates.MovesPeriods
-                    ? ". If that day already has a payment, you pay on the next free working day"
+                    ? Say(". If that day already has a payment, you pay on the next free working day")
                     : "")
-                + $". It costs the same. Days off are: {string.Join(", ", off)}.";
+                + Say($". It costs the same. Days off are: {string.Join(", ", off)}.");
         }
     }
 
     public IEnumerable<string> Late()
     {
-        yield return "If you cannot pay on time, tell us before the payment day. We can agree on a new plan with you.";
+        yield return Say("If you cannot pay on time, tell us before the payment day. We can agree on a new plan with "
+            + "you.");
         if (Terms.ToleranceDays > 0)
-            yield return $"A payment that comes up to {Days(Terms.ToleranceDays)} later still counts as on time.";
-        foreach (var line in LateCosts(_contract, Terms.Penalty)) yield return line;
+            yield return Say($"A payment that comes up to {Days(Terms.ToleranceDays, _language)} later still counts as "
+                + $"on time.");
+        foreach (var line in LateCosts(_contract, Terms.Penalty, _language)) yield return line;
         if (HasInterest && (Terms.GraceMode != GraceMode.Capitalise || !_contract.HasEarlierRules))
-            yield return $"Interest and late charges together are never more than {Text(_contract.CostMax)}, also "
-                + "with a new plan.";
-        yield return $"If a payment is more than {Days(Terms.DefaultAfterDays)} late, your loan is in default. Your "
-            + "credit history shows that, and you cannot get another loan from us until you have paid what is late.";
+            yield return Say($"Interest and late charges together are never more than {Text(_contract.CostMax)}, also "
+                + $"with a new plan.");
+        yield return Say($"If a payment is more than {Days(Terms.DefaultAfterDays, _language)} late, your loan is in "
+            + $"default. Your credit history shows that, and you cannot get another loan from us until you have paid "
+            + $"what is late.");
     }
 
     /// <summary>What being late costs under some terms, within the limits of a contract.</summary>
-    public static IEnumerable<string> LateCosts(LoanContract contract, PenaltyTerms late)
+    public static IEnumerable<string> LateCosts(LoanContract contract, PenaltyTerms late, AgreementLanguage language)
     {
         var mayCost = contract.PenaltyMax.IsPositive;
         var hasFee = mayCost && late.LateFee is { IsPositive: true };
         var hasExtra = mayCost && !late.InterestRate.IsZero;
         if (hasFee)
-            yield return $"If you have not paid {After(contract.Terms.ToleranceDays + late.AfterDays)}, you pay a late "
-                + $"fee of {Text(late.LateFee!.Value)}, once for each late payment.";
+            yield return language.Say($"If you have not paid "
+                + $"{After(contract.Terms.ToleranceDays + late.AfterDays, language)}, you pay a late fee of "
+                + $"{language.Text(late.LateFee!.Value)}, once for each late payment.");
         if (hasExtra)
-            yield return $"While you are late, you pay extra interest of {late.InterestRate} % a year on the part of "
-                + "the loan that was due.";
+            yield return language.Say($"While you are late, you pay extra interest of "
+                + $"{language.Rate(late.InterestRate)} % a year on the part of the loan that was due.");
         yield return hasFee || hasExtra
-            ? $"All late charges together are never more than {Text(contract.PenaltyMax)}."
-            : "Being late does not cost extra.";
+            ? language.Say($"All late charges together are never more than {language.Text(contract.PenaltyMax)}.")
+            : language.Say("Being late does not cost extra.");
     }
 
     /// <summary>What the interest is counted on; null without interest.</summary>
-    public static string? InterestBasis(LoanTerms terms) => terms.InterestRate.IsZero
+    public static string? InterestBasis(LoanTerms terms, AgreementLanguage language) => terms.InterestRate.IsZero
         ? null
-        : $"The interest is {terms.InterestRate} % a year on " + (IsFlatPlan(terms)
-            ? "the whole loan until the last payment, also on what you have paid back by then."
-            : "the part of the loan that you have not paid back yet.");
+        : language.Say($"The interest is {language.Rate(terms.InterestRate)} % a year on ") + (IsFlatPlan(terms)
+            ? language.Say("the whole loan until the last payment, also on what you have paid back by then.")
+            : language.Say("the part of the loan that you have not paid back yet."));
 
     /// <summary>What paying early saves; null without interest.</summary>
-    public static string? Saving(LoanTerms terms) => terms switch
+    public static string? Saving(LoanTerms terms, AgreementLanguage language) => terms switch
     {
         { InterestRate.IsZero: true } => null,
-        _ when !IsFlatPlan(terms) => "You then pay less interest: it is counted only while you have the money.",
+        _ when !IsFlatPlan(terms) => language.Say("You then pay less interest: it is counted only while you have the "
+            + "money."),
         { EarlySettlementRebate: EarlySettlementRebate.None } =>
-            "The interest stays the same, even if you pay everything early.",
+            language.Say("The interest stays the same, even if you pay everything early."),
         { EarlySettlementRebate: EarlySettlementRebate.ProRata } =>
-            "If you pay everything early, you save the interest of the periods that have not begun.",
+            language.Say("If you pay everything early, you save the interest of the periods that have not begun."),
         { EarlySettlementRebate: EarlySettlementRebate.Actuarial } =>
-            "If you pay everything early, you save part of the interest: the earlier, the more.",
+            language.Say("If you pay everything early, you save part of the interest: the earlier, the more."),
         _ => throw new UnreachableException(terms.EarlySettlementRebate.ToString()),
     };
 
     public IEnumerable<string> Early()
     {
-        yield return "You can pay early at any time, everything or a part, without a fee. Ask us how much you need to "
-            + "pay on that day.";
-        if (Saving(Terms) is { } saving) yield return saving;
+        yield return Say("You can pay early at any time, everything or a part, without a fee. Ask us how much you need "
+            + "to pay on that day.");
+        if (Saving(Terms, _language) is { } saving) yield return saving;
         if (_payments.Count == 1) yield break;
         yield return (IsFlatPlan(Terms) ? PrepaymentMode.NextInstalment : Terms.PrepaymentMode) switch
         {
-            PrepaymentMode.NextInstalment => "If you pay a part early, it counts for your next payments.",
-            PrepaymentMode.ReduceTerm => "If you pay a part early, your payments stay the same and end sooner.",
-            PrepaymentMode.ReduceInstalment => "If you pay a part early, your later payments become smaller.",
+            PrepaymentMode.NextInstalment => Say("If you pay a part early, it counts for your next payments."),
+            PrepaymentMode.ReduceTerm => Say("If you pay a part early, your payments stay the same and end sooner."),
+            PrepaymentMode.ReduceInstalment => Say("If you pay a part early, your later payments become smaller."),
             _ => throw new UnreachableException(Terms.PrepaymentMode.ToString()),
         };
     }
 
-    public static string Day(DateOnly day, string format = "d MMMM yyyy") =>
-        day.ToString(format, CultureInfo.InvariantCulture);
-
-    public static string Text(Money amount) => $"{Number(amount)} {amount.Currency.Code}";
-
     private string CostInParts()
     {
-        if (!Cost.IsPositive) return "Nothing: you pay back what you got";
-        if (!Fee.IsPositive) return $"{Text(Cost)} of interest";
-        return Cost == Fee ? $"{Text(Cost)}, the fee"
-            : $"{Text(Cost)}: {Text(Cost - Fee)} of interest and a fee of {Text(Fee)}";
+        if (!Cost.IsPositive) return Say("Nothing: you pay back what you got");
+        if (!Fee.IsPositive) return Say($"{Text(Cost)} of interest");
+        return Cost == Fee ? Say($"{Text(Cost)}, the fee")
+            : Say($"{Text(Cost)}: {Text(Cost - Fee)} of interest and a fee of {Text(Fee)}");
     }
 
     /// <summary>How many payments, from when to when, how often, and how much.</summary>
     private string Rhythm()
     {
         var last = _payments[^1];
-        if (_payments.Count == 1) return $"One payment of {Text(last.Total)} on {Day(last.Row.PayBy)}";
+        if (_payments.Count == 1) return Say($"One payment of {Text(last.Total)} on {Day(last.Row.PayBy)}");
         var amounts = _payments.SkipLast(1).Select(one => one.Total).Distinct().ToList();
         var much = amounts.Count > 1
-            ? $"each between {Text(_payments.Min(one => one.Total))} and {Text(_payments.Max(one => one.Total))}"
-            : last.Total == amounts[0] ? Text(amounts[0]) : $"{Text(amounts[0])}, the last one {Text(last.Total)}";
-        var (unit, every) = (Terms.PeriodUnit.ToString().ToLowerInvariant(), Terms.PeriodEvery);
-        return $"{Count(_payments.Count)} payments, one every {(every == 1 ? unit : $"{Count(every)} {unit}s")}, "
-            + $"from {Day(_payments[0].Row.PayBy)} to {Day(last.Row.PayBy)}: {much}";
+            ? Say($"each between {Text(_payments.Min(one => one.Total))} and {Text(_payments.Max(one => one.Total))}")
+            : last.Total == amounts[0] ? Text(amounts[0])
+            : Say($"{Text(amounts[0])}, the last one {Text(last.Total)}");
+        var often = (Terms.PeriodUnit, Terms.PeriodEvery) switch
+        {
+            (PeriodUnit.Day, 1) => Say("every day"),
+            (PeriodUnit.Week, 1) => Say("every week"),
+            (PeriodUnit.Month, 1) => Say("every month"),
+            (PeriodUnit.Day, var count) => Say($"every {count} days"),
+            (PeriodUnit.Week, var count) => Say($"every {count} weeks"),
+            (_, var count) => Say($"every {count} months"),
+        };
+        return Say($"{_payments.Count} payments, one {often}, from {Day(_payments[0].Row.PayBy)} to "
+            + $"{Day(last.Row.PayBy)}: {much}");
     }
 
     /// <summary>The time for which no interest is counted; null when there is none.</summary>
@@ -222,7 +242,7 @@ internal sealed class LoanInWords
     {
         var periods = Terms.GraceMode == GraceMode.Waive ? Terms.InterestGracePeriod ?? Terms.GracePeriod : 0;
         return HasInterest && periods > 0 && _plan.Rows.Length > 1
-            ? $"There is no interest until {Day(_plan.Rows[periods - 1].DueOn)}."
+            ? Say($"There is no interest until {Day(_plan.Rows[periods - 1].DueOn)}.")
             : null;
     }
 
@@ -244,20 +264,22 @@ internal sealed class LoanInWords
     private static bool IsFlatPlan(LoanTerms terms) =>
         terms is { Type: LoanType.Flat, RepaymentModel: RepaymentModel.Fixed };
 
-    private static string After(int days) =>
-        days == 0 ? "by the end of the payment day" : $"{Days(days)} after the payment day";
+    private static string After(int days, AgreementLanguage language) =>
+        days == 0 ? language.Say("by the end of the payment day")
+        : language.Say($"{Days(days, language)} after the payment day");
 
-    private static string Days(int days) => days == 1 ? "1 day" : $"{Count(days)} days";
+    private static string Days(int days, AgreementLanguage language) =>
+        days == 1 ? language.Say("1 day") : language.Say($"{days} days");
 
-    private static string Count(int number) => number.ToString(CultureInfo.InvariantCulture);
+    private string Part(Money amount) => amount.IsZero ? "" : Number(amount);
 
-    private static string Part(Money amount) => amount.IsZero ? "" : Number(amount);
+    private string Say(Phrase english) => _language.Say(english);
 
-    public static string Number(Money amount) => ((decimal)amount.MinorUnits / amount.Currency.MinorUnitsPerUnit)
-        .ToString($"N{Count(amount.Currency.Digits)}", CultureInfo.InvariantCulture);
+    private string Day(DateOnly day) => _language.Day(day);
 
-    private static string Percent(RateE4 rate) => decimal.Parse(rate.ToString(), CultureInfo.InvariantCulture)
-        .ToString("0.##", CultureInfo.InvariantCulture);
+    private string Text(Money amount) => _language.Text(amount);
+
+    private string Number(Money amount) => _language.Number(amount);
 
     /// <summary>An instalment with the part of the deposit that comes with it.</summary>
     private sealed record PlannedPayment(ScheduleRow Row, Money Deposit)

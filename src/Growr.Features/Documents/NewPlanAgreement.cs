@@ -20,51 +20,64 @@ internal static class NewPlanAgreement
     public static SignableDocument Of(Organization lender, string lenderDid, LoanView loan, PlanOffer offer)
     {
         var contract = LoanAgreement.ContractOf(loan);
+        var language = new AgreementLanguage(loan.AgreementLanguage);
         var letters = PdfDocument.IsLatin(lender.LegalName) ? null : new PdfLetters();
         var pdf = new PdfDocument(letters) { IsSandbox = lender.IsSandbox };
-        pdf.Title("New plan for your loan");
-        pdf.Paragraph($"{lender.LegalName} (\"we\") offers you a new plan for your loan of "
-            + $"{Text(loan.ContractAmount)}. It can cost you more than your present plan. If you do not sign, your "
-            + "present plan stays.");
-        pdf.Heading("The main facts");
-        pdf.Row("Left to pay", $"{Text(offer.OutstandingAmount)}, instead of {Text(loan.OutstandingAmount)}");
-        pdf.Row("To pay all today", $"{Text(offer.Payoff)}, instead of {Text(offer.PayoffBefore)}");
-        pdf.Row("The plan begins", Day(offer.On));
-        if (InterestBasis(offer.Terms) is { } basis)
+        pdf.Title(language.Say("New plan for your loan"));
+        pdf.Paragraph(language.Say($"{lender.LegalName} (\"we\") offers you a new plan for your loan of "
+            + $"{language.Text(loan.ContractAmount)}. It can cost you more than your present plan. If you do not sign, "
+            + $"your present plan stays."));
+        pdf.Heading(language.Say("The main facts"));
+        pdf.Row(language.Say("Left to pay"),
+            language.Say($"{language.Text(offer.OutstandingAmount)}, instead of "
+                + $"{language.Text(loan.OutstandingAmount)}"));
+        pdf.Row(language.Say("To pay all today"),
+            language.Say($"{language.Text(offer.Payoff)}, instead of {language.Text(offer.PayoffBefore)}"));
+        pdf.Row(language.Say("The plan begins"), language.Day(offer.On));
+        if (InterestBasis(offer.Terms, language) is { } basis)
             pdf.Paragraph(basis);
         if (offer.EndsCashBack)
-            pdf.Paragraph("With a new plan you no longer get money back for paying on time.");
+            pdf.Paragraph(language.Say("With a new plan you no longer get money back for paying on time."));
         pdf.Keep(lines: 8);
-        pdf.Heading($"When to pay, and how much ({loan.ContractAmount.Currency.Code})");
-        pdf.Table(["Pay by", "You pay", "Loan", "Interest", "Fees"], Rows(offer));
-        pdf.Section("If you pay late",
+        pdf.Heading(language.Say($"When to pay, and how much ({loan.ContractAmount.Currency.Code})"));
+        pdf.Table([language.Say("Pay by"), language.Say("You pay"), language.Say("Loan"),
+            language.Say("Interest"), language.Say("Fees")],
+            Rows(offer, language));
+        pdf.Section(language.Say("If you pay late"),
         [
-            .. LateCosts(contract, offer.Terms.Penalty),
-            $"Interest and late charges of all plans together are never more than {Text(contract.CostMax)}.",
+            .. LateCosts(contract, offer.Terms.Penalty, language),
+            language.Say($"Interest and late charges of all plans together are never more than "
+                + $"{language.Text(contract.CostMax)}."),
         ]);
-        pdf.Section("If you pay early",
-            $"You can pay early at any time, everything or a part, without a fee. {Saving(offer.Terms)}".TrimEnd());
+        pdf.Section(language.Say("If you pay early"),
+            language.Say($"You can pay early at any time, everything or a part, without a fee. "
+                + $"{Saving(offer.Terms, language)}").TrimEnd());
         pdf.Keep(lines: 10);
-        pdf.Heading("Details and signatures");
-        pdf.Paragraph("Everything else in your loan agreement stays as it is.");
-        pdf.Row("Our key", lenderDid);
-        pdf.Row("Your key", loan.UserDid);
-        pdf.Row("Loan number", loan.Key.Value);
-        pdf.Row("Text of this paper", Template);
-        var title = $"New plan {loan.Key}";
+        pdf.Heading(language.Say("Details and signatures"));
+        pdf.Paragraph(language.Say("Everything else in your loan agreement stays as it is."));
+        pdf.Row(language.Say("Our key"), lenderDid);
+        pdf.Row(language.Say("Your key"), loan.UserDid);
+        pdf.Row(language.Say("Loan number"), loan.Key.Value);
+        pdf.Row(language.Say("Text of this paper"), Template + language.Suffix);
+        var title = language.Say($"New plan {loan.Key}");
         return new SignableDocument(
             title, pdf.Write(title, new DateTimeOffset(offer.On, TimeOnly.MinValue, TimeSpan.Zero)));
     }
 
-    private static List<IReadOnlyList<string>> Rows(PlanOffer offer) =>
+    private static List<IReadOnlyList<string>> Rows(PlanOffer offer, AgreementLanguage language) =>
     [
         .. from line in offer.Schedule
            where line.Total().IsPositive
            select (IReadOnlyList<string>)
            [
-               Day(line.Due, "d MMM yyyy"), Number(line.Total()), Number(line.Principal), Number(line.Interest),
-               Number(line.Fee + line.Penalty),
+               language.Day(line.Due, "d MMM yyyy"), language.Number(line.Total()),
+               language.Number(line.Principal), language.Number(line.Interest),
+               language.Number(line.Fee + line.Penalty),
            ],
-        ["Total", Number(offer.Schedule.Select(line => line.Total()).Aggregate((sum, one) => sum + one)), "", "", ""],
+        [
+            language.Say("Total"),
+            language.Number(offer.Schedule.Select(line => line.Total()).Aggregate((sum, one) => sum + one)),
+            "", "", "",
+        ],
     ];
 }

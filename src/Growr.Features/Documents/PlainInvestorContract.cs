@@ -4,6 +4,7 @@ using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Node.Documents;
+using static Growr.Features.Documents.AgreementLanguage;
 
 namespace Growr.Features.Documents;
 
@@ -84,8 +85,8 @@ internal static class PlainInvestorContract
     private static void Facts(PdfDocument pdf, Money amount, ProjectOffer offer, FundingSource source)
     {
         pdf.Heading("The main facts");
-        pdf.Row("You give", LoanInWords.Text(amount));
-        pdf.Row("Pay by", $"{LoanInWords.Day(offer.EndDate)}, but only after you and we have signed");
+        pdf.Row("You give", English.Text(amount));
+        pdf.Row("Pay by", $"{English.Day(offer.EndDate)}, but only after you and we have signed");
         pdf.Row("You can earn", source switch
         {
             { Tranche: Tranche.Junior } => "A share of what is left when everybody has their money back. That can be "
@@ -105,9 +106,9 @@ internal static class PlainInvestorContract
         pdf.Heading("How to pay");
         var isWatched = IsWatched(contract.TextVersion);
         var (amount, smallest, network) = (contract.Amount, source.FundingMinAmount, source.NetworkName);
-        pdf.Paragraph($"Pay {LoanInWords.Text(amount)} " + (amount.MinorUnits / 2 < smallest.MinorUnits
+        pdf.Paragraph($"Pay {English.Text(amount)} " + (amount.MinorUnits / 2 < smallest.MinorUnits
             ? "in one payment"
-            : $"in one payment, or in several of at least {LoanInWords.Text(smallest)} each")
+            : $"in one payment, or in several of at least {English.Text(smallest)} each")
             + (source.TokenName == amount.Currency.Code
                 ? "."
                 : isWatched ? $". You pay in {source.TokenName}: the page of your investment shows how much."
@@ -132,7 +133,7 @@ internal static class PlainInvestorContract
         else pdf.Paragraph($"Ask us for the bank account. The reference is {contract.IntentId}.");
         pdf.Paragraph("If anybody tells you to pay to another place, do not pay. Ask us first, in person or by a phone "
             + "number that you already know.");
-        pdf.Paragraph($"If no money has reached us by {LoanInWords.Day(offer.EndDate)}, this contract ends, unless we "
+        pdf.Paragraph($"If no money has reached us by {English.Day(offer.EndDate)}, this contract ends, unless we "
             + "let the project go on. If the project cannot take your money when it comes, it earns nothing, and you "
             + "get it back.");
         pdf.Paragraph("You can change your mind until your money has reached us. You do not need a reason, and it "
@@ -198,7 +199,7 @@ internal static class PlainInvestorContract
         [
             $"Your money earns {source.InterestRate} % a year from the day it reaches us until the day you get it "
                 + "back. Each day counts as 1/360 of a year. Only the part counts that you have not got back yet.",
-            $"An example: {LoanInWords.Text(amount)} can earn {LoanInWords.Text(year)} in {DaysOfExample} days, if "
+            $"An example: {English.Text(amount)} can earn {English.Text(year)} in {DaysOfExample} days, if "
                 + "borrowers pay back enough.",
             Tax,
         ];
@@ -228,8 +229,8 @@ internal static class PlainInvestorContract
         var last = Actors.Common.Calendar.Step(offer.EndDate, unit, every, offer.LoanMaxDuration);
         return
         [
-            $"The project gives loans until {LoanInWords.Day(offer.EndDate)}, and can lend again what borrowers have "
-                + $"paid back. The last payments of borrowers are planned for {LoanInWords.Day(last)} at the latest. "
+            $"The project gives loans until {English.Day(offer.EndDate)}, and can lend again what borrowers have "
+                + $"paid back. The last payments of borrowers are planned for {English.Day(last)} at the latest. "
                 + "It can take longer: borrowers can pay late, and we can let the project go on.",
             "If there is not enough for all who gave the same kind of capital, each gets a part. Who is owed more gets "
                 + "more.",
@@ -272,7 +273,7 @@ internal static class PlainInvestorContract
         pdf.Row("Contract number", contract.IntentId);
         pdf.Row("Project", $"{project.Offer.Name} ({project.Key})");
         pdf.Row("Source of the money", source.Id);
-        pdf.Row("Made on", LoanInWords.Day(contract.On));
+        pdf.Row("Made on", English.Day(contract.On));
         pdf.Row("Text of this paper", $"growr-investor-contract/{contract.TextVersion}");
         pdf.Paragraph("You and we sign this file with these keys. The signatures are kept beside it (JWS, RFC 7515, "
             + "appendix F), and its SHA-256 is in our funding book with your payment. Anybody can check them: growr "

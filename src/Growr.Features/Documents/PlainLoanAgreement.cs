@@ -27,84 +27,118 @@ internal static class PlainLoanAgreement
     {
         if (version is not (4 or CappedVersion or LimitedVersion))
             throw new UnreachableException($"There is no loan agreement of version {version}.");
-        var words = new LoanInWords(LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan));
+        return Write(lender, lenderDid, project, new(loan.AgreementLanguage), new(
+            version, LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan), loan.AppliedOn, loan.PayoutTo,
+            loan.Key.Value, loan.ProjectKey.Value, loan.UserDid, loan.VerificationResultHash));
+    }
+
+    /// <summary>The agreement of an invented loan whose terms call for most of the sentences.</summary>
+    public static SignableDocument Sample(Organization lender, AgreementLanguage language, DateOnly today)
+    {
+        var terms = new LoanTerms
+        {
+            Type = LoanType.Declining,
+            InterestRate = RateE4.FromPercent(18),
+            DisbursementFeeRate = RateE4.FromPercent(2),
+            CashBackRate = RateE4.FromPercent(1),
+            RiskDepositRate = RateE4.FromPercent(5),
+            ToleranceDays = 3,
+            Penalty = new() { LateFee = Money.Parse("100", lender.Currency), InterestRate = RateE4.FromPercent(6) },
+        };
+        var contract = new LoanContract(terms, Money.Parse("20000", lender.Currency), 6);
+        return Write(lender, "-", "-", language,
+            new(LimitedVersion, contract, today, today, new(PaymentRail.Cash, null), "-", "-", "-", "-"));
+    }
+
+    private static SignableDocument Write(
+        Organization lender, string lenderDid, string project, AgreementLanguage language, Particulars loan)
+    {
+        var words = new LoanInWords(loan.Contract, loan.TableDay, language);
         var names = $"{lender.LegalName}{lender.Name}{project}{lender.HelpContact}{words.DaysOff}";
         var letters = PdfDocument.IsLatin(names) ? null : new PdfLetters();
         var pdf = new PdfDocument(letters) { IsSandbox = lender.IsSandbox };
-        pdf.Title("Loan agreement");
-        pdf.Paragraph($"{lender.LegalName} (\"we\") lends money to you, the borrower. This paper says what you get, "
-            + "what you pay and when. If anything is unclear, ask us before you sign.");
-        pdf.Heading("The main facts");
+        pdf.Title(language.Say("Loan agreement"));
+        pdf.Paragraph(language.Say($"{lender.LegalName} (\"we\") lends money to you, the borrower. This paper says "
+            + $"what you get, what you pay and when. If anything is unclear, ask us before you sign."));
+        pdf.Heading(language.Say("The main facts"));
         foreach (var (name, value) in words.Facts()) pdf.Row(name, value);
         foreach (var line in words.Interest()) pdf.Paragraph(line);
-        Payments(pdf, words, LoanAgreement.TableDayOf(loan));
-        pdf.Section("How you get the money",
-            HandedOver(loan.PayoutTo),
-            "You can cancel free of charge until we start to pay the money out.");
-        pdf.Section("How to pay",
-            "You can pay our staff in cash. They count the money first, then you get a code. Tell them the code only "
-                + "if the amount in the message is right: the code confirms your payment.",
-            "If you pay in another way, use only the number, account or address that we gave you, and keep the "
-                + "reference of your payment.");
-        pdf.Section("If you pay late", [.. words.Late()]);
-        pdf.Section("If you pay early", [.. words.Early()]);
-        pdf.Section("Questions and complaints",
-            "You can ask us about this loan or complain at any time. " + (lender.HelpContact is { } help
-                ? $"{help.TrimEnd('.')}."
-                : "Talk to the person who visits you, or come to our office."),
-            "If our answer does not help you, you can go to the authority that protects borrowers in your country.");
-        pdf.Section("What we record about you",
-            "We record this loan, your payments and their dates. You can see this record, and so can those of our "
-                + "staff who work on your loan.",
-            "Investors and the public can see figures about our loans, but not who you are. Others see your credit "
-                + "history only if you agree.",
-            "If you ask us to delete your data after the loan, we delete your name and contact. The record of the "
-                + "loan stays, without your name.");
-        Details(pdf, lender, lenderDid, project, loan);
-        var title = $"Loan agreement {loan.Key}";
+        Payments(pdf, words, loan.TableDay, language);
+        pdf.Section(language.Say("How you get the money"),
+            HandedOver(loan.PayoutTo, language),
+            language.Say("You can cancel free of charge until we start to pay the money out."));
+        pdf.Section(language.Say("How to pay"),
+            language.Say("You can pay our staff in cash. They count the money first, then you get a code. Tell them "
+                + "the code only if the amount in the message is right: the code confirms your payment."),
+            language.Say("If you pay in another way, use only the number, account or address that we gave you, and "
+                + "keep the reference of your payment."));
+        pdf.Section(language.Say("If you pay late"), [.. words.Late()]);
+        pdf.Section(language.Say("If you pay early"), [.. words.Early()]);
+        pdf.Section(language.Say("Questions and complaints"),
+            language.Say("You can ask us about this loan or complain at any time. ")
+                + (lender.HelpContact is { } help
+                    ? $"{help.TrimEnd('.')}."
+                    : language.Say("Talk to the person who visits you, or come to our office.")),
+            language.Say("If our answer does not help you, you can go to the authority that protects borrowers in your "
+                + "country."));
+        pdf.Section(language.Say("What we record about you"),
+            language.Say("We record this loan, your payments and their dates. You can see this record, and so can "
+                + "those of our staff who work on your loan."),
+            language.Say("Investors and the public can see figures about our loans, but not who you are. Others see "
+                + "your credit history only if you agree."),
+            language.Say("If you ask us to delete your data after the loan, we delete your name and contact. The "
+                + "record of the loan stays, without your name."));
+        Details(pdf, lender, lenderDid, project, loan, language);
+        var title = language.Say($"Loan agreement {loan.Key}");
         var at = new DateTimeOffset(loan.AppliedOn, TimeOnly.MinValue, TimeSpan.Zero);
         return new SignableDocument(title, pdf.Write(title, at));
     }
 
-    private static void Payments(PdfDocument pdf, LoanInWords words, DateOnly on)
+    private static void Payments(PdfDocument pdf, LoanInWords words, DateOnly on, AgreementLanguage language)
     {
         pdf.Keep(lines: 8);
-        pdf.Heading($"When to pay, and how much ({words.CurrencyCode})");
+        pdf.Heading(language.Say($"When to pay, and how much ({words.CurrencyCode})"));
         pdf.Table(words.TableHead, words.TableRows());
-        pdf.Paragraph($"This table is for a payout on {LoanInWords.Day(on)}. {words.OtherPayoutDay}");
+        pdf.Paragraph(language.Say($"This table is for a payout on {language.Day(on)}. {words.OtherPayoutDay}"));
         if (words.DaysOff is { } off) pdf.Paragraph(off);
     }
 
-    private static string HandedOver(PayoutTo to) => to switch
+    private static string HandedOver(PayoutTo to, AgreementLanguage language) => to switch
     {
         { Receiver: DisbursementTarget.ThirdParty } =>
-            "We pay the money to the supplier of what you buy with this loan, not to you.",
+            language.Say("We pay the money to the supplier of what you buy with this loan, not to you."),
         { Rail: PaymentRail.Cash } =>
-            "You get the money in cash. Count it first. Then tell us the code that you got: it confirms that you "
-                + "have it.",
-        { Rail: PaymentRail.MobileMoney } => "You get the money by mobile money, on your phone.",
-        { Rail: PaymentRail.Bank } => "You get the money in your bank account.",
+            language.Say("You get the money in cash. Count it first. Then tell us the code that you got: it confirms "
+                + "that you have it."),
+        { Rail: PaymentRail.MobileMoney } => language.Say("You get the money by mobile money, on your phone."),
+        { Rail: PaymentRail.Bank } => language.Say("You get the money in your bank account."),
         { Rail: PaymentRail.Bitcoin or PaymentRail.Lightning or PaymentRail.Rootstock } =>
-            $"You get the money over {to.Rail}, at the address that you gave us.",
+            language.Say($"You get the money over {to.Rail}, at the address that you gave us."),
         _ => throw new UnreachableException(to.Rail.ToString()),
     };
 
-    private static void Details(PdfDocument pdf, Organization lender, string lenderDid, string project, LoanView loan)
+    private static void Details(
+        PdfDocument pdf, Organization lender, string lenderDid, string project, Particulars loan,
+        AgreementLanguage language)
     {
         pdf.Keep(lines: 16);
-        pdf.Heading("Details and signatures");
-        pdf.Paragraph("Your name is not on this paper, so that nobody who finds it learns about your loan. You and we "
-            + "each have a key instead.");
-        pdf.Row("Lender", $"{lender.LegalName} ({lender.Name}), {lender.Country}");
-        pdf.Row("Our key", lenderDid);
-        pdf.Row("Your key", loan.UserDid);
-        pdf.Row("Loan number", loan.Key.Value);
-        pdf.Row("Project", $"{project} ({loan.ProjectKey})");
-        pdf.Row("You applied on", LoanInWords.Day(loan.AppliedOn));
-        pdf.Row("Result of our checks", loan.VerificationResultHash);
-        pdf.Row("Text of this paper", FormattableString.Invariant($"growr-loan-agreement/{loan.AgreementVersion}"));
-        pdf.Paragraph("You and we sign this file with these keys. The signatures are kept beside it (JWS, RFC 7515, "
-            + "appendix F), and its SHA-256 is in our loan book. Anybody can check them: growr document verify FILE "
-            + "--signature FILE");
+        pdf.Heading(language.Say("Details and signatures"));
+        pdf.Paragraph(language.Say("Your name is not on this paper, so that nobody who finds it learns about your "
+            + "loan. You and we each have a key instead."));
+        pdf.Row(language.Say("Lender"), $"{lender.LegalName} ({lender.Name}), {lender.Country}");
+        pdf.Row(language.Say("Our key"), lenderDid);
+        pdf.Row(language.Say("Your key"), loan.UserDid);
+        pdf.Row(language.Say("Loan number"), loan.Key);
+        pdf.Row(language.Say("Project"), $"{project} ({loan.ProjectKey})");
+        pdf.Row(language.Say("You applied on"), language.Day(loan.AppliedOn));
+        pdf.Row(language.Say("Result of our checks"), loan.ResultHash);
+        pdf.Row(language.Say("Text of this paper"), $"growr-loan-agreement/{loan.Version}{language.Suffix}");
+        pdf.Paragraph(language.Say("You and we sign this file with these keys. The signatures are kept beside it (JWS, "
+            + "RFC 7515, appendix F), and its SHA-256 is in our loan book. Anybody can check them: growr document "
+            + "verify FILE --signature FILE"));
     }
+
+    private sealed record Particulars(
+        int Version, LoanContract Contract, DateOnly TableDay, DateOnly AppliedOn, PayoutTo PayoutTo, string Key,
+        string ProjectKey, string UserDid, string ResultHash);
 }

@@ -6,6 +6,7 @@ using Growr.Actors.Projects;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Credentials;
+using Growr.Features.Documents;
 
 namespace Growr.Features.Loans;
 
@@ -29,6 +30,7 @@ internal sealed class Applications(
         LoanApplication application, ShownCredentials shown)
     {
         var (tenant, id) = (call.OwnTenant, call.IdOf(key));
+        application = application with { Language = await LanguageAsync(call, borrower.Id) };
         await borrower.NoteProjectAsync();
         // Hashes of who she is, as credentials say that the node keeps for her or that she shows.
         var proven = await new IdentityNotes(node, holders)
@@ -52,6 +54,7 @@ internal sealed class Applications(
         {
             var failures = await FailuresAsync(tenant, borrower, project, tooLittle, identities,
                 shown.Criteria.Affordability is null ? null : application.Verification);
+            if (RateCap.FailureOf(call.Organization, project.Offer, application) is { } tooDear) failures.Add(tooDear);
             // Before the loan, so that no crash leaves one that the next application would not find.
             await store.WriteAsync([subjects.Noting(tenant, borrower.Subject, borrower.Id, failures is [] ? key : null),
                 .. Identities.Noting(borrower.Id, proven.Except(known))]);
@@ -71,6 +74,12 @@ internal sealed class Applications(
     /// <summary>Whether what was shown is signed by who it says, and not only whether it is enough.</summary>
     public static bool AreProven(VerificationResult result) =>
         result.Failures.All(failure => failure.Check is Checks.Complete or >= Checks.Trust);
+
+    /// <summary>The borrower's language, if the organization has agreements in it; null for English.</summary>
+    private static async Task<string?> LanguageAsync(Call call, ActorId borrower) =>
+        call.Organization.AgreementLanguages is { } offered
+        && AgreementLanguage.Catalog.In((await call.Get<UserAccounts>().FindAsync(borrower))?.Locale).Code
+            is not "en" and var own && offered.Contains(own) ? own : null;
 
     private static VerificationOutcome With(VerificationOutcome outcome, ImmutableArray<FailedCheck> failures) =>
         failures.IsEmpty ? outcome : outcome with { IsEligible = false, Failures = [.. outcome.Failures, .. failures] };

@@ -15,11 +15,14 @@ internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : ApprovingC
 {
     protected override async Task<LoanView> RunAsync(Call call)
     {
-        var open = (await call.LoanAsync(Key)).Proposal;
+        var before = await call.LoanAsync(Key);
+        var open = before.Proposal;
         // A proposal that is made after this reading must not be confirmed without its check.
         if (Proposing.NotOpen(open, Proposal) is { } closed
             && !await call.Node.Entities.HasDone(call.IdOf(Key), call.Command))
             throw new RefusedError(closed);
+        if (open is { Terms: { } terms })
+            await RateCap.RequirePlanAsync(call, before, terms, open.Duration, open.DueDates);
         // Under BASIC a pause waits only if it reaches back, and is then a correction like any other.
         var rule = open?.Correction?.Kind == CorrectionKind.Pause
             && call.Organization.ApprovalPolicy != ApprovalPolicy.Basic

@@ -7,7 +7,7 @@ using Growr.Features.Projects;
 
 namespace Growr.Features.Loans;
 
-/// <summary>The projects that give you a loan today, each with the credentials that you still need for it.</summary>
+/// <summary>The projects that give you a loan today, each with its price and the credentials you still need.</summary>
 [Named("offersForMe"), Needs(Act.ReadCreditRecord), Costly]
 internal sealed record ListOffersForMe : ListQuery<Page<OfferForMe>>
 {
@@ -30,7 +30,18 @@ internal sealed record ListOffersForMe : ListQuery<Page<OfferForMe>>
                let offer = issued.FirstOrDefault(one => wanted.Types.Contains(one.Type)
                    && (wanted.Issuers.IsEmpty || wanted.Issuers.Contains(one.Issuer)))
                select new MissingCredential(offer?.Type ?? wanted.Types[0], offer is not null, offer?.Price),
-        ]));
+        ], ExampleOf(project)));
+
+        LoanQuote ExampleOf(ProjectShown project)
+        {
+            var (offer, terms) = (project.Offer, project.Offer.LoanTerms);
+            var amount = open.Select(one => one.Offer.LoanMinAmount).Where(one => one.Currency == offer.Amount.Currency)
+                .Aggregate(Money.Max);
+            var year = terms.PeriodUnit switch { PeriodUnit.Month => 12, PeriodUnit.Week => 52, _ => 365 };
+            var planned = PlannedLoan.Nearest(offer, amount, year / terms.PeriodEvery);
+            return LoanQuote.Of(
+                project.Key, PlannedLoan.Dated(planned, call.Organization, null, null, today, isRepeat: true), today);
+        }
     }
 
     /// <summary>Where the criteria leave a choice, the way that takes the fewest new credentials.</summary>
@@ -50,7 +61,9 @@ internal sealed record ListOffersForMe : ListQuery<Page<OfferForMe>>
 /// <param name="Missing">Kinds of credentials that the project asks for and your record lacks. Who issued yours, how
 /// old
 /// they are and what they say is checked when you apply.</param>
-internal sealed record OfferForMe(ProjectShown Project, ImmutableArray<MissingCredential> Missing);
+/// <param name="Example">The price of one loan, for comparison: the largest of the offers' smallest amounts, for a
+/// year, or the nearest that this project allows.</param>
+internal sealed record OfferForMe(ProjectShown Project, ImmutableArray<MissingCredential> Missing, LoanQuote Example);
 
 /// <summary>A kind of credential that a borrower lacks.</summary>
 /// <param name="Type">Type of the credential.</param>

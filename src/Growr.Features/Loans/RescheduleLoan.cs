@@ -24,9 +24,11 @@ internal sealed record RescheduleLoan(
     protected override async Task<LoanView> RunAsync(Call call)
     {
         var (loan, today) = (await call.LoanAsync(Key), await call.TodayAsync());
+        var dates = DatesOf(call, loan, today);
+        await RateCap.RequirePlanAsync(call, loan, Terms, Duration, dates);
         var propose = new LoanCommands.ProposeReschedule(
             call.IdOf(Key), call.Command, call.User, Terms, Duration, await call.ReasonAsync(Key, Reason));
-        return await call.ChangeAsync(propose with { DueDates = DatesOf(call, loan, today) });
+        return await call.ChangeAsync(propose with { DueDates = dates });
     }
 
     internal DueDates? DatesOf(Call call, LoanView loan, DateOnly today)

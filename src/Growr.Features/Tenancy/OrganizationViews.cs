@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Documents;
 
 namespace Growr.Features.Tenancy;
 
@@ -30,14 +31,18 @@ namespace Growr.Features.Tenancy;
 /// business date.</param>
 /// <param name="ApprovalPolicy">What a decision that needs approval takes.</param>
 /// <param name="PolicyRequests">What waits for a second person, or for the end of a notice.</param>
+/// <param name="YearlyRateMax">The highest effective yearly rate of a new loan; null if there is no cap.</param>
+/// <param name="AgreementLanguages">The languages in which borrowers get their agreements, besides English.</param>
 internal record OrganizationView(TenantId Id, string Name, string LegalName, OrganizationKind Kind, string Country, string TimeZone, string Locale, Currency Currency,
     OrganizationStatus Status, string? StatusReason, DateOnly? BusinessDate, string Did, ProfileForm? ProfileForm, DateTimeOffset? SupportUntil, long Version, WorkingDays? WorkingDays,
-    string? HelpContact, bool IsSandbox, ApprovalPolicy ApprovalPolicy, ImmutableArray<PolicyRequest> PolicyRequests)
+    string? HelpContact, bool IsSandbox, ApprovalPolicy ApprovalPolicy, ImmutableArray<PolicyRequest> PolicyRequests,
+    RateE4? YearlyRateMax, ImmutableArray<string> AgreementLanguages)
     : IAuditedOrganization
 {
     public static OrganizationView Of(Organization one, DateOnly? businessDate, string did) =>
         new(one.Id, one.Name, one.LegalName, one.Kind, one.Country, one.TimeZone, one.Locale, one.Currency, one.Status, one.StatusReason, businessDate, did, one.ProfileForm, one.SupportUntil, one.Version, one.WorkingDays,
-            one.HelpContact, one.IsSandbox, one.ApprovalPolicy, one.PolicyRequests ?? []);
+            one.HelpContact, one.IsSandbox, one.ApprovalPolicy, one.PolicyRequests ?? [], one.YearlyRateMax,
+            one.AgreementLanguages ?? []);
 }
 
 /// <summary>A new organization, with the invitation of its first admin.</summary>
@@ -88,6 +93,18 @@ internal sealed record OrganizationTexts
     /// </summary>
     public ApprovalPolicy? ApprovalPolicy { get; init; }
 
+    /// <summary>
+    /// The highest effective yearly rate, with fees, that your law allows; 0 removes the cap. Applications and dearer
+    /// new plans above it get LIMIT_EXCEEDED.
+    /// </summary>
+    public RateE4? YearlyRateMax { get; init; }
+
+    /// <summary>
+    /// Borrowers with one of these languages (fr, sw, es) get new agreements in it, and all others in English. The
+    /// translations are model-made, so read `sampleAgreement` first.
+    /// </summary>
+    public ImmutableArray<string>? AgreementLanguages { get; init; }
+
     public OrganizationChange.Update With(CommandId command, long expectedVersion)
     {
         Check("changes", Name, LegalName, Country, TimeZone, Locale);
@@ -96,7 +113,25 @@ internal sealed record OrganizationTexts
         if (HelpContact is { } help && (help.Trim().Length > HelpContactLengthMax || help.Any(TypedText.IsControl)))
             throw RefusedError.Invalid("changes.helpContact", $"The contact for questions has {help.Trim().Length} characters or more "
                 + $"than one line. Give at most {HelpContactLengthMax} on one line, such as \"Call 0711 000 002\".");
-        return new OrganizationChange.Update { Command = command, ExpectedVersion = expectedVersion, Name = Name, LegalName = LegalName, Kind = Kind, Country = Country, TimeZone = TimeZone, Locale = Locale, ProfileForm = ProfileForm, WorkingDays = WorkingDays, HelpContact = HelpContact?.Trim() };
+        if (YearlyRateMax < RateE4.Zero)
+            throw RefusedError.Invalid("changes.yearlyRateMax", "The cap cannot be below zero. Give 0 to remove it.");
+        return new OrganizationChange.Update
+        {
+            Command = command,
+            ExpectedVersion = expectedVersion,
+            Name = Name,
+            LegalName = LegalName,
+            Kind = Kind,
+            Country = Country,
+            TimeZone = TimeZone,
+            Locale = Locale,
+            ProfileForm = ProfileForm,
+            WorkingDays = WorkingDays,
+            YearlyRateMax = YearlyRateMax,
+            HelpContact = HelpContact?.Trim(),
+            AgreementLanguages = AgreementLanguages?.Distinct()
+                .Select(code => AgreementLanguage.Checked(code, "changes.agreementLanguages")).ToImmutableArray(),
+        };
     }
 
     /// <exception cref="RefusedError">VALIDATION: one of them, where there is one, is none.</exception>

@@ -11,6 +11,9 @@ internal sealed record Step(string Text, Func<string, Task<Step>>? Next)
     /// <summary>Whether it asks for the last answer again, to confirm it.</summary>
     public bool WantsSame { get; init; }
 
+    /// <summary>Whether a text that is too long is divided only between its lines.</summary>
+    public bool IsList { get; init; }
+
     public static implicit operator Task<Step>(Step step) => Task.FromResult(step);
 
     /// <summary>Shows a choice only where it applies. The others keep their numbers, which people know by heart.
@@ -27,8 +30,8 @@ internal sealed record Step(string Text, Func<string, Task<Step>>? Next)
         if (Text.Length <= lengthMax)
             return this;
         var room = lengthMax - more.Length - 1;
-        var cut = Text.LastIndexOfAny([' ', '\n'], room) is > 0 and var border ? border : room;
-        var (rest, next) = (new Step(Text[cut..].TrimStart(), Next), Next);
+        var cut = Text.LastIndexOfAny(IsList ? ['\n'] : [' ', '\n'], room) is > 0 and var border ? border : room;
+        var (rest, next) = (new Step(Text[cut..].TrimStart(), Next) { IsList = IsList }, Next);
         return new($"{Text[..cut]}\n{more}", key => key == "9" || next is null ? rest : next(key));
     }
 

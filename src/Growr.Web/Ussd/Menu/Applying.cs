@@ -27,12 +27,12 @@ internal static class Applying
                 ("miss", string.Join(", ", types.Select(d.Texts.Credential))), types);
         }
         var lines = offers.Where(one => one.Missing.IsEmpty).OrderBy(one => one.Project.Offer.Name)
-            .Select(one => d.LineOf(one.Project.Key, one.Project.Offer.Name)).ToList();
+            .Select(one => d.LineOf(one.Project.Key, one.Project.Offer, one.Example)).ToList();
         return await d.ListAsync("apply", "list5", () => Task.FromResult(lines), d.MainAsync);
     }
 
-    private static Line LineOf(this Dialogue d, ProjectKey project, string name) =>
-        new(Gsm.Plain(name, PhoneTexts.ProjectMax), () => d.AmountAsync(project));
+    private static Line LineOf(this Dialogue d, ProjectKey project, ProjectOffer offer, LoanQuote example) =>
+        new(d.Texts.Offer(offer.Name, example, offer.LoanTerms), () => d.AmountAsync(project));
 
     private static async Task<Step> AmountAsync(this Dialogue d, ProjectKey project)
     {

@@ -31,7 +31,8 @@ internal static partial class Questions
             key => key == "0" ? back()
                 : key == "9" && hasMore ? d.ListAsync(id, hole, read, back, page + 1)
                 : NumberIn(key) is { } number && lines.ElementAtOrDefault(number - 1)?.Choose is { } choose ? choose()
-                : Step.NotUnderstood);
+                : Step.NotUnderstood) with
+        { IsList = true };
     }
 
     public static Step Empty(this Dialogue d, Func<Task<Step>> back) =>

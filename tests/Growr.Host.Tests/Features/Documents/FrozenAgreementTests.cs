@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
+using Growr.Features.Core.Wording;
 using Growr.Features.Documents;
 using Growr.Node.Documents;
 using static Growr.Host.Tests.Features.Documents.DocumentSamples;
@@ -16,6 +17,25 @@ public sealed class FrozenAgreementTests
     [Fact]
     public void Every_earlier_agreement_keeps_its_hash() =>
         Assert.Equal("EN", HashOf(Papers(Loan(6), null, 4, 5, 6).Select(paper => paper.Hash)));
+
+    [Theory]
+    [InlineData("fr", "FR", "du 1 avril 2026 au 1 septembre 2026", "20.000,00 KES")]
+    [InlineData("es", "ES", "del 1 de abril de 2026 al", "20.000,00 KES")]
+    [InlineData("sw", "SW", "kuanzia 1 Aprili 2026 hadi", "20,000.00 KES")]
+    public void Translations_are_whole_and_keep_their_bytes(string code, string hash, string days, string amount)
+    {
+        var loan = Loan(6) with { AgreementLanguage = code };
+        var texts = AgreementLanguage.Catalog.In(code).Texts;
+        Assert.All(texts, text => Assert.Equal(Holes(text.Key), Holes(text.Value)));
+        var read = TextOf(LoanAgreement.Of(Organization, Lender.Did(), "Maji", loan with { AgreementVersion = 6 }));
+        Assert.All([days, amount, $"growr-loan-agreement/6/{code}"], words => Assert.Contains(words, read));
+        var papers = Papers(loan, 4, 6).ToList();
+        Assert.All(papers, paper => Assert.DoesNotMatch(@"\b([Yy]ou|the|of|every|days)\b|\[U\+", TextOf(paper)));
+        var frozen = texts.Select(text => text.Key + text.Value).Order(StringComparer.Ordinal);
+        Assert.Equal(hash, HashOf(frozen.Concat(papers.Select(paper => paper.Hash))));
+
+        static IEnumerable<string> Holes(string text) => Catalog.Hole().Matches(text).Select(one => one.Value).Order();
+    }
 
     private static string HashOf(IEnumerable<string> parts) =>
         SignableDocument.HashOf(Encoding.UTF8.GetBytes(string.Concat(parts)))[..32];

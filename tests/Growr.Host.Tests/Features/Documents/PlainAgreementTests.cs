@@ -155,7 +155,7 @@ public sealed class PlainAgreementTests
     {
         var text = Read(DocumentSamples.Loan(120));
         for (var month = 1; month <= 120; month++)
-            Assert.Contains(LoanInWords.Day(On.AddMonths(month), "d MMM yyyy"), text, StringComparison.Ordinal);
+            Assert.Contains(AgreementLanguage.English.Day(On.AddMonths(month), "d MMM yyyy"), text);
         Assert.True(Regex.Count(text, "Pay by") > 2, "The head of the table is on each of its pages.");
     }
 

@@ -22,7 +22,9 @@ public sealed class TwoLendersTests(CashPhoneHouse house) : IClassFixture<CashPh
         var phone = house.Phone(here);
         Assert.Equal("CON Growr\nEnter PIN:", await phone.TypeAsync());
         Assert.Equal("CON Which lender (1/1)?\n1 Ahero Growers\n2 Ahero Growers 2\n0 Exit", await phone.TypeAsync(Pin));
-        Assert.StartsWith("END Approved", await phone.TypeAsync("2", "3", "1", "6000", "3", "1", "1", Pin));
+        Assert.Contains("1 Dairy goats 19.6%/year: KES 1,000 for 12 months costs 100.",
+            await phone.TypeAsync("2", "3"));
+        Assert.StartsWith("END Approved", await phone.TypeAsync("1", "6000", "3", "1", "1", Pin));
         Assert.Equal(phone.Screen, await phone.RepeatAsync());
         Assert.Single((await second.AskAsync(new ListLoans(), there.Caller)).Edges);
         Assert.StartsWith("CON You have no open loan", (await house.DialAsync(here, "1", "1")).Screen);

@@ -1,0 +1,17 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Documents;
+
+namespace Growr.Features.Loans;
+
+/// <summary>The agreement of an invented loan, to read before you add a language to `agreementLanguages`.</summary>
+/// <param name="Language">en, or one of the model-made translations: fr, sw or es.</param>
+[Named("sampleAgreement"), Needs(Act.ManageOrganization), Costly]
+internal sealed record GetSampleAgreement(string Language) : Query<DocumentView>
+{
+    protected override async Task<DocumentView> RunAsync(Call call)
+    {
+        var today = await call.TodayAsync();
+        var language = new AgreementLanguage(Language == "en" ? null : AgreementLanguage.Checked(Language, "language"));
+        return DocumentView.Of(PlainLoanAgreement.Sample(call.Organization, language, today));
+    }
+}

@@ -1,0 +1,51 @@
+using Growr.Actors.Lending;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Loans;
+
+/// <summary>
+/// Enforces an organization's cap on the effective yearly rate. Each loan is checked, and not its project, because a
+/// fee weighs more on a short one.
+/// </summary>
+internal static class RateCap
+{
+    /// <summary>Checks an application at the borrower's own price; null if it is within the cap.</summary>
+    public static FailedCheck? FailureOf(Organization lender, ProjectOffer offer, LoanApplication application)
+    {
+        if (lender.YearlyRateMax is not { } max)
+            return null;
+        var contract = PlannedLoan.Nearest(offer, application.Amount, application.Duration) with
+        {
+            Terms = offer.LoanTerms.PricedAt(application.Verification.PricedRate),
+            DueDates = application.DueDates,
+        };
+        return RateOf(application.ProjectKey, contract, application.On) <= max ? null : new FailedCheck(
+            Checks.Limits, Codes.LimitExceeded, $"with all costs, this loan is above the cap of {max} % a year.");
+    }
+
+    /// <summary>A loan from before the cap may still get a plan that raises neither its rate nor its total.</summary>
+    /// <exception cref="RefusedError">LIMIT_EXCEEDED: the plan is dearer, and above the cap.</exception>
+    public static async Task RequirePlanAsync(Call call, LoanView loan, LoanTerms terms, int duration, DueDates? dates)
+    {
+        if (call.Organization.YearlyRateMax is not { } max)
+            return;
+        var (id, today) = (call.IdOf(loan.Key), await call.TodayAsync());
+        // The loan itself refuses a plan that it cannot have.
+        if (await call.Node.Entities.Query<LoanView>(new LoanQueries.GetRescheduled(id, today, terms, duration, dates))
+            is not { OutstandingPrincipal.IsPositive: true } after)
+            return;
+        var plan = terms with { DisbursementFeeFixed = null, DisbursementFeeRate = RateE4.Zero };
+        var isDearer = after.OutstandingAmount > loan.OutstandingAmount
+            || terms.InterestRate > (loan.PlanTerms ?? loan.Terms).InterestRate
+            || (terms.Type == LoanType.Flat && (loan.PlanTerms ?? loan.Terms).Type != LoanType.Flat);
+        var rate = RateOf(loan.ProjectKey, new(plan, after.OutstandingPrincipal, duration) { DueDates = dates }, today);
+        if (isDearer && rate > max && !await call.Node.Entities.HasDone(id, call.Command))
+            throw new RefusedError(Codes.LimitExceeded,
+                $"This plan costs more than the present one, and is above the cap of {max} % a year. Lower its rate.");
+    }
+
+    // A rate that is too high to be calculated is above every cap.
+    private static RateE4 RateOf(ProjectKey project, LoanContract contract, DateOnly on) =>
+        LoanQuote.Of(project, contract, on).YearlyRateWithoutCashBack ?? new RateE4(long.MaxValue);
+}
