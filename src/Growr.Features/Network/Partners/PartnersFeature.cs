@@ -13,9 +13,10 @@ namespace Growr.Features.Network.Partners;
 internal sealed class PartnersFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<PartnerList>().Service<PartnerLine>().Service<RecordNotes>().Job<NoteExpiry>()
+        .Service<PartnerList>().Service<PartnerLine>().Service<RecordNotes>()
         .Service<IKeepers, Keepers>().Service<IPartnerDebts, DebtInquiry>()
         .Service<PartnerDesk>().Service<SharedRecords>().Service<OwnDebts>().Service<Disclosures>()
+        .DeletedAfter(TimeSpan.Zero, (db, now) => db.RecordNotes.Where(row => row.EndsAt <= now))
         .DeletedWithAccount((db, user) => db.RecordNotes.Where(row => row.UserId == user))
         .Table<PartnerRow>("partners", TableOwner.Organization, table =>
             table.HasKey(row => new { row.TenantId, row.Did }))

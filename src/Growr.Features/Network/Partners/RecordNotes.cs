@@ -54,17 +54,3 @@ internal sealed class RecordNotes(GrowrNode node, AccountsStore store, AccountKe
     private string IdOf(EntityId record, string kind, string name) =>
         keys.Lookup($"record note {kind}", $"{record}\0{name}");
 }
-
-/// <summary>Deletes the notes that have expired, once a day.</summary>
-internal sealed class NoteExpiry(AccountsStore store, TimeProvider clock) : Job<WholeNode>("record-notes")
-{
-    public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)
-    {
-        var now = clock.GetUtcNow();
-        if (await store.DoAsync(db => Expired(db).AnyAsync(stop)))
-            await store.ChangeAsync(db => Expired(db).ExecuteDeleteAsync(CancellationToken.None));
-        return Next.Rest(TimeSpan.FromDays(1));
-
-        IQueryable<RecordNoteRow> Expired(AccountsDb db) => db.RecordNotes.Where(row => row.EndsAt <= now);
-    }
-}
