@@ -58,16 +58,18 @@ internal sealed class Cast : IDisposable
             ["member_since"] = "2021-05-20",
             ["standing"] = standing,
         }));
-        person.Wallet.Add(MobileMoney.Issue("financial-data", key, proven, new JsonObject
-        {
-            ["provider_type"] = "MOBILE_MONEY",
-            ["period_start"] = "2025-03-01",
-            ["period_end"] = "2025-05-31",
-            ["currency"] = "KES",
-            ["avg_monthly_inflow"] = inflow, ["avg_monthly_outflow"] = "8000.00", ["transactions_count"] = 214,
-        }));
+        person.Wallet.Add(MobileMoney.Issue("financial-data", key, proven, CashFlow(inflow)));
         return person;
     }
+
+    public static JsonObject CashFlow(string inflow) => new()
+    {
+        ["provider_type"] = "MOBILE_MONEY",
+        ["period_start"] = "2025-03-01",
+        ["period_end"] = "2025-05-31",
+        ["currency"] = "KES",
+        ["avg_monthly_inflow"] = inflow, ["avg_monthly_outflow"] = "8000.00", ["transactions_count"] = 214,
+    };
 
     /// <summary>The admin trusts the two other issuers. Status lists are handed over, so nothing is fetched.</summary>
     public async Task BeTrustedAsync(Stage stage)

@@ -69,6 +69,12 @@ internal sealed class Stage
     public async Task<Caller> RegisterAsync(string name)
     {
         var (phone, code) = await InviteAsync(UserType.Borrower, name);
+        return await RegisterAsync(phone, code);
+    }
+
+    /// <summary>The same for somebody who has been invited.</summary>
+    public async Task<Caller> RegisterAsync(string phone, string code)
+    {
         var borrower = (await DoAsync(Caller.Public, new RegisterBorrower(phone, code, Pin))).User.Id;
         await DoAsync(Admin, new AssignBorrower(borrower, Agent.User));
         return new Caller(Role.Borrower, borrower, Tenant, Session);

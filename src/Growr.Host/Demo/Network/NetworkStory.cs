@@ -14,7 +14,8 @@ namespace Growr.Host.Demo.Network;
 
 /// <summary>
 /// A fund finds two lenders through a mirror. It invests in one and is repaid. The other hides its arrears in a second
-/// set of books, and is caught. The nodes know of each other only what travels over their connections.
+/// set of books, and is caught. A borrower brings her record from one to the other. The nodes know of each other only
+/// what travels over their connections.
 /// </summary>
 internal sealed class NetworkStory(
     DemoNode honest, DemoNode cheating, DemoNode fund, DemoNode mirror, Output print, CancellationToken stop)
@@ -24,6 +25,7 @@ internal sealed class NetworkStory(
     private readonly DemoClock _clock = new(DemoCommand.FirstMorning);
     private NetworkSettings _ofLenders = Usual;
     private DemoLender _lender = null!, _cheat = null!;
+    private BorrowerStory _borrower = null!;
     private Caller _investor = null!;
 
     /// <summary>As the fund's node last showed it.</summary>
@@ -38,6 +40,7 @@ internal sealed class NetworkStory(
         await MeetAsync();
         await InvestAsync();
         await RepayAsync();
+        await _borrower.MoveAsync(await UntilAsync(BorrowerStory.Search, found => found.Length == 2, honest, cheating));
         await CatchAsync();
     }
 
@@ -47,7 +50,7 @@ internal sealed class NetworkStory(
         var joined = Usual with { Join = [new("127.0.0.1", mirror.Gate.Node.Endpoint.Port)] };
         _ofLenders = joined with { Witnesses = [mirror.Did] };
         await honest.StartAsync(_clock, _ofLenders);
-        var goats = Story.Offer(_clock.Today);
+        var goats = Story.Offer(_clock.Today) with { IsOpenToNewcomers = false };
         _lender = await DemoLender.OpenAsync(honest, _clock, goats, capital: 50_000);
 
         await cheating.StartAsync(_clock, network: null);
@@ -59,15 +62,17 @@ internal sealed class NetworkStory(
         };
         _cheat = await DemoLender.OpenAsync(cheating, _clock, stalls, capital: 150_000);
         await _cheat.LendAsync();
+        _borrower = new(_cheat, _lender, Say);
+        await _borrower.BeginAsync();
         await cheating.StopAsync();
         Copy(new DirectoryInfo(cheating.Folder), SecretCopy);
         await _cheat.StartAgainAsync(_clock, _ofLenders);
-        Say($"{honest.Name} and {cheating.Name} each publish a project. A mirror keeps their books.");
+        Say($"{honest.Name} and {cheating.Name} each publish two projects. A mirror keeps their books.");
 
         await fund.StartAsync(_clock, joined with { Trusted = [mirror.Did] });
         _investor = await fund.InviteAsync(UserType.Investor, fund.Name);
-        await UntilAsync(new ListNetworkProjects(), found => found.Edges.Length == 2, mirror, honest, cheating);
-        Say($"{fund.Name} starts a node, names only the mirror, and finds both projects.");
+        await UntilAsync(new ListNetworkProjects(), found => found.Edges.Length == 4, mirror, honest, cheating);
+        Say($"{fund.Name} starts a node, names only the mirror, and finds their projects.");
     }
 
     private async Task InvestAsync()
@@ -108,6 +113,7 @@ internal sealed class NetworkStory(
             await WitnessAsync();
             await _lender.CollectAsync(day, _lender.Loans);
             await _cheat.CollectAsync(day, month == 0 ? _cheat.Loans : 2);
+            await _borrower.RepayAsync();
             await WitnessAsync();
             await UntilAsync(new ListRemoteLoans(Investment.Id),
                 loans => loans.Edges.Sum(loan => loan.Node.Repaid.MinorUnits) == _lender.Collected.MinorUnits, honest);
@@ -124,7 +130,11 @@ internal sealed class NetworkStory(
         Directory.Delete(cheating.Folder, recursive: true);
         Copy(new DirectoryInfo(SecretCopy), cheating.Folder);
         await _cheat.StartAgainAsync(new DemoClock(DemoCommand.FirstMorning), network: null);
-        foreach (var day in DueDays()) await _cheat.CollectAsync(day, _cheat.Loans);
+        foreach (var day in DueDays())
+        {
+            await _cheat.CollectAsync(day, _cheat.Loans);
+            await _borrower.RepayAsync();
+        }
         await cheating.StopAsync();
         _clock.Advance(TimeSpan.FromHours(1));
         Say($"At {cheating.Name} most borrowers are late. It signs a second set of books, in which all have paid.");
