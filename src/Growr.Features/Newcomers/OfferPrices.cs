@@ -33,6 +33,7 @@ internal static class OfferPrices
             let quote = Quote(new(same.Key.Terms, amount, same.Key.Duration), same.Key.Today, stop)
             where quote is not null
             from one in same
+            where !(quote.YearlyRateWithoutCashBack > one.Lender.Own?.YearlyRateMax)
             select (one.Lender, one.Project, Quote: quote);
         return [.. priced.OrderBy(one => (one.Quote.YearlyRateWithoutCashBack, one.Quote.Cost.TotalCost.MinorUnits))
             .ThenBy(one => $"{one.Lender.Did}/{one.Project.Key}", StringComparer.Ordinal)

@@ -42,6 +42,18 @@ public sealed class JoinRequestTests(LendingHouse house) : IClassFixture<Lending
     }
 
     [Fact]
+    public async Task A_loan_above_the_lenders_cap_is_not_offered()
+    {
+        await OpenAsync("Capped");
+        var guest = PageClient.Of(house.Public);
+        (await guest.GetAsync($"borrow/{_key}")).Says("With all costs, that is 12.");
+        var version = house.Node.Organizations.Single(one => one.Name == "Capped").Version;
+        await Admin.DataAsync(
+            Change("updateOrganization", $$"""changes: { yearlyRateMax: "12" }, expectedVersion: {{version}}"""));
+        (await guest.GetAsync($"borrow/{_key}")).Says("There is no offer for this amount and time.");
+    }
+
+    [Fact]
     public async Task A_member_and_a_repeat_get_a_strangers_answer_and_no_other_office_hears_of_it()
     {
         await OpenAsync("Discreet");
