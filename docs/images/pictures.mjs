@@ -140,7 +140,7 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
 
   const investor = await signIn(address, /Lakeside/)
   await investor.press('Portfolio')
-  save('portfolio', await investor.top(610))
+  save('portfolio', await investor.top(810))
   await investor.press('Discover')
   save('discover', await investor.top(760))
 })

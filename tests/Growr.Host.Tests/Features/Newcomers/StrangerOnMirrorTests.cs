@@ -27,14 +27,15 @@ public sealed class StrangerOnMirrorTests
         Assert.Matches("did:key:.*\"url\":null", await OffersAsync(mirror.Public));
         Assert.Equal(await OffersAsync(house.Public), await OffersAsync(mirror.Public));
         var (there, here) = (PageClient.Of(mirror.Public), PageClient.Of(house.Public));
+        (await there.GetAsync("")).Says("1 loan offer");
         Assert.Equal(404, (await there.GetAsync($"borrow/{key}")).Status);
 
         await mirror.Gate.Get<KnownNodes>().ChangeAsync(house.Node.Did(), row => row.Domain = "hill.example");
         var list = await there.GetAsync("borrow?amount=20,000&months=12");
-        Assert.All(["Hillside", "12.68 %"], list.Says);
+        Assert.All(["Hillside", "A year, with all costs 12."], list.Says);
         var page = Regex.Match(list.Html, "https://hill.example/([^\"]+)").Groups[1].Value.Replace("&amp;", "&");
         var asked = await here.DoAsync(page, "join", "name=Amina Said", $"phone={Phone}");
-        Assert.All(["The lender has your request.", "KES 20,000.00", "12.68 % a year"], asked.Says);
+        Assert.All(["The lender has your request.", "KES 20,000.00", "With all costs, that is 12."], asked.Says);
 
         (await office.Pages.GetAsync("office/inbox")).Says("Amina Said asks to join");
         Assert.Empty(inbox.Unread(Phone));
