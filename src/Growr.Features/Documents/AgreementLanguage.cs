@@ -34,11 +34,6 @@ internal sealed class AgreementLanguage
     /// <summary>What follows the version in the name of a text.</summary>
     public string Suffix => _texts is null ? "" : $"/{_texts.Code}";
 
-    /// <exception cref="RefusedError">VALIDATION: there are no agreements in this language.</exception>
-    public static string Checked(string code, string field) => Catalog.Find(code)?.Code == code ? code
-        : throw RefusedError.Invalid(field, $"There is no agreement in the language {TypedText.Quoted(code)}. "
-            + $"Choose from {string.Join(", ", Translations)}.");
-
     /// <summary>A missing text is a fault, because nobody should sign a paper in two languages.</summary>
     public string Say(Phrase english) => _texts is null ? english.ToString() : Catalog.Hole().Replace(
         _texts.Texts[english.Template ?? english.ToString()],

@@ -11,7 +11,12 @@ internal sealed record GetSampleAgreement(string Language) : Query<DocumentView>
     protected override async Task<DocumentView> RunAsync(Call call)
     {
         var today = await call.TodayAsync();
-        var language = new AgreementLanguage(Language == "en" ? null : AgreementLanguage.Checked(Language, "language"));
+        var language = new AgreementLanguage(Language == "en" ? null : Checked(Language, "language"));
         return DocumentView.Of(PlainLoanAgreement.Sample(call.Organization, language, today));
     }
+
+    /// <exception cref="RefusedError">VALIDATION: there are no agreements in this language.</exception>
+    internal static string Checked(string code, string field) => AgreementLanguage.Catalog.In(code).Code == code ? code
+        : throw RefusedError.Invalid(field, $"There is no agreement in the language {TypedText.Quoted(code)}. "
+            + $"Choose from {string.Join(", ", AgreementLanguage.Translations)}.");
 }

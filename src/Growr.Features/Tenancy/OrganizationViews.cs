@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Documents;
+using Growr.Features.Loans;
 
 namespace Growr.Features.Tenancy;
 
@@ -130,7 +130,7 @@ internal sealed record OrganizationTexts
             YearlyRateMax = YearlyRateMax,
             HelpContact = HelpContact?.Trim(),
             AgreementLanguages = AgreementLanguages?.Distinct()
-                .Select(code => AgreementLanguage.Checked(code, "changes.agreementLanguages")).ToImmutableArray(),
+                .Select(code => GetSampleAgreement.Checked(code, "changes.agreementLanguages")).ToImmutableArray(),
         };
     }
 

@@ -46,7 +46,7 @@ public sealed class TwoLendersTests(CashPhoneHouse house) : IClassFixture<CashPh
     [Fact]
     public async Task The_page_asks_for_lender_and_code_at_once_and_a_foreign_sandbox_changes_no_number()
     {
-        var (second, here, _) = await JoinBothAsync(3, Pin);
+        var (second, here, there) = await JoinBothAsync(3, Pin);
         await house.Portal.Node.AddOrganizationAsync(
             DemoCommand.Cooperative(new(Ids.NewOrdered()), 9) with { Country = "UG", IsSandbox = true });
         var browser = new PageClient(house.Portal.Pages);
@@ -57,7 +57,8 @@ public sealed class TwoLendersTests(CashPhoneHouse house) : IClassFixture<CashPh
         var code = TextInbox.CodeIn(await house.TextAsync(here, "code to sign in"));
         await browser.PostAsync(
             "sign-in", asked.Form("phone", [.. typed, $"organizationId={second.Tenant}", $"otp={code}"]));
-        (await browser.GetAsync("account")).Says("Wanjiru");
+        (await browser.GetAsync("me")).Says(here.Phone);
+        Assert.Single(await house.Gate.Get<Logins>().ListAsync(there.Id));
     }
 
     [Fact]
