@@ -27,7 +27,8 @@ const callbacks = {
 }
 const [authorization, issuer, verifier] = [new Oauth2AuthorizationServer({ callbacks }), new Openid4vciIssuer({ callbacks }), new Openid4vpVerifier({ callbacks })]
 const common = { hasher: digest, hashAlg: 'sha-256', saltGenerator: generateSalt }
-const check = (key, data, signature) => crypto.verify(null, Buffer.from(data), crypto.createPublicKey({ key, format: 'jwk' }), Buffer.from(signature, 'base64url'))
+const check = (key, data, signature) => crypto.verify(key.kty === 'EC' ? 'sha256' : null, Buffer.from(data),
+  { key, format: 'jwk', dsaEncoding: 'ieee-p1363' }, Buffer.from(signature, 'base64url'))
 
 // One offer and one request at a time.
 const state = { away: 0 }
@@ -79,9 +80,9 @@ const places = {
     const { authorizationRequestPayload: asked } = state.asked
     const { dcql, expectedNonce } = await verifier.parseOpenid4vpAuthorizationResponse({ authorizationResponse: Object.fromEntries(new URLSearchParams(body)), authorizationRequestPayload: asked })
     const reader = new SDJwtVcInstance({
-      ...common, verifier: async (data, signature) => check(jwk, data, signature), kbVerifier: async (data, signature, payload) => check(payload.cnf.jwk, data, signature)
+      ...common, verifier: async (data, signature) => check(state.trusted, data, signature), kbVerifier: async (data, signature, payload) => check(payload.cnf.jwk, data, signature)
     })
-    const { payload, kb } = await reader.verify(dcql.presentations.person[0], { keyBindingNonce: expectedNonce })
+    const { payload, kb } = await reader.verify(dcql.presentations.person[0], { keyBindingNonce: expectedNonce, currentDate: state.now })
     state.shown = { claims: payload, audience: kb.payload.aud }
     return { redirect_uri: 'https://shop.example/thanks' }
   }
@@ -123,15 +124,16 @@ const actions = {
     state.away = times
     return {}
   },
-  // Asks for some claims; gives the link.
-  ask: async ({ claims }) => {
+  // Asks for some claims; gives the link. Another issuer comes with its key, and the time of its clock in seconds.
+  ask: async ({ claims, trusted = jwk, now }) => {
+    Object.assign(state, { trusted, now })
     const { authorizationRequest, authorizationRequestPayload, jar } = await verifier.createOpenId4vpAuthorizationRequest({
       authorizationRequestPayload: {
         response_type: 'vp_token', response_mode: 'direct_post', response_uri: `${state.url}/answer`, client_id: `decentralized_identifier:${did}`, nonce: random(), state: random(),
-        client_metadata: { vp_formats_supported: { 'dc+sd-jwt': { 'sd-jwt_alg_values': ['EdDSA'], 'kb-jwt_alg_values': ['EdDSA'] } } },
-        dcql_query: { credentials: [{ id: 'person', format: 'dc+sd-jwt', meta: { vct_values: ['urn:growr:credential:kyc:1'] }, claims: claims.map((claim) => ({ path: [claim] })) }] }
+        client_metadata: { vp_formats_supported: { 'dc+sd-jwt': { 'sd-jwt_alg_values': ['EdDSA'], 'kb-jwt_alg_values': ['EdDSA', 'ES256'] } } },
+        dcql_query: { credentials: [{ id: 'person', format: 'dc+sd-jwt', meta: { vct_values: ['urn:growr:credential:kyc:1'] }, claims: claims.map((claim) => ({ path: claim.split('.') })) }] }
       },
-      jar: { requestUri: `${state.url}/request`, expiresInSeconds: 300, jwtSigner: { method: 'did', alg: 'EdDSA', didUrl } }
+      jar: { requestUri: `${state.url}/request`, expiresInSeconds: 300, now: now && new Date(now * 1000), jwtSigner: { method: 'did', alg: 'EdDSA', didUrl } }
     })
     state.asked = { authorizationRequestPayload: jar.authorizationRequestPayload ?? authorizationRequestPayload, object: jar.authorizationRequestJwt }
     return { link: authorizationRequest }

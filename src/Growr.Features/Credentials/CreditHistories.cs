@@ -72,19 +72,55 @@ internal sealed class CreditHistories(
 
     /// <summary>
     /// Issues the history once more if it says something else by now. Nothing happens for who has ended no loan, or
-    /// keeps her credentials herself.
+    /// keeps the record in a wallet and has never defaulted.
     /// </summary>
     /// <exception cref="RefusedError">It says what was before. RATE_LIMITED: who deletes hers time and again waits for
     /// the next, and shows none until then.</exception>
     public Task UpdateAsync(EntityId record) => UpdateAsync(record, Exact);
 
+    /// <summary>
+    /// Today's history for a record in the borrower's own wallet, which replaces all earlier ones. Its ID comes from
+    /// its content, so it takes a new place in the status list only when the loans have changed.
+    /// </summary>
+    /// <returns>Null until a loan has ended, and if the office has revoked this history.</returns>
+    public async Task<string?> CollectAsync(EntityId record, VerificationKey wallet)
+    {
+        var loans = await LoansAsync(record);
+        if (!loans.Any(HasEnded)) return null;
+        var claims = ClaimsOf(loans, node.FindOrganization(record.Tenant)!.Currency);
+        // The same content is needed again after it has expired, or when a reversal has made it true again.
+        for (var edition = 0; ; edition++)
+        {
+            var order = OrderOf(record, $"{wallet.Thumbprint()}\0{edition}", claims, wallet);
+            switch (await node.Issuing.IssueAsync(order))
+            {
+                case IssueOutcome.Refused { Refusal: { Code: not Codes.Duplicate } why }:
+                    throw new RefusedError(why);
+                case IssueOutcome.Issued { Credential.State: CredentialState.Revoked }:
+                    return null;
+                case IssueOutcome.Issued { Credential.State: not CredentialState.Superseded } issued
+                    when node.Now < issued.Credential.ExpiresAt:
+                    (await node.Issuing.EndFormerAsync(order)).OrThrow();
+                    return issued.Text;
+            }
+        }
+    }
+
+    private async Task<List<LoanOutcome>> LoansAsync(EntityId record)
+    {
+        using var names = await node.Wallets.NamesAsync(record);
+        if (names is null || !node.Has(record.Tenant)) return [];
+        return [.. (await Task.WhenAll((await lookup.LoanKeysAsync(record.Tenant, names))
+            .Select(key => node.Lending.OutcomeOf(record.Tenant, key)))).OfType<LoanOutcome>()];
+    }
+
     private async Task UpdateAsync(EntityId record, ImmutableArray<string> told)
     {
-        var tenant = record.Tenant;
-        using var names = await node.Wallets.NamesAsync(record);
-        if (names is null || !node.Has(tenant)) return;
-        var loans = (await Task.WhenAll((await lookup.LoanKeysAsync(tenant, names))
-            .Select(key => node.Lending.OutcomeOf(tenant, key)))).OfType<LoanOutcome>().ToList();
+        var (tenant, loans) = (record.Tenant, await LoansAsync(record));
+        // A wallet would otherwise go on showing the history from before a default.
+        if (told == Exact && loans.Any(loan => loan.HasDefaulted)
+            && await node.Wallets.Find(record) is { Custodian: Custodian.Self, IsErased: false } moved)
+            await CollectAsync(record, WalletGateway.HolderOf(moved));
         using var opened = loans.Any(HasEnded) ? await node.Wallets.OpenAsync(record) : null;
         if (opened is null) return;
         var now = node.Settings.Clock.GetUtcNow();
@@ -97,21 +133,27 @@ internal sealed class CreditHistories(
             return;
         // Made from the record as it is and what it will say, so that two who look at once get one.
         if (await node.Wallets.Find(record) is not { } kept) return;
-        var made = Convert.ToHexStringLower(SHA256.HashData(
-            Encoding.UTF8.GetBytes($"{record.Key}\0{kept.Version}\0{Jws.Compact(claims)}")).AsSpan(0, 16));
+        var order = OrderOf(record, $"{kept.Version}", claims, VerificationKey.Of(opened.Holder.PublicKey));
         var door = keys.Lookup("history door", record.Key);
         (await attempts.CountAsync<IssuedCredential>(door, LockPolicy.Reissue, async () =>
-            await RecordIssuance.IssueAsync(node, record, new IssueOrder
+            await RecordIssuance.IssueAsync(node, record, order))).OrThrow();
+    }
+
+    private IssueOrder OrderOf(EntityId record, string edition, JsonObject claims, VerificationKey holder)
+    {
+        var made = Convert.ToHexStringLower(SHA256.HashData(
+            Encoding.UTF8.GetBytes($"{record.Key}\0{edition}\0{Jws.Compact(claims)}")).AsSpan(0, 16));
+        return new()
         {
-            Tenant = tenant,
+            Tenant = record.Tenant,
             CommandId = new CommandId($"history:{made}"),
             By = ActorId.System,
             CredentialId = keys.MadeBy(Category, new ActorId(record.Key), new CommandId(made)),
             Category = Category,
             Claims = claims,
             Person = new ActorId(record.Key),
-            Holder = VerificationKey.Of(opened.Holder.PublicKey),
-        }))).OrThrow();
+            Holder = holder,
+        };
     }
 
     /// <summary>The claims that loans make together.</summary>

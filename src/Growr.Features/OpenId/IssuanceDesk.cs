@@ -153,7 +153,7 @@ internal sealed class IssuanceDesk(GrowrNode node, string origin)
         "This wallet belongs to another person. Accept the offer with a wallet of your own.");
 
     private static readonly OAuthFault AnotherWallet = new("invalid_proof", "You have registered another wallet. "
-        + "Accept the offer with that one; if it is lost, erase your record and start a new one.");
+        + "Accept the offer with that one; if it is lost, ask the office to reset it.");
 
     private static OAuthProblem NoIssuer => OAuthProblem.NotFound("There is no such issuer.");
 

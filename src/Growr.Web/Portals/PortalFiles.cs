@@ -15,6 +15,8 @@ internal static class PortalFiles
         ["growr.js"] = "text/javascript; charset=utf-8",
         ["proof.js"] = "text/javascript; charset=utf-8",
         ["count.js"] = "text/javascript; charset=utf-8",
+        ["wallet.js"] = "text/javascript; charset=utf-8",
+        ["ed25519.js"] = "text/javascript; charset=utf-8",
         ["offline.js"] = "text/javascript; charset=utf-8",
         ["leaf.svg"] = "image/svg+xml",
     }.ToFrozenDictionary(file => $"/{file.Key}", file => new Lazy<Asset>(() => Read(file.Key, file.Value)));

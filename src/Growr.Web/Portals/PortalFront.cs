@@ -69,7 +69,7 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         var html = await RenderAsync(visit, route, http, turn);
         if (visit.File is not { IsMadeWhileSent: true })
             turn.Dispose();
-        http.Response.Headers.ContentSecurityPolicy = Policy;
+        http.Response.Headers.ContentSecurityPolicy = route.Page == typeof(WalletPage) ? WalletPolicy : Policy;
         if (visit.GoesTo is { } next)
             (http.Response.StatusCode, http.Response.Headers.Location) = (StatusCodes.Status303SeeOther, next);
         else if (visit.File is { } file)
@@ -111,6 +111,11 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         return await renderer.Dispatcher.InvokeAsync(async () =>
             (await renderer.RenderComponentAsync(component, ParameterView.FromDictionary(values))).ToHtmlString());
     }
+
+    // The wallet answers other lenders itself, so that its own does not learn where a borrower applies.
+    private string WalletPolicy => Policy.Replace("connect-src 'self'",
+        "connect-src 'self' https:" + (gate.Node.Settings.AsksLoopback ? " http://localhost:* http://127.0.0.1:*" : ""),
+        StringComparison.Ordinal);
 
     private const string Policy = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; "
         + "connect-src 'self'; worker-src 'self'; form-action 'self'; base-uri 'self'; frame-ancestors 'none'";

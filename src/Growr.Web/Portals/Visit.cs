@@ -72,6 +72,9 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <summary>What all addresses of pages are relative to; it ends with a slash.</summary>
     public string Root => browsers.Root;
 
+    /// <summary>The node's address in what it signs, without a slash at the end.</summary>
+    public string PublicUrl => gate.Node.Settings.PublicUrl;
+
     /// <summary>This page, without its query.</summary>
     public string Path => http.Request.Path.Value!.Trim('/');
 
@@ -277,16 +280,11 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         GoTo(UserLifecycle.NeedsSecondFactor(session.User.Type) ? "me/authenticator" : "");
     }
 
-    public void Keep(SignedInView session)
-    {
-        browsers.Keep(http, session.AccessToken, session.RefreshToken);
-        EmptyBrowser();
-    }
+    public void Keep(SignedInView session) => browsers.Keep(http, session.AccessToken, session.RefreshToken);
 
     public void Leave()
     {
         browsers.ForgetBoth(http);
-        EmptyBrowser();
         GoTo("sign-in");
     }
 
@@ -301,9 +299,6 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     private Task<T> InTimeAsync<T>(Task<T> answer) =>
         answer.WaitAsync(gate.Get<HttpSettings>().AnswerWithin, Stop);
-
-    // Phones are shared: the offline copy of one person's loan is not for the next.
-    private void EmptyBrowser() => http.Response.Headers["Clear-Site-Data"] = "\"storage\"";
 
     private async Task<IFormCollection> ReadFormAsync(bool takesFile)
     {

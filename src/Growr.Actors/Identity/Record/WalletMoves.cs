@@ -42,11 +42,7 @@ public sealed class WalletMoves(WalletGateway wallets, HolderGateway holders, IP
         if (record.Holder is null) return NotKept(command);
         using var opened = wallets.RecordOf(id, record);
         if (opened is null) return Overtaken(command);
-        var lost = opened.Credentials.Where(held => !canIssue(held)).Select(held => $"{held.Category} by {held.Content.Issuer}").ToImmutableArray();
-        if (!lost.IsEmpty && !givesUp)
-            return new Replies.Refused(command, new Refusal(Codes.IllegalState,
-                "Other issuers have to issue the credentials listed under reasons again. Ask them for new ones, or "
-                    + "confirm that you give these up.") { Reasons = lost });
+        if (!givesUp && LossOf(opened, canIssue) is { } loss) return new Replies.Refused(command, loss);
         var seed = RandomNumberGenerator.GetBytes(KeyPair.SeedBytes);
         try
         {
@@ -55,6 +51,48 @@ public sealed class WalletMoves(WalletGateway wallets, HolderGateway holders, IP
             foreach (var held in opened.Credentials.Where(canIssue))
                 if (await issue(held, VerificationKey.Of(holder.PublicKey)) is { } next) credentials.Add(next);
             return await ReplaceAsync(id, command, by, record, WalletFile.DidOf(seed), seed, credentials.ToImmutable());
+        }
+        finally { CryptographicOperations.ZeroMemory(seed); }
+    }
+
+    /// <summary>Names the credentials that cannot follow to another key; null if all can.</summary>
+    public static Refusal? LossOf(OpenRecord opened, Func<HeldCredential, bool> canIssue) =>
+        opened.Credentials.RemoveAll(held => canIssue(held)) is { IsEmpty: false } lost
+            ? Decision.Refuse(Codes.IllegalState,
+                "Credentials of other issuers do not work with a new key. Confirm that you give them up.",
+                [.. lost.Select(held => $"{held.Category} by {held.Content.Issuer}")])
+            : null;
+
+    /// <summary>Ends custody in favour of the wallet that has a complete copy. A repeat does no harm.</summary>
+    /// <param name="id">The record.</param>
+    /// <param name="command">Same for a retry.</param>
+    /// <param name="by">Who acts.</param>
+    /// <param name="did">The wallet that the caller means; null for the one with the last copy.</param>
+    public async Task<CommandReply> LeaveToCopyAsync(EntityId id, CommandId command, ActorId by, string? did)
+    {
+        if (await wallets.Find(id) is not { IsErased: false } record) return NotKept(command);
+        if (record.Moves.Contains(command) || (record.Custodian == Custodian.Self && (did ?? record.Did) == record.Did))
+            return await FinishAsync(id, new Replies.Done(command, record.Version));
+        if (record.Copy is not { } copy)
+            return Refused(command, Codes.IllegalState, "Copy your record to your wallet first.");
+        return copy.IsComplete && (did ?? copy.Did) == copy.Did
+            ? await EndCustodyAsync(id, command, by, record, copy.Did)
+            : Refused(command, Codes.Conflict, "Your record has changed since it was copied. Move it again.");
+    }
+
+    /// <summary>
+    /// Forgets the wallet of a record as it was read. A record that was in the wallet comes back empty, with a new key.
+    /// The person's names stay, and so do the claims on old keys, because both lead to the loans.
+    /// </summary>
+    public async Task<CommandReply> ResetAsync(EntityId id, CommandId command, ActorId by, CreditRecordView record)
+    {
+        using var opened = wallets.RecordOf(id, record);
+        if (opened is null && record.Custodian == Custodian.Custodial) return Overtaken(command);
+        var seed = opened is null ? RandomNumberGenerator.GetBytes(KeyPair.SeedBytes) : opened.Seed.ToArray();
+        try
+        {
+            return await ReplaceAsync(
+                id, command, by, record, WalletFile.DidOf(seed), seed, opened?.Credentials ?? [], releasesWallet: true);
         }
         finally { CryptographicOperations.ZeroMemory(seed); }
     }
@@ -73,8 +111,7 @@ public sealed class WalletMoves(WalletGateway wallets, HolderGateway holders, IP
             return Refused(command, Codes.Duplicate, "You already have credentials here. Take them with you instead "
                 + "(exportWallet, leaveCustody).");
         if (await holders.ClaimAsync(id, by, did) is { } taken) return new Replies.Refused(command, taken);
-        return await SealAsync(id, command, record, (key, names) => wallets.Send(
-            new CreditRecordCommands.ReplaceContent(id, command, by, did, Custodian.Self, null, [], record.Version) { Names = OpenRecord.SealNames(id, key, names) }));
+        return await EndCustodyAsync(id, command, by, record, did);
     }
 
     /// <summary>The whole wallet as a file that its owner's passphrase opens; or why there is none: ILLEGAL_STATE when the node does not keep it.</summary>
@@ -104,9 +141,7 @@ public sealed class WalletMoves(WalletGateway wallets, HolderGateway holders, IP
             return Refused(command, Codes.Conflict, "This file is older than your record. Export it again, then "
                 + "repeat this step.");
         if (record.Custodian == Custodian.Self) return await FinishAsync(id, new Replies.Done(command, record.Version));
-        // Her names stay, under a key that protects nothing else.
-        return await SealAsync(id, command, record, (key, names) => wallets.Send(
-            new CreditRecordCommands.ReplaceContent(id, command, by, did, Custodian.Self, null, [], record.Version) { Names = OpenRecord.SealNames(id, key, names) }));
+        return await EndCustodyAsync(id, command, by, record, did);
     }
 
     /// <summary>
@@ -162,7 +197,18 @@ public sealed class WalletMoves(WalletGateway wallets, HolderGateway holders, IP
         return await FinishAsync(id, await wallets.Send(replace with { Names = move.Names }));
     }
 
-    private Task<CommandReply> ReplaceAsync(EntityId id, CommandId command, ActorId by, CreditRecordView record, string did, ReadOnlySpan<byte> seed, ImmutableArray<HeldCredential> credentials)
+    // The person's names stay, under a key that protects nothing else.
+    private Task<CommandReply> EndCustodyAsync(
+        EntityId id, CommandId command, ActorId by, CreditRecordView record, string did) =>
+        SealAsync(id, command, record, (key, names) => wallets.Send(
+            new CreditRecordCommands.ReplaceContent(id, command, by, did, Custodian.Self, null, [], record.Version)
+            {
+                Names = OpenRecord.SealNames(id, key, names),
+            }));
+
+    private Task<CommandReply> ReplaceAsync(
+        EntityId id, CommandId command, ActorId by, CreditRecordView record, string did, ReadOnlySpan<byte> seed,
+        ImmutableArray<HeldCredential> credentials, bool releasesWallet = false)
     {
         var owned = seed.ToArray();
         return SealAsync(id, command, record, (key, names) =>
@@ -172,6 +218,7 @@ public sealed class WalletMoves(WalletGateway wallets, HolderGateway holders, IP
             return wallets.Send(new CreditRecordCommands.ReplaceContent(id, command, by, did, Custodian.Custodial, holder, [.. credentials.Select(held => OpenRecord.Seal(id, key, held))], record.Version)
             {
                 Names = OpenRecord.SealNames(id, key, names),
+                ReleasesWallet = releasesWallet,
             });
         });
     }

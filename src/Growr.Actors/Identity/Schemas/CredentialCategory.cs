@@ -54,6 +54,9 @@ public sealed class CredentialCategory
     /// </summary>
     public string? SubjectOf(JsonObject claims) => _telling.All(claims.ContainsKey) ? string.Join('\0', _telling.Select(name => claims[name]!.ToJsonString())) : null;
 
+    /// <summary>The claims that <see cref="SubjectOf"/> reads.</summary>
+    public IReadOnlyList<string> SubjectClaims => _telling;
+
     /// <summary>What keeps claims from being issued: paths by names of the schema; empty when all is well.</summary>
     public ImmutableArray<string> FaultsOfComplete(JsonElement claims) => [.. _schema.FaultsOf(claims, isComplete: true)];
 

@@ -67,11 +67,18 @@
   }
 
   if (!window.caches || !navigator.serviceWorker) return
-  // Older browsers ignore the header that empties them at signing in and out.
-  if (role !== 'Borrower') return void caches.delete('growr')
+  // Phones are shared, so a borrower's offline pages go when anybody else comes. Clear-Site-Data would delete wallets.
+  var person = role === 'Borrower' ? document.body.getAttribute('data-person') : ''
+  var isSame = person && localStorage.getItem('person') === person
+  var emptied = isSame ? Promise.resolve() : caches.delete('growr').then(function () {
+    localStorage.setItem('person', person)
+  })
+  if (!person) return
   navigator.serviceWorker.register('offline.js', { scope: 'my' })
   // The worker sees requests only from the second page on.
-  if (navigator.serviceWorker.controller || !document.querySelector('[data-due]')) return
+  if ((isSame && navigator.serviceWorker.controller) || !document.querySelector('[data-due]')) return
   var files = [].map.call(document.querySelectorAll('link, script'), function (file) { return file.href || file.src })
-  caches.open('growr').then(function (cache) { return cache.addAll(files.concat(location.pathname)) })
+  emptied
+    .then(function () { return caches.open('growr') })
+    .then(function (cache) { return cache.addAll(files.concat(location.pathname)) })
 })()

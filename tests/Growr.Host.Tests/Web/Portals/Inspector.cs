@@ -59,7 +59,7 @@ internal sealed partial class Inspector(string typed)
         var bytes = (await page.EvaluateAsync<string[][]>(Loaded)).Sum(file =>
             HeaderBytes + long.Parse(_sent.GetValueOrDefault(file[0], file[1]), CultureInfo.InvariantCulture));
         var answerMs = await page.EvaluateAsync<double>(AnswerTime);
-        if (bytes > (name.Split('/') is [_, "my" or "pay" or "" or "borrow", ..] ? 30_000 : 150_000))
+        if (bytes > (name.Split('/') is [_, "my" or "pay" or "wallet" or "" or "borrow", ..] ? 30_000 : 150_000))
             _faults.Add($"{place}: {bytes} bytes");
         await page.EvaluateAsync($"() => {{ {Axe} }}");
         foreach (var width in (int[])[1280, 360])

@@ -9,12 +9,16 @@ namespace Growr.Host.Tests.Web.Portals.Forms;
 public sealed class EveryCommandTests
 {
     private const string Joins = "The form of /join sends registerInvited, which does it for every kind of person.";
+    private const string Script = "The script of /wallet sends it, because only the browser has the key.";
 
     private static readonly Dictionary<string, string> WithoutForm = new()
     {
         ["refreshToken"] = "No person gives it: a browser renews its session by itself, at /session.",
         ["createPairwiseDid"] = "Only a wallet program needs this name. For an application the node makes it itself.",
         ["validateVC"] = "It takes what a program has signed or been told. Every application runs the same check.",
+        ["copyRecordToWallet"] = Script,
+        ["finishWalletMove"] = Script,
+        ["collectHistory"] = Script,
         ["registerBorrower"] = Joins,
         ["registerInvestor"] = Joins,
         ["registerOriginator"] = Joins,
