@@ -1,0 +1,242 @@
+using System.Net;
+using Growr.Actors.Identity.Record;
+using Growr.Actors.Lending;
+using Growr.Features.Credentials;
+using Growr.Features.Network;
+using Growr.Features.OpenId;
+using Growr.Host.Tests.Features.Credentials;
+using Growr.Host.Tests.Features.Network;
+using Growr.Host.Tests.Features.Network.Partners;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.OpenId;
+using Growr.Node.Jobs;
+
+namespace Growr.Host.Tests.Web.Portals.Wallet;
+
+/// <summary>The page /wallet in Chromium, with two lenders on different sites.</summary>
+[Collection(typeof(InBrowser)), Requires(Need.Node)]
+public sealed class WalletStoryTests(Chromium chromium)
+{
+    private readonly TestClock _clock = new();
+    private WalletPhone _phone = null!;
+    private Membership _home = null!;
+    private Membership _away = null!;
+
+    [Fact]
+    public async Task A_borrower_moves_the_record_to_a_shared_phone_borrows_with_it_and_loses_it()
+    {
+        var inspector = new Inspector("");
+        await using var verifier = new JsVerifier();
+        await using TestNode first = NodeAt("localhost"), second = NodeAt("127.0.0.1");
+        await JoinPartnersAsync(first, second);
+        await using var phone = _phone = new(chromium, UrlOf(_home), inspector);
+        var loan = await _home.BorrowAsync(monthly: 1_000);
+
+        await MoveAsync();
+        await ShareThePhoneAsync();
+        await WalletMoveTests.RepayAsync(_home.At, loan);
+        await phone.RestartAsync();
+        await ApplyAtHomeAsync();
+        await ApplyAtThePartnerAsync();
+        await AnswerAsync(verifier);
+        await LoseThePhoneAsync(first.Public.Endpoint);
+
+        inspector.Report("wallet");
+        Assert.InRange(new FileInfo(Path.Combine(PortalTexts.Folder, "Assets/wallet.js")).Length, 1, 14_999);
+    }
+
+    private async Task MoveAsync()
+    {
+        await _home.At.DoAsync(
+            new IssueVC(new() { Category = "kyc", BorrowerId = _home.Member.Id, Claims = TestWallet.Kyc() }));
+        await _phone.RestartAsync();
+        await _phone.SignInAsync(UrlOf(_home), _home.Member);
+        await _phone.OpenAsync();
+        await _phone.SeesAsync("Before you move", "move");
+        await _phone.PressAsync("move");
+        await _phone.SeesAsync("Your record is on this phone now.", "moved");
+        Assert.Equal(Custodian.Self, (await _home.AskAsync(new GetCreditRecord())).Custodian);
+        Assert.Equal("box,did,iv,jwk,key,owner false", await _phone.Page.EvaluateAsync<string>("""
+            async () => {
+              const done = (request) => new Promise((resolve) => { request.onsuccess = () => resolve(request.result) })
+              const database = await done(indexedDB.open('growr-wallet'))
+              const [row] = await done(database.transaction('wallets').objectStore('wallets').getAll())
+              return `${Object.keys(row).sort()} ${row.key.extractable}`
+            }
+            """));
+    }
+
+    private async Task ShareThePhoneAsync()
+    {
+        await _phone.Page.EvaluateAsync("caches.open('growr').then((pages) => pages.put('my/old', new Response()))");
+        var sister = _home with { Member = await _home.At.BorrowerAsync("Achieng Sister") };
+        await _phone.SignInAsync(UrlOf(sister), sister.Member);
+        await _phone.OpenAsync();
+        // This browser reports success and stores nothing.
+        await _phone.Page.EvaluateAsync("() => { IDBObjectStore.prototype.put = () => ({}) }");
+        await _phone.PressAsync("move");
+        await _phone.Visitor.IsRefusedAsync();
+        Assert.Equal(Custodian.Custodial, (await sister.AskAsync(new GetCreditRecord())).Custodian);
+
+        await _phone.OpenAsync();
+        await _phone.PressAsync("move");
+        Assert.Equal(1, await _phone.Page.Locator("#held li").CountAsync());
+        Assert.False(await _phone.Page.EvaluateAsync<bool>("caches.match('my/old').then(Boolean)"));
+
+        await _phone.Visitor.SendAsync("out");
+        await _phone.OpenAsync();
+        await _phone.PressAsync("open", pin: "7351");
+        await _phone.SeesAsync("This PIN opens no wallet", "locked");
+        await _phone.PressAsync("open");
+        await _phone.SeesAsync("Two wallets on this phone have this PIN.");
+        Assert.Equal(0, await _phone.Page.Locator("#held li").CountAsync());
+    }
+
+    private async Task ApplyAtHomeAsync()
+    {
+        await AskTheWalletAsync(_home, monthly: 3_000);
+        // The access token has run out, and the wallet renews it.
+        await _phone.Page.Context.ClearCookiesAsync(new() { Name = "__Host-growr" });
+        await _phone.Visitor.FollowAsync("Open my wallet");
+        await ShowAndApplyAsync();
+        await _phone.SeesAsync("You have applied for");
+        await _phone.OpenAsync();
+        await _phone.PressAsync("open");
+        await _phone.SeesAsync(_phone.Visitor.Words.Name(CreditHistories.Category));
+    }
+
+    private async Task ApplyAtThePartnerAsync()
+    {
+        var offer = await _away.At.DoAsync(new OfferCredential(new()
+        {
+            Category = "community-membership",
+            BorrowerId = _away.Member.Id,
+            Claims = new()
+            {
+                ["organization_did"] = "did:web:coop.example.org",
+                ["role"] = "MEMBER",
+                ["member_since"] = "2026-01-05",
+                ["standing"] = "GOOD",
+            },
+        }));
+        await _phone.OpenAsync(offer.Link);
+        await _phone.Page.FillAsync("[name=code]", Guess.Wrong(offer.TransactionCode!));
+        await _phone.PressAsync("take");
+        await _phone.SeesAsync("The code is wrong", "offer");
+        await _phone.Page.FillAsync("[name=code]", offer.TransactionCode!);
+        await _phone.PressAsync("take");
+        await _phone.SeesAsync("The credential is in your record.");
+
+        await AskTheWalletAsync(_away, monthly: 2_000);
+        await _phone.SeesAsync("Answer in your wallet", "asked");
+        var link = _phone.Page.Locator("main a", new() { HasText = $"My wallet at {_home.At.Name}" });
+        await link.EvaluateAsync("link => { link.protocol = 'http' }");
+        await _phone.Visitor.LeaveByAsync(link, "");
+        await _phone.SeesAsync("It will also ask its partners what you owe.", "request");
+        await _phone.SeesAsync(_away.At.Name);
+        await ShowAndApplyAsync();
+        await _phone.SeesAsync("You have applied for");
+        // Without the wallet's consent, the loan would wait for an admin.
+        var loan = await _away.At.LoanAsync(new(_phone.Visitor.Place.Split('/')[^1]));
+        Assert.Equal(LoanStatus.Approved, loan.Status);
+        Assert.Contains((await _home.AskAsync(new GetCreditRecord())).Uses, use => use.Audience == _away.At.Did);
+    }
+
+    private async Task AnswerAsync(JsVerifier verifier)
+    {
+        var node = _home.At.Gate.Node;
+        await verifier.ServeAsync(_phone.Page);
+        var link = (await verifier.AskAsync(new
+        {
+            @do = "ask",
+            claims = (string[])["kyc_level", "address.country"],
+            trusted = node.Verifiers.IssuerOf(_home.At.Tenant, node.Now).Key.ToJwk(),
+            now = node.Now.ToUnixTimeSeconds(),
+        })).GetProperty("link").GetString();
+        verifier.Tamper = signed => signed[..^20] + (signed[^20] == 'A' ? 'B' : 'A') + signed[^19..];
+        await _phone.OpenAsync(link);
+        await _phone.SeesAsync("This request is not signed by the lender that it names.");
+        await _phone.Page.AddInitScriptAsync(WithoutEd25519);
+        await _phone.OpenAsync(link);
+        await _phone.SeesAsync("This request is not signed by the lender that it names.");
+
+        verifier.Tamper = signed => signed;
+        await _phone.OpenAsync(link);
+        await _phone.PressAsync("show");
+        await _phone.SeesAsync("Your answer is sent.");
+        var claims = (await verifier.AskAsync(new { @do = "shown" })).GetProperty("claims");
+        Assert.Equal(["address", "kyc_level"],
+            claims.EnumerateObject().Select(claim => claim.Name).Where(TestWallet.Kyc().ContainsKey).Order());
+        Assert.Equal("KE", claims.GetProperty("address").GetProperty("country").GetString());
+    }
+
+    private async Task LoseThePhoneAsync(Uri api)
+    {
+        await _phone.Page.EvaluateAsync(
+            "new Promise((resolve) => { indexedDB.deleteDatabase('growr-wallet').onsuccess = resolve })");
+        await _phone.OpenAsync();
+        await _phone.SeesAsync("Your wallet is not in this browser", "lost");
+
+        var admin = new Membership(_home.At, new("", await _home.At.AdminAsync(_home.At.Operator)));
+        (await (await admin.BrowserAsync(api)).DoAsync($"office/people/{_home.Member.Id}", "wallet:", "sure=yes"))
+            .Says("The wallet is reset.");
+        await _home.At.IssueAsync(_home.Member);
+        await _home.ProveIncomeAsync();
+        Assert.Equal(LoanStatus.Draft, (await _home.ApplyAsync()).Status);
+
+        // The partner still knows the lost key, and takes the keeper's new one after its own reset.
+        await _away.At.DoAsync(new ResetWallet(_away.Member.Id));
+        await _away.LinkAsync(_home.At, (await _home.ShareAsync(_away.At)).Code);
+    }
+
+    private async Task AskTheWalletAsync(Membership at, int monthly)
+    {
+        await _phone.SignInAsync(UrlOf(at), at.Member);
+        await _phone.Page.GotoAsync($"{UrlOf(at)}/my/offers/{at.At.Project}?amount={3 * monthly}&duration=3");
+        await _phone.Visitor.SendAsync("wallet");
+    }
+
+    private async Task ShowAndApplyAsync()
+    {
+        await _phone.PressAsync("show");
+        await _phone.SeesAsync("Your answer is sent.");
+        await _phone.Visitor.LeaveByAsync(_phone.Page.Locator("#back"), "");
+        await _phone.Visitor.SendAsync("apply", "consent=yes");
+    }
+
+    private async Task JoinPartnersAsync(TestNode first, TestNode second)
+    {
+        await first.StartAsync(TestNetwork.Usual with { Trusted = [second.Did] });
+        await second.StartAsync(TestNetwork.Trusting(first.Node));
+        var (keeper, partner) = (await Partnering.FoundAsync(first.Gate), await Partnering.FoundAsync(second.Gate));
+        await keeper.DoAsync(new ListOrganization());
+        await partner.DoAsync(new ListOrganization());
+        await Wait.UntilAsync(async () =>
+        {
+            await first.Node.AdvanceAsync(TestNetwork.Usual.VisitEvery);
+            await second.Node.IdleAsync();
+            return await first.Gate.Get<KnownOrganizations>().FindAsync(partner.Did) is not null
+                && await second.Gate.Get<KnownOrganizations>().FindAsync(keeper.Did) is { Node.Domain: not null };
+        });
+        await keeper.PartnerWithAsync(partner);
+        (_home, _away) = await keeper.MemberOfBothAsync(partner);
+    }
+
+    private TestNode NodeAt(string host)
+    {
+        var port = FreePort.Find();
+        return new(_clock)
+        {
+            Changed = usual => usual with { Http = new(IPAddress.Loopback, port), PublicUrl = $"http://{host}:{port}" },
+        };
+    }
+
+    private static string UrlOf(Membership member) => member.At.Gate.Node.Settings.PublicUrl;
+
+    private const string WithoutEd25519 = """
+        if (crypto.subtle) {
+          const native = crypto.subtle.importKey.bind(crypto.subtle)
+          crypto.subtle.importKey = (...all) => all[2] === 'Ed25519' ? Promise.reject(new Error()) : native(...all)
+        }
+        """;
+}
