@@ -152,7 +152,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     [GeneratedRegex(@"Wanjiru Kamau holds KES ([\d,.]+)")]
     private static partial Regex Held();
 
-    [GeneratedRegex("class=\"figure[ \"].*?<b>([^<]*)", RegexOptions.Singleline)]
+    [GeneratedRegex("class=\"figure[ \"].*?<b\\b[^>]*>([^<]*)", RegexOptions.Singleline)]
     private static partial Regex Figure();
 
     /// <summary>A demo that was served for half a minute before anybody came.</summary>
