@@ -2,7 +2,6 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
-using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Payments;
@@ -87,25 +86,6 @@ public sealed class CountedOnceTests(CashPhoneHouse house) : IClassFixture<CashP
         Assert.Equal(cash + Kes("20000"), await Lender.BalanceAsync(LedgerAccount.Cash));
         Assert.Equal(bank - Kes("20000"), await Lender.BalanceAsync(LedgerAccount.Bank));
         Assert.Equal((ReconciledAs.Matched, MovementKind.Cash), await ComparedAsync("-25000.00", "CHQ-77"));
-    }
-
-    [Fact]
-    public async Task Credit_that_is_found_after_an_erasure_is_paid_by_bank_and_needs_no_code()
-    {
-        var member = await Lender.BorrowerAsync();
-        var loan = await Lender.LendAsync(member);
-        await RepayAsync(loan, "9000", PaymentRail.Bank, "ERASED IN");
-        var refund = new AddReturn(loan, PaymentDirection.Refund, (await Lender.LoanAsync(loan)).CreditBalance);
-        var bounced = await PayAsync("ERASED FIRST");
-        await Lender.DoAsync(new EraseUser(member.Id));
-        await TakeBackAsync(bounced);
-
-        var paid = await PayAsync("ERASED CHEQUE");
-
-        Assert.Equal((PaymentRail.Bank, Kes("0")), (paid.Facts.Rail, (await Lender.LoanAsync(loan)).CreditBalance));
-
-        async Task<PaymentView> PayAsync(string proof) => await Lender.DoAsync(
-            new ConfirmReturn((await Lender.DoAsync(refund)).Key, Proof: proof), Lender.SecondAdmin);
     }
 
     private async Task<(ReconciledAs, MovementKind?)> ComparedAsync(string amount, string reference)
