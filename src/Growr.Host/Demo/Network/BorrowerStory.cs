@@ -49,7 +49,7 @@ internal sealed class BorrowerStory(DemoLender keeper, DemoLender cheaper, Actio
     {
         var (home, there, best) = (keeper.Node.Name, cheaper.Node.Name, offers[0]);
         await _atKeeper.PayOutAsync(await _atKeeper.ApplyAsync(_first.Borrower, Shillings.Of(10_000), 4));
-        say($"{Name} has repaid one loan at {home}, and has a second. She needs more, and compares.");
+        say($"{Name} has repaid one loan at {home}, has a second, and compares offers for a third.");
         say($"{Search.Amount} for a year cost {offers[1].TotalCost} there, and {best.TotalCost} at {there}.");
 
         await TrustAsync(keeper, cheaper);
@@ -58,12 +58,12 @@ internal sealed class BorrowerStory(DemoLender keeper, DemoLender cheaper, Actio
         var shared = await keeper.Stage.DoAsync(
             _first.Borrower, new ShareRecord(cheaper.Did, [CreditHistories.Category, Income], keeper.Stage.Pin));
         await cheaper.Stage.DoAsync(member, new LinkRecord(keeper.Did, shared.Code));
-        say($"She joins {there}. With her PIN, she lets {home} show it her record.");
+        say($"{Name} joins {there}, and with a PIN lets {home} show it the credit record.");
 
         var office = new Visits(cheaper.Stage, best.ProjectKey);
         await office.PayOutAsync(await office.ApplyAsync(member, Search.Amount, Search.Months));
         var debt = (await cheaper.Stage.AskAsync(member, new ListDebtAnswers())).Single();
-        say($"{there} counts the {debt.Monthly[0]} that she pays each month, and lends her {Search.Amount}.");
+        say($"{there} counts the {debt.Monthly[0]} a month that {Name} already pays, and lends {Search.Amount}.");
     }
 
     private static async Task TrustAsync(DemoLender lender, DemoLender partner)
