@@ -106,6 +106,9 @@ internal static class Applying
                 $"the criteria are now version {held.CriteriaVersion}; present the credentials again."));
         if (held is not null && ModeOf(loan, held) == ApprovalMode.Manual && failures.All(MayBeDecided)) return null;
         if (refusal is not null) failures = failures.InsertRange(0, FailedIn(refusal, Checks.Limits));
+        // Unknown debts never decline, so they must not give a refusal its code.
+        if (!failures.All(MayBeDecided))
+            failures = failures.RemoveAll(IsUnknownDebt);
         // What one project finds of a borrower may have been found for all of them.
         return failures.IsEmpty
             ? null
@@ -120,9 +123,10 @@ internal static class Applying
 
     /// <summary>Unknown debts wait for an admin in any project, or one silent partner would decline all.</summary>
     private static ApprovalMode ModeOf(Loan loan, ProjectReplies.LoanReserved held) =>
-        Failures(loan).Exists(one => one.Check is Checks.OtherLoans or Checks.Affordable && MayBeDecided(one))
-            ? ApprovalMode.Manual
-            : held.ApprovalMode;
+        Failures(loan).Exists(IsUnknownDebt) ? ApprovalMode.Manual : held.ApprovalMode;
+
+    private static bool IsUnknownDebt(FailedCheck failure) =>
+        failure.Check is Checks.OtherLoans or Checks.Affordable && MayBeDecided(failure);
 
     /// <summary>What verification found, and what its result cannot be used for.</summary>
     private static ImmutableList<FailedCheck> Failures(Loan loan)
