@@ -5,6 +5,7 @@ using Growr.Features.Network.Partners;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 using static Growr.Host.Tests.Features.Network.Partners.Partnering;
 
@@ -24,6 +25,7 @@ public sealed class PartnerPagesTests
         record.Says($"{away.At.Name} has asked what you owe us");
 
         await node.PassAsync(days: 33);
+        await new EndOfDay(node.Node, away.At.Tenant).CloseAsync(node.Clock.Today.AddDays(-1));
         Assert.Equal(Codes.ConsentRequired, (await RefusalAsync(away.PrepareAsync())).Code);
         await home.ShareAsync(away.At);
         Assert.Equal(Codes.NotEligible, (await RefusalAsync(away.ApplyAsync())).Code);

@@ -38,11 +38,13 @@ public sealed class PartnerTests(PartnerNodes nodes, ITestOutputHelper output)
         var code = TextInbox.CodeIn(await DialAsync(home, "4", "5", second.Name, "2", Lender.Pin));
         Assert.Contains("is linked", await DialAsync(away, "4", "6", "1", Guess.Wrong(code), code));
         var applied = await DialAsync(away, "Apply", "1", "6000", "3", "1", "1", Lender.Pin);
+        await DialAsync(away, "Sign", Lender.Pin);
         var declined = await DialAsync(home, "Apply", "1", "9003", "3", "1", "1", Lender.Pin);
 
         Assert.Contains("approved", applied, StringComparison.OrdinalIgnoreCase);
         Assert.Contains($"{second.Name} reports that you owe KES 6,000.00", declined);
-        Assert.Contains(Keeper.Name, await DialAsync(away, "4", "3"));
+        Assert.NotNull((await away.AskAsync(new ListLoans())).Edges.Single().Node.Signature);
+        Assert.Contains(Keeper.Name, await DialAsync(away, "00", "4", "3"));
     }
 
     [Theory, InlineData(true), InlineData(false)]
@@ -123,6 +125,20 @@ public sealed class PartnerTests(PartnerNodes nodes, ITestOutputHelper output)
 
         foreach (var borrower in new[] { away, rotating, home })
             AssertWaits("KeyChanged", await borrower.ApplyAsync());
+    }
+
+    [Fact]
+    public async Task A_reset_frees_the_account_from_its_keeper_and_hides_no_debt()
+    {
+        var (home, away) = await Keeper.LinkedWithAsync(nodes.Near);
+        await away.BorrowAsync(monthly: 3_000);
+
+        await nodes.Near.DoAsync(new ResetWallet(away.Member.Id));
+
+        Assert.Equal(Codes.VcMissing, (await RefusalAsync(away.PrepareAsync())).Code);
+        Assert.Equal(Codes.NotEligible, (await RefusalAsync(home.ApplyAsync(monthly: 2_001))).Code);
+        await away.ProveIncomeAsync();
+        AssertWaits("KeyChanged", await away.ApplyAsync());
     }
 
     [Fact]
