@@ -46,6 +46,20 @@ public sealed class ArchiveTests(PostgresServer server)
     }
 
     [Fact]
+    public void The_check_reads_the_earlier_events_of_a_loan_that_it_has_forgotten()
+    {
+        using var folder = Released("format-3/office");
+        using var journal = new NodePlace(folder.Path).OpenJournal().Open();
+        var (loan, seq, offset) = journal.Rows(
+            "SELECT persistence_id, sequence_number, ordering FROM journal WHERE manifest = 'loans.signed'",
+            row => (EntityId.Parse(row.GetString(0)), row.GetInt32(1), row.GetInt64(2)))[0];
+
+        var read = JournalReader.ReadFrom(journal, ContentCheck.Types, [loan], upTo: offset - 1);
+
+        Assert.Equal(Enumerable.Range(1, seq - 1), read.Select(one => (int)one.Seq));
+    }
+
+    [Fact]
     public void An_organization_has_a_part_of_its_own()
     {
         using var folder = Released("format-3/office");

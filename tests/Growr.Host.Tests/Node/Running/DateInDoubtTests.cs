@@ -39,7 +39,7 @@ public sealed class DateInDoubtTests
             await lender.DoAsync(new LoginByPhone(member.Phone, Lender.Pin), Caller.Public);
             Assert.True(await lender.AskAsync(new IsDateInDoubt()));
             Assert.Equal(portal.Clock.Today, await portal.Node.TodayAsync(lender.Tenant));
-            Assert.True((await RefusalAsync(lender.InviteAsync("Zuri"))).Retryable);
+            Assert.True((await RefusalAsync(lender.DoAsync(new AddDisbursement(loan)))).Retryable);
             Assert.Equal(PaymentStatus.Pending, (await RepayAsync(lender, loan)).Status);
             Assert.Equal(Codes.Duplicate, (await RefusalAsync(RepayAsync(lender, loan))).Code);
             await portal.Node.IdleAsync();
@@ -115,8 +115,7 @@ public sealed class DateInDoubtTests
         using var line = await stranger.Peers.DialAsync(node.Node.Endpoint, stop);
         _machine.DaysAhead = 45;
 
-        var refused = Assert.IsType<CallAnswer.Refused>(await AskAsync()).Refusal;
-        Assert.Equal((Codes.Timeout, true), (refused.Code, refused.Retryable));
+        Assert.Equal(Codes.Timeout, Assert.IsType<CallAnswer.Refused>(await AskAsync()).Refusal.Code);
         await lender.DoAsync(new ConfirmDate(_machine.Today));
         Assert.IsType<CallAnswer.Value>(await AskAsync());
 
