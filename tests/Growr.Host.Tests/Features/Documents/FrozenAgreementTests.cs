@@ -16,12 +16,13 @@ public sealed class FrozenAgreementTests
     /// <summary>The hash is from before agreements had languages.</summary>
     [Fact]
     public void Every_earlier_agreement_keeps_its_hash() =>
-        Assert.Equal("EN", HashOf(Papers(Loan(6), null, 4, 5, 6).Select(paper => paper.Hash)));
+        Assert.Equal("af60e89c7d5d3269e62bfd4dbab502b8",
+            HashOf(Papers(Loan(6), null, 4, 5, 6).Select(paper => paper.Hash)));
 
     [Theory]
-    [InlineData("fr", "FR", "du 1 avril 2026 au 1 septembre 2026", "20.000,00 KES")]
-    [InlineData("es", "ES", "del 1 de abril de 2026 al", "20.000,00 KES")]
-    [InlineData("sw", "SW", "kuanzia 1 Aprili 2026 hadi", "20,000.00 KES")]
+    [InlineData("fr", "b90f3231e17809d887ee5c705d862ca8", "du 1 avril 2026 au 1 septembre 2026", "20.000,00 KES")]
+    [InlineData("es", "26a8a9a88d3750665721bf3e3500ff6d", "del 1 de abril de 2026 al", "20.000,00 KES")]
+    [InlineData("sw", "90ecc48e59d7802bec5de813f471ee37", "kuanzia 1 Aprili 2026 hadi", "20,000.00 KES")]
     public void Translations_are_whole_and_keep_their_bytes(string code, string hash, string days, string amount)
     {
         var loan = Loan(6) with { AgreementLanguage = code };
