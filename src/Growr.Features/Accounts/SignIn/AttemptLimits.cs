@@ -41,10 +41,13 @@ internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)
         Func<T, IEnumerable<string>> opened, Refusal? wrong = null)
     {
         var charged = new Dictionary<string, SecretLock>();
+        var all = doors.ToList();
+        var earlier = all is [_] ? [] : await store.DoAsync(db =>
+            db.Locks.AsNoTracking().Where(row => all.Contains(row.Door)).ToListAsync());
         Answer<T>? answer = null;
         try
         {
-            foreach (var door in doors)
+            foreach (var door in all)
             {
                 var tried = await TryAsync(door, policy);
                 if (tried is Answer<SecretLock>.Refused locked) answer = locked.Refusal;
@@ -62,7 +65,8 @@ internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)
             return wrong ?? charged.Values.MinBy(one => (one.IsShut(now), one.Tries, one.Until))!.Wrong(policy, now);
         List<string> right = answer is Answer<T>.Granted granted ? [.. opened(granted.Value)] : [];
         foreach (var door in charged.Keys)
-            await (right.Contains(door) ? ForgiveAsync(door) : GiveBackAsync(door, policy));
+            await (right.Contains(door) ? ForgiveAsync(door)
+                : GiveBackAsync(door, policy, earlier.Find(row => row.Door == door)));
         return answer;
     }
 
@@ -118,7 +122,7 @@ internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)
             : null);
 
     /// <summary>The try came to nothing by no fault of who made it: it does not count.</summary>
-    public async Task GiveBackAsync(string door, LockPolicy policy)
+    public async Task GiveBackAsync(string door, LockPolicy policy, LockRow? earlier = null)
     {
         try
         {
@@ -127,6 +131,8 @@ internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)
                 if (await db.Locks.FindAsync(door) is not { } row) return false;
                 var before = new SecretLock(row.Tries, row.Locks, row.ShutUntil).GiveBack(policy);
                 (row.Tries, row.Locks, row.ShutUntil) = (before.Tries, before.Locks, before.Until);
+                // Daily sign-ins at one lender must not keep old typing errors alive at another.
+                if (earlier?.Version + 1 == row.Version) row.ForgottenAt = earlier!.ForgottenAt;
                 row.Version++;
                 return true;
             });

@@ -42,14 +42,19 @@ internal sealed class DialIns(
         var rows = (await Task.WhenAll(ids.Select(RowAsync))).Where(TakesPin).ToDictionary(DoorOf);
         if (rows.Count == 0)
             return NotSignedIn;
-        var right = new List<string>();
-        return await doors.GuessAsync<List<DialledIn>>(rows.Keys, LockPolicy.Pin, async open =>
+        var (right, locked) = (new List<string>(), new List<string>());
+        var answer = await doors.GuessAsync<List<DialledIn>>(rows.Keys, LockPolicy.Pin, async open =>
         {
+            locked.AddRange(rows.Keys.Except(open));
             foreach (var door in open)
                 if (await _pins.IsRightAsync(rows[door].Id, pin, rows[door].SecretHash))
                     right.Add(door);
             return right is [] ? null : new Answer<List<DialledIn>>.Granted(right.ConvertAll(door => In(rows[door])));
         }, _ => right);
+        // The PIN may be right for a locked account. The network has proven the number, so its owner may know that.
+        return right is [] && locked is [var first, ..] && await doors.LookAsync(first, LockPolicy.Pin) is { } wait
+            ? wait
+            : answer;
     }
 
     /// <summary>The account whose PIN has matched in another dialogue, unless it has changed since.</summary>

@@ -119,6 +119,21 @@ public sealed class SharedPhoneTests(LendingHouse house) : IAsyncLifetime
         Assert.Equal([PostedWorld.Coop, other], (await world.Users.AllAsync(phone)).Select(user => user.Tenant));
     }
 
+    [Fact]
+    public async Task Rare_typing_errors_at_one_lender_do_not_add_up_at_the_other()
+    {
+        await using var world = await PostedWorld.OpenAsync();
+        var doors = new AttemptLimits(world.Store, world.Clock);
+        for (var day = 0; day < 7; day++)
+        {
+            world.Clock.Now += TimeSpan.FromDays(1);
+            var answer = day % 3 == 0 ? null : new Answer<bool>.Granted(true);
+            await doors.GuessAsync<bool>(
+                ["a", "b"], LockPolicy.Pin, _ => Task.FromResult<Answer<bool>?>(answer), _ => ["b"]);
+        }
+        Assert.Null(await doors.LookAsync("a", LockPolicy.Pin));
+    }
+
     private static string NewPhone() => $"+25473847{Interlocked.Increment(ref _phones):D4}";
 
     private static async Task<Refusal> RefusalAsync(Task call) =>

@@ -38,9 +38,12 @@ public sealed class TwoLendersTests(CashPhoneHouse house) : IClassFixture<CashPh
         var phone = house.Phone(here);
         Assert.StartsWith("CON Wrong PIN. 2 tries left.", await phone.TypeAsync("9164"));
         Assert.Contains("Wanjiru", await phone.TypeAsync("7305"));
+        await house.Phone(here).TypeAsync("9164", "9164");
+        Assert.Contains("Wanjiru", await house.Phone(here).TypeAsync("7305"));
+        Assert.Contains("too many wrong PINs", (await house.DialAsync(here)).Screen);
         await second.DoAsync(new BlockUser(there.Id, "A test"));
         Assert.StartsWith("END This session has ended", await phone.TypeAsync("1"));
-        Assert.Equal("CON Ahero Growers\nEnter PIN:", await house.Phone(here).TypeAsync());
+        Assert.StartsWith("END Ahero Growers: too many wrong PINs", await house.Phone(here).TypeAsync());
     }
 
     [Fact]
