@@ -34,7 +34,7 @@ public static class MonthlyBurden
         if (loan.Status is LoanStatus.Draft or LoanStatus.Approved)
             return Of(contract with { DueDates = loan.DueDates }, loan.AppliedOn);
         if (loan.Status == LoanStatus.Cancelled || !owed.IsPositive) return Money.Zero(owed.Currency);
-        if (terms.IsOneInstalment || terms.Type == LoanType.Bullet)
+        if (loan.PlanTerms is null && (terms.IsOneInstalment || terms.Type == LoanType.Bullet))
             return Money.Min(owed, Of(contract, loan.StartDate ?? loan.AppliedOn));
         var largest = loan.Schedule.Where(line => line.Unpaid().IsPositive).Select(line => line.Total() - line.Penalty)
             .DefaultIfEmpty(owed).Aggregate(Money.Max);

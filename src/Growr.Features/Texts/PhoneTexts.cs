@@ -65,7 +65,7 @@ internal sealed class PhoneTexts
     public string Offer(string name, LoanQuote example, LoanTerms terms) => Say("apply.offer",
         ("project", Gsm.Plain(name, ProjectMax)), ("apr", example.YearlyRateWithoutCashBack),
         ("amt", Gsm.Plain(_words.Round(example.Amount))), ("term", Gsm.Plain(_words.Time(example.Duration, terms))),
-        ("total", Gsm.Plain(_words.Number(example.Cost.TotalCost))));
+        ("total", example.Cost.TotalCost.IsZero ? "0" : Gsm.Plain(_words.Number(example.Cost.TotalCost))));
 
     /// <summary>The kind of a credential, by its type.</summary>
     public string Credential(string type) => Gsm.Plain(_words.Credential(type), CredentialMax);

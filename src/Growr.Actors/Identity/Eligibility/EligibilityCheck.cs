@@ -167,7 +167,7 @@ public sealed class EligibilityCheck
         if (Affordability.FailureOf(terms, data, others[true].Aggregate(own, (sum, one) => sum + one)) is { } reason)
             Fail(check, terms.CredentialId, Codes.NotEligible, reason);
         else if (others.Contains(false))
-            Fail(check, terms.CredentialId, Codes.StatusUnavailable, "DebtInOtherCurrency");
+            Fail(check, PartnerDebts.Name, Codes.StatusUnavailable, "DebtInOtherCurrency");
         Passed(check, terms.CredentialId);
     }
 

@@ -44,6 +44,11 @@ public sealed class AffordabilityTests(LendingHouse house)
         Assert.Equal(Kes("3000"), MonthlyBurden.Of(running));
         Assert.Equal(Kes("70"),
             MonthlyBurden.Of(running with { Status = LoanStatus.WrittenOff, OutstandingAmount = Kes("70") }));
+        Assert.Equal(Kes("9000"), MonthlyBurden.Of(running with
+        {
+            PlanTerms = running.Terms with { Type = LoanType.Bullet },
+            Schedule = [running.Schedule[0] with { Principal = Kes("8000") }],
+        }));
 
         var declined = await Assert.ThrowsAsync<RefusedError>(() => lender.ApplyAsync(member, free, "6003"));
         Assert.Equal(Checks.Affordable, Assert.Single(declined.Checks).Check);
