@@ -181,7 +181,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             : $"{http.Request.Scheme}://{http.Request.Host}/{path}";
 
     /// <summary>Where other programs can copy this node's books, as HOST:PORT.</summary>
-    public string PeerAddress => gate.Node.Peers is not null && gate.Node.Endpoint is { } listener
+    public string PeerAddress => gate.Node.PeerAddress is not null && gate.Node.Endpoint is { } listener
         ? gate.Node.Settings.Find<Actors.Marketplace.NetworkSettings>()?.AddressOf(listener)
             ?? $"{new Uri(Absolute("")).Host}:{listener.Port}"
         : "HOST:PORT";
