@@ -7,8 +7,7 @@ const ES256 = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
 
 // A phone's clock may be wrong, so it only measures how long the page has been open.
 const opened = Date.now()
-const elapsed = () => Math.floor((Date.now() - opened) / 1000)
-const now = () => page.now + elapsed()
+const now = () => page.now + Math.floor((Date.now() - opened) / 1000)
 
 const utf8 = (text) => new TextEncoder().encode(text)
 const encode = (data) =>
@@ -24,8 +23,6 @@ function need (value, text, detail) {
   if (value) return value
   throw new Refusal(page.texts[text].replace('{0}', detail))
 }
-
-// Network
 
 function send (url, options) {
   const own = `${page.publicUrl}/`
@@ -58,8 +55,7 @@ async function command (name, values = {}, fields = '') {
   return need(data, 'away')[name]
 }
 
-// Storage: each wallet has a key that cannot be exported, and credentials encrypted under a PIN
-
+// A row has a key that cannot be exported, and credentials encrypted under a PIN.
 const store = (use) => new Promise((resolve, reject) => {
   const open = indexedDB.open('growr-wallet')
   open.onupgradeneeded = () => open.result.createObjectStore('wallets', { keyPath: 'did' })
@@ -96,8 +92,6 @@ async function unlock (pin, did) {
   need(fitting.length, 'pin')
   return fitting.find((one) => one.did === did) ?? need(fitting.length === 1 && fitting[0], 'twins')
 }
-
-// Credentials
 
 async function read (text) {
   const [jwt, ...parts] = text.split('~').filter(Boolean)
@@ -175,8 +169,6 @@ async function take (wallet, offer) {
   await add(wallet, credentials[0].credential)
 }
 
-// Requests
-
 async function readRequest (link) {
   const [header, body, signature] = (await (await ask(link.get('request_uri'))).text()).split('.')
   const request = parse(decode(body))
@@ -215,7 +207,7 @@ async function show (wallet, { dcql_query: query, nonce, state, ...request }) {
   const isHeld = (id) => answersTo(wanted.get(id), wallet).length
   const ids = query.credential_sets?.filter((set) => set.required !== false)
     .flatMap(({ options }) => options.find((option) => option.every(isHeld)) ?? options[0]) ?? wanted.keys()
-  const iat = (request.iat ?? page.now) + elapsed()
+  const iat = request.iat ?? now()
   const shown = {}
   for (const id of ids) {
     need(isHeld(id), 'missing', nameOf(wanted.get(id).meta.vct_values[0]))
@@ -225,12 +217,10 @@ async function show (wallet, { dcql_query: query, nonce, state, ...request }) {
   const fields = { vp_token: JSON.stringify(shown), ...state && { state } }
   if (request.growr_debts) {
     fields.growr_consent = await sign(wallet, { typ: 'growr-consent+jwt', jwk: wallet.jwk },
-      { aud: request.did, nonce, iat: request.iat, exp: request.iat + 600 })
+      { aud: request.did, nonce, iat, exp: iat + 600 })
   }
   await ask(request.response_uri, asForm(fields), 'refused')
 }
-
-// Screens
 
 function display (...states) {
   for (const part of document.querySelectorAll('[data-in]')) {
@@ -238,6 +228,8 @@ function display (...states) {
   }
 }
 
+const until = (time) =>
+  page.texts.until.replace('{0}', new Date(time * 1000).toLocaleDateString(page.language, { dateStyle: 'medium' }))
 const element = (tag, ...children) => {
   const made = document.createElement(tag)
   made.append(...children)
@@ -285,8 +277,7 @@ async function start () {
     const history = wallet.did === record?.did && await command('collectHistory').catch(console.error)
     if (history) await add(wallet, history)
     if (asked) await { show, take }[step](wallet, asked)
-    list('held', wallet.held.map(({ vct, exp }) =>
-      [[vct], exp ? page.texts.until.replace('{0}', new Date(exp * 1000).toISOString().slice(0, 10)) : '']))
+    list('held', wallet.held.map(({ vct, exp }) => [[vct], exp ? until(exp) : '']))
     display(`${step}-done`)
   }, 'failed')
 }
