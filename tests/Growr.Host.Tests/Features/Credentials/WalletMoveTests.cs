@@ -22,7 +22,7 @@ namespace Growr.Host.Tests.Features.Credentials;
 /// <summary>A record moves to a wallet in two steps, and comes back when the wallet is lost.</summary>
 public sealed class WalletMoveTests(LendingHouse house) : IAsyncLifetime
 {
-    private static int _lenders = 470;
+    private static int _lenders = 480;
     private Lender _lender = null!;
     private Member _member = null!;
 
