@@ -5,7 +5,7 @@ const form = $('unlock')
 const { subtle } = crypto
 const ES256 = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
 
-// A phone's clock may be wrong, so it only measures how long the page has been open.
+// A phone's clock may be wrong, so it only measures time spans.
 const opened = Date.now()
 const now = () => page.now + Math.floor((Date.now() - opened) / 1000)
 
@@ -186,7 +186,7 @@ async function readRequest (link) {
   return { ...request, did }
 }
 
-// True if one path leads to the other. Null stands for every element of a list.
+// True if one path leads to the other. Null matches any element.
 const overlap = (asked, { path }) =>
   asked.path.every((name, at) => at >= path.length || path[at] === (name ?? path[at]))
 const has = (held, asked) => held.claims.some((claim) =>
@@ -207,7 +207,8 @@ async function show (wallet, { dcql_query: query, nonce, state, ...request }) {
   const isHeld = (id) => answersTo(wanted.get(id), wallet).length
   const ids = query.credential_sets?.filter((set) => set.required !== false)
     .flatMap(({ options }) => options.find((option) => option.every(isHeld)) ?? options[0]) ?? wanted.keys()
-  const iat = request.iat ?? now()
+  // Verifiers refuse a time that is ahead or five minutes old.
+  const iat = (request.iat ?? page.now) + Math.max(0, now() - page.now - 120)
   const shown = {}
   for (const id of ids) {
     need(isHeld(id), 'missing', nameOf(wanted.get(id).meta.vct_values[0]))

@@ -1,7 +1,9 @@
 using System.Net;
+using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Features.Credentials;
+using Growr.Features.Loans;
 using Growr.Features.Network;
 using Growr.Features.OpenId;
 using Growr.Host.Tests.Features.Credentials;
@@ -21,6 +23,7 @@ public sealed class WalletStoryTests(Chromium chromium)
     private WalletPhone _phone = null!;
     private Membership _home = null!;
     private Membership _away = null!;
+    private LoanKey _unpaid;
 
     [Fact]
     public async Task A_borrower_moves_the_record_to_a_shared_phone_borrows_with_it_and_loses_it()
@@ -100,6 +103,7 @@ public sealed class WalletStoryTests(Chromium chromium)
         await _phone.Visitor.FollowAsync("Open my wallet");
         await ShowAndApplyAsync();
         await _phone.SeesAsync("You have applied for");
+        _unpaid = new(_phone.Visitor.Place.Split('/')[^1]);
         await _phone.OpenAsync();
         await _phone.PressAsync("open");
         await _phone.SeesAsync(_phone.Visitor.Words.Name(CreditHistories.Category));
@@ -180,6 +184,7 @@ public sealed class WalletStoryTests(Chromium chromium)
         var admin = new Membership(_home.At, new("", await _home.At.AdminAsync(_home.At.Operator)));
         (await (await admin.BrowserAsync(api)).DoAsync($"office/people/{_home.Member.Id}", "wallet:", "sure=yes"))
             .Says("The wallet is reset.");
+        await _home.DoAsync(new CancelLoan(_unpaid, "The phone is lost."));
         await _home.At.IssueAsync(_home.Member);
         await _home.ProveIncomeAsync();
         Assert.Equal(LoanStatus.Draft, (await _home.ApplyAsync()).Status);
