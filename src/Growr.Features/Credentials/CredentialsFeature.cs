@@ -1,3 +1,4 @@
+using Growr.Features.Core.Work;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Credentials;
@@ -6,5 +7,6 @@ namespace Growr.Features.Credentials;
 internal sealed class CredentialsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<Borrowers>().Service<CreditHistories>().Service<PassphraseWork>();
+        .Service<Borrowers>().Service<CreditHistories>().Service<PassphraseWork>()
+        .Job<WalletDefaults>().Cursor(WalletDefaults.Cursor);
 }

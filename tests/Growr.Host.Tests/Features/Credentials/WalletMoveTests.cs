@@ -108,9 +108,9 @@ public sealed class WalletMoveTests(LendingHouse house) : IAsyncLifetime
 
         (await house.Node.Lending.Send(new LoanCommands.EndDay(LendingGateway.IdOf(_lender.Tenant, second),
             new("late"), ActorId.System, house.Clock.Today.AddYears(1)))).OrThrow();
-        await house.Gate.Get<CreditHistories>().UpdateAsync(Record);
+        await new EndOfDay(house.Node, _lender.Tenant).CloseAsync(house.Clock.Today);
 
-        Assert.Equal([Superseded, Valid], await StatesAsync(CreditHistories.Category));
+        await Wait.UntilAsync(async () => await StatesAsync(CreditHistories.Category) is [Superseded, Valid]);
         Assert.True(HeldCredential.TryRead((await DoAsync(new CollectHistory()))!, out var history));
         Assert.Equal(1, (int)history.Content.CategoryClaims()["loans_defaulted"]!);
     }
