@@ -6,7 +6,6 @@ using Growr.Host.Backup.Scheduled;
 using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Support;
-using Growr.Host.Tests.Web.Portals;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Tests.Backup.Scheduled;
@@ -86,10 +85,14 @@ public sealed class DrillTests(SeaweedServer bucket, PostgresServer server, ITes
 
     private static async Task<List<string>> ReportsAsync(Account admin)
     {
-        var browser = PageClient.Of(await admin.ClientAsync());
+        var client = await admin.ClientAsync();
         List<string> reports = [$"{await admin.AskAsync("monthClosings { id month }")}"];
         foreach (var name in (string[])["journal", "balances", "funding"])
-            reports.Add((await browser.GetAsync($"export/{name}.csv?from=2025-06-01&until=2025-06-30")).Html);
+        {
+            using var export = await client.SendAsync(null, method: HttpMethod.Get,
+                to: new Uri(client.Endpoint, $"/export/{name}.csv?from=2025-06-01&until=2025-06-30"));
+            reports.Add(await export.Content.ReadAsStringAsync());
+        }
         return reports;
     }
 
