@@ -8,10 +8,13 @@ using Growr.Features.Network.Guests;
 
 namespace Growr.Features.Network.Partners;
 
+/// <summary>How long a partner has to answer. The demo, whose nodes share one process, waits longer.</summary>
+internal sealed record PartnerSettings(TimeSpan AnswerWithin);
+
 /// <summary>Calls a partner. One on this node gets the same signed call, without a connection.</summary>
 internal sealed class PartnerLine(
     GrowrNode node, OwnNetwork network, PartnerList partners, KnownOrganizations organizations, Visits visits,
-    GuestRelay relay)
+    GuestRelay relay, PartnerSettings settings)
 {
     public static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(5);
 
@@ -21,7 +24,7 @@ internal sealed class PartnerLine(
     public async Task<(T? Answer, string? Code)> CallAsync<T>(
         TenantId asker, string partner, string method, PartnerArguments arguments) where T : class
     {
-        using var deadline = new CancellationTokenSource(WaitMax, node.Settings.Clock);
+        using var deadline = new CancellationTokenSource(settings.AnswerWithin, node.Settings.Clock);
         try
         {
             var call = new PartnerCall(DidOf(asker), partner, method, arguments);

@@ -13,6 +13,7 @@ namespace Growr.Features.Network.Partners;
 internal sealed class PartnersFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
+        .Settings(new PartnerSettings(PartnerLine.WaitMax))
         .Service<PartnerList>().Service<PartnerLine>().Service<RecordNotes>()
         .Service<IKeepers, Keepers>().Service<IPartnerDebts, DebtInquiry>()
         .Service<PartnerDesk>().Service<SharedRecords>().Service<OwnDebts>().Service<Disclosures>()

@@ -5,6 +5,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Network;
+using Growr.Features.Network.Partners;
 using Growr.Host.Commands;
 using Growr.Host.Run;
 using Growr.Node.Running;
@@ -52,7 +53,7 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
             SendsAgain = true,
             AsksLoopback = true,
             Http = hasPages && network is not null ? new IPEndPoint(IPAddress.Loopback, 0) : null,
-        };
+        }.With(new PartnerSettings(TimeSpan.FromMinutes(1)));
         if (IsSilent) settings = settings with { Log = NullLogger.Instance };
         _node = await GrowrNode.StartAsync(
             network is null ? settings : settings.With(network with { NodeName = name }), Composition.Features);
