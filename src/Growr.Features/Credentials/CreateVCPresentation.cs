@@ -63,7 +63,7 @@ internal sealed record CreateVCPresentation(
             Nonce = request.Nonce,
             Audience = request.Verifier,
             ClientId = request.ClientId,
-            Purpose = "asked for by a verifier elsewhere",
+            Purpose = KeyHistory.VerifierPurpose,
         });
         return new VCPresentation(request.Nonce, shown, await abroad.AnswerAsync(request, shown));
     }

@@ -1,3 +1,4 @@
+using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Credentials;
@@ -12,6 +13,10 @@ internal sealed record ExportWallet(string Passphrase) : Command<string>
         await call.Get<CreditHistories>().TryUpdateAsync(id, isLook: false);
         var (file, no) = await call.Get<PassphraseWork>().RunAsync(id,
             () => call.Node.WalletMoves.ExportAsync(id, passphrase));
-        return file ?? throw new RefusedError(no!);
+        if (file is null)
+            throw new RefusedError(no!);
+        (await call.Node.Wallets.Send(new CreditRecordCommands.NoteUse(
+            id, new($"{call.Command}:export"), call.User, "", KeyHistory.ExportPurpose, [], null))).OrThrow();
+        return file;
     }
 }

@@ -89,6 +89,8 @@ public sealed record CreditRecord(EntityId Id) : IAggregate<CreditRecord, ICredi
                 granted.Types, granted.Meta.At, granted.Until, granted.IsOnce))],
         },
         CreditRecordEvents.ConsentRevoked revoked => Kept! with { Consents = Changed(revoked.ConsentId, one => one with { RevokedAt = revoked.Meta.At }) },
+        // An export shows nothing to anybody, so only the history of keys notes it.
+        CreditRecordEvents.RecordUsed { Purpose: KeyHistory.ExportPurpose, ConsentId: null } => Kept!,
         CreditRecordEvents.RecordUsed used => Kept! with
         {
             Consents = Changed(used.ConsentId, one => one with { Uses = one.Uses + 1 }),

@@ -11,6 +11,9 @@ public sealed record KeyHistory(bool HasTravelled, bool IsOwnKeyKnown, DateTimeO
     /// <summary>The purpose of the consent that shares a record with a partner.</summary>
     public const string SharingPurpose = "loan application at a partner";
 
+    /// <summary>The purposes of the borrower's own uses after which another lender may know the key.</summary>
+    public const string ExportPurpose = "export", VerifierPurpose = "asked for by a verifier elsewhere";
+
     public static KeyHistory None { get; } = new(false, false, null);
 
     /// <summary>The present keys of a record under which it may have debts at other lenders.</summary>
@@ -23,7 +26,8 @@ public sealed record KeyHistory(bool HasTravelled, bool IsOwnKeyKnown, DateTimeO
         var isKeptHere = after.Custodian == Custodian.Custodial;
         var isImport = hasNewKey && isKeptHere && before!.Credentials.IsEmpty && !after.Credentials.IsEmpty;
         var isKnown = IsOwnKeyKnown || isImport || (!isKeptHere && !after.IsErased)
-            || @event is CreditRecordEvents.ConsentGranted { Purpose: SharingPurpose };
+            || @event is CreditRecordEvents.ConsentGranted { Purpose: SharingPurpose }
+                or CreditRecordEvents.RecordUsed { Purpose: ExportPurpose or VerifierPurpose };
         // The first move into a wallet or from a file replaces a key that no partner has seen.
         var isLost = (hasNewKey && (IsOwnKeyKnown || !isKnown))
             || KeysOutside(before).Except(KeysOutside(after)).Any(key => key != after.Did);

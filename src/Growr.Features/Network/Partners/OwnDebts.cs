@@ -23,11 +23,13 @@ internal sealed class OwnDebts(GrowrNode node, RecordNotes notes, Disclosures di
         if (owner is { } person)
         {
             var record = WalletGateway.IdOf(tenant, person);
-            changedAt = new[] { changedAt, (await node.Wallets.KeyHistoryAsync(record)).ChangedAt }.Max();
+            var keys = await node.Wallets.KeyHistoryAsync(record);
+            changedAt = new[] { changedAt, keys.ChangedAt }.Max();
             if (await node.Wallets.Find(record) is { IsErased: false } kept)
             {
-                // During a move into a wallet two keys are in use, and each may have debts.
-                changedAt = kept.Copy is null ? changedAt : node.Now;
+                // The asker cannot find debts under a second key that is in use, so that counts as a change today.
+                if (kept.Copy is not null || keys.KnownKeysOf(kept).Any(key => key != consent.Holder))
+                    changedAt = node.Now;
                 await disclosures.TakeAsync(record, asker, PartnerCall.Debts, consent.Holder);
                 await disclosures.NoteAsync(record, asker, Disclosures.OfDebts);
                 debts.AddRange(await DebtsAsync(record, person));

@@ -15,6 +15,7 @@ using Growr.Features.Network.Partners;
 using Growr.Features.OpenId;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Support;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Features.Network.Partners.Partnering;
 
@@ -142,6 +143,31 @@ public sealed class PartnerTests(PartnerNodes nodes, ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_lender_that_knows_a_second_key_does_not_let_its_answer_pass_as_complete()
+    {
+        var (_, middle) = await nodes.Near.LinkedWithAsync(Keeper);
+        await nodes.Home.Node.IdleAsync();
+        nodes.Inbox.Unread(middle.Member.Phone);
+        var third = await JoinAsync(nodes.Far, middle.Member.Phone);
+        await nodes.Far.IssueAsync(third.Member);
+        await third.ProveIncomeAsync();
+
+        await third.LinkAsync(Keeper, (await middle.ShareAsync(nodes.Far)).Code);
+
+        AssertWaits("KeyChanged", await third.ApplyAsync());
+    }
+
+    [Fact]
+    public async Task A_loan_that_was_taken_with_the_exported_file_counts_at_the_first_lender()
+    {
+        var (home, away) = await Keeper.MemberOfBothAsync(nodes.Near);
+        await MoveByFileAsync(home, away);
+        await away.ApplyAsync(monthly: 3_000);
+
+        Assert.Equal(Codes.NotEligible, (await RefusalAsync(home.ApplyAsync(monthly: 2_001))).Code);
+    }
+
+    [Fact]
     public async Task A_consent_covers_its_categories_until_it_is_replaced_or_revoked()
     {
         var (home, away) = await Keeper.LinkedWithAsync(nodes.Far);
@@ -192,10 +218,7 @@ public sealed class PartnerTests(PartnerNodes nodes, ITestOutputHelper output)
         await first.DoAsync(new RemovePartner(second.Did));
 
         Assert.Contains("as a partner", (await RefusalAsync(away.PrepareAsync())).Message);
-        await away.DoAsync(new DeleteVC((await away.AskAsync(new ListVC())).Single().Id));
-        const string words = "nine goats under the tree";
-        await away.DoAsync(new ImportWallet(await home.DoAsync(new ExportWallet(words)), words));
-        await second.IssueAsync(away.Member);
+        await MoveByFileAsync(home, away);
         AssertWaits("PartnerSilent", await away.ApplyAsync());
         await second.DoAsync(new RemovePartner(first.Did));
         Assert.Empty(await second.AskAsync(new GetTrustedIssuers()));
@@ -246,6 +269,14 @@ public sealed class PartnerTests(PartnerNodes nodes, ITestOutputHelper output)
         Assert.Equal(
             consents ? (LoanStatus.Approved, 1) : (LoanStatus.Draft, 0),
             (loan.Status, (await away.AskAsync(new ListDebtAnswers())).Count));
+    }
+
+    private static async Task MoveByFileAsync(Membership home, Membership away)
+    {
+        const string words = "nine goats under the tree";
+        await away.DoAsync(new DeleteVC((await away.AskAsync(new ListVC())).Single().Id));
+        await away.DoAsync(new ImportWallet(await home.DoAsync(new ExportWallet(words)), words));
+        await away.At.IssueAsync(away.Member);
     }
 
     /// <summary>Answers that are words choose the line that has them.</summary>

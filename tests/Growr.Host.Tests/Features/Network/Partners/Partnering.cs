@@ -84,7 +84,7 @@ internal static class Partnering
         }
     }
 
-    private static async Task<Membership> JoinAsync(Lender at, string phone)
+    public static async Task<Membership> JoinAsync(Lender at, string phone)
     {
         var invited = await at.DoAsync(
             new AddMember(new() { Type = UserType.Borrower, Name = BorrowerName, Phone = phone }), at.Agent.Caller);
