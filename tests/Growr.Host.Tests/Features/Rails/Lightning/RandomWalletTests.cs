@@ -47,7 +47,8 @@ public sealed class RandomWalletTests(ITestOutputHelper output)
             var office = await WalletOffice.FoundSmallAsync(portal.Api.Gate);
             var wallet = rail.Wallets[office.Tenant] = new(seed, clock) { IsCalm = true };
             await office.ConnectAsync(RandomRail.Provider, new() { ["connection"] = $"{seed}" });
-            wallet.Receive((await office.PayToAsync(RandomRail.Provider, (await office.LoanAsync()).Key, 9)).Invoice!);
+            var (loan, _) = await office.LoanAsync();
+            wallet.Receive((await office.PayToAsync(RandomRail.Provider, loan, 5000)).Invoice!);
             var payment = await office.WaitingAsync(PaymentRail.Lightning, PayingOffice.Target);
             await office.DoAsync(new SendPayout(payment.Key), office.Lender.SecondAdmin);
             await portal.Node.IdleAsync();
