@@ -2,7 +2,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Features.Credentials;
 using Growr.Features.Loans;
-using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;
 
