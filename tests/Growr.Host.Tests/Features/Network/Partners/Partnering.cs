@@ -129,9 +129,10 @@ internal sealed record Membership(Lender At, Member Member)
 
     public async Task<LoanView> ApplyAsync(int monthly = 1_000) => await DoAsync(await PrepareAsync(monthly));
 
-    public async Task<LoanKey> BorrowAsync(int monthly)
+    public async Task<LoanKey> BorrowAsync(int monthly) => await SignAndCollectAsync((await ApplyAsync(monthly)).Key);
+
+    public async Task<LoanKey> SignAndCollectAsync(LoanKey loan)
     {
-        var loan = (await ApplyAsync(monthly)).Key;
         await DoAsync(new SignLoan(loan, (await AskAsync(new GetLoanAgreement(loan)))!.Hash, Lender.Pin));
         var payout = await At.DoAsync(new AddDisbursement(loan));
         await At.DoAsync(new ConfirmDisbursement(payout.Key, await CodeAsync()), At.Agent.Caller);

@@ -5,6 +5,7 @@ using Growr.Actors.Lending;
 using Growr.Features.Credentials;
 using Growr.Features.Loans;
 using Growr.Features.Network;
+using Growr.Features.Network.Partners;
 using Growr.Features.OpenId;
 using Growr.Host.Tests.Features.Credentials;
 using Growr.Host.Tests.Features.Network;
@@ -25,6 +26,8 @@ public sealed class WalletStoryTests(Chromium chromium)
     private Membership _away = null!;
     private LoanKey _unpaid;
 
+    private LoanKey ShownLoan => new(_phone.Visitor.Place.Split('/')[^1]);
+
     [Fact]
     public async Task A_borrower_moves_the_record_to_a_shared_phone_borrows_with_it_and_loses_it()
     {
@@ -41,6 +44,7 @@ public sealed class WalletStoryTests(Chromium chromium)
         await phone.RestartAsync();
         await ApplyAtHomeAsync();
         await ApplyAtThePartnerAsync();
+        await ApplyWithoutPartnershipAsync();
         await AnswerAsync(verifier);
         await LoseThePhoneAsync(first.Public.Endpoint);
 
@@ -103,7 +107,7 @@ public sealed class WalletStoryTests(Chromium chromium)
         await _phone.Visitor.FollowAsync("Open my wallet");
         await ShowAndApplyAsync();
         await _phone.SeesAsync("You have applied for");
-        _unpaid = new(_phone.Visitor.Place.Split('/')[^1]);
+        _unpaid = ShownLoan;
         await _phone.OpenAsync();
         await _phone.PressAsync("open");
         await _phone.SeesAsync(_phone.Visitor.Words.Name(CreditHistories.Category));
@@ -141,9 +145,29 @@ public sealed class WalletStoryTests(Chromium chromium)
         await ShowAndApplyAsync();
         await _phone.SeesAsync("You have applied for");
         // Without the wallet's consent, the loan would wait for an admin.
-        var loan = await _away.At.LoanAsync(new(_phone.Visitor.Place.Split('/')[^1]));
+        var loan = await _away.At.LoanAsync(ShownLoan);
         Assert.Equal(LoanStatus.Approved, loan.Status);
         Assert.Contains((await _home.AskAsync(new GetCreditRecord())).Uses, use => use.Audience == _away.At.Did);
+    }
+
+    private async Task ApplyWithoutPartnershipAsync()
+    {
+        await _away.DoAsync(new CancelLoan(ShownLoan, "It is too much."));
+        await _home.At.DoAsync(new RemovePartner(_away.At.Did));
+        await AskTheWalletAsync(_away, monthly: 1_000);
+        var (application, link) = (_phone.Page.Url, await _phone.Page.InputValueAsync("input[readonly]"));
+
+        await _phone.OpenAsync();
+        await _phone.Page.GetByText("Open a link from a lender").ClickAsync();
+        await _phone.Page.FillAsync("[name=link]", link);
+        await _phone.Visitor.LeaveByAsync(_phone.Page.Locator("#paste button"), "");
+        await _phone.PressAsync("show");
+        await _phone.Page.GotoAsync(application);
+        await _phone.Visitor.SendAsync("apply", "consent=yes");
+
+        await _phone.SeesAsync("You have applied for");
+        Partnering.AssertWaits("PartnerSilent", await _away.At.LoanAsync(ShownLoan));
+        await _home.At.DoAsync(new SetPartner(_away.At.Did));
     }
 
     private async Task AnswerAsync(JsVerifier verifier)
@@ -187,7 +211,11 @@ public sealed class WalletStoryTests(Chromium chromium)
         await _home.DoAsync(new CancelLoan(_unpaid, "The phone is lost."));
         await _home.At.IssueAsync(_home.Member);
         await _home.ProveIncomeAsync();
-        Assert.Equal(LoanStatus.Draft, (await _home.ApplyAsync()).Status);
+        var again = await _home.ApplyAsync();
+        Assert.Equal(LoanStatus.Draft, again.Status);
+        await _home.At.DoAsync(new ApproveLoan(again.Key), _home.At.SecondAdmin);
+        await _home.SignAndCollectAsync(again.Key);
+        Assert.Equal(LoanStatus.Disbursed, (await _home.At.LoanAsync(again.Key)).Status);
 
         // The partner still knows the lost key, and takes the keeper's new one after its own reset.
         await _away.At.DoAsync(new ResetWallet(_away.Member.Id));
