@@ -157,7 +157,7 @@ public sealed class JoinRequestTests(LendingHouse house) : IClassFixture<Lending
             projectKey: "{{_key}}", fundingKey: "{{await FundAsync("50000")}}", reason: "Bounced"
             """));
         await house.Node.BooksOf(house.Node.Organizations.Single(one => one.Name == "Funded").Id).CaughtUpAsync();
-        Assert.All(["Lends until", "Capital raised, about KES 120,000"], (await guest.GetAsync("projects")).Says);
+        Assert.All(["Longest loan", "Capital raised (rounded) KES 120,000"], (await guest.GetAsync("projects")).Says);
 
         (await guest.DoAsync(page, "ask", "name=Lake Fund", "email=desk@lake.example")).Says("has your request");
         (await _office.Pages.GetAsync("office/inbox")).Says("Lake Fund asks to become an investor");

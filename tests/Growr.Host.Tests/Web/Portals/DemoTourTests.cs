@@ -57,7 +57,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         await guest.SeesAsync("Pale bars are incomplete: sums of those months are withheld, so older ones are shown.");
 
         await using var investor = await AsAsync(demo.Node, "Lakeside", hasScripts: false);
-        await investor.SeesAsync("Lends until");
+        await investor.SeesAsync("Over 10 years");
         await investor.GoAsync("invest/portfolio");
         Assert.Matches("(?s)has no fixed day.*Your money up to each month", await investor.TextAsync());
         await investor.GoAsync("invest/live");

@@ -62,7 +62,7 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         Assert.Equal(["Laying hens"], await NamesAsync());
         Assert.Equal(422, await guest.GoAsync("borrow?months=0"));
         await guest.GoAsync("projects");
-        foreach (var order in (string[])["Highest yield", "Lowest risk", "Shortest term", "Most lent out"])
+        foreach (var order in (string[])["Highest yield", "Lowest risk", "Shortest term", "Most lent out", "Best score"])
         {
             await guest.FollowAsync(order);
             Assert.Equal(order is "Highest yield" or "Shortest term" ? "Fishing nets" : "Laying hens",
@@ -70,6 +70,8 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         }
         Assert.Equal(["Laying hens", "Fishing nets", "Dairy goats"], await NamesAsync());
         await guest.SeesAsync("Score {0} of {1} possible so far", 6, 7);
+        await guest.SeesAsync("Score {0} of 100", 5);
+        Assert.Matches(@"Jun\s2027", await guest.TextAsync());
         inspector.Report("guest ");
 
         async Task<string[]> NamesAsync() =>
@@ -113,7 +115,8 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
 
         internal ScriptedLender Late { get; } = new ScriptedLender("Lake Fishers", "UG")
             .Offers("p", "Fishing nets", Tempt)
-            .Reports("p", new(2025, 7, 1), 7).Reports("p", new(2025, 12, 1), 13, KeepBack);
+            .Reports("p", new(2025, 7, 1), 7, row => row["onTimePercent"] = 50)
+            .Reports("p", new(2025, 12, 1), 13, KeepBack);
 
         public async ValueTask InitializeAsync()
         {
