@@ -18,7 +18,9 @@ namespace Growr.Host.Backup;
 /// <param name="findings">Gets the books that differ.</param>
 internal sealed class BookReplay(NodePlace node, NodeKeys keys, string folder, Findings findings) : IDisposable
 {
-    private const int EventsPerAppend = 2_000;
+    // Each event may bring back the whole history of a forgotten loan.
+    private const int EventsPerAppend = 250;
+    private const int EventsPerCollection = 20_000;
 
     private readonly Dictionary<TenantId, (JournalFold Fold, Book[] Books)> _open = [];
     private readonly List<StoredEvent> _waiting = [];
@@ -28,6 +30,7 @@ internal sealed class BookReplay(NodePlace node, NodeKeys keys, string folder, F
     private readonly KeyStore _throwaway = KeyStore.Ephemeral();
     private RocksCoreStorage? _cores;
     private DbConnection? _journal;
+    private long _events;
 
     /// <param name="organization">Only those of its books are written that show an event.</param>
     /// <param name="heads">By the keys of the books, in hex.</param>
@@ -47,6 +50,9 @@ internal sealed class BookReplay(NodePlace node, NodeKeys keys, string folder, F
     {
         _waiting.Add(stored);
         if (_waiting.Count == EventsPerAppend) Append();
+        // Forgotten loans die old, and the runtime would let them pile up. It collects them in the background.
+        if (++_events % EventsPerCollection == 0)
+            GC.Collect(GC.MaxGeneration, GCCollectionMode.Forced, blocking: false);
     }
 
     public void Finish()
