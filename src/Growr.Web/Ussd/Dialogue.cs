@@ -125,10 +125,10 @@ internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial f
     /// <inheritdoc cref="Switchboard.Leave"/>
     /// <remarks>Give a static function: another one would keep this dialogue.</remarks>
     public void Leave<T>(T chosen, Func<Dialogue, T, Task<Step>> resume) =>
-        board.Leave(_user, again => resume(again, chosen));
+        board.Leave(_user, _caller.IsSignedIn, again => resume(again, chosen));
 
     /// <inheritdoc cref="Switchboard.LeftBy"/>
-    public Func<Dialogue, Task<Step>>? Left => board.LeftBy(_user);
+    public Func<Dialogue, Task<Step>>? Left => board.LeftBy(_user, _caller.IsSignedIn);
 
     public void Forget() => board.Forget(_user);
 

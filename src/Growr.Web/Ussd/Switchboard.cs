@@ -10,8 +10,7 @@ internal sealed class Switchboard(UnlockedKeys keys, TimeProvider clock, ILogger
 {
     public static readonly TimeSpan ResumedWithin = TimeSpan.FromMinutes(10);
 
-    private readonly ConcurrentDictionary<ActorId, (DateTimeOffset Until, Func<Dialogue, Task<Step>> Resume)> _left =
-        [];
+    private readonly ConcurrentDictionary<ActorId, Unfinished> _left = [];
     private DateTimeOffset _sweptAt;
     private Gate? _gate;
 
@@ -24,10 +23,10 @@ internal sealed class Switchboard(UnlockedKeys keys, TimeProvider clock, ILogger
     public Dialogue? Open(Dial dial) => _gate is { } gate ? new(this, gate, log, dial) : null;
 
     /// <summary>Notes where somebody goes on who dials again soon. It holds no PIN and no code.</summary>
-    public void Leave(ActorId user, Func<Dialogue, Task<Step>> resume)
+    public void Leave(ActorId user, bool isSignedIn, Func<Dialogue, Task<Step>> resume)
     {
         var now = clock.GetUtcNow();
-        _left[user] = (now + ResumedWithin, resume);
+        _left[user] = new(now + ResumedWithin, isSignedIn, resume);
         if (now < _sweptAt + ResumedWithin)
             return;
         _sweptAt = now;
@@ -37,7 +36,11 @@ internal sealed class Switchboard(UnlockedKeys keys, TimeProvider clock, ILogger
 
     public void Forget(ActorId user) => _left.TryRemove(user, out _);
 
-    /// <summary>Where somebody can go on; null if nowhere.</summary>
-    public Func<Dialogue, Task<Step>>? LeftBy(ActorId user) =>
-        _left.TryGetValue(user, out var left) && clock.GetUtcNow() < left.Until ? left.Resume : null;
+    /// <summary>Where somebody can go on; null if nowhere. A registration is not resumed after a sign-in.</summary>
+    public Func<Dialogue, Task<Step>>? LeftBy(ActorId user, bool isSignedIn) =>
+        _left.TryGetValue(user, out var left) && clock.GetUtcNow() < left.Until && left.IsSignedIn == isSignedIn
+            ? left.Resume
+            : null;
+
+    private sealed record Unfinished(DateTimeOffset Until, bool IsSignedIn, Func<Dialogue, Task<Step>> Resume);
 }

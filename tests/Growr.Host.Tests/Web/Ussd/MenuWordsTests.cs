@@ -46,6 +46,14 @@ public sealed class MenuWordsTests(CashPhoneHouse house) : IClassFixture<CashPho
     }
 
     [Fact]
+    public async Task A_registration_that_was_finished_elsewhere_is_not_resumed()
+    {
+        var invited = await Lender.InviteAsync("Grace Atieno");
+        Assert.StartsWith("CON Choose a PIN", await house.Phone(invited.Member).TypeAsync(invited.Code));
+        Assert.Contains("1 My loan", (await house.DialAsync(await Lender.RegisterAsync(invited))).Screen);
+    }
+
+    [Fact]
     public async Task Only_the_papers_that_somebody_lacks_are_offered()
     {
         var member = await Lender.RegisterAsync(await Lender.InviteAsync("Grace Atieno"));
