@@ -64,7 +64,7 @@ internal sealed record NewMember
 
     public static string Checked(string name)
     {
-        if (string.IsNullOrWhiteSpace(name) || name.Length > NameLengthMax)
+        if (string.IsNullOrWhiteSpace(TypedText.Visible(name)) || name.Length > NameLengthMax)
             throw RefusedError.Invalid("name", $"A name needs 1 to {NameLengthMax} characters.");
         Input.Plain(name.Trim(), "name");
         return TypedText.Composed(name).Trim();

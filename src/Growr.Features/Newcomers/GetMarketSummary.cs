@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Growr.Actors.Marketplace.Watching;
 
 namespace Growr.Features.Newcomers;
 
@@ -16,6 +17,7 @@ internal sealed record GetMarketSummary : Query<MarketSummary>
         return new(open.Count, lenders.Sum(one => one.ForInvestors().Count()),
             [.. open.Select(one => one.lender.Country).Distinct().Order(StringComparer.Ordinal)])
         {
+            Loans = open.ConvertAll(one => one.project.Loans!),
             Examples = [.. open.GroupBy(one => one.project.Currency)
                 .OrderByDescending(some => (some.First().lender.Own is not null, some.Count()))
                 .Select(some => some.First().project.Loans!.Example())],
@@ -29,6 +31,8 @@ internal sealed record GetMarketSummary : Query<MarketSummary>
 /// <param name="Countries">The countries in which newcomers can borrow, such as KE.</param>
 internal sealed record MarketSummary(int ForBorrowers, int ForInvestors, ImmutableArray<string> Countries)
 {
+    internal List<ListedLoans> Loans { get; init; } = [];
+
     /// <summary>A loan for each currency, with which a form can begin. The usual currency comes first.</summary>
     internal List<(Money Amount, int Months)> Examples { get; init; } = [];
 }

@@ -90,7 +90,8 @@ public sealed record ListedLoans(
         && DurationMin >= 1 && DurationMin <= DurationMax && DurationMax <= LoanTerms.DurationMax
         && Terms.CurrencyMultiple <= Max.MinorUnits && Terms.Problems(Min.Currency, DurationMin).IsEmpty;
 
-    private double MonthsEach => Terms.PeriodEvery * Terms.PeriodUnit switch
+    /// <summary>The time between two instalments, in months.</summary>
+    public double MonthsEach => Terms.PeriodEvery * Terms.PeriodUnit switch
     {
         PeriodUnit.Month => 1,
         PeriodUnit.Week => 12.0 / 52,

@@ -37,6 +37,7 @@ public sealed class JoinRequestTests(LendingHouse house) : IClassFixture<Lending
             Assert.Equal(isPublic == isOpen ? (200, null) : (404, "NOT_FOUND"), (page.Status, await AskAsync(1)));
         }
         Assert.Equal("VALIDATION", await house.Public.CodeAsync(Join("12")));
+        Assert.Equal("VALIDATION", await house.Public.CodeAsync(Join("0733000009").Replace("Amina", "\u200b")));
         await house.Operator.SuspendAsync((await RowsAsync())[0].TenantId);
         Assert.Equal("NOT_FOUND", await AskAsync(2));
     }

@@ -28,6 +28,7 @@ public sealed class StrangerOnMirrorTests
         Assert.Equal(await OffersAsync(house.Public), await OffersAsync(mirror.Public));
         var (there, here) = (PageClient.Of(mirror.Public), PageClient.Of(house.Public));
         (await there.GetAsync("")).Says("1 loan offer");
+        (await there.GetAsync("borrow?amount=500")).Says("Offers range from KES 1,000 to KES 20,000");
         Assert.Equal(404, (await there.GetAsync($"borrow/{key}")).Status);
 
         await mirror.Gate.Get<KnownNodes>().ChangeAsync(house.Node.Did(), row => row.Domain = "hill.example");
@@ -35,7 +36,7 @@ public sealed class StrangerOnMirrorTests
         Assert.All(["Hillside", "A year, with all costs 12."], list.Says);
         var page = Regex.Match(list.Html, "https://hill.example/([^\"]+)").Groups[1].Value.Replace("&amp;", "&");
         var asked = await here.DoAsync(page, "join", "name=Amina Said", $"phone={Phone}");
-        Assert.All(["The lender has your request.", "KES 20,000.00", "With all costs, that is 12."], asked.Says);
+        Assert.All([$"it will contact {Phone}.", "KES 20,000.00", "With all costs, that is 12."], asked.Says);
 
         (await office.Pages.GetAsync("office/inbox")).Says("Amina Said asks to join");
         Assert.Empty(inbox.Unread(Phone));

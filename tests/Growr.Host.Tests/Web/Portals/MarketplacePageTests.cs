@@ -62,7 +62,8 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         Assert.Equal(["Laying hens"], await NamesAsync());
         Assert.Equal(422, await guest.GoAsync("borrow?months=0"));
         await guest.GoAsync("projects");
-        foreach (var order in (string[])["Highest yield", "Lowest risk", "Shortest term", "Most lent out", "Best score"])
+        foreach (var order in
+            (string[])["Highest yield", "Lowest risk", "Shortest term", "Most lent out", "Best score"])
         {
             await guest.FollowAsync(order);
             Assert.Equal(order is "Highest yield" or "Shortest term" ? "Fishing nets" : "Laying hens",
