@@ -20,7 +20,7 @@ internal sealed record GetMarketSummary : Query<MarketSummary>
             Loans = open.ConvertAll(one => one.project.Loans!),
             Examples = [.. open.GroupBy(one => one.project.Currency)
                 .OrderByDescending(some => (some.First().lender.Own is not null, some.Count()))
-                .Select(some => some.First().project.Loans!.Example())],
+                .Select(some => OfferPrices.Example(some.First().lender, some.First().project))],
         };
     }
 }

@@ -40,6 +40,20 @@ internal static class OfferPrices
             .Take(ListedMax).Select(one => LoanOffer.Of(one.Lender, one.Project, one.Quote))];
     }
 
+    /// <summary>A project's usual example, or its shortest or longest loan if only that is within the cap.</summary>
+    public static (Money Amount, int Months) Example(MarketLender lender, ListedProject project)
+    {
+        var (loans, usual) = (project.Loans!, project.Loans!.Example());
+        if (lender.Own?.YearlyRateMax is null) return usual;
+        return new[] { usual, (usual.Amount, Months(loans.DurationMin)), (loans.Max, Months(loans.DurationMax)) }
+            .FirstOrDefault(IsOffered, usual);
+
+        int Months(int periods) => Math.Clamp((int)Math.Round(periods * loans.MonthsEach), 1, ListedLoans.MonthsMax);
+
+        bool IsOffered((Money Amount, int Months) loan) =>
+            !Cheapest([lender with { Projects = [project] }], loan.Amount, loan.Months, default).IsEmpty;
+    }
+
     /// <summary>The effective yearly rate of a project's largest and longest loan; null if it has none.</summary>
     public static RateE4? YearlyRate(ListedLoans? loans, DateOnly today) => loans is null
         ? null

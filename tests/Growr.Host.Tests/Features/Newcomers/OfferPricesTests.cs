@@ -23,6 +23,27 @@ public sealed class OfferPricesTests
     }
 
     [Fact]
+    public void The_example_of_a_form_is_within_the_lenders_cap()
+    {
+        var lender = LenderOf([Row("loanTerms.type='FLAT'", "loanTerms.interestRate='18'")]) with
+        {
+            Own = new()
+            {
+                Id = new("hill"),
+                Name = "Hill",
+                LegalName = "Hill",
+                Kind = default,
+                Country = "KE",
+                TimeZone = "UTC",
+                Locale = "en",
+                Currency = Currency.Parse("KES"),
+                YearlyRateMax = RateE4.FromPercent(33),
+            },
+        };
+        Assert.Equal((Kes("20000"), 3), OfferPrices.Example(lender, lender.Projects.Single()));
+    }
+
+    [Fact]
     public void A_fixed_fee_counts_and_only_known_categories_are_named()
     {
         var offer = Assert.Single(Priced(12, Row("loanTerms.interestRate='0'", "loanTerms.disbursementFeeFixed='500'",
