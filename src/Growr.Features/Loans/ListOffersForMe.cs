@@ -24,23 +24,32 @@ internal sealed record ListOffersForMe : ListQuery<Page<OfferForMe>>
             if (await projects.FindOwnProjectAsync(key) is { Status: ProjectStatus.Activated } project
                 && project.Offer.StartDate <= today && today <= project.Offer.EndDate)
                 open.Add(project);
+        var examples = open.ToDictionary(project => project.Key, ExampleOf);
+        open.RemoveAll(project => examples[project.Key] is null);
         return this.PageOf(open, "offer/", project => project.Key.Value, project => new OfferForMe(project,
         [
             .. from wanted in MissingOf(Presenting.CriteriaOf(project.Offer.EligibilityCriteria), held)
                let offer = issued.FirstOrDefault(one => wanted.Types.Contains(one.Type)
                    && (wanted.Issuers.IsEmpty || wanted.Issuers.Contains(one.Issuer)))
                select new MissingCredential(offer?.Type ?? wanted.Types[0], offer is not null, offer?.Price),
-        ], ExampleOf(project)));
+        ], examples[project.Key]!));
 
-        LoanQuote ExampleOf(ProjectShown project)
+        // Fees weigh least on the largest loan, and flat interest on the shortest.
+        LoanQuote? ExampleOf(ProjectShown project)
         {
             var (offer, terms) = (project.Offer, project.Offer.LoanTerms);
             var amount = open.Select(one => one.Offer.LoanMinAmount).Where(one => one.Currency == offer.Amount.Currency)
                 .Aggregate(Money.Max);
             var year = terms.PeriodUnit switch { PeriodUnit.Month => 12, PeriodUnit.Week => 52, _ => 365 };
-            var planned = PlannedLoan.Nearest(offer, amount, year / terms.PeriodEvery);
-            return LoanQuote.Of(
-                project.Key, PlannedLoan.Dated(planned, call.Organization, null, null, today, isRepeat: true), today);
+            (Money Amount, int Duration)[] wishes =
+            [
+                (amount, year / terms.PeriodEvery),
+                (offer.LoanMaxAmount, offer.LoanMaxDuration), (offer.LoanMaxAmount, offer.LoanMinDuration),
+            ];
+            return wishes.Select(wish => PlannedLoan.Nearest(offer, wish.Amount, wish.Duration))
+                .Select(loan => PlannedLoan.Dated(loan, call.Organization, null, null, today, isRepeat: true))
+                .Select(loan => RateCap.Quote(call.Organization, project.Key, offer, loan, today))
+                .FirstOrDefault(quote => !quote.IsAboveCap);
         }
     }
 

@@ -88,6 +88,9 @@ public sealed record LoanQuote(ProjectKey ProjectKey, Money Amount, int Duration
     /// </summary>
     public RateE4? YearlyRateWithoutCashBack { get; private init; }
 
+    /// <summary>In `quoteLoan`: true if `yearlyRateMax` forbids this loan at every pricing tier.</summary>
+    public bool IsAboveCap { get; init; }
+
     public static LoanQuote Of(ProjectKey project, LoanContract contract, DateOnly on)
     {
         var schedule = RepaymentSchedule.Of(contract, on);

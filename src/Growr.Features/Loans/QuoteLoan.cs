@@ -22,7 +22,7 @@ internal sealed record QuoteLoan(
     {
         var (project, today) = (await call.OpenProjectAsync(ProjectKey), await call.TodayAsync());
         var planned = PlannedLoan.Nearest(project.Offer, Amount, Duration);
-        return LoanQuote.Of(ProjectKey, PlannedLoan.Dated(planned, call.Organization, FirstDueOn, DueDay, today),
-            today);
+        return RateCap.Quote(call.Organization, ProjectKey, project.Offer,
+            PlannedLoan.Dated(planned, call.Organization, FirstDueOn, DueDay, today), today);
     }
 }

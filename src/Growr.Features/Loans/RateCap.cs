@@ -1,6 +1,7 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Credentials;
 
 namespace Growr.Features.Loans;
 
@@ -22,6 +23,16 @@ internal static class RateCap
         };
         return RateOf(application.ProjectKey, contract, application.On) <= max ? null : new FailedCheck(
             Checks.Limits, Codes.LimitExceeded, $"with all costs, this loan is above the cap of {max} % a year.");
+    }
+
+    /// <summary>Prices a loan, and says whether even the best pricing tier leaves it above the cap.</summary>
+    public static LoanQuote Quote(
+        Organization lender, ProjectKey project, ProjectOffer offer, LoanContract loan, DateOnly on)
+    {
+        var isAbove = lender.YearlyRateMax is { } max && Presenting.CriteriaOf(offer.EligibilityCriteria).Pricing
+            .Select(tier => tier.InterestRate).OfType<string>().Select(rate => loan.Terms.PricedAt(RateE4.Parse(rate)))
+            .Prepend(loan.Terms).All(terms => RateOf(project, loan with { Terms = terms }, on) > max);
+        return LoanQuote.Of(project, loan, on) with { IsAboveCap = isAbove };
     }
 
     /// <summary>A loan from before the cap may still get a plan that raises neither its rate nor its total.</summary>

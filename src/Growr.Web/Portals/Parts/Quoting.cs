@@ -36,7 +36,7 @@ public sealed class Quoting
         var isOpen = visit.Asked("change") is not null || wish.FirstDueOn <= visit.Today;
         var quote = isOpen ? null : await made.QuoteAsync(wish);
         if (quote is null || (quote.Amount, quote.Duration) == (wish.Amount, wish.Duration))
-            (made.Wish, made.Quote) = (wish, quote);
+            (made.Wish, made.Quote) = (wish, quote is { IsAboveCap: true } ? null : quote);
         return made;
     }
 
@@ -55,6 +55,9 @@ public sealed class Quoting
             throw RefusedError.Invalid(
                 quote.Amount != wish.Amount ? "amount" : "duration",
                 _visit.Words["Stay within the limits that the field names."]);
+        if (quote.IsAboveCap)
+            throw RefusedError.Invalid("duration",
+                _visit.Words["This loan would cost more than the legal cap. Try another amount or duration."]);
         _visit.GoTo(AddressOf(wish));
     }
 

@@ -63,6 +63,9 @@ internal static class Applying
     {
         d.Leave(wish, TermsAsync);
         var quote = await d.AskAsync(wish);
+        if (quote.IsAboveCap)
+            return d.Ask("apply.cap", [], choice =>
+                choice == "2" ? d.AmountAsync(wish.ProjectKey) : choice == "0" ? d.GiveUpAsync() : Step.NotUnderstood);
         // The limits may have changed since: what is shown is what is applied for.
         var shown = new QuoteLoan(wish.ProjectKey, quote.Amount, quote.Duration);
         var terms = (await d.OfferAsync(wish.ProjectKey)).LoanTerms;

@@ -21,15 +21,24 @@ public sealed class ProtectionTests(LendingHouse house)
     {
         var (id, admin) = await house.OrganizationAsync("Prices");
         var lender = new Lender(house.Gate, new(id));
+        var projects = new List<ProjectKey>();
         foreach (var (terms, cost) in ((LoanTerms, long)[])[(Flat, 3_600), (Declining, 2_694)])
         {
             var project = await lender.ProjectAsync($"{terms.Type}", _ => terms);
+            projects.Add(project);
             var quote = await lender.AskAsync(new QuoteLoan(project, Kes("20000"), 12));
             Assert.Equal(cost, quote.Cost.TotalCost.MinorUnits / 100);
         }
         var borrower = PageClient.Of(await house.MemberAsync("BORROWER", "+254738480001", by: admin));
         Assert.Matches(@"(?s)KES 1,000 for 12 months costs you KES 134\.7.*26\.8.*costs you KES 180\.00.*36\.[78]",
             (await borrower.GetAsync("my/offers")).Text);
+
+        await SetAsync(lender, new() { YearlyRateMax = RateE4.FromPercent(28) });
+        var capped = await borrower.GetAsync("my/offers");
+        capped.Says("Declining");
+        Assert.DoesNotContain("Flat", capped.Text);
+        (await borrower.PostAsync($"my/offers/{projects[0]}", "quote", "amount=20000", "duration=12"))
+            .Says("more than the legal cap");
     }
 
     [Fact]

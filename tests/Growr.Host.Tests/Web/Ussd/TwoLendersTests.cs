@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Loans;
+using Growr.Features.Tenancy;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
@@ -62,6 +63,18 @@ public sealed class TwoLendersTests(CashPhoneHouse house) : IClassFixture<CashPh
             "sign-in", asked.Form("phone", [.. typed, $"organizationId={second.Tenant}", $"otp={code}"]));
         (await browser.GetAsync("me")).Says(here.Phone);
         Assert.Single(await house.Gate.Get<Logins>().ListAsync(there.Id));
+    }
+
+    [Fact]
+    public async Task The_menu_stops_at_the_quote_of_a_loan_above_the_cap_of_its_lender()
+    {
+        var lender = await FoundAsync(house.Gate, house.Inbox.CodeAsync, 5, hasProject: false);
+        await lender.ProjectAsync("Fee", terms => terms with { DisbursementFeeFixed = Kes("120") });
+        await lender.DoAsync(new UpdateOrganization(new() { YearlyRateMax = RateE4.FromPercent(28) }, 1));
+        var phone = await house.DialAsync(await lender.BorrowerAsync(), "3");
+        Assert.Contains("KES 50,000 for 12 months", phone.Screen);
+        Assert.Contains("more than the legal cap", await phone.TypeAsync("1", "6000", "3"));
+        Assert.Contains("1 Accept", await phone.TypeAsync("2", "6000", "12"));
     }
 
     [Fact]
