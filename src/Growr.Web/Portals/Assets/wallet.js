@@ -230,7 +230,7 @@ function display (...states) {
 }
 
 const until = (time) =>
-  page.texts.until.replace('{0}', new Date(time * 1000).toLocaleDateString(page.language, { dateStyle: 'medium' }))
+  page.texts.until.replace('{0}', new Date(time * 1000).toLocaleDateString(page.locale, { dateStyle: 'medium' }))
 const element = (tag, ...children) => {
   const made = document.createElement(tag)
   made.append(...children)

@@ -111,6 +111,10 @@ public sealed class WalletStoryTests(Chromium chromium)
         await _phone.OpenAsync();
         await _phone.PressAsync("open");
         await _phone.SeesAsync(_phone.Visitor.Words.Name(CreditHistories.Category));
+        await _phone.SeesAsync("Jan 2028");
+        await _phone.Visitor.GoAsync("my/offers");
+        await _phone.SeesAsync("Dairy goats");
+        Assert.DoesNotContain("You still need", await _phone.Visitor.TextAsync(), StringComparison.Ordinal);
     }
 
     private async Task ApplyAtThePartnerAsync()
