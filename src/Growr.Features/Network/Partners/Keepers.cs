@@ -91,7 +91,8 @@ internal sealed class Keepers(
         Codes.ConsentRequired when isLinking => new(
             code, $"{keeper} has no consent for your phone number and this code. Get a new code there.", "code"),
         Codes.ConsentRequired => new(
-            code, $"{keeper} has no consent to show what this loan needs. Share your record there again."),
+            code, $"{keeper} has no consent to show what this loan needs. Share your record there again. "
+                + $"If it is in your wallet now, ask our office to reset your wallet here."),
         Codes.Forbidden => new(Codes.ConsentRequired, $"{keeper} does not have this lender as a partner."),
         Codes.LimitExceeded => new(code, $"{keeper} was asked for your record too often this month. Ask the office."),
         _ => new(new Refusal(Codes.Timeout, $"{keeper} keeps your record and does not answer now. Try again later.")

@@ -21,6 +21,8 @@ internal static class Applying
         var offers = (await d.AskAsync(new ListOffersForMe { First = Paging.SizeMax })).Items();
         if (offers.MinBy(one => one.Missing.Length) is { Missing: [_, ..] missing })
         {
+            if (await d.InWalletAsync() is { } moved)
+                return moved;
             var types = missing.Select(one => one.Type).Distinct().ToList();
             var needsCard = missing.Any(one => one.IsIssuedHere && one.Type == CredentialCategory.VctOf("kyc"));
             return d.No(needsCard ? "apply.none.id" : "apply.none",

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Growr.Actors.Identity.Record;
 using Growr.Features.Credentials;
 using Growr.Features.Network.Partners;
 using Growr.Features.Texts;
@@ -8,7 +9,14 @@ namespace Growr.Web.Ussd.Menu;
 /// <summary>"Show to another lender" and "My record is at".</summary>
 internal static class Sharing
 {
-    public static Task<Step> ShareAsync(this Dialogue d) => d.PartnersAsync("share", d.WhatAsync);
+    public static async Task<Step> ShareAsync(this Dialogue d) =>
+        await d.InWalletAsync() ?? await d.PartnersAsync("share", d.WhatAsync);
+
+    /// <summary>Ends the dialogue if the record has moved to a wallet, which USSD cannot reach.</summary>
+    public static async Task<Step?> InWalletAsync(this Dialogue d) =>
+        await OwnRecord.UnlessGoneAsync(d.AskAsync(new GetCreditRecord())) is { Custodian: Custodian.Self }
+            ? d.End("wallet.only")
+            : null;
 
     public static Task<Step> LinkAsync(this Dialogue d) => d.PartnersAsync("link", partner => d.CodeOf(partner));
 

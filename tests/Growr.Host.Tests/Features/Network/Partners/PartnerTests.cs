@@ -129,6 +129,17 @@ public sealed class PartnerTests(PartnerNodes nodes, ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task After_a_move_to_a_wallet_the_menu_and_the_partner_say_what_to_do()
+    {
+        const string words = "nine goats under the tree";
+        var (home, away) = await Keeper.LinkedWithAsync(nodes.Far);
+        await home.DoAsync(new LeaveCustody(await home.DoAsync(new ExportWallet(words)), words));
+
+        Assert.Contains("in your own wallet", await DialAsync(home, "Apply"));
+        Assert.Contains("reset your wallet", (await RefusalAsync(away.PrepareAsync())).Message);
+    }
+
+    [Fact]
     public async Task A_reset_frees_the_account_from_its_keeper_and_hides_no_debt()
     {
         var (home, away) = await Keeper.LinkedWithAsync(nodes.Near);
