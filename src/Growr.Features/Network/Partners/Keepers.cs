@@ -18,10 +18,7 @@ internal sealed class Keepers(
 
     /// <summary>Returns null without a keeper, also once the wallet was reset or the partner removed.</summary>
     public async Task<Link?> FindAsync(EntityId record) =>
-        await node.Wallets.Find(record) is { Wallet: { } key } && await notes.FindAsync(record, Kept) is { } link
-        && link.Holder == key && await partners.FindAsync(record.Tenant, link.Keeper.OrganizationDid) is not null
-            ? link
-            : null;
+        await LinkOfAsync(record) is { } link && await IsPartnerAsync(record, link) ? link : null;
 
     public async Task<Keeper> LinkAsync(EntityId record, PartnerRow partner, string phone, string code)
     {
@@ -40,8 +37,11 @@ internal sealed class Keepers(
     public async Task<ImmutableArray<Presentation>> PresentAsync(
         EntityId record, EligibilityCriteria wanted, string nonce)
     {
-        if (await FindAsync(record) is not { } known)
+        if (await LinkOfAsync(record) is not { } known)
             return [];
+        if (!await IsPartnerAsync(record, known))
+            throw new RefusedError(Codes.ConsentRequired,
+                $"{known.Keeper.Name} keeps your record, but is no longer our partner. Ask the office.");
         var query = JsonSerializer.SerializeToElement(PresentationRequest.ToDcql(wanted));
         var (link, _, answer) = await AskAsync(record, known.Keeper, new(nonce, Holder: known.Holder, Query: query));
         await notes.PutAsync(record, Kept, link);
@@ -66,6 +66,14 @@ internal sealed class Keepers(
             return null;
         }
     }
+
+    private async Task<Link?> LinkOfAsync(EntityId record) => await node.Wallets.Find(record) is { Wallet: { } key }
+        && await notes.FindAsync(record, Kept) is { } link && link.Holder == key
+        ? link
+        : null;
+
+    private async Task<bool> IsPartnerAsync(EntityId record, Link link) =>
+        await partners.FindAsync(record.Tenant, link.Keeper.OrganizationDid) is not null;
 
     private async Task<(Link Link, DebtConsent Consent, KeeperAnswer Answer)> AskAsync(
         EntityId record, Keeper keeper, PartnerArguments sent)

@@ -128,8 +128,8 @@ internal static class Applying
         }
         catch (RefusedError refused) when (!refused.Refusal.Retryable)
         {
-            if (refused.Checks.Any(one => one.CredentialId == PartnerDebts.Name && one.Code == Codes.NotEligible)
-                && await d.DeclinedWithDebtAsync(request?.Id) is { } named)
+            if (refused.Checks is [.., { CredentialId: PartnerDebts.Name, Code: Codes.NotEligible } debt]
+                && await d.DeclinedWithDebtAsync(request?.Id, debt.Check == Checks.Affordable) is { } named)
                 return named;
             return d.No("apply.no", ("reason", d.Texts.Reason(refused.Refusal.Code)), types);
         }

@@ -21,11 +21,11 @@ internal static class Sharing
     public static Task<Step> LinkAsync(this Dialogue d) => d.PartnersAsync("link", partner => d.CodeOf(partner));
 
     /// <summary>Names the largest debt that a partner has reported for the application just declined.</summary>
-    public static async Task<Step?> DeclinedWithDebtAsync(this Dialogue d, string? requestId) =>
+    public static async Task<Step?> DeclinedWithDebtAsync(this Dialogue d, string? requestId, bool isTooHigh) =>
         (await d.AskAsync(new ListDebtAnswers())).Where(one => one.RequestId == requestId)
         .SelectMany(one => one.Owed.Concat(one.Monthly).Take(1), (one, amount) => new { one.Name, amount })
         .MaxBy(one => one.amount.MinorUnits) is { } debt
-            ? d.End("apply.no.debt", ("partner", Short(debt.Name)), ("amt", debt.amount))
+            ? d.End(isTooHigh ? "apply.no.high" : "apply.no.debt", ("partner", Short(debt.Name)), ("amt", debt.amount))
             : null;
 
     private static Task<Step> PartnersAsync(this Dialogue d, string id, Func<Partner, Task<Step>> next) =>

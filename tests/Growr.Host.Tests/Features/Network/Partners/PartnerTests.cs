@@ -43,7 +43,7 @@ public sealed class PartnerTests(PartnerNodes nodes, ITestOutputHelper output)
         var declined = await DialAsync(home, "Apply", "1", "9003", "3", "1", "1", Lender.Pin);
 
         Assert.Contains("approved", applied, StringComparison.OrdinalIgnoreCase);
-        Assert.Contains($"{second.Name} reports that you owe KES 6,000.00", declined);
+        Assert.Contains($"too high for your income. {second.Name} reports that you owe KES 6,000.00", declined);
         Assert.NotNull((await away.AskAsync(new ListLoans())).Edges.Single().Node.Signature);
         Assert.Contains(Keeper.Name, await DialAsync(away, "00", "4", "3"));
     }
@@ -233,6 +233,7 @@ public sealed class PartnerTests(PartnerNodes nodes, ITestOutputHelper output)
         AssertWaits("PartnerSilent", await away.ApplyAsync());
         await second.DoAsync(new RemovePartner(first.Did));
         Assert.Empty(await second.AskAsync(new GetTrustedIssuers()));
+        Assert.Contains("no longer our partner", (await RefusalAsync(away.PrepareAsync())).Message);
     }
 
     [Fact]
