@@ -19,7 +19,11 @@ internal sealed class LightningWallet(
 
     public long PayoutsPerDay { get; init; }
 
-    public WalletTraits Traits { get; init; } = new();
+    public WalletTraits Traits
+    {
+        get;
+        init => (field, _reader.ListsOtherIncome) = (value, !value.TellsBalance);
+    } = new();
 
     public TimeSpan BalanceEvery => TimeSpan.FromMinutes(10);
 
@@ -42,13 +46,14 @@ internal sealed class LightningWallet(
     public async Task<Dictionary<string, BigInteger>> BalanceAsync(
         IReadOnlyList<string> addresses, long? height, CancellationToken stop)
     {
-        if (!Traits.TellsBalance || _reader.IsBehind || await BalanceMsatAsync(client, stop) is not { } msat) return [];
+        if (!Traits.TellsBalance || _reader.IsBehind
+            || BalanceMsatIn(await client.AskAsync(NwcClient.GetBalance, new { }, stop)) is not { } msat)
+            return [];
         _reader.NoteBalance(msat);
         return new() { [TokenAmount.Bitcoin] = msat / Bolt11.MsatPerSat };
     }
 
-    public static async Task<long?> BalanceMsatAsync(INwcClient client, CancellationToken stop) =>
-        (await client.AskAsync(NwcClient.GetBalance, new { }, stop)).Result.NumberOf("balance");
+    public static long? BalanceMsatIn(NwcAnswer answer) => answer.Result.NumberOf("balance");
 
     public string? TargetOf(string typed) => TargetOf(typed, network, web);
 

@@ -18,6 +18,9 @@ internal sealed class WalletReader(INwcClient client, string mark, TimeProvider 
     private (NwcAnswer Answer, DateTimeOffset At) _failure = (NwcAnswer.Silence, default);
     private long _balanceMsat, _sweptMsat;
 
+    /// <summary>True if no balance shows income that the node has not invoiced, so that the list must.</summary>
+    public bool ListsOtherIncome { get; set; }
+
     /// <summary>True before the first reading of the list, and while one is unfinished.</summary>
     public bool IsBehind { get; private set; } = true;
 
@@ -141,6 +144,7 @@ internal sealed class WalletReader(INwcClient client, string mark, TimeProvider 
             : entry.Hash is "" ? entry.AsUnrecognized(number, now)
             : !entry.IsIn ? entry.AsMoneyOut(now)
             : MayBeLateGift(entry) ? entry.AsMoneyIn(now) with { IsUnsure = true }
+            : ListsOtherIncome ? entry.AsMoneyIn(now)
             : null;
     }
 

@@ -22,7 +22,8 @@ internal sealed class WalletTrial(NwcClient client, string network, string mark,
         {
             NotFound = found.Error is null ? await NotFoundAsync(isToPay, stop) : NwcAnswer.NotFound,
             Gifts = await GiftFormAsync(stop),
-            TellsBalance = await LightningWallet.BalanceMsatAsync(client, stop) is not null,
+            TellsBalance = LightningWallet.BalanceMsatIn(
+                await AskAsync(NwcClient.GetBalance, new { }, isNeeded: true, stop)) is not null,
         };
     }
 

@@ -46,8 +46,8 @@ public abstract class WalletBench(SharedWallets wallets) : IAsyncLifetime, IClas
 
     internal static JsonElement Json(string text) => JsonSerializer.Deserialize<JsonElement>(text.Replace('\'', '"'));
 
-    internal LightningWallet Open(string connection, double seconds = 30) =>
-        new(ClientOf(connection, seconds), "regtest", Mark, _web, Clock);
+    internal LightningWallet Open(string connection, double seconds = 30, WalletTraits? traits = null) =>
+        new(ClientOf(connection, seconds), "regtest", Mark, _web, Clock) { Traits = traits ?? new() };
 
     internal NwcClient ClientOf(string connection, double seconds = 30) =>
         new(NwcLink.Read(connection, _web)!, _web, Clock, TimeSpan.FromSeconds(seconds));

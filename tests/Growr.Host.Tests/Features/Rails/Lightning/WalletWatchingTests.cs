@@ -317,5 +317,29 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
         Assert.Equal(new(TellsBalance: false), traits);
     }
 
+    [Theory]
+    [InlineData("{'errors':{'get_balance':'RATE_LIMITED'}}")]
+    [InlineData("{'silent':['get_balance'],'hangsUp':true}")]
+    public async Task A_passing_fault_at_connecting_does_not_turn_the_comparison_of_balances_off(string mode)
+    {
+        await Sim.ModeAsync(Json(mode));
+        using var client = ClientOf(Sim.Connection);
+        var refused = await Assert.ThrowsAsync<RefusedError>(() =>
+            new WalletTrial(client, "regtest", Mark, Clock).RunAsync(isToPay: true, default));
+        Assert.True(refused.Refusal.Retryable);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Other_income_is_listed_if_no_balance_can_show_it(bool tellsBalance)
+    {
+        await InvoiceAsync();
+        var came = await Sim.OthersAsync(1);
+        using var wallet = Open(Sim.Connection, traits: new(TellsBalance: tellsBalance));
+        var sighted = await wallet.WatchAsync(new(null, Start, Places), default);
+        Assert.Equal(tellsBalance ? [] : came, sighted!.News.Select(one => one.Proof));
+    }
+
     private async Task<int> ListRequestsAsync() => (await Sim.RequestsAsync("list_transactions")).Count;
 }
