@@ -1,4 +1,5 @@
 using Growr.Actors.Identity;
+using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Marketplace.Partners;
@@ -17,20 +18,23 @@ internal sealed class DebtInquiry(
     {
         var (request, id, amount) = (submitted.Request!, submitted.ResultId, submitted.Loan.Amount);
         var record = WalletGateway.IdOf(submitted.EntityId.Tenant, request.For);
-        var keys = await node.Wallets.KeyHistoryAsync(record);
-        if (!keys.HasTravelled)
+        var (keys, asked) = (await node.Wallets.KeyHistoryAsync(record), await partners.OfAsync(record.Tenant));
+        // A partner also knows a key that it has issued a credential for, or has asked us about.
+        List<string> proven =
+            [.. IssuedFor(asked, submitted.Presentations), .. await notes.AllAsync(record, OwnDebts.AskedUnder)];
+        if (!keys.HasTravelled && proven is [])
             return PartnerDebts.None(amount.Currency, DebtFinding.NotKnownElsewhere);
-        var consents = await ConsentsAsync(record, keys, request.Nonce, walletConsent);
+        var consents = await ConsentsAsync(record, keys, proven, request.Nonce, walletConsent);
         // Of two lenders that decide at the same moment, at least one then hears of the other's application.
         if (amount.IsPositive)
             await notes.PutAsync(record, OwnDebts.Applying, new(id, amount, submitted.MonthlyBurden(null)), id);
         var answers = await Task.WhenAll(
-            from partner in await partners.OfAsync(record.Tenant)
+            from partner in asked
             from consent in consents.OfType<DebtConsent>()
             select AskAsync(record, id, partner, consent));
         var sum = DebtStatement.Sum(answers, amount.Currency, submitted.Today);
-        return consents.Contains(null) ? sum with { Finding = DebtFinding.NoDebtConsent }
-            : own.RecentDay(keys.ChangedAt) is not null ? sum with { Finding = DebtFinding.KeyChanged }
+        return own.RecentDay(keys.ChangedAt) is not null ? sum with { Finding = DebtFinding.KeyChanged }
+            : consents.Contains(null) ? sum with { Finding = DebtFinding.NoDebtConsent }
             : sum;
     }
 
@@ -46,17 +50,26 @@ internal sealed class DebtInquiry(
            select $"{answer.Name} reports that you owe {owed} and pay {monthly} a month. Your record has its answer.",
     ];
 
+    private IEnumerable<string> IssuedFor(List<PartnerRow> issuers, IEnumerable<Presentation> shown) =>
+        from one in shown
+        let credential = one.Read()?.Content
+        where credential is not null
+            && issuers.Exists(row => row.Web == credential.Issuer || node.Verifiers.AreOne(row.Did, credential.Issuer))
+        select DidKey.Format(credential.Holder);
+
     /// <summary>One for each key, or null where its holder gives none.</summary>
-    private async Task<List<DebtConsent?>> ConsentsAsync(EntityId id, KeyHistory keys, string nonce, string? fromWallet)
+    private async Task<List<DebtConsent?>> ConsentsAsync(
+        EntityId id, KeyHistory keys, List<string> proven, string nonce, string? fromWallet)
     {
         var (record, asker) = ((await node.Wallets.Find(id))!, line.DidOf(id.Tenant));
         List<DebtConsent?> given = [DebtConsent.Read(fromWallet, asker, node.Now)];
         if (await keepers.FindAsync(id) is { } link)
             given.Add(await keepers.ConsentAsync(id, link, nonce));
-        using var opened = keys.IsOwnKeyKnown ? await node.Wallets.OpenAsync(id, record) : null;
+        var known = keys.KnownKeysOf(record).Union(proven).ToList();
+        using var opened = known.Contains(record.Did) ? await node.Wallets.OpenAsync(id, record) : null;
         if (opened is not null)
             given.Add(DebtConsent.Sign(asker, nonce, node.Now, new Ed25519Signer(opened.Holder)));
-        return [.. keys.KnownKeysOf(record).Select(key => given.Find(one => one?.Holder == key && one.Nonce == nonce))];
+        return known.ConvertAll(key => given.Find(one => one?.Holder == key && one.Nonce == nonce));
     }
 
     private async Task<DebtStatement?> AskAsync(

@@ -14,6 +14,9 @@ internal sealed class OwnDebts(GrowrNode node, RecordNotes notes, Disclosures di
     public static readonly NoteKind<Debt> Applying =
         new("applying", IdentityLimits.RequestLifetime + IdentityLimits.ResultLifetime);
 
+    /// <summary>Keys that a partner has asked about, although the record did not know that they had left.</summary>
+    public static readonly NoteKind<string> AskedUnder = new("asked under", TimeSpan.FromDays(365));
+
     public async Task<SignedDebts> AnswerAsync(TenantId tenant, PartnerRow asker, string? text)
     {
         var consent = DebtConsent.Read(text, asker.Did, node.Now) ?? throw PartnerDesk.NoConsent;
@@ -32,6 +35,8 @@ internal sealed class OwnDebts(GrowrNode node, RecordNotes notes, Disclosures di
                     changedAt = node.Now;
                 await disclosures.TakeAsync(record, asker, PartnerCall.Debts, consent.Holder);
                 await disclosures.NoteAsync(record, asker, Disclosures.OfDebts);
+                if (!keys.KnownKeysOf(kept).Contains(consent.Holder))
+                    await notes.PutAsync(record, AskedUnder, consent.Holder, consent.Holder);
                 debts.AddRange(await DebtsAsync(record, person));
             }
         }

@@ -4,6 +4,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Jose;
+using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Marketplace;
@@ -168,14 +169,27 @@ public sealed class PartnerTests(PartnerNodes nodes, ITestOutputHelper output)
         AssertWaits("KeyChanged", await third.ApplyAsync());
     }
 
-    [Fact]
-    public async Task A_loan_that_was_taken_with_the_exported_file_counts_at_the_first_lender()
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task A_loan_that_was_taken_with_the_exported_file_counts_at_the_first_lender(bool isExportNoted)
     {
         var (home, away) = await Keeper.MemberOfBothAsync(nodes.Near);
-        await MoveByFileAsync(home, away);
+        await MoveByFileAsync(home, away, isExportNoted);
         await away.ApplyAsync(monthly: 3_000);
 
         Assert.Equal(Codes.NotEligible, (await RefusalAsync(home.ApplyAsync(monthly: 2_001))).Code);
+    }
+
+    [Fact]
+    public async Task A_credential_that_a_partner_offered_to_the_record_here_hides_no_debt_at_either_lender()
+    {
+        var (home, away) = await Keeper.MemberOfBothAsync(nodes.Near);
+        var first = await home.ApplyAsync(monthly: 3_000);
+        await away.DoAsync(new GetVC(await TakeUpIncomeAsync(home, away)));
+
+        Assert.Equal(Codes.NotEligible, (await RefusalAsync(away.ApplyAsync(monthly: 2_001))).Code);
+        Assert.Equal(LoanStatus.Approved, (await away.ApplyAsync(monthly: 2_000)).Status);
+        await Keeper.DoAsync(new CancelLoan(first.Key, "Not needed"));
+        AssertWaits("NoDebtConsent", await home.ApplyAsync());
     }
 
     [Fact]
@@ -283,12 +297,44 @@ public sealed class PartnerTests(PartnerNodes nodes, ITestOutputHelper output)
             (loan.Status, (await away.AskAsync(new ListDebtAnswers())).Count));
     }
 
-    private static async Task MoveByFileAsync(Membership home, Membership away)
+    /// <summary>Release 1.2.0 did not note an export.</summary>
+    private static async Task MoveByFileAsync(Membership home, Membership away, bool isExportNoted = true)
     {
         const string words = "nine goats under the tree";
+        var (moves, record) = (home.At.Gate.Node.WalletMoves, WalletGateway.IdOf(home.At.Tenant, home.Member.Id));
+        var file = isExportNoted
+            ? await home.DoAsync(new ExportWallet(words))
+            : (await moves.ExportAsync(record, words)).File!;
         await away.DoAsync(new DeleteVC((await away.AskAsync(new ListVC())).Single().Id));
-        await away.DoAsync(new ImportWallet(await home.DoAsync(new ExportWallet(words)), words));
+        await away.DoAsync(new ImportWallet(file, words));
         await away.At.IssueAsync(away.Member);
+    }
+
+    /// <summary>Takes up an offer of the first lender with the key of the record at the second.</summary>
+    private async Task<string> TakeUpIncomeAsync(Membership home, Membership away)
+    {
+        var (node, tenant, id) = (nodes.Home.Node, home.At.Tenant, Ids.NewRandom());
+        var desk = home.At.Gate.Get<OpenIdDesks>().Issuance;
+        using var own = (await node.Wallets.OpenAsync(WalletGateway.IdOf(tenant, home.Member.Id)))!;
+        using var other = (await node.Wallets.OpenAsync(WalletGateway.IdOf(away.At.Tenant, away.Member.Id)))!;
+        var claims = own.Credentials.Single(one => one.Category == Income).Content.CategoryClaims();
+        claims["provider_type"] = "BANK";
+        desk.Offer(new()
+        {
+            Tenant = tenant, OfferId = id, Code = id, TransactionCode = id, CommandId = new(id), CredentialId = id,
+            By = home.At.Admin.User, Person = home.Member.Id, Category = Income, Claims = claims,
+            ExpiresAt = node.Now.AddHours(1),
+        });
+        var token = desk.Token(tenant, new Dictionary<string, string>
+        {
+            ["grant_type"] = IssuerMetadata.PreAuthorized, ["pre-authorized_code"] = id, ["tx_code"] = id,
+        });
+        var proof = KeyProof.Sign($"{node.Settings.PublicUrl}/openid4vci/{tenant}", (string)desk.Nonce()["c_nonce"]!,
+            node.Now, new Ed25519Signer(other.Holder));
+        var issued = await desk.IssueAsync(tenant, (string)token["access_token"]!, JsonElement.Parse($$"""
+            {"credential_configuration_id": "{{Income}}", "proofs": {"jwt": ["{{proof}}"]} }
+            """));
+        return (string)issued["credentials"]![0]!["credential"]!;
     }
 
     /// <summary>Answers that are words choose the line that has them.</summary>
