@@ -48,9 +48,10 @@ internal sealed class BackupJob : Job<WholeNode>
         if (_node.Gossip?.IsOldest == false || Due(row, before) is not { } wish) return Next.Done;
         var begun = before with { Wish = wish, TriedAt = _toldAt = _node.Now, Stage = BackupStage.Begun };
         await SaveAsync(begun);
-        var after = await new BackupRun(_node, Settings!, begun, Tell, stop).RunAsync();
+        var run = new BackupRun(_node, Settings!, begun, Tell, stop);
+        var after = await run.RunAsync();
         _progress = null;
-        Report(before, after);
+        Report(after, (run.Unthinned ?? after.Kept).Except(before.Kept));
         await SaveAsync(after);
         return Next.Done;
     }
@@ -94,12 +95,11 @@ internal sealed class BackupJob : Job<WholeNode>
         _log.LogInformation("A backup is being made. {Progress}", progress);
     }
 
-    private void Report(BackupState before, BackupState after)
+    private void Report(BackupState after, IEnumerable<StoredBackup> changed)
     {
         if (after.Fault is { } fault) _log.LogWarning("{BackupFault}", fault);
         else _log.LogInformation("The backup {Backup} is in {Place}.", after.Kept[0].Name, after.Wish!.Place);
-        if (after.Kept.Except(before.Kept).FirstOrDefault(one => one is { IsDamaged: false, OpensUntil: not null })
-            is { } last)
+        if (changed.FirstOrDefault(one => one is { IsDamaged: false, OpensUntil: not null }) is { } last)
             _log.LogWarning("A key was changed, so {Backup} and all older backups stop opening by {Day:yyyy-MM-dd}.",
                 last.Name, last.OpensUntil);
     }

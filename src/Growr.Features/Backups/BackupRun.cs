@@ -14,6 +14,9 @@ internal sealed class BackupRun(
     private readonly string _draft = Path.Combine(node.Settings.DataFolder, DraftFolder);
     private BackupState _state = begun with { Stage = BackupStage.Failed, Fault = null };
 
+    /// <summary>What the place contained before it was thinned out; null if no backup has arrived.</summary>
+    public IReadOnlyList<StoredBackup>? Unthinned { get; private set; }
+
     private IBackupPlace Place => settings.Place!;
 
     /// <returns>The state afterwards, which names any fault.</returns>
@@ -46,6 +49,7 @@ internal sealed class BackupRun(
         await SendAsync(name.Archive, archive);
         await SendAsync(name.Keys, keys);
         var after = await ListAsync();
+        Unthinned = _state.Kept;
         _state = _state with
         {
             Stage = BackupStage.Stored,

@@ -86,6 +86,15 @@ public sealed class BackupJobTests(PostgresServer server)
             Assert.Empty((await office.RunAsync("backup", "verify", Path.Combine(office.Place, backup.Name))).Errors);
         Assert.Equal([end, first.At], (await office.AfterAsync(minutes: 30 * 24 * 60)).Kept.Select(one => one.At));
         Assert.Equal(3, Directory.GetFiles(office.Place).Length);
+
+        // After 30 days without a backup, the fresh one ends the earlier ones at once.
+        var last = (await office.AfterAsync(minutes: 0)).Kept[0];
+        Directory.Move(office.Place, office.PathOf("away"));
+        await office.Lender.DoAsync(new RotateDataKey());
+        await office.AfterAsync(minutes: 30 * 24 * 60);
+        Directory.Move(office.PathOf("away"), office.Place);
+        Assert.Single((await office.AfterAsync(minutes: 10)).Kept);
+        Assert.Contains($"{last.Name} and all older backups stop opening", office.Portal.Log.Faults);
     }
 
     [Fact, Requires(Need.PostgreSql)]
