@@ -55,6 +55,9 @@ internal sealed class LoanImport(
         }
         await node.ListsAsync(tenant);
         (await ImportedLoans.OfAsync(await index.LinkedAsync(tenant), people, rows)).Compare(rows);
+        if (lender.ApprovalPolicy == ApprovalPolicy.Strict
+            && rows.Exists(row => row.Shown.Outcome == LoanOutcomeOfImport.New))
+            await RequireNothingAtRiskAsync(tenant, project, today);
         if (form.IsDryRun || form.IsAllOrNothing)
             await EachBorrowerAsync(rows, (borrower, loans) => CanTakeAsync(tenant, borrower, loans), file.Stop);
         var isDone =
@@ -98,6 +101,19 @@ internal sealed class LoanImport(
                     Field = "projectKey",
                 }
             );
+    }
+
+    /// <summary>
+    /// One admin imports alone, and no statement shows whether the loans exist, so they must not dilute the share at
+    /// risk. Late imported loans do not count, or a list could not be corrected and sent again.
+    /// </summary>
+    private async Task RequireNothingAtRiskAsync(TenantId tenant, ProjectView project, DateOnly today)
+    {
+        var lentHere = (await ProjectCapital.OfAsync(node, tenant, project.Key)).Exposures
+            .Where(one => !one.IsImported);
+        if (PortfolioRisk.Of(project.Offer.Amount.Currency, lentHere, today).AtRisk.IsPositive)
+            throw new RefusedError(new Refusal(Codes.IllegalState, "Some loans of this project are at risk, and an "
+                + "import would lower their share without a second approval. Import the list into a new project."));
     }
 
     /// <summary>The row as the loan that it becomes, by the same rules that decide when it is taken.</summary>

@@ -49,11 +49,22 @@ internal static class LendingMoves
     public static async Task ImportAsync(Play play)
     {
         var (borrower, owed) = (await JoinAsync(play), play.Dice.Hundreds(20, 100));
+        if (!await IsTakenAsync(play.Careful, owed))
+        {
+            await play.AloneAsync("import a loan beside one at risk", office => IsTakenAsync(office, owed));
+            return;
+        }
         play.Tell($"{borrower.Name}'s old loan is imported with {owed:N2}, by the careless office at its second try.");
+        // A forgotten payment can put a loan at risk.
+        if (!await IsTakenAsync(play.Careless, owed + 500))
+            await play.Careless.CorrectAsync();
         var wrong = await ImportAsync(play.Careless, owed + 500);
         await ChangeMoves.DecideAsync(play.Careless, new TakeBackImport(wrong, "Wrong balance"));
         borrower.Loan = await play.BothAsync(office => ImportAsync(office, owed));
         play.Borrowers.Add(borrower);
+
+        Task<bool> IsTakenAsync(Office office, decimal balance) =>
+            Office.IsAcceptedAsync(() => ImportAsync(office, balance));
 
         async Task<LoanKey> ImportAsync(Office office, decimal balance)
         {

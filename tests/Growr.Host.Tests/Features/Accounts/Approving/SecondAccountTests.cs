@@ -52,6 +52,27 @@ public sealed class SecondAccountTests(WalletHouse house) : IClassFixture<Wallet
             StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(ApprovalPolicy.Basic)]
+    [InlineData(ApprovalPolicy.Strict)]
+    public async Task Under_STRICT_no_import_lowers_the_share_at_risk_of_loans_that_were_paid_out_here(
+        ApprovalPolicy policy)
+    {
+        var office = await house.OfficeAsync("KES");
+        var (lender, today, (loan, member)) = (office.Lender, await office.TodayAsync(), await office.LoanAsync());
+        await lender.ChooseAsync(policy);
+        // An imported loan that is late does not keep out the rest of its list.
+        var first = await ImportLateLoanAsync(office, member, today);
+        await ImportLateLoanAsync(office, member, today.AddDays(-5));
+
+        var writeOff = await lender.DoAsync(new WriteOffLoan(loan, "Died.", IsEarly: true));
+        await lender.DoAsync(new ConfirmLoanChange(loan, writeOff.Proposal!.Number), lender.SecondAdmin);
+
+        Assert.Equal(first, await ImportLateLoanAsync(office, member, today));
+        var fault = await Record.ExceptionAsync(() => ImportLateLoanAsync(office, member, today.AddDays(-10)));
+        Assert.Equal(policy == ApprovalPolicy.Strict ? Codes.IllegalState : null, ((RefusedError?)fault)?.Refusal.Code);
+    }
+
     private static async Task<LoanKey> ImportLateLoanAsync(WalletOffice office, Member member, DateOnly today)
     {
         var list = "Phone,Loan amount,Paid out on,Instalments,Principal owed,Interest owed,Next due date\n"
