@@ -293,7 +293,7 @@ internal sealed class UserAccounts(
         if (UserLifecycle.After(row.Status, step) is not { } next) return UserLifecycle.Impossible(row.Status, step);
         (row.Status, row.SecretHash, row.InvitationHash, row.InvitationExpiresAt) = (next, secretHash, null, null);
         row.Version++;
-        db.Commands.Add(new CommandRow { Id = attempt.Id, Digest = row.Id, At = clock.GetUtcNow() });
+        db.Commands.Add(new CommandRow { Id = attempt.Id, Digest = DigestOf(row), At = clock.GetUtcNow() });
         return row;
     }
 
@@ -304,11 +304,15 @@ internal sealed class UserAccounts(
         var command = await store.DoAsync(async db => await db.Commands.FindAsync(attempt.Id));
         // Releases before 1.3.0 did not note the account.
         if (command is null || clock.GetUtcNow() >= command.At + Attempt.RepeatedWithin
-            || (await RowsAsync(contact)).Find(row => command.Digest == row.Id || command.Digest == "") is not { } done)
+            || (await RowsAsync(contact)).Find(row => command.Digest is "" || command.Digest == DigestOf(row))
+                is not { } done)
             return refusal;
         await doors.ForgiveAsync(Door("otp", contact, done));
         return Shown(done);
     }
+
+    // The commands outlive a deleted organization, so they must not contain the IDs of its people.
+    private string DigestOf(UserRow row) => keys.Lookup("command", row.Id);
 
     // The same work is done for a contact that is unknown or has no code.
     private UserRow? WithCode(IEnumerable<UserRow> rows, string code) => rows.DefaultIfEmpty().FirstOrDefault(row =>
