@@ -99,7 +99,11 @@ internal sealed class BackupJob : Job<WholeNode>
     {
         if (after.Fault is { } fault) _log.LogWarning("{BackupFault}", fault);
         else _log.LogInformation("The backup {Backup} is in {Place}.", after.Kept[0].Name, after.Wish!.Place);
-        if (changed.FirstOrDefault(one => one is { IsDamaged: false, OpensUntil: not null }) is { } last)
+        if (changed.FirstOrDefault(one => one is { IsDamaged: false, OpensUntil: not null }) is not { } last) return;
+        if (after.Skipped.Contains(BackupName.Parse(last.Name)!.Number))
+            _log.LogWarning("A restore has skipped the backups up to {Backup}. They stop opening by {Day:yyyy-MM-dd}.",
+                last.Name, last.OpensUntil);
+        else
             _log.LogWarning("A key was changed, so {Backup} and all older backups stop opening by {Day:yyyy-MM-dd}.",
                 last.Name, last.OpensUntil);
     }
@@ -109,7 +113,9 @@ internal sealed class BackupJob : Job<WholeNode>
         var row = await _store.DoAsync(db => db.FindAsync<BackupRow>(BackupRow.OnlyId).AsTask()) ?? new();
         var state = JsonSerializer.Deserialize<BackupState>(row.State)!;
         // Backups in a former place do not count.
-        return (row, state.Wish?.Place == Settings?.Place?.Name ? state : new() { Series = state.Series });
+        return (row, state.Wish?.Place == Settings?.Place?.Name
+            ? state
+            : new() { Series = state.Series, RestoredFrom = state.RestoredFrom });
     }
 
     private Task<bool> SaveAsync(BackupState state)

@@ -96,7 +96,9 @@ internal sealed class BackupRun(
 
     private async Task<BackupSet> ListAsync()
     {
-        var set = new BackupSet(_node, await Place.ListAsync(stop));
+        var files = await Place.ListAsync(stop);
+        _state = _state.WithSkipped(new BackupSet(_node, files).Backups);
+        var set = new BackupSet(_node, files, _state.Skipped);
         _state = _state with { Kept = [.. set.Describe()] };
         return set;
     }

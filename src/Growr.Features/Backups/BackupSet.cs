@@ -15,11 +15,14 @@ internal sealed class BackupSet
 
     private readonly Dictionary<string, long> _files;
     private readonly List<BackupName> _all;
+    private readonly IReadOnlyList<long> _skipped;
 
     /// <param name="node">The node as its names have it.</param>
     /// <param name="files">All files of the place, with their sizes.</param>
-    public BackupSet(string node, IReadOnlyDictionary<string, long> files)
+    /// <param name="skipped">Backups that a restore has skipped. Later keys lack the people who came with them.</param>
+    public BackupSet(string node, IReadOnlyDictionary<string, long> files, IReadOnlyList<long>? skipped = null)
     {
+        _skipped = skipped ?? [];
         _files = files.Where(file => BackupName.Parse(file.Key)?.Node == node).ToDictionary();
         _all = [.. _files.Keys.Select(file => BackupName.Parse(file)!).Distinct()
             .OrderByDescending(one => (one.Number, one.At))];
@@ -51,13 +54,16 @@ internal sealed class BackupSet
     /// <summary>All backups whose keys open this one, the newest first. A damaged one shares no keys.</summary>
     public IEnumerable<BackupName> AllKeysOf(BackupName backup) => WithKeys.Where(one => backup.IsDamaged
         ? one == backup
-        : !one.IsDamaged && one.Series == backup.Series && one.Number >= backup.Number);
+        : !one.IsDamaged && one.Series == backup.Series && one.Number >= backup.Number
+            && (IsSkipped(one) || !IsSkipped(backup)));
 
     public IEnumerable<StoredBackup> Describe() =>
         from backup in Backups
         let keys = KeysOf(backup)!
         select new StoredBackup(backup.Archive, backup.At, _files[backup.Archive], backup.IsDamaged,
-            backup.IsDamaged || backup.Series != NewestGood!.Series ? keys.At + KeysLifetime : null);
+            backup.IsDamaged || IsSkipped(backup) || backup.Series != NewestGood!.Series
+                ? keys.At + KeysLifetime
+                : null);
 
     /// <summary>The files to delete. Archives come first, so an interruption leaves none without its keys.</summary>
     public IReadOnlyList<string> Surplus()
@@ -78,6 +84,8 @@ internal sealed class BackupSet
         return [.. thinned.Except(kept).Select(one => one.Archive).Concat(thinned.Except(keys).Select(one => one.Keys))
             .Where(_files.ContainsKey)];
     }
+
+    private bool IsSkipped(BackupName backup) => _skipped.Contains(backup.Number);
 
     // Keys that a wrong clock has dated ahead are as old as the next backup with a possible date.
     private bool HasExpired(BackupName keys) => NewestGood is { } newest && keys.Number < newest.Number

@@ -14,6 +14,24 @@ internal sealed record BackupState
     /// <summary>What the place contained when it was last listed, the newest first.</summary>
     public IReadOnlyList<StoredBackup> Kept { get; init; } = [];
 
+    /// <summary>After a restore, and until the place is listed: when the try began that made its backup.</summary>
+    public DateTimeOffset? RestoredFrom { get; init; }
+
+    /// <summary>The numbers of the backups that a restore of an older one has skipped.</summary>
+    public IReadOnlyList<long> Skipped { get; init; } = [];
+
+    /// <summary>Notes the backups that came after the restored one, and forgets those that are deleted.</summary>
+    public BackupState WithSkipped(IReadOnlyList<BackupName> newestFirst) => this with
+    {
+        RestoredFrom = null,
+        Skipped =
+        [
+            // A name has only whole seconds.
+            .. newestFirst.Where(one => one.At.AddSeconds(1) > RestoredFrom).SkipLast(1)
+                .Union(newestFirst.Where(one => Skipped.Contains(one.Number))).Select(one => one.Number),
+        ],
+    };
+
     public DateTimeOffset? LastGoodAt() => Kept.FirstOrDefault(one => !one.IsDamaged)?.At;
 
     /// <summary>A try that never ended counts as failed, so a backup that kills the node cannot keep it down.</summary>

@@ -1,7 +1,9 @@
+using Growr.Actors.Common;
 using Growr.Features.Backups;
 using Growr.Features.Backups.Age;
 using Growr.Features.Backups.Places;
 using Growr.Features.Credentials;
+using Growr.Host.Backup;
 using Growr.Host.Backup.Scheduled;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
@@ -95,6 +97,27 @@ public sealed class BackupJobTests(PostgresServer server)
         Directory.Move(office.PathOf("away"), office.Place);
         Assert.Single((await office.AfterAsync(minutes: 10)).Kept);
         Assert.Contains($"{last.Name} and all older backups stop opening", office.Portal.Log.Faults);
+    }
+
+    [Fact]
+    public async Task Backups_that_a_restore_has_skipped_are_named_and_go_with_their_last_keys()
+    {
+        await using var office = await BackedUpOffice.OpenAsync();
+        var restored = Assert.Single((await office.UseKeyAsync()).Kept);
+        var tables = office.Node.Tenancy.Tables.Accounts;
+        var state = tables.Use(one => one.Scalar("""SELECT "State" FROM backups"""))!;
+        var skipped = (await office.AfterAsync(minutes: 24 * 60)).Kept[0];
+
+        tables.Change(one =>
+        {
+            one.Run("""UPDATE backups SET "State" = @p1""", state);
+            RestoredTables.Prepare(office.Node.Features, one, office.Node.Journal.NewestOffset());
+        });
+
+        var kept = (await office.AfterAsync(minutes: 24 * 60)).Kept;
+        Assert.Equal([null, skipped.At.AddDays(30), null], kept.Select(one => one.OpensUntil));
+        Assert.Contains($"skipped the backups up to {skipped.Name}", office.Portal.Log.Faults);
+        Assert.Equal([kept[0], restored], (await office.AfterAsync(minutes: 29 * 24 * 60)).Kept[1..]);
     }
 
     [Fact, Requires(Need.PostgreSql)]
