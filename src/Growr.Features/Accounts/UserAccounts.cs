@@ -211,9 +211,14 @@ internal sealed class UserAccounts(
             isEmail ? contact : null, isEmail || contact.Length == 0 ? null : contact, row.Locale, row.AgentId is { } agent ? new ActorId(agent) : null, row.IsRestricted, row.ProfileVersion)
         {
             StatusReason = row.StatusReason is { } reason ? keys.Open(row, "reason", reason) : null,
-            CreatedAt = row.CreatedAt, LastLoginAt = row.LastLoginAt, InvitationEndsAt = row.Status == UserStatus.Invited ? row.InvitationExpiresAt : null,
-            PinResetAt = row.PinResetAt, ConsentVersion = row.ConsentVersion, ConsentAt = row.ConsentAt,
-            Membership = MembershipOf(row), WantsReminders = row.RemindersStoppedAt is null,
+            CreatedAt = row.CreatedAt,
+            LastLoginAt = row.LastLoginAt,
+            InvitationEndsAt = row.Status == UserStatus.Invited ? row.InvitationExpiresAt : null,
+            PinResetAt = row.PinResetAt,
+            ConsentVersion = row.ConsentVersion,
+            ConsentAt = row.ConsentAt,
+            Membership = MembershipOf(row),
+            WantsReminders = row.RemindersStoppedAt is null,
             SetUpBy = row.Type == UserType.OriginatorAdmin ? AdminAccounts.SetUpBy(row) : [],
             IsOperator = row.IsOperator,
             InvestorProfile = row.InvestorProfile is { } profile ? JsonSerializer.Deserialize<InvestorProfile>(keys.Open(row, "investor", profile)) : null,

@@ -46,7 +46,13 @@ public sealed class PartnerPagesTests
     {
         var lender = new OrganizationManifest
         {
-            Did = "", Node = "", Id = "one", Name = "One", Country = "KE", Books = [], Web = web,
+            Did = "",
+            Node = "",
+            Id = "one",
+            Name = "One",
+            Country = "KE",
+            Books = [],
+            Web = web,
         };
 
         Assert.Equal(isTrusted ? web : null, SetPartner.ProvenWeb(lender, domain));

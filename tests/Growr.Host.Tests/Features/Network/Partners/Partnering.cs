@@ -30,7 +30,8 @@ internal static class Partnering
         var lender = await Lender.FoundAsync(gate, codeOf, Interlocked.Increment(ref _lenders), hasProject: false);
         lender.Project = await lender.ProjectAsync("Dairy goats", _ => new()
         {
-            Type = LoanType.Declining, InterestRate = RateE4.FromPercent(0),
+            Type = LoanType.Declining,
+            InterestRate = RateE4.FromPercent(0),
         });
         await lender.AskForAsync("""
             "version": 2, "rule": {"==": [{"var": "debts.daysLate"}, 0]},
@@ -111,8 +112,12 @@ internal sealed record Membership(Lender At, Member Member)
         BorrowerId = Member.Id,
         Claims = new()
         {
-            ["provider_type"] = "MOBILE_MONEY", ["period_start"] = "2025-09-01", ["period_end"] = "2025-11-30",
-            ["currency"] = "KES", ["avg_monthly_inflow"] = Partnering.Inflow, ["avg_monthly_outflow"] = "8642.97",
+            ["provider_type"] = "MOBILE_MONEY",
+            ["period_start"] = "2025-09-01",
+            ["period_end"] = "2025-11-30",
+            ["currency"] = "KES",
+            ["avg_monthly_inflow"] = Partnering.Inflow,
+            ["avg_monthly_outflow"] = "8642.97",
             ["transactions_count"] = 214,
         },
     }));
@@ -122,7 +127,10 @@ internal sealed record Membership(Lender At, Member Member)
         var request = await DoAsync(new CreatePresentationRequest(At.Project));
         return new(new()
         {
-            ProjectKey = At.Project, Amount = Lender.Kes($"{3 * monthly}"), Duration = 3, RequestId = new(request.Id),
+            ProjectKey = At.Project,
+            Amount = Lender.Kes($"{3 * monthly}"),
+            Duration = 3,
+            RequestId = new(request.Id),
             Presentations = (await DoAsync(new CreateVCPresentation(request.Id))).Presentations,
         });
     }
