@@ -73,6 +73,8 @@ internal sealed class BalanceJob(
             || await source.BalanceAsync(await AddressesAsync(key), line.Height, stop) is not { Count: > 0 } balances)
             return false;
         await polls.RunNowAsync(key);
+        if (source.IsBehind)
+            return false;
         var after = await listed.OfAsync(wallet);
         return (await ReadableAsync(key))?.Basis == basis && await store.DoAsync(async db =>
         {

@@ -8,6 +8,9 @@ internal interface IHasBalance
     /// <summary>The pause between two readings, which depends on how many requests one takes.</summary>
     TimeSpan BalanceEvery { get; }
 
+    /// <summary>True while the list is only partly read, so that a balance may have money that is not listed.</summary>
+    bool IsBehind => false;
+
     /// <param name="addresses">The wallets' first addresses, and those that were given or paid.</param>
     /// <param name="height">The last block that was read.</param>
     /// <param name="stop">Ends the waiting.</param>

@@ -27,6 +27,8 @@ internal sealed class LightningWallet(
 
     public TimeSpan BalanceEvery => TimeSpan.FromMinutes(10);
 
+    public bool IsBehind => _reader.IsBehind;
+
     public IReadOnlyList<string> Tokens => [TokenAmount.Bitcoin];
 
     /// <exception cref="RefusedError">RAIL_UNAVAILABLE, with the reason.</exception>
@@ -46,7 +48,7 @@ internal sealed class LightningWallet(
     public async Task<Dictionary<string, BigInteger>> BalanceAsync(
         IReadOnlyList<string> addresses, long? height, CancellationToken stop)
     {
-        if (!Traits.TellsBalance || _reader.IsBehind
+        if (!Traits.TellsBalance || IsBehind
             || BalanceMsatIn(await client.AskAsync(NwcClient.GetBalance, new { }, stop)) is not { } msat)
             return [];
         _reader.NoteBalance(msat);

@@ -51,6 +51,19 @@ public sealed class BalanceTests(PayingHouse house) : IClassFixture<PayingHouse>
     }
 
     [Fact]
+    public async Task A_balance_is_not_the_baseline_if_the_list_breaks_off_after_it()
+    {
+        var office = new PayingOffice(await house.House.OfficeAsync(), PayoutManner.Invoice);
+        (office.Outside.BalanceSat, office.Outside.IsBehind) = (500_000, true);
+        await office.ConnectAsync();
+
+        await office.SeeAsync(new Sighting(MemoryRail.NewHash(), "", "BTC", "800", 1, IsOut: true));
+        office.Outside.IsBehind = false;
+
+        Assert.Equal((null, null), (await office.HoldsAsync(500_000)).Differences());
+    }
+
+    [Fact]
     public async Task A_payout_on_its_way_is_no_shortfall_but_paying_it_twice_is()
     {
         var office = await house.OfficeAsync(PayoutManner.Invoice);

@@ -30,6 +30,7 @@ internal sealed class RandomRail(OutsideWeb web, TimeProvider clock) : MemoryRai
         public long PayoutsPerDay => int.MaxValue;
         public IReadOnlyList<string> Tokens => real.Tokens;
         public TimeSpan BalanceEvery => real.BalanceEvery;
+        public bool IsBehind => real.IsBehind;
 
         public Task<Dictionary<string, BigInteger>> BalanceAsync(
             IReadOnlyList<string> addresses, long? height, CancellationToken stop) =>

@@ -47,6 +47,7 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
 
         public string? Trouble { get; set; }
         public bool HasUnreadSpends { get; set; }
+        public bool IsBehind { get; set; }
         public string? Hash { get; set; }
 
         /// <summary>Null while the wallet does not tell it.</summary>
@@ -64,6 +65,8 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
         public string? TargetOf(string typed) => rail.TargetOf(typed);
 
         public TimeSpan BalanceEvery => TimeSpan.FromDays(1);
+
+        public bool IsBehind => Outside.IsBehind;
 
         public Task<Dictionary<string, BigInteger>> BalanceAsync(
             IReadOnlyList<string> addresses, long? height, CancellationToken stop) =>
