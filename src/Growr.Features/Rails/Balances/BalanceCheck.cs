@@ -5,7 +5,7 @@ namespace Growr.Features.Rails.Balances;
 /// <summary>The sums of the transactions that the node has listed for one token.</summary>
 /// <param name="In">What has come.</param>
 /// <param name="Out">What has left, with fees.</param>
-/// <param name="UnderWay">Open payouts, which the wallet may or may not have deducted.</param>
+/// <param name="UnderWay">What the wallet may or may not have deducted: open payouts and possible copies.</param>
 /// <param name="Rounding">The most that the wallet can have gained because amounts were rounded to satoshis.</param>
 internal readonly record struct ListedSums(BigInteger In, BigInteger Out, BigInteger UnderWay, BigInteger Rounding)
 {

@@ -15,8 +15,10 @@ internal sealed class ListedMoney(AccountsStore store, SpendingStore payouts)
         // Payouts are read first, so one that ends meanwhile is among the spends.
         var open = (await payouts.PayoutsAsync(new(wallet.Tenant, wallet.Kind), row => row.IsListed))
             .Select(one => one.View).Where(one => one.IsOpen() && one.Manner() == PayoutManner.Invoice).ToList();
-        var underWaySat = open.Sum(one => SetAsideFor(one.Drafts[0]));
         var (came, left) = await store.DoAsync(async db => (await CameAsync(db, wallet), await LeftAsync(db, wallet)));
+        var underWaySat = open.Sum(one => SetAsideFor(one.Drafts[0])) + left
+            .Where(one => wallet.Kind.HasInvoices && one.MayBeCopy)
+            .Aggregate(BigInteger.Zero, (sum, one) => sum + BalanceRow.Number(one.Units) + one.FeeSat);
         var sent = left.ToLookup(one => SpendMatching.TransactionOf(one.Proof));
         // A chain lists what the wallet sends to a watched address only as money that came.
         left.AddRange(came.Where(one => !wallet.Kind.HasInvoices
@@ -58,7 +60,10 @@ internal sealed class ListedMoney(AccountsStore store, SpendingStore payouts)
 
     private static Task<List<Moved>> LeftAsync(AccountsDb db, Wallet wallet) => db.Spends
         .Where(row => row.TenantId == wallet.Tenant.Value && row.Provider == wallet.Kind.Name && !row.IsGone)
-        .Select(row => new Moved(row.Proof, row.Token, row.Units, row.FeeSat, false)).ToListAsync();
+        .Select(row => new Moved(row.Proof, row.Token, row.Units, row.FeeSat, false)
+        {
+            MayBeCopy = row.IsNew && (row.Origin == SpendOrigin.Answer || row.Origin == SpendOrigin.ListWithoutHash),
+        }).ToListAsync();
 
     // A wallet may keep back more for the fee than the node has allowed, until the payment has ended.
     private static long SetAsideFor(PayoutDraft draft) =>
@@ -67,7 +72,11 @@ internal sealed class ListedMoney(AccountsStore store, SpendingStore payouts)
     private static BigInteger Sum(List<Moved> all, RailToken token) => all.Where(one => one.Token == token.Name)
         .Aggregate(BigInteger.Zero, (sum, one) => sum + BalanceRow.Number(one.Units));
 
-    private sealed record Moved(string Proof, string Token, string Units, long FeeSat, bool IsElsewhere);
+    private sealed record Moved(string Proof, string Token, string Units, long FeeSat, bool IsElsewhere)
+    {
+        /// <summary>True until <see cref="SpendCopies"/> has looked whether another entry is this payment.</summary>
+        public bool MayBeCopy { get; init; }
+    }
 
     // One for the amount, and one for its fee.
     private const int RoundedSatMax = 2;

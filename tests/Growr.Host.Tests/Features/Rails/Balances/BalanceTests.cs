@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Balances;
+using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
@@ -122,6 +123,24 @@ public sealed class BalanceTests(PayingHouse house) : IClassFixture<PayingHouse>
         Assert.Single(await office.UnknownAsync());
         await office.SeeAsync(paid with { Origin = SpendOrigin.ListWithHash });
         Assert.Equal(2, (await office.UnknownAsync()).Count);
+    }
+
+    [Fact]
+    public async Task A_payout_that_is_listed_twice_for_a_moment_does_not_spoil_the_baseline()
+    {
+        var office = await house.OfficeAsync(PayoutManner.Invoice);
+        await office.IsAsync(await office.SendAsync(), PayoutStatus.Paid);
+        var bare = new Sighting(MemoryRail.NewHash(), "", "BTC", "60000", 1, IsOut: true)
+        {
+            FeeSat = 3,
+            Origin = SpendOrigin.ListWithoutHash,
+        };
+        await office.Office.Gate.Get<SpendingStore>().NoteAsync(new(office.Office.Tenant, office.Rail), [bare]);
+        await office.HoldsAsync(439_997);
+
+        await office.SeeAsync(bare);
+
+        Assert.Equal((null, null), (await office.HoldsAsync(439_997)).Differences());
     }
 
     [Fact]
