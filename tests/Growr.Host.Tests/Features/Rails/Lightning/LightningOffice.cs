@@ -34,7 +34,7 @@ internal sealed record LightningOffice(PortalNode Portal, WalletOffice Office, S
         await portal.Api.Gate.PauseWalletsAsync();
         office ??= await WalletOffice.FoundSmallAsync(portal.Api.Gate);
         LightningOffice made = new(portal, office, await peer.WalletAsync()) { Profile = profile };
-        await made.Sim.ModeAsync(new { profile });
+        if (profile is not null) await made.Sim.ModeAsync(new { profile });
         await made.ConnectAsync(made.Sim.Connection);
         await made.Office.PollAsync();
         return made;
