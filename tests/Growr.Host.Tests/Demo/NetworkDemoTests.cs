@@ -31,6 +31,19 @@ public sealed class NetworkDemoTests
         Assert.Empty(Directory.GetDirectories(temp.Path));
     }
 
+    [Fact, Requires(Need.Deep)]
+    public async Task It_prints_the_lines_that_the_README_quotes()
+    {
+        var readme = await File.ReadAllLinesAsync(Path.Combine(Sources.Root, "README.md"));
+        var quoted = readme.SkipWhile(line => line != "```text").Skip(1).TakeWhile(line => line != "```").ToList();
+
+        var told = await GrowrProcess.RunAsync("demo", "--network");
+
+        Assert.Equal(0, told.ExitCode);
+        Assert.Contains(quoted, line => line.Contains("credit record", StringComparison.Ordinal));
+        Assert.Equal(quoted, told.Output.Intersect(quoted));
+    }
+
     [Fact]
     public async Task An_option_of_the_single_node_is_refused() =>
         (await InProcess.RunAsync("demo", "--network", "--data", "d")).Fails("--data does not work", UserError.Usage);
