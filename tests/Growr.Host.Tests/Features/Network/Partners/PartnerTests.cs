@@ -321,13 +321,23 @@ public sealed class PartnerTests(PartnerNodes nodes, ITestOutputHelper output)
         claims["provider_type"] = "BANK";
         desk.Offer(new()
         {
-            Tenant = tenant, OfferId = id, Code = id, TransactionCode = id, CommandId = new(id), CredentialId = id,
-            By = home.At.Admin.User, Person = home.Member.Id, Category = Income, Claims = claims,
+            Tenant = tenant,
+            OfferId = id,
+            Code = id,
+            TransactionCode = id,
+            CommandId = new(id),
+            CredentialId = id,
+            By = home.At.Admin.User,
+            Person = home.Member.Id,
+            Category = Income,
+            Claims = claims,
             ExpiresAt = node.Now.AddHours(1),
         });
         var token = desk.Token(tenant, new Dictionary<string, string>
         {
-            ["grant_type"] = IssuerMetadata.PreAuthorized, ["pre-authorized_code"] = id, ["tx_code"] = id,
+            ["grant_type"] = IssuerMetadata.PreAuthorized,
+            ["pre-authorized_code"] = id,
+            ["tx_code"] = id,
         });
         var proof = KeyProof.Sign($"{node.Settings.PublicUrl}/openid4vci/{tenant}", (string)desk.Nonce()["c_nonce"]!,
             node.Now, new Ed25519Signer(other.Holder));
