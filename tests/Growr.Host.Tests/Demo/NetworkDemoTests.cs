@@ -41,7 +41,7 @@ public sealed class NetworkDemoTests
 
         Assert.Equal(0, told.ExitCode);
         Assert.Contains(quoted, line => line.Contains("credit record", StringComparison.Ordinal));
-        Assert.Equal(quoted, told.Output.Intersect(quoted));
+        Assert.Equal(quoted, told.Errors.Intersect(quoted));
     }
 
     [Fact]
