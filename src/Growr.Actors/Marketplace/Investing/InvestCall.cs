@@ -25,6 +25,15 @@ public sealed record InvestCall(
 {
     public const string Type = "growr-call+jwt";
 
+    /// <summary>Every lender takes the actions up to this one.</summary>
+    public const InvestAction LastOfEveryLender = InvestAction.AnnounceFunding;
+
+    /// <summary>The later actions, which a statement lists.</summary>
+    public static IReadOnlyList<string> NewActions { get; } =
+        [.. Enum.GetValues<InvestAction>().Where(action => action > LastOfEveryLender).Select(NameOf)];
+
+    public static string NameOf(InvestAction action) => JsonNamingPolicy.CamelCase.ConvertName($"{action}");
+
     public string Sign(ISigner signer) => SignedForm.Sign(Type, this, signer);
 
     /// <summary>Reads a call that its investor has signed. The reader compares organization and peer.</summary>
@@ -44,13 +53,12 @@ public sealed record InvestCall(
 
         public override void Write(Utf8JsonWriter writer, InvestAction value, JsonSerializerOptions options) =>
             writer.WriteStringValue(NameOf(value));
-
-        private static string NameOf(InvestAction action) => JsonNamingPolicy.CamelCase.ConvertName($"{action}");
     }
 
     private const int CharsMax = 32 * 1024;
 }
 
+/// <summary>A new action goes to the end, and is sent only if <see cref="Statement.Takes"/> says so.</summary>
 public enum InvestAction
 {
     RequestInvitation,

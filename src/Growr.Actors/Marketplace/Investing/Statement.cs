@@ -40,6 +40,10 @@ public sealed record Statement
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LenderApprovals? Approvals { get; init; }
 
+    /// <summary>The actions that the lender takes beyond those of release 1.2.0. Unknown names are ignored.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Actions { get; init; }
+
     [JsonIgnore] public DateTimeOffset IssuedAt => DateTimeOffset.FromUnixTimeSeconds(IssuedAtSeconds);
 
     [JsonIgnore] public ProjectKey ProjectKey => new(Project.Text("key")!);
@@ -47,6 +51,10 @@ public sealed record Statement
     [JsonIgnore] public string ProjectName => TypedText.OneLine(Project.Text("name")!);
 
     [JsonIgnore] public Currency Currency => Currency.Parse(Project.Text("currency")!);
+
+    /// <summary>Whether the investor may send this action. A lender refuses one that it does not know.</summary>
+    public bool Takes(InvestAction action) =>
+        action <= InvestCall.LastOfEveryLender || Actions?.Contains(InvestCall.NameOf(action)) == true;
 
     public string Sign(ISigner signer) => SignedForm.Sign(Type, this, signer);
 

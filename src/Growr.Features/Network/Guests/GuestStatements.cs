@@ -38,6 +38,7 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
                 Project = JsonSerializer.SerializeToElement(
                     PublicProjectBook.Sanitized(call.Books.Read("projects").Row(BookKeys.Project(project))!)),
                 Approvals = call.Organization.ForInvestors(),
+                Actions = InvestCall.NewActions,
                 Intents = shown,
                 Entries = entries,
                 Returns = returns?.GetValueOrDefault(project),

@@ -34,6 +34,16 @@ public sealed class InvestFormTests
         Assert.False(statement.SaysTheSameAs(statement with { Entries = [] }));
     }
 
+    [Fact]
+    public void A_lender_takes_the_first_actions_and_those_that_its_statement_lists()
+    {
+        Assert.True(Statement.TryRead(Text("statement"), out var old));
+        var signed = (old with { Actions = [.. InvestCall.NewActions, "ofALaterRelease"] }).Sign(Signer);
+        Assert.True(Statement.TryRead(signed, out var present));
+        Assert.Equal(9, Enum.GetValues<InvestAction>().Count(old.Takes));
+        Assert.All(Enum.GetValues<InvestAction>(), action => Assert.True(present.Takes(action)));
+    }
+
     [Theory]
     [InlineData("\"amount\":\"10000.00\",\"currency\":\"KES\"", "\"amount\":\"10000.00\",\"currency\":\"USD\"")]
     [InlineData("10000.00", "-1.00")]
