@@ -99,6 +99,11 @@ public sealed record Organization
     [Since(Releases.Fourth)]
     public RateE4? YearlyRateMax { get; init; }
 
+    /// <summary>The cash above which an agent gets no new collection sheet; null while sheets are off.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Fourth)]
+    public Money? AgentCashMax { get; init; }
+
     /// <summary>The languages in which borrowers get their agreements; null for English only.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [Since(Releases.Fourth)]

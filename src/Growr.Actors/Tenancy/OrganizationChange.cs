@@ -34,6 +34,9 @@ public abstract record OrganizationChange
         /// <summary>Zero to remove it.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public RateE4? YearlyRateMax { get; init; }
 
+        /// <summary>Zero to turn collection sheets off.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? AgentCashMax { get; init; }
+
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<string>? AgreementLanguages { get; init; }
 

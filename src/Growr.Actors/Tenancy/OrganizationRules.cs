@@ -43,6 +43,10 @@ public static class OrganizationRules
             new Refusal(Codes.Conflict, $"The organization was changed since you read it: it has "
                 + $"version {before.Version} now, not {update.ExpectedVersion}. Read it again, then repeat your "
                 + $"change.") { Field = "expectedVersion" },
+        (OrganizationChange.Update { AgentCashMax: { } max }, _)
+            when max.IsNegative || max.Currency != before.Currency =>
+            new Refusal(Codes.Validation, $"{max} cannot be the limit. Give an amount in {before.Currency}, or 0 to "
+                + $"turn sheets off.") { Field = "changes.agentCashMax" },
         (OrganizationChange.AllowSupport { Until: { } until }, _) when until <= now || until > now + OrganizationChange.AllowSupport.LengthMax =>
             new Refusal(Codes.Validation, $"Support can be allowed for at "
                 + $"most {OrganizationChange.AllowSupport.LengthMax.TotalDays:0} days. Give a time from now "
@@ -77,6 +81,7 @@ public static class OrganizationRules
             WorkingDays = update.WorkingDays ?? before.WorkingDays,
             HelpContact = update.HelpContact is "" ? null : update.HelpContact ?? before.HelpContact,
             YearlyRateMax = update.YearlyRateMax == RateE4.Zero ? null : update.YearlyRateMax ?? before.YearlyRateMax,
+            AgentCashMax = update.AgentCashMax is { IsZero: true } ? null : update.AgentCashMax ?? before.AgentCashMax,
             AgreementLanguages =
                 update.AgreementLanguages is [] ? null : update.AgreementLanguages ?? before.AgreementLanguages,
         },

@@ -39,10 +39,13 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     RateE4? YearlyRateMax, ImmutableArray<string> AgreementLanguages)
     : IAuditedOrganization
 {
+    /// <summary>The cash above which an agent gets no new collection sheet; null while sheets are off.</summary>
+    public Money? AgentCashMax { get; init; }
+
     public static OrganizationView Of(Organization one, DateOnly? businessDate, string did) =>
         new(one.Id, one.Name, one.LegalName, one.Kind, one.Country, one.TimeZone, one.Locale, one.Currency, one.Status, one.StatusReason, businessDate, did, one.ProfileForm, one.SupportUntil, one.Version, one.WorkingDays,
             one.HelpContact, one.IsSandbox, one.ApprovalPolicy, one.PolicyRequests ?? [], one.YearlyRateMax,
-            one.AgreementLanguages ?? []);
+            one.AgreementLanguages ?? []) { AgentCashMax = one.AgentCashMax };
 }
 
 /// <summary>A new organization, with the invitation of its first admin.</summary>
@@ -100,6 +103,12 @@ internal sealed record OrganizationTexts
     public RateE4? YearlyRateMax { get; init; }
 
     /// <summary>
+    /// Turns collection sheets on, whose lines count without the borrowers' codes. An agent who holds more cash than
+    /// this gets no new sheet. 0 turns sheets off.
+    /// </summary>
+    public Money? AgentCashMax { get; init; }
+
+    /// <summary>
     /// Borrowers with one of these languages (fr, sw, es) get new agreements in it, and all others in English. The
     /// translations are model-made, so read `sampleAgreement` first.
     /// </summary>
@@ -128,6 +137,7 @@ internal sealed record OrganizationTexts
             ProfileForm = ProfileForm,
             WorkingDays = WorkingDays,
             YearlyRateMax = YearlyRateMax,
+            AgentCashMax = AgentCashMax,
             HelpContact = HelpContact?.Trim(),
             AgreementLanguages = AgreementLanguages?.Distinct()
                 .Select(code => GetSampleAgreement.Checked(code, "changes.agreementLanguages")).ToImmutableArray(),
