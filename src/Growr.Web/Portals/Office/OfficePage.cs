@@ -3,7 +3,6 @@ using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Payments;
-using Growr.Features.Projects;
 using Growr.Features.Rails;
 
 namespace Growr.Web.Portals.Office;
@@ -59,23 +58,5 @@ public abstract class OfficePage : PortalPage
         new AdminAccount(admin.Id, admin.SetUpBy).IsApartFrom(new(Visit.Me!.Id, Visit.Me.SetUpBy));
 
     /// <summary>Loans with the names of their borrowers and projects.</summary>
-    internal async Task<List<LoanRow>> RowsAsync(IReadOnlyList<LoanView> loans)
-    {
-        var people = await Visit.BorrowersAsync(loans.Select(loan => loan.UserDid));
-        var projects = new Dictionary<ProjectKey, string>();
-        foreach (var key in loans.Select(loan => loan.ProjectKey).Distinct())
-            projects[key] = (await Visit.AskAsync(new GetProject(key)))?.Offer.Name ?? "";
-        return
-        [
-            .. from loan in loans
-               let person = people.GetValueOrDefault(loan.UserDid)
-               select new LoanRow(loan, person?.Id, person?.Name ?? T["Name erased"], projects[loan.ProjectKey]),
-        ];
-    }
-}
-
-/// <summary>A loan as the office knows it.</summary>
-public sealed record LoanRow(LoanView Loan, ActorId? BorrowerId, string Borrower, string Project)
-{
-    public override string ToString() => $"{Loan.Key}";
+    internal Task<List<LoanRow>> RowsAsync(IReadOnlyList<LoanView> loans) => LoanRow.OfAsync(Visit, loans);
 }
