@@ -5,48 +5,56 @@ namespace Growr.Web.Portals;
 /// <summary>The navigation: the places that the table of rights opens to a person.</summary>
 internal static class Places
 {
-    public static IEnumerable<(string Path, string Name)> Of(Visit visit)
+    public static IEnumerable<MenuEntry> Of(Visit visit)
     {
         var (T, loans) = (visit.Words, Rights.Of(visit.Caller.Role, Act.ReadLoans));
         var (isInvestor, isOperator) = (loans == Scope.FundedPseudonymously, visit.May(Act.ManageNode));
         var isGuest = !visit.Caller.IsSignedIn && visit.Path.Split('/')[0] is "" or "borrow" or "projects" or "impact";
-        (string Path, string Name, bool IsOpen)[] all =
+        var (lending, finance, hosting, care) = (T["Lending"], T["Finance"], T["Hosting"], T["Maintenance"]);
+        (MenuEntry Entry, bool IsOpen)[] all =
         [
-            ("my", T["Loan"], loans == Scope.Self),
-            ("my/record", T["Record"], loans == Scope.Self),
-            ("my/offers", T["Apply"], loans == Scope.Self),
-            ("my/help", T["Help"], loans == Scope.Self),
-            ("office", T["Today"], IsOffice(visit)),
-            ("office/inbox", T["Inbox"], visit.May(Act.MoveLoans)),
-            ("office/round", T["Collection sheet"], IsOffice(visit)),
-            ("office/loans", T["Loans"], IsOffice(visit)),
-            ("office/people", T["People"], IsOffice(visit)),
-            ("office/projects", T["Projects"], visit.May(Act.ManageProjects)),
-            ("office/money", T["Money"], IsOffice(visit)),
-            ("office/month", T["Month end"], visit.May(Act.ManageOrganization)),
-            ("office/reports", T["Reports"], visit.May(Act.ManageOrganization)),
-            ("office/settings", T["Settings"], visit.May(Act.ManageOrganization)),
-            ("invest", T["Discover"], isInvestor),
-            ("invest/portfolio", T["Portfolio"], isInvestor),
-            ("invest/remote", T["Other nodes"], isInvestor && visit.IsInNetwork),
-            ("invest/live", T["Books"], isInvestor),
-            ("invest/statements", T["Statements"], isInvestor),
-            ("node", T["Health"], isOperator),
-            ("node/organizations", T["Organizations"], isOperator),
-            ("node/people", T["People"], isOperator),
-            ("node/network", T["Network"], isOperator),
-            ("node/backups", T["Backups"], isOperator),
-            ("node/keys", T["Keys"], isOperator),
-            ("node/jobs", T["Jobs"], isOperator),
-            ("node/settings", T["Settings"], isOperator),
-            ("borrow", T["Borrow"], isGuest),
-            ("projects", T["Invest"], isGuest),
-            ("impact", T["Impact"], isGuest),
-            ("sign-in", T["Sign in"], isGuest),
+            (new("my", T["Loan"]), loans == Scope.Self),
+            (new("my/record", T["Record"]), loans == Scope.Self),
+            (new("my/offers", T["Apply"]), loans == Scope.Self),
+            (new("my/help", T["Help"]), loans == Scope.Self),
+            (new("office", T["Today"], Icons.Home), IsOffice(visit)),
+            (new("office/inbox", T["Inbox"], Icons.Tray), visit.May(Act.MoveLoans)),
+            (new("office/round", T["Collection sheet"], Icons.Sheet, lending), IsOffice(visit)),
+            (new("office/loans", T["Loans"], Icons.Paper, lending), IsOffice(visit)),
+            (new("office/people", T["People"], Icons.People, lending), IsOffice(visit)),
+            (new("office/projects", T["Projects"], Icons.Sprout, lending), visit.May(Act.ManageProjects)),
+            (new("office/money", T["Money"], Icons.Note, finance), IsOffice(visit)),
+            (new("office/month", T["Month end"], Icons.Calendar, finance), visit.May(Act.ManageOrganization)),
+            (new("office/reports", T["Reports"], Icons.Chart, finance), visit.May(Act.ManageOrganization)),
+            (new("office/settings", T["Settings"], Icons.Sliders), visit.May(Act.ManageOrganization)),
+            (new("invest", T["Discover"], Icons.Compass), isInvestor),
+            (new("invest/portfolio", T["Portfolio"], Icons.Case), isInvestor),
+            (new("invest/remote", T["Other nodes"], Icons.Globe), isInvestor && visit.IsInNetwork),
+            (new("invest/live", T["Books"], Icons.Book), isInvestor),
+            (new("invest/statements", T["Statements"], Icons.Paper), isInvestor),
+            (new("node", T["Health"], Icons.Pulse), isOperator),
+            (new("node/organizations", T["Organizations"], Icons.Building, hosting), isOperator),
+            (new("node/people", T["People"], Icons.People, hosting), isOperator),
+            (new("node/network", T["Network"], Icons.Globe, hosting), isOperator),
+            (new("node/backups", T["Backups"], Icons.Box, care), isOperator),
+            (new("node/keys", T["Keys"], Icons.Key, care), isOperator),
+            (new("node/jobs", T["Jobs"], Icons.Clock, care), isOperator),
+            (new("node/settings", T["Settings"], Icons.Sliders), isOperator),
+            (new("borrow", T["Borrow"], Icons.Note), isGuest),
+            (new("projects", T["Invest"], Icons.Sprout), isGuest),
+            (new("impact", T["Impact"], Icons.Chart), isGuest),
+            (new("sign-in", T["Sign in"], Icons.Door), isGuest),
         ];
-        return all.Where(place => place.IsOpen && !visit.Caller.IsLimited).Select(place => (place.Path, place.Name));
+        return all.Where(place => place.IsOpen && !visit.Caller.IsLimited).Select(place => place.Entry);
     }
 
     public static bool IsOffice(Visit visit) =>
         Rights.Of(visit.Caller.Role, Act.ReadLoans) is Scope.OwnOrganization or Scope.AssignedBorrowers;
 }
+
+/// <summary>A link of the menu.</summary>
+/// <param name="Path">Where it leads.</param>
+/// <param name="Name">Its label.</param>
+/// <param name="Icon">One of <see cref="Icons"/>.</param>
+/// <param name="Group">The heading that it shares with its neighbours.</param>
+internal sealed record MenuEntry(string Path, string Name, string? Icon = null, string? Group = null);

@@ -157,10 +157,13 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             : null;
 
     /// <summary>This page with one value of its query changed; null takes it out.</summary>
-    public string With(string name, string? value) => Path + QueryString.Create(http.Request.Query
-        .Where(one => one.Key != name)
-        .Select(one => KeyValuePair.Create(one.Key, one.Value[0])).Append(KeyValuePair.Create(name, value))
-        .Where(one => one.Value is not null));
+    public string With(string name, string? value) => With((name, value));
+
+    /// <summary>The same for several values.</summary>
+    public string With(params (string Name, string? Value)[] changes) => Path + QueryString.Create(http.Request.Query
+        .Select(one => (Name: one.Key, Value: one.Value[0]))
+        .Where(one => !Array.Exists(changes, change => change.Name == one.Name)).Concat(changes)
+        .Where(one => one.Value is not null).Select(one => KeyValuePair.Create(one.Name, one.Value)));
 
     /// <summary>
     /// People type their number as they dial it at home. Before they are signed in, it is read in the country of the

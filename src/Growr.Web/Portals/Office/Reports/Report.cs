@@ -85,7 +85,7 @@ public sealed record ReportTable(string Title, string[] Head, IReadOnlyList<obje
     internal IEnumerable<object?[]> WithTotal(object name) => Total is null ? Rows : [.. Rows, [name, .. Total]];
 
     internal IEnumerable<TableRow> Shown(Words T) =>
-        Rows.Select(row => new TableRow($"{row[0]}", Texts(T, row[1..])) { IsName = HasNames });
+        Rows.Select(row => new TableRow($"{row[0]}", [.. Texts(T, row[1..])]) { IsName = HasNames });
 
     internal static string[] Texts(Words T, object?[] cells) =>
         Array.ConvertAll(cells, cell => cell is Money amount ? T.Number(amount) : T.Of(cell));
