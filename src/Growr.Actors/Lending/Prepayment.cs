@@ -3,12 +3,12 @@ using Growr.Actors.Common;
 
 namespace Growr.Actors.Lending;
 
-/// <summary>Money before its time on a loan with interest on the balance: it pays the interest accrued to the day, then
-/// principal, and what is left of the plan is computed again. Money up to the coming instalment counts as that instalment.</summary>
+/// <summary>
+/// Money before its time, as the first release counted it: it pays the interest accrued to the day, then principal, and
+/// what is left of the plan is computed again. Only its journals replay so; a new payment uses <see cref="MoneyAhead"/>.
+/// </summary>
 internal static class Prepayment
 {
-    // LIMIT: while interest is deferred, capitalised or waived, and after instalments were paid ahead in order, only money that
-    // settles the whole loan recomputes it; smaller sums pay the next instalments as they stand.
     public static bool Applies(LoanAccount account, DateOnly on, Money rest)
     {
         if (!account.IsRecalculating || AccrualPosition.Of(account, on) is not { } position || position.Balance.IsZero) return false;

@@ -44,6 +44,31 @@ public sealed class LoanAccountPropertyTests
         Assert.Equal(schedule.Total, schedule.Principal + schedule.Interest + schedule.Fees);
     });
 
+    public static TheoryData<LoanType, GraceMode, PrepaymentMode> Plans => new(
+        from type in Enum.GetValues<LoanType>().Except([LoanType.Flat])
+        from grace in Enum.GetValues<GraceMode>()
+        from mode in Enum.GetValues<PrepaymentMode>()
+        select (type, grace, mode));
+
+    [Theory]
+    [MemberData(nameof(Plans))]
+    public void Each_part_that_is_paid_early_saves_interest(LoanType type, GraceMode grace, PrepaymentMode mode)
+    {
+        var terms = new LoanTerms
+        {
+            Type = type, InterestRate = RateE4.FromPercent(24), GracePeriod = 3, GraceMode = grace, PrepaymentMode = mode,
+        };
+        var account = LoanAccount.Open(new(terms, new(6_000_000, Kes), 12), StartOn);
+        // Two are paid during the grace period, and the others after instalments were paid ahead.
+        foreach (var day in (int[])[10, 20, 100, 105])
+        {
+            var after = account.Add(new AccountFact.Repaid(
+                StartOn.AddDays(day), PaymentKey.From($"p{day}"), new(1_200_000, Kes)));
+            Assert.True(after.Commitment < account.Commitment, $"Day {day} saves nothing of {account.Commitment}.");
+            account = after;
+        }
+    }
+
     [Fact]
     public void Money_in_is_money_allocated_and_credit() => Accounts.ForAll(one =>
     {
