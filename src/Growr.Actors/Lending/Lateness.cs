@@ -42,10 +42,10 @@ public readonly record struct Lateness(DateOnly DueOn, int Unpaid, int PeriodDay
 
     /// <returns>Null while it is unpaid.</returns>
     internal static DateOnly? PaidOn(LoanAccount account, Instalment one) =>
-        IsUnpaid(account, one) ? null : one.PaidOn ?? one.PayBy;
+        IsUnpaid(account, one) ? null : one.PaidOn ?? LatestOn(one);
 
     internal static bool IsOnTime(LoanAccount account, Instalment one, DateOnly? paidOn) =>
-        paidOn <= one.PayBy.AddDays(Math.Min(account.Contract.Terms.ToleranceDays, SafeDaysMax));
+        paidOn <= LatestOn(one).AddDays(Math.Min(account.Contract.Terms.ToleranceDays, SafeDaysMax));
 
     /// <summary>The loan without the waivers of principal under its present plan, which would end arrears.</summary>
     internal static LoanAccount Unforgiven(LoanAccount account) =>
@@ -59,7 +59,7 @@ public readonly record struct Lateness(DateOnly DueOn, int Unpaid, int PeriodDay
     {
         var unpaid = account.Instalments.RemoveAll(one => !IsUnpaid(account, one));
         // What late charges have left unpaid is due when the plan ends.
-        var dueOn = !unpaid.IsEmpty ? unpaid.Min(one => one.PayBy)
+        var dueOn = !unpaid.IsEmpty ? unpaid.Min(LatestOn)
             : account.Instalments.Any(one => !account.IsWithinTolerance(one.Outstanding)) ? account.EndsOn
             : account.OverdrawnDueOn ?? DateOnly.MaxValue;
         if (account.Replaced is not { } replaced || KeptOn(account) <= on)
@@ -67,6 +67,10 @@ public readonly record struct Lateness(DateOnly DueOn, int Unpaid, int PeriodDay
         var before = OfPlans(replaced, replaced.AsOf);
         return before with { DueOn = before.DueOn < dueOn ? before.DueOn : dueOn, IsRescheduledNotCured = true };
     }
+
+    // One admin can declare days off, one month after the other.
+    private static DateOnly LatestOn(Instalment one) =>
+        one.PayBy < one.DueOn.AddDays(DaysOffMax) ? one.PayBy : one.DueOn.AddDays(DaysOffMax);
 
     // A tolerated amount can be set above a whole instalment.
     private static bool IsUnpaid(LoanAccount account, Instalment one) =>
@@ -79,5 +83,5 @@ public readonly record struct Lateness(DateOnly DueOn, int Unpaid, int PeriodDay
         _ => 0,
     };
 
-    private const int SafeDaysMax = 30;
+    private const int SafeDaysMax = 30, DaysOffMax = 7;
 }

@@ -52,6 +52,19 @@ public sealed class RiskTests
     }
 
     [Fact]
+    public void Days_off_that_are_declared_later_hide_at_most_a_week()
+    {
+        var loan = Unpaid();
+        for (var month = 2; month <= 4; month++)
+            Assert.True(loan.On(Day(month, 15)).Try(
+                loan.Story.End(Day(month, 15)) with { NextWorkingOn = Day(month + 1, 15) }));
+        Assert.Equal(0, loan.Loan.DaysPastDue);
+        Assert.Equal(100, RiskOf(loan).AtRiskPercent);
+        var lateness = Lateness.Of(loan.Loan.Account!, loan.Today);
+        Assert.Equal((false, true), (lateness.IsAtRiskOn(Day(3, 24)), lateness.IsAtRiskOn(Day(3, 25))));
+    }
+
+    [Fact]
     public void What_a_late_fee_has_left_unpaid_is_late_from_the_end_of_the_plan()
     {
         var loan = BookedLoan.Lent(Flat with { Penalty = new() { LateFee = Kesh("250") } }, "12000", 3, Day(1, 15));
