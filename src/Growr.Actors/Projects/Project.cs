@@ -93,6 +93,8 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
         ProjectQueries.GetProject => new ProjectView(Key, Status, CreatedBy, Offer, CriteriaVersion, Sources.View(), Loans.Used,
             Loans.OpenCount, Version),
         ProjectQueries.GetLoansOf of => new SubjectLoansView(Loans.Of(of.SubjectDid)),
+        ProjectQueries.GetSourceAuthor of =>
+            Sources.Find(of.FundingId) is { } source ? new SourceAuthor(source.AddedBy) : new Replies.Absent(Id),
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };
 
@@ -236,7 +238,7 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
             },
         },
         ProjectParamsModified e => WithCriteria(this with { Offer = e.Params.AppliedTo(Offer!), Loans = Loans.CountedIn((e.Params.Amount ?? Offer!.Amount).Currency) }),
-        FundingAdded e => this with { Sources = Sources.Add(e.Source) },
+        FundingAdded e => this with { Sources = Sources.Add(e.Source, e.Meta.By) },
         FundingChangeBegun e => this with { Sources = Sources.Begin(e.FundingId, e.Status) },
         FundingStatusChanged => this with { Sources = Sources.Finish(warning: null) },
         FundingChangeFailed e => this with { Sources = Sources.Finish(e.Refusal) },

@@ -189,7 +189,13 @@ public static class ProjectQueries
 
     /// <summary>Which loans one borrower has here; answered with <see cref="SubjectLoansView"/> or <see cref="Replies.Absent"/>.</summary>
     public sealed record GetLoansOf(EntityId EntityId, string SubjectDid) : IEntityQuery;
+
+    /// <summary>Answered with <see cref="SourceAuthor"/> or <see cref="Replies.Absent"/>.</summary>
+    public sealed record GetSourceAuthor(EntityId EntityId, string FundingId) : IEntityQuery;
 }
+
+/// <summary>The admin who added a source of capital.</summary>
+public sealed record SourceAuthor(ActorId By) : IWire;
 
 /// <summary>A project as it stands.</summary>
 /// <param name="Key">The project; it stays the same outside of the node.</param>

@@ -13,7 +13,10 @@ public sealed record ProjectSources(ImmutableList<ProjectSources.Source> All, Im
     /// <param name="Status">As Funding has it.</param>
     /// <param name="IsRegistered">Whether Funding knows it.</param>
     /// <param name="Warning">Why the last change failed.</param>
-    public sealed record Source(FundingSource Terms, FundingStatus Status, bool IsRegistered, Refusal? Warning);
+    public sealed record Source(FundingSource Terms, FundingStatus Status, bool IsRegistered, Refusal? Warning)
+    {
+        public required ActorId AddedBy { get; init; }
+    }
 
     /// <param name="FundingId">Which source.</param>
     /// <param name="Status">What it is to be.</param>
@@ -32,7 +35,8 @@ public sealed record ProjectSources(ImmutableList<ProjectSources.Source> All, Im
     public bool Clashes(FundingSource source) => All.Any(other =>
         other.Terms.Id == source.Id || FundingSource.IsSameAddress(other.Terms.FundingAddress, source.FundingAddress));
 
-    public ProjectSources Add(FundingSource terms) => this with { All = All.Add(new Source(terms, FundingStatus.Inactive, false, null)) };
+    public ProjectSources Add(FundingSource terms, ActorId by) =>
+        this with { All = All.Add(new Source(terms, FundingStatus.Inactive, false, null) { AddedBy = by }) };
 
     public ProjectSources Begin(string id, FundingStatus status) =>
         this with { Pending = Pending.Add(new Change(id, status, Steps + 1)), Steps = Steps + 1 };

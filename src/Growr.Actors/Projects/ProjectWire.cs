@@ -39,5 +39,7 @@ public static class ProjectWire
         new("projects.view", typeof(ProjectView)),
         new("projects.get-loans-of", typeof(ProjectQueries.GetLoansOf)),
         new("projects.loans-of", typeof(SubjectLoansView)),
+        new("projects.get-source-author", typeof(ProjectQueries.GetSourceAuthor)),
+        new("projects.source-author", typeof(SourceAuthor)),
     ];
 }

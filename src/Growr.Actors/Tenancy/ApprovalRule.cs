@@ -35,6 +35,9 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         BackdatingCapital = new(Approvers.OneAdmin),
         // The other policies refuse it, and leave it to a refund out of order.
         RefundingWithoutProof = new(Approvers.OneAdmin),
+        ImportingLoans = new(Approvers.OneAdmin),
+        // Whoever signs a contract vouches for the account in it, also after the admin who entered it has left.
+        NamingAccount = new(Approvers.OneAdmin) { IfGone = null },
         RefundingOutOfOrder = new(Approvers.TwoAccounts),
         RelaxingPolicy = new(Approvers.TwoPersons);
 

@@ -1,3 +1,5 @@
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Imports;
@@ -5,5 +7,9 @@ namespace Growr.Features.Imports;
 /// <summary>Lists of the members and loans that an organization had before.</summary>
 internal sealed class ImportsFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Service<MemberImport>().Service<LoanImport>();
+    public void AddTo(NodeBuilder node) => node
+        .Service<MemberImport>().Service<LoanImport>().Service<ImportApproval>()
+        .DeletedAfter(ImportProposalRow.Kept, (db, day) => db.Set<ImportProposalRow>().Where(row => row.At <= day))
+        .Table<ImportProposalRow>("import_proposals", TableOwner.Organization,
+            table => table.HasKey(row => new { row.TenantId, row.ProjectKey }));
 }

@@ -14,7 +14,8 @@ namespace Growr.Features.Imports;
 /// <summary>An organization brings its running loans from a list.</summary>
 internal sealed class LoanImport(
     GrowrNode node, BorrowerTexts borrowerTexts, UserAccounts users, Subjects subjects, AccountKeys keys,
-    People people, PeopleIndex index, MemberImports members, ApplicantLocks applicants, LoanLookup lookup)
+    People people, PeopleIndex index, MemberImports members, ApplicantLocks applicants, LoanLookup lookup,
+    ImportApproval approval)
 {
     public static readonly FileUse Use = new("importLoans", Access.To(Act.MoveLoans)) { IsChange = true };
 
@@ -55,14 +56,15 @@ internal sealed class LoanImport(
         }
         await node.ListsAsync(tenant);
         (await ImportedLoans.OfAsync(await index.LinkedAsync(tenant), people, rows)).Compare(rows);
-        if (lender.ApprovalPolicy == ApprovalPolicy.Strict
-            && rows.Exists(row => row.Shown.Outcome == LoanOutcomeOfImport.New))
-            await RequireNothingAtRiskAsync(tenant, project, today);
         if (form.IsDryRun || form.IsAllOrNothing)
             await EachBorrowerAsync(rows, (borrower, loans) => CanTakeAsync(tenant, borrower, loans), file.Stop);
         var isDone =
             !form.IsDryRun
             && (!form.IsAllOrNothing || rows.TrueForAll(row => row.Shown.Outcome != LoanOutcomeOfImport.Refused));
+        var needsApproval = isDone && lender.ApprovalPolicy == ApprovalPolicy.Strict
+            && rows.Exists(row => row.Shown.Outcome == LoanOutcomeOfImport.New);
+        if (needsApproval)
+            await approval.RequireAsync(caller, project.Key, on, rows);
         if (isDone)
             await EachBorrowerAsync(
                 rows,
@@ -72,6 +74,8 @@ internal sealed class LoanImport(
                 // What has begun to be stored is finished, also when its sender has gone.
                 CancellationToken.None
             );
+        if (needsApproval)
+            await approval.EndAsync(tenant, project.Key);
         return new ImportAnswer(
             isDone,
             list.Headings,
@@ -101,19 +105,6 @@ internal sealed class LoanImport(
                     Field = "projectKey",
                 }
             );
-    }
-
-    /// <summary>
-    /// One admin imports alone, and no statement shows whether the loans exist, so they must not dilute the share at
-    /// risk. Late imported loans do not count, or a list could not be corrected and sent again.
-    /// </summary>
-    private async Task RequireNothingAtRiskAsync(TenantId tenant, ProjectView project, DateOnly today)
-    {
-        var lentHere = (await ProjectCapital.OfAsync(node, tenant, project.Key)).Exposures
-            .Where(one => !one.IsImported);
-        if (PortfolioRisk.Of(project.Offer.Amount.Currency, lentHere, today).AtRisk.IsPositive)
-            throw new RefusedError(new Refusal(Codes.IllegalState, "Some loans of this project are at risk, and an "
-                + "import would lower their share without a second approval. Import the list into a new project."));
     }
 
     /// <summary>The row as the loan that it becomes, by the same rules that decide when it is taken.</summary>

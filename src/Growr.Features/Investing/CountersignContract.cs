@@ -1,9 +1,13 @@
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Investing;
 
-/// <summary>Signs the contract for the organization, after the investor has signed.</summary>
+/// <summary>
+/// Signs the contract for the organization, after the investor has signed. Under STRICT, the admin who entered its bank
+/// account or address cannot sign it.
+/// </summary>
 [Needs(Act.HandleIntents)]
 internal sealed record CountersignContract(IntentId IntentId, string ContractHash) : Command<IntentView>
 {
@@ -12,10 +16,25 @@ internal sealed record CountersignContract(IntentId IntentId, string ContractHas
         call.Needs(Scope.OwnProjects);
         var (id, intent) = await call.Get<IntentDesk>().IntentAsync(call, IntentId);
         var contract = Contracts.Current(intent, ContractHash);
+        if (contract.Originator is null && call.Organization.ApprovalPolicy == ApprovalPolicy.Strict)
+            await RequireSecondPersonAsync(call, intent.ProjectKey, contract.Commitment.SourceId);
         var signature = contract.Originator
             ?? call.Sign(call.Node.Verifiers.SignerOf(id.Tenant), call.DocumentOf(id.Tenant, contract).Content);
         return await call.Get<IntentDesk>().DoAsync(
             call, new IntentCommands.CountersignContract(id, call.Command, call.User, IntentId, ContractHash,
                 signature));
+    }
+
+    /// <summary>A connected wallet was approved by two, so only a typed account or address needs this.</summary>
+    private static async Task RequireSecondPersonAsync(Call call, ProjectKey key, string sourceId)
+    {
+        var projects = call.Node.Projects;
+        var source = (await projects.Find(call.Tenant, key))!.Funding.Single(one => one.Source.Id == sourceId).Source;
+        if (source.Bank is null && string.IsNullOrEmpty(source.FundingAddress))
+            return;
+        var author = (await projects.AuthorOf(call.Tenant, key, sourceId))!.Value;
+        if (await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.NamingAccount, author) is not null)
+            throw new RefusedError(Codes.Forbidden, "The account in this contract was entered by you, or by an admin "
+                + "who is not confirmed as a separate person. Another admin must check it and sign.");
     }
 }

@@ -71,12 +71,13 @@ internal sealed class Office(SimulatedNode node, TenantId tenant)
         return await DoAsync(command, Second);
     }
 
-    /// <summary>The first admin sends a command from both of her accounts.</summary>
-    public async Task TryAloneAsync<T>(Command<T> command)
-    {
-        await TryAsync(command);
-        await TryAsync(command, _puppet ??= await new Lender(node.Gate, tenant).AdminAsync(Admin));
-    }
+    /// <summary>The first admin sends a command from both of her accounts. True if either was accepted.</summary>
+    public async Task<bool> TryAloneAsync<T>(Command<T> command) =>
+        await IsAcceptedAsync(() => SendAsync(command, Admin))
+        | await IsAcceptedAsync(async () => await SendAsync(command, await PuppetAsync()));
+
+    /// <summary>The first admin's second account.</summary>
+    public async Task<Caller> PuppetAsync() => _puppet ??= await new Lender(node.Gate, tenant).AdminAsync(Admin);
 
     public async Task CorrectAsync()
     {

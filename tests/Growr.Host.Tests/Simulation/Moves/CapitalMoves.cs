@@ -125,7 +125,10 @@ internal static class CapitalMoves
             var terms = new CommitmentForm { Amount = amount.Kes(), SourceId = source.Id, InvestorAddress = address };
             var contract = await office.DoAsync(new AcceptInvitation(id, terms), investor);
             await office.DoAsync(new SignContract(id, contract.Hash, Office.Password), investor);
-            await office.DoAsync(new CountersignContract(id, contract.Hash));
+            var countersign = new CountersignContract(id, contract.Hash);
+            if ((source.Bank ?? (object?)source.FundingAddress) is not null && await office.TryAloneAsync(countersign))
+                throw new FailedCheckException("one admin", "she signed a contract with an account of her choice");
+            await office.DoAsync(countersign, office.Second);
             return (id, investor);
         })));
         return play.Investors[^1];
@@ -137,6 +140,7 @@ internal static class CapitalMoves
         Type = FundingType.Bank,
         NetworkName = FundingNetwork.Bank,
         TokenName = "KES",
+        Bank = new("Lake Bank", "0110 2233 4455"),
         Tranche = tranche,
         InterestRate = RateE4.FromPercent(tranche == Tranche.Senior ? 10 : 0),
         LeverageFactor = tranche == Tranche.Senior ? FactorE4.Parse("4") : null,

@@ -16,6 +16,7 @@ internal static class EscrowMoves
         var source = CapitalMoves.Source($"escrow{play.Investors.Count}", Tranche.Senior) with
         {
             Type = FundingType.Multisig,
+            Bank = null,
             NetworkName = FundingNetwork.Bitcoin,
             TokenName = "BTC",
             ArbiterKey = arbiter.KeyOf(0),

@@ -1,6 +1,7 @@
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
+using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Funding;
 using Growr.Features.Imports;
@@ -49,24 +50,27 @@ internal static class LendingMoves
     public static async Task ImportAsync(Play play)
     {
         var (borrower, owed) = (await JoinAsync(play), play.Dice.Hundreds(20, 100));
-        if (!await IsTakenAsync(play.Careful, owed))
+        await play.AloneAsync("import a loan", async office =>
         {
-            await play.AloneAsync("import a loan beside one at risk", office => IsTakenAsync(office, owed));
-            return;
-        }
+            await IsTakenAsync(office, owed, office.Admin);
+            await IsTakenAsync(office, owed, await office.PuppetAsync());
+        });
         play.Tell($"{borrower.Name}'s old loan is imported with {owed:N2}, by the careless office at its second try.");
-        // A forgotten payment can put a loan at risk.
-        if (!await IsTakenAsync(play.Careless, owed + 500))
-            await play.Careless.CorrectAsync();
         var wrong = await ImportAsync(play.Careless, owed + 500);
         await ChangeMoves.DecideAsync(play.Careless, new TakeBackImport(wrong, "Wrong balance"));
         borrower.Loan = await play.BothAsync(office => ImportAsync(office, owed));
         play.Borrowers.Add(borrower);
 
-        Task<bool> IsTakenAsync(Office office, decimal balance) =>
-            Office.IsAcceptedAsync(() => ImportAsync(office, balance));
+        Task<bool> IsTakenAsync(Office office, decimal balance, Caller by) =>
+            Office.IsAcceptedAsync(() => SendAsync(office, balance, by));
 
         async Task<LoanKey> ImportAsync(Office office, decimal balance)
+        {
+            await IsTakenAsync(office, balance, office.Admin);
+            return await SendAsync(office, balance, office.Second);
+        }
+
+        async Task<LoanKey> SendAsync(Office office, decimal balance, Caller by)
         {
             var (person, today) = (borrower.Person[office], play.Today);
             using var list = new MemoryStream(Encoding.UTF8.GetBytes(
@@ -75,7 +79,7 @@ internal static class LendingMoves
             using var turn = new SemaphoreSlim(1);
             var form = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = office.Project, On = today };
             var answer = await office.Host.Gate.Get<LoanImport>()
-                .RunAsync(office.Admin, new(list, turn, Timeout.InfiniteTimeSpan, default), form);
+                .RunAsync(by, new(list, turn, Timeout.InfiniteTimeSpan, default), form);
             var loans = await office.AskAsync(new ListLoans(BorrowerId: person.Id, Status: LoanStatus.Disbursed));
             Assert.True(loans.Edges.Any(), System.Text.Json.JsonSerializer.Serialize(answer.Rows));
             return loans.Edges[0].Node.Key;

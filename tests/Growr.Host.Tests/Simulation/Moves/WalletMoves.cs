@@ -88,6 +88,7 @@ internal static class WalletMoves
         var source = CapitalMoves.Source($"chain{play.Investors.Count}", Tranche.Senior) with
         {
             Type = FundingType.Onchain,
+            Bank = null,
             NetworkName = FundingNetwork.Rootstock,
             TokenName = "BTC",
         };

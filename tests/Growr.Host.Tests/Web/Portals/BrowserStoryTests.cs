@@ -112,6 +112,17 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _admin.SendAsync("offers", "kyc=", "community-membership=yes");
     }
 
+    private async Task AddSecondAdminAsync()
+    {
+        await _admin.GoAsync("office/people");
+        await _admin.SendAsync("invite", "type=OriginatorAdmin", "name=Baraka", "phone=baraka@ahero.example");
+        await JoinAsync(_secondAdmin, _admin, "baraka@ahero.example", Password);
+        await _secondAdmin.ProtectAsync(_node.Clock);
+        await _operator.GoAsync("node/organizations");
+        await _operator.FollowAsync("Ahero Growers");
+        await _operator.SendAsync("confirm:", "spoken=yes");
+    }
+
     private async Task OpenProjectAsync()
     {
         await _admin.GoAsync("office/projects/new");
@@ -154,7 +165,10 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _investor.SeesAsync("0110 2233 4455");
         await _admin.GoAsync("office");
         await _admin.FollowAsync("Sign the contract with {0}", "Lakeside Fund");
-        await _admin.SendAsync("sign:");
+        await AddSecondAdminAsync();
+        await _secondAdmin.GoAsync($"{_project}/investors");
+        await _secondAdmin.SendAsync("sign:");
+        await _admin.GoAsync($"{_project}/investors");
         await _admin.SendAsync("fund:", "proof=FUND 1");
         await _admin.SeesAsync("Funded");
     }
@@ -246,13 +260,6 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
 
     private async Task DeclineNewPlanAsync()
     {
-        await _admin.GoAsync("office/people");
-        await _admin.SendAsync("invite", "type=OriginatorAdmin", "name=Baraka", "phone=baraka@ahero.example");
-        await JoinAsync(_secondAdmin, _admin, "baraka@ahero.example", Password);
-        await _secondAdmin.ProtectAsync(_node.Clock);
-        await _operator.GoAsync("node/organizations");
-        await _operator.FollowAsync("Ahero Growers");
-        await _operator.SendAsync("confirm:", "spoken=yes");
         await _admin.GoAsync(_loan);
         await _admin.SendAsync("plan", "duration=4", "reason=Drought");
         await _secondAdmin.GoAsync(_loan);

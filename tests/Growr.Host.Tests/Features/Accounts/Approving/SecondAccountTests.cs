@@ -1,12 +1,17 @@
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
+using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Imports;
+using Growr.Features.Investing;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
+using Growr.Features.Projects;
 using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Simulation;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 
@@ -52,28 +57,55 @@ public sealed class SecondAccountTests(WalletHouse house) : IClassFixture<Wallet
             StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData(ApprovalPolicy.Basic)]
-    [InlineData(ApprovalPolicy.Strict)]
-    public async Task Under_STRICT_no_import_lowers_the_share_at_risk_of_loans_that_were_paid_out_here(
-        ApprovalPolicy policy)
+    [Fact]
+    public async Task Under_STRICT_loans_are_imported_when_two_separate_admins_have_sent_the_same_list()
     {
         var office = await house.OfficeAsync("KES");
-        var (lender, today, (loan, member)) = (office.Lender, await office.TodayAsync(), await office.LoanAsync());
-        await lender.ChooseAsync(policy);
-        // An imported loan that is late does not keep out the rest of its list.
-        var first = await ImportLateLoanAsync(office, member, today);
-        await ImportLateLoanAsync(office, member, today.AddDays(-5));
+        var (lender, today, (_, member)) = (office.Lender, await office.TodayAsync(), await office.LoanAsync());
+        var first = await lender.AdminAsync(by: lender.Operator);
+        var own = await lender.AdminAsync(by: first);
+        await lender.ChooseAsync(ApprovalPolicy.Strict);
 
-        var writeOff = await lender.DoAsync(new WriteOffLoan(loan, "Died.", IsEarly: true));
-        await lender.DoAsync(new ConfirmLoanChange(loan, writeOff.Proposal!.Number), lender.SecondAdmin);
+        Assert.Equal(Codes.IllegalState, await TryAsync(first, today));
+        Assert.Equal(Codes.IllegalState, await TryAsync(first, today));
+        Assert.Equal(Codes.Forbidden, await TryAsync(own, today));
+        Assert.Equal(
+            new(office.Project, today.AddDays(-20), 1, Money.Parse("12000", Currency.Parse("KES")), first.User),
+            Assert.Single(await lender.AskAsync(new ListImportProposals())));
+        // Another list takes the place of the first.
+        Assert.Equal(Codes.IllegalState, await TryAsync(lender.SecondAdmin, today.AddDays(-1)));
+        Assert.Single((await lender.AskAsync(new ListLoans())).Edges);
 
-        Assert.Equal(first, await ImportLateLoanAsync(office, member, today));
-        var fault = await Record.ExceptionAsync(() => ImportLateLoanAsync(office, member, today.AddDays(-10)));
-        Assert.Equal(policy == ApprovalPolicy.Strict ? Codes.IllegalState : null, ((RefusedError?)fault)?.Refusal.Code);
+        Assert.Null(await TryAsync(first, today.AddDays(-1)));
+        Assert.Null(await TryAsync(first, today.AddDays(-1)));
+        Assert.Equal(2, (await lender.AskAsync(new ListLoans())).Edges.Count());
+        Assert.Empty(await lender.AskAsync(new ListImportProposals()));
+
+        Task<string?> TryAsync(Caller by, DateOnly on) => CodeOfAsync(ImportLateLoanAsync(office, member, on, by));
     }
 
-    private static async Task<LoanKey> ImportLateLoanAsync(WalletOffice office, Member member, DateOnly today)
+    [Fact]
+    public async Task Under_STRICT_a_contract_is_signed_by_another_person_than_the_one_who_entered_its_account()
+    {
+        var office = await house.OfficeAsync("KES");
+        var lender = office.Lender;
+        var first = await lender.AdminAsync(by: lender.Operator);
+        var own = await lender.AdminAsync(by: first);
+        await lender.ChooseAsync(ApprovalPolicy.Strict);
+        await lender.DoAsync(new AddProjectFunding(office.Project, CapitalMoves.Source("mine", Tranche.Junior)), own);
+        await lender.DoAsync(new RemoveMember(own.User));
+        var (id, hash, _) = await office.SignedByInvestorAsync("mine", 100_000, "0220 3344");
+
+        Assert.Equal(Codes.Forbidden, await CodeOfAsync(lender.DoAsync(new CountersignContract(id, hash), first)));
+        var signed = await lender.DoAsync(new CountersignContract(id, hash), lender.SecondAdmin);
+        Assert.NotNull(signed.Contracts[^1].OriginatorSignedAt);
+    }
+
+    private static async Task<string?> CodeOfAsync(Task work) =>
+        ((RefusedError?)await Record.ExceptionAsync(() => work))?.Refusal.Code;
+
+    private static async Task<LoanKey> ImportLateLoanAsync(
+        WalletOffice office, Member member, DateOnly today, Caller? by = null)
     {
         var list = "Phone,Loan amount,Paid out on,Instalments,Principal owed,Interest owed,Next due date\n"
             + $"{member.Phone},12000,{today.AddMonths(-12):O},6,12000,700,{today.AddMonths(-11):O}";
@@ -85,7 +117,7 @@ public sealed class SecondAccountTests(WalletHouse house) : IClassFixture<Wallet
         };
         var answer = await office.Gate.Get<FileTurns>().WorkAsync(
             office.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(list)),
-            file => office.Gate.Get<LoanImport>().RunAsync(office.Lender.Admin, file, form), CancellationToken.None);
+            file => office.Gate.Get<LoanImport>().RunAsync(by ?? office.Lender.Admin, file, form), default);
         return answer.Rows.Cast<LoanImportRow>().Single().LoanKey!.Value;
     }
 }

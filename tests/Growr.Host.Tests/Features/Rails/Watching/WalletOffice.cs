@@ -133,6 +133,14 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
     public async Task<(IntentId Id, Caller Investor)> IntentAsync(
         string source, long amount, string repaidTo, int? textVersion = null)
     {
+        var (id, hash, investor) = await SignedByInvestorAsync(source, amount, repaidTo, textVersion);
+        await DoAsync(new CountersignContract(id, hash));
+        return (id, investor);
+    }
+
+    public async Task<(IntentId Id, string Hash, Caller Investor)> SignedByInvestorAsync(
+        string source, long amount, string repaidTo, int? textVersion = null)
+    {
         var email = $"{Ids.NewRandom()}@funds.example";
         var invited = await DoAsync(new InviteInvestor(Project, Email: email, Name: "Ines Weber"));
         await DoAsync(new RegisterInvited(email, invited.Otp!, Password), Caller.Public);
@@ -142,8 +150,7 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
         if (textVersion is not null)
             await RelabelAsync(invited.Intent.Id, textVersion);
         await DoAsync(new SignContract(invited.Intent.Id, contract.Hash, Password), investor);
-        await DoAsync(new CountersignContract(invited.Intent.Id, contract.Hash));
-        return (invited.Intent.Id, investor);
+        return (invited.Intent.Id, contract.Hash, investor);
     }
 
     /// <summary>A new borrower's signed loan, with no payout under way.</summary>

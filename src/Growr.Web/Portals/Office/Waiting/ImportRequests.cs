@@ -1,0 +1,25 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Imports;
+using Growr.Node.Hosting;
+
+namespace Growr.Web.Portals.Office.Waiting;
+
+/// <summary>Lists of loans that wait for a second admin.</summary>
+internal sealed class ImportRequests : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Add(new InboxSource(FindAsync));
+
+    private static async Task FindAsync(InboxItems inbox)
+    {
+        var (visit, T) = (inbox.Visit, inbox.Visit.Words);
+        if (visit.Organization!.ApprovalPolicy != ApprovalPolicy.Strict)
+            return;
+        foreach (var one in await visit.AskAsync(new ListImportProposals()))
+            await inbox.AddAsync(ApprovalRule.ImportingLoans, one.ProposedBy,
+                T["Loans that owe {0} are to be imported", one.Principal], $"office/projects/{one.ProjectKey}/import",
+                new InboxDetails(T[
+                    "Compare the list with your old system. To agree, import the same file with the balances of {0}.",
+                    one.On], null));
+    }
+}
