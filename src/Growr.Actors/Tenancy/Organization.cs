@@ -33,7 +33,7 @@ public enum OrganizationKind
     /// <summary>A financial technology company.</summary>
     Fintech,
 
-    /// <summary>An investor.</summary>
+    /// <summary>A fund, which invests in projects of other nodes and does not lend; see `isFund`.</summary>
     Investor,
 
     /// <summary>Something else.</summary>
@@ -80,6 +80,19 @@ public sealed record Organization
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     [Since(Releases.Second)]
     public bool IsSandbox { get; init; }
+
+    /// <summary>
+    /// Whether it invests on other nodes and does not lend. It stays what it was made as. The kind alone does not
+    /// tell, because earlier releases let an organization of any kind lend.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [Since(Releases.Fourth)]
+    public bool IsFund { get; init; }
+
+    /// <summary>Its number in a register of companies; null if none was given.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Fourth)]
+    public string? RegistrationNumber { get; init; }
 
     /// <summary>What it asks its borrowers about themselves; null for nothing.</summary>
     public ProfileForm? ProfileForm { get; init; }

@@ -31,6 +31,9 @@ public abstract record OrganizationChange
         /// <summary>Empty to remove it.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? HelpContact { get; init; }
 
+        /// <summary>Empty to remove it.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? RegistrationNumber { get; init; }
+
         /// <summary>Zero to remove it.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public RateE4? YearlyRateMax { get; init; }
 

@@ -47,6 +47,8 @@ public static class OrganizationRules
             when max.IsNegative || max.Currency != before.Currency =>
             new Refusal(Codes.Validation, $"{max} cannot be the limit. Give an amount in {before.Currency}, or 0 to "
                 + $"turn sheets off.") { Field = "changes.agentCashMax" },
+        (OrganizationChange.Update { Kind: not (null or OrganizationKind.Investor) }, _) when before.IsFund =>
+            new Refusal(Codes.IllegalState, "A fund stays a fund. To lend, ask the operator for another organization."),
         (OrganizationChange.AllowSupport { Until: { } until }, _) when until <= now || until > now + OrganizationChange.AllowSupport.LengthMax =>
             new Refusal(Codes.Validation, $"Support can be allowed for at "
                 + $"most {OrganizationChange.AllowSupport.LengthMax.TotalDays:0} days. Give a time from now "
@@ -80,6 +82,8 @@ public static class OrganizationRules
             Country = update.Country ?? before.Country, TimeZone = update.TimeZone ?? before.TimeZone, Locale = update.Locale ?? before.Locale, ProfileForm = update.ProfileForm ?? before.ProfileForm,
             WorkingDays = update.WorkingDays ?? before.WorkingDays,
             HelpContact = update.HelpContact is "" ? null : update.HelpContact ?? before.HelpContact,
+            RegistrationNumber =
+                update.RegistrationNumber is "" ? null : update.RegistrationNumber ?? before.RegistrationNumber,
             YearlyRateMax = update.YearlyRateMax == RateE4.Zero ? null : update.YearlyRateMax ?? before.YearlyRateMax,
             AgentCashMax = update.AgentCashMax is { IsZero: true } ? null : update.AgentCashMax ?? before.AgentCashMax,
             AgreementLanguages =

@@ -13,8 +13,24 @@ public static class Rights
     /// <summary>How far a role's right to an action goes; <see cref="None"/> when it has none.</summary>
     public static Scope Of(Role role, Act act) => Table[act][(int)role];
 
+    /// <summary>
+    /// The same for the staff of a fund, who have no lending office. They read as an investor does, and their admins
+    /// run the organization and take the steps of its investments.
+    /// </summary>
+    public static Scope InFund(Role role, Act act) => (act, role == Role.OriginatorAdmin) switch
+    {
+        (Act.HandleIntents, true) => OwnOrganization,
+        (Act.HandleIntents, false) => ReadOwn,
+        (Act.ManageUsers or Act.ReadUsers or Act.ChangeUsers or Act.ManageOrganization or Act.ReadAuditLog, true) =>
+            Of(role, act),
+        _ => Of(Role.Investor, act),
+    };
+
     /// <summary>What somebody without a right is told; null for who has it.</summary>
-    public static Refusal? RefusalOf(Role role, Act act) => Of(role, act) != None ? null
+    public static Refusal? RefusalOf(Role role, Act act) => RefusalOf(role, Of(role, act));
+
+    /// <inheritdoc cref="RefusalOf(Role, Act)"/>
+    public static Refusal? RefusalOf(Role role, Scope scope) => scope != None ? null
         : role == Role.Public ? new Refusal(Codes.Unauthenticated, "Sign in first.")
         : new Refusal(Codes.Forbidden, "Your role does not allow this. Ask an admin of your organization.");
 

@@ -94,7 +94,7 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
     }
 
     /// <summary>Whether the table of rights gives the caller something else, too.</summary>
-    public bool May(Act act) => Rights.RefusalOf(Caller.Role, act) is null;
+    public bool May(Act act) => Caller.RightTo(act) != Scope.None;
 
     private static readonly JsonSerializerOptions Wire = WireTypes.JsonOptions();
 }

@@ -36,6 +36,12 @@ internal sealed record Caller(Role Role, ActorId User, TenantId Tenant, string? 
     /// <summary>True for an investor on another node, whose signed call stands for a session.</summary>
     public bool IsGuest { get; init; }
 
+    /// <summary>True for the staff and the API keys of a fund. The gate finds it out.</summary>
+    public bool IsOfFund { get; init; }
+
+    /// <summary>How far the caller's right to an action goes.</summary>
+    public Scope RightTo(Act act) => IsOfFund ? Rights.InFund(Role, act) : Rights.Of(Role, act);
+
     public bool IsSignedIn => Session is not null || Key is not null || IsGuest;
 
     /// <summary>An investor of this node deals with all its organizations, and a guest with one.</summary>

@@ -80,7 +80,15 @@ internal sealed class Gate(IServiceProvider services, GrowrNode node, AuditLog l
 
     /// <summary>For reading what an answer leads to, with the right that its own query needs.</summary>
     /// <exception cref="RefusedError">The caller has none.</exception>
-    public Call Admit(Caller caller, Access access) => new(this, caller, ScopeOf(caller, access));
+    public Call Admit(Caller caller, Access access)
+    {
+        caller = Placed(caller);
+        return new(this, caller, ScopeOf(caller, access));
+    }
+
+    /// <summary>The caller, with what follows from the kind of their organization.</summary>
+    public Caller Placed(Caller caller) =>
+        node.FindOrganization(caller.Tenant) is { IsFund: true } ? caller with { IsOfFund = true } : caller;
 
     /// <summary>How far the caller's right goes.</summary>
     /// <exception cref="RefusedError">The caller has none.</exception>
@@ -97,11 +105,11 @@ internal sealed class Gate(IServiceProvider services, GrowrNode node, AuditLog l
             throw new RefusedError(Codes.Forbidden, "Set up a second factor first, with `beginSecondFactor`.");
         if (access.Act is not { } act)
             return Scope.Self;
-        if (Rights.RefusalOf(caller.Role, act) is { } refusal)
+        if (Rights.RefusalOf(caller.Role, caller.RightTo(act)) is { } refusal)
             throw new RefusedError(refusal);
         return caller.IsSuspended && !access.StaysOpen
             ? throw new RefusedError(Suspension.Refusal)
-            : Rights.Of(caller.Role, act);
+            : caller.RightTo(act);
     }
 
     internal async Task<object?> PassAsync(

@@ -12,7 +12,7 @@ internal sealed record GetFundedLoanSums(ProjectKey ProjectKey, string? Organiza
     {
         call.Needs(Scope.FundedPseudonymously);
         if (OrganizationDid is not null)
-            return await call.Get<IHoldingsElsewhere>().LoanSumsAsync(call.User, OrganizationDid, ProjectKey);
+            return await call.Get<IHoldingsElsewhere>().LoanSumsAsync(call.Caller, OrganizationDid, ProjectKey);
         return await new ListFundedLoans(ProjectKey).LenderAsync(call) is { } lender
             && await call.Node.Funding.Find(lender, ProjectKey) is { } account
             && await call.Get<FundedLoans>().RiskAsync(lender, account) is { HasLoans: true } risk

@@ -1,6 +1,5 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
 using Growr.Features.Documents;
 using Growr.Features.Loans;
 using Growr.Node.Documents;
@@ -19,7 +18,7 @@ internal sealed record GetInvestorStatement(int Year, bool Network = false) : Qu
         var currencies = (await CapitalFlow.OfAsync(call, Network))
             .Where(flow => !flow.IsSandbox && flow.On.Year <= Year).GroupBy(flow => flow.Amount.Currency).ToList();
         pdf.Title(title);
-        pdf.Row("For", (await call.Get<UserAccounts>().FindAsync(call.User))!.Name);
+        pdf.Row("For", await Holdings.HolderNameAsync(call));
         pdf.Row("Date of this statement", LoanAgreement.Day(DateOnly.FromDateTime(call.Now.UtcDateTime)));
         if (currencies.Count == 0)
             pdf.Row("Investments", "none");

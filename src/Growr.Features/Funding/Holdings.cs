@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Growr.Features.Accounts;
 
 namespace Growr.Features.Funding;
 
@@ -16,7 +17,16 @@ internal sealed class Holdings
 
     /// <summary>The caller's, or none if they are not wanted.</summary>
     public static async Task<Holdings> OfAsync(Call call, bool areWanted) =>
-        areWanted ? await call.Get<IHoldingsElsewhere>().OfAsync(call.User) : new();
+        areWanted ? await call.Get<IHoldingsElsewhere>().OfAsync(call.Caller) : new();
+
+    /// <summary>Whose they are: the legal name of the caller's fund or profile, or else the caller's name.</summary>
+    public static async Task<string> HolderNameAsync(Call call)
+    {
+        if (call.Caller.IsOfFund)
+            return call.Organization.LegalName;
+        var person = (await call.Get<UserAccounts>().FindAsync(call.User))!;
+        return person.InvestorProfile?.LegalName ?? person.Name;
+    }
 
     /// <summary>The key of a row in a list. Another node can use the same keys, and long ones.</summary>
     public static string KeyAt(string organizationDid, string key) =>
@@ -26,11 +36,11 @@ internal sealed class Holdings
 /// <summary>Knows the investments on other nodes.</summary>
 internal interface IHoldingsElsewhere
 {
-    Task<Holdings> OfAsync(ActorId investor);
+    Task<Holdings> OfAsync(Caller investor);
 
-    /// <summary>Whether an investor has a contract or capital there.</summary>
+    /// <summary>Whether a person has a contract or capital there.</summary>
     Task<bool> BindAsync(ActorId investor);
 
     /// <summary>The sums of the loans of a project, while the investor's capital is in it.</summary>
-    Task<FundedLoanSums?> LoanSumsAsync(ActorId investor, string organizationDid, ProjectKey project);
+    Task<FundedLoanSums?> LoanSumsAsync(Caller investor, string organizationDid, ProjectKey project);
 }

@@ -21,7 +21,7 @@ internal static class LoanAccess
             return null;
         call.Get<ApiMetrics>().Read(EntityKinds.Projects);
         return await call.Node.Projects.Find(call.Tenant, key) is { } found
-            ? ProjectVisibility.Of(Rights.Of(call.Caller.Role, Act.ReadProjects), found)
+            ? ProjectVisibility.Of(call.Caller.RightTo(Act.ReadProjects), found)
             : null;
     }
 
@@ -169,7 +169,7 @@ internal static class LoanAccess
     private static async Task<bool> ReachesAsync(Call call, LoanView loan)
     {
         // An agent handles loans of assigned borrowers alone, whatever for.
-        if (Rights.Of(call.Caller.Role, Act.ReadLoans) == Scope.AssignedBorrowers)
+        if (call.Caller.RightTo(Act.ReadLoans) == Scope.AssignedBorrowers)
             return await call.Get<Subjects>().IsVisitedByAsync(call.Tenant, loan.UserDid, call.User)
                 ?? (await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan))?.AgentId == call.User;
         if (call.Scope is not (Scope.Self or Scope.Confirming))

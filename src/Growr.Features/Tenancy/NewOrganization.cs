@@ -12,7 +12,10 @@ internal sealed record NewOrganization
     /// <summary>Name in the organization's official papers, 1 to 120 characters.</summary>
     public required string LegalName { get; init; }
 
-    /// <summary>Kind of organization.</summary>
+    /// <summary>Its number in a register of companies, up to 120 characters. A fund's contracts name it.</summary>
+    public string? RegistrationNumber { get; init; }
+
+    /// <summary>Kind of organization. INVESTOR makes a fund, unless it is a sandbox.</summary>
     public required OrganizationKind Kind { get; init; }
 
     /// <summary>Country: two letters of ISO 3166-1, such as KE.</summary>
@@ -44,7 +47,10 @@ internal sealed record NewOrganization
             Id = id,
             Name = Name,
             LegalName = LegalName,
+            RegistrationNumber =
+                OrganizationTexts.Number("organization", RegistrationNumber) is { Length: > 0 } number ? number : null,
             Kind = Kind,
+            IsFund = Kind == OrganizationKind.Investor && !IsSandbox,
             Country = Country,
             TimeZone = TimeZone,
             Locale = Locale,

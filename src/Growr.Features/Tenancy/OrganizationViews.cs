@@ -5,7 +5,7 @@ using Growr.Features.Loans;
 
 namespace Growr.Features.Tenancy;
 
-/// <summary>An organization that lends to its members on this node.</summary>
+/// <summary>An organization of this node: one that lends to its members, or a fund.</summary>
 /// <param name="Id">ID of the organization.</param>
 /// <param name="Name">Name, which no other organization of this node has.</param>
 /// <param name="LegalName">Name in the organization's official papers.</param>
@@ -42,10 +42,21 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     /// <summary>The cash above which an agent gets no new collection sheet; null while sheets are off.</summary>
     public Money? AgentCashMax { get; init; }
 
+    /// <summary>Whether it is a fund: it invests in projects of other nodes, and does not lend.</summary>
+    public bool IsFund { get; init; }
+
+    /// <summary>Its number in a register of companies; null if none was given.</summary>
+    public string? RegistrationNumber { get; init; }
+
     public static OrganizationView Of(Organization one, DateOnly? businessDate, string did) =>
         new(one.Id, one.Name, one.LegalName, one.Kind, one.Country, one.TimeZone, one.Locale, one.Currency, one.Status, one.StatusReason, businessDate, did, one.ProfileForm, one.SupportUntil, one.Version, one.WorkingDays,
             one.HelpContact, one.IsSandbox, one.ApprovalPolicy, one.PolicyRequests ?? [], one.YearlyRateMax,
-            one.AgreementLanguages ?? []) { AgentCashMax = one.AgentCashMax };
+            one.AgreementLanguages ?? [])
+        {
+            AgentCashMax = one.AgentCashMax,
+            IsFund = one.IsFund,
+            RegistrationNumber = one.RegistrationNumber,
+        };
 }
 
 /// <summary>A new organization, with the invitation of its first admin.</summary>
@@ -66,7 +77,10 @@ internal sealed record OrganizationTexts
     /// <summary>Name in the organization's official papers, 1 to 120 characters.</summary>
     public string? LegalName { get; init; }
 
-    /// <summary>Kind of organization.</summary>
+    /// <summary>Its number in a register of companies, up to 120 characters. Empty to remove it.</summary>
+    public string? RegistrationNumber { get; init; }
+
+    /// <summary>Kind of organization. It does not make a lender a fund, and that of a fund cannot change.</summary>
     public OrganizationKind? Kind { get; init; }
 
     /// <summary>Country: two letters of ISO 3166-1, such as KE.</summary>
@@ -130,6 +144,7 @@ internal sealed record OrganizationTexts
             ExpectedVersion = expectedVersion,
             Name = Name,
             LegalName = LegalName,
+            RegistrationNumber = Number("changes", RegistrationNumber),
             Kind = Kind,
             Country = Country,
             TimeZone = TimeZone,
@@ -159,6 +174,16 @@ internal sealed record OrganizationTexts
             throw RefusedError.Invalid($"{argument}.timeZone",
                 $"{TypedText.Quoted(timeZone)} is not a known time zone. Write its IANA name, such as Africa/Nairobi.");
         if (locale is not null) NewMember.CheckedLocale(locale);
+    }
+
+    /// <exception cref="RefusedError">VALIDATION.</exception>
+    public static string? Number(string argument, string? number)
+    {
+        Input.Plain(number, $"{argument}.registrationNumber");
+        return number?.Trim() is { Length: > NameLengthMax }
+            ? throw RefusedError.Invalid($"{argument}.registrationNumber",
+                $"The registration number can have at most {NameLengthMax} characters.")
+            : number?.Trim();
     }
 
     private static bool IsName(string name) => !string.IsNullOrWhiteSpace(name) && name.Length <= NameLengthMax;

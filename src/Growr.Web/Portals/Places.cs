@@ -7,7 +7,7 @@ internal static class Places
 {
     public static IEnumerable<MenuEntry> Of(Visit visit)
     {
-        var (T, loans) = (visit.Words, Rights.Of(visit.Caller.Role, Act.ReadLoans));
+        var (T, loans) = (visit.Words, visit.Caller.RightTo(Act.ReadLoans));
         var (isInvestor, isOperator) = (loans == Scope.FundedPseudonymously, visit.May(Act.ManageNode));
         var isGuest = !visit.Caller.IsSignedIn && visit.Path.Split('/')[0] is "" or "borrow" or "projects" or "impact";
         var (lending, finance, hosting, care) = (T["Lending"], T["Finance"], T["Hosting"], T["Maintenance"]);
@@ -49,7 +49,7 @@ internal static class Places
     }
 
     public static bool IsOffice(Visit visit) =>
-        Rights.Of(visit.Caller.Role, Act.ReadLoans) is Scope.OwnOrganization or Scope.AssignedBorrowers;
+        visit.Caller.RightTo(Act.ReadLoans) is Scope.OwnOrganization or Scope.AssignedBorrowers;
 }
 
 /// <summary>A link of the menu.</summary>

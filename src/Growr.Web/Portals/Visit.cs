@@ -22,7 +22,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     public Words Words { get; } = PageChoices.WordsOf(http);
 
-    public Caller Caller => caller with { Language = Words.Language };
+    public Caller Caller => gate.Placed(caller) with { Language = Words.Language };
 
     public bool IsInNetwork => gate.Get<Features.Network.OwnNetwork>().IsOn;
 
@@ -139,13 +139,13 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <summary>Whether the node still waits for its first operator.</summary>
     public async Task<bool> NeedsSetupAsync() => Demo is null && !await gate.Get<Operators>().AnyAsync();
 
-    public bool May(Act act) => Rights.Of(caller.Role, act) != Scope.None;
+    public bool May(Act act) => Caller.RightTo(act) != Scope.None;
 
     /// <summary>For a page that would be of no use without a right, although its queries would answer.</summary>
     /// <exception cref="RefusedError">FORBIDDEN.</exception>
     public void Require(Act act, params Scope[] scopes)
     {
-        if (!May(act) || (scopes.Length > 0 && !scopes.Contains(Rights.Of(caller.Role, act))))
+        if (!May(act) || (scopes.Length > 0 && !scopes.Contains(Caller.RightTo(act))))
             throw new RefusedError(Codes.Forbidden, Words["This page is not for your kind of account."]);
     }
 

@@ -18,6 +18,8 @@ internal sealed record AddMember(NewMember Member) : Command<Invited>
             throw new RefusedError(Codes.Forbidden, "You cannot invite this kind of user to this organization.");
         if (tenant != MembershipRules.Node && !call.Node.Has(tenant))
             throw new RefusedError(Codes.NotFound, "No such organization.", "member.organizationId");
+        if (Member.Type == UserType.Borrower && call.Caller.IsOfFund)
+            throw new RefusedError(Codes.Forbidden, "You cannot invite this kind of user to this organization.");
         if (call.Node.IsSuspended(tenant))
             throw new RefusedError(Suspension.Refusal);
         var contact = Member.ContactIn(call.Node.CountryOf(tenant));

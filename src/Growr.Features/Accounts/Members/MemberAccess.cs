@@ -15,7 +15,7 @@ internal static class MemberAccess
 
     /// <summary>Whether the caller is an agent, and does not visit this person.</summary>
     public static bool IsOthers(this Call call, User user) =>
-        Rights.Of(call.Caller.Role, Act.ReadUsers) == Scope.AssignedBorrowers && user.AgentId != call.User;
+        call.Caller.RightTo(Act.ReadUsers) == Scope.AssignedBorrowers && user.AgentId != call.User;
 
     /// <summary>Whether an operator asks about an organization whose admin has allowed it for now.</summary>
     public static bool IsHelping(this Call call, TenantId organization) =>

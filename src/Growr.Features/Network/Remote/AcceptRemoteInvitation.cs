@@ -18,7 +18,7 @@ internal sealed record AcceptRemoteInvitation(string Id, CommitmentForm Commitme
     protected override async Task<RemoteIntentView> RunAsync(Call call)
     {
         var deal = await call.DealAsync(Id);
-        var did = call.Get<LenderCalls>().KeyOf(call.User, deal.OrganizationDid).Did();
+        var did = call.Get<LenderCalls>().KeyOf(deal.Investor, deal.OrganizationDid).Did();
         var commitment = Commitment with { InvestorDid = did, InvestorAddress = Commitment.InvestorAddress.Trim() };
         if ((Commitment.InvestorDid ?? did) != did)
             throw RefusedError.Invalid(

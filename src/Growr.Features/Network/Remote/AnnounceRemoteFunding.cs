@@ -34,7 +34,7 @@ internal sealed record AnnounceRemoteFunding(string Id, Money? Amount = null) : 
 
     private static async Task AskAsync(Call call, RemoteDeal deal, Money amount)
     {
-        var met = (await call.Get<MetLenders>().FindAsync(deal.OrganizationDid, call.User))!;
+        var met = (await call.Get<MetLenders>().FindAsync(deal.OrganizationDid, deal.Investor))!;
         var arguments = JsonSerializer.SerializeToNode(
             new { IntentId = deal.State.Kept!.Intent.Id, Amount = amount }, PeerJson.Options)!.AsObject();
         try
@@ -42,7 +42,7 @@ internal sealed record AnnounceRemoteFunding(string Id, Money? Amount = null) : 
             await call.Get<Visits>().RunAsync(deal.NodeDid, async visit =>
             {
                 await call.Get<LenderCalls>().CallAsync<SentStatements>(
-                    visit, call.User, deal.OrganizationDid, InvestAction.AnnounceFunding, arguments, call.Command);
+                    visit, deal.Investor, deal.OrganizationDid, InvestAction.AnnounceFunding, arguments, call.Command);
                 // Statements are taken only in the visits' turns, which keep them in order.
                 return await call.Get<LenderVisit>().VisitAsync(visit, met);
             }, call.Node.Stopping);

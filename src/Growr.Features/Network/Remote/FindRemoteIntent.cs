@@ -12,7 +12,7 @@ internal sealed record FindRemoteIntent(string Id) : Query<RemoteIntentView>
     protected override async Task<RemoteIntentView> RunAsync(Call call)
     {
         var deal = await call.DealAsync(Id);
-        call.Get<RemoteJob>().Look(deal.OrganizationDid, call.User);
+        call.Get<RemoteJob>().Look(deal.OrganizationDid, deal.Investor);
         return await call.Get<RemoteViews>().OfAsync(deal);
     }
 }

@@ -2,16 +2,14 @@ using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Remote;
-using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 
 namespace Growr.Features.Network.Remote;
 
 /// <summary>What a visit does for our investors: it delivers their waiting steps, and asks for statements.</summary>
 internal sealed class LenderVisit(
-    RemoteIntents intents, MetLenders lenders, LenderCalls calls, StatementIntake statements, UserAccounts users,
-    Outbox outbox, TimeProvider clock) : IVisitStep
+    RemoteIntents intents, MetLenders lenders, LenderCalls calls, StatementIntake statements, Holders holders,
+    TimeProvider clock) : IVisitStep
 {
     // Two visits at once could hand in their statements in the wrong order, and the lender would seem behind.
     private readonly ConcurrentDictionary<(string, string), SemaphoreSlim> _turns = [];
@@ -33,7 +31,7 @@ internal sealed class LenderVisit(
     /// <returns>True if a statement was new.</returns>
     public async Task<bool> VisitAsync(NodeVisit visit, MetLenderRow met)
     {
-        var turn = _turns.GetOrAdd((met.OrganizationDid, met.UserId), _ => new(1));
+        var turn = _turns.GetOrAdd((met.OrganizationDid, met.HolderId), _ => new(1));
         await turn.WaitAsync(visit.Stop);
         try
         {
@@ -55,8 +53,8 @@ internal sealed class LenderVisit(
 
     private async Task<Intake> TalkAsync(NodeVisit visit, MetLenderRow met)
     {
-        var (investor, deals) = (await users.FindAsync(new ActorId(met.UserId)), await intents.OfAsync(met));
-        if (investor?.Status is not (UserStatus.Active or UserStatus.Blocked) && !deals.Exists(one => one.State.Binds))
+        var (investor, deals) = (await holders.FindAsync(new(met.HolderId)), await intents.OfAsync(met));
+        if (investor is null && !deals.Exists(one => one.State.Binds))
             return Intake.None;
         await TellOfConflictAsync(met, deals);
         var (intake, givenUp) = (Intake.None, new List<RemoteIntentCommands.GiveUp>());
@@ -69,7 +67,7 @@ internal sealed class LenderVisit(
                 intake |= await statements.TakeAsync(visit, met, answer, deal);
         }
         var all = await calls.CallAsync<SentStatements>(
-            visit, new(met.UserId), met.OrganizationDid, InvestAction.Statements, []);
+            visit, new(met.HolderId), met.OrganizationDid, InvestAction.Statements, []);
         intake |= await statements.TakeAsync(visit, met, all, stepped: null);
         // An earlier try may have arrived, which only good statements can show.
         foreach (var end in intake.HasFlag(Intake.BadStatement) ? [] : givenUp)
@@ -78,16 +76,16 @@ internal sealed class LenderVisit(
     }
 
     /// <summary>Why a step is not sent any more; null if it is.</summary>
-    private Refusal? ObstacleOf(RemoteDeal deal, User? investor) =>
+    private Refusal? ObstacleOf(RemoteDeal deal, Holder? investor) =>
         deal.State.Step!.IsOverdue(clock.GetUtcNow())
             ? new Refusal(Codes.Timeout, "The lender did not take your step within 25 days. You can take it again.")
-        : investor?.Status != UserStatus.Active
+        : investor is not { IsActive: true }
             ? new Refusal(Codes.UserBlocked, "Your step was not sent, because your account was blocked.")
         : deal.State.Step.Commits && deal.Lender.IsInConflict ? MetLenders.InConflict
         : null;
 
     /// <returns>Null if the lender refuses.</returns>
-    private async Task<SentStatements?> DeliverAsync(NodeVisit visit, RemoteDeal deal, User investor)
+    private async Task<SentStatements?> DeliverAsync(NodeVisit visit, RemoteDeal deal, Holder investor)
     {
         var step = deal.State.Step!;
         try
@@ -106,10 +104,10 @@ internal sealed class LenderVisit(
     }
 
     // Name and contact are not in the step, so that they go when the account is erased.
-    private static JsonObject ArgumentsOf(RemoteStep step, JsonObject typed, User investor)
+    private static JsonObject ArgumentsOf(RemoteStep step, JsonObject typed, Holder investor)
     {
         if (step.Action is RemoteAction.RequestInvitation or RemoteAction.AcceptInvitation)
-            (typed["name"], typed["contact"]) = (investor.Name, investor.Email);
+            (typed["name"], typed["contact"]) = (investor.Name, investor.Contact);
         if (step.Action != RemoteAction.RequestInvitation)
             typed["intentId"] = step.Before!.Id.Value;
         if (step.Action == RemoteAction.WithdrawIntent)
@@ -120,9 +118,9 @@ internal sealed class LenderVisit(
     private async Task TellOfConflictAsync(MetLenderRow met, List<RemoteDeal> deals)
     {
         if (!deals.Exists(deal => deal.Lender.IsInConflict)
-            || (await lenders.FindAsync(met.OrganizationDid, new(met.UserId)))!.IsToldOfConflict)
+            || (await lenders.FindAsync(met.OrganizationDid, new(met.HolderId)))!.IsToldOfConflict)
             return;
-        await outbox.TellAsync(Notice.LenderInConflict, new(met.UserId), MembershipRules.Node, new(deals[0].Id));
+        await holders.TellAsync(Notice.LenderInConflict, new(met.HolderId), new(deals[0].Id));
         await lenders.ChangeAsync(met, row => row.IsToldOfConflict = true);
     }
 

@@ -9,11 +9,13 @@ internal sealed record ListRemoteIntents(bool Refresh = false) : ListQuery<Page<
 {
     protected override async Task<Page<RemoteIntentView>> RunAsync(Call call)
     {
-        call.Needs(Scope.Own);
-        foreach (var met in Refresh ? await call.Get<MetLenders>().OfAsync(call.User) : [])
-            call.Get<RemoteJob>().Look(met.OrganizationDid, call.User);
+        call.NeedsHolder();
+        var holders = await call.Get<Holders>().OfAsync(call.Caller);
+        foreach (var holder in Refresh ? holders : [])
+            foreach (var met in await call.Get<MetLenders>().OfAsync(holder))
+                call.Get<RemoteJob>().Look(met.OrganizationDid, holder);
         return await this.PageOfAsync(
-            await call.Get<RemoteIntents>().OfAsync(call.User), "remote/",
+            await call.Get<RemoteIntents>().OfAsync(holders), "remote/",
             deal => $"{deal.Row.CreatedAt.UtcTicks:D20}/{deal.Id}", call.Get<RemoteViews>().OfAsync);
     }
 }

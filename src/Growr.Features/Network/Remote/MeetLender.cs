@@ -13,11 +13,11 @@ internal sealed record MeetLender(string OrganizationDid) : Command<string>
 {
     protected override async Task<string> RunAsync(Call call)
     {
-        call.Needs(Scope.Own);
+        var holder = await call.HolderAtAsync(OrganizationDid);
         call.Get<OwnNetwork>().Require();
         var lenders = call.Get<MetLenders>();
-        await lenders.MeetAsync(call.User, await lenders.LenderAsync(OrganizationDid));
-        call.Get<RemoteJob>().VisitNow(OrganizationDid, call.User);
-        return call.Get<LenderCalls>().KeyOf(call.User, OrganizationDid).Did();
+        await lenders.MeetAsync(holder, await lenders.LenderAsync(OrganizationDid));
+        call.Get<RemoteJob>().VisitNow(OrganizationDid, holder);
+        return call.Get<LenderCalls>().KeyOf(holder, OrganizationDid).Did();
     }
 }

@@ -22,7 +22,7 @@ internal sealed class MetLenders(AccountsStore store, KnownOrganizations organiz
         // An invitation or a payment can follow at any time, and only a visit learns of it.
         await nodes.KeepWatchingAsync(lender.Node.Did);
         return await store.DoAsync(async db => await db.MetLenders.FindAsync(lender.Did, investor.Value)
-            ?? db.MetLenders.Add(new() { OrganizationDid = lender.Did, UserId = investor.Value }).Entity);
+            ?? db.MetLenders.Add(new() { OrganizationDid = lender.Did, HolderId = investor.Value }).Entity);
     }
 
     public Task<MetLenderRow?> FindAsync(string organizationDid, ActorId investor) =>
@@ -31,7 +31,7 @@ internal sealed class MetLenders(AccountsStore store, KnownOrganizations organiz
     public Task<List<MetLenderRow>> AllAsync() => store.DoAsync(db => db.MetLenders.AsNoTracking().ToListAsync());
 
     public Task<List<MetLenderRow>> OfAsync(ActorId investor) =>
-        store.DoAsync(db => db.MetLenders.AsNoTracking().Where(row => row.UserId == investor.Value).ToListAsync());
+        store.DoAsync(db => db.MetLenders.AsNoTracking().Where(row => row.HolderId == investor.Value).ToListAsync());
 
     public Task<List<MetLenderRow>> AtAsync(string nodeDid) => store.DoAsync(db => db.KnownOrganizations
         .Where(lender => lender.NodeDid == nodeDid)
@@ -40,7 +40,7 @@ internal sealed class MetLenders(AccountsStore store, KnownOrganizations organiz
 
     public Task ChangeAsync(MetLenderRow met, Action<MetLenderRow> change) => store.DoAsync(async db =>
     {
-        change((await db.MetLenders.FindAsync(met.OrganizationDid, met.UserId))!);
+        change((await db.MetLenders.FindAsync(met.OrganizationDid, met.HolderId))!);
         return true;
     });
 }

@@ -11,7 +11,8 @@ internal sealed record RemoteDeal(RemoteIntentRow Row, KnownOrganization Lender,
 
     public EntityId Entity => EntityOf(Id);
 
-    public ActorId Investor => new(Row.UserId);
+    /// <summary>The ID of the holder, which is not that of the caller; see <see cref="Holders"/>.</summary>
+    public ActorId Investor => new(Row.HolderId);
 
     public string OrganizationDid => Row.OrganizationDid;
 

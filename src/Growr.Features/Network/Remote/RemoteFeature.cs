@@ -13,17 +13,18 @@ internal sealed class RemoteFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Entity<RemoteIntent, IRemoteIntentCommand, IRemoteIntentEvent>(RemoteIntent.Kind)
         .Messages(RemoteIntentWire.Types)
-        .Service<RemoteIntents>().Service<RemotePapers>().Service<RemoteViews>()
+        .Service<Holders>().Service<RemoteIntents>().Service<RemotePapers>().Service<RemoteViews>()
         .Service<MetLenders>().Service<LenderCalls>().Service<StatementIntake>().Service<ContractIntake>()
         .Service<IHoldingsElsewhere, RemoteHoldings>()
         .VisitStep<LenderVisit>().VisitStep<RestoreSearch>()
         .Job<RemoteJob>()
         .Table<MetLenderRow>("remote_lenders", AccountsFeature.OfPeople,
-            table => table.HasKey(row => new { row.OrganizationDid, row.UserId }))
+            table => table.HasKey(row => new { row.OrganizationDid, row.HolderId }))
         .Table<RemoteIntentRow>("remote_intents", AccountsFeature.OfPeople,
-            table => table.HasIndex(row => row.UserId))
+            table => table.HasIndex(row => row.HolderId))
         .Table<RemotePaperRow>("remote_papers", TableOwner.Nobody,
             table => table.HasKey(row => new { row.IntentId, row.IsContract, row.Hash }))
+        .Table<HandOverRow>("remote_hand_overs", TableOwner.Organization, table => table.HasKey(row => row.HolderId))
         .Table<SearchRow>("remote_searches", TableOwner.Nobody, table => table.HasKey(row => row.OrganizationDid))
         .AfterRestore("remote_searches", (tables, _) => RestoreSearch.Begin(tables));
 }

@@ -7,13 +7,13 @@ using Growr.Features.Network.Following;
 namespace Growr.Features.Network.Remote;
 
 /// <summary>Turns the statements that count into the rows of an investor's portfolio.</summary>
-internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers, FollowedBooks books)
+internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers, FollowedBooks books, Holders holders)
     : IHoldingsElsewhere
 {
     // An open page asks every second, and a book can have thousands of loans.
     private readonly ConcurrentDictionary<string, (long LengthBlocks, FundedLoanSums? Sums)> _sums = [];
 
-    public async Task<Holdings> OfAsync(ActorId investor)
+    public async Task<Holdings> OfAsync(Caller investor)
     {
         var all = new Holdings();
         foreach (var deal in await intents.OfAsync(investor))
@@ -31,11 +31,12 @@ internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers,
     }
 
     public async Task<bool> BindAsync(ActorId investor) =>
-        (await intents.OfAsync(investor)).Exists(deal => deal.State.Binds);
+        (await intents.OfAsync(await holders.OfPersonAsync(investor))).Exists(deal => deal.State.Binds);
 
-    public async Task<FundedLoanSums?> LoanSumsAsync(ActorId investor, string organizationDid, ProjectKey project)
+    public async Task<FundedLoanSums?> LoanSumsAsync(Caller investor, string organizationDid, ProjectKey project)
     {
-        if (await intents.FindAsync(investor, organizationDid, project) is not { State.Kept.IsFunded: true } deal
+        if ((await intents.InAsync(investor, organizationDid, project))
+                .Find(one => one.State.Kept is { IsFunded: true }) is not { } deal
             || await books.ShownAsync(organizationDid, project) is not { } book)
             return null;
         if (!_sums.TryGetValue(book.Place(), out var known) || known.LengthBlocks != book.LengthBlocks)

@@ -9,7 +9,8 @@ namespace Growr.Features.Network.Remote;
 
 /// <summary>Finds the investments on other nodes, sends commands to them, and encrypts what is typed.</summary>
 internal sealed class RemoteIntents(
-    AccountsStore store, EntityGateway entities, KnownOrganizations organizations, AccountKeys keys, TimeProvider clock)
+    AccountsStore store, EntityGateway entities, KnownOrganizations organizations, AccountKeys keys, Holders holders,
+    TimeProvider clock)
 {
     /// <summary>The most projects of one investor at one lender, who could otherwise invent any number.</summary>
     public const int ProjectsMax = 100;
@@ -17,21 +18,29 @@ internal sealed class RemoteIntents(
     /// <exception cref="RefusedError">NOT_FOUND, also for somebody else's.</exception>
     public async Task<RemoteDeal> OwnAsync(Call call, string id)
     {
-        var (wanted, user) = (Input.Id(id), call.User.Value);
-        return (await WhereAsync(row => row.Id == wanted && row.UserId == user)).SingleOrDefault()
+        var (wanted, own) = (Input.Id(id), (await holders.OfAsync(call.Caller)).ConvertAll(one => one.Value));
+        return (await WhereAsync(row => row.Id == wanted && own.Contains(row.HolderId))).SingleOrDefault()
             ?? throw RefusedError.NotFound("No such intent.");
     }
 
-    public async Task<RemoteDeal?> FindAsync(ActorId investor, string organizationDid, ProjectKey project)
+    /// <summary>The caller's in one project, oldest first. Only hand-overs can give a fund more than one.</summary>
+    public async Task<List<RemoteDeal>> InAsync(Caller caller, string organizationDid, ProjectKey project)
     {
-        var id = IdOf(investor, organizationDid, project);
-        return (await WhereAsync(row => row.Id == id)).SingleOrDefault();
+        var ids = (await holders.OfAsync(caller)).ConvertAll(holder => IdOf(holder, organizationDid, project));
+        return [.. (await WhereAsync(row => ids.Contains(row.Id))).OrderBy(deal => deal.Row.CreatedAt)];
     }
 
-    public Task<List<RemoteDeal>> OfAsync(ActorId investor) => WhereAsync(row => row.UserId == investor.Value);
+    /// <summary>Those of a person, or of the caller's fund.</summary>
+    public async Task<List<RemoteDeal>> OfAsync(Caller caller) => await OfAsync(await holders.OfAsync(caller));
+
+    public Task<List<RemoteDeal>> OfAsync(List<ActorId> holderIds)
+    {
+        var ids = holderIds.ConvertAll(one => one.Value);
+        return WhereAsync(row => ids.Contains(row.HolderId));
+    }
 
     public Task<List<RemoteDeal>> OfAsync(MetLenderRow met) =>
-        WhereAsync(row => row.UserId == met.UserId && row.OrganizationDid == met.OrganizationDid);
+        WhereAsync(row => row.HolderId == met.HolderId && row.OrganizationDid == met.OrganizationDid);
 
     /// <summary>Those with capital in their project: all, or those at one node.</summary>
     public async Task<List<RemoteDeal>> FundedAsync(string? nodeDid = null)
@@ -49,17 +58,18 @@ internal sealed class RemoteIntents(
     /// <returns>Null if the investor has too many projects at this lender.</returns>
     public async Task<RemoteDeal?> OpenAsync(MetLenderRow met, ProjectKey project, string name, Currency currency)
     {
-        var id = IdOf(new(met.UserId), met.OrganizationDid, project);
+        var id = IdOf(new(met.HolderId), met.OrganizationDid, project);
         var row = await store.DoAsync(async db => await db.RemoteIntents.FindAsync(id) ?? await AddAsync(db));
         return row is null ? null : await DealAsync(row);
 
         async Task<RemoteIntentRow?> AddAsync(AccountsDb db) => await db.RemoteIntents
-            .CountAsync(one => one.UserId == met.UserId && one.OrganizationDid == met.OrganizationDid) >= ProjectsMax
+            .CountAsync(one => one.HolderId == met.HolderId && one.OrganizationDid == met.OrganizationDid)
+                >= ProjectsMax
             ? null
             : db.RemoteIntents.Add(new()
             {
                 Id = id,
-                UserId = met.UserId,
+                HolderId = met.HolderId,
                 OrganizationDid = met.OrganizationDid,
                 ProjectKey = project.Value,
                 Project = TypedText.OneLine(name),

@@ -32,7 +32,7 @@ internal sealed class RemoteJob(
         var waiting = new List<InvestorAtLender>();
         foreach (var met in Network.VisitsHere ? await lenders.AllAsync() : [])
             if (await IsWaitingAsync(met))
-                waiting.Add(new(met.OrganizationDid, new(met.UserId)));
+                waiting.Add(new(met.OrganizationDid, new(met.HolderId)));
         return waiting;
     }
 

@@ -51,7 +51,7 @@ internal sealed class RemotePapers(AccountsStore store, RemoteIntents intents, T
         var since = now.AddDays(-1);
         var today =
             from intent in db.RemoteIntents
-            where intent.UserId == deal.Row.UserId && intent.OrganizationDid == deal.OrganizationDid
+            where intent.HolderId == deal.Row.HolderId && intent.OrganizationDid == deal.OrganizationDid
             join paper in db.RemotePapers on intent.Id equals paper.IntentId
             where paper.At > since
             select paper.Chars;

@@ -1,14 +1,16 @@
+using System.ComponentModel.DataAnnotations.Schema;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network.Remote;
 
-/// <summary>An investor has a DID for a lender, which is asked for statements from then on.</summary>
+/// <summary>A holder has a DID for a lender, which is asked for statements from then on.</summary>
 internal sealed class MetLenderRow
 {
     public required string OrganizationDid { get; init; }
 
-    public required string UserId { get; init; }
+    [Column("UserId")]
+    public required string HolderId { get; init; }
 
     /// <summary>Whether something in the lender's last answer failed its check.</summary>
     public bool HasBadAnswer { get; set; }
@@ -21,7 +23,8 @@ internal sealed class RemoteIntentRow
 {
     public required string Id { get; init; }
 
-    public required string UserId { get; init; }
+    [Column("UserId")]
+    public required string HolderId { get; init; }
 
     public required string OrganizationDid { get; init; }
 
@@ -54,12 +57,28 @@ internal sealed class RemotePaperRow
     public required string Box { get; set; }
 }
 
-/// <summary>The last investor for whom an organization was asked after a restore.</summary>
+/// <summary>The last holder for whom an organization was asked after a restore.</summary>
 internal sealed class SearchRow
 {
     public required string OrganizationDid { get; init; }
 
     public required string AfterUser { get; set; }
+}
+
+/// <summary>The holder ID of a person's account, which a fund has got or is offered.</summary>
+internal sealed class HandOverRow
+{
+    public required string HolderId { get; init; }
+
+    public required string TenantId { get; set; }
+
+    /// <summary>The person, or the operator who has proposed it.</summary>
+    public required string By { get; set; }
+
+    public required DateTimeOffset At { get; set; }
+
+    /// <summary>False while an operator's proposal waits for an admin of the fund.</summary>
+    public bool IsDone { get; set; }
 }
 
 internal static class RemoteTables
@@ -71,6 +90,8 @@ internal static class RemoteTables
         public DbSet<RemoteIntentRow> RemoteIntents => db.Set<RemoteIntentRow>();
 
         public DbSet<RemotePaperRow> RemotePapers => db.Set<RemotePaperRow>();
+
+        public DbSet<HandOverRow> HandOvers => db.Set<HandOverRow>();
 
         public DbSet<SearchRow> Searches => db.Set<SearchRow>();
     }

@@ -7,11 +7,34 @@ namespace Growr.Features.Network.Remote;
 /// <summary>What the use cases about investments on other nodes share.</summary>
 internal static class RemoteSteps
 {
-    /// <exception cref="RefusedError">FORBIDDEN for others than investors, or NOT_FOUND.</exception>
+    /// <summary>An investment of the caller's holder. A command needs the right to take its steps.</summary>
+    /// <exception cref="RefusedError">FORBIDDEN or NOT_FOUND.</exception>
     public static Task<RemoteDeal> DealAsync(this Call call, string id)
     {
-        call.Needs(Scope.Own);
+        call.NeedsHolder();
         return call.Get<RemoteIntents>().OwnAsync(call, id);
+    }
+
+    /// <summary>Persons and the admins of a fund may do everything, and its other staff may only ask.</summary>
+    /// <exception cref="RefusedError">FORBIDDEN.</exception>
+    public static void NeedsHolder(this Call call)
+    {
+        call.Needs(Scope.Own, Scope.OwnOrganization, Scope.ReadOwn);
+        if (call.Scope == Scope.ReadOwn && UseCaseInfo.Of(call.Asked!.GetType()).IsCommand)
+            throw new RefusedError(Codes.Forbidden, "Only the admins of your fund can do this.");
+    }
+
+    /// <summary>The ID under which the caller begins something: the one that this lender knows, if any.</summary>
+    /// <exception cref="RefusedError">FORBIDDEN, or ILLEGAL_STATE after a hand-over.</exception>
+    public static async Task<ActorId> HolderAtAsync(this Call call, string organizationDid)
+    {
+        call.NeedsHolder();
+        var own = await call.Get<Holders>().OfAsync(call.Caller);
+        foreach (var holder in own)
+            if (await call.Get<MetLenders>().FindAsync(organizationDid, holder) is not null)
+                return holder;
+        return own is [var first, ..] ? first : throw new RefusedError(Codes.IllegalState,
+            "You have handed your investments over to a fund. Its admins now invest on other nodes.");
     }
 
     /// <summary>Stores a step and answers at once. A visit carries it to the lender.</summary>

@@ -18,18 +18,18 @@ internal sealed record RequestRemoteInvitation(
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)
     {
-        call.Needs(Scope.Own);
+        var holder = await call.HolderAtAsync(OrganizationDid);
         var (intents, message) = (call.Get<RemoteIntents>(), Input.Words(Message));
-        var deal = await intents.FindAsync(call.User, OrganizationDid, ProjectKey);
+        var deal = (await intents.InAsync(call.Caller, OrganizationDid, ProjectKey)).FirstOrDefault();
         if (deal is not null)
             CheckAmount(Currency.Parse(deal.Row.Currency));
-        deal ??= await FirstAsync(call);
+        deal ??= await FirstAsync(call, holder);
         var arguments = intents.Seal(deal.Id, new { ProjectKey, message, Amount });
         return await call.StepAsync(
             deal, new RemoteIntentCommands.Request(deal.Entity, call.Command, call.User, arguments));
     }
 
-    private async Task<RemoteDeal> FirstAsync(Call call)
+    private async Task<RemoteDeal> FirstAsync(Call call, ActorId holder)
     {
         call.Get<OwnNetwork>().Require();
         var lender = await call.Get<MetLenders>().LenderAsync(OrganizationDid);
@@ -38,7 +38,7 @@ internal sealed record RequestRemoteInvitation(
         var project = await call.Get<WatchedProjects>().FindAsync(OrganizationDid, ProjectKey)
             ?? throw RefusedError.NotFound("No such project.");
         CheckAmount(project.Currency);
-        var met = await call.Get<MetLenders>().MeetAsync(call.User, lender);
+        var met = await call.Get<MetLenders>().MeetAsync(holder, lender);
         return await call.Get<RemoteIntents>().OpenAsync(met, ProjectKey, project.Name, project.Currency)
             ?? throw new RefusedError(Codes.LimitExceeded,
                 $"You can invest in at most {RemoteIntents.ProjectsMax} projects of one lender.");

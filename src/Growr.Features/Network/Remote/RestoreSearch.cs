@@ -1,19 +1,16 @@
 using System.Data.Common;
 using Growr.Actors.Marketplace.Investing;
-using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
-using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network.Remote;
 
 /// <summary>
 /// Finds the investments that began after the backup of a restored node. Each watched organization is asked once for
-/// each investor's statements. A lender who does not know the investor learns only a DID that nobody else knows.
+/// each holder's statements. A lender who does not know the holder learns only a DID that nobody else knows.
 /// </summary>
 internal sealed class RestoreSearch(
     AccountsStore store, KnownOrganizations organizations, MetLenders lenders, LenderCalls calls,
-    LenderVisit lenderVisit) : IVisitStep
+    LenderVisit lenderVisit, Holders holders) : IVisitStep
 {
     public static void Begin(DbConnection tables)
     {
@@ -25,9 +22,7 @@ internal sealed class RestoreSearch(
     {
         if (!visit.Node.IsWatched || await PlaceAsync(Restored) is null)
             return false;
-        var investors = await store.DoAsync(db => db.Users
-            .Where(row => row.Type == UserType.Investor && row.Status != UserStatus.Erased)
-            .Select(row => row.Id).ToListAsync());
+        var investors = await holders.AllAsync();
         var left = CallsPerVisitMax;
         foreach (var lender in (await organizations.OfNodeAsync(visit.Node.Did)).Where(one => one.IsListed))
         {

@@ -24,7 +24,7 @@ internal sealed record SignRemoteContract(string Id, string ContractHash, string
         if (!await call.Get<Profiles>().HasSecretAsync(call.User))
             throw RefusedError.Invalid("password", "Your account has no password, and you need one to sign.");
         (await call.Get<Logins>().ProveAsync(call.User, Password)).OrThrow();
-        var key = call.Get<LenderCalls>().KeyOf(call.User, deal.OrganizationDid);
+        var key = call.Get<LenderCalls>().KeyOf(deal.Investor, deal.OrganizationDid);
         var arguments = new { ContractHash, Signature = DetachedJws.Sign(contract.Content, call.Now, key) };
         return await call.StepAsync(deal, new RemoteIntentCommands.Sign(
             deal.Entity, call.Command, call.User, call.Get<RemoteIntents>().Seal(Id, arguments), ContractHash));

@@ -12,7 +12,7 @@ namespace Growr.Features.Network.Remote;
 /// <summary>Checks the statements of a lender, keeps them, and tells the entities.</summary>
 internal sealed class StatementIntake(
     RemoteIntents intents, RemotePapers papers, ContractIntake contracts, LenderCalls calls, AccountsStore store,
-    NetworkMetrics metrics, TimeProvider clock, Outbox outbox, AttemptLimits limits, AccountKeys keys, GrowrNode node)
+    NetworkMetrics metrics, TimeProvider clock, Holders holders, AttemptLimits limits, AccountKeys keys, GrowrNode node)
 {
     /// <param name="visit">The visit that brought them.</param>
     /// <param name="met">Whose they are.</param>
@@ -20,7 +20,7 @@ internal sealed class StatementIntake(
     /// <param name="stepped">The deal whose step was answered; null for the answer to <c>statements</c>.</param>
     public async Task<Intake> TakeAsync(NodeVisit visit, MetLenderRow met, SentStatements sent, RemoteDeal? stepped)
     {
-        var (did, intake) = (calls.KeyOf(new(met.UserId), met.OrganizationDid).Did(), Intake.None);
+        var (did, intake) = (calls.KeyOf(new(met.HolderId), met.OrganizationDid).Did(), Intake.None);
         var stated = new HashSet<ProjectKey>();
         if (sent.Statements.Count > RemoteIntents.ProjectsMax)
             return Refused();
@@ -66,7 +66,7 @@ internal sealed class StatementIntake(
         node.Release.Require(Releases.Fourth);
         await limits.CountAsync<bool>(keys.Lookup("lender relaxes", deal.Id), LockPolicy.Resend, async () =>
         {
-            await outbox.TellAsync(Notice.LenderRelaxes, deal.Investor, MembershipRules.Node, new(facts.Digest));
+            await holders.TellAsync(Notice.LenderRelaxes, deal.Investor, new(facts.Digest));
             return true;
         });
     }

@@ -55,7 +55,7 @@ internal sealed record GetPayments(
             LoanKey ?? throw new RefusedError(Codes.Forbidden, "Your kind of account may not do this."));
         return call.OwnTenant;
 
-        Call With(Act act) => call with { Scope = Rights.Of(call.Caller.Role, act) };
+        Call With(Act act) => call with { Scope = call.Caller.RightTo(act) };
     }
 
     private static async Task<IQueryable<SightingRow>> BehindAsync(
