@@ -54,6 +54,12 @@ internal sealed record NewMember
     /// </summary>
     public string? Phone { get; init; }
 
+    /// <summary>
+    /// True for a borrower who has no phone of their own, and gets a `cardNumber` instead. Only admins can ask for it.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasNoPhone { get; init; }
+
     /// <summary>Language of messages to the person, such as en, fr, sw or es; by default en.</summary>
     public string Locale { get; init; } = LocaleDefault;
 

@@ -11,7 +11,8 @@ namespace Growr.Features.Accounts;
 /// <param name="Status">Whether the person has registered, and whether the account can be used.</param>
 /// <param name="Name">Name of the person, 1 to 120 characters.</param>
 /// <param name="Email">E-mail address of an admin, investor or operator; null for others.</param>
-/// <param name="Phone">Phone number of an agent or borrower, with + and the country code; null for others.</param>
+/// <param name="Phone">Phone number of an agent or borrower, with + and the country code; null for others, and for a
+/// member who has a `cardNumber`.</param>
 /// <param name="Locale">Language of messages to the person, such as en.</param>
 /// <param name="AgentId">The agent who visits this borrower; null if there is none, and for other accounts.</param>
 /// <param name="IsRestricted">True once the person has asked to be erased: nothing new can begin with them.</param>
@@ -22,6 +23,15 @@ public sealed record User(
 {
     /// <summary>The organization the person belongs to; null for operators and investors.</summary>
     public TenantId? OrganizationId => Tenant == UserAccounts.NodeTenant ? null : Tenant;
+
+    /// <summary>
+    /// What a member without a phone gives as `phone` to register and sign in, such as G1234567897; null for others.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? CardNumber { get; init; }
+
+    /// <summary>Phone number, card number or e-mail address; null for a closed account.</summary>
+    internal string? SignsInWith => Phone ?? CardNumber ?? Email;
 
     /// <summary>Reason given when the account was last blocked or unblocked; null if it never was.</summary>
     public string? StatusReason { get; init; }

@@ -71,8 +71,11 @@ internal sealed class UserAccounts(
     /// <param name="typed">As it was typed now.</param>
     /// <param name="country">Whose national numbers are meant; null when it is not known.</param>
     /// <returns>Null for what cannot be a number, unless somebody is known by it.</returns>
+    /// <exception cref="RefusedError">VALIDATION: a mistyped card number.</exception>
     public async Task<Contact?> KnownAsync(string typed, string? country = null)
     {
+        if (CardNumber.IsMeant(typed))
+            return Input.Card(typed, "phone");
         var phone = Contact.Phone(typed, country);
         Contact[] forms = [.. TypedPhone.StoredForms(typed, phone?.Value).Select(Contact.Stored)];
         List<string> hashes = [.. forms.Select(ContactHash)];
@@ -141,6 +144,18 @@ internal sealed class UserAccounts(
         return refusal;
     }
 
+    /// <summary>A card number that no other account has. The same account gets the same one again.</summary>
+    internal async Task<Contact> NewCardAsync(AccountsDb db, string user)
+    {
+        for (var draw = 0; ; draw++)
+        {
+            var card = Contact.Stored(CardNumber.Of(keys.TokenSecret("card", $"{user}\0{draw}")));
+            var hash = ContactHash(card);
+            if (!await db.Users.AnyAsync(row => row.ContactHash == hash && row.Id != user))
+                return card;
+        }
+    }
+
     internal string ContactHash(Contact contact) => keys.Lookup(contact.ToString(), contact.Value);
 
     /// <summary>The unique hash of an account whose contact already had one in another organization.</summary>
@@ -206,10 +221,11 @@ internal sealed class UserAccounts(
     internal User Shown(UserRow row)
     {
         var contact = keys.Open(row, "contact", row.Contact);
-        var isEmail = contact.Contains('@');
+        var (isEmail, isCard) = (contact.Contains('@'), Contact.Stored(contact).IsCard);
         return new User(new ActorId(row.Id), new TenantId(row.TenantId), row.Type, row.Status, keys.Open(row, "name", row.Name),
-            isEmail ? contact : null, isEmail || contact.Length == 0 ? null : contact, row.Locale, row.AgentId is { } agent ? new ActorId(agent) : null, row.IsRestricted, row.ProfileVersion)
+            isEmail ? contact : null, isEmail || isCard || contact.Length == 0 ? null : contact, row.Locale, row.AgentId is { } agent ? new ActorId(agent) : null, row.IsRestricted, row.ProfileVersion)
         {
+            CardNumber = isCard ? contact : null,
             StatusReason = row.StatusReason is { } reason ? keys.Open(row, "reason", reason) : null,
             CreatedAt = row.CreatedAt,
             LastLoginAt = row.LastLoginAt,

@@ -7,7 +7,11 @@ public sealed record Contact
 {
     private Contact(bool isPhone, string value) => (IsPhone, Value) = (isPhone, value);
 
+    /// <summary>Also true for a card number, which takes the place of a phone number.</summary>
     public bool IsPhone { get; }
+
+    /// <summary>No message can reach a card number.</summary>
+    public bool IsCard => IsPhone && Value.StartsWith(CardNumber.Letter);
 
     public string Value { get; }
 
@@ -18,6 +22,9 @@ public sealed record Contact
     /// <param name="country">ISO 3166-1 code of the country whose national numbers are meant; null when it is not known.</param>
     /// <returns>Null for what cannot be a phone number, or is a national one of an unknown country.</returns>
     public static Contact? Phone(string text, string? country = null) => TypedPhone.Read(text, country) is { } number ? new Contact(true, number) : null;
+
+    /// <returns>Null for what is not a card number.</returns>
+    public static Contact? Card(string text) => CardNumber.Read(text) is { } number ? new Contact(true, number) : null;
 
     /// <summary>Addresses that differ in case only are one.</summary>
     /// <returns>Null for what is not a plain address, or has a character in it that nobody sees: mail to it would go elsewhere.</returns>

@@ -74,6 +74,10 @@ internal static class Input
             ? $"Write the phone number with + and the country code, such as {TypedPhone.Example(null)}."
             : $"Not a phone number. Write it like {TypedPhone.Example(country)}.");
 
+    public static Contact Card(string text, [CallerArgumentExpression(nameof(text))] string name = "") =>
+        Contact.Card(text) ?? throw Invalid(
+            name, "This card number is mistyped. Compare it with the card: it has a G and ten digits.");
+
     /// <summary>A number that somebody is to be reached by from now on.</summary>
     /// <inheritdoc cref="Phone"/>
     public static Contact NewPhone(

@@ -33,11 +33,12 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
         foreach (var row in rows)
             if (MemberImports.Canonical(row["member"]).Length > 0)
                 numbers.Add(row["member"]);
-            else if (Contact.Phone(row["phone"], lender.Country) is { } phone)
+            else if (ContactOf(row["phone"], lender.Country) is { } phone)
                 found.AddRange(indexed.WithContact(phone.Value));
             else if (row["name"].Length > 0)
                 names.Add(NameKey(row["name"]));
         found.AddRange((await people.FindAsync(lender.Id, await members.WithNumbersAsync(lender.Id, numbers))).Values);
+        found.AddRange(indexed.WithCards());
         if (names.Count > 0)
             found.AddRange(
                 await people.AllAsync(lender.Id).Where(person => names.Contains(NameKey(person.Name))).ToListAsync());
@@ -60,8 +61,8 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
                         + "first, or correct it."
                 );
         if (phone.Length > 0)
-            return Contact.Phone(phone, country) is { } contact && _byPhone[contact.Value].ToList() is [var owner]
-                ? Checked(owner, "phone", phone)
+            return ContactOf(phone, country) is { } contact && _byPhone[contact.Value].ToList() is [var owner]
+                ? Sharing(owner) ?? Checked(owner, "phone", phone)
                 : Fault(
                     "phone",
                     phone,
@@ -90,6 +91,14 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
             ),
         };
 
+        // A list may give the number of a relative, whose name is similar, for a member without a phone.
+        (PersonEntry?, ImportFault?)? Sharing(PersonEntry owner) =>
+            NameKey(owner.Name) != NameKey(name) && _byName[NameKey(name)].Any(one => one.HasCard)
+                ? Fault("phone", phone,
+                    $"{TypedText.Quoted(phone)} belongs to {owner.Name}, and {TypedText.Quoted(name)} "
+                    + $"has no phone. Give the member number or the card number.")
+                : null;
+
         (PersonEntry?, ImportFault?) Checked(PersonEntry found, string field, string value) =>
             name.Length == 0 || MemberImports.IsSameName(found.Name, name)
                 ? (found, null)
@@ -101,9 +110,10 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
                 );
     }
 
-    /// <summary>The words of a name in one order.</summary>
-    private static string NameKey(string name) =>
-        string.Join(' ', MemberImports.Words(name).Order(StringComparer.Ordinal));
+    private static string NameKey(string name) => MemberImports.NameKey(name);
+
+    private static Contact? ContactOf(string typed, string? country) =>
+        Contact.Card(typed) ?? Contact.Phone(typed, country);
 
     private static (PersonEntry?, ImportFault?) Fault(string field, string value, string message) =>
         (null, new ImportFault(Codes.NotFound, field, value, message));

@@ -17,6 +17,9 @@ internal sealed record ImportForm
     /// <summary>Whether new members get a code by text message now.</summary>
     public required bool Invites { get; init; }
 
+    /// <summary>Whether members without a phone of their own are meant, and get a card number.</summary>
+    public bool WithoutPhone { get; init; }
+
     /// <summary>The language new members are spoken to in.</summary>
     public required string Locale { get; init; }
 
@@ -39,6 +42,7 @@ internal sealed record ImportForm
             IsDryRun = Flag(fields, "dryRun", usual: true),
             IsAllOrNothing = Flag(fields, "allOrNothing"),
             Invites = Flag(fields, "invite"),
+            WithoutPhone = Flag(fields, "withoutPhone"),
             Locale = NewMember.CheckedLocale(fields("locale") ?? NewMember.LocaleDefault),
             DateOrder = fields("dateOrder") is { } order ? StatementForm.Code<DateOrder>("dateOrder", order) : null,
             DecimalSeparator = fields("decimalSeparator") is { } separator

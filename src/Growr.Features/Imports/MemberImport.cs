@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Registers;
 
 namespace Growr.Features.Imports;
 
@@ -19,6 +20,14 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
     /// <summary>With + and the country code.</summary>
     public string? Phone { get; init; }
 
+    /// <summary>Null for a member with a phone, and for a new member of a dry run.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? CardNumber { get; init; }
+
+    /// <summary>Whether the member has or gets a card. Of a row that is left out: whether it would get one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasNoPhone { get; init; }
+
     public Membership? Membership { get; init; }
 
     /// <summary>Whether a code goes to the phone.</summary>
@@ -32,7 +41,7 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
 }
 
 /// <summary>An organization brings its members from a list.</summary>
-internal sealed class MemberImport(GrowrNode node, MemberImports memberImports)
+internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, People people)
 {
     public static readonly FileUse Use = new("importMembers", Access.To(Act.ManageUsers)) { IsChange = true };
 
@@ -54,7 +63,9 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports)
         var today = DateOnly.FromDateTime(node.Settings.Clock.GetUtcNow().UtcDateTime);
         var list = await file.ReadListAsync(
             MemberList.Form, form.Hints(organization.Currency, today, organization.TimeZone));
-        var rows = Read(list, new MemberList(organization.Country));
+        var rows = Read(list, new MemberList(organization.Country), form.WithoutPhone);
+        if (form.WithoutPhone)
+            await FindNamesakesAsync(caller.Tenant, rows);
         var isDone = !form.IsDryRun;
         if (form.IsDryRun || form.IsAllOrNothing)
         {
@@ -64,7 +75,7 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports)
         if (isDone)
         {
             // The first release neither erases a membership nor encrypts it again under a new key.
-            node.Release.Require(Releases.Second);
+            node.Release.Require(form.WithoutPhone ? Releases.Fourth : Releases.Second);
             // What has begun to be stored is finished, also when its sender has gone.
             await TakeAsync(caller.Tenant, rows, form, isDryRun: false, CancellationToken.None);
         }
@@ -77,21 +88,24 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports)
     }
 
     /// <summary>Everybody who can be taken by what the list says alone.</summary>
-    private static List<ReadRow> Read(ListFile list, MemberList members)
+    private static List<ReadRow> Read(ListFile list, MemberList members, bool withoutPhone)
     {
         var (phones, numbers) = (new Dictionary<string, int>(), new Dictionary<string, int>());
+        var people = new HashSet<(string? Phone, string Name, string Number)>();
         return [.. list.Rows.Select(Read)];
 
         ReadRow Read(ListRow row)
         {
-            if (row.IsNote)
+            var isBareName = row.IsNote && !row.IsSum && MemberList.NameOf(row).Length > 0;
+            if (row.IsNote && !(isBareName && withoutPhone))
                 return Ended(
                     MemberOutcome.Ignored,
                     ImportFault.Invalid(
                         "row",
                         row.Text,
                         "This line has " + "a single value, so it was taken for a note."
-                    )
+                    ),
+                    isBareName
                 );
             if (row.IsSum && row["phone"].Count(char.IsDigit) <= CountDigitsMax)
                 return Ended(
@@ -100,11 +114,18 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports)
             if (member is null)
                 return Ended(MemberOutcome.Refused, fault!);
             var number = member.Membership.Number is { } given ? MemberImports.Canonical(given) : "";
-            return Repeated("phone", member.Phone.Value, phones, "phone number")
-                ?? (number.Length == 0 ? null : Repeated("number", number, numbers, "member number"))
-                ?? new ReadRow(row, member);
+            var isAnother = people.Add((member.Phone?.Value, MemberImports.NameKey(member.Name), number));
+            // The first row with a phone number keeps it.
+            var noPhone = member.Phone is null
+                ? Ended(MemberOutcome.Refused, members.NoPhone(row), hasNoPhone: true)
+                : Repeated("phone", member.Phone.Value, phones, "phone number", isAnother);
+            if (noPhone is not null && !(withoutPhone && noPhone.Shown!.HasNoPhone))
+                return noPhone;
+            return (number.Length == 0 ? null : Repeated("number", number, numbers, "member number"))
+                ?? new ReadRow(row, noPhone is null ? member : member with { Phone = null, Forms = [] });
 
-            ReadRow? Repeated(string field, string value, Dictionary<string, int> seen, string what) =>
+            ReadRow? Repeated(
+                string field, string value, Dictionary<string, int> seen, string what, bool hasNoPhone = false) =>
                 seen.TryAdd(value, row.Line)
                     ? null
                     : Ended(
@@ -114,11 +135,32 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports)
                             field,
                             row[field],
                             $"Line " + $"{seen[value]} has the same {what}. Each member needs one of their own."
-                        )
+                        ),
+                        hasNoPhone
                     );
 
-            ReadRow Ended(MemberOutcome outcome, ImportFault reason) =>
-                new(row, null) { Shown = new MemberImportRow(row.Line, row.Sheet, outcome) { Reason = reason } };
+            ReadRow Ended(MemberOutcome outcome, ImportFault reason, bool hasNoPhone = false) => new(row, null)
+            {
+                Shown = new(row.Line, row.Sheet, outcome) { Reason = reason, HasNoPhone = hasNoPhone },
+            };
+        }
+    }
+
+    private async Task FindNamesakesAsync(TenantId tenant, List<ReadRow> rows)
+    {
+        var here = await people.AllAsync(tenant).Where(one => one.Type == UserType.Borrower)
+            .ToLookupAsync(one => MemberImports.NameKey(one.Name));
+        var listed = rows.Where(row => row.Member is not null).ToLookup(row => MemberImports.NameKey(row.Member!.Name));
+        for (var at = 0; at < rows.Count; at++)
+        {
+            if (rows[at].Member is not { } member)
+                continue;
+            var name = MemberImports.NameKey(member.Name);
+            var isRepeated = listed[name].Skip(1).Any();
+            var cards = here[name]
+                .Where(one => one.HasCard && (one.Number is null || member.Membership.Number is null));
+            var same = !isRepeated && cards.ToList() is [var only] ? only.Id : (ActorId?)null;
+            rows[at] = rows[at] with { Member = member with { Namesakes = new(same, isRepeated || here[name].Any()) } };
         }
     }
 
@@ -140,7 +182,9 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports)
         {
             UserId = fate.User?.Id,
             Name = fate.User?.Name ?? row.Member!.Name,
-            Phone = fate.User?.Phone ?? row.Member!.Phone.Value,
+            Phone = fate is { HasNoPhone: true, Refusal: null } ? null : fate.User?.Phone ?? row.Member!.Phone?.Value,
+            CardNumber = fate.User?.CardNumber,
+            HasNoPhone = fate.HasNoPhone,
             Membership = fate.User?.Membership ?? row.Member!.Membership,
             IsInvited = fate.IsInvited,
             Reason = fate.Refusal is { } refusal

@@ -94,9 +94,9 @@ internal sealed partial class MemberList(string? country)
                 NameOf(row),
                 $"A member has a name of 1 to {NameLengthMax} characters, such as " + "Amina Otieno."
             );
-        if (PhoneFault(row["phone"]) is { } wrong)
+        if (Given(row, "phone") is { } typed && PhoneFault(typed) is { } wrong)
             return (null, wrong);
-        var phone = Contact.Phone(Plain(row["phone"]), country)!;
+        var phone = Contact.Phone(Plain(row["phone"]), country);
         var (number, email) = (Given(row, "number"), Given(row, "email"));
         if (number?.Length > NumberLengthMax)
             return Fault(
@@ -122,11 +122,13 @@ internal sealed partial class MemberList(string? country)
                 );
             since = read;
         }
-        var forms = TypedPhone.StoredForms(phone.Value, phone.Value).Select(Contact.Stored).ToList();
+        var forms = phone is null
+            ? []
+            : TypedPhone.StoredForms(phone.Value, phone.Value).Select(Contact.Stored).ToList();
         return (new ImportedMember(name, phone, forms, new Membership(number, since, email)), null);
     }
 
-    private static string NameOf(ListRow row)
+    public static string NameOf(ListRow row)
     {
         var whole = row["name"];
         // "Nom" beside "Prénom" is the family name.
@@ -137,14 +139,11 @@ internal sealed partial class MemberList(string? country)
         return Spaces().Replace(TypedText.OneLine(TypedText.Composed(TypedText.Visible(string.Join(' ', parts)))), " ");
     }
 
+    public ImportFault NoPhone(ListRow row) => ImportFault.Invalid(
+        "phone", row["phone"], $"The phone number is missing. A member signs in by it: write it like {Example}.");
+
     private ImportFault? PhoneFault(string typed)
     {
-        if (typed.Length == 0)
-            return ImportFault.Invalid(
-                "phone",
-                typed,
-                $"The phone number is missing. A member signs in by it: write " + $"it like {Example}."
-            );
         if (Shortened().IsMatch(typed))
             return ImportFault.Invalid(
                 "phone",

@@ -29,7 +29,8 @@ internal sealed record ListRound(DateOnly? On = null, ActorId? AgentId = null) :
             var amount = loan.Schedule.Where(line => line.Due > today && line.Due <= on).Aggregate(
                 loan.AmountDue ?? Money.Zero(loan.ContractAmount.Currency), (sum, line) => sum + line.Unpaid());
             var person = people.GetValueOrDefault(loan.UserDid);
-            return new(loan, amount, person?.Name, person?.Contact, person?.Status != UserStatus.Invited);
+            var phone = person is { HasCard: false } ? person.Contact : null;
+            return new(loan, amount, person?.Name, phone, person?.Status != UserStatus.Invited);
         }
     }
 }
@@ -38,7 +39,7 @@ internal sealed record ListRound(DateOnly? On = null, ActorId? AgentId = null) :
 /// <param name="Loan">The loan as it is today.</param>
 /// <param name="Amount">What is due today, and the instalments from then until the day of the round.</param>
 /// <param name="Name">Name of the borrower; null once their record has been erased.</param>
-/// <param name="Phone">Phone number of the borrower; null once their record has been erased.</param>
+/// <param name="Phone">Phone number of the borrower; null if they have none, or their record was erased.</param>
 /// <param name="IsRegistered">False for an imported member who has not registered yet.</param>
 internal sealed record RoundStop(LoanView Loan, Money Amount, string? Name, string? Phone, bool IsRegistered)
 {

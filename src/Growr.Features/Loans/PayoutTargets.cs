@@ -21,6 +21,7 @@ internal sealed class PayoutTargets(
     public PayoutTo? Checked(User borrower, PayoutTo? to)
     {
         CheckSandbox(borrower.Tenant, to);
+        CheckCard(borrower, to);
         if (PayoutHold.RefusalOf(borrower.PinResetAt, to?.Rail ?? PaymentRail.Cash, node.Now) is { } refusal) throw new RefusedError(refusal);
         return addresses.Checked(to) ?? CanonicalTarget.Of(to, node.CountryOf(borrower.Tenant));
     }
@@ -30,6 +31,7 @@ internal sealed class PayoutTargets(
     public PayoutTo? CheckedOnBehalf(User borrower, PayoutTo? to)
     {
         CheckSandbox(borrower.Tenant, to);
+        CheckCard(borrower, to);
         if (to is { Rail: not PaymentRail.Cash } && !(to is { Rail: PaymentRail.MobileMoney } && IsNumberOf(borrower, to.Target)) || to?.Receiver is not null and not DisbursementTarget.Borrower)
             throw RefusedError.Invalid("payoutTo", "A loan that you apply for in a borrower's name is paid in cash, or by "
                 + "mobile money to the borrower's own number.");
@@ -50,6 +52,13 @@ internal sealed class PayoutTargets(
                 + "that an admin enters.");
     }
 
+    /// <summary>Whoever lends their phone to a member sees the PIN, and could name an account of their own.</summary>
+    private static void CheckCard(User borrower, PayoutTo? to)
+    {
+        if (borrower.CardNumber is not null && to is { Rail: not PaymentRail.Cash })
+            throw RefusedError.Invalid("payoutTo.rail", "A member without a phone is paid only in cash.");
+    }
+
     private static string CodeOf(PaymentRail rail) => JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{rail}");
 
     /// <summary>How a borrower wants the money of a loan, as it may be kept.</summary>
@@ -67,7 +76,8 @@ internal sealed class PayoutTargets(
         // Cash needs a code, which cannot reach an erased borrower. A bank's statement shows who got the money.
         var fallback = new PayoutTo(borrower is null ? PaymentRail.Bank : PaymentRail.Cash);
         if (to.Receiver is not null and not DisbursementTarget.Borrower) return fallback;
-        if (to.Rail == PaymentRail.Cash || borrower is { Status: UserStatus.Blocked }) return fallback;
+        if (to.Rail == PaymentRail.Cash || borrower is { Status: UserStatus.Blocked } or { CardNumber: not null })
+            return fallback;
         return await IsGivenUpAsync(tenant, to, DateTimeOffset.MinValue) ? fallback : to;
     }
 

@@ -6,6 +6,7 @@ namespace Growr.Features.Payments;
 
 /// <summary>
 /// Confirms a payout that another person has started: with the borrower's code for cash, with a proof for other rails.
+/// Only an admin can confirm cash for a member without a phone.
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Code">The borrower's code, for cash.</param>

@@ -20,7 +20,7 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
         if (Code is not null && ValueDate is not null)
             throw RefusedError.Invalid(
                 "valueDate", "Leave this out: cash counts from the day that was named when its code was requested.");
-        var approved = await ApproveAsync(call, payment);
+        var approved = await ApproveAsync(call, payment, loan);
         var isAlone = approved == Approved.Alone;
         // Saying that money arrived, without its borrower, is for those who may move loans.
         if (Code is null && Rights.RefusalOf(call.Caller.Role, Act.MoveLoans) is { } refusal)
@@ -43,13 +43,18 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
 
     public override string ToString() => $"confirmation of {Key}";
 
-    // Borrowers and agents confirm cash with the borrower's code, whatever the policy is.
-    private static async Task<Approved?> ApproveAsync(Call call, PaymentView payment)
+    // Borrowers and agents confirm cash with the borrower's code, whatever the policy is. But a member without a phone
+    // mostly reads that code on the agent's.
+    private static async Task<Approved?> ApproveAsync(Call call, PaymentView payment, LoanView loan)
     {
-        if (payment is not { Status: PaymentStatus.Pending, Facts: { NeedsChecker: true } facts }
-            || !call.May(Act.MoveLoans))
+        if (payment is not { Status: PaymentStatus.Pending, Facts: { NeedsChecker: true } facts })
             return null;
-        return await call.Get<Approvals>().RequireAsync(call, RuleOf(facts), facts.By, facts.LoanKey);
+        if (call.May(Act.MoveLoans))
+            return await call.Get<Approvals>().RequireAsync(call, RuleOf(facts), facts.By, facts.LoanKey);
+        return facts.Direction != PaymentDirection.Repayment
+            && await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is { CardNumber: not null }
+            ? throw new RefusedError(Codes.Forbidden, "Only an admin can confirm cash for a member without a phone.")
+            : null;
     }
 
     private Task<CommandReply> ByCodeAsync(Call call, LoanView loan, DateOnly today, bool isAlone) =>

@@ -26,6 +26,8 @@ internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys, OwnerKey 
     /// <summary>By the SHA-256 of a phone's digits, in hex.</summary>
     public List<PersonEntry> WithPhoneHash(string hash) => With(new(TermKind.PhoneHash, hash.ToUpperInvariant()));
 
+    public List<PersonEntry> WithCards() => With(Term.Card);
+
     public List<PersonEntry> WithLastDigits(string digits) => With(new(TermKind.Digits, digits));
 
     public IEnumerable<(PersonRow Row, PersonEntry Person)> Search(SearchText search)

@@ -8,7 +8,7 @@ namespace Growr.Features.Registers;
 /// <param name="Type">What the account is for.</param>
 /// <param name="Status">Where it stands.</param>
 /// <param name="Name">The person's.</param>
-/// <param name="Contact">Phone number or e-mail address; empty for who is gone.</param>
+/// <param name="Contact">Phone number, card number or e-mail address; empty for who is gone.</param>
 /// <param name="AgentId">Who visits a borrower.</param>
 /// <param name="Place">Where the person stands in the list of members.</param>
 internal sealed record PersonEntry(
@@ -27,7 +27,7 @@ internal sealed record PersonEntry(
             user.Type,
             user.Status,
             user.Name,
-            user.Phone ?? user.Email ?? "",
+            user.SignsInWith ?? "",
             user.AgentId,
             new MemberPlace(user.CreatedAt, user.Id.Value)
         )
@@ -40,6 +40,8 @@ internal sealed record PersonEntry(
 
     /// <summary>By which the organization knows a member; null for none.</summary>
     public string? Number { get; init; }
+
+    public bool HasCard => Core.Contact.Stored(Contact).IsCard;
 
     /// <summary>The digits of a phone number; empty for an e-mail address.</summary>
     public string Digits { get; } = Contact.StartsWith('+') ? Contact[1..] : "";

@@ -16,7 +16,7 @@ internal sealed class SearchText
     {
         if (string.IsNullOrWhiteSpace(text))
             return null;
-        var typed = TypedText.WithPlainDigits(TypedText.Visible(text));
+        var typed = CardNumber.Read(text) ?? TypedText.WithPlainDigits(TypedText.Visible(text));
         var isNumber =
             typed.Any(char.IsAsciiDigit)
             && typed.All(c =>
@@ -48,8 +48,24 @@ internal sealed class SearchText
     /// <summary>Where to look for what can fit each word. A text of invisible characters has none.</summary>
     public IReadOnlyList<Clue> Clues => _words.ConvertAll(word => word.Clue);
 
-    /// <summary>A name without accents and capitals, so that it is found however it is typed.</summary>
-    public static string Folded(string text) => TypedText.WithoutAccents(text).ToLowerInvariant();
+    /// <summary>A name without accents, capitals and punctuation, so that it is found however it is typed.</summary>
+    public static string Folded(string text) =>
+        string.Concat(TypedText.WithoutAccents(text).ToLowerInvariant().Where(c => !IsMark(c)));
+
+    /// <summary>Where the parts of a name begin in its <see cref="Folded"/> form: also behind a dash.</summary>
+    public static IEnumerable<int> PartsOf(string name)
+    {
+        var (at, isBeginning) = (0, true);
+        foreach (var c in TypedText.WithoutAccents(name))
+        {
+            if (!IsMark(c) && isBeginning)
+                yield return at;
+            (at, isBeginning) = (IsMark(c) ? at : at + 1, IsMark(c) || !char.IsLetterOrDigit(c));
+        }
+    }
+
+    // Keyboards also write an apostrophe as an accent, or as a letter.
+    private static bool IsMark(char c) => char.IsPunctuation(c) || c is '`' or '´' or 'ʼ' or 'ʻ';
 
     private const string NumberMarks = "+-().,";
 
@@ -83,7 +99,7 @@ internal sealed class SearchText
 
         // Within a country numbers begin with a zero that they lack behind its code; 00 stands for the plus.
         public bool FitsPerson(PersonEntry person) =>
-            BeginsPart(person.Sought)
+            BeginsPart(person)
             || IsIn(person.Digits, Digits)
             || IsIn(person.Digits, Digits.TrimStart('0'))
             || (person.Digits.Length == 0 && Typed.Equals(person.Contact, StringComparison.OrdinalIgnoreCase));
@@ -122,18 +138,8 @@ internal sealed class SearchText
             return amount;
         }
 
-        private bool BeginsPart(string name)
-        {
-            if (Folded.Length == 0)
-                return false;
-            for (
-                var at = name.IndexOf(Folded, StringComparison.Ordinal);
-                at >= 0;
-                at = name.IndexOf(Folded, at + 1, StringComparison.Ordinal)
-            )
-                if (at == 0 || !char.IsLetterOrDigit(name[at - 1]))
-                    return true;
-            return false;
-        }
+        private bool BeginsPart(PersonEntry person) =>
+            Folded.Length > 0 && person.Sought.Contains(Folded, StringComparison.Ordinal)
+            && PartsOf(person.Name).Any(at => person.Sought.AsSpan(at).StartsWith(Folded));
     }
 }

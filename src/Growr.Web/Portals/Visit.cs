@@ -32,6 +32,9 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     public bool SendsSms => gate.Get<Features.Accounts.Delivery.TextMessages>().SendsSms;
 
+    /// <summary>Whether text messages reach a person.</summary>
+    public bool Texts(User person) => SendsSms && person.Phone is not null;
+
     public bool IsDateInDoubt => gate.Node.Settings.Clock.IsInDoubt;
 
     public CancellationToken Stop => http.RequestAborted;

@@ -44,7 +44,8 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     public bool Has(Channel channel) => _posts.ContainsKey(channel);
 
     /// <summary>By what a contact is reached; null when this node has no way there.</summary>
-    public Channel? ChannelTo(Contact contact) => _posts.Keys.Cast<Channel?>().FirstOrDefault(channel => channel == (contact.IsPhone ? Channel.Sms : Channel.Email));
+    public Channel? ChannelTo(Contact contact) => contact.IsCard ? null : _posts.Keys.Cast<Channel?>()
+        .FirstOrDefault(channel => channel == (contact.IsPhone ? Channel.Sms : Channel.Email));
 
     /// <summary>Makes all that was left due.</summary>
     public Task ResumeAsync() => Store.IsShared ? Task.CompletedTask : Store.WriteAsync(
@@ -264,7 +265,7 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         var code = isAsked ? _users.AskedCode(user, new CommandId(row.Command)) : _codes.Make(subject, new CommandId(row.Command));
         if (user.InvitationHash is not { } hash || !OneTimeCodes.IsSame(hash, _codes.Hash(subject, code)) || user.InvitationExpiresAt <= _clock.GetUtcNow()) return null;
         var shown = _users.Shown(user);
-        var to = Contact.Stored(shown.Phone ?? shown.Email!);
+        var to = Contact.Stored(shown.SignsInWith!);
         var from = _nameOf(new TenantId(isAsked ? user.TenantId : row.FromTenant));
         var letter = user.Status == UserStatus.Active ? Letter.NewSecret(row.Channel, user.Locale, from, code)
             : _users.Waits(user, to) ? Letter.TakenContact(row.Channel, user.Locale, from, shown.Name)

@@ -22,7 +22,7 @@ internal sealed record AddMember(NewMember Member) : Command<Invited>
             throw new RefusedError(Codes.Forbidden, "You cannot invite this kind of user to this organization.");
         if (call.Node.IsSuspended(tenant))
             throw new RefusedError(Suspension.Refusal);
-        var contact = Member.ContactIn(call.Node.CountryOf(tenant));
+        var contact = Member.HasNoPhone ? await CardAsync(call) : Member.ContactIn(call.Node.CountryOf(tenant));
         if (contact.IsPhone)
             contact = (await call.Get<UserAccounts>().KnownAsync(contact.Value))!;
         call.RequireReleaseFor(Member.Type);
@@ -32,5 +32,17 @@ internal sealed record AddMember(NewMember Member) : Command<Invited>
             mayKnowAll: call.Scope == Scope.AdminsOfAnyOrganization)).OrThrow();
         await call.TellAdminsAsync(Notice.AdminInvited, invited.User);
         return invited;
+    }
+
+    private Task<Contact> CardAsync(Call call)
+    {
+        if (Member.Type != UserType.Borrower)
+            throw RefusedError.Invalid("member.hasNoPhone", "Only a borrower can have a card instead of a phone.");
+        call.RequireCardMaker();
+        if (Member.Phone is not null)
+            throw RefusedError.Invalid("member.phone", "Leave the number empty for a member without a phone.");
+        // Earlier releases would send text messages to a card number.
+        call.Node.Release.Require(Releases.Fourth);
+        return call.Get<Invitations>().CardAsync(call.User, call.Command);
     }
 }

@@ -24,13 +24,21 @@ internal enum MemberOutcome
 
 /// <summary>Somebody on a list of members.</summary>
 /// <param name="Name">1 to 120 characters.</param>
-/// <param name="Phone">By which the person will sign in.</param>
+/// <param name="Phone">By which the person will sign in; null if the row has none of their own.</param>
 /// <param name="Forms">All forms in which earlier releases may have stored that number.</param>
 /// <param name="Membership">What else the list says.</param>
-internal sealed record ImportedMember(string Name, Contact Phone, IReadOnlyList<Contact> Forms, Membership Membership)
+internal sealed record ImportedMember(string Name, Contact? Phone, IReadOnlyList<Contact> Forms, Membership Membership)
 {
+    /// <summary>Null unless the office has said that members without a phone are meant.</summary>
+    public Namesakes? Namesakes { get; init; }
+
     public override string ToString() => "imported member";
 }
+
+/// <summary>Without a phone and a member number, only the name shows whether somebody is here already.</summary>
+/// <param name="Same">The one member with a card whom the name can mean; null if there is none.</param>
+/// <param name="Exist">Whether a member or another row has the name.</param>
+internal sealed record Namesakes(ActorId? Same, bool Exist);
 
 /// <summary>What became of somebody on a list, or would.</summary>
 /// <param name="Outcome">In a word.</param>
@@ -42,4 +50,8 @@ internal sealed record MemberFate(
     User? User = null,
     Refusal? Refusal = null,
     bool IsInvited = false
-);
+)
+{
+    /// <summary>Whether the person has or gets a card. Of a refusal: whether a card would answer it.</summary>
+    public bool HasNoPhone { get; init; }
+}

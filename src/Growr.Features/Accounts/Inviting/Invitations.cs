@@ -50,6 +50,10 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
         return answer;
     }
 
+    /// <summary>The card number of the member whom a command invites.</summary>
+    public Task<Contact> CardAsync(ActorId by, CommandId command) =>
+        store.DoAsync(db => users.NewCardAsync(db, keys.MadeBy("user", by, command)));
+
     /// <summary>Whether somebody else is known by a contact than who is invited by this very command.</summary>
     public Task<bool> IsTakenAsync(Contact contact, ActorId by, CommandId command)
     {
@@ -61,8 +65,8 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
     /// <returns>The same for a repeated command. RATE_LIMITED after three in a day.</returns>
     public async Task<Answer<Invited>> ResendAsync(User user, TenantId from, CommandId command, ActorId? admin = null)
     {
-        if (UserLifecycle.After(user.Status, UserStep.Invite) is null && user.Phone is null && user.Email is null) return UserLifecycle.Impossible(user.Status, UserStep.Invite);
-        var contact = Contact.Stored(user.Phone ?? user.Email!);
+        if (UserLifecycle.After(user.Status, UserStep.Invite) is null && user.SignsInWith is null) return UserLifecycle.Impossible(user.Status, UserStep.Invite);
+        var contact = Contact.Stored(user.SignsInWith!);
         var subject = EntityId.Of(user.Tenant, "users", user.Id.Value);
         var (channel, code) = (outbox.ChannelTo(contact), codes.Make(subject, command));
         var hash = codes.Hash(subject, code);
@@ -125,5 +129,8 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
 /// <param name="SentBy">How the code was sent; null if this node cannot send it.</param>
 internal sealed record Invited(User User, string? Otp, Channel? SentBy)
 {
+    /// <summary>What a member without a phone gives as `phone`; null for others.</summary>
+    public string? CardNumber => User.CardNumber;
+
     public override string ToString() => $"invitation of {User}";
 }

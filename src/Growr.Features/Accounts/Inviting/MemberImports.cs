@@ -47,8 +47,8 @@ internal sealed class MemberImports(
             var found = new List<MemberFate>(members.Count);
             foreach (var member in members)
             {
-                var (fate, row) = Take(db, tenant, member, known, locale);
-                var isInvited = row is not null && invites && await InviteAsync(db, row, member.Phone, tenant);
+                var (fate, row) = await TakeAsync(db, tenant, member, known, locale);
+                var isInvited = row is not null && invites && await InviteAsync(db, row, tenant);
                 found.Add(row is null ? fate : fate with { User = users.Shown(row), IsInvited = isInvited });
             }
             if (!isDryRun)
@@ -77,7 +77,7 @@ internal sealed class MemberImports(
             ? digits
             : text;
 
-    private (MemberFate Fate, UserRow? Row) Take(
+    private async Task<(MemberFate Fate, UserRow? Row)> TakeAsync(
         AccountsDb db,
         TenantId tenant,
         ImportedMember member,
@@ -91,39 +91,68 @@ internal sealed class MemberImports(
             .Forms.Select(form => known.ByContact.GetValueOrDefault(users.ContactHash(form)))
             .Concat(member.Forms.Select(form => known.ByContact.GetValueOrDefault(users.WaitingHash(tenant, form))))
             .FirstOrDefault(one => one?.TenantId == tenant.Value);
+        if (member.Phone is null || (row is not null && numbered is not null && users.ContactOf(numbered).IsCard))
+            return await WithoutPhoneAsync();
         if (numbered is not null && numbered != row)
             return Refused(
                 "number",
                 $"Member {member.Membership.Number} is here with another phone number, "
-                    + $"{users.Shown(numbered).Phone}. Correct the list, or change the number with "
+                    + $"{users.Shown(numbered).SignsInWith}. Correct the list, or change the number with "
                     + "requestContactChange."
             );
         if (row is null)
             return (new MemberFate(MemberOutcome.New), Add(db, tenant, member, known, number, locale));
+        if (OtherOwner(row, member, number) is not { } shared)
+            return Complete(row, member, number);
+        if (numbered is not null)
+            return (shared, null);
+        return member.Namesakes is null ? (shared with { HasNoPhone = true }, null) : await WithoutPhoneAsync();
+
+        async Task<(MemberFate, UserRow?)> WithoutPhoneAsync()
+        {
+            if ((numbered ?? known.ById.GetValueOrDefault(member.Namesakes?.Same?.Value ?? "")) is { } same)
+                return users.Shown(same).Name is var owner && IsSameName(owner, member.Name)
+                    ? Complete(same, member, number)
+                    : Refused("name", $"Member {member.Membership.Number} is {owner}. Correct the number or the name.");
+            if (number is null && member.Namesakes!.Exist)
+                return Refused("name", $"Somebody else is also called {member.Name}. A member without a phone then "
+                    + $"needs a member number.");
+            var id = Ids.NewRandom();
+            var card = await users.NewCardAsync(db, id);
+            var added = users.Row(id, UserType.Borrower, tenant, member.Name, card, locale, UserStatus.Invited);
+            Note(added, member.Membership, number);
+            db.Users.Add(added);
+            return (new MemberFate(MemberOutcome.New) { HasNoPhone = true }, added);
+        }
+    }
+
+    /// <summary>The refusal if the account with a member's phone number is somebody else's; otherwise null.</summary>
+    private MemberFate? OtherOwner(UserRow row, ImportedMember member, string? number)
+    {
+        var (phone, owner) = (member.Phone!.Value, users.Shown(row).Name);
         if (row.Type != UserType.Borrower)
-            return Refused(
-                "phone",
-                $"{member.Phone.Value} belongs to somebody who works for the organization. "
-                    + "Give the member's own phone number."
-            );
-        var (there, shown) = (MembershipOf(row), users.Shown(row));
-        if (there.Number is { } other && number is not null && row.MemberNumberHash != number)
-            return Refused(
-                "number",
-                $"{member.Phone.Value} belongs to member {other}. Each member needs a phone number of their own."
-            );
-        if (!IsSameName(shown.Name, member.Name))
-            return Refused(
-                "name",
-                $"{member.Phone.Value} belongs to {shown.Name}. Correct the phone number, "
-                    + "or write the name as it is here."
-            );
-        var after = there.Or(member.Membership);
+            return Fault("phone",
+                $"{phone} belongs to somebody who works for the organization. Give the member's own phone number.");
+        if (MembershipOf(row).Number is { } other && number is not null && row.MemberNumberHash != number)
+            return Fault("number",
+                $"{phone} belongs to member {other}. Each member needs a phone number of their own.");
+        // A couple shares the family name too.
+        var isRelative = member.Namesakes is not null && (number is null || row.MemberNumberHash != number)
+            && Words(owner).Except(Words(member.Name)).Any() && Words(member.Name).Except(Words(owner)).Any();
+        return isRelative || !IsSameName(owner, member.Name)
+            ? Fault("name", $"{phone} belongs to {owner}. Correct the phone number, or write the name as it is here.")
+            : null;
+    }
+
+    private (MemberFate, UserRow?) Complete(UserRow row, ImportedMember member, string? number)
+    {
+        var there = MembershipOf(row);
+        var (after, hasCard) = (there.Or(member.Membership), users.ContactOf(row).IsCard);
         if (after == there)
-            return (new MemberFate(MemberOutcome.Known), row);
+            return (new MemberFate(MemberOutcome.Known) { HasNoPhone = hasCard }, row);
         Note(row, after, number ?? row.MemberNumberHash);
         row.Version++;
-        return (new MemberFate(MemberOutcome.Completed), row);
+        return (new MemberFate(MemberOutcome.Completed) { HasNoPhone = hasCard }, row);
     }
 
     private UserRow Add(
@@ -141,11 +170,11 @@ internal sealed class MemberImports(
             UserType.Borrower,
             tenant,
             member.Name,
-            taken ?? member.Phone,
+            taken ?? member.Phone!,
             locale,
             UserStatus.Invited
         );
-        users.Bind(row, taken ?? member.Phone, isTaken: taken is not null);
+        users.Bind(row, taken ?? member.Phone!, isTaken: taken is not null);
         Note(row, member.Membership, number);
         db.Users.Add(row);
         return row;
@@ -159,9 +188,10 @@ internal sealed class MemberImports(
 
     private Membership MembershipOf(UserRow row) => users.MembershipOf(row) ?? new Membership(null, null, null);
 
-    private async Task<bool> InviteAsync(AccountsDb db, UserRow row, Contact phone, TenantId tenant)
+    private async Task<bool> InviteAsync(AccountsDb db, UserRow row, TenantId tenant)
     {
-        if (row is not { Status: UserStatus.Invited, InvitationHash: null } || outbox.ChannelTo(phone) is not { } way)
+        if (row is not { Status: UserStatus.Invited, InvitationHash: null }
+            || outbox.ChannelTo(users.ContactOf(row)) is not { } way)
             return false;
         var (subject, command) = (EntityId.Of(tenant, "users", row.Id), new CommandId($"import:{row.Id}"));
         (row.InvitationHash, row.InvitationExpiresAt) = (
@@ -191,16 +221,18 @@ internal sealed class MemberImports(
             ),
         ];
         List<string> numbers = [.. members.Select(one => NumberHash(tenant, one.Membership.Number)).OfType<string>()];
+        List<string> named = [.. members.Select(one => one.Namesakes?.Same?.Value).OfType<string>()];
         var rows = await db
             .Users.Where(row =>
                 contacts.Contains(row.ContactHash) || contacts.Contains(row.SharedHash!)
-                || (row.MemberNumberHash != null && numbers.Contains(row.MemberNumberHash))
+                || (row.MemberNumberHash != null && numbers.Contains(row.MemberNumberHash)) || named.Contains(row.Id)
             )
             .ToListAsync();
         return new Known(
             rows.ToDictionary(row => row.ContactHash),
             [.. rows.Select(row => row.SharedHash ?? row.ContactHash)],
-            rows.Where(row => row.MemberNumberHash is not null).ToDictionary(row => row.MemberNumberHash!)
+            rows.Where(row => row.MemberNumberHash is not null).ToDictionary(row => row.MemberNumberHash!),
+            rows.ToDictionary(row => row.Id)
         );
     }
 
@@ -213,9 +245,15 @@ internal sealed class MemberImports(
                 .Select(c => char.IsWhiteSpace(c) || char.IsPunctuation(c) ? ' ' : char.ToLowerInvariant(c)))
             .Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
-    private static (MemberFate, UserRow?) Refused(string field, string message) =>
-        (new MemberFate(MemberOutcome.Refused, Refusal: new Refusal(Codes.Duplicate, message) { Field = field }), null);
+    /// <summary>The words of a name in one order.</summary>
+    internal static string NameKey(string name) => string.Join(' ', Words(name).Order(StringComparer.Ordinal));
+
+    private static (MemberFate, UserRow?) Refused(string field, string message) => (Fault(field, message), null);
+
+    private static MemberFate Fault(string field, string message) =>
+        new(MemberOutcome.Refused, Refusal: new Refusal(Codes.Duplicate, message) { Field = field });
 
     private sealed record Known(
-        Dictionary<string, UserRow> ByContact, HashSet<string> Taken, Dictionary<string, UserRow> ByNumber);
+        Dictionary<string, UserRow> ByContact, HashSet<string> Taken, Dictionary<string, UserRow> ByNumber,
+        Dictionary<string, UserRow> ById);
 }

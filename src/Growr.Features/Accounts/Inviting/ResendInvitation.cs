@@ -12,6 +12,8 @@ internal sealed record ResendInvitation(ActorId UserId) : Command<Invited>
     {
         if (await call.Get<UserAccounts>().FindAsync(UserId) is not { } found || !MayResend(call, found))
             throw MemberAccess.NoSuchUser;
+        if (found.CardNumber is not null)
+            call.RequireCardMaker();
         call.RequireReleaseFor(found.Type);
         return (await call.Get<Invitations>().ResendAsync(
             found, call.InviterTo(found.Tenant), call.Command, call.AsAdmin())).OrThrow();

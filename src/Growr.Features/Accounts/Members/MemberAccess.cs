@@ -22,6 +22,15 @@ internal static class MemberAccess
         call.Scope == Scope.AdminsOfAnyOrganization
             && call.Node.FindOrganization(organization)?.SupportUntil > call.Now;
 
+    /// <summary>No phone shows that a card's owner exists, and whoever sees its code can sign in as them.</summary>
+    /// <exception cref="RefusedError">FORBIDDEN.</exception>
+    public static void RequireCardMaker(this Call call)
+    {
+        if (call.Scope != Scope.UsersOfOwnOrganization)
+            throw new RefusedError(
+                Codes.Forbidden, "Only admins can add a member without a phone, or make a code for one.");
+    }
+
     /// <summary>Somebody else whom the caller may block.</summary>
     /// <exception cref="RefusedError">NOT_FOUND; ILLEGAL_STATE with the given text for oneself.</exception>
     public static async Task<User> OtherAsync(this Call call, ActorId id, string notOneself)

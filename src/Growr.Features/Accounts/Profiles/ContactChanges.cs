@@ -96,7 +96,7 @@ internal sealed class ContactChanges(AccountsStore store, AccountKeys keys, User
     /// <summary>Tells the old contact, unless nobody is there any more, which is mostly why there is another one.</summary>
     private async Task WarnAsync(User user, string id)
     {
-        var former = Contact.Stored(user.Phone ?? user.Email!);
+        var former = Contact.Stored(user.SignsInWith!);
         try { await SendAsync(former, way => Letter.FormerContact(way, user.Locale, outbox.NameOf(user.Tenant)), id); }
         catch (UndeliveredException gone) when (gone.IsFinal) { }
     }

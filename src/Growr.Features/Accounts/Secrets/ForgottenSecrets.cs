@@ -22,7 +22,7 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
     /// <returns>The same for a repeated command. RATE_LIMITED after three in a day.</returns>
     public async Task<Answer<PinReset>> AskAsync(User user, TenantId from, CommandId command)
     {
-        var contact = Contact.Stored(user.Phone!);
+        var contact = Contact.Stored(user.SignsInWith!);
         var subject = EntityId.Of(user.Tenant, "users", user.Id.Value);
         var before = await store.DoAsync(db => db.Users.AsNoTracking().SingleAsync(row => row.Id == user.Id.Value));
         // With another PIN the same command makes another code: who saw one used cannot have it count again.

@@ -6,7 +6,8 @@ namespace Growr.Features.Accounts;
 /// Signs in with a phone number and a PIN. If this node sends text messages, the first call sends a code to the phone:
 /// call again with that code as `otp`.
 /// </summary>
-/// <param name="Phone">Phone number with + and the country code, such as +254 712 123456.</param>
+/// <param name="Phone">Phone number with + and the country code, such as +254 712 123456, or a card number, which
+/// needs no code.</param>
 /// <param name="Pin">The PIN, 4 to 6 digits.</param>
 /// <param name="Otp">The one-time code that was sent.</param>
 /// <param name="OrganizationId">Where to sign in; by default the oldest account that the PIN fits.</param>

@@ -37,7 +37,7 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
                 .Select(row => users.Door("login", contact, row)));
         if (known is not Answer<UserRow>.Granted { Value: var account })
             return ((Answer<UserRow>.Refused)known).Refusal;
-        var needsCode = contact.IsPhone && phones.AreAsked && !isRepeat;
+        var needsCode = phones.AreAskedOf(contact) && !isRepeat;
         if (MustChoose())
         {
             // The code proves the phone, whichever account is chosen, so one more request is enough.

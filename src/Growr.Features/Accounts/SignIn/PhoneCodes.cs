@@ -24,7 +24,7 @@ internal sealed class PhoneCodes(AccountsStore store, UserAccounts users, Attemp
     internal const string MessageDoor = "sign-in message";
     internal const string CodeDoor = "sign-in code";
 
-    public bool AreAsked => outbox.Has(Channel.Sms);
+    public bool AreAskedOf(Contact contact) => outbox.ChannelTo(contact) == Channel.Sms;
 
     /// <summary>Sends a code to somebody whose PIN was right; an earlier one is worth nothing any more.</summary>
     /// <returns>What to do now: UNAUTHENTICATED, with the code. RATE_LIMITED after five without a right code, RAIL_UNAVAILABLE when it was not taken.</returns>

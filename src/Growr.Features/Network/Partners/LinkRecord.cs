@@ -19,7 +19,9 @@ internal sealed record LinkRecord(string OrganizationDid, string Code) : Command
         var partner = await call.Get<PartnerList>().RequireAsync(call.Tenant, OrganizationDid);
         var (code, (record, _)) = (Input.Code(Code), await call.Get<Borrowers>().OwnAsync(call));
         var borrower = (await call.Get<UserAccounts>().FindAsync(call.User))!;
-        return await call.Get<Keepers>().LinkAsync(record, partner, borrower.Phone!, code);
+        var phone = borrower.Phone ?? throw new RefusedError(
+            Codes.IllegalState, "A record is linked by a phone number, and your account has none.");
+        return await call.Get<Keepers>().LinkAsync(record, partner, phone, code);
     }
 }
 

@@ -47,7 +47,7 @@ internal static class ArgumentWords
         ["otp"] = "The one-time code that was sent.",
         ["passphrase"] = "A passphrase of at least 12 characters.",
         ["password"] = $"The password, {SecretRules.PasswordLengthMin} to {SecretRules.PasswordLengthMax} characters.",
-        ["phone"] = "Phone number with + and the country code, such as +254 712 123456.",
+        ["phone"] = "Phone number with + and the country code, such as +254 712 123456, or a card number.",
         ["pin"] = "The PIN, 4 to 6 digits.",
         ["projectKey"] = "Key of the project.",
         ["proof"] = "Reference of the payment at the provider or the bank, such as QK12ABC3DE. Each counts once.",

@@ -36,6 +36,7 @@ internal sealed record ImportChoices(
         IsDryRun = true,
         IsAllOrNothing = false,
         Invites = false,
+        WithoutPhone = Answers.GetValueOrDefault("withoutPhone") == "yes",
         Locale = Features.Accounts.NewMember.LocaleDefault,
         DateOrder = Answered<DateOrder>("dateOrder"),
         DecimalSeparator = Answered<DecimalSeparator>("decimalSeparator"),
