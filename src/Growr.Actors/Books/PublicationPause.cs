@@ -3,7 +3,8 @@ namespace Growr.Actors.Books;
 /// <summary>
 /// After a restore the node does not know what it signed between the backup and the loss. Public books are written up
 /// to the restored events, from which the old node wrote the same, and take nothing newer for a while: peers that hold
-/// more show it meanwhile, and such a book stands still instead of saying two things.
+/// more show it meanwhile, and such a book stands still instead of saying two things. A node with witnesses
+/// does the same at every start.
 /// </summary>
 /// <param name="restored">Offset of the newest event that was restored.</param>
 public sealed class PublicationPause(long restored)

@@ -14,6 +14,7 @@ public sealed record OrganizationManifest
     public const string Type = "growr-organization+jwt";
     public const int CharsMax = 32 * 1024;
     public const int BooksMax = 64;
+    public const int ReasonCharsMax = 300;
 
     [JsonPropertyName("iss")]
     public required string Did { get; init; }
@@ -38,12 +39,18 @@ public sealed record OrganizationManifest
 
     public required IReadOnlyList<ListedBook> Books { get; init; }
 
+    /// <summary>Why it has last closed its books, in its own words.</summary>
+    public string? RestartReason { get; init => field = value is null ? null : TypedText.OneLine(value); }
+
     /// <summary>The signed text, which is passed on unchanged.</summary>
     [JsonIgnore]
     public string Text { get; private init; } = "";
 
     /// <summary>The book of a name that is still written; null if there is none.</summary>
     public ListedBook? Book(string name) => Books.FirstOrDefault(book => book.Name == name && book.ClosedAt is null);
+
+    /// <summary>Whether the book with a key, in z-base-32, is still written.</summary>
+    public bool IsOpen(string key) => Books.Any(book => book.ClosedAt is null && book.Key.ToId() == key);
 
     public OrganizationManifest Sign(ISigner signer) => this with { Text = SignedForm.Sign(Type, this, signer) };
 
@@ -64,7 +71,7 @@ public sealed record OrganizationManifest
         && LegalName.Length <= NameCharsMax && Country is [>= 'A' and <= 'Z', >= 'A' and <= 'Z']
         && Books.Count <= BooksMax && Books.DistinctBy(book => book.Key).Count() == Books.Count
         && Books.Where(book => book.ClosedAt is null).CountBy(book => book.Name).All(name => name.Value == 1)
-        && Books.All(book => book.IsOf(Did));
+        && RestartReason?.Length is null or <= ReasonCharsMax && Books.All(book => book.IsOf(Did));
 
     private const int NameCharsMax = 400;
 }

@@ -148,6 +148,11 @@ public sealed record Organization
     [Since(Releases.Third)]
     public ImmutableArray<ClosedBook>? ClosedBooks { get; init; }
 
+    /// <summary>Why its books were last closed, as its operator has told the network.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Fourth)]
+    public string? RestartReason { get; init; }
+
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     [Since(Releases.Fourth)]
     public ApprovalPolicy ApprovalPolicy { get; init; }

@@ -89,5 +89,9 @@ public abstract record OrganizationChange
     /// <summary>Its books hold events that are lost, so new books are written under new keys.</summary>
     /// <param name="Edition">Random: after another restore, a count would name the same keys again.</param>
     /// <param name="Closed">The public books that end here.</param>
-    public sealed record AcceptLoss(string Edition, IReadOnlyList<ClosedBook> Closed) : OrganizationChange;
+    public sealed record AcceptLoss(string Edition, IReadOnlyList<ClosedBook> Closed) : OrganizationChange
+    {
+        /// <summary>What readers of the books are told.</summary>
+        public string? Reason { get; init; }
+    }
 }

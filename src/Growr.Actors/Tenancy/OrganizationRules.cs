@@ -103,6 +103,7 @@ public static class OrganizationRules
         {
             BookEditions = [.. before.BookEditions ?? [], loss.Edition],
             ClosedBooks = [.. before.ClosedBooks ?? [], .. loss.Closed],
+            RestartReason = loss.Reason,
         },
         _ => throw new UnreachableException(change.GetType().Name),
     };

@@ -49,6 +49,11 @@ internal sealed class KnownOrganization(KnownOrganizationRow row, KnownNode node
     /// <summary>False once its node has left it out, or the node's manifest has expired.</summary>
     public bool IsListed => row.IsListed && now < node.Row.ExpiresAt;
 
-    /// <summary>True for good once it has signed two histories of a book.</summary>
+    /// <summary>True once it has signed two histories of a book, until the operator accepts its new books.</summary>
     public bool IsInConflict => row.IsInConflict;
+
+    public bool HasFormerConflict => row.AcceptedAt is not null;
+
+    /// <summary>Its listed books, without those that were given up after a conflict.</summary>
+    public IEnumerable<ListedBook> ComparedBooks => Manifest.Books.ExceptBy(row.Former(), book => book.Key.ToId());
 }

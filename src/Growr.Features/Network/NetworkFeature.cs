@@ -34,6 +34,7 @@ internal sealed class NetworkFeature : IFeature
         {
             organizations.HasKey(row => row.Did);
             organizations.HasIndex(row => row.NodeDid);
+            organizations.Property(row => row.ConflictVersion).IsConcurrencyToken();
         })
         .Table<ListingRow>("network_listings", TableOwner.Organization, listed => listed.HasKey(row => row.TenantId))
         .AfterRestore("network_directory",

@@ -95,6 +95,24 @@ internal sealed class KnownOrganizationRow
     /// <summary>False once its node has left it out of the digest.</summary>
     public bool IsListed { get; set; }
     public bool IsInConflict { get; set; }
+
+    /// <summary>When the operator last accepted its new books.</summary>
+    public DateTimeOffset? AcceptedAt { get; set; }
+
+    /// <summary>The keys of the books that were given up by then, with spaces between them.</summary>
+    public string? FormerBooks { get; set; }
+
+    /// <summary>Each proof and each acceptance raises it, so that an acceptance cannot pass over a new proof.</summary>
+    public int ConflictVersion { get; set; }
+
+    public string[] Former() => FormerBooks?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? [];
+
+    /// <summary>Former books are no longer compared, so writing one again brings the conflict back.</summary>
+    public void List(string nodeDid, OrganizationManifest manifest)
+    {
+        (NodeDid, Manifest, IsListed) = (nodeDid, manifest.Text, true);
+        IsInConflict |= Former().Any(manifest.IsOpen);
+    }
 }
 
 /// <summary>An organization of ours that is listed. It has a manifest once the node's manifest counts it.</summary>

@@ -82,6 +82,7 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
             Country = organization.Country,
             Web = node.Identities.WebNameOf(organization.Id),
             Books = [.. books, .. closed],
+            RestartReason = organization.RestartReason,
         }.Sign(signer);
     }
 

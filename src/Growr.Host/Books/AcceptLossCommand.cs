@@ -20,16 +20,18 @@ internal static class AcceptLossCommand
         {
             organization, data,
         };
+        var reason = new ReasonOption(command);
         var owner = new OwnerOptions(command, data);
-        command.SetAction(arguments =>
-            Run(arguments.GetValue(organization)!, owner.Read(arguments), new Output(output, errors, json: false)));
+        command.SetAction(arguments => Run(
+            arguments.GetValue(organization)!, reason.Read(arguments), owner.Read(arguments),
+            new Output(output, errors, json: false)));
         return command;
     }
 
-    private static int Run(string nameOrId, BookOwner owner, Output print)
+    private static int Run(string nameOrId, string? reason, BookOwner owner, Output print)
     {
         using var books = new StoredBooks(owner);
-        var editions = new NewEditions(owner, books, owner.Database);
+        var editions = new NewEditions(owner, books, owner.Database) { Reason = reason };
         var before = editions.Organizations.Read().FirstOrDefault(one => one.Id.Value == nameOrId || one.Name == nameOrId)
             ?? throw new UserError(
                 $"There is no organization {TypedText.Quoted(nameOrId)}. growr book audit lists the names.");

@@ -13,6 +13,9 @@ namespace Growr.Host.Books;
 /// <param name="database">Where its events are, if that is known and they are not in a file.</param>
 internal sealed class NewEditions(BookOwner owner, StoredBooks books, string? database)
 {
+    /// <summary>What the manifest says about the new books.</summary>
+    public string? Reason { get; init; }
+
     public OrganizationList Organizations { get; } = owner.Database is null
         ? new OrganizationFile(owner.Folder)
         : new OrganizationRows(new PostgresDatabase(owner.Database));
@@ -39,7 +42,7 @@ internal sealed class NewEditions(BookOwner owner, StoredBooks books, string? da
             kind.Name, KeyOf(kind, before.BookEdition), (long)(heldBlocks(kind) ?? OnDisk(kind)), KeyOf(kind, edition)))
             .ToList();
         var closed = replaced.ConvertAll(book => new ClosedBook(book.Name, book.ClosedAt, before.BookEdition));
-        var change = new OrganizationChange.AcceptLoss(edition, closed) { Command = new(edition) };
+        var change = new OrganizationChange.AcceptLoss(edition, closed) { Command = new(edition), Reason = Reason };
         Organizations.Admit = new DataRelease(books.Cores, database, member: null).Admit;
         Organizations.Change(before.Id, change, TimeProvider.System.GetUtcNow());
         return Organizations.Find(before.Id)?.BookEdition == edition

@@ -27,19 +27,22 @@ internal static class RecoverCommand
         {
             peer, data, partial, json,
         };
+        var reason = new ReasonOption(command);
         var owner = new OwnerOptions(command, data, "The PostgreSQL that has the node's events");
         command.SetAction((arguments, stop) => RunAsync(
             Arguments.Peer(arguments.GetValue(peer)!), owner.Read(arguments), owner.DatabaseOf(arguments),
-            arguments.GetValue(partial), new Output(output, errors, arguments.GetValue(json)), stop));
+            arguments.GetValue(partial), reason.Read(arguments), new Output(output, errors, arguments.GetValue(json)),
+            stop));
         return command;
     }
 
     private static async Task<int> RunAsync(
-        IPEndPoint address, BookOwner owner, string? database, bool acceptsGaps, Output print, CancellationToken stop)
+        IPEndPoint address, BookOwner owner, string? database, bool acceptsGaps, string? reason, Output print,
+        CancellationToken stop)
     {
         using var stored = new StoredBooks(owner);
         using var keys = owner.OpenKeys();
-        var editions = new NewEditions(owner, stored, database);
+        var editions = new NewEditions(owner, stored, database) { Reason = reason };
         editions.RequireStopped();
         await using var journal = new StoredJournal(owner, keys, database);
         await using var peer = await LonePeer.StartAsync(copies: Path.Combine(owner.Folder, BookCopies.FolderName));

@@ -230,6 +230,10 @@ public sealed class GrowrNode : IAsyncDisposable
         node.Verifiers.UseOwnLists(node.StatusLists, homes is null ? null : node.Issuers);
         try
         {
+            var hasWitnesses = settings.Find<NetworkSettings>()?.Witnesses is [_, ..];
+            // Members of a cluster compare the database with their own copies instead.
+            if (hasWitnesses && homes is null && node.Organizations.Any()) folder.PauseForWitnesses(newest);
+            else if (folder.Pause is null) folder.EndPause();
             node.Get<DateCheck>().Begin();
             node.Tenancy.Deletions.Load();
             if (homes is not null)
@@ -252,8 +256,7 @@ public sealed class GrowrNode : IAsyncDisposable
             node._swarm = await NodeSwarm.StartAsync(node, shared, node._copies);
             foreach (var books in node._books.Values) node._swarm?.Announce(books);
             // With witnesses, their answers end the pause.
-            if (node.IsRestored && settings.Find<NetworkSettings>()?.Witnesses is null or [])
-                node._publishing = node.PublishAgainAsync();
+            if (node.IsRestored && !hasWitnesses) node._publishing = node.PublishAgainAsync();
             if (homes is not null) node.Gossip = new MemberGossip(node, folder, newest);
             homes?.Begin(node, (MemberCoreStorage)folder.Cores);
             node._jobs = node.Get<Scheduler>()
@@ -273,7 +276,10 @@ public sealed class GrowrNode : IAsyncDisposable
     internal Task ServeAsync(Func<Task>? listen = null) => _hosted.StartAsync(listen);
 
     /// <summary>Whether the node was restored, and its public books wait for what peers have of them.</summary>
-    internal bool IsRestored => _folder.Pause is not null;
+    internal bool IsRestored => IsPaused && !_folder.IsStartPause;
+
+    /// <summary>Whether its public books wait, after a restore or for the witnesses after a start.</summary>
+    internal bool IsPaused => _folder.Pause is not null;
 
     private async Task PublishAgainAsync()
     {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
@@ -36,6 +37,9 @@ public sealed class NodeFolder : IDisposable
     /// <summary>The offset up to which events were restored; there until public books go on.</summary>
     internal const string RestoredName = "restored.events";
 
+    /// <summary>The newest offset at a start after which no witness has answered yet.</summary>
+    internal const string StartedName = "started.events";
+
     /// <summary>What a rebuild writes before it takes the place of the cores.</summary>
     public const string RebuiltName = "cores.rebuilt";
 
@@ -65,9 +69,7 @@ public sealed class NodeFolder : IDisposable
         Cores = disk?.Cores ?? RocksCoreStorage.Open(File(CoresName));
         if (disk is null) MemberDisk.Unmark(Path);
         Keys = member is null ? KeyStore.Open(Path, mayCreate: Cores.Keys.Count == 0) : KeyStore.OpenFile(member.KeyFile);
-        if (System.IO.File.Exists(File(RestoredName)))
-            Pause = new PublicationPause(
-                long.Parse(System.IO.File.ReadAllText(File(RestoredName)), CultureInfo.InvariantCulture));
+        Pause = StoredPause(RestoredName);
         Journal = database is null ? SqliteDatabase.Create(File(JournalName)) : new PostgresDatabase(database);
         Checkpoints = new CheckpointTables(Journal);
         try
@@ -143,12 +145,40 @@ public sealed class NodeFolder : IDisposable
 
     internal IDocuments Documents { get; }
 
-    /// <summary>For public books of a node that was restored; null for others, and once it is over.</summary>
+    /// <summary>For public books that wait for peers after a restore or a start; null once it is over.</summary>
     internal PublicationPause? Pause { get; private set; }
+
+    /// <summary>Whether the pause is that of an ordinary start, and not of a restore.</summary>
+    internal bool IsStartPause { get; private set; }
+
+    /// <summary>
+    /// Any folder may be an old copy, so public books take nothing new until the witnesses have answered. The offset is
+    /// stored, or the next start would publish what has waited.
+    /// </summary>
+    internal void PauseForWitnesses(long newest)
+    {
+        if (Pause is not null) return;
+        if (!System.IO.File.Exists(File(StartedName)))
+        {
+            var draft = File($"{StartedName}.next");
+            using (var file = System.IO.File.Create(draft))
+            {
+                file.Write(Encoding.ASCII.GetBytes(newest.ToString(CultureInfo.InvariantCulture)));
+                file.Flush(flushToDisk: true);
+            }
+            System.IO.File.Move(draft, File(StartedName));
+        }
+        (Pause, IsStartPause) = (StoredPause(StartedName), true);
+    }
+
+    private PublicationPause? StoredPause(string name) => System.IO.File.Exists(File(name))
+        ? new(long.Parse(System.IO.File.ReadAllText(File(name)), CultureInfo.InvariantCulture))
+        : null;
 
     /// <summary>Public books go on, also after the next start.</summary>
     internal void EndPause()
     {
+        System.IO.File.Delete(File(StartedName));
         Pause?.End();
         Pause = null;
         System.IO.File.Delete(File(RestoredName));

@@ -28,6 +28,9 @@ internal static class WarningWords
         LenderWarning.Gone => (
             words["No longer listed"],
             words["Its node no longer lists this lender. You see what it published last."]),
+        LenderWarning.FormerConflict => (
+            words["Had two versions of its books"],
+            words["This lender once signed two histories. The operator of this node has accepted its new books."]),
         _ => throw new UnreachableException($"{warning}"),
     };
 }

@@ -65,9 +65,12 @@ public sealed class RestoredBooksTests : IDisposable
         (await InProcess.RunAsync("book", "accept-loss", "Ahero", "--data", _old.Path)).Fails("no organization");
         ToldFolder.Contradict(_old, "loans", isPublic: true);
 
-        var accepted = await InProcess.RunAsync(accept);
+        var accepted = await InProcess.RunAsync([.. accept, "--reason", "The disk\nfailed."]);
         await GoOnAsync(_old.Path, days: 31, during: node =>
-            Assert.Empty(node.BooksOf(node.Organizations.Single().Id).OutOfService));
+        {
+            Assert.Empty(node.BooksOf(node.Organizations.Single().Id).OutOfService);
+            Assert.Equal("The disk failed.", node.Organizations.Single().RestartReason);
+        });
 
         var written = Public(_old.Path);
         Assert.Equal((0, 4, 8), (accepted.ExitCode, written.Count, written.Keys.Union(signed.Keys).Count()));

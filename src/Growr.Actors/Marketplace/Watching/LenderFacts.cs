@@ -18,6 +18,9 @@ public sealed record LenderFacts(OrganizationManifest Manifest, PublicRecord Rec
 
     public bool IsInConflict { get; init; }
 
+    /// <summary>When the reader last accepted its new books after a conflict.</summary>
+    public DateTimeOffset? AcceptedAt { get; init; }
+
     /// <summary>Whether the reader has seen a book replaced, which the manifest need not admit.</summary>
     public bool HasReplacedBook { get; init; }
 
@@ -35,6 +38,7 @@ public sealed record LenderFacts(OrganizationManifest Manifest, PublicRecord Rec
             (LenderWarning.Silent,
                 owing.Where(IsPublic).Any(IsSilent) || (owing.Count > 0 && Record.Figures.All(IsSilent))),
             (LenderWarning.Gone, !IsListed),
+            (LenderWarning.FormerConflict, AcceptedAt is not null),
         ];
         return [.. all.Where(one => one.Holds).Select(one => one.Warning)];
 
@@ -50,7 +54,7 @@ public sealed record LenderFacts(OrganizationManifest Manifest, PublicRecord Rec
 [JsonConverter(typeof(CodeEnumConverter<LenderWarning>))]
 public enum LenderWarning
 {
-    /// <summary>It has signed two versions of a book. This never ends.</summary>
+    /// <summary>It has signed two versions of a book. It ends only if the operator accepts its new books.</summary>
     Conflict,
 
     /// <summary>It has replaced a book with a new one.</summary>
@@ -67,4 +71,7 @@ public enum LenderWarning
 
     /// <summary>Its node no longer lists it.</summary>
     Gone,
+
+    /// <summary>This node's operator has accepted its new books after a conflict. This never ends.</summary>
+    FormerConflict,
 }

@@ -14,7 +14,8 @@ namespace Growr.Actors.Marketplace.Watching;
 /// <param name="Quality">The mean of `repaymentRatePercent` and `onTimePercent` in each project's newest month that has
 /// both, weighted by the last published amount lent; null without such a month. Of several currencies the worst counts,
 /// and projects without an amount count like another one. It is rounded down here, but not for the score.</param>
-/// <param name="WitnessedMonths">Calendar months in which a trusted witness signed a longer or new loan book.</param>
+/// <param name="WitnessedMonths">Calendar months in which a trusted witness signed a longer or new loan book.
+/// They begin again at 0 when new books are accepted after a conflict.</param>
 /// <param name="Warnings">What the score does not show.</param>
 /// <param name="Book">Key of the loan book that the figures are from; null before it was read.</param>
 /// <param name="Length">Number of blocks that this book had.</param>
@@ -49,7 +50,7 @@ public sealed record Reputation(
             .Select(PointsOf).Where(points => points.Weight > 0)
             .OrderBy(points => (decimal)points.Sum / (decimal)points.Weight).FirstOrDefault();
         var kept = Kept(lender.Manifest, trusted);
-        var months = MonthsOf(lender.Manifest, kept);
+        var months = MonthsOf(lender, kept);
         return new(
             lender.IsInConflict ? 0 : weight == 0 ? null : (int)(sum * months / weight / (months + MonthsForHalf)),
             weight == 0 ? null : (int)(sum / weight), months, lender.Warnings(now), lender.Book, lender.LengthBlocks,
@@ -78,16 +79,16 @@ public sealed record Reputation(
             .OrderBy(one => one.Iat).ThenBy(one => one.Witness, StringComparer.Ordinal),
     ];
 
-    private static int MonthsOf(OrganizationManifest lender, List<Cosignature> signed)
+    private static int MonthsOf(LenderFacts lender, List<Cosignature> signed)
     {
         Dictionary<CoreKey, ulong> longest =
-            lender.Books.Where(book => book.Name == "loans").ToDictionary(book => book.Key, _ => 0UL);
+            lender.Manifest.Books.Where(book => book.Name == "loans").ToDictionary(book => book.Key, _ => 0UL);
         var months = new HashSet<int>();
-        foreach (var (month, head) in signed.SelectMany(one => one.Books, (one, head) => (one.Month, head)))
+        foreach (var (by, head) in signed.SelectMany(one => one.Books, (one, head) => (one, head)))
         {
             if (!longest.TryGetValue(head.Key, out var before) || head.LengthBlocks <= before) continue;
             longest[head.Key] = head.LengthBlocks;
-            months.Add(month);
+            if (lender.AcceptedAt is not { } since || by.Iat >= since.ToUnixTimeSeconds()) months.Add(by.Month);
         }
         return months.Count;
     }

@@ -56,8 +56,7 @@ internal sealed class OrganizationReading(AccountsStore store, NetworkMetrics me
         {
             if (!rows.TryGetValue(did, out var row) && rows.Count < RememberedMax)
                 db.KnownOrganizations.Add(row = rows[did] = new() { Did = did, NodeDid = of.Did, Manifest = "" });
-            if (row is not null && !await IsElsewhereAsync(db, row, of.Did))
-                (row.NodeDid, row.Manifest, row.IsListed) = (of.Did, manifest.Text, true);
+            if (row is not null && !await IsElsewhereAsync(db, row, of.Did)) row.List(of.Did, manifest);
         }
         node.OrganizationsDigest = of.Manifest.Organizations.Digest;
         return true;

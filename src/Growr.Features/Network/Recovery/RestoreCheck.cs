@@ -13,8 +13,8 @@ using Microsoft.Extensions.Logging;
 namespace Growr.Features.Network.Recovery;
 
 /// <summary>
-/// Ends the pause of a restored node's public books: when all witnesses have answered, or one has and the hour is over.
-/// If one holds more than the backup, the pause stays. Each member of a cluster has a pause, and asks for itself.
+/// Ends the pause of the public books when all witnesses have answered, or the hour is over. After a restore, at least
+/// one must have answered. If one holds more, the pause stays. Each member of a restored cluster asks for itself.
 /// </summary>
 internal sealed class RestoreCheck(
     GrowrNode node, OwnNetwork network, Visits visits, Heads heads, ILogger<RestoreCheck> log)
@@ -27,11 +27,11 @@ internal sealed class RestoreCheck(
 
     public override bool RunsInDoubt => true;
 
-    public override Task<IEnumerable<string>> FindAsync() => Found(Node.IsRestored ? Network.Settings.Witnesses : []);
+    public override Task<IEnumerable<string>> FindAsync() => Found(Node.IsPaused ? Network.Settings.Witnesses : []);
 
     public override async Task<Next> RunAsync(string witness, CancellationToken stop)
     {
-        if (!Node.IsRestored) return Next.Done;
+        if (!Node.IsPaused) return Next.Done;
         if (Node.Homes is not null) SharedPause.Renew(new PostgresDatabase(Node.Settings.Database!));
         // Readers are turned away while the date is in doubt, so the wait for them begins afterwards.
         if (Clock.IsInDoubt)
@@ -41,15 +41,18 @@ internal sealed class RestoreCheck(
         }
         if (_loss is null && !_answered.ContainsKey(witness) && await TryAskAsync(witness, stop))
             _answered[witness] = true;
-        var isLate = Clock.GetElapsedTime(_beganAt) >= Node.Settings.PauseAfterRestore;
+        var (waited, hour) = (Clock.GetElapsedTime(_beganAt), Node.Settings.PauseAfterRestore);
+        var isLate = waited >= hour;
         lock (_answered)
         {
             var isAnswered = Network.Settings.Witnesses.All(_answered.ContainsKey) || (isLate && !_answered.IsEmpty);
             if (_loss is { } loss) Remind(loss);
-            else if (isAnswered && HaveReadersCome) Node.Folder.EndPause();
+            else if (Node.IsRestored ? isAnswered && HaveReadersCome : isAnswered || isLate) Node.Folder.EndPause();
             else if (!isAnswered && isLate) Remind(Silence);
         }
-        return NextRound;
+        // A witness that starts at the same time as we do must not cost a whole round.
+        return isLate ? NextRound
+            : Next.After(new[] { waited + RetryMin, hour - waited, Network.Settings.VisitEvery }.Min());
     }
 
     // A reader can hold more than the witnesses, and would take our next row for a second history. Within its longest
@@ -84,11 +87,12 @@ internal sealed class RestoreCheck(
         foreach (var organization in organizations)
         {
             var books = Node.BooksOf(organization.Id);
-            var isLost = books.OutOfService.Any(book => claimed.Contains(book.Key));
+            // On an ordinary start, one damaged book must not stop all others.
+            var isLost = Node.IsRestored && books.OutOfService.Any(book => claimed.Contains(book.Key));
             foreach (var book in books.Handles)
                 isLost |= await HoldsMoreAsync(visit, book, claimed[book.Key].FirstOrDefault());
             if (!isLost) continue;
-            _loss = $"A witness holds entries of {organization.Label} that the backup lacks, so the public books go "
+            _loss = $"A witness holds entries of {organization.Label} that this node lacks, so the public books go "
                 + "on waiting. Restore a newer backup, or stop the node and run: growr book recover --peer "
                 + $"{visit.Node.Manifest.Peers.Select(peer => peer.Tcp).FirstOrDefault() ?? "HOST:PORT"} "
                 + $"--data {Node.Settings.DataFolder}";
@@ -119,6 +123,8 @@ internal sealed class RestoreCheck(
         _toldAt = Clock.GetTimestamp();
         log.LogError("{Message}", message);
     }
+
+    private static readonly TimeSpan RetryMin = TimeSpan.FromSeconds(1);
 
     private const string Silence = "No witness has answered since the restore, so the public books go on waiting. "
         + "If the witnesses are gone for good, start the node without --witness.";

@@ -117,6 +117,8 @@ internal sealed class LenderVisit(
 
     private async Task TellOfConflictAsync(MetLenderRow met, List<RemoteDeal> deals)
     {
+        if (met.IsToldOfConflict && deals.Exists(deal => !deal.Lender.IsInConflict))
+            await lenders.ChangeAsync(met, row => row.IsToldOfConflict = false);
         if (!deals.Exists(deal => deal.Lender.IsInConflict)
             || (await lenders.FindAsync(met.OrganizationDid, new(met.HolderId)))!.IsToldOfConflict)
             return;

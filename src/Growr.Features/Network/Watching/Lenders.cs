@@ -67,6 +67,7 @@ internal sealed class Lenders(GrowrNode node, OwnNetwork network, OwnOrganizatio
             LengthBlocks = other.State?.LoansLength ?? 0,
             IsListed = other.Row.IsListed && other.IsInForce,
             IsInConflict = other.Row.IsInConflict,
+            AcceptedAt = other.Row.AcceptedAt,
             HasReplacedBook = other.State?.HasReplacedBook == true,
             HasRestated = other.State?.HasRestated == true,
         };

@@ -29,6 +29,9 @@ internal sealed record NetworkOrganization(
     string Did, string Name, string Country, string NodeDid, string? Domain, ImmutableArray<NetworkBook> Books,
     ImmutableArray<LenderWarning> Warnings, DateTimeOffset? SeenAt)
 {
+    /// <summary>Why it has last begun new books, in its own words; null if it gives no reason.</summary>
+    public string? RestartReason { get; init; }
+
     internal bool IsOwn { get; init; }
 
     /// <summary>When this was asked.</summary>
@@ -42,6 +45,7 @@ internal sealed record NetworkOrganization(
             [.. said.Books.Select(book => new NetworkBook(book.Name, book.Key.ToId(), book.ClosedAt))],
             lender.Facts.Warnings(now), lender.SeenAt)
         {
+            RestartReason = said.RestartReason,
             IsOwn = lender.IsOwn,
             At = now,
         };

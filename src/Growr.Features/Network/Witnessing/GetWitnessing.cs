@@ -42,4 +42,20 @@ internal sealed record OwnWitness(
 /// <param name="Book">The key of the book.</param>
 /// <param name="FoundAt">When this node learned of it.</param>
 internal sealed record KnownConflict(
-    string OrganizationDid, string Organization, string NodeDid, string? Domain, string Book, DateTimeOffset FoundAt);
+    string OrganizationDid, string Organization, string NodeDid, string? Domain, string Book, DateTimeOffset FoundAt)
+{
+    /// <summary>Whether the organization is marked with CONFLICT now, for this book or another.</summary>
+    public bool IsInConflict { get; init; }
+
+    /// <summary>True while the organization still writes this book, so that `acceptNewBooks` is refused.</summary>
+    public bool IsOpen { get; init; }
+
+    /// <summary>Why it has last begun new books, in its own words; null if it gives no reason.</summary>
+    public string? RestartReason { get; init; }
+
+    /// <summary>When the books that replace this one were accepted; null before that.</summary>
+    public DateTimeOffset? AcceptedAt { get; init; }
+
+    /// <summary>The reason that was given for accepting them; null also if this proof came later.</summary>
+    public string? AcceptedReason { get; init; }
+}

@@ -57,7 +57,7 @@ internal sealed class HeadChecks(
 
     private async Task CompareAsync(KnownOrganization lender, Cosignature signed, CancellationToken stop)
     {
-        foreach (var head in signed.Books.IntersectBy(lender.Manifest.Books.Select(book => book.Key), one => one.Key))
+        foreach (var head in signed.Books.IntersectBy(lender.ComparedBooks.Select(book => book.Key), one => one.Key))
         {
             using var copy = await Node.Copies.OpenAsync(head.Key);
             if (copy is null) continue;

@@ -35,7 +35,7 @@ internal sealed class Mirror(
         try
         {
             // A full mirror still opens every book, because that compares it with the copy.
-            foreach (var book in organization.Manifest.Books.OrderBy(book => book.ClosedAt is not null))
+            foreach (var book in organization.ComparedBooks.OrderBy(book => book.ClosedAt is not null))
                 hasRoom &= await CopyAsync(organization.Did, book.Key, book, line, stop);
         }
         catch (BookConflictException found)

@@ -29,17 +29,28 @@ internal sealed class Witnesses(
         return witnesses;
     }
 
-    private static Task<List<KnownConflict>> ConflictsAsync(AccountsDb db) => (
+    private static async Task<List<KnownConflict>> ConflictsAsync(AccountsDb db) => (await (
         from conflict in db.Conflicts
         join lender in db.KnownOrganizations on conflict.Organization equals lender.Did
         join node in db.Nodes on lender.NodeDid equals node.Did
         where node.Trust != NodeTrust.Blocked
         orderby conflict.FoundAt descending
-        select new KnownConflict(
-            lender.Did, NameIn(lender.Manifest), node.Did, node.Domain, conflict.Book, conflict.FoundAt))
-        .Take(ConflictsMax).ToListAsync();
+        select new { conflict, lender, node.Domain })
+        .Take(ConflictsMax).AsNoTracking().ToListAsync())
+        .ConvertAll(one => Shown(one.conflict, one.lender, one.Domain));
 
-    private static string NameIn(string manifest) => OrganizationManifest.ReadStored(manifest).Name;
+    private static KnownConflict Shown(ConflictRow proof, KnownOrganizationRow lender, string? domain)
+    {
+        var said = OrganizationManifest.ReadStored(lender.Manifest);
+        return new(lender.Did, said.Name, lender.NodeDid, domain, proof.Book, proof.FoundAt)
+        {
+            IsInConflict = lender.IsInConflict,
+            IsOpen = said.IsOpen(proof.Book),
+            RestartReason = said.RestartReason,
+            AcceptedAt = proof.AcceptedAt,
+            AcceptedReason = proof.AcceptedReason,
+        };
+    }
 
     private const int ConflictsMax = 100;
     private static readonly TimeSpan OverdueAfter = TimeSpan.FromDays(2);

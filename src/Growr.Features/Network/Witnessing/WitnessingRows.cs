@@ -56,6 +56,12 @@ internal sealed class ConflictRow
     public required string Json { get; init; }
     public DateTimeOffset FoundAt { get; init; }
 
+    /// <summary>When the operator accepted the books that replace this one.</summary>
+    public DateTimeOffset? AcceptedAt { get; set; }
+
+    /// <summary>Null if the proof came after the acceptance.</summary>
+    public string? AcceptedReason { get; set; }
+
     public Conflict Read() => JsonSerializer.Deserialize<Conflict>(Json, PeerJson.Options)!;
 }
 

@@ -23,7 +23,7 @@ internal sealed class WitnessingUpkeep(
         Gauge("mirror.stopped", null, "Organizations whose books are not copied for lack of room.",
             now => now.Mirror?.StoppedOrganizations);
         Gauge("conflicts.recent", null, "Books of other nodes in which two histories were found within a day.",
-            now => now.Conflicts.Count(conflict => Node.Now - conflict.FoundAt < TimeSpan.FromDays(1)));
+            now => now.Conflicts.Count(one => one.AcceptedAt is null && Node.Now - one.FoundAt < TimeSpan.FromDays(1)));
         Gauge("witnesses.overdue", null, "Witnesses that have not signed our books within two days.",
             now => now.Witnesses.Count(witness => witness.IsOverdue));
         if (Network.Settings.IsMirror) await space.ServeAllAsync();

@@ -53,6 +53,16 @@ public sealed class ReputationTests
     }
 
     [Fact]
+    public void Accepted_new_books_keep_a_warning_and_count_only_the_months_since()
+    {
+        var lender = With([Perfect]) with { AcceptedAt = Now.AddMonths(24 - 40) };
+        Assert.Equal(0, Reputation.Of(lender, Growing(24), Now).WitnessedMonths);
+        var later = Reputation.Of(lender, Growing(36), Now);
+        Assert.Equal((12, 50), (later.WitnessedMonths, later.Score));
+        Assert.Equal([LenderWarning.FormerConflict], later.Warnings);
+    }
+
+    [Fact]
     public void An_old_good_score_is_shown_with_its_month_and_with_what_is_late_now()
     {
         var lender = With([Month(7, 10, 100, 100), Month(12, 13, null, null) with { Par30Band = new(75, 100) }]);

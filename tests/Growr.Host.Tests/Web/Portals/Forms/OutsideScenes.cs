@@ -3,12 +3,15 @@ using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
+using Growr.Features.Network;
+using Growr.Features.Network.Witnessing;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
 using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network;
 using Growr.Host.Tests.Features.Network.Remote;
+using Growr.Host.Tests.Features.Network.Witnessing;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
 
@@ -71,6 +74,10 @@ internal static class OutsideScenes
         await walk.AtAsync(admin, $"office/projects/{deal.Project}/investors");
         await walk.AtAsync(admin, $"office/projects/{await office.ProjectAsync(isPublic: false)}/investors");
         await walk.FromAsync(PageClient.Of(await fund.OperatorAsync()), "node");
+        await fund.Gate.Get<Conflicts>().TakeAsync(
+            (await fund.Gate.Get<KnownOrganizations>().FindAsync(deal.Lender))!,
+            DroppedBook.ProofAgainst(house.Node, new(house.Organization)));
+        await walk.AtAsync(PageClient.Of(await fund.OperatorAsync()), "node/network");
         var sandbox = await house.OrganizationAsync("Trial", isSandbox: true);
         await walk.AtAsync(PageClient.Of(sandbox.Admin), "office/month");
         await NewcomersAsync(walk, house);

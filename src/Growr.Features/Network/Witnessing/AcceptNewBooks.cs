@@ -1,0 +1,30 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Network.Witnessing;
+
+/// <summary>
+/// Ends a lender's CONFLICT on this node, once it has closed the books with two versions. Investing and cosigning go
+/// on. The proofs are still served, FORMER_CONFLICT stays, and its witnessed months begin at 0. No other node is told.
+/// </summary>
+/// <param name="OrganizationDid">DID of the organization.</param>
+/// <param name="Reason">Why you believe that it was an accident. It is kept with the proofs, for operators.</param>
+[Needs(Act.ManageNode)]
+internal sealed record AcceptNewBooks(string OrganizationDid, string Reason) : Command<WitnessingStatus>
+{
+    protected override async Task<WitnessingStatus> RunAsync(Call call)
+    {
+        call.Get<OwnNetwork>().Require();
+        var reason = Input.Words(Reason);
+        Input.Plain(reason);
+        if (!Ids.IsValid(OrganizationDid)
+            || await call.Get<KnownOrganizations>().FindAnyAsync(OrganizationDid) is not { } lender)
+            throw RefusedError.NotFound("No such organization.");
+        if (lender is { IsInConflict: false, HasFormerConflict: false })
+            throw new RefusedError(Codes.IllegalState, "This node knows of no conflict of this lender.");
+        if (!await call.Get<Conflicts>().TryAcceptAsync(lender.Did, reason))
+            throw new RefusedError(
+                Codes.IllegalState, "The lender still writes a book that has two versions. It must begin new books.");
+        if (lender.Node.IsWatched) call.Get<RoundJob>().VisitSoon(lender.Node.Did);
+        return await call.Get<Witnesses>().StatusAsync();
+    }
+}
