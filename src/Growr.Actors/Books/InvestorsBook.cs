@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
+using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
@@ -20,6 +22,12 @@ public sealed class InvestorsBook(ProjectKey project) : IBook
 
     // The principal of these loans grows without an event, because their interest is capitalised.
     private Items<string, Growth> _growing = new();
+
+    // Those of all loans that run or were written off. They are kept from the start, because terms can come later.
+    private Items<string, Growth> _exposed = new();
+
+    // Rows tell the risk only after the project has got senior terms, so earlier rows keep their bytes.
+    private bool _hasTerms;
 
     // It is null until a day was closed by the rules that leave out interest to come.
     private DateOnly? _today;
@@ -45,7 +53,8 @@ public sealed class InvestorsBook(ProjectKey project) : IBook
 
     public IEnumerable<BookRow> Project(JournalEntry entry) =>
         Learn(entry).Select(loan => new BookRow(BookKeys.AllLoans + loan.LoanRef, Rows.Of(loan)
-            .With(new JsonObject { ["currency"] = loan.ContractAmount.Currency.Code, ["v"] = 1 })));
+            .With(new JsonObject { ["currency"] = loan.ContractAmount.Currency.Code, ["v"] = 1 })
+            .With(loan.Risk is { } risk ? Rows.Of(risk).Only("isAtRisk", "writtenOff", "writtenOffIn") : [])));
 
     public void Replay(JournalEntry entry) => Learn(entry);
 
@@ -60,13 +69,21 @@ public sealed class InvestorsBook(ProjectKey project) : IBook
         if (entry.Event is BusinessDayEvents.DayClosed { WithRisk: true } closed)
         {
             _today = closed.On.AddDays(1);
-            return [.. _growing.SelectMany(one => Keep(_loans[one.Key]))];
+            return [.. (_hasTerms ? _exposed : _growing).SelectMany(one => Keep(_loans[one.Key]))];
+        }
+        if (entry.Event is SeniorEvents.SeniorTermsSet set && set.ProjectKey == project)
+        {
+            (_hasTerms, _today) = (true, set.On);
+            return [.. _loans.Values.ToList().SelectMany(Keep)];
         }
         if (entry.Event is not ILoanEvent @event || !LoanBook.ChangesRecord(@event)
             || LoanBook.View(entry) is not { } loan || loan.ProjectKey != project)
             return [];
-        _growing = ((Loan)entry.State).Account is { } account && account.UnearnedPrincipal(account.AsOf).IsPositive
-            ? _growing.SetItem(loan.LoanRef, new(Exposure.Of(account)))
+        var account = ((Loan)entry.State).Account;
+        var exposed = new Growth(Exposure.Of(account));
+        _exposed = exposed.Exposures is [] ? _exposed.Remove(loan.LoanRef) : _exposed.SetItem(loan.LoanRef, exposed);
+        _growing = account?.UnearnedPrincipal(account.AsOf) is { IsPositive: true }
+            ? _growing.SetItem(loan.LoanRef, exposed)
             : _growing.Remove(loan.LoanRef);
         return Keep(new(
             loan.LoanRef, loan.Status, loan.ContractAmount, loan.Duration,
@@ -81,6 +98,12 @@ public sealed class InvestorsBook(ProjectKey project) : IBook
             {
                 OutstandingPrincipal = PortfolioRisk.Of(row.ContractAmount.Currency, growth.Exposures, today).Principal,
             };
+        if (_hasTerms)
+            row = row with
+            {
+                Risk = LoanRisk.Of(row.ContractAmount.Currency,
+                    _exposed.GetValueOrDefault(row.LoanRef)?.Exposures ?? [], _today!.Value),
+            };
         // A row that says nothing new would still say that something happened.
         var isNews = _hasBegun && _loans.GetValueOrDefault(row.LoanRef) != row;
         _loans = _loans.SetItem(row.LoanRef, row);
@@ -93,7 +116,10 @@ public sealed class InvestorsBook(ProjectKey project) : IBook
     /// <summary>The allow-list. Other fields would fork every book that is written again.</summary>
     private sealed record LoanRow(
         string LoanRef, LoanStatus Status, Money ContractAmount, int Duration, string? PaidOutIn, Money Repaid,
-        Money OutstandingPrincipal, ArrearsBucket Bucket);
+        Money OutstandingPrincipal, ArrearsBucket Bucket)
+    {
+        [JsonIgnore] public LoanRisk? Risk { get; init; }
+    }
 
     private sealed record Growth(ImmutableArray<Exposure> Exposures);
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using static Growr.Actors.Common.Decision;
@@ -22,6 +23,11 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
     public ImmutableList<OutOfOrderRefund> OutOfOrder { get; init; } = [];
     public ImmutableList<FundingRow> Held { get; init; } = [];
     public ImmutableList<ProposedEntry> Proposed { get; init; } = [];
+    /// <summary>Null without senior terms.</summary>
+    public SeniorStanding? Senior { get; init; }
+
+    public Items<LoanKey, RoomTaken> StayingOut { get; init; } = new();
+
     public bool IsClosed { get; init; }
     public long Version { get; init; }
 
@@ -44,13 +50,15 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         HeldRefundCommands.HoldRefund hold => HeldRefunds.Hold(this, hold, meta),
         HeldRefundCommands.ReleaseRefund release => HeldRefunds.Release(this, release, meta),
         ProposedEntryCommands.RejectEntry reject => ProposedEntries.Reject(this, reject.FundingKey, meta),
+        ISeniorCommand senior => SeniorRules.Decide(this, senior, meta),
         UseDeposits use => Use(use, Capital, meta),
         CloseAccount close => Close(close, Capital, meta),
         ReserveCashBack or ReleaseCashBack or ConfirmCashBack or ReverseCashBack => CashBacks.Decide(this, command, meta),
         _ => LoanMoneyRules.Decide(this, command, meta),
     };
 
-    public FundingAccount Apply(IFundingEvent @event) => Applied(@event) with { Version = Version + 1 };
+    public FundingAccount Apply(IFundingEvent @event) =>
+        SeniorHistory.Apply(this, Applied(@event), @event) with { Version = Version + 1 };
 
     public ProcessStep? PendingStep
     {
@@ -102,6 +110,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         OutOfOrder = OutOfOrder.FindAll(one => Rows.Find(one.Row.Key)?.Status != FundingRowStatus.Reverted)
             is { IsEmpty: false } some ? some.ToImmutableArray() : null,
         Proposed = Proposed.IsEmpty ? null : Proposed.ToImmutableArray(),
+        Senior = Senior,
     };
 
     /// <summary>
@@ -199,6 +208,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
             Capital = Capital!.Sources.Keys.Aggregate(Capital, (capital, id) => capital.With(id, FundingStatus.Inactive)),
         },
         CashBackReserved or CashBackReleased or CashBackPaid or CashBackReversed => CashBacks.Apply(this, @event),
+        SeniorEvents.SeniorTermsSet or SeniorEvents.DayJudged or SeniorEvents.BreachWaived => this,
         _ => LoanMoneyRules.Apply(this, @event),
     };
 }

@@ -36,6 +36,9 @@ public sealed record FundingBalance(Money Incoming, Money PrincipalOut, Money Di
     /// <summary>Free to pay as yield or cash-back; never below zero.</summary>
     public Money Income => Money.Max(None, Earnings + Money.Min(None, Capital));
 
+    /// <summary>Free capital and income together; below zero when money has bounced that was spent.</summary>
+    internal Money Cash => Capital + Earnings;
+
     private Money Capital => Incoming - PrincipalOut - Disbursed
         + RepaidPrincipal - PrincipalEarned - Reserved - HeldForRefunds - Overdrawn
         + DepositsUsed;

@@ -58,7 +58,13 @@ public static class FundingEvents
     }
 
     /// <summary>A compensating row; <see cref="FundingRow.Reverts"/> names the one that no longer counts.</summary>
-    public sealed record FundingReverted(EventMeta Meta, ProjectKey ProjectKey, FundingRow Row, string Reason) : IFundingEvent;
+    public sealed record FundingReverted(EventMeta Meta, ProjectKey ProjectKey, FundingRow Row, string Reason)
+        : IFundingEvent
+    {
+        /// <summary>As in <see cref="FundingCommands.Revert.HasBounced"/>.</summary>
+        [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool HasBounced { get; init; }
+    }
 
     public sealed record ReceiptAttached(EventMeta Meta, ProjectKey ProjectKey, FundingKey FundingKey, string Receipt) : IFundingEvent;
 
@@ -67,7 +73,13 @@ public static class FundingEvents
     public sealed record LentNoted(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount)
         : IFundingEvent;
 
-    public sealed record FundsReserved(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount) : IFundingEvent;
+    public sealed record FundsReserved(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount)
+        : IFundingEvent
+    {
+        /// <summary>For each due day of the senior terms, the part that is not planned to be back in time.</summary>
+        [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<Money>? StaysOut { get; init; }
+    }
 
     public sealed record ReservationReleased(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount) : IFundingEvent;
 

@@ -198,7 +198,10 @@ public static class FundingCommands
         /// <summary>With a note, the entry is only proposed.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public EntryNote? Proposal { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { Proposal = null };
+        /// <summary>True for a refund under senior terms that came back, and was not just entered wrongly.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool HasBounced { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { Proposal = null, HasBounced = false };
     }
 
     /// <summary>Gives unmatched money to a source. LIMIT_EXCEEDED while it does not fit; DUPLICATE when its proof
@@ -232,7 +235,13 @@ public static class FundingCommands
         : IFundingCommand;
 
     /// <summary>Holds money for a loan's payout. INSUFFICIENT_FUNDS when less is free.</summary>
-    public sealed record ReserveForLoan(EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, Money Amount) : IFundingCommand;
+    public sealed record ReserveForLoan(
+        EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, Money Amount) : IFundingCommand
+    {
+        /// <summary>When the principal is to come back; only in a project with senior terms.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<PlannedPrincipal>? Plan { get; init; }
+    }
 
     /// <summary>The payout will never happen. Granted when nothing is held, too: nothing can be held for this loan afterwards.</summary>
     public sealed record ReleaseReservation(EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey) : IFundingCommand;
@@ -329,6 +338,9 @@ public sealed record FundingView(ProjectKey ProjectKey, Currency Currency, Money
     /// <summary>Entries that wait for approval or have got it, oldest first; null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<ProposedEntry>? Proposed { get; init; }
+
+    /// <summary>Null without senior terms.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public SeniorStanding? Senior { get; init; }
 }
 
 /// <summary>A movement of capital, and whether it counts.</summary>

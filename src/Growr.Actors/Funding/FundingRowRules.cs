@@ -167,7 +167,8 @@ internal static class FundingRowRules
         var back = target.Row.PaymentType == FundingDirection.Incoming ? FundingDirection.Outgoing : FundingDirection.Incoming;
         var row = target.Row with { Key = revert.FundingKey, PaymentType = back, Proof = null, ValueDate = revert.ValueDate, Reverts = revert.Reverts };
         if (revert.Proposal is { } note) return ProposedEntries.Propose(account, row, note, meta);
-        return Accept<IFundingEvent>(new FundingReverted(meta, account.Key, row, revert.Reason));
+        return Accept<IFundingEvent>(
+            new FundingReverted(meta, account.Key, row, revert.Reason) { HasBounced = revert.HasBounced });
     }
 
     private static Decision<IFundingEvent> Attach(FundingAccount account, AttachReceipt attach, EventMeta meta) => account.Rows.Find(attach.FundingKey) switch

@@ -12,6 +12,7 @@ internal static class IncomingRules
         if (row.Kind != FundingKind.Principal || row.FundingId is null) return null;
         if (agreed is not null && ContractMisfit(account, row, agreed) is { } misfit) return misfit;
         if (row.Tranche != Tranche.Senior) return null;
+        if (account.Senior is { } terms && SeniorRules.Misfit(terms, InvestorClaim.DayOf(row)) is { } late) return late;
         // Junior capital that is about to leave covers nothing.
         var leaving = account.Held.Where(one => one is { Tranche: Tranche.Junior, Kind: FundingKind.Principal })
             .Aggregate(Money.Zero(row.Amount.Currency), (sum, one) => sum + one.Amount);

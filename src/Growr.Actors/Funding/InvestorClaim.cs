@@ -62,9 +62,11 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
 
     /// <summary>Promised to senior capital up to a day, ACT/360 on what was outstanding, less what was paid of it.</summary>
     public Money YieldOn(DateOnly day) => source is { Tranche: Tranche.Senior }
-        ? (MoneyDaysUntil(day) * source.InterestRate.Fraction / DaysOfYear)
-            .RoundTo(Principal.Currency, RoundingMode.HalfEven) - YieldPaid
+        ? EarnedUntil(day, source.InterestRate) - YieldPaid
         : -YieldPaid;
+
+    public Money EarnedUntil(DateOnly day, RateE4 yearlyRate) =>
+        (MoneyDaysUntil(day) * yearlyRate.Fraction / DaysOfYear).RoundTo(Principal.Currency, RoundingMode.HalfEven);
 
     /// <summary>What takes a row back is no movement of its own: the row says that it does not count. Money on its way back is owed no more.</summary>
     public static bool Counts(FundingRowView row) =>

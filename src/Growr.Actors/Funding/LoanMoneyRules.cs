@@ -92,10 +92,13 @@ internal static class LoanMoneyRules
             return Refuse(Codes.IllegalState, "This loan has ended, so it cannot be paid out any more.");
         if (account.Loans.IsPaidOut(reserve.LoanKey))
             return Refuse(Codes.IllegalState, "This loan has already been paid out.");
+        if (account.Senior is { State: HealthState.Stopped }) return SeniorRules.Stopped;
+        var reserved = new FundsReserved(meta, account.Key, reserve.LoanKey, reserve.Amount);
         return reserve.Amount > account.Balance.Available
             ? Refuse(Codes.InsufficientFunds, $"The project has too little free capital "
                 + $"for {reserve.Amount}: {account.Balance.Available} is free.")
-            : Accept<IFundingEvent>(new FundsReserved(meta, account.Key, reserve.LoanKey, reserve.Amount));
+            : account.Senior is { } terms ? SeniorRules.Reserve(terms, reserved, reserve.Plan ?? [])
+            : Accept<IFundingEvent>(reserved);
     }
 
     private static Decision<IFundingEvent> Confirm(FundingAccount account, ConfirmDisbursement confirm, EventMeta meta)

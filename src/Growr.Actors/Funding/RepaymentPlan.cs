@@ -101,7 +101,7 @@ public sealed record RepaymentPlan(DateOnly AsOf, Money Cash, Waterfall Waterfal
         };
     }
 
-    private static Money CashOf(FundingView account, LoanSums? loans)
+    internal static Money CashOf(FundingView account, LoanSums? loans)
     {
         var cash = account.Available + account.Income + (account.Held ?? Money.Zero(account.Currency));
         return loans is null

@@ -42,7 +42,13 @@ internal static class Applying
 
     public static ProcessStep AskFunds(Loan loan) => new("reserve the payout",
         new FundingCommands.ReserveForLoan(loan.FundsId, StepId(loan), ActorId.System, loan.Key,
-            loan.Contract!.Payout));
+            loan.Contract!.Payout)
+        {
+            // LIMIT: all of a loan needs room if it was applied for before the terms were set.
+            Plan = loan.Application!.HasSeniorTerms
+                ? RepaymentSchedule.Of(loan.Contract, loan.ApprovedOn ?? loan.Application.On).Planned()
+                : null,
+        });
 
     /// <summary>The project holds the amount, or has refused to.</summary>
     public static Decision<ILoanEvent> SettleProject(Loan loan, CommandReply answer, EventMeta meta)

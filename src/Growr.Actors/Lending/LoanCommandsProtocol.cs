@@ -15,7 +15,13 @@ public static class LoanCommands
     {
         IEntityCommand IEntityCommand.AsMeant => this with
         {
-            Application = Application with { On = default, DueDates = Application.DueDates?.Chosen(), Language = null },
+            Application = Application with
+            {
+                On = default,
+                DueDates = Application.DueDates?.Chosen(),
+                Language = null,
+                HasSeniorTerms = false,
+            },
         };
     }
 

@@ -262,6 +262,10 @@ public sealed record LoanApplication(string LoanRef, ProjectKey ProjectKey, Mone
     /// <summary>The language of the papers that the borrower signs; null for English.</summary>
     [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Language { get; init; }
+
+    /// <summary>Whether the project had senior terms, so that its funds must be told the loan's plan.</summary>
+    [Since(Releases.Fourth)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool HasSeniorTerms { get; init; }
 }
 
 /// <summary>What was owed on a running loan when the organization imported it.</summary>

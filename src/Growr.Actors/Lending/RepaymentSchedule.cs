@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 
 namespace Growr.Actors.Lending;
 
@@ -15,6 +16,9 @@ public sealed record RepaymentSchedule(LoanContract Contract, ImmutableArray<Sch
     public Money Fees => Sum(row => row.Fee);
     public Money Total => Sum(row => row.Total);
     public DateOnly EndsOn => Rows[^1].PayBy;
+
+    public ImmutableArray<PlannedPrincipal> Planned() =>
+        [.. Rows.Select(row => new PlannedPrincipal(row.PayBy, row.Principal))];
 
     /// <summary>Plans a loan.</summary>
     /// <param name="contract">What was agreed.</param>

@@ -7,5 +7,6 @@ internal sealed class FundingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<FundedLoans>().Made<IFundedLoans>(running => running.Get<FundedLoans>())
-        .Service<JuniorSharing>().Service<SharingHistory>();
+        .Service<JuniorSharing>().Service<SharingHistory>()
+        .Service<HealthLetters>().Made<IHealthLetters>(running => running.Get<HealthLetters>());
 }

@@ -47,13 +47,24 @@ internal sealed record Position(TenantId OrganizationId, string Organization, Pr
 /// <param name="Bucket">Days past due: CURRENT, 1-30, 31-60, 61-90, 91-180, 181-365 or &gt;365.</param>
 internal sealed record FundedLoan(string LoanRef, string Status, Money ContractAmount, int Duration, string? PaidOutIn, Money Repaid, Money OutstandingPrincipal, string Bucket)
 {
-    /// <summary>Whether it counts in the share at risk; null for a loan on another node.</summary>
+    /// <summary>
+    /// Whether it counts in the share at risk. A lender on another node tells this only for a project with senior
+    /// terms; otherwise it is null, and so are the next two fields.
+    /// </summary>
     public bool? IsAtRisk { get; init; }
 
-    public FundedLoan With(PortfolioRisk own) => this with
+    /// <summary>Principal that was written off in this and the eleven months before, and has not come back.</summary>
+    public Money? WrittenOff { get; init; }
+
+    /// <summary>The month of that write-off, such as 2026-01; null without one.</summary>
+    public string? WrittenOffIn { get; init; }
+
+    public FundedLoan With(LoanRisk? own) => own is null ? this : this with
     {
         OutstandingPrincipal = own.Principal.IsPositive ? own.Principal : OutstandingPrincipal,
-        IsAtRisk = own.AtRisk.IsPositive,
+        IsAtRisk = own.IsAtRisk,
+        WrittenOff = own.WrittenOff,
+        WrittenOffIn = own.WrittenOffIn,
     };
 
     public static FundedLoan Of(JsonObject row)

@@ -1,6 +1,7 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Delivery;
 using Growr.Features.Payments;
 
 namespace Growr.Features.Funding;
@@ -41,6 +42,8 @@ internal sealed record RevertFunding(
         var revert = new FundingCommands.Revert(funds, call.Command, call.User, key, FundingKey, box, on)
         {
             Proposal = approved is null && call.MustPropose() ? new(box, EnteredWrongly) : null,
+            HasBounced = account.Senior is not null && !EnteredWrongly
+                && reverted is { PaymentType: FundingDirection.Outgoing, Tranche: Tranche.Senior },
         };
         var reply = await call.Node.Funding.Send(revert);
         // Release 1.2.0 sent the reason unsealed, and so must the repeat of its command.
@@ -54,6 +57,10 @@ internal sealed record RevertFunding(
         if (EnteredWrongly)
             foreach (var network in Enum.GetValues<FundingNetwork>())
                 await call.ReleaseProofAsync($"{network}", reverted.Proof, $"{funds}/{FundingKey}");
+        if (revert.HasBounced)
+            foreach (var (investor, _) in InvestorEntries.PartsOf(account, reverted)
+                .Where(one => Ids.IsValid(one.Investor)))
+                await call.Get<Outbox>().TellAsync(Notice.RefundBounced, new(investor), call.Tenant, call.Command);
         await call.TellAsync(ApprovalRule.ReversingCapital, account, reverted);
         return entry;
     }

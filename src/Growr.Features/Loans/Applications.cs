@@ -30,7 +30,12 @@ internal sealed class Applications(
         LoanApplication application, ShownCredentials shown)
     {
         var (tenant, id) = (call.OwnTenant, call.IdOf(key));
-        application = application with { Language = await LanguageAsync(call, borrower.Id) };
+        var senior = (await node.Funding.Find(tenant, project.Key))?.Senior;
+        application = application with
+        {
+            Language = await LanguageAsync(call, borrower.Id),
+            HasSeniorTerms = senior is not null,
+        };
         await borrower.NoteProjectAsync();
         // Hashes of who she is, as credentials say that the node keeps for her or that she shows.
         var proven = await new IdentityNotes(node, holders)
@@ -55,6 +60,8 @@ internal sealed class Applications(
             var failures = await FailuresAsync(tenant, borrower, project, tooLittle, identities,
                 shown.Criteria.Affordability is null ? null : application.Verification);
             if (RateCap.FailureOf(call.Organization, project.Offer, application) is { } tooDear) failures.Add(tooDear);
+            if (SeniorChecks.FailureOf(senior, project.Offer, application, isFree: tooLittle is null) is { } kept)
+                failures.Add(kept);
             // Before the loan, so that no crash leaves one that the next application would not find.
             await store.WriteAsync([subjects.Noting(tenant, borrower.Subject, borrower.Id, failures is [] ? key : null),
                 .. Identities.Noting(borrower.Id, proven.Except(known))]);

@@ -11,14 +11,19 @@ internal sealed record ApproveLoan(LoanKey Key) : Command<LoanView>
     protected override async Task<LoanView> RunAsync(Call call) =>
         await call.LoanAsync(Key) is { Status: LoanStatus.Draft, PayoutAmount: var payout } loan
             ? await call.Get<FreeCapital>()
-                .ApproveAsync(call.Tenant, loan.ProjectKey, payout, free => DecideAsync(call, payout, free))
+                .ApproveAsync(call.Tenant, loan.ProjectKey, payout, free => DecideAsync(call, loan, free))
             : await SendAsync(call);
 
-    private async Task<LoanView> DecideAsync(Call call, Money payout, Money? tooLittle)
+    private async Task<LoanView> DecideAsync(Call call, LoanView loan, Money? tooLittle)
     {
-        if (tooLittle is { } free && !await call.Node.Entities.HasDone(call.IdOf(Key), call.Command))
-            throw new RefusedError(
-                Codes.InsufficientFunds, $"The project has too little free capital for {payout}: {free} is free.");
+        var senior = (await call.Node.Funding.Find(call.Tenant, loan.ProjectKey))?.Senior;
+        var contract = new LoanContract(loan.Terms, loan.ContractAmount, loan.Duration) { DueDates = loan.DueDates };
+        var payout = loan.PayoutAmount;
+        var refusal = SeniorChecks.StopOf(senior) ?? (tooLittle is { } free
+            ? new(Codes.InsufficientFunds, $"The project has too little free capital for {payout}: {free} is free.")
+            : SeniorChecks.RoomFault(senior, contract, await call.TodayAsync(), durationMin: 1));
+        if (refusal is not null && !await call.Node.Entities.HasDone(call.IdOf(Key), call.Command))
+            throw new RefusedError(refusal);
         return await SendAsync(call);
     }
 

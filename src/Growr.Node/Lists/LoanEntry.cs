@@ -101,8 +101,8 @@ public sealed record LoanEntry(
         Share By(SumKind kind, int slot) => all with { Key = all.Key with { Kind = kind, Slot = slot } };
     }
 
-    public PortfolioRisk RiskOn(DateOnly on) =>
-        PortfolioRisk.Of(ContractAmount.Currency, Exposures().Select(ExposureSums.Read), on);
+    public LoanRisk RiskOn(DateOnly on) =>
+        LoanRisk.Of(ContractAmount.Currency, [.. Exposures().Select(ExposureSums.Read)], on);
 
     internal IEnumerable<RowSum> Exposures() => LoanFlows.SharesOf(Flows, LoanSum.ShareOf(this).Key)
         .Where(share => share.Key.Kind == SumKind.Exposure).Select(RowSum.Of);

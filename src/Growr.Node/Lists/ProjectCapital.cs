@@ -82,6 +82,35 @@ public sealed class ProjectCapital
         .Where(loan => string.CompareOrdinal(loan.Ref, loanRef) > 0)
         .OrderBy(loan => loan.Ref, StringComparer.Ordinal).Take(count);
 
+    /// <summary>What senior terms need to know. It reads the plans of all approved and running loans.</summary>
+    public LoanOutlook OutlookOn(JournalReader journal, Currency currency, DateOnly today)
+    {
+        var risk = PortfolioRisk.Of(currency, Exposures, today);
+        var sound = Merged(Open.SelectMany(status => _lists.Loans(new() { Project = _project, Status = status })))
+            .Where(loan => Open.Contains(loan.Status) && !loan.RiskOn(today).IsAtRisk).DistinctBy(loan => loan.Key);
+        var planned = sound.Chunk(PlansPerRead).SelectMany(some => ViewsOf(journal, some))
+            .SelectMany(loan => PlanOf(loan, today)).Where(one => one.On >= today)
+            .AggregateBy(one => one.On, Money.Zero(currency), (sum, one) => sum + one.Amount);
+        return new(SumsIn(currency, today), risk.AtRiskPercent, risk.Principal + risk.WrittenOff - risk.AtRisk,
+            [.. planned.OrderBy(day => day.Key).Select(day => new PlannedPrincipal(day.Key, day.Value))]);
+    }
+
+    private IEnumerable<LoanView> ViewsOf(JournalReader journal, LoanEntry[] loans)
+    {
+        var stored = loans.Where(loan => !_newer.ContainsKey(loan.Key)).ToList() is [_, ..] rows
+            ? _lists.ViewsOf(rows)
+            : [];
+        var others = loans.Where(loan => !stored.ContainsKey(loan.Key))
+            .Select(loan => LendingGateway.IdOf(_lists.Tenant, loan.Key));
+        return stored.Values.Concat(LoanReplay.At(journal, others, Offset).Select(LoanViews.Of));
+    }
+
+    // A loan that still waits for its payout is repaid that much later than its estimate says.
+    private static IEnumerable<PlannedPrincipal> PlanOf(LoanView loan, DateOnly today) =>
+        loan.Schedule.Select(line => new PlannedPrincipal(
+            line.Due.AddDays(loan.PlannedOn is { } planned ? today.DayNumber - planned.DayNumber : 0),
+            line.Principal - line.PaidPrincipal));
+
     private IEnumerable<LoanEntry> Merged(IEnumerable<LoanEntry> rows) =>
         (_hasRows ? rows : []).Select(Sound).Where(row => !_newer.ContainsKey(row.Key)).Concat(_newer.Values);
 
@@ -135,4 +164,7 @@ public sealed class ProjectCapital
     }
 
     private Money Sum(int at, Currency currency) => new(checked((long)_sums[at]), currency);
+
+    private const int PlansPerRead = 200;
+    private static readonly LoanStatus[] Open = [LoanStatus.Approved, LoanStatus.Disbursed, LoanStatus.Defaulted];
 }

@@ -47,6 +47,9 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
         for (var on = first; on <= last; on = on.AddDays(1))
         {
             await EndAsync(open.Where(one => one.From <= on).Select(one => one.Id), on, stop);
+            // Senior terms are judged by what the day has made of the loans.
+            await EndAsync(open.Where(one => one.Id.Kind == EntityKinds.Projects)
+                .Select(one => one.Id with { Kind = EntityKinds.Funding }), on, stop);
             var close = new BusinessDayCommands.CloseDay(calendar, CommandOf(on), ActorId.System, on)
             {
                 // The end of a day must neither wait for an upgrade nor end the way back.
@@ -130,7 +133,13 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
     private Task EndEachAsync(EntityId[] entities, DateOnly on, CancellationToken stop) => Parallel.ForEachAsync(
         entities, new ParallelOptions { MaxDegreeOfParallelism = AtOnceMax, CancellationToken = stop }, async (id, _) =>
         {
-            if (await (id.Kind == EntityKinds.Intents ? IntentMoney.EndDayAsync(node, id, CommandOf(on), on) : node.Entities.Send(EndOf(id, on))) is Replies.Refused refused) _late[id] = refused.Refusal;
+            var ending = id.Kind switch
+            {
+                EntityKinds.Intents => IntentMoney.EndDayAsync(node, id, CommandOf(on), on),
+                EntityKinds.Funding => SeniorDays.EndAsync(node, id, CommandOf(on), on),
+                _ => node.Entities.Send(EndOf(id, on)),
+            };
+            if (await ending is Replies.Refused refused) _late[id] = refused.Refusal;
         });
 
     private IEntityCommand EndOf(EntityId id, DateOnly on) => id.Kind switch

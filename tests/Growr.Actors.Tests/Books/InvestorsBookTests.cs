@@ -1,6 +1,10 @@
+using System.Text.Json;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Investing;
+using Growr.Actors.Lending;
+using Growr.Actors.Marketplace.Following;
 using static Growr.Actors.Tests.Books.Coop;
 using static Growr.Actors.Tests.Books.RebuildTests;
 
@@ -75,6 +79,40 @@ public sealed class InvestorsBookTests
         AssertSame(late, Write(Kind, entries, _ => Step.Append));
         AssertSame(late, Write(Kind, entries, at => (Step)(at % 4)));
         Assert.Equal(Kind.CoreName, BookWriter.CoreNameOf(late));
+    }
+
+    [Fact]
+    public void Rows_tell_the_risk_only_after_senior_terms_are_set_and_then_as_the_days_pass()
+    {
+        var coop = new Coop { Ledger = { WithRisk = true } };
+        var (late, lost) = (coop.Lend(1, Shillings(10_000_00)), coop.Lend(2, Shillings(5_000_00)));
+        Invest(coop, GuestId.Of("one"), Public);
+        var before = Texts();
+        Assert.Null(RiskNow());
+
+        var (none, today) = (Shillings(0), coop.Ledger.Today);
+        coop.Ledger.Do(new SeniorCommands.SetSeniorTerms(AccountOf(Public), coop.Ledger.Next(), Ledger.Admin,
+            new([new(today.AddYears(2), RateE4.OneHundredPercent)], 30),
+            new(new(today, none, none, none, none), 0, none, [])));
+        Assert.Equal(before, Texts()[..^2]);
+        Assert.Equal(new(Shillings(15_000_00), none, none), RiskNow());
+
+        coop.RepayCash(late, Shillings(2_180_00));
+        coop.Ledger.GoTo(2026, 3, 8);
+        Assert.Equal(Shillings(5_000_00), RiskNow()!.AtRisk);
+        coop.Ledger.GoTo(2026, 8, 10);
+        PublicRiskTests.Confirm(coop,
+            new LoanCommands.ProposeWriteOff(Id(lost), coop.Ledger.Next(), Ledger.Admin, coop.Ledger.Today, "ill"));
+        Assert.Contains("\"writtenOffIn\":\"2026-08\"", Texts()[^1], StringComparison.Ordinal);
+        var owed = coop.View(late).OutstandingPrincipal;
+        Assert.Equal(new(owed, Shillings(5_000_00), owed + Shillings(5_000_00)), RiskNow());
+
+        List<string> Texts() => RowsOf(coop).ConvertAll(row => row.Value!.ToJsonString());
+
+        PortfolioRisk? RiskNow() => FollowedLoan.RiskOf(
+            [.. Texts().Select(text => FollowedLoan.Of(JsonElement.Parse(text))!).Reverse()
+                .DistinctBy(one => one.LoanRef)],
+            Kes, coop.Ledger.Today);
     }
 
     /// <summary>Seven loans that are public by now, and an eighth that is not.</summary>

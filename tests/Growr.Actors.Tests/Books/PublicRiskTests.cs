@@ -100,7 +100,7 @@ public sealed class PublicRiskTests
     private static void Pause(Coop coop, LoanKey loan) => Confirm(coop, new LoanCommands.PauseDelinquency(
         Id(loan), coop.Ledger.Next(), Ledger.Admin, new(2026, 3, 1), new(2027, 1, 1), "flood"));
 
-    private static void Confirm(Coop coop, ILoanCommand proposal)
+    internal static void Confirm(Coop coop, ILoanCommand proposal)
     {
         var ledger = coop.Ledger;
         ledger.Do(proposal);

@@ -57,5 +57,11 @@ public sealed class FundingSamples : IJournalSamples
         new CashBackPaid(Meta, P, Loan, Payment, Kes(40)),
         new CashBackReversed(Meta, P, Loan, Payment, Kes(40)),
         new AccountClosed(Meta, P, Kes(0)),
+        new SeniorEvents.SeniorTermsSet(
+            Meta, P, new([new(new(2026, 7, 1), RateE4.OneHundredPercent)], 30, RateE4.FromPercent(10)), new(2026, 1, 5),
+            [Kes(100)]),
+        new SeniorEvents.DayJudged(
+            Meta, P, new(2026, 7, 1), new([BreachReason.Overdue], 1, new(2026, 7, 1), [new("i.1", Kes(50))]), [Kes(9)]),
+        new SeniorEvents.BreachWaived(Meta, P, "i.1", new(2026, 8, 1)),
     ];
 }

@@ -1,7 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
+using Growr.Actors.Lending;
 
 namespace Growr.Actors.Marketplace.Following;
 
@@ -10,6 +12,23 @@ public sealed record FollowedLoan(
     string LoanRef, string Status, Money ContractAmount, int Duration, string? PaidOutIn, Money Repaid,
     Money OutstandingPrincipal, string Bucket)
 {
+    /// <summary>Null unless the project has senior terms.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanRisk? Risk { get; init; }
+
+    /// <summary>What is at risk of a project's loans on a day; null if a row does not tell.</summary>
+    public static PortfolioRisk? RiskOf(IReadOnlyCollection<FollowedLoan> loans, Currency currency, DateOnly on)
+    {
+        if (loans.Any(loan => loan.Risk?.Principal.Currency != currency))
+            return null;
+        var first = on.AddMonths(-11).ToString("yyyy-MM", CultureInfo.InvariantCulture);
+        var lost = Sum(risk => risk.WrittenOff, risk => string.CompareOrdinal(risk.WrittenOffIn, first) >= 0);
+        return new(Sum(risk => risk.Principal, _ => true), lost,
+            lost + Sum(risk => risk.Principal, risk => risk.IsAtRisk));
+
+        Money Sum(Func<LoanRisk, Money> part, Func<LoanRisk, bool> counts) => loans.Select(loan => loan.Risk!)
+            .Where(counts).Aggregate(Money.Zero(currency), (sum, risk) => sum + part(risk));
+    }
+
     /// <returns>Null if the row is malformed.</returns>
     public static FollowedLoan? Of(JsonElement row) =>
         row.Text("loanRef") is { } loanRef && Ids.IsValid(loanRef)
@@ -22,7 +41,16 @@ public sealed record FollowedLoan(
         && (row.Member("paidOutIn") is null or { ValueKind: JsonValueKind.Null } || IsMonth(row.Text("paidOutIn")))
         && AmountIn(row, "contractAmount") is { } amount && AmountIn(row, "repaid") is { } repaid
         && AmountIn(row, "outstandingPrincipal") is { } owed
-            ? new(loanRef, status, amount, (int)duration, row.Text("paidOutIn"), repaid, owed, bucket)
+        && RiskIn(row, status is "DISBURSED" or "DEFAULTED" ? owed : Money.Zero(owed.Currency)) is var risk
+        && (risk is null) == (row.Member("isAtRisk") is null)
+            ? new(loanRef, status, amount, (int)duration, row.Text("paidOutIn"), repaid, owed, bucket) { Risk = risk }
+            : null;
+
+    private static LoanRisk? RiskIn(JsonElement row, Money principal) =>
+        row.Member("isAtRisk") is { ValueKind: JsonValueKind.True or JsonValueKind.False } isAtRisk
+        && AmountIn(row, "writtenOff") is { } lost
+        && (row.Member("writtenOffIn") is null ? lost.IsZero : IsMonth(row.Text("writtenOffIn")))
+            ? new(principal, isAtRisk.GetBoolean(), lost, row.Text("writtenOffIn"))
             : null;
 
     internal static Money? AmountIn(JsonElement row, string name) =>

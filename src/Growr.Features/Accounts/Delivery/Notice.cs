@@ -50,4 +50,19 @@ internal enum Notice
 
     /// <summary>To the investors whom such a decision concerns.</summary>
     InvestmentChanged,
+
+    /// <summary>To a project's admins and investors: it breaks its senior terms, and still lends.</summary>
+    TermsBroken,
+
+    /// <summary>To the same people: it has stopped lending.</summary>
+    LendingStopped,
+
+    /// <summary>To the same people: investors let it lend although it breaks its terms.</summary>
+    BreachWaived,
+
+    /// <summary>To the same people: it keeps its terms again.</summary>
+    TermsKept,
+
+    /// <summary>To an investor: a refund under senior terms has come back to the lender.</summary>
+    RefundBounced,
 }

@@ -39,7 +39,7 @@ internal sealed class FollowedBooks(AccountsStore store)
         await ShownAsync(organizationDid, project) is not { } book ? []
             : (await LoansAsync(book, after, count)).ConvertAll(loan => new FundedLoan(
                 loan.LoanRef, loan.Status, loan.ContractAmount, loan.Duration, loan.PaidOutIn, loan.Repaid,
-                loan.OutstandingPrincipal, loan.Bucket));
+                loan.OutstandingPrincipal, loan.Bucket).With(loan.Risk));
 
     public async Task<List<FollowedLoan>> LoansAsync(
         FollowedBookRow book, string? after = null, int count = int.MaxValue)

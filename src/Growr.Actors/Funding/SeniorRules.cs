@@ -1,0 +1,134 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using Growr.Actors.Common;
+using Growr.Actors.Projects;
+using static Growr.Actors.Common.Decision;
+using static Growr.Actors.Funding.SeniorCommands;
+using static Growr.Actors.Funding.SeniorEvents;
+
+namespace Growr.Actors.Funding;
+
+/// <summary>What an account decides because of its senior terms.</summary>
+public static class SeniorRules
+{
+    /// <summary>Borrowers can read it, so it does not say why.</summary>
+    public static Refusal Stopped =>
+        Refuse(Codes.ProjectClosedForLoans, "This project gives no new loans at the moment.");
+
+    public static Refusal NoRoom =>
+        Refuse(Codes.InsufficientFunds, "The project must keep this money for its investors. A smaller loan may fit.");
+
+    public static Refusal Fixed => Refuse(Codes.IllegalState, "The terms are fixed while a senior contract is offered "
+        + "or signed, or senior capital is in place. Other terms need another project.");
+
+    /// <summary>The cash that covers senior capital. It includes what approved loans hold.</summary>
+    public static Money CashOf(FundingView account, LoanSums loans) =>
+        Money.Max(Money.Zero(account.Currency), RepaymentPlan.CashOf(account, loans) + account.Reserved);
+
+    /// <summary>Whether nothing is due or broken, and no senior money can come any more.</summary>
+    public static bool IsOver(this SeniorStanding standing) => standing.State == HealthState.Good
+        && standing.Today > standing.Terms.FirstPrincipalOn() && standing.LeastRoom() is null;
+
+    /// <summary>Why no senior contract can be offered; null if one can.</summary>
+    public static Refusal? OfferFault(this SeniorStanding standing, DateOnly today) =>
+        today > standing.Terms.FirstPrincipalOn()
+            ? Refuse(Codes.IllegalState, "This project is already repaying its senior capital, and takes no more.")
+        : standing.State != HealthState.Good
+            ? Refuse(Codes.IllegalState, "This project does not keep its senior terms now, so it offers no senior "
+                + "contract.")
+        : null;
+
+    internal static Decision<IFundingEvent> Decide(FundingAccount account, ISeniorCommand command, EventMeta meta) =>
+        command switch
+        {
+            SetSeniorTerms set => Set(account, set, meta),
+            _ when account.Senior is null => Refuse(Codes.IllegalState, "This project has no senior terms."),
+            EndDay day when day.Loans!.Sums.On <= account.Senior.Today => AlreadyDone<IFundingEvent>(),
+            EndDay day => Accept<IFundingEvent>(Judged(account, account.Senior, day.Loans!, meta)),
+            WaiveBreach waive => Waive(account, account.Senior, waive, meta),
+            _ => throw new UnreachableException(command.GetType().Name),
+        };
+
+    /// <summary>Holds a payout that is free, if there is room for it. Without a plan, all of it needs room.</summary>
+    internal static Decision<IFundingEvent> Reserve(
+        SeniorStanding standing, FundingEvents.FundsReserved reserved, ImmutableArray<PlannedPrincipal> plan) =>
+        standing.Fits(reserved.Amount, plan)
+            ? Accept<IFundingEvent>(reserved with { StaysOut = Rooms.StaysOut(standing.Terms, reserved.Amount, plan) })
+            : NoRoom;
+
+    /// <summary>Why junior capital cannot be paid an amount; null if it can.</summary>
+    internal static Refusal? JuniorFault(SeniorStanding standing, Money amount) =>
+        standing.State != HealthState.Good
+            ? Refuse(Codes.IllegalState, "Nothing is paid to junior capital while the project breaks its senior terms.")
+        : standing.LeastRoom() is { } room && amount > room
+            ? Refuse(Codes.InsufficientFunds, $"The project must keep cash for the due days of senior capital. Give "
+                + $"at most {Money.Max(room, Money.Zero(room.Currency))}.")
+        : null;
+
+    /// <summary>Why senior money that counts from a day has to wait as unmatched; null if it need not.</summary>
+    internal static Refusal? Misfit(SeniorStanding standing, DateOnly on) => on > standing.Terms.FirstPrincipalOn()
+        ? new(Codes.UnmatchedPayment, "This money came after senior capital began to fall due. Send it back.")
+        : null;
+
+    private static Decision<IFundingEvent> Set(FundingAccount account, SetSeniorTerms set, EventMeta meta)
+    {
+        var today = set.Loans!.Sums.On;
+        if (account.IsClosed)
+            return Refuse(Codes.IllegalState, "The project's capital account is closed.");
+        if (set.Terms.Fault(today) is { } fault)
+            return fault;
+        if ((account.Capital!.Senior + account.Plan(today).SeniorYield).IsPositive || account.Rows.Pending
+            .Exists(one => account.Rows.Find(one.Key)!.Row.Tranche == Tranche.Senior))
+            return Fixed;
+        return Accept<IFundingEvent>(
+            new SeniorTermsSet(meta, account.Key, set.Terms, today, MeansOf(account, set.Terms, set.Loans)));
+    }
+
+    private static DayJudged Judged(FundingAccount account, SeniorStanding standing, LoanOutlook loans, EventMeta meta)
+    {
+        var (view, on) = (account.View(), loans.Sums.On.AddDays(-1));
+        var cover = Breaches.CoverPercent(CashOf(view, loans.Sums), loans.Sound, view.SeniorInPlace);
+        var reasons = Breaches.Reasons(standing.Terms, IsOverdue(view, loans.Sums), loans.AtRiskPercent, cover);
+        return new(meta, account.Key, on, Breaches.After(standing.Breach, on, reasons, standing.Holdings),
+            MeansOf(account, standing.Terms, loans));
+    }
+
+    /// <summary>A refund that bounced stays due, but is not a breach while the cash for it is there.</summary>
+    private static bool IsOverdue(FundingView account, LoanSums loans)
+    {
+        var late = LateIn(account);
+        return late.IsPositive && (late > RepaymentPlan.CashOf(account, loans) || LateIn(account with
+        {
+            Rows = [.. account.Rows.Select(one => account.Senior!.Bounced.Contains(one.Row.Key)
+                ? one with { Status = FundingRowStatus.Confirmed }
+                : one)],
+        }).IsPositive);
+
+        Money LateIn(FundingView view) => CapitalDues.Of(view, loans.On).Where(due => due.DaysLate > 0)
+            .Aggregate(Money.Zero(view.Currency), (sum, due) => sum + due.Unpaid);
+    }
+
+    private static ImmutableArray<Money> MeansOf(FundingAccount account, SeniorTerms terms, LoanOutlook loans) =>
+        Rooms.Means(terms,
+            SeniorHistory.FreeCash(account) + loans.Sums.DepositsUsed - account.Balance.DepositsUsed
+                - loans.Sums.CashBack,
+            loans.Planned);
+
+    private static Decision<IFundingEvent> Waive(
+        FundingAccount account, SeniorStanding standing, WaiveBreach waive, EventMeta meta)
+    {
+        if (standing.State == HealthState.Good)
+            return Refuse(Codes.IllegalState, "This project keeps its terms, so there is nothing to waive.");
+        if (standing.VoteOf(waive.IntentId) == 0)
+            return Refuse(Codes.IllegalState, "Only senior capital that was in place when the breach began can waive "
+                + "it.");
+        if (waive.Until.DayNumber - standing.Today.DayNumber is < 0 or > Breaches.WaiverDaysMax)
+            return Refuse(Codes.Validation, $"Give a day from today to {Breaches.WaiverDaysMax} days from now.") with
+            {
+                Field = "until",
+            };
+        return standing.WaivedUntil(waive.IntentId) > waive.Until
+            ? Refuse(Codes.IllegalState, "A waiver cannot be taken back or made shorter.") with { Field = "until" }
+            : Accept<IFundingEvent>(new BreachWaived(meta, account.Key, waive.IntentId, waive.Until));
+    }
+}
