@@ -10,6 +10,9 @@ public static class OfficePostings
     /// <summary>An entry of the cash book and, on the same day, its reversal.</summary>
     public static IEnumerable<Posting> Of(CashEntry entry)
     {
+        // Agents and the office share the account of cash.
+        if (entry.Facts.Kind == CashEntryKind.Handover)
+            return [];
         var (text, against) = entry.Facts.Kind switch
         {
             CashEntryKind.Deposit => ("Cash brought to the bank", null),

@@ -7,7 +7,7 @@ namespace Growr.Actors.Payments;
 /// <param name="Key">Key of the entry.</param>
 /// <param name="Facts">What was entered.</param>
 /// <param name="Status">Whether it counts.</param>
-/// <param name="AgentId">ID of the person whose cash was deposited; null for the money of the office.</param>
+/// <param name="AgentId">ID of the person whose cash it was; null for the money of the office.</param>
 /// <param name="By">ID of the person who entered or proposed it.</param>
 /// <param name="At">When that was.</param>
 public sealed record CashEntry(
@@ -15,6 +15,13 @@ public sealed record CashEntry(
 {
     /// <summary>The last proposal to post or reverse it; null if there was none.</summary>
     public CashProposal? Proposal { get; init; }
+
+    /// <summary>ID of the admin who has seen this deposit at the bank or in a statement; null if none has.</summary>
+    public ActorId? SeenBy { get; init; }
+
+    /// <summary>True for a deposit that only the word of the person whose cash it was stands for.</summary>
+    public bool IsUnseen() =>
+        this is { Status: CashEntryStatus.Posted, Facts.Kind: CashEntryKind.Deposit, SeenBy: null } && By == AgentId;
 
     /// <summary>True if its reference proves this movement only. A charge can share that of its payment.</summary>
     public bool HoldsReference() => Status is CashEntryStatus.Proposed or CashEntryStatus.Posted
@@ -36,8 +43,8 @@ public sealed record CashFacts(
         ? [(to, Amount), (Account, -Amount)]
         : [(Account, Kind is CashEntryKind.Income or CashEntryKind.OpeningBalance ? Amount : -Amount)];
 
-    /// <summary>False for deposits and withdrawals.</summary>
-    public bool IsManual() => Kind is not (CashEntryKind.Deposit or CashEntryKind.Withdrawal);
+    /// <summary>False for deposits, withdrawals and handovers.</summary>
+    public bool IsManual() => Kind is not (CashEntryKind.Deposit or CashEntryKind.Withdrawal or CashEntryKind.Handover);
 }
 
 /// <summary>An admin's proposal to post or reverse an entry of the cash book.</summary>
@@ -71,6 +78,9 @@ public enum CashEntryKind
 
     /// <summary>The account was overdrawn by this amount at the start.</summary>
     OpeningOverdraft,
+
+    /// <summary>A person's cash was counted, and is the office's now. It stays in the account of cash.</summary>
+    Handover,
 }
 
 /// <summary>Whether an entry of the cash book counts.</summary>

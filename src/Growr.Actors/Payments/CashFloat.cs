@@ -7,7 +7,7 @@ namespace Growr.Actors.Payments;
 
 /// <summary>
 /// The cash book of one person, or of the office. The payments know what cash a person has taken from borrowers, and
-/// nobody deposits more than that. It is rebuilt from its events.
+/// nobody deposits or hands over more than that. It is rebuilt from its events.
 /// </summary>
 public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
     : IAggregate<CashFloat, ICashFloatCommand, ICashFloatEvent>
@@ -29,6 +29,8 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
     {
         CashFloatCommands.DepositCash deposit => Deposit(deposit, meta),
         CashFloatCommands.WithdrawCash withdrawal => Withdraw(withdrawal, meta),
+        CashFloatCommands.HandOverCash handover => HandOver(handover, meta),
+        CashFloatCommands.ConfirmDeposit seen => Confirm(seen, meta),
         _ => CashProposals.Decide(this, command, meta),
     };
 
@@ -36,6 +38,8 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
     {
         CashFloatEvents.CashDeposited { Deposit: var slip } => With(EntryOf(slip.Key, @event.Meta, ToBank(slip))),
         CashFloatEvents.CashWithdrawn { Withdrawal: var slip } => With(EntryOf(slip.Key, @event.Meta, FromBank(slip))),
+        CashFloatEvents.CashHandedOver e => With(EntryOf(e.Key, e.Meta, ToOffice(e))),
+        CashFloatEvents.DepositConfirmed e => Changed(e.Key, entry => entry with { SeenBy = e.Meta.By }),
         CashFloatEvents.EntryProposed e => With(EntryOf(e.Key, e.Meta, e.Facts) with
         {
             Status = CashEntryStatus.Proposed,
@@ -54,6 +58,7 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
         CashFloatQueries.GetCashFloat => new CashFloatView(Deposits, Entries.Count)
         {
             Withdrawals = Slips(CashEntryKind.Withdrawal) is [_, ..] some ? some : null,
+            Handovers = Slips(CashEntryKind.Handover) is [_, ..] given ? given : null,
         },
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };
@@ -73,8 +78,7 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
                     + $"Enter a new one.");
         if ((FaultOf(deposit.Amount, deposit.Reference, on, wanted.On) ?? IfUsed(deposit.Reference)) is { } fault)
             return fault;
-        var held = wanted.Collected - Sum(
-            [.. Deposits, .. Slips(CashEntryKind.Deposit, CashEntryStatus.Proposed)], deposit.Amount.Currency);
+        var held = HeldOf(wanted.Collected);
         return deposit.Amount > held
             ? Refuse(Codes.Validation, $"{deposit.Amount} is more than the cash that is still to be deposited. Give "
                 + $"at most {held}.")
@@ -92,6 +96,30 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
             ? new CashFloatEvents.EntryProposed(meta, slip.Key, FromBank(slip))
             : new CashFloatEvents.CashWithdrawn(meta, slip));
     }
+
+    private Decision<ICashFloatEvent> HandOver(CashFloatCommands.HandOverCash wanted, EventMeta meta)
+    {
+        if (Entries.Exists(known => known.Key == wanted.Key))
+            return AlreadyDone<ICashFloatEvent>();
+        var (amount, held) = (wanted.Amount, HeldOf(wanted.Collected));
+        return !amount.IsPositive ? Refuse(Codes.Validation, $"{amount} cannot be entered. Give an amount above zero.")
+            : amount > held ? Refuse(Codes.Validation, $"{amount} is more than this person holds. Give at most {held}.")
+            : Accept<ICashFloatEvent>(new CashFloatEvents.CashHandedOver(meta, wanted.Key, amount, wanted.On));
+    }
+
+    private Decision<ICashFloatEvent> Confirm(CashFloatCommands.ConfirmDeposit seen, EventMeta meta) =>
+        Deposits.FirstOrDefault(one => Reference.IsSame(one.Reference, seen.Reference)) is not { Key: var key }
+            ? new Refusal(Codes.NotFound, "This person has no deposit with this reference.") { Field = "reference" }
+            : Entries.Exists(entry => entry.Key == key && entry.SeenBy is not null) ? AlreadyDone<ICashFloatEvent>()
+            : Accept<ICashFloatEvent>(new CashFloatEvents.DepositConfirmed(meta, key));
+
+    private Money HeldOf(Money collected) => collected - Sum(
+        [.. Deposits, .. Slips(CashEntryKind.Deposit, CashEntryStatus.Proposed), .. Slips(CashEntryKind.Handover)],
+        collected.Currency);
+
+    // No bank gives it a reference, so the cash book finds it by the beginning of its key.
+    private static CashFacts ToOffice(CashFloatEvents.CashHandedOver given) => new(CashEntryKind.Handover,
+        PaymentRail.Cash, PaymentRail.Cash, given.Amount, given.Key.Split('-')[0].ToUpperInvariant(), given.On);
 
     private static CashFacts ToBank(CashDeposit slip) =>
         new(CashEntryKind.Deposit, PaymentRail.Cash, PaymentRail.Bank, slip.Amount, slip.Reference, slip.On);

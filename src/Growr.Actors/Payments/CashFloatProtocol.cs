@@ -52,6 +52,19 @@ public static class CashFloatCommands
         IEntityCommand IEntityCommand.AsMeant => this with { On = default, NeedsApproval = false };
     }
 
+    /// <summary>The office has counted cash of a person, who holds it no longer. VALIDATION for more than they hold.
+    /// </summary>
+    public sealed record HandOverCash(
+        EntityId EntityId, CommandId CommandId, ActorId By, string Key, Money Amount, DateOnly On, Money Collected)
+        : ICashFloatCommand
+    {
+        IEntityCommand IEntityCommand.AsMeant => this with { On = default, Collected = Amount };
+    }
+
+    /// <summary>An admin has seen a deposit at the bank. NOT_FOUND unless one with this reference counts.</summary>
+    public sealed record ConfirmDeposit(EntityId EntityId, CommandId CommandId, ActorId By, string Reference)
+        : ICashFloatCommand;
+
     /// <summary>Proposes a manual entry to the float of the office. Its key is also the ID of the proposal.</summary>
     public sealed record ProposeEntry(
         EntityId EntityId, CommandId CommandId, ActorId By, string Key, CashFacts Facts, DateOnly Today)
@@ -89,11 +102,18 @@ public static class CashFloatEvents
     [Since(Releases.Fourth)]
     public sealed record ProposalDecided(EventMeta Meta, string Key, bool IsConfirmed) : ICashFloatEvent;
 
+    [Since(Releases.Fourth)]
+    public sealed record CashHandedOver(EventMeta Meta, string Key, Money Amount, DateOnly On) : ICashFloatEvent;
+
+    [Since(Releases.Fourth)]
+    public sealed record DepositConfirmed(EventMeta Meta, string Key) : ICashFloatEvent;
+
     /// <summary>The key of the entry that an event posts or reverses; null if it does neither.</summary>
     public static string? PostedBy(object @event) => @event switch
     {
         CashDeposited e => e.Deposit.Key,
         CashWithdrawn e => e.Withdrawal.Key,
+        CashHandedOver e => e.Key,
         ProposalDecided { IsConfirmed: true } e => e.Key,
         _ => null,
     };
@@ -124,4 +144,8 @@ public sealed record CashFloatView(ImmutableArray<CashDeposit> Deposits, long Ve
     /// <summary>Cash that was drawn from the bank, oldest first; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<CashDeposit>? Withdrawals { get; init; }
+
+    /// <summary>Cash that was handed over to the office, oldest first; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<CashDeposit>? Handovers { get; init; }
 }

@@ -51,6 +51,8 @@ public static class CashProposals
             or { Account: PaymentRail.Bank, To: PaymentRail.Cash } =>
             Refuse(Codes.Validation, "Enter cash that goes to the bank as a deposit, and cash from it as a "
                 + "withdrawal."),
+        { Kind: CashEntryKind.Handover } =>
+            Refuse(Codes.Validation, "A handover is not a manual entry. Enter it for the person whose cash it was."),
         _ when facts.To == facts.Account || (facts.Kind == CashEntryKind.Transfer) != facts.To.HasValue =>
             new(Codes.Validation, "A transfer needs two different accounts. Other entries have only one.")
             {

@@ -64,6 +64,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
     {
         AddDisbursement or AddReturn or RequestPaymentCode or AddRepayment =>
             PaymentAddition.Decide(this, command, meta),
+        AddSheetPayment line => PaymentAddition.FromSheet(this, line, meta),
         _ when Facts is null => Refuse(Codes.NotFound, $"There is no payment with the key {Key}."),
         HandToRail hand => HandOver(hand, Facts, meta),
         ConfirmByProof or FailPayment
@@ -117,6 +118,8 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
 
     private Decision<IPaymentEvent> Reverse(ReversePayment reverse, PaymentFacts facts, EventMeta meta)
     {
+        // Its sheet may ask again after the command has been forgotten.
+        if (Status == PaymentStatus.Reversed && Method == ConfirmationMethod.Sheet) return AlreadyDone<IPaymentEvent>();
         if (Status != PaymentStatus.Confirmed || Stage != PaymentStage.Idle) return IllegalIn("reversed");
         var isByTwo = reverse.ApprovedBy is { } second && second != reverse.By;
         return isByTwo || reverse.IsAlone || reverse.By == ActorId.System

@@ -40,6 +40,20 @@ internal static class PaymentAddition
         });
     }
 
+    /// <summary>The cash has changed hands and its sheet is checked, so it goes straight to its loan.</summary>
+    public static Decision<IPaymentEvent> FromSheet(Payment payment, AddSheetPayment line, EventMeta meta)
+    {
+        if (payment.Facts is not null)
+            return payment.Status == PaymentStatus.Failed
+                ? payment.IllegalIn("confirmed")
+                : AlreadyDone<IPaymentEvent>();
+        var facts = new PaymentFacts(PaymentDirection.Repayment, line.LoanKey, line.ProjectKey, PaymentRail.Cash,
+            line.Amount, line.On, line.By, Target: null, Proof: null, NeedsChecker: false);
+        return Accept<IPaymentEvent>(
+            new PaymentEvents.PaymentAdded(meta, payment.Key, facts, null, null) { IsDated = true },
+            new PaymentEvents.ConfirmationBegun(meta, payment.Key, line.By, ConfirmationMethod.Sheet, Proof: null));
+    }
+
     /// <summary>Banks and mobile-money providers send statements that show a wrong entry. What one person says of another
     /// network is checked by a second one.</summary>
     private static bool IsUnseen(AddRepayment add) =>

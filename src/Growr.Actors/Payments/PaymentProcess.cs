@@ -54,6 +54,14 @@ internal static class PaymentProcess
         : PaymentSteps.Of(payment.Facts!.Direction).Release.Select(step => step.Stage)
             .FirstOrDefault(stage => payment.HasHeldLoan || stage != PaymentStage.LoanRelease, PaymentStage.Idle);
 
+    /// <summary>Whether cash is more than 10 % above the payoff.</summary>
+    public static bool IsTooMuch(Money amount, Money payoff)
+    {
+        // A rest smaller than any coin is paid with one; what is too much of it is the borrower's credit.
+        var withCoins = payoff.Exact().RoundTo(payoff.Currency, RoundingMode.Up, CashUnit.Of(payoff.Currency));
+        return amount > withCoins && (Int128)amount.MinorUnits * 10 > (Int128)payoff.MinorUnits * 11;
+    }
+
     private static (PaymentSteps Steps, PaymentStep[] List, int Place) PlaceOf(Payment payment)
     {
         var steps = PaymentSteps.Of(payment.Facts!.Direction);
@@ -94,10 +102,7 @@ internal static class PaymentProcess
             return null;
         if (!payoff.Payoff.IsPositive)
             return Refuse(Codes.IllegalState, "This loan is repaid: nothing is owed any more.");
-        // A rest smaller than any coin is paid with one; what is too much of it is the borrower's credit.
-        var currency = payoff.Payoff.Currency;
-        var withCoins = payoff.Payoff.Exact().RoundTo(currency, RoundingMode.Up, CashUnit.Of(currency));
-        return facts.Amount > withCoins && (Int128)facts.Amount.MinorUnits * 10 > (Int128)payoff.Payoff.MinorUnits * 11
+        return IsTooMuch(facts.Amount, payoff.Payoff)
             ? Invalid($"{facts.Amount} is too much: {payoff.Payoff} is owed, and at most 10 % more can be paid.")
             : null;
     }

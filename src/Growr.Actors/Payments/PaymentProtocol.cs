@@ -59,6 +59,9 @@ public enum ConfirmationMethod
 
     /// <summary>With the reference of a bank, a provider or a network.</summary>
     Provider,
+
+    /// <summary>By a line of an agent's collection sheet, without a code.</summary>
+    [Since(Releases.Fourth)] Sheet,
 }
 
 /// <summary>What is known about a payment from the start.</summary>
@@ -160,6 +163,11 @@ public static class PaymentCommands
 
         IEntityCommand IEntityCommand.AsMeant => this with { On = default, AwaitsDate = false };
     }
+
+    /// <summary>A line of a <see cref="Sheet"/>: cash that its agent has taken. It counts at once.</summary>
+    public sealed record AddSheetPayment(
+        EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, ProjectKey ProjectKey, Money Amount,
+        DateOnly On) : IPaymentCommand;
 
     /// <summary>
     /// CODE_INVALID, and after three wrong codes the payment is void; CODE_EXPIRED, CODE_USED. FORBIDDEN for the maker when a

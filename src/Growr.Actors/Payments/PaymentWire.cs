@@ -11,6 +11,7 @@ public static class PaymentWire
         new("payments.add-return", typeof(PaymentCommands.AddReturn)),
         new("payments.request-code", typeof(PaymentCommands.RequestPaymentCode)),
         new("payments.add-repayment", typeof(PaymentCommands.AddRepayment)),
+        new("payments.add-sheet-payment", typeof(PaymentCommands.AddSheetPayment)),
         new("payments.confirm-by-code", typeof(PaymentCommands.ConfirmByCode)),
         new("payments.confirm-by-proof", typeof(PaymentCommands.ConfirmByProof)),
         new("payments.hand-to-rail", typeof(PaymentCommands.HandToRail)),

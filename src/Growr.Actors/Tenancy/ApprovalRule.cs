@@ -26,6 +26,9 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         ClosingMonth = new(Approvers.TwoPersons),
         ChangingCashBook = new(Approvers.TwoAccounts),
         BackdatingCash = new(Approvers.OneAdmin),
+        ReceivingCash = new(Approvers.TwoAccounts) { IfGone = null },
+        // The cash was taken, whatever has become of the admin who typed the sheet.
+        ApprovingSheet = new(Approvers.TwoAccounts) { IfGone = null },
         RecordingRepayment = new(Approvers.TwoAccounts) { IfGone = OrdererIsGone },
         ReversingPayment = new(Approvers.TwoAccounts),
         ChangingLoan = new(Approvers.TwoAccounts),

@@ -26,8 +26,7 @@ internal sealed record ListRound(DateOnly? On = null, ActorId? AgentId = null) :
 
         RoundStop StopOf(LoanView loan)
         {
-            var amount = loan.Schedule.Where(line => line.Due > today && line.Due <= on).Aggregate(
-                loan.AmountDue ?? Money.Zero(loan.ContractAmount.Currency), (sum, line) => sum + line.Unpaid());
+            var amount = RoundStop.DueBy(loan, today, on);
             var person = people.GetValueOrDefault(loan.UserDid);
             var phone = person is { HasCard: false } ? person.Contact : null;
             return new(loan, amount, person?.Name, phone, person?.Status != UserStatus.Invited);
@@ -44,4 +43,9 @@ internal sealed record ListRound(DateOnly? On = null, ActorId? AgentId = null) :
 internal sealed record RoundStop(LoanView Loan, Money Amount, string? Name, string? Phone, bool IsRegistered)
 {
     public override string ToString() => $"stop at {Loan.Key}";
+
+    /// <summary>What is due today, and the instalments from then until a later day.</summary>
+    internal static Money DueBy(LoanView loan, DateOnly today, DateOnly on) =>
+        loan.Schedule.Where(line => line.Due > today && line.Due <= on).Aggregate(
+            loan.AmountDue ?? Money.Zero(loan.ContractAmount.Currency), (sum, line) => sum + line.Unpaid());
 }

@@ -2,12 +2,14 @@ namespace Growr.Features.Payments;
 
 /// <summary>The cash of a person in one currency.</summary>
 /// <param name="AgentId">ID of the person's account.</param>
-/// <param name="Collected">Collected from borrowers, who confirmed it with their codes.</param>
+/// <param name="Collected">Collected from borrowers, with their codes or on collection sheets.</param>
 /// <param name="Deposited">Brought to the bank.</param>
 /// <param name="Held">Cash that the person still has. It is below zero if a payment was reversed after its cash was
 /// deposited, or if more was given back than collected.</param>
 /// <param name="GivenBack">Given back to borrowers as cash-back, deposit or credit, confirmed with their codes.</param>
-internal sealed record CashFloatOf(ActorId AgentId, Money Collected, Money Deposited, Money Held, Money GivenBack)
+/// <param name="HandedOver">Handed over to the office, which has counted it.</param>
+internal sealed record CashFloatOf(
+    ActorId AgentId, Money Collected, Money Deposited, Money Held, Money GivenBack, Money HandedOver)
 {
     /// <summary>
     /// In the answer to an entry that is dated over seven days back: the ID for `confirmCashEntry`, until which it does
@@ -15,6 +17,6 @@ internal sealed record CashFloatOf(ActorId AgentId, Money Collected, Money Depos
     /// </summary>
     public string? ProposalId { get; init; }
 
-    public static CashFloatOf Of(ActorId person, Money collected, Money givenBack, Money deposited) =>
-        new(person, collected, deposited, collected - givenBack - deposited, givenBack);
+    public static CashFloatOf Of(ActorId person, Money collected, Money givenBack, Money deposited, Money handedOver) =>
+        new(person, collected, deposited, collected - givenBack - deposited - handedOver, givenBack, handedOver);
 }

@@ -23,8 +23,7 @@ internal sealed class CashMovements(Call call, ILookup<ActorId, Money> moved)
 
     /// <summary>What a person has brought to the bank, oldest first.</summary>
     public static async Task<ImmutableArray<CashDeposit>> DepositsAsync(Call call, ActorId person) =>
-        (await call.Node.Entities.Query<CashFloatView>(
-            new CashFloatQueries.GetCashFloat(CashFloat.IdOf(call.OwnTenant, person))))?.Deposits ?? [];
+        (await FloatAsync(call, person)).Deposits;
 
     /// <summary>Taken less given back.</summary>
     public Money NetOf(ActorId person, Currency currency) => Sum(moved[person], currency);
@@ -32,15 +31,21 @@ internal sealed class CashMovements(Call call, ILookup<ActorId, Money> moved)
     /// <summary>The cash of a person, in each currency.</summary>
     public async Task<IReadOnlyList<CashFloatOf>> OfAsync(ActorId person)
     {
-        var (own, deposits) = (moved[person], await DepositsAsync(call, person));
+        var (own, book) = (moved[person], await FloatAsync(call, person));
+        var (deposits, handovers) = (book.Deposits, book.Handovers ?? []);
         return
         [
             .. own.Concat(deposits.Select(deposit => deposit.Amount)).Select(amount => amount.Currency).Distinct()
                 .Select(currency => CashFloatOf.Of(
                     person, Sum(own.Where(one => one.IsPositive), currency),
-                    -Sum(own.Where(one => one.IsNegative), currency), CashFloat.Sum(deposits, currency))),
+                    -Sum(own.Where(one => one.IsNegative), currency), CashFloat.Sum(deposits, currency),
+                    CashFloat.Sum(handovers, currency))),
         ];
     }
+
+    private static async Task<CashFloatView> FloatAsync(Call call, ActorId person) =>
+        await call.Node.Entities.Query<CashFloatView>(new CashFloatQueries.GetCashFloat(call.FloatOf(person)))
+        ?? new([], 0);
 
     private static Money Sum(IEnumerable<Money> amounts, Currency currency) =>
         amounts.Where(one => one.Currency == currency).Aggregate(Money.Zero(currency), (sum, one) => sum + one);

@@ -3,7 +3,7 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Payments;
 
-/// <summary>Enters cash from `withdrawCash` or a manual entry that was brought to the bank.</summary>
+/// <summary>Enters cash from `withdrawCash`, `receiveCash` or a manual entry that was brought to the bank.</summary>
 /// <param name="Amount">The amount, more than zero and at most what the office has got and not brought back.</param>
 /// <param name="Reference">The bank's reference for the deposit. Each counts once.</param>
 /// <param name="ValueDate">The day of the deposit; by default the business date. Not in the future.</param>
@@ -14,9 +14,9 @@ internal sealed record DepositOfficeCash(Money Amount, string Reference, DateOnl
     protected override async Task<OfficeCash> RunAsync(Call call)
     {
         var reference = Input.Words(Reference);
-        var got = (await CashBook.OfAsync(call.Node, call.FloatOf(null)))
+        var got = (await CashBook.AllAsync(call.Node, call.OwnTenant))
             .Where(entry => entry is { Status: CashEntryStatus.Posted, Facts.Kind: not CashEntryKind.Deposit })
-            .SelectMany(entry => entry.Facts.Changes())
+            .SelectMany(entry => entry.Facts.Changes().Where(one => entry.AgentId is null || one.Amount.IsPositive))
             .Where(one => one.Account == PaymentRail.Cash && one.Amount.Currency == Amount.Currency)
             .Aggregate(Money.Zero(Amount.Currency), (sum, one) => sum + one.Amount);
         var proposal = await call.EnterDatedAsync(reference, ValueDate, (today, needsApproval) =>

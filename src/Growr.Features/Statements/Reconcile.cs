@@ -5,8 +5,9 @@ namespace Growr.Features.Statements;
 
 /// <summary>
 /// Compares a statement with the books: which of its entries the books have or wait for, which not, and what the
-/// statement lacks. Nothing is changed, and nothing of the statement is kept. Reads camt.052, camt.053, camt.054,
-/// MT940, OFX, and tables with a line of headings. Larger files and workbooks: POST them to /statements.
+/// statement lacks. Nothing is posted, and nothing of the statement is kept. With `agentCashMax`, agents' deposits in
+/// it are confirmed as by `confirmDeposit`. Reads camt.052, camt.053, camt.054, MT940, OFX, and tables with a line of
+/// headings. Larger files and workbooks: POST them to /statements.
 /// </summary>
 /// <param name="Statement">The statement, at most 200000 characters and 1000 entries.</param>
 /// <param name="Format">You can leave this out: the node recognizes the format.</param>

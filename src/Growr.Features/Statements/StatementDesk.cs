@@ -53,7 +53,10 @@ internal sealed class StatementDesk(GrowrNode node)
             // The check after a restore names no account, and must not take a reversed payout for a known one.
             if (wishes.Account is not null)
                 booked = [.. booked, .. Bounce.MovementsOf(await BouncesAsync(organization), booked, statement)];
-            return Reconciliation.Of(statement with { Skipped = [.. skipped] }, booked, wishes.Account) with
+            var found = Reconciliation.Of(statement with { Skipped = [.. skipped] }, booked, wishes.Account);
+            if (organization.AgentCashMax is not null && Rights.Of(caller.Role, Act.MoveLoans) != Scope.None)
+                await ConfirmDepositsAsync(caller, found);
+            return found with
             {
                 Balances = wishes.Account is { } account && !statement.Balances.IsEmpty
                     ? await BalancesAsync(organization, LedgerAccount.Of(account), statement.Balances, stop)
@@ -64,6 +67,18 @@ internal sealed class StatementDesk(GrowrNode node)
         {
             throw RefusedError.Invalid(wrong.Argument, wrong.Message);
         }
+    }
+
+    /// <summary>An agent's own deposits count against the limit of their cash until somebody else has seen them.
+    /// </summary>
+    private async Task ConfirmDepositsAsync(Caller caller, Reconciliation found)
+    {
+        var matched = found.Entries.Where(one => one.Outcome == ReconciledAs.Matched).Select(one => one.Booked!.Key)
+            .ToHashSet();
+        foreach (var entry in await CashBook.AllAsync(node, caller.Tenant))
+            if (entry.IsUnseen() && entry.By != caller.User && matched.Contains(entry.Key))
+                (await node.Entities.Send(new CashFloatCommands.ConfirmDeposit(CashFloat.IdOf(caller.Tenant, entry.By),
+                    new(Ids.NewRandom()), caller.User, entry.Facts.Reference))).OrThrow();
     }
 
     private async Task<ImmutableArray<BalanceCheck>> BalancesAsync(

@@ -65,7 +65,7 @@ internal sealed class OrganizationExport(
                 if (one.Entity.Kind is not (EntityKinds.Records or EntityKinds.Holders))
                 {
                     if (one.Entity.Kind is EntityKinds.Loans or EntityKinds.Payments
-                            or EntityKinds.Funding or EntityKinds.Floats
+                            or EntityKinds.Funding or EntityKinds.Floats or Actors.Payments.Sheet.Kind
                         && one.Event.GetRawText().Contains(BorrowerTexts.Mark, StringComparison.Ordinal))
                         foreach (var box in TextsIn(one.Event).Where(IsSealed).Where(_seenBoxes.IsNew))
                             _boxes.Add("", Encoding.UTF8.GetBytes(box));

@@ -87,10 +87,10 @@ internal sealed class BorrowerNews(
 
     /// <returns>Null if there is nothing to remind of, or the borrower wants no reminders.</returns>
     public async Task<(User To, string Text)?> ReminderAsync(
-        TenantId tenant, LoanKey key, DateOnly remindedOn, DateOnly today)
+        TenantId tenant, LoanKey key, DateOnly remindedOn, DateOnly today, DateOnly lateSince)
     {
         if (await node.Lending.Find(tenant, key, today) is not { } loan
-            || Reminders.Of(loan, remindedOn, today) is not var (id, due, amount)
+            || Reminders.Of(loan, remindedOn, today, lateSince) is not var (id, due, amount)
             || await lookup.BorrowerOfAsync(tenant, loan) is not { Phone: not null, WantsReminders: true } to)
             return null;
         var from = outbox.NameOf(tenant);

@@ -33,6 +33,12 @@ internal static class Reminders
         : loan.DaysPastDue > 0 ? ("sms.late", next.On, loan.AmountDue ?? next.Amount)
         : null;
 
+    /// <summary>The same where reminders of lateness are counted from another day, because they wait or have waited.
+    /// </summary>
+    public static (string Text, DateOnly Due, Money Amount)? Of(
+        LoanView loan, DateOnly remindedOn, DateOnly today, DateOnly lateSince) =>
+        Of(loan, loan.NextDue?.On < today ? lateSince : remindedOn, today);
+
     /// <summary>The first instant from now on that is between morning and evening in a time zone.</summary>
     public static DateTimeOffset NextDecent(DateTimeOffset now, string timeZone)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
@@ -15,7 +16,7 @@ namespace Growr.Features.Texts;
 /// Where the gateway has no such key, one may be lost instead: a second receipt would look like a second payment.
 /// </summary>
 internal sealed class TextQueue(
-    GrowrNode node, TextMessages messages, AccountKeys keys, UserAccounts users,
+    GrowrNode node, TextMessages messages, AccountKeys keys, UserAccounts users, AgentNews agents, IReminderHold hold,
     AccountsStore store, BorrowerNews news, DeliverySettings delivery, ILogger<TextQueue> log)
     : DueQueue<TenantId, TextRow>("texts", AtOnceMax, store, node.Settings.Clock)
 {
@@ -24,19 +25,27 @@ internal sealed class TextQueue(
     private readonly JournalFollower _journal = new(node, store, Cursor);
     private readonly ConcurrentDictionary<TenantId, DateOnly> _reminded = [];
 
-    public override IReadOnlyCollection<string> Kinds { get; } = [EntityKinds.Loans, EntityKinds.Expected];
+    public override IReadOnlyCollection<string> Kinds { get; } =
+        [EntityKinds.Loans, EntityKinds.Expected, EntityKinds.Floats, Sheet.Kind];
 
     public override bool IsOn => AreSent;
 
     /// <summary>Whether this node sends more than codes.</summary>
     public bool AreSent => delivery.Sms?.SendsNews == true;
 
-    /// <summary>Has a message sent that no event leads to; one with the same ID is sent once.</summary>
-    public async Task AddAsync(User to, string id, MessageKind kind, string text)
+    public bool Reaches(User person) => AreSent && person.Phone is not null;
+
+    /// <summary>
+    /// Has a message sent that no event leads to; one with the same ID is sent once. One that nobody awaits does not
+    /// go out at night.
+    /// </summary>
+    public async Task AddAsync(User to, string id, MessageKind kind, string text, bool isAwaited = true)
     {
-        if (!AreSent || to.Phone is null)
+        if (!Reaches(to))
             return;
         var row = RowOf(to, id, kind, text);
+        if (!isAwaited)
+            row.DueAt = Reminders.NextDecent(Now, node.FindOrganization(to.Tenant)!.TimeZone);
         await Store.DoAsync(async db =>
         {
             if (await db.Texts.FindAsync(row.Id) is null
@@ -68,8 +77,9 @@ internal sealed class TextQueue(
     {
         var rows = new List<TextRow>();
         foreach (var stored in events)
-            if (BorrowerNews.IsTold(stored.Event) && Now < stored.Event.Meta.At + NewsFor
-                && await news.OfAsync(stored) is var (to, text, id))
+            if (Now < stored.Event.Meta.At + NewsFor
+                && (BorrowerNews.IsTold(stored.Event) ? await news.OfAsync(stored)
+                    : AgentNews.IsTold(stored.Event) ? await agents.OfAsync(stored) : null) is var (to, text, id))
             {
                 rows.Add(RowOf(to, id, MessageKind.News, text));
                 rows[^1].Order = stored.Offset;
@@ -99,18 +109,26 @@ internal sealed class TextQueue(
         {
             var (since, rows) = (last ?? today.AddDays(-1), new List<TextRow>());
             var due = new LoanFilter { DueUntil = today.AddDays(Reminders.DaysBefore) };
+            var held = await hold.LoansAsync(tenant, today);
+            var heldSince = await Store.DoAsync(db => HeldSince.ReadBelowAsync(db, tenant));
             // All keys first: a payment moves its loan in this order.
             var loans = (await node.ListsAsync(tenant)).Loans(due, LoanOrder.NextDueOn).Select(loan => loan.Key);
             foreach (var loan in loans.ToHashSet())
             {
                 stop.ThrowIfCancellationRequested();
-                if (await news.ReminderAsync(tenant, loan, since, today) is var (to, text))
+                var lateSince = held.Contains(loan) ? today : heldSince.GetValueOrDefault(loan.Value, since);
+                if (await news.ReminderAsync(tenant, loan, since, today, lateSince) is var (to, text))
                     rows.Add(RowOf(to, $"{loan}:{today:O}", MessageKind.Reminder, text));
             }
             await Store.DoAsync(async db =>
             {
-                if (await RemindedOn.MoveAsync(db, tenant, last, today))
-                    db.Texts.AddRange(rows);
+                if (!await RemindedOn.MoveAsync(db, tenant, last, today))
+                    return false;
+                db.Texts.AddRange(rows);
+                foreach (var loan in heldSince.Keys.Where(key => !held.Contains(new(key))))
+                    await HeldSince.Below(loan).ClearAsync(db, tenant);
+                foreach (var loan in held)
+                    await HeldSince.Below(loan.Value).MoveAsync(db, tenant, null, since);
                 return true;
             });
         }
@@ -187,6 +205,10 @@ internal sealed class TextQueue(
         .Select(id => new TenantId(id)).Concat(node.OrganizationsHere.Where(IsTimeToRemind).Select(one => one.Id));
 
     private static readonly Mark<DateOnly> RemindedOn = Mark.Day("reminders");
+
+    // For each loan whose reminders of lateness wait, the day on which it was last reminded.
+    private static readonly Mark<DateOnly> HeldSince = Mark.Day("held reminder ");
+
     private const int AtOnceMax = 8;
 
     private static readonly TimeSpan AwaitedFor = TimeSpan.FromMinutes(15);

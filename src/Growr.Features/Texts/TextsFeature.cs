@@ -10,7 +10,7 @@ namespace Growr.Features.Texts;
 internal sealed class TextsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<BorrowerNews>()
+        .Service<BorrowerNews>().Service<AgentNews>()
         .Job<TextQueue>()
         .DeletedWithAccount((db, user) => db.Texts.Where(row => row.UserId == user))
         .Table<TextRow>("texts", TableOwner.Organization, text =>

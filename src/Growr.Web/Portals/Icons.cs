@@ -8,6 +8,8 @@ internal static class Icons
     public const string Sheet = "M7 4H4v14h12V4h-3M7 2h6v4H7zm0 10l2 2 4-4";
     public const string Paper = "M4 2h8l4 4v12H4zm8 0v4h4M7 10h6m-6 4h6";
     public const string People = "M8 9a3 3 0 100-6 3 3 0 000 6m-6 8a6 5 0 0112 0M13 3a3 3 0 010 6m2 3a5 5 0 013 5";
+    public const string Circle = "M8 4a2 2 0 104 0 2 2 0 00-4 0M2 14a2 2 0 104 0 2 2 0 00-4 0"
+        + "m12 0a2 2 0 104 0 2 2 0 00-4 0M6 5l-2 4m10-4l2 4m-8 8h4";
     public const string Sprout = "M10 18V9m0 3C5 12 3 10 3 6c5 0 7 2 7 6m0-3c0-4 2-6 7-6 0 4-2 6-7 6";
     public const string Note = "M2 5h16v10H2zm8 7a2 2 0 100-4 2 2 0 000 4m-5-2h.1m9.8 0h.1";
     public const string Calendar = "M3 4h14v13H3zm0 4h14M7 2v3m6-3v3";

@@ -20,6 +20,8 @@ internal static class Places
             (new("office", T["Today"], Icons.Home), IsOffice(visit)),
             (new("office/inbox", T["Inbox"], Icons.Tray), visit.May(Act.MoveLoans)),
             (new("office/round", T["Collection sheet"], Icons.Sheet, lending), IsOffice(visit)),
+            (new("office/groups", T["Groups"], Icons.Circle, lending),
+                IsOffice(visit) && visit.Organization?.AgentCashMax is not null),
             (new("office/loans", T["Loans"], Icons.Paper, lending), IsOffice(visit)),
             (new("office/people", T["People"], Icons.People, lending), IsOffice(visit)),
             (new("office/projects", T["Projects"], Icons.Sprout, lending), visit.May(Act.ManageProjects)),

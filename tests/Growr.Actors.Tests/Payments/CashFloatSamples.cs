@@ -14,6 +14,8 @@ public sealed class CashFloatSamples : IJournalSamples
             new(CashEntryKind.Transfer, PaymentRail.MobileMoney, PaymentRail.Bank, Slip.Amount, "TR 1", Slip.On)),
         new CashFloatEvents.ReversalProposed(Samples.Meta("coop"), "d1", "r1", "Mistyped"),
         new CashFloatEvents.ProposalDecided(Samples.Meta("coop"), "d1", IsConfirmed: true),
+        new CashFloatEvents.CashHandedOver(Samples.Meta("coop"), "h1", Slip.Amount, Slip.On),
+        new CashFloatEvents.DepositConfirmed(Samples.Meta("coop"), "d1"),
     ];
 
     private static CashDeposit Slip =>

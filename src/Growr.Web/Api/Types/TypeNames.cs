@@ -13,6 +13,7 @@ using Growr.Features.Network.Remote;
 using Growr.Features.OpenId;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
+using Growr.Features.Sheets;
 using Growr.Features.Tenancy;
 
 namespace Growr.Web.Api.Types;
@@ -36,6 +37,7 @@ internal static class TypeNames
         [typeof(ForeignRequestView)] = "ForeignRequest",
         [typeof(FundingRowView)] = "FundingEntry",
         [typeof(FundingSourceView)] = "ProjectFunding",
+        [typeof(GroupView)] = "Group",
         [typeof(IntentView)] = "Intent",
         [typeof(LoanEventView)] = "LoanEvent",
         [typeof(LoanView)] = "Loan",
@@ -51,6 +53,8 @@ internal static class TypeNames
         [typeof(ReversalView)] = "Reversal",
         [typeof(SecondFactorView)] = "SecondFactor",
         [typeof(SessionView)] = "Session",
+        [typeof(ShownLine)] = "SheetLine",
+        [typeof(ShownSheet)] = "Sheet",
         [typeof(SignedInView)] = "SignedIn",
         [typeof(Trusted)] = "TrustedIssuer",
     };

@@ -60,6 +60,16 @@
   }
   if (fresh.length && window.fetch) setTimeout(refresh, 700)
 
+  // One tap fills in what is due on a line of a sheet.
+  ;[].forEach.call(document.querySelectorAll('[data-fill]'), function (fill) {
+    fill.hidden = false
+    fill.addEventListener('click', function () {
+      var box = fill.parentNode.parentNode.querySelector('input')
+      box.value = fill.getAttribute('data-fill')
+      box.dispatchEvent(new Event('input', { bubbles: true }))
+    })
+  })
+
   var printer = document.querySelector('[data-print]')
   if (printer && window.print) {
     printer.hidden = false

@@ -16,8 +16,10 @@ using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Features.Rates;
 using Growr.Features.Reports;
+using Growr.Features.Sheets;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Features.Accounts.Approving;
 
@@ -46,6 +48,8 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         ["close a month"] = new(ApprovalRule.ClosingMonth, false, one => one.MonthAsync()),
         ["post a manual entry"] = new(ApprovalRule.ChangingCashBook, true, one => one.ManualEntryAsync()),
         ["date cash back"] = new(ApprovalRule.BackdatingCash, true, one => one.OldDepositAsync()),
+        ["receive an admin's cash"] = new(ApprovalRule.ReceivingCash, true, one => one.HandoverAsync()),
+        ["approve a sheet"] = new(ApprovalRule.ApprovingSheet, true, one => one.SheetAsync()),
         ["record a repayment"] = new(ApprovalRule.RecordingRepayment, true, one => one.RepaymentAsync()),
         ["reverse a payment"] = new(ApprovalRule.ReversingPayment, true, one => one.ReversalAsync()),
         ["change a loan"] = new(ApprovalRule.ChangingLoan, true, one => one.ChangeAsync()),
@@ -139,6 +143,25 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         var loan = await Office.Lender.LoanAsync((await Office.LoanAsync()).Key);
         var plan = (await DoAsync(new RescheduleLoan(loan.Key, loan.Terms, 6, "Drought."))).Proposal!;
         return By(new ConfirmLoanChange(loan.Key, plan.Number), now => now.Proposal is null);
+    }
+
+    private async Task<Confirm> HandoverAsync()
+    {
+        var (loan, member) = await Office.LoanAsync();
+        var key = (await DoAsync(new RequestPaymentCode(loan, Office.Of(900)))).Key;
+        var codes = await Office.Lender.AskAsync(new ListMyCodes(), member.Caller);
+        await DoAsync(new ConfirmRepayment(key, codes[0].Code));
+        return By(new ReceiveCash(first.User, Office.Of(900)), cash => cash.Held.IsZero);
+    }
+
+    private async Task<Confirm> SheetAsync()
+    {
+        var (loan, member) = await Office.LoanAsync();
+        await Meeting.LimitAsync(Office.Lender, Office.Of(100));
+        var group = await new Meeting(Office.Lender).GroupAsync("Tuesday", member);
+        var sheet = await DoAsync(new OpenSheet(group.Id, await Office.TodayAsync()));
+        await DoAsync(new SubmitSheet(sheet.Id, [new(loan, Office.Of(900))], Office.Of(900)));
+        return By(new ApproveSheet(sheet.Id), now => now.Status != SheetStatus.Waiting);
     }
 
     private async Task<Confirm> PauseAsync()

@@ -46,7 +46,7 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
     {
         var decision = await ProposeAsync(name, policy);
         Assert.Contains(await TryAsync(_first, Right), (string[])[Codes.Forbidden, Waits]);
-        if (decision.Rule != ApprovalRule.RecordingPayout)
+        if (decision.Rule.IfGone is not null)
             await BlockedAdminCountsForNothingAsync();
 
         var isEnough = policy == ApprovalPolicy.Basic && decision.TakesOwnAccount;

@@ -23,6 +23,8 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await WalletScenes.PlayAsync(walk);
         await using (var node = await PortalNode.StartAsync(clock: new TestClock()))
             await PartnerPagesTests.PlayAsync(walk, node);
+        await using (var node = await PortalNode.StartAsync(clock: new TestClock()))
+            await SheetPageTests.PlayAsync(walk, node);
         await ApprovalScenes.PlayAsync(walk);
         await RecoveryScenes.PlayAsync(walk);
 

@@ -1,0 +1,131 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using Growr.Actors.Common;
+using static Growr.Actors.Common.Decision;
+using static Growr.Actors.Payments.SheetCommands;
+using static Growr.Actors.Payments.SheetEvents;
+
+namespace Growr.Actors.Payments;
+
+/// <summary>What people can do with a collection sheet.</summary>
+public static class SheetRules
+{
+    /// <summary>A sheet is expected within this many days after its own.</summary>
+    public const int DaysToSend = 7;
+
+    public static Refusal Unknown => new(Codes.NotFound, "No such sheet.");
+
+    internal static Refusal Double =>
+        new(Codes.Duplicate, "The same amount was already entered in cash for this loan and day.");
+
+    public static bool IsLate(DateOnly on, DateOnly today) => today > on.AddDays(DaysToSend);
+
+    internal static Decision<ISheetEvent> Decide(SheetView? sheet, ISheetCommand command, EventMeta meta) =>
+        command switch
+        {
+            OpenSheet open =>
+                sheet is null ? Accept<ISheetEvent>(new SheetOpened(meta, open.Facts)) : AlreadyDone<ISheetEvent>(),
+            _ when sheet is null => Unknown,
+            SubmitSheet submit => FaultOf(sheet, submit) ?? Submit(sheet, submit, meta),
+            _ when sheet.Status == SheetStatus.Booking =>
+                new Refusal(Codes.IllegalState, "This sheet is being booked. Try again in a moment.")
+                {
+                    Retryable = true,
+                },
+            CorrectSheet correct => Correct(sheet, correct, meta),
+            ApproveSheet approve => Approve(sheet, approve, meta),
+            CancelSheet when sheet.Status == SheetStatus.Cancelled => AlreadyDone<ISheetEvent>(),
+            CancelSheet cancel => sheet.Lines.Any(line => line.PaymentKey is not null)
+                ? Refuse(Codes.IllegalState, "Lines of this sheet are booked. Correct them instead.")
+                : Accept<ISheetEvent>(new SheetCancelled(meta, cancel.Reason)),
+            _ => throw new UnreachableException(command.GetType().Name),
+        };
+
+    private static Decision<ISheetEvent> Submit(SheetView sheet, SubmitSheet submit, EventMeta meta)
+    {
+        ImmutableArray<SheetAmount> paid = [.. submit.Lines.Where(one => one.Amount.IsPositive)];
+        if (sheet.Status == SheetStatus.Open)
+            return submit.Checks.Today < sheet.On
+                ? Refuse(Codes.IllegalState, $"This sheet is for {ValueDate.Text(sheet.On)}. Send it on that day or "
+                    + $"later.")
+                : Accept<ISheetEvent>(
+                    new SheetSubmitted(meta, paid, [.. HoldsOf(sheet, submit)], submit.Checks.Doubles));
+        if (IsSame(line => line.Paid) || (sheet.SentBy is not null && IsSame(line => line.Sent)))
+            return AlreadyDone<ISheetEvent>();
+        if (sheet.Status == SheetStatus.Cancelled)
+            return Refuse(Codes.IllegalState, "This sheet was cancelled. Bring the paper to the office.");
+        var conflict = Refuse(Codes.Conflict, "This sheet has already come with other amounts. An admin will compare "
+            + "the two.");
+        return sheet.Conflicts.Length == ConflictsMax || sheet.Conflicts.Any(one => Equal(one.Lines))
+            ? conflict
+            : Accept<ISheetEvent>(new SheetContested(meta, paid, conflict));
+
+        bool IsSame(Func<SheetLine, Money> amount) => Equal(
+            from line in sheet.Lines where amount(line).IsPositive select new SheetAmount(line.LoanKey, amount(line)));
+
+        bool Equal(IEnumerable<SheetAmount> other) => paid.ToHashSet().SetEquals(other);
+    }
+
+    private static IEnumerable<SheetHold> HoldsOf(SheetView sheet, SubmitSheet submit)
+    {
+        if (IsLate(sheet.On, submit.Checks.Today))
+            yield return SheetHold.CameLate;
+        if (submit.Lines.Join(submit.Checks.Payoffs, one => one.LoanKey, one => one.LoanKey,
+            (paid, payoff) => PaymentProcess.IsTooMuch(paid.Amount, payoff.Amount)).Contains(true))
+            yield return SheetHold.AbovePayoff;
+        if (submit.Total - sheet.Sum(line => line.Loan.Due) > submit.Checks.CashMax)
+            yield return SheetHold.AboveLimit;
+    }
+
+    private static Decision<ISheetEvent> Correct(SheetView sheet, CorrectSheet correct, EventMeta meta)
+    {
+        if (sheet.Status == SheetStatus.Open)
+            return Refuse(Codes.IllegalState, "This sheet has not come yet. Enter its amounts, or cancel it first.");
+        if (FaultOf(sheet, new(correct.LoanKey, correct.Amount), "loanKey", "amount") is { } fault)
+            return fault;
+        return sheet.Lines.Any(line => line.LoanKey == correct.LoanKey && line.Paid == correct.Amount)
+            ? Invalid("amount", $"This line has {correct.Amount} already. Give what the borrower has really paid.")
+            : Accept<ISheetEvent>(new SheetCorrected(meta, correct.LoanKey, correct.Amount, correct.Reason));
+    }
+
+    private static Decision<ISheetEvent> Approve(SheetView sheet, ApproveSheet approve, EventMeta meta)
+    {
+        if (!sheet.NeedsAdmin)
+            return Refuse(Codes.IllegalState, "Nothing of this sheet waits for approval.");
+        if (approve.Version != sheet.Version)
+            return Refuse(Codes.Conflict, "This sheet was changed since you read it. Read it again.");
+        // Problems get an approval of their own, so that nobody books a double together with something else.
+        return Accept<ISheetEvent>(sheet.Status == SheetStatus.Waiting || sheet.HasConflict
+            ? new SheetApproved(meta, approve.Admins, approve.Doubles, Retried: [])
+            : new SheetApproved(meta, approve.Admins, Doubles: [],
+                [.. sheet.Lines.Where(line => line.Problem is not null).Select(line => line.LoanKey)]));
+    }
+
+    private static Decision<ISheetEvent>? FaultOf(SheetView sheet, SubmitSheet submit)
+    {
+        var (named, sum) = (new HashSet<LoanKey>(), Money.Zero(sheet.Currency));
+        foreach (var line in submit.Lines)
+        {
+            if (FaultOf(sheet, line, "lines", "lines") is { } fault)
+                return fault;
+            if (!named.Add(line.LoanKey))
+                return Invalid("lines", "A loan is named twice. Give one amount for it.");
+            sum += line.Amount;
+        }
+        if (submit.Total != sum)
+            return Invalid("total", $"The lines add up to {sum}, but the cash is {submit.Total}. Count it again, and "
+                + $"check each line.");
+        return null;
+    }
+
+    private static Refusal? FaultOf(SheetView sheet, SheetAmount paid, string loanField, string amountField) =>
+        sheet.Lines.All(line => line.LoanKey != paid.LoanKey)
+            ? Invalid(loanField, "This loan is not on the sheet.")
+        : paid.Amount.IsNegative || paid.Amount.Currency != sheet.Currency
+            ? Invalid(amountField, $"{paid.Amount} cannot be on this sheet. Give 0 or more in {sheet.Currency}.")
+        : null;
+
+    private static Refusal Invalid(string field, Phrase message) => new(Codes.Validation, message) { Field = field };
+
+    private const int ConflictsMax = 10;
+}

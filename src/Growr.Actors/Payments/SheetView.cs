@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Growr.Actors.Common;
+
+namespace Growr.Actors.Payments;
+
+/// <summary>All that is known of a collection sheet.</summary>
+public sealed record SheetView(
+    string Id, string GroupId, ActorId AgentId, DateOnly On, Currency Currency, DateTimeOffset OpenedAt,
+    ImmutableArray<SheetLine> Lines) : IWire
+{
+    public SheetStatus Status { get; init; }
+
+    /// <summary>Who has submitted it; null if nobody has.</summary>
+    public ActorId? SentBy { get; init; }
+
+    /// <summary>Why it waits.</summary>
+    public ImmutableArray<SheetHold> Holds { get; init; } = [];
+
+    /// <summary>The admins whose entries another admin must approve, if the sheet waits or has a problem.</summary>
+    public ImmutableArray<ActorId> EnteredBy { get; init; } = [];
+
+    public ImmutableArray<SheetConflict> Conflicts { get; init; } = [];
+
+    /// <summary>Why it was cancelled, sealed.</summary>
+    public string? Reason { get; init; }
+
+    public long Version { get; init; }
+
+    [JsonIgnore] public bool HasConflict => Conflicts.Any(one => !one.IsSettled);
+
+    [JsonIgnore]
+    public bool NeedsAdmin => Status == SheetStatus.Waiting
+        || (Status == SheetStatus.Booked && (HasConflict || Lines.Any(line => line.Problem is not null)));
+
+    public Money Sum(Func<SheetLine, Money> amount) =>
+        Lines.Aggregate(Money.Zero(Currency), (sum, line) => sum + amount(line));
+
+    /// <summary>Cash that the agent has taken, and that no loan has yet.</summary>
+    public Money Unbooked() => Sum(line => line.Paid - Money.Min(line.Paid, line.Booked));
+}
+
+/// <summary>One loan of a sheet.</summary>
+/// <param name="Loan">As it was when the sheet was opened.</param>
+/// <param name="Sent">The amount that was submitted.</param>
+/// <param name="Paid">The same after corrections.</param>
+/// <param name="Booked">The amount of the payment that counts; zero without one.</param>
+public sealed record SheetLine(SheetLoan Loan, Money Sent, Money Paid, Money Booked)
+{
+    /// <summary>The payment that counts.</summary>
+    public PaymentKey? PaymentKey { get; init; }
+
+    /// <summary>It grows with each correction and each new try, so that each has a payment of its own.</summary>
+    public int Number { get; init; }
+
+    /// <summary>Why it is not booked as it should be.</summary>
+    public Refusal? Problem { get; init; }
+
+    /// <summary>Why it was last corrected, sealed.</summary>
+    public string? Reason { get; init; }
+
+    [JsonIgnore] public LoanKey LoanKey => Loan.LoanKey;
+
+    [JsonIgnore] public bool IsToBook => Paid != Booked && Problem is null;
+}

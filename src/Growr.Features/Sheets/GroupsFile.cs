@@ -1,0 +1,13 @@
+namespace Growr.Features.Sheets;
+
+/// <summary>The groups in the export of an organization. Its events have the sheets.</summary>
+internal sealed class GroupsFile(Groups groups) : IExportedFile
+{
+    public string Name => "groups.jsonl";
+
+    public async IAsyncEnumerable<object> LinesAsync(TenantId tenant, BookValues books)
+    {
+        foreach (var group in await groups.ReadAsync(tenant, id: null, agent: null))
+            yield return group;
+    }
+}

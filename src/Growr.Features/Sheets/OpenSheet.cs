@@ -1,0 +1,95 @@
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Loans;
+
+namespace Growr.Features.Sheets;
+
+/// <summary>
+/// Opens the collection sheet of a group and a day; asking again gives the same one. ILLEGAL_STATE while the group has
+/// another open sheet. LIMIT_EXCEEDED while its agent has a sheet open more than 7 days after its day, or answers for
+/// more cash than `agentCashMax`.
+/// </summary>
+/// <param name="GroupId">ID of the group.</param>
+/// <param name="On">The day of the meeting, up to 7 days ahead. Only admins open a past day, up to 30 days back.
+/// </param>
+[Needs(Act.CollectCash)]
+internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownSheet>
+{
+    protected override Task<ShownSheet> RunAsync(Call call) =>
+        call.Get<Groups>().Turns.RunAsync([$"{call.Tenant}/{GroupId}"], () => OpenAsync(call));
+
+    private async Task<ShownSheet> OpenAsync(Call call)
+    {
+        var group = (await call.Get<Groups>().OfAsync(call, Input.Id(GroupId))).FirstOrDefault()
+            ?? throw Groups.Unknown;
+        var id = call.Get<AccountKeys>().MadeBy("sheet", new(call.Tenant.Value), new($"{GroupId}/{On.DayNumber}"));
+        var index = call.Get<SheetIndex>();
+        if (await index.FindAsync(call.Tenant, id) is { } known)
+        {
+            await index.NoteAsync(call.Tenant, known);
+            call.Get<SheetJob>().Wake(call.Tenant);
+            return await ShownSheet.OfAsync(call, await call.SheetAsync(id));
+        }
+        var today = await call.TodayAsync();
+        var agent = await RequirePossibleAsync(call, group, today);
+        var loans = await Task.WhenAll((await call.LoansOfAsync(group)).Where(loan => loan.IsPaidOut)
+            .Select(loan => call.Node.Lending.Find(call.Tenant, loan.Key, today)));
+        var currency = call.Organization.Currency;
+        var lines = loans.OfType<LoanView>().Where(loan => loan.ContractAmount.Currency == currency && HasRun(loan))
+            .Select(loan => LineOf(loan, today)).ToList();
+        return lines is []
+            ? throw new RefusedError(Codes.IllegalState, "No member of this group has a running loan on this day.")
+            : await call.ChangeAsync(new SheetCommands.OpenSheet(
+                call.SheetIdOf(id), call.Command, call.User, new(GroupId, agent, On, currency, [.. lines])));
+    }
+
+    /// <returns>The agent whose cash it will be.</returns>
+    private async Task<ActorId> RequirePossibleAsync(Call call, GroupView group, DateOnly today)
+    {
+        if (call.Organization.AgentCashMax is not { } max)
+            throw new RefusedError(Codes.IllegalState, "Collection sheets are off. An admin turns them on by setting "
+                + "the limit of an agent's cash.");
+        if (On < today && !call.May(Act.MoveLoans))
+            throw new RefusedError(Codes.Forbidden, "Only an admin can open a sheet for a past day.", "on");
+        if (On > today.AddDays(DaysAheadMax) || On < today.AddDays(-DaysBackMax))
+            throw RefusedError.Invalid("on", $"A sheet is for a day at most {DaysAheadMax} days ahead or "
+                + $"{DaysBackMax} days back.");
+        // A meeting that has taken place must be booked, whatever has become of its agent.
+        if (group.AgentId is not { } agent
+            || (On >= today && await call.Get<UserAccounts>().FindAsync(agent) is not { Status: UserStatus.Active }))
+            throw new RefusedError(Codes.IllegalState, "This group has no active agent. An admin must give it one.");
+        var sheets = await call.Get<SheetIndex>().UnsettledAsync(call.Tenant);
+        var open = sheets.FindAll(sheet => sheet.Status == SheetStatus.Open);
+        if (open.Find(sheet => sheet.GroupId == GroupId) is { } other)
+            throw new RefusedError(Codes.IllegalState, $"The sheet of this group for {ValueDate.Text(other.On)} is "
+                + $"still open. Send it first, or have an admin cancel it.");
+        if (On < today)
+            return agent;
+        if (open.Find(sheet => sheet.AgentId == agent && SheetRules.IsLate(sheet.On, today)) is { } late)
+            throw new RefusedError(Codes.LimitExceeded, $"The agent's sheet for {ValueDate.Text(late.On)} has not "
+                + $"come. Send it first, or have an admin cancel it.");
+        return (await AgentCash.ReadAsync(call, sheets, agent))[0].Total is var cash && cash > max
+            ? throw new RefusedError(Codes.LimitExceeded, $"The agent answers for {cash} in cash, and the limit is "
+                + $"{max}. Hand cash over to the office, or have an admin confirm the deposits.")
+            : agent;
+    }
+
+    private bool HasRun(LoanView loan) => loan.StartDate <= On && loan.Status switch
+    {
+        LoanStatus.Disbursed or LoanStatus.Defaulted => true,
+        LoanStatus.WrittenOff => loan.OutstandingAmount.IsPositive,
+        LoanStatus.Repaid => loan.Payments.Any(paid => !paid.IsReversed && paid.On > On),
+        _ => false,
+    };
+
+    private SheetLoan LineOf(LoanView loan, DateOnly today) => new(loan.Key, loan.ProjectKey,
+        On >= today
+            ? RoundStop.DueBy(loan, today, On)
+            : loan.Schedule.Where(line => line.Due <= On)
+                .Aggregate(Money.Zero(loan.ContractAmount.Currency), (sum, line) => sum + line.Unpaid()),
+        loan.Payments.Where(paid => !paid.IsReversed && paid.On < On).OrderBy(paid => paid.On).LastOrDefault()?.Amount);
+
+    private const int DaysAheadMax = 7, DaysBackMax = 30;
+}

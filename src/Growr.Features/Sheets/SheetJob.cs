@@ -1,0 +1,109 @@
+using System.Text.RegularExpressions;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core.Store;
+using Growr.Features.Loans;
+using Growr.Features.Texts;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Sheets;
+
+/// <summary>
+/// Tells the members on a sheet what was and was not recorded for them, or has them visited. It runs when a sheet
+/// changes and when a day begins, and settles the rows of sheets that need nothing more.
+/// </summary>
+internal sealed partial class SheetJob(
+    GrowrNode node, AccountsStore store, SheetIndex index, LoanLookup lookup, TextQueue texts, Outbox outbox,
+    MemberVisits visits) : Job<TenantId>("sheets")
+{
+    public override IReadOnlyCollection<string> Kinds { get; } = [Sheet.Kind, EntityKinds.Days];
+
+    public override TimeSpan FindEvery => TimeSpan.FromHours(1);
+
+    public override async Task<IEnumerable<TenantId>> FindAsync() => (await store.DoAsync(db =>
+        db.Sheets.Where(row => !row.IsSettled).Select(row => row.TenantId).Distinct().ToListAsync()))
+        .Select(id => new TenantId(id));
+
+    public override async Task<Next> RunAsync(TenantId key, CancellationToken stop)
+    {
+        var rows = await index.RowsAsync(key, isSettled: false);
+        foreach (var row in rows)
+        {
+            stop.ThrowIfCancellationRequested();
+            if (await index.FindAsync(key, row.Id) is not { } sheet)
+                await store.ChangeAsync(db => Unchanged(db, row).ExecuteDeleteAsync(stop));
+            else if (sheet.Status != SheetStatus.Booking)
+                await FollowAsync(key, row, sheet);
+        }
+        return rows is [] ? Next.Done : Next.OnEvent;
+    }
+
+    /// <summary>The phone number in what an organization has written about where to get help.</summary>
+    public static string? PhoneIn(string? contact) => Phone().Match(contact ?? "") is { Success: true } found
+        ? found.Value
+        : null;
+
+    private async Task FollowAsync(TenantId tenant, SheetRow row, SheetView sheet)
+    {
+        var (today, told) = (await node.TodayAsync(tenant), row.Told.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        var news = SheetNews.Of(sheet, today).Where(one => !told.Contains(one.Id)).ToList();
+        foreach (var one in news)
+            await TellAsync(tenant, sheet, one);
+        var ids = told.Concat(news.Select(one => one.Id)).ToList();
+        if (!SheetNews.IsAwaited(sheet, today) && !told.Contains(Drawn))
+        {
+            await visits.DrawAsync(tenant, sheet, await UnreachedAsync(tenant, sheet));
+            ids.Add(Drawn);
+        }
+        var (all, isSettled) = (string.Join(' ', ids), sheet is { Status: not SheetStatus.Open, NeedsAdmin: false });
+        if (isSettled || all != row.Told)
+            await store.ChangeAsync(db => Unchanged(db, row).ExecuteUpdateAsync(set => set
+                .SetProperty(one => one.Told, all).SetProperty(one => one.Status, sheet.Status)
+                .SetProperty(one => one.IsSettled, isSettled)));
+    }
+
+    private async Task TellAsync(TenantId tenant, SheetView sheet, SheetNews news)
+    {
+        if (await BorrowerAsync(tenant, news.Line) is not var (loan, to))
+            return;
+        if (news.Kind == SheetNewsKind.Short)
+        {
+            if (!texts.Reaches(to))
+                await visits.AddShortAsync(sheet, to);
+            return;
+        }
+        // A borrower who has paid in another way that day has its receipt, and would be misled.
+        if (news.Kind == SheetNewsKind.None && loan.Payments.Any(paid => !paid.IsReversed && paid.On == sheet.On))
+            return;
+        var words = PhoneTexts.Of(to.Locale);
+        var office = PhoneIn(node.FindOrganization(tenant)!.HelpContact) ?? words.Say("sheet.office");
+        var text = words.Message(news.Kind == SheetNewsKind.None ? "sms.sheet.none" : "sms.sheet.noted",
+            outbox.NameOf(tenant), [("inst", news.Line.Paid), ("due", sheet.On), ("office", office)]);
+        await texts.AddAsync(to, $"{sheet.Id}:{news.Id}", MessageKind.News, text, isAwaited: false);
+    }
+
+    private async Task<List<User>> UnreachedAsync(TenantId tenant, SheetView sheet)
+    {
+        var people = new List<User>();
+        foreach (var line in sheet.Lines)
+            if (await BorrowerAsync(tenant, line) is var (_, person) && !texts.Reaches(person))
+                people.Add(person);
+        return people;
+    }
+
+    private async Task<(LoanView Loan, User Person)?> BorrowerAsync(TenantId tenant, SheetLine line) =>
+        await node.Lending.Find(tenant, line.LoanKey) is { } loan
+        && await lookup.BorrowerOfAsync(tenant, loan) is { } person
+            ? (loan, person)
+            : null;
+
+    private static IQueryable<SheetRow> Unchanged(AccountsDb db, SheetRow read) =>
+        db.Sheets.Where(row => row.Id == read.Id && row.Version == read.Version);
+
+    [GeneratedRegex(@"\+?[0-9](?:[ .-]?[0-9]){6,14}")]
+    private static partial Regex Phone();
+
+    private const string Drawn = "drawn";
+}

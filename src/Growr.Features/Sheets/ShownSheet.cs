@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using Growr.Actors.Books;
+using Growr.Actors.Payments;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
+
+namespace Growr.Features.Sheets;
+
+/// <summary>A collection sheet: what the members of a group pay their agent in cash at one meeting.</summary>
+/// <param name="Id">ID of the sheet. It follows from the group and the day.</param>
+/// <param name="GroupId">ID of the group.</param>
+/// <param name="GroupName">Name of the group.</param>
+/// <param name="AgentId">The agent whose cash it is, whoever types it.</param>
+/// <param name="On">The day of the meeting, from which its payments count.</param>
+/// <param name="Status">How far it has come.</param>
+/// <param name="Due">What was due on all lines.</param>
+/// <param name="Total">What was paid on all lines; null while the sheet is open.</param>
+/// <param name="Lines">One for each loan, in the order of the borrowers' names.</param>
+internal sealed record ShownSheet(
+    string Id, string GroupId, string GroupName, ActorId AgentId, DateOnly On, SheetStatus Status, Money Due,
+    Money? Total, ImmutableArray<ShownLine> Lines)
+{
+    /// <summary>True if it waits, or has a problem or a conflict that an admin must settle.</summary>
+    public bool NeedsAdmin { get; init; }
+
+    /// <summary>Why it waits.</summary>
+    public ImmutableArray<SheetHold> Holds { get; init; } = [];
+
+    /// <summary>The admins who have typed or corrected it, and so cannot approve that.</summary>
+    public ImmutableArray<ActorId> EnteredBy { get; init; } = [];
+
+    /// <summary>Other amounts that were sent for it.</summary>
+    public ImmutableArray<SheetConflict> Conflicts { get; init; } = [];
+
+    /// <summary>Why it was cancelled; null if it is not.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>Version of the sheet, to send as `expectedVersion` with `approveSheet`.</summary>
+    public long Version { get; init; }
+
+    internal static async Task<ShownSheet> OfAsync(Call call, SheetView sheet)
+    {
+        var rows = sheet.Lines.Select(RowOf).ToList();
+        var loans = (await call.Node.ListsAsync(call.Tenant)).Read(sql => Tables.Loans.Find(sql, rows));
+        var people = await call.Get<People>().BorrowersAsync(call.Tenant, loans.Values.Select(loan => loan.UserDid));
+        var (isOpen, lines) = (sheet.Status == SheetStatus.Open, new List<ShownLine>());
+        foreach (var line in sheet.Lines)
+            lines.Add(new(line.LoanKey, people.GetValueOrDefault(loans[RowOf(line)].UserDid)?.Name, line.Loan.Due,
+                line.Loan.LastPaid, sheet.SentBy is null ? null : line.Sent, isOpen ? null : line.Paid, line.PaymentKey,
+                line.Problem is { } problem ? call.Caller.Language.Say(problem.Message) : null,
+                line.Reason is { } box ? await call.Get<BorrowerTexts>().OpenedAsync(call.Tenant, box) : null));
+        return new(sheet.Id, sheet.GroupId, await call.Get<Groups>().NameAsync(call.Tenant, sheet.GroupId),
+            sheet.AgentId, sheet.On, sheet.Status, sheet.Sum(line => line.Loan.Due),
+            isOpen ? null : sheet.Sum(line => line.Paid),
+            [.. lines.OrderBy(line => SearchText.Folded(line.Name ?? ""), StringComparer.Ordinal)])
+        {
+            NeedsAdmin = sheet.NeedsAdmin,
+            Holds = sheet.Holds,
+            EnteredBy = sheet.EnteredBy,
+            Conflicts = sheet.Conflicts,
+            Reason = sheet is { Status: SheetStatus.Cancelled, Reason: { } reason }
+                ? call.Get<AccountKeys>().OpenReason(call.Tenant, reason)
+                : null,
+            Version = sheet.Version,
+        };
+
+        static string RowOf(SheetLine line) => BookKeys.Loan(line.Loan.ProjectKey, line.LoanKey.Value);
+    }
+}
+
+/// <summary>One loan on a collection sheet.</summary>
+/// <param name="LoanKey">Key of the loan.</param>
+/// <param name="Name">Name of the borrower; null once their record has been erased.</param>
+/// <param name="Due">What was due by the sheet's day, when the sheet was opened.</param>
+/// <param name="LastPaid">The last payment before the sheet's day; null if there was none.</param>
+/// <param name="Sent">The amount that was submitted; null if the sheet never was.</param>
+/// <param name="Paid">The same after corrections; null while the sheet is open.</param>
+/// <param name="PaymentKey">Key of the payment that counts; null if there is none.</param>
+/// <param name="Problem">Why the line is not booked; null if nothing is wrong.</param>
+/// <param name="Reason">Why it was last corrected; null if it never was, and after an erasure.</param>
+internal sealed record ShownLine(
+    LoanKey LoanKey, string? Name, Money Due, Money? LastPaid, Money? Sent, Money? Paid, PaymentKey? PaymentKey,
+    string? Problem, string? Reason)
+{
+    public override string ToString() => $"line of {LoanKey}";
+}

@@ -1,0 +1,60 @@
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Features.Core.Wording;
+using Growr.Features.Sheets;
+using Growr.Node.Hosting;
+
+namespace Growr.Web.Portals.Office.Waiting;
+
+/// <summary>Collection sheets that need an admin or have not come, and the members to visit.</summary>
+internal sealed class SheetRequests : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Add(new InboxSource(FindSheetsAsync)).Add(new InboxSource(FindVisitsAsync));
+
+    private static async Task FindSheetsAsync(InboxItems inbox)
+    {
+        var T = inbox.Visit.Words;
+        var sheets = await inbox.Visit.AskAsync(new ListSheets(ToCheck: true) { First = InboxItems.KindMax });
+        foreach (var sheet in inbox.Some(sheets))
+        {
+            var (name, on, path) = (sheet.GroupName, sheet.On, $"office/sheets/{sheet.Id}");
+            var (title, what) = sheet switch
+            {
+                { Status: SheetStatus.Open } => (T["The sheet of {0} for {1} has not come", name, on],
+                    T["Ask the agent for it, or type it from the paper."]),
+                { Status: SheetStatus.Waiting } => (T["The sheet of {0} for {1} waits for approval", name, on],
+                    string.Join(' ', sheet.Holds.Select(hold => SheetResult.Why(T, hold)))),
+                _ when sheet.Conflicts.Any(one => !one.IsSettled) =>
+                    (T["The sheet of {0} for {1} came twice, with other amounts", name, on],
+                        T["Compare both with the paper, and correct what is wrong."]),
+                _ => (T["A line on the sheet of {0} for {1} is not booked", name, on],
+                    T.Say(sheet.Lines.First(line => line.Problem is not null).Problem!)),
+            };
+            var details = new InboxDetails(what, sheet.Lines.LastOrDefault(line => line.Reason is not null)?.Reason);
+            if (sheet.EnteredBy is [var admin])
+                await inbox.AddAsync(ApprovalRule.ApprovingSheet, admin, title, path, details);
+            else
+                inbox.Found.Add(new(title, path, sheet.AgentId, true) { Details = () => Task.FromResult(details) });
+        }
+    }
+
+    private static async Task FindVisitsAsync(InboxItems inbox)
+    {
+        var T = inbox.Visit.Words;
+        foreach (var visit in inbox.Some(
+            await inbox.Visit.AskAsync(new ListMembersToVisit { First = InboxItems.KindMax })))
+        {
+            var title = visit.IsShort
+                ? T["Visit {0}, whose line was short on {1}", visit.Name, visit.On]
+                : T["Visit {0}, who was picked by chance", visit.Name];
+            var details = new InboxDetails(T[
+                "Somebody other than the agent compares the member's signed schedule with the loan, and adds a note."],
+                null);
+            inbox.Found.Add(new(title, $"office/people/{visit.MemberId}", visit.AgentId, true)
+            {
+                Details = () => Task.FromResult(details),
+            });
+        }
+    }
+}

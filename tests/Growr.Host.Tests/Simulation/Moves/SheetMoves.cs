@@ -1,0 +1,137 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Features.Payments;
+using Growr.Features.Sheets;
+using Growr.Features.Tenancy;
+using Growr.Features.Timelines;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>Borrowers pay at meetings. The careless office's agent keeps some, or sends no sheet.</summary>
+internal static class SheetMoves
+{
+    private const string Check = "kept cash";
+
+    [Move(5)]
+    public static async Task MeetAsync(Play play)
+    {
+        var paid = new Dictionary<Borrower, decimal>();
+        foreach (var borrower in play.Borrowers)
+            if (await play.Careful.LoanAsync(borrower) is var loan && loan.IsRunning())
+                paid[borrower] = RepaymentMoves.AnyAmount(play, loan) * play.Dice.Pick(1, 1, 1, 0);
+        if (paid.Count == 0)
+            return;
+        await play.Careless.CorrectAsync();
+        play.World.Receive(Purse.AgentsBag, paid.Values.Sum(), play.Today);
+        play.Tell($"At a meeting, {string.Join(", ", paid.Select(one => $"{one.Key.Name} pays {one.Value:N2}"))}.");
+        var sheets = await play.BothAsync(office => OpenAsync(play, office, paid.Keys));
+        await SendAsync(play.Careful, sheets[play.Careful], paid);
+        var (careless, sheet) = (play.Careless, sheets[play.Careless]);
+        switch (play.Dice.Next(5))
+        {
+            case 0:
+                await SendAsync(careless, sheet, paid);
+                break;
+            case 1:
+                play.Err("lets the sheet lie", () => SendAsync(careless, sheet, paid));
+                break;
+            case 2:
+                await careless.DoAsync(new CancelSheet(sheet.Id, "It never came"));
+                await KeepAsync(play, sheet, paid, paid.ToDictionary(one => one.Key, _ => 0m));
+                break;
+            default:
+                // Without text messages, only chance finds what is kept of more than was due.
+                var written = paid.ToDictionary(one => one.Key, one =>
+                    DueOf(careless, sheet, one.Key) is > 0 and var due
+                        ? Math.Floor(Math.Min(one.Value, due) * play.Dice.Pick(0, 0.5m))
+                        : one.Value);
+                await SendAsync(careless, sheet, written);
+                await KeepAsync(play, sheet, paid, written);
+                break;
+        }
+    }
+
+    [Move(2)]
+    public static async Task HandOverAsync(Play play)
+    {
+        if (play.World.In(Purse.AgentsBag, play.Today) - play.Dice.Pick(0, 50) is not (> 0 and var amount))
+            return;
+        play.Tell($"The office counts {amount:N2} of the agent's cash.");
+        play.World.Move(Purse.AgentsBag, Purse.CashBox, amount, play.Today);
+        await play.BothAsync(async office =>
+            await office.DoAsync(new ReceiveCash((await office.AgentAsync()).User, amount.Kes())));
+    }
+
+    [Move]
+    public static async Task BankOwnCashAsync(Play play)
+    {
+        if (play.World.In(Purse.AgentsBag, play.Today) is not (> 0 and var amount))
+            return;
+        play.Tell($"The agent enters her own deposit of {amount:N2}, and an admin sees it at the bank.");
+        var slip = play.World.Move(Purse.AgentsBag, Purse.Bank, amount, play.Today);
+        await play.BothAsync(async office =>
+        {
+            var agent = await office.AgentAsync();
+            await office.DoAsync(new DepositCash(amount.Kes(), slip.Reference), agent);
+            await office.DoAsync(new ConfirmDeposit(agent.User, slip.Reference));
+        });
+    }
+
+    /// <summary>Whoever had something due and is short of it gets a visit, which charges the rest to the agent.
+    /// </summary>
+    private static async Task KeepAsync(
+        Play play, ShownSheet sheet, Dictionary<Borrower, decimal> paid, Dictionary<Borrower, decimal> written)
+    {
+        var (office, cheated) = (play.Careless, paid.Keys.Where(one => written[one] != paid[one]).ToList());
+        await office.Host.IdleAsync();
+        var listed = (await office.AskAsync(new ListMembersToVisit())).Edges.Select(edge => edge.Node.MemberId);
+        FailedCheckException.ThrowIfAny(Check,
+            from borrower in cheated
+            where DueOf(office, sheet, borrower) > 0 && !listed.Contains(borrower.Person[office].Id)
+            select $"nobody is to visit {borrower.Name}");
+        play.Err($"has an agent who keeps {paid.Values.Sum() - written.Values.Sum():N2}", async () =>
+        {
+            var before = await Figures.OfAgentAsync(office);
+            foreach (var borrower in cheated)
+            {
+                await office.DoAsync(new AddNote(borrower.Person[office].Id, "Her schedule is signed."));
+                await office.DoAsync(new CorrectSheet(sheet.Id, borrower.Loan[office], paid[borrower].Kes(), "Signed"));
+            }
+            await ApproveAsync(office, sheet);
+            if (await Figures.OfAgentAsync(office) - before is var charged
+                && charged != paid.Values.Sum() - written.Values.Sum())
+                throw new FailedCheckException(Check, $"the agent is charged {charged:N2}");
+        });
+    }
+
+    private static async Task<ShownSheet> OpenAsync(Play play, Office office, IEnumerable<Borrower> members)
+    {
+        var (agent, organization) = (await office.AgentAsync(), office.Host.Gate.Node.FindOrganization(office.Tenant)!);
+        if (organization.AgentCashMax is null)
+            await office.DoAsync(
+                new UpdateOrganization(new() { AgentCashMax = 500_000m.Kes() }, (int)organization.Version));
+        var group = await office.DoAsync(new SaveGroup(
+            new($"Group {play.Step!.Dice}", agent.User, [.. members.Select(one => one.Person[office].Id)])));
+        return await office.DoAsync(new OpenSheet(group.Id, play.Today), agent);
+    }
+
+    private static async Task SendAsync(Office office, ShownSheet sheet, Dictionary<Borrower, decimal> paid)
+    {
+        await office.DoAsync(new SubmitSheet(sheet.Id,
+            [.. paid.Select(one => new SheetAmount(one.Key.Loan[office], one.Value.Kes()))], paid.Values.Sum().Kes()),
+            await office.AgentAsync());
+        await ApproveAsync(office, sheet);
+    }
+
+    // The first approval books a sheet that waits, and the second an amount that a code has brought on the same day.
+    private static async Task ApproveAsync(Office office, ShownSheet sheet)
+    {
+        for (var approvals = 0; await office.AskAsync(new GetSheet(sheet.Id)) is { NeedsAdmin: true } now; approvals++)
+            await (approvals < 2
+                ? office.DoAsync(new ApproveSheet(sheet.Id), office.Second)
+                : throw new FailedCheckException(Check, string.Concat(now.Lines.Select(line => line.Problem))));
+    }
+
+    private static decimal DueOf(Office office, ShownSheet sheet, Borrower borrower) =>
+        sheet.Lines.First(line => line.LoanKey == borrower.Loan[office]).Due.Units();
+}
