@@ -1,12 +1,15 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Registers;
 
 namespace Growr.Features.Funding;
 
 /// <summary>The loans of a project without their borrowers, for as long as your capital is in it.</summary>
+/// <param name="ProjectKey">Key of the project.</param>
+/// <param name="NewestFirst">True to sort by the month of the payout, instead of by reference.</param>
 [Named("fundedLoans"), Needs(Act.ReadLoans), Costly]
-internal sealed record ListFundedLoans(ProjectKey ProjectKey) : ListQuery<Page<FundedLoan>>
+internal sealed record ListFundedLoans(ProjectKey ProjectKey, bool NewestFirst = false) : ListQuery<Page<FundedLoan>>
 {
     protected override async Task<Page<FundedLoan>> RunAsync(Call call)
     {
@@ -15,6 +18,11 @@ internal sealed record ListFundedLoans(ProjectKey ProjectKey) : ListQuery<Page<F
         {
             var capital = await ProjectCapital.OfAsync(call.Node, tenant, ProjectKey);
             var (book, today) = (call.Node.BooksOf(tenant).Read("loans"), await call.Node.TodayAsync(tenant));
+            if (NewestFirst)
+                return await this.ShownAsync(
+                    this.NewestPageOf(capital.After(null, int.MaxValue), loan => (loan.StartDate, loan.Ref)),
+                    loan => Task.FromResult(
+                        book.Row(loan.Id) is { } row ? FundedLoan.Of(row).With(loan.RiskOn(today)) : null));
             // Another member's copy of the book may still lack the newest loans.
             for (var after = this.KeyAfter("ref/");
                 loans.Count <= this.Size() && capital.After(after, this.Size() + 1).ToList() is [.., var last] some;

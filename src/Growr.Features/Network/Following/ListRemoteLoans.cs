@@ -9,8 +9,9 @@ namespace Growr.Features.Network.Following;
 /// from this node's copy. For 15 seconds after each query, the copy follows the lender at once.
 /// </summary>
 /// <param name="Id">ID of the remote intent.</param>
+/// <param name="NewestFirst">True to sort by the month of the payout, instead of by reference.</param>
 [Named("remoteLoans"), Needs(Act.HandleIntents)]
-internal sealed record ListRemoteLoans(string Id) : ListQuery<Page<FundedLoan>>
+internal sealed record ListRemoteLoans(string Id, bool NewestFirst = false) : ListQuery<Page<FundedLoan>>
 {
     protected override async Task<Page<FundedLoan>> RunAsync(Call call)
     {
@@ -18,6 +19,9 @@ internal sealed record ListRemoteLoans(string Id) : ListQuery<Page<FundedLoan>>
         if (await call.DealAsync(Id) is not { State.Kept.IsFunded: true } deal)
             return this.EmptyPage<FundedLoan>();
         call.Get<LiveLoans>().NoteLook(deal);
+        if (NewestFirst)
+            return this.NewestPageOf(await call.Get<FollowedBooks>().LoansAsync(deal.OrganizationDid, deal.ProjectKey),
+                loan => (loan.PaidOutIn is { } month ? DateOnly.ParseExact(month, "yyyy-MM") : null, loan.LoanRef));
         return await this.ReadAsync<FundedLoan>("ref/", async (after, size) =>
         {
             var loans = await call.Get<FollowedBooks>()
