@@ -15,15 +15,18 @@ namespace Growr.Features.Loans;
 /// <param name="LateByMoreThan">Only loans that are late by more than this number of days.</param>
 /// <param name="DueUntil">Only loans with an unpaid instalment that is due on this day or before.</param>
 /// <param name="Search">Words that must all fit: beginnings of the borrower's name, digits of the phone number, an
-/// amount of the loan, or its key.</param>
+/// amount of the loan, its key, or its number.</param>
 /// <param name="OrderBy">What to sort by; by default KEY.</param>
 /// <param name="Descending">True to reverse the order.</param>
 /// <param name="BorrowerName">Any part of the borrower's name; accents and capitals do not matter.</param>
+/// <param name="Running">True for only loans that are DISBURSED or DEFAULTED.</param>
+/// <param name="AtRisk">True for only the loans that `lendingFigures` counts in `atRisk30`.</param>
 [Named("loans"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadLoans), Costly]
 internal sealed record ListLoans(
     ProjectKey? ProjectKey = null, LoanStatus? Status = null, ActorId? BorrowerId = null, ActorId? AgentId = null,
     int? LateByMoreThan = null, DateOnly? DueUntil = null, string? Search = null, LoanOrder? OrderBy = null,
-    bool Descending = false, string? BorrowerName = null) : ListQuery<SummedPage<LoanView, LoanTotals>>
+    bool Descending = false, string? BorrowerName = null, bool Running = false, bool AtRisk = false)
+    : ListQuery<SummedPage<LoanView, LoanTotals>>
 {
     protected override async Task<SummedPage<LoanView, LoanTotals>> RunAsync(Call call)
     {
@@ -37,18 +40,19 @@ internal sealed record ListLoans(
         if (BorrowerId is { } named)
             await CheckBorrowerAsync(call, named);
         var lists = await (await call.Node.ListsAsync(call.Tenant)).AgedAsync();
-        var (page, sums) = await FindAsync(call, lists);
+        var (page, sums, dues) = await FindAsync(call, lists);
         var stored = lists.ViewsOf(page.Edges.Select(edge => edge.Node));
         var others = page.Edges.Select(edge => edge.Node.Key).Except(stored.Keys).ToList();
         var records = others is [] ? null : await ListedRecords.OfAsync(call, others.Select(key => call.IdOf(key)));
         var shown = await this.ShownAsync(page, async loan =>
             stored.TryGetValue(loan.Key, out var view) ? call.Seen(view) : await records!.LoanAsync(loan.Key));
-        return new(shown, sums.Sum(sum => sum.Count), LoanTotals.Of(sums));
+        return new(shown, sums.Sum(sum => sum.Count), LoanTotals.Of(sums, dues));
     }
 
     private LoanOrder Order => OrderBy ?? LoanOrder.Key;
 
-    private async Task<(Page<LoanEntry> Page, List<LoanSum> Sums)> FindAsync(Call call, ListReader lists)
+    private async Task<(Page<LoanEntry> Page, List<LoanSum> Sums, Func<IEnumerable<RowSum>?> Dues)> FindAsync(
+        Call call, ListReader lists)
     {
         var filter = new LoanFilter
         {
@@ -56,19 +60,23 @@ internal sealed record ListLoans(
             Status = Status,
             DueUntil = DueUntil,
             LateByMoreThan = LateByMoreThan,
+            IsRunning = Running,
+            IsAtRisk = AtRisk,
             Agent = OwnerKey.Of(call.Node, call.Tenant)
                 .AliasOf(call.Scope == Scope.AssignedBorrowers ? call.User : AgentId),
         };
         var query = filter.Query(Order) with { IsDown = Descending };
         var listed = new Listed<LoanEntry>(this, $"{Order}", Tables.Loans, query);
         if (await SearchAsync(call, lists, filter.Query()) is { } found)
-            return (listed.Of(found), found.ConvertAll(one => LoanSum.Of(one.Loan)));
+            return (listed.Of(found), found.ConvertAll(one => LoanSum.Of(one.Loan)),
+                () => filter.DuesOf(found.Select(one => one.Loan)));
         var people = filter.Agent is not null || Order == LoanOrder.Borrower
             ? await call.Get<PeopleIndex>().LinkedAsync(call.Tenant)
             : null;
         var sums = filter.SumsIn(lists).ToList();
         var count = sums.Sum(sum => sum.Count);
-        return (listed.IsByName ? listed.ByBorrower(people!, count) : listed.Read(lists, count, null), sums);
+        return (listed.IsByName ? listed.ByBorrower(people!, count) : listed.Read(lists, count, null), sums,
+            () => filter.DuesIn(lists));
     }
 
     /// <summary>The loans of one borrower, or those that fit what was typed; null if neither is asked for.</summary>

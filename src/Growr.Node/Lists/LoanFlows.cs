@@ -38,7 +38,12 @@ internal static class LoanFlows
         {
             var (kind, slot, amount) =
                 ((SumKind)reader.ReadByte(), reader.Read7BitEncodedInt(), reader.Read7BitEncodedInt64());
-            var traits = kind == SumKind.Exposure ? reader.Read7BitEncodedInt64() : 0;
+            var traits = kind switch
+            {
+                SumKind.Exposure => reader.Read7BitEncodedInt64(),
+                SumKind.Overdue => key.Traits,
+                _ => 0,
+            };
             yield return new(key with { Kind = kind, Slot = slot, Traits = traits }, amount);
         }
     }
@@ -56,6 +61,8 @@ internal static class LoanFlows
         if (loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted)
             foreach (var line in loan.Schedule)
                 yield return (SumKind.Unpaid, line.Due.DayNumber, line.Unpaid());
+        if (loan is { DaysPastDue: > 0, AmountDue: { } overdue })
+            yield return (SumKind.Overdue, 0, overdue);
         yield return (SumKind.Waived, MonthOf(loan.StartDate ?? default), loan.WaivedPrincipal());
         // The first line of an imported loan is what was repaid before it came here.
         var before = loan.Opening is { } rest && loan.ContractAmount > rest.Principal ? 1 : 0;

@@ -23,7 +23,9 @@ public sealed class LoanSum(RowSum sum)
     public bool IsPaidOut => Trait(2) != 0;
 
     /// <summary>These loans as one, which is late by the first day of their step.</summary>
-    public PortfolioLoan AsOne => new(Status, OutstandingPrincipal, Trait(3), Trait(4) != 0);
+    public PortfolioLoan AsOne => new(Status, OutstandingPrincipal, Lateness.Days, Lateness.IsRescheduledNotCured);
+
+    internal (int Days, bool IsRescheduledNotCured) Lateness => (Trait(3), Trait(4) != 0);
 
     public Money ContractAmount => sum[0];
 

@@ -43,6 +43,9 @@ public enum SumKind
 
     /// <summary>Principal that was waived, by the month of the payout.</summary>
     Waived,
+
+    /// <summary>What late loans must pay today, with the traits of their loans.</summary>
+    Overdue,
 }
 
 /// <summary>Names one sum.</summary>

@@ -63,10 +63,14 @@ internal sealed class PlainScan(ListedWorld world, Random random)
             Project = Maybe([.. _loans.Select(loan => loan.ProjectKey), new("other")]),
             Agent = Maybe(ListedWorld.Agents),
             DueUntil = Maybe([world.Today, .. _loans.Select(loan => loan.NextDue?.On ?? world.Today)]),
+            IsRunning = random.Next(4) == 0,
+            IsAtRisk = random.Next(4) == 0,
             LateByMoreThan = Maybe([-5, 0, 30, .. _loans.Select(loan => loan.DaysPastDue - random.Next(2))]),
         };
         var expected = _loans.Where(loan => Is(filter.Status, loan.Status) && Is(filter.Project, loan.ProjectKey)
                 && Is(filter.Agent, world.OwnerOf(loan.UserDid).Agent) && !(loan.DaysPastDue <= filter.LateByMoreThan)
+                && (!(filter.IsRunning || filter.IsAtRisk) || loan.AmountDue is not null)
+                && (!filter.IsAtRisk || loan.DaysPastDue > 30 || loan.IsRescheduledNotCured)
                 && (filter.DueUntil is null || loan.NextDue?.On <= filter.DueUntil))
             .OrderBy(loan => order switch
             {
@@ -83,6 +87,13 @@ internal sealed class PlainScan(ListedWorld world, Random random)
         Assert.Equal(Total(expected, one => one.OutstandingAmount), Total(sums, one => one.Outstanding));
         Assert.Equal(Total(expected, one => one.RepaidAmount), Total(sums, one => one.Repaid));
         Assert.Equal(Total(expected, one => one.WrittenOffPrincipal), Total(sums, one => one.WrittenOffPrincipal));
+        var due = filter.DueUntil is null
+            ? Total(expected.Where(one => one.DaysPastDue > 0), one => one.AmountDue)
+            : Total(expected.SelectMany(one => one.Schedule).Where(one => one.Due <= filter.DueUntil),
+                one => one.Unpaid());
+        Assert.Equal(due, Total(filter.DuesOf(world.Lists.Loans(filter)), sum => sum[0]));
+        if (filter.DuesIn(world.Lists) is { } stored)
+            Assert.Equal(due, Total(stored, sum => sum[0]));
     }
 
     private void CheckPayments()
