@@ -16,16 +16,14 @@ internal sealed class Ledger(GrowrNode node, Months months, IEnumerable<ILedgerS
     public async Task<LedgerReading> OpenAsync(Organization organization, LedgerView view = default)
     {
         var (tenant, loans) = (organization.Id, await LoansAsync(organization.Id));
-        var others = new OtherPostings(loans, await node.Dates.DaysOfAsync(organization))
-        {
-            Funding = node.BooksOf(tenant).Read("funding"),
-            Cash = await CashBook.AllAsync(node, tenant),
-            Closed = await months.PostingsAsync(tenant, loans.Calendar.Closings.Length),
-        };
-        foreach (var source in sources)
-            await source.AddToAsync(others, tenant);
+        var others =
+            await OthersAsync(organization, loans, await months.PostingsAsync(tenant, loans.Calendar.Closings.Length));
         return new(loans, others, await PastCapital.OpenAsync(node, loans, others)) { View = view };
     }
+
+    /// <summary>The postings that belong to no loan, without those that closed months have stored.</summary>
+    public async Task<OtherPostings> OthersAsync(Organization organization) =>
+        await OthersAsync(organization, await LoansAsync(organization.Id), []);
 
     /// <returns>The postings of a period, in the order of their days.</returns>
     public async IAsyncEnumerable<Posting> ReadAsync(
@@ -38,5 +36,19 @@ internal sealed class Ledger(GrowrNode node, Months months, IEnumerable<ILedgerS
                 sorted.Add($"{posting.On:O} {place}", PostingBytes.Of(posting));
         foreach (var bytes in sorted.Read())
             yield return PostingBytes.Read(bytes);
+    }
+
+    private async Task<OtherPostings> OthersAsync(
+        Organization organization, PastLoans loans, List<PlacedPosting> closed)
+    {
+        var others = new OtherPostings(loans, await node.Dates.DaysOfAsync(organization))
+        {
+            Funding = node.BooksOf(organization.Id).Read("funding"),
+            Cash = await CashBook.AllAsync(node, organization.Id),
+            Closed = closed,
+        };
+        foreach (var source in sources)
+            await source.AddToAsync(others, organization.Id);
+        return others;
     }
 }

@@ -68,7 +68,8 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
 
     private List<JsonObject> Capital => field ??= [.. Rows(BookKeys.AllFunding).Select(row => row.Value)];
 
-    private IEnumerable<PlacedPosting> Present() =>
+    /// <summary>All of them as their sources have them now.</summary>
+    public IEnumerable<PlacedPosting> Present() =>
     [
         .. from entry in Cash
            from posting in OfficePostings.Of(entry)

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Features.Accounts.Approving;
+using Growr.Features.Registers;
 
 namespace Growr.Features.Loans;
 
@@ -42,6 +43,10 @@ internal sealed partial class BorrowerTexts(GrowrNode node, AccountKeys keys, Lo
         IsSealed(text) ? await OpenedAsync(loan.OrganizationId, text)
         : await lookup.BorrowerOfAsync(loan.OrganizationId, loan) is null ? null
         : text;
+
+    /// <summary>The number that a loan had before its import, or else its <see cref="ShortNumber"/>.</summary>
+    public async Task<string> NumberAsync(LoanView loan) =>
+        (loan.Reference is { } old ? await ShownAsync(loan, old) : null) ?? ShortNumber.Of(loan.Key.Value);
 
     public static bool IsSealed(string text) => Box().IsMatch(text);
 

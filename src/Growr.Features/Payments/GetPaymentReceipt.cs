@@ -2,6 +2,7 @@ using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Loans;
+using Growr.Features.Registers;
 
 namespace Growr.Features.Payments;
 
@@ -15,11 +16,12 @@ internal sealed record GetPaymentReceipt(PaymentKey Key) : Query<PaymentReceipt?
         if (await call.FindPaymentAsync(Key) is not var (payment, loan)
             || payment.Status is not (PaymentStatus.Confirmed or PaymentStatus.Reversed))
             return null;
+        var borrower = await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan);
         return new(
-            payment, payment.Proof ?? string.Concat(Key.Value.Take(8)),
-            (await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan))?.Name,
+            payment, payment.Proof ?? string.Concat(Key.Value.Take(8)), borrower?.Name,
             (await call.Node.Projects.Find(call.Tenant, loan.ProjectKey))!.Offer.Name,
-            await call.Get<UserAccounts>().FindAsync(payment.Facts.By) is { Name: not "" } staff ? staff.Name : null);
+            await call.Get<UserAccounts>().FindAsync(payment.Facts.By) is { Name: not "" } staff ? staff.Name : null,
+            await call.Get<BorrowerTexts>().NumberAsync(loan), borrower is null ? null : ShortNumber.Of(borrower));
     }
 }
 
@@ -29,8 +31,12 @@ internal sealed record GetPaymentReceipt(PaymentKey Key) : Query<PaymentReceipt?
 /// <param name="Borrower">Name of the borrower; null once their record has been erased.</param>
 /// <param name="Project">Name of the loan's project.</param>
 /// <param name="EnteredBy">Name of the person who entered it; null for a program, and after an erasure.</param>
+/// <param name="LoanNumber">The loan's number before its import, or else the beginning of its key.</param>
+/// <param name="MemberNumber">The borrower's member number, or else the beginning of their ID; null after an
+/// erasure.</param>
 internal sealed record PaymentReceipt(
-    PaymentView Payment, string Number, string? Borrower, string Project, string? EnteredBy)
+    PaymentView Payment, string Number, string? Borrower, string Project, string? EnteredBy, string LoanNumber,
+    string? MemberNumber)
 {
     public override string ToString() => $"receipt of {Payment.Key}";
 }

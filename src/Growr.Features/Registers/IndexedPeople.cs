@@ -33,11 +33,17 @@ internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys, OwnerKey 
     public IEnumerable<(PersonRow Row, PersonEntry Person)> Search(SearchText search)
     {
         var clues = search.Clues.Select(one => one with { Terms = [.. one.Terms, new(TermKind.Number, one.Proof)] });
-        var rows = search.Clues is []
-            ? lists.Rows(PersonRow.Table, new())
-            : Candidates<PersonRow>([.. clues], (_, _) => []).People;
-        return Enumerable.Zip(rows, keys.Open(rows)).Where(one => search.Fits(one.Second, [], one.Second.Number));
+        var (named, numbered) = search.Clues is []
+            ? (lists.Rows(PersonRow.Table, new()), [])
+            : Candidates([.. clues], WithShortNumber);
+        var rows = named.UnionBy(numbered, row => row.Id).ToList();
+        return Enumerable.Zip(rows, keys.Open(rows))
+            .Where(one => search.Fits(one.Second, [], one.Second.Number, one.First.IsGone ? null : one.First.Id));
     }
+
+    private List<PersonRow> WithShortNumber(Clue clue, int limit) => clue.ShortKey is { } start
+        ? lists.Rows(PersonRow.Table, new RowQuery { Limit = limit }.Beginning("id", start.ToLowerInvariant()))
+        : [];
 
     /// <summary>
     /// Narrows a search down by its rarest words. A row that fits them all fits one by itself, or all by its owner.

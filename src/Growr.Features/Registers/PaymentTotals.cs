@@ -7,9 +7,9 @@ namespace Growr.Features.Registers;
 /// <param name="Status">Status of the payments.</param>
 /// <param name="Count">Number of payments.</param>
 /// <param name="Amount">Sum of the payments.</param>
-internal sealed record PaymentTotals(PaymentDirection Direction, PaymentStatus Status, int Count, Money Amount)
+public sealed record PaymentTotals(PaymentDirection Direction, PaymentStatus Status, int Count, Money Amount)
 {
-    public static IEnumerable<PaymentTotals> Of(IEnumerable<PaymentSum> payments) =>
+    internal static IEnumerable<PaymentTotals> Of(IEnumerable<PaymentSum> payments) =>
         payments
             .GroupBy(one => (one.Amount.Currency, one.Direction, one.Status))
             .OrderBy(some => some.Key.Currency.Code, StringComparer.Ordinal)

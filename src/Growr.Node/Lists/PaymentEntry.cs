@@ -20,6 +20,15 @@ public sealed record PaymentEntry(
     /// <summary>The reference as searches compare it.</summary>
     public string? Sought => Proof is null ? null : Reference.Canonical(Proof);
 
+    /// <summary>Whose cash it changes; null for that of the office, out of which loans are paid out.</summary>
+    public ActorId? CashHolder => this switch
+    {
+        { Direction: PaymentDirection.Repayment } => By,
+        // Whoever entered the borrower's code has handed the money over.
+        { Direction: not PaymentDirection.Disbursement, Method: ConfirmationMethod.AgentCode } => ConfirmedBy,
+        _ => null,
+    };
+
     /// <returns>Null before it was added.</returns>
     public static PaymentEntry? Of(Payment state) =>
         state.Answer(new PaymentQueries.GetPayment(state.Id)) is not PaymentView { Facts: var facts } view ? null : new(
@@ -41,16 +50,11 @@ public sealed record PaymentEntry(
     /// <summary>The scope of the sums of what a person has entered.</summary>
     internal static string ScopeOf(ActorId collector) => $"by {collector}";
 
-    /// <summary>What somebody took, and gave back. Loans are paid out of the organization's own cash.</summary>
-    private Share[] Cash() => this switch
-    {
-        not { Rail: PaymentRail.Cash, Status: PaymentStatus.Confirmed } => [],
-        { Direction: PaymentDirection.Repayment } => [new(CashOf(By), Amount.MinorUnits)],
-        // Whoever entered the borrower's code has handed the money over.
-        { Direction: not PaymentDirection.Disbursement, Method: ConfirmationMethod.AgentCode, ConfirmedBy: { } giver }
-            => [new(CashOf(giver), 0, Amount.MinorUnits)],
-        _ => [],
-    };
+    /// <summary>What somebody took, and gave back.</summary>
+    private Share[] Cash() =>
+        this is not { Rail: PaymentRail.Cash, Status: PaymentStatus.Confirmed, CashHolder: { } person } ? []
+        : Direction == PaymentDirection.Repayment ? [new(CashOf(person), Amount.MinorUnits)]
+        : [new(CashOf(person), 0, Amount.MinorUnits)];
 
     private SumKey CashOf(ActorId person) => new(SumKind.Cash, 0, person.Value, Amount.Currency.Code, 0);
 }

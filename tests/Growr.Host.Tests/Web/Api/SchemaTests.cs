@@ -29,7 +29,7 @@ public sealed class SchemaTests
         Assert.Equal(["_entities", "borrowerDebts", "cardShares", "clusterMembers", "collectionsByMonth", "debtAnswers",
             "exchangeRates", "getSchedule",
             "getTrustedIssuers", "importProposals", "lendingFigures", "listEndingEscrows", "listVC", "loanOffers",
-            "monthClosings", "monthsToConfirm",
+            "moneyBalances", "monthClosings", "monthsToConfirm",
             "myCodes", "myOrganizations", "partners",
             "paymentWays", "payoutRails", "rails", "ratesToConfirm", "restoreHolds",
             "sessions", "statementLayouts", "vcOffers", "walletBalances", "walletWays", "webhooks"], whole);

@@ -1,0 +1,37 @@
+using Growr.Actors.Accounting;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Accounting;
+
+/// <summary>
+/// What your organization's accounts of money hold now by its ledger: cash, mobile money, the bank and wallets. It
+/// replays no loans. Accounts that were never used are left out.
+/// </summary>
+[Named("moneyBalances"), Needs(Act.MoveLoans), Costly]
+internal sealed record ListMoneyBalances : Query<IReadOnlyList<MoneyBalance>>
+{
+    protected override async Task<IReadOnlyList<MoneyBalance>> RunAsync(Call call)
+    {
+        var ofLoans =
+            from sum in new PaymentFilter { Status = PaymentStatus.Confirmed }
+                .SumsIn(await call.Node.ListsAsync(call.OwnTenant))
+            select new PostingLine(LedgerAccount.Of(sum.Rail), sum.Direction.Signed(sum.Amount));
+        var others = await call.Get<Ledger>().OthersAsync(call.Organization);
+        return
+        [
+            .. from line in ofLoans.Concat(others.Present().SelectMany(one => one.Posting.Lines))
+               where line.Account.Number < LedgerAccount.Loans.Number
+               group line.Amount by (line.Account, line.Amount.Currency) into same
+               orderby same.Key.Account.Number, same.Key.Currency.Code
+               select new MoneyBalance(
+                   same.Key.Account.Number, same.Key.Account.Name, same.Aggregate((sum, one) => sum + one)),
+        ];
+    }
+}
+
+/// <summary>What an account of money holds in one currency.</summary>
+/// <param name="Account">Its number in the ledger, such as 1020 for the bank.</param>
+/// <param name="Name">Its name, in English.</param>
+/// <param name="Balance">Below zero if more has left it than was entered as coming in.</param>
+internal sealed record MoneyBalance(int Account, string Name, Money Balance);

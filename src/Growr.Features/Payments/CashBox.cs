@@ -1,0 +1,55 @@
+using Growr.Actors.Payments;
+
+namespace Growr.Features.Payments;
+
+/// <summary>The cash of one person, or of the office, in one currency.</summary>
+/// <param name="Balance">What it holds now.</param>
+/// <param name="Sources">Its entries, and its payments of each direction. Each is read newest day first.</param>
+internal sealed record CashBox(Money Balance, IReadOnlyList<IEnumerable<CashBoxLine>> Sources)
+{
+    /// <param name="call">Of the organization.</param>
+    /// <param name="holder">Null for the office, which has all cash that no person holds.</param>
+    /// <param name="currency">Of the box.</param>
+    public static async Task<CashBox> OpenAsync(Call call, ActorId? holder, Currency currency)
+    {
+        var (lists, moved) = (await call.Node.ListsAsync(call.OwnTenant), await CashMovements.ReadAsync(call));
+        var entries = (
+            from entry in await CashBook.AllAsync(call.Node, call.OwnTenant)
+            where entry.Status == CashEntryStatus.Posted && entry.Facts.Amount.Currency == currency
+            from amount in ChangesOf(entry, holder)
+            orderby entry.Facts.On descending
+            select new CashBoxLine(entry.Key, entry.Facts.On, amount) { Entry = entry.Facts }).ToList();
+        var cash = new PaymentFilter { Rail = PaymentRail.Cash, Status = PaymentStatus.Confirmed };
+        var sums = cash.SumsIn(lists).Where(sum => sum.Amount.Currency == currency).ToList();
+        var paid = holder is { } person
+            ? [moved.NetOf(person, currency)]
+            : sums.Select(sum => sum.Direction.Signed(sum.Amount))
+                .Concat(moved.People.Select(one => -moved.NetOf(one, currency)));
+        var directions = sums.Select(sum => sum.Direction).Distinct()
+            .Except([holder is null ? PaymentDirection.Repayment : PaymentDirection.Disbursement]);
+        return new(
+            paid.Concat(entries.Select(line => line.Amount)).Aggregate(Money.Zero(currency), (sum, one) => sum + one),
+            [entries, .. directions.Select(PaymentsOf)]);
+
+        IEnumerable<CashBoxLine> PaymentsOf(PaymentDirection direction)
+        {
+            var collector = direction == PaymentDirection.Repayment ? holder : null;
+            var query = (cash with { Direction = direction, CollectedBy = collector }).Query(PaymentOrder.On);
+            return
+                from payment in lists.All(Tables.Payments, query with { IsDown = true })
+                where payment.CashHolder == holder && payment.Amount.Currency == currency
+                select new CashBoxLine(payment.Key.Value, payment.On, direction.Signed(payment.Amount))
+                {
+                    Direction = direction,
+                    LoanKey = payment.LoanKey,
+                    ProjectKey = payment.ProjectKey,
+                };
+        }
+    }
+
+    /// <summary>A person's cash goes to the bank, or else to the office.</summary>
+    private static IEnumerable<Money> ChangesOf(CashEntry entry, ActorId? holder) =>
+        holder is not null ? entry.AgentId == holder ? [-entry.Facts.Amount] : []
+        : entry.AgentId is not null ? entry.Facts.Kind == CashEntryKind.Deposit ? [] : [entry.Facts.Amount]
+        : entry.Facts.Changes().Where(change => change.Account == PaymentRail.Cash).Select(change => change.Amount);
+}

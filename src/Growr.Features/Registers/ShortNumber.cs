@@ -1,0 +1,17 @@
+using Growr.Features.Accounts;
+
+namespace Growr.Features.Registers;
+
+/// <summary>
+/// The number by which people know a loan, a member or a movement of money, such as 3FA8-5F64. It is the beginning of
+/// the key, so nothing stores it, and no restore gives it to something else. <see cref="SearchText"/> finds it.
+/// </summary>
+/// <remarks>LIMIT: one in about 20 organizations with 20,000 loans has a pair with one number; a search shows both.
+/// </remarks>
+internal static class ShortNumber
+{
+    public static string Of(string key) => (key.Length < 8 ? key : $"{key[..4]}-{key[4..8]}").ToUpperInvariant();
+
+    /// <summary>The number that the organization has given a member, or else this one.</summary>
+    public static string Of(User member) => member.Membership?.Number ?? Of(member.Id.Value);
+}
