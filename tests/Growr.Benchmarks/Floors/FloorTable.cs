@@ -68,6 +68,7 @@ internal static class FloorTable
         ["released"] = RequestRows.BesideReleasedAsync,
         ["apply-http"] = RequestRows.BesideMoleculerAsync,
         ["sizes"] = RequestRows.BySizeAsync,
+        ["sorted"] = RequestRows.SortedAsync,
         ["large"] = StartRows.BySizeAsync,
         ["exports"] = StartRows.ExportsAsync,
         ["backup"] = BackupRows.BySizeAsync,

@@ -33,6 +33,22 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
             $"{what}: {bench.Large.Loans} loans beside {bench.Small.Loans}", "ms", measure, bench.Stop);
     }
 
+    /// <summary>The office's page of loans, with its totals, in each order that a heading leads to.</summary>
+    public static async Task SortedAsync(Bench bench)
+    {
+        await using var applicants = await Applicants.StartAsync();
+        var (rows, large, small) = (new RequestRows(bench, applicants), bench.Medium, bench.TenthOfMedium);
+        Side<GrowrLender>[] sides =
+        [
+            await rows.StartAsync("large", await bench.CopyOfStartedAsync(large), bench.Ours, Costs.NoPatrol),
+            await rows.StartAsync("small", await bench.CopyOfStartedAsync(small), bench.Ours, Costs.NoPatrol),
+        ];
+        foreach (var order in (string[])["Borrower", "-AppliedOn", "NextDueOn", "-Amount", "-Outstanding"])
+            await new Floor(1.5, 1.1).RowAsync($"Loans by {order}: {large.Loans} loans beside {small.Loans}", "ms",
+                () => rows.ReadsAsync(sides, office => office.Admin.GetAsync($"/office/loans?sort={order}")),
+                bench.Stop);
+    }
+
     public static async Task BesideReleasedAsync(Bench bench)
     {
         await using var applicants = await Applicants.StartAsync();
