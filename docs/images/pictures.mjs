@@ -125,7 +125,7 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
     ['people', 620, 'People'],
     ['application', 735, 'Today', /Tabitha Oloo asks/],
     ['collection-sheet', 640, 'Collection sheet'],
-    ['reverse', 860, 'People', 'Halima Njeri', 'Halima Njeri', 'Reverse a payment'],
+    ['reverse', 620, 'People', 'Halima Njeri', 'Halima Njeri', 'Reverse'],
     ['capital', 750, 'Projects', /Dairy goats/, 'Capital'],
     ['investors', 670, 'Investors'],
     ['providers', 720, 'Money', 'Mobile money', 'Connect a provider', 'Enter what the provider gave you']

@@ -240,6 +240,9 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         ? null
         : await gate.Get<PayoutTargets>().OpenedAsync(caller.Tenant, box);
 
+    /// <inheritdoc cref="BorrowerTexts.NumberAsync"/>
+    public Task<string> NumberAsync(Actors.Lending.LoanView loan) => gate.Get<BorrowerTexts>().NumberAsync(loan);
+
     /// <summary>As <c>LoanProposal.reason</c> has it.</summary>
     public Task<string?> ReasonAsync(string box) =>
         gate.Get<BorrowerTexts>().OpenedAsync(caller.Tenant, box);

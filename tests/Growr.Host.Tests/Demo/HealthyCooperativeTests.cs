@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Lending;
 using Growr.Web.Portals;
 
 namespace Growr.Host.Tests.Demo;
@@ -22,6 +23,98 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
         var admin = await AsAsync("Grace Atieno");
         Assert.Equal((19, 3), (await CountAsync(admin, "repaid"), await CountAsync(admin, "applied")));
         (await admin.GetAsync("office")).Says("41 loans");
+    }
+
+    [Theory]
+    [InlineData("Grace", 6)]
+    [InlineData("Wanjiru", 5)]
+    public async Task Every_figure_on_Today_opens_the_rows_that_add_up_to_it(string name, int figures)
+    {
+        var sums = await TodaysRows.AddUpAsync(await AsAsync(name));
+        Assert.Equal((figures, true), (sums.Count, sums.Count(sum => sum.Value > 0) >= figures - 2));
+    }
+
+    [Fact]
+    public async Task The_trend_of_what_is_owed_begins_at_the_last_closed_month()
+    {
+        var admin = await AsAsync("Grace");
+        var trend = Regex.Match((await admin.GetAsync("office")).Text, @"(Up|Down) from KES ([\d,]+) on 28 Feb 2027");
+        var month = Regex.Match((await admin.GetAsync("office/month?month=2027-02")).Text, @"\(principal\)\s*[\d,.]+");
+        Assert.InRange(ShownTable.AmountIn(trend.Value) - ShownTable.AmountIn(month.Value), -1, 1);
+        Assert.True(trend.Success);
+    }
+
+    [Theory]
+    [InlineData("Loan,", true)]
+    [InlineData("Loan,", false)]
+    [InlineData("Applied on", true)]
+    public async Task A_heading_sorts_all_pages_of_the_loans_and_their_totals_stay(string column, bool isDown)
+    {
+        var admin = await AsAsync("Grace");
+        var (title, place) = (column.Replace(",", ", KES", StringComparison.Ordinal), "office/loans?sort=Borrower");
+        for (var press = isDown ? 1 : 2; press > 0; press--)
+            place = ShownTable.LinkOf(await admin.GetAsync(place), title)!;
+        var loans = await ShownTable.ReadAsync(admin, place);
+        var values = loans.Column(column).ConvertAll(text => column == "Applied on"
+            ? DateOnly.Parse(text, CultureInfo.InvariantCulture).DayNumber
+            : ShownTable.AmountIn(text));
+        Assert.Equal(isDown ? values.OrderDescending() : values.Order(), values);
+        Assert.Equal(("Total of all 63", 63), (loans.Total![0], loans.Column("Number").Distinct().Count()));
+        Assert.All(["Loan,", "Overdue", "Left"], one => Assert.True(loans.SumOf(one) > 0));
+    }
+
+    [Fact]
+    public async Task Paging_leads_back_through_the_same_pages()
+    {
+        var admin = await AsAsync("Grace");
+        var pages = new List<PageClient.Shown> { await admin.GetAsync("office/money/payments?sort=-Amount") };
+        while (pages.Count < 4)
+            pages.Add(await admin.GetAsync(ShownTable.LinkOf(pages[^1], "Next page")!));
+        var shown = pages[^1];
+        shown.Says("Page 4");
+        for (var back = 2; back >= 0; back--)
+        {
+            shown = await admin.GetAsync(ShownTable.LinkOf(shown, "Previous page")!);
+            Assert.Equal(ShownTable.In(pages[back], "tbody"), ShownTable.In(shown, "tbody"));
+        }
+        Assert.Null(ShownTable.LinkOf(shown, "Previous page"));
+    }
+
+    [Fact]
+    public async Task Money_has_the_balances_of_the_ledger_and_the_cash_books_add_up_to_its_cash()
+    {
+        var admin = await AsAsync("Grace");
+        var ledger = (await admin.GetAsync("office/month?month=2027-03")).Text;
+        var (money, boxes) = (await admin.GetAsync("office/money"), await admin.GetAsync("office/money/book"));
+        Assert.Equal(After(ledger, "Bank"), After(money.Text, @"Bank\s*KES"));
+        var cash = 0m;
+        foreach (var box in (string[])["Cash of the office", "Wanjiru Kamau"])
+        {
+            var book = await ShownTable.ReadAsync(admin, ShownTable.LinkOf(boxes, box)!);
+            var changes = book.Column("Money in")
+                .Zip(book.Column("Money out"), (one, other) => ShownTable.AmountIn(one + other));
+            var balance = 0m;
+            Assert.Equal(changes.Reverse().Select(one => balance += one),
+                book.Column("Balance").Select(ShownTable.AmountIn).Reverse());
+            Assert.Equal(balance, After(money.Text, box == "Wanjiru Kamau" ? "holds KES" : @"office\s*KES"));
+            Assert.True(book.Rows.Count > 50);
+            cash += balance;
+        }
+        Assert.Equal(After(ledger, "Cash"), cash);
+
+        static decimal After(string text, string label) =>
+            ShownTable.AmountIn(Assert.Single(Regex.Matches(text, $@"{label}\s*-?\d[\d,.]*").Take(1)).Value);
+    }
+
+    [Fact]
+    public async Task An_investor_reads_the_newest_loans_first()
+    {
+        var investor = await AsAsync("Lakeside");
+        var project = (await investor.GetAsync("invest/portfolio")).LinkTo("invest/projects/");
+        var months = (await ShownTable.ReadAsync(investor, project)).Column("Paid out").ConvertAll(month =>
+            month == "–" ? DateOnly.MaxValue : DateOnly.Parse($"1 {month}", CultureInfo.InvariantCulture));
+        Assert.Equal(months.OrderDescending(), months);
+        Assert.InRange(months.Distinct().Count(), 3, 20);
     }
 
     [Fact]

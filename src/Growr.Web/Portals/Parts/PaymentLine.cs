@@ -7,6 +7,9 @@ namespace Growr.Web.Portals.Parts;
 internal sealed record PaymentLine(
     PaymentKey Key, PaymentDirection Direction, Money Amount, DateOnly On, bool IsReversed)
 {
+    // The keys in the links do not compress, and a daily loan has hundreds.
+    public const int ShownMax = 15;
+
     /// <summary>Newest first. An imported loan was not paid out here.</summary>
     public static List<PaymentLine> Of(LoanView loan)
     {

@@ -16,7 +16,7 @@ public sealed record TableRow(string Head, params IReadOnlyList<TableCell> Cells
     /// <summary>Shown beside the head, such as a status.</summary>
     public RenderFragment? Tags { get; init; }
 
-    /// <summary>A box in front of the row, for a table inside a form.</summary>
+    /// <summary>A box in front of the row, for a table inside a form. "row-0" is the ID of the first head.</summary>
     public RenderFragment? Tick { get; init; }
 }
 
@@ -40,6 +40,9 @@ public sealed record TableCell(string Text)
 
     /// <summary>What somebody typed; a dash for null.</summary>
     public static TableCell Name(string? text) => new(text ?? "–") { IsName = true };
+
+    /// <summary>The number of a loan, a member or a payment.</summary>
+    public static TableCell Number(string number) => new(number) { IsName = true, Look = "number" };
 }
 
 /// <summary>A column of a table. A text is a column of figures.</summary>

@@ -134,9 +134,10 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
         await one.PostAsync(wrong, "transfer", transfer);
         var key = (await house.Admin.DataAsync("""{ payments(search: "MOVED-1") { edges { node { key } } } }"""))
             .GetProperty("payments").GetProperty("edges")[0].GetProperty("node").GetProperty("key");
-        string[] reversal = [$"key={key}", "reason=Wrong loan", "enteredWrongly=yes"];
-        (await one.DoAsync(wrong, "reverse", reversal)).Says("Another person must confirm it.");
-        await other.PostAsync(wrong, "reverse", reversal);
+        var payment = $"office/money/payments/{key}";
+        string[] reversal = ["reason=Wrong loan", "enteredWrongly=yes"];
+        (await one.DoAsync(payment, "reverse", reversal)).Says("Another person must confirm it.");
+        await other.PostAsync(payment, "reverse", reversal);
         Assert.Equal(303, (await one.PostAsync(right, "transfer", transfer)).Status);
         (await one.GetAsync(wrong)).Says("Paid KES 0.00 of");
     }

@@ -36,7 +36,7 @@ public sealed class PageAccessTests(LendingHouse house) : IClassFixture<LendingH
         var borrower = await house.MemberAsync("BORROWER", "+254762000001");
         var odd = string.Concat(
             "after search action from until country agent project show since prefix to wish lang amount months sort"
-            .Split(' ')
+            .Split(' ').Concat(["back", "page", "of", "currency", "kind", "way"])
             .Select(name => $"&{name}=%00%7B0%7D%27"));
         foreach (var person in (ApiClient[])[house.Public, house.Operator, house.Admin, house.Agent, house.Investor,
             borrower])

@@ -28,8 +28,9 @@ public sealed class PeoplePageTests(LendingHouse house, PostgresServer server)
                 (await agent.DataAsync("{ loans { edges { node { outstandingAmount { amount } } } } }"))
                 .GetProperty("loans").Nodes().Single(), "outstandingAmount", "amount"),
             System.Globalization.CultureInfo.InvariantCulture);
-        Assert.Contains(RowsOf(await office.Admin.GetAsync(People)), row => row.EndsWith(
-            $"Not registered|M-002|+254722123402|Wanjiru|{left:N2}|68 days late", StringComparison.Ordinal));
+        Assert.Contains(RowsOf(await office.Admin.GetAsync(People)), row =>
+            row.Contains("Not registered 68 days late|", StringComparison.Ordinal)
+            && row.EndsWith($"|M-002|+254722123402|Wanjiru|{left:N2}", StringComparison.Ordinal));
         (await PageClient.Of(agent).GetAsync(page)).Says("68 days late");
         Assert.Matches(@"^\d{6}$", (await PageClient.Of(agent).PostAsync(page, "resend")).Code);
     }
@@ -54,7 +55,7 @@ public sealed class PeoplePageTests(LendingHouse house, PostgresServer server)
         await admin.PostAsync(People, all);
         await admin.PostAsync(
             People, "invite", "type=Borrower", "name=Rehema", "phone=0714900004", "locale=en", $"agentId={id}");
-        Assert.Equal(["Name", "Grac", "Hali", "John", "Rehe"],
+        Assert.Equal(["Name", "Grac", "Hali", "John", "Rehe", "Tota"],
             RowsOf(await round.GetAsync(People)).Select(row => row[..4]));
     }
 
@@ -104,7 +105,11 @@ public sealed class PeoplePageTests(LendingHouse house, PostgresServer server)
             Assert.DoesNotContain("Peter", found.Text, StringComparison.Ordinal);
             (await PageClient.Of(agent).GetAsync($"office/search?q={text}")).Says("Nothing fits.");
         }
-        Assert.Matches($"receipts/{payment}", (await office.Admin.GetAsync("office/search?q=tk755xq")).Html);
+        Assert.Matches($"payments/{payment}", (await office.Admin.GetAsync("office/search?q=tk755xq")).Html);
+        // An imported loan and an imported member keep their numbers.
+        Assert.Contains("L-103", (await ShownTable.ReadAsync(office.Admin, "office/loans")).Column("Number"));
+        Assert.Matches(@"(?s)number\s*M-003.*number\s*L-103",
+            (await office.Admin.GetAsync($"receipts/{payment}")).Text);
         Assert.Matches("(?s)<header>.*action=\"sign-out\".*action=\"office/search\".*</header>",
             (await office.Admin.GetAsync("office")).Html);
     }

@@ -60,7 +60,8 @@ internal static class ApprovalScenes
         await browser.DoAsync(page, "confirm:", "proof=QK1234", "approval.reason=Sent by me", password);
         var wrong = await office.DoAsync(new AddRepayment(loan, office.Of(900), PaymentRail.Bank, "QK1235"));
 
-        (await browser.DoAsync(page, "reverse", $"key={wrong.Key}", "reason=Mistyped")).Says("with your password");
+        (await browser.DoAsync($"office/money/payments/{wrong.Key}", "reverse", "reason=Mistyped"))
+            .Says("with your password");
         Assert.Equal(422, (await browser.PostAsync(page, "reverse:", "approval.reason=No", "password=wrong")).Status);
         await browser.DoAsync(page, "reverse:", "approval.reason=It was 90", password);
 

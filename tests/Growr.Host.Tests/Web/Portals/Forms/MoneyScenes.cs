@@ -91,9 +91,11 @@ internal static class MoneyScenes
     public static async Task CashBookAsync(Scene scene)
     {
         await scene.Lender.DoAsync(new WithdrawCash(Kes("700"), "CHQ-7"));
-        await scene.Lender.DoAsync(
+        var charge = await scene.Lender.DoAsync(
             new ProposeManualEntry(CashEntryKind.Charge, PaymentRail.Bank, Kes("35"), "FEE-7", scene.Today));
-        await scene.SeeAsync("office/money/book");
+        var drawn = (await scene.Lender.AskAsync(new ListCashEntries("CHQ-7"))).Edges[0].Node;
+        foreach (var place in (string[])["", $"/{charge.Key}", $"/{drawn.Key}"])
+            await scene.SeeAsync($"office/money/book{place}");
     }
 
     public static async Task MonthAsync(Scene scene)

@@ -76,24 +76,25 @@ public sealed class BookingTests(LendingHouse house)
         async Task ProposeAsync(string amount, string reason)
         {
             await desk.Admin.DoAsync(desk.Loan, "waive", "charge=Principal", $"amount={amount}", "reason=Ill");
-            await desk.Admin.DoAsync(desk.Loan, "reverse", $"key={receipt[9..]}", $"reason={reason}");
+            await desk.Admin.DoAsync(PaymentOf(receipt), "reverse", $"reason={reason}");
         }
     }
 
     [Fact]
     public async Task Two_admins_post_a_charge_find_it_by_its_reference_and_reverse_it()
     {
-        const string book = "office/money/book?reference=FEE-31";
+        const string book = "office/money/book";
         var desk = await OpenAsync(house);
         (await desk.Admin.DoAsync(book, "propose",
                 "kind=Charge", "account=Bank", "amount=35", "reference=FEE-31", "valueDate=2026-01-02"))
-            .Reads("(not posted): KES 35.00", "Another person must confirm it.");
+            .Reads("(not posted)", "KES 35.00", "Another person must confirm it.");
         (await desk.Second.GetAsync("office/inbox")).Says("An entry of the cash book is to be posted");
-        (await desk.Second.DoAsync(book, "confirm:")).Says("The entry is posted.");
+        var entry = (await desk.Second.GetAsync(book)).LinkTo($"{book}/");
+        (await desk.Second.DoAsync(entry, "confirm:")).Says("The entry is posted.");
         (await desk.Admin.GetAsync("office/search?q=fee31")).Says("KES 35.00");
         (await desk.Agent.GetAsync(book)).Says("There are no entries yet.");
-        await desk.Admin.DoAsync(book, "reverse:", "reason=It was refunded");
-        (await desk.Second.DoAsync(book, "confirm:")).Reads("(reversed): KES 35.00", "It was refunded");
+        await desk.Admin.DoAsync(entry, "reverse", "reason=It was refunded");
+        (await desk.Second.DoAsync(entry, "confirm:")).Reads("(reversed)", "KES 35.00", "It was refunded");
         (await desk.Admin.UploadAsync("office/money/statement", "upload",
             "Date,Reference,Amount,Balance\n2020-01-02,A,-5.00,95.00\n2020-01-03,B,-5.00,90.00\n"))
             .Reads("KES 90.00 KES 0.00 KES 90.00", "End of 3 Jan 2020: The balances differ KES 90.00");
@@ -104,16 +105,17 @@ public sealed class BookingTests(LendingHouse house)
     {
         var desk = await OpenAsync(house);
         var receipt = (await desk.Admin.DoAsync(desk.Loan, "transfer", Transfer("700", "BACK-1"))).LinkTo("receipts/");
-        string[] wish = [$"key={receipt[9..]}", "reason=Her sister paid", "enteredWrongly=yes"];
-        (await desk.Admin.DoAsync(desk.Loan, "reverse", wish)).Omits("data-name=\"reverse:");
+        string[] wish = ["reason=Her sister paid", "enteredWrongly=yes"];
+        (await desk.Admin.DoAsync(PaymentOf(receipt), "reverse", wish)).Omits("data-name=\"reverse:");
         (await desk.Agent.GetAsync(desk.Loan)).Omits("Her sister paid");
         var foreign = await house.Admin.DataAsync(
             $$"""{ reversalRequests(loanKey: "{{desk.Key}}") { edges { cursor } } }""");
         Assert.Equal(0, foreign.GetProperty("reversalRequests").GetProperty("edges").GetArrayLength());
         (await desk.Second.DoAsync(desk.Loan, "keep:")).Omits("Her sister paid");
 
-        await desk.Admin.DoAsync(desk.Loan, "reverse", wish);
-        (await desk.Second.PostAsync(desk.Loan, "reverse", wish[..2])).Says("disagree on whether the money arrived");
+        await desk.Admin.DoAsync(PaymentOf(receipt), "reverse", wish);
+        (await desk.Second.PostAsync(PaymentOf(receipt), "reverse", wish[0]))
+            .Says("disagree on whether the money arrived");
         var card = await desk.Second.GetAsync(desk.Loan);
         card.Reads("Some Admin asks to reverse this payment: KES 700.00", "Her sister paid The money did arrive");
         var twice = await Task.WhenAll(
@@ -129,11 +131,13 @@ public sealed class BookingTests(LendingHouse house)
     public async Task The_request_of_a_blocked_admin_does_not_count()
     {
         var desk = await OpenAsync(house);
-        string[] wish = [$"key={(await desk.CollectAsync("700")).LinkTo("receipts/")[9..]}", "reason=Wrong"];
-        await desk.Second.DoAsync(desk.Loan, "reverse", wish);
+        var receipt = (await desk.CollectAsync("700")).LinkTo("receipts/");
+        string[] wish = ["reason=Wrong"];
+        await desk.Second.DoAsync(PaymentOf(receipt), "reverse", wish);
         await desk.Sandbox.DoAsync("blockUser", $"userId: \"{await desk.Checker.IdAsync()}\", reason: \"x\"", "{ id }");
         (await desk.Admin.GetAsync(desk.Loan)).Omits("asks to reverse");
-        (await desk.Admin.DoAsync(desk.Loan, "reverse", wish)).Reads("Some Admin asks to reverse", "Paid KES 700.00 of");
+        (await desk.Admin.DoAsync(PaymentOf(receipt), "reverse", wish)).Reads("Some Admin asks to reverse");
+        (await desk.Admin.GetAsync(desk.Loan)).Reads("Some Admin asks to reverse", "Paid KES 700.00 of");
     }
 
     [Fact, Slow]

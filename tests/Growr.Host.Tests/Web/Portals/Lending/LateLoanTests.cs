@@ -53,7 +53,7 @@ public sealed class LateLoanTests(LendingHouse house)
         (await desk.CollectAsync("500")).Reads(
             "Written off on 20 Aug 2026 KES 20,000.00 Moved away", "Recovered since KES 1,200.00",
             "KES 500.00 recovered after the write-off");
-        (await desk.Admin.GetAsync("office/loans?show=lost")).Reads("Total of these 20,000.00 – –");
+        (await desk.Admin.GetAsync("office/loans?show=lost")).Reads("Total 20,000.00 – –");
         (await desk.Borrower.GetAsync("my")).Says("is still owed.");
     }
 

@@ -20,6 +20,11 @@ internal sealed record LoanDesk(Sandbox Sandbox, ApiClient Member, ApiClient Che
 
     public string Loan => $"office/loans/{Key}";
 
+    public const string Payments = "office/money/payments/";
+
+    /// <summary>The office's page of the payment that has this receipt.</summary>
+    public static string PaymentOf(string receipt) => Payments + receipt["receipts/".Length..];
+
     public static string NewPhone() => $"+2547691{Interlocked.Increment(ref _phones):D5}";
 
     public static async Task<LoanDesk> OpenAsync(LendingHouse house)

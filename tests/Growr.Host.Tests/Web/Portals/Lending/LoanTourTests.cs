@@ -28,9 +28,10 @@ public sealed class LoanTourTests(Chromium chromium, LendingHouse house)
         await agent.IsRefusedAsync("amount");
         await agent.SendAsync("cash", "unusual=yes");
 
-        await desk.Admin.DoAsync(desk.Loan, "reverse", $"key={receipt[9..]}", "reason=It was her sister's");
+        await desk.Admin.DoAsync(LoanDesk.PaymentOf(receipt), "reverse", "reason=It was her sister's");
         await using var second = await ComeAsync(desk.Checker);
         await second.GoAsync(desk.Loan);
+        await second.GoAsync(LoanDesk.PaymentOf(receipt));
         var wish = $"{desk.Sandbox.Project}?amount=6000&duration=3";
         await second.GoAsync($"office/people/{await desk.Member.IdAsync()}/apply/{wish}");
         await using var borrower = await ComeAsync(desk.Member);
