@@ -8,7 +8,7 @@ public static class Breaches
 {
     public const int WaiverDaysMax = 90;
 
-    /// <summary>The days of a breach are counted anew only after this many days without one.</summary>
+    /// <summary>The days of a breach are counted from zero only after this many days without one.</summary>
     public const int ForgottenAfterDays = 30;
 
     public static readonly Breach None = new([], 0, null, []);

@@ -60,7 +60,8 @@ public static class CapitalDues
     private static CapitalDue Due(DateOnly on, Money principal, Money yield, Money unpaid, DateOnly today) =>
         new(on, principal, yield, unpaid, unpaid.IsPositive ? Math.Max(0, today.DayNumber - on.DayNumber) : 0);
 
-    private static Money[] Principals(SeniorTerms terms, Money paidIn)
+    /// <summary>The principal that is due on each day. The last day takes the rounding.</summary>
+    public static Money[] Principals(SeniorTerms terms, Money paidIn)
     {
         var parts = terms.Days.Select(day => paidIn.Share(day.PrincipalPercent, RoundingMode.Down)).ToArray();
         parts[^1] += parts.Aggregate(paidIn, (left, part) => left - part);

@@ -15,6 +15,8 @@ public static class SeniorRules
     public static Refusal Stopped =>
         Refuse(Codes.ProjectClosedForLoans, "This project gives no new loans at the moment.");
 
+    public static Refusal NoTerms => Refuse(Codes.IllegalState, "This project has no senior terms.");
+
     public static Refusal NoRoom =>
         Refuse(Codes.InsufficientFunds, "The project must keep this money for its investors. A smaller loan may fit.");
 
@@ -42,7 +44,7 @@ public static class SeniorRules
         command switch
         {
             SetSeniorTerms set => Set(account, set, meta),
-            _ when account.Senior is null => Refuse(Codes.IllegalState, "This project has no senior terms."),
+            _ when account.Senior is null => NoTerms,
             EndDay day when day.Loans!.Sums.On <= account.Senior.Today => AlreadyDone<IFundingEvent>(),
             EndDay day => Accept<IFundingEvent>(Judged(account, account.Senior, day.Loans!, meta)),
             WaiveBreach waive => Waive(account, account.Senior, waive, meta),

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 
 namespace Growr.Actors.Investing;
@@ -56,6 +57,10 @@ public sealed record Commitment(Money Amount, string SourceId, string InvestorDi
     /// <summary>The address from a connected wallet that the contract names; null if it names none.</summary>
     [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? FundingAddress { get; init; }
+
+    /// <summary>The senior terms that the contract names; null if it names none.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SeniorTerms? Terms { get; init; }
 }
 
 /// <summary>A detached signature (JWS) of one party over the contract.</summary>
@@ -99,8 +104,10 @@ public static class IntentCommands
     public sealed record AcceptInvitation(EntityId EntityId, CommandId CommandId, ActorId By, IntentId IntentId, Commitment Commitment, FundingSource Source) : IOneIntentCommand
     {
         // The node writes the contract, with the business date in it.
-        IEntityCommand IEntityCommand.AsMeant =>
-            this with { Commitment = Commitment with { Hash = "", TextVersion = null, FundingAddress = null } };
+        IEntityCommand IEntityCommand.AsMeant => this with
+        {
+            Commitment = Commitment with { Hash = "", TextVersion = null, FundingAddress = null, Terms = null },
+        };
     }
 
     /// <summary>The investor steps back before signing.</summary>
@@ -212,6 +219,9 @@ public sealed record Intent(IntentId Id, ProjectKey ProjectKey, ActorId Investor
 
     /// <summary>Whether something may still become of it.</summary>
     public static bool MayEnd(IntentStatus status) => status is IntentStatus.Requested or IntentStatus.Invited or IntentStatus.Confirmed or IntentStatus.Signed or IntentStatus.Funded;
+
+    /// <summary>Whether the investor may see the project's state, cash and dues.</summary>
+    public static bool ShowsHealth(IntentStatus status) => MayEnd(status) && status is not IntentStatus.Requested;
 
     /// <summary>Whether the investor may see the project, public or not.</summary>
     public static bool OpensProject(IntentStatus status) => status is IntentStatus.Settled || (MayEnd(status) && status is not IntentStatus.Requested);

@@ -20,6 +20,9 @@ public sealed record PortfolioRisk(Money Principal, Money WrittenOff, Money AtRi
     public int AtRiskPercent =>
         AtRisk.IsPositive ? (int)Math.Ceiling(100m * AtRisk.MinorUnits / (Principal + WrittenOff).MinorUnits) : 0;
 
+    /// <summary>Running principal that is not at risk.</summary>
+    public Money Sound() => Principal + WrittenOff - AtRisk;
+
     public static PortfolioRisk Of(Currency currency, IEnumerable<Exposure> exposures, DateOnly on)
     {
         var none = Money.Zero(currency);

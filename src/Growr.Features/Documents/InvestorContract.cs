@@ -1,3 +1,4 @@
+using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
@@ -24,6 +25,9 @@ internal sealed record InvestorContract(string IntentId, string InvestorDid, Mon
 
     /// <summary>As in <see cref="Commitment.TextVersion"/>.</summary>
     public int? TextVersion { get; init; }
+
+    /// <summary>As in <see cref="Commitment.Terms"/>.</summary>
+    public SeniorTerms? Terms { get; init; }
 
     /// <param name="originator">The organization.</param>
     /// <param name="originatorDid">What it signs with.</param>

@@ -27,8 +27,12 @@ internal static class PlainInvestorContract
     /// <summary>Versions 3 and 5 for junior capital that shares profit and loss by time.</summary>
     public const int ByTimeVersion = 6, WatchedByTimeVersion = 7;
 
-    public static int VersionFor(bool isWatched, bool sharesByTime) => sharesByTime
+    /// <summary>Versions 3 and 5 with the days, limits and audit of senior terms.</summary>
+    public const int TermsVersion = 8, WatchedTermsVersion = 9;
+
+    public static int VersionFor(bool isWatched, bool sharesByTime, bool hasTerms) => sharesByTime
         ? isWatched ? WatchedByTimeVersion : ByTimeVersion
+        : hasTerms ? isWatched ? WatchedTermsVersion : TermsVersion
         : isWatched ? WatchedVersion : Version;
 
     public static bool SharesByTime(int? version) => version is ByTimeVersion or WatchedByTimeVersion;
@@ -42,7 +46,7 @@ internal static class PlainInvestorContract
     public static SignableDocument Of(int version, InvestorContract contract, Organization taker, string takerDid,
         ProjectView project, FundingSource source)
     {
-        if (version is < Version or > WatchedByTimeVersion)
+        if (version is < Version or > WatchedTermsVersion)
             throw new UnreachableException($"There is no investor contract of version {version}.");
         var names = $"{taker.LegalName}{taker.Name}{taker.HelpContact}{project.Offer.Name}{source.Terms}"
             + $"{source.Bank?.Name}{source.Bank?.Account}{source.FundingAddress}{source.TokenName}";
@@ -57,7 +61,7 @@ internal static class PlainInvestorContract
             "This is not a savings account. Nobody guarantees that you get your money back or that you earn anything, "
                 + "and no deposit insurance pays for a loss.",
             "You may not get your money when you need it: nobody has to pay you early or to take over this contract.");
-        Facts(pdf, contract.Amount, project.Offer, source);
+        Facts(pdf, contract, project.Offer, source);
         Paying(pdf, contract, project.Offer, source);
         if (IsWatched(version))
             pdf.Section("When and how your payment counts", Counting(version, contract.Amount.Currency));
@@ -65,7 +69,10 @@ internal static class PlainInvestorContract
         if ((SharesByTime(version) ? Sharing : Earning(contract.Amount, source)) is { Count: > 0 } earning)
             pdf.Section("What you can earn", earning);
         Ranks(pdf, contract.Amount.Currency, project, source);
-        pdf.Section("When and how you get money back", Returning(project.Offer));
+        if (contract.Terms is { } days)
+            ContractDays.Write(pdf, days, contract.Amount);
+        else
+            pdf.Section("When and how you get money back", Returning(project.Offer));
         Terms(pdf, source.Terms);
         pdf.Section("Questions and complaints",
             "You can ask us about your money or complain at any time. " + (taker.HelpContact is { } help
@@ -80,13 +87,14 @@ internal static class PlainInvestorContract
     }
 
     private static bool IsWatched(int? version) =>
-        version is FirstWatchedVersion or WatchedVersion or WatchedByTimeVersion;
+        version is FirstWatchedVersion or WatchedVersion or WatchedByTimeVersion or WatchedTermsVersion;
 
-    private static void Facts(PdfDocument pdf, Money amount, ProjectOffer offer, FundingSource source)
+    private static void Facts(PdfDocument pdf, InvestorContract contract, ProjectOffer offer, FundingSource source)
     {
         pdf.Heading("The main facts");
-        pdf.Row("You give", English.Text(amount));
-        pdf.Row("Pay by", $"{English.Day(offer.EndDate)}, but only after you and we have signed");
+        pdf.Row("You give", English.Text(contract.Amount));
+        var payBy = contract.Terms?.FirstPrincipalOn() is { } first && first < offer.EndDate ? first : offer.EndDate;
+        pdf.Row("Pay by", $"{English.Day(payBy)}, but only after you and we have signed");
         pdf.Row("You can earn", source switch
         {
             { Tranche: Tranche.Junior } => "A share of what is left when everybody has their money back. That can be "
@@ -94,7 +102,9 @@ internal static class PlainInvestorContract
             { InterestRate.IsZero: true } => "Nothing: you get back what you gave, and no more",
             _ => $"{source.InterestRate} % a year, if borrowers pay back enough",
         });
-        pdf.Row("You get money back", "When borrowers have paid back. There is no fixed day.");
+        pdf.Row("You get money back", contract.Terms is { } terms
+            ? $"On fixed days until {English.Day(terms.Days[^1].On)}, if the project has the money"
+            : "When borrowers have paid back. There is no fixed day.");
         pdf.Row("If loans are lost", source.Tranche == Tranche.Junior
             ? "You lose first: your money is junior capital"
             : "You lose after others: your money is senior capital");

@@ -1,3 +1,4 @@
+using Growr.Actors.Funding;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
@@ -39,19 +40,28 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
         var printed = source with { FundingAddress = address ?? source.FundingAddress };
         Check(printed);
         var did = form.InvestorDid ?? desk.KeptKeyOf(IntentId).Did();
+        var today = await call.Node.TodayAsync(id.Tenant);
+        var senior = source.Tranche == Tranche.Senior
+            ? (await node.Funding.Find(id.Tenant, project.Key))!.Senior
+            : null;
+        if (!isRepeat && senior?.OfferFault(today) is { } closed)
+            throw new RefusedError(closed);
+        var days = isRepeat ? intent.Contract?.Commitment.Terms : senior?.Terms;
         // A repeat gives the text that was offered, also after an update.
         var text = isRepeat ? intent.Contract?.Commitment.TextVersion
             : PlainInvestorContract.VersionFor(sources.IsWatched(source), source.Tranche == Tranche.Junior
                 && await call.Get<JuniorSharing>()
-                    .AreByTimeAsync(id.Tenant, (await node.Funding.Find(id.Tenant, project.Key))!, IntentId));
+                    .AreByTimeAsync(id.Tenant, (await node.Funding.Find(id.Tenant, project.Key))!, IntentId),
+                days is not null);
         if (text == PlainInvestorContract.WatchedVersion)
             node.Release.Require(Releases.Fourth);
-        var today = await call.Node.TodayAsync(id.Tenant);
-        var contract = new InvestorContract(IntentId.Value, did, form.Amount, today) { TextVersion = text }
+        var contract = new InvestorContract(IntentId.Value, did, form.Amount, today)
+        { TextVersion = text, Terms = days }
             .Write(node.FindOrganization(id.Tenant)!, node.Verifiers.SignerOf(id.Tenant).Did(), project, printed);
         var commitment = new Commitment(
             form.Amount, source.Id, did, desk.Sealed(id, form.InvestorAddress.Trim(), "address"),
-            form.TaxData is { } tax ? desk.Sealed(id, tax, "tax") : null, contract.Hash);
+            form.TaxData is { } tax ? desk.Sealed(id, tax, "tax") : null, contract.Hash)
+        { Terms = days };
         var accept = new IntentCommands.AcceptInvitation(
             id, call.Command, call.User, IntentId, commitment with { TextVersion = text, FundingAddress = address },
             source);

@@ -3,6 +3,7 @@ using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Funding;
 
 namespace Growr.Features.Investing;
 
@@ -35,6 +36,9 @@ internal sealed record SignContract(
     private async Task<ContractSignature> SignAsync(Call call, TenantId lender, Intent intent, IntentContract contract)
     {
         await call.TakingMoneyAsync(lender, intent);
+        if (await call.Node.Funding.Find(lender, intent.ProjectKey) is { Senior.Terms: var terms } account
+            && account.IsSenior(contract.Commitment.SourceId) && terms != contract.Commitment.Terms)
+            throw new RefusedError(Codes.Conflict, "The project has other terms now. Accept the invitation again.");
         var (bytes, did) = (call.DocumentOf(lender, contract).Content, contract.Commitment.InvestorDid);
         if (Signature?.Trim() is { } jws)
             return DetachedJws.TryParse(jws, out var made) && made.Did == did && made.IsSignedByItsKey(bytes)

@@ -91,7 +91,7 @@ public sealed class ProjectCapital
         var planned = sound.Chunk(PlansPerRead).SelectMany(some => ViewsOf(journal, some))
             .SelectMany(loan => PlanOf(loan, today)).Where(one => one.On >= today)
             .AggregateBy(one => one.On, Money.Zero(currency), (sum, one) => sum + one.Amount);
-        return new(SumsIn(currency, today), risk.AtRiskPercent, risk.Principal + risk.WrittenOff - risk.AtRisk,
+        return new(SumsIn(currency, today), risk.AtRiskPercent, risk.Sound(),
             [.. planned.OrderBy(day => day.Key).Select(day => new PlannedPrincipal(day.Key, day.Value))]);
     }
 

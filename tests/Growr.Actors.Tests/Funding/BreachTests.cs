@@ -73,7 +73,7 @@ public sealed class BreachTests
     [Theory]
     [InlineData(29, Stopped)]
     [InlineData(30, Curing)]
-    public void The_count_begins_anew_only_after_30_good_days(int goodDays, HealthState then)
+    public void The_count_begins_again_only_after_30_good_days(int goodDays, HealthState then)
     {
         var project = Uncovered();
         project.Sound = Kes(100_000);

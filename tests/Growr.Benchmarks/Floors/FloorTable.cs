@@ -69,6 +69,7 @@ internal static class FloorTable
         ["apply-http"] = RequestRows.BesideMoleculerAsync,
         ["sizes"] = RequestRows.BySizeAsync,
         ["sorted"] = RequestRows.SortedAsync,
+        ["terms"] = RequestRows.WithTermsAsync,
         ["large"] = StartRows.BySizeAsync,
         ["exports"] = StartRows.ExportsAsync,
         ["backup"] = BackupRows.BySizeAsync,

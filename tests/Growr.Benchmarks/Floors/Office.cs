@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using Growr.Actors.Common;
 using Growr.Benchmarks.Fills;
 using Growr.Benchmarks.Workloads.Clustering;
 
@@ -42,6 +43,23 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
                 throw new InvalidOperationException($"{listed} loans are listed instead of {loans}.");
     }
 
+    /// <summary>Gives each project eight quarterly due days, and senior capital that is due on them.</summary>
+    public async Task PromiseDaysAsync()
+    {
+        var today = DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime);
+        var days = Enumerable.Range(1, 8).Select(n => new { on = today.AddMonths(3 * n), principalPercent = "12.5" });
+        var amount = new { amount = "10000", currency = "KES" };
+        foreach (var key in Enumerable.Range(0, lender.Projects).Select(number => lender.Project(number).Value))
+        {
+            await admin.AskAsync(SeniorSource, new { id = Ids.NewRandom(), key, amount });
+            await admin.AskAsync(Terms, new { id = Ids.NewRandom(), key, terms = new { days, cureDays = 30 } });
+            var funding = new { sourceId = "senior", amount, proof = Ids.NewRandom(), valueDate = today.AddDays(-2) };
+            var entry = await admin.AskAsync(Fund, new { id = Ids.NewRandom(), key, funding });
+            if (entry.GetProperty("status").GetString() != "CONFIRMED")
+                throw new InvalidOperationException("The senior capital does not count.");
+        }
+    }
+
     public Task TodayAsync() => admin.GetAsync("/office");
 
     /// <summary>The next 50 loans; after the last ones the first again.</summary>
@@ -65,6 +83,22 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
     public int Scattered(int number) => (int)(number * 7_919L % lender.Loans);
 
     private static int Total(JsonElement page) => page.GetProperty("totalCount").GetInt32();
+
+    private const string SeniorSource = """
+        mutation($id: ID!, $key: ID!, $amount: MoneyInput!) { addProjectFunding(commandId: $id, key: $key, source: {
+          id: "senior", type: BANK, networkName: BANK, tokenName: "KES", tranche: SENIOR, interestRate: "9",
+          leverageFactor: "4", fundingMinAmount: $amount, fundingMaxAmount: $amount }) { key } }
+        """;
+
+    private const string Terms = """
+        mutation($id: ID!, $key: ID!, $terms: SeniorTermsInput!) {
+          setSeniorTerms(commandId: $id, projectKey: $key, terms: $terms) { state } }
+        """;
+
+    private const string Fund = """
+        mutation($id: ID!, $key: ID!, $funding: IncomingFundingInput!) {
+          fund(commandId: $id, projectKey: $key, funding: $funding) { status } }
+        """;
 
     private const string Loans = """
         query($after: String, $search: String) { loans(first: 50, after: $after, search: $search) {

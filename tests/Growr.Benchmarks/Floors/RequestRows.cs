@@ -63,6 +63,21 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
         await floor.RowAsync($"a repayment beside {then}", "ms", () => rows.RepaymentsAsync(sides), bench.Stop);
     }
 
+    public static async Task WithTermsAsync(Bench bench)
+    {
+        await using var applicants = await Applicants.StartAsync();
+        var rows = new RequestRows(bench, applicants);
+        Side<GrowrLender>[] sides =
+        [
+            await rows.StartAsync("terms", await bench.CopyOfStartedAsync(bench.Small), bench.Ours, Costs.NoPatrol),
+            await rows.StartAsync("none", await bench.CopyOfStartedAsync(bench.Small), bench.Ours, Costs.NoPatrol),
+        ];
+        foreach (var lender in sides[0].Both)
+            await lender.Office.PromiseDaysAsync();
+        await new Floor(1.1, 1.0).RowAsync(
+            "an application with senior terms beside none", "ms", () => rows.ApplicationsAsync(sides), bench.Stop);
+    }
+
     public static async Task BesideMoleculerAsync(Bench bench)
     {
         await using var applicants = await Applicants.StartAsync();

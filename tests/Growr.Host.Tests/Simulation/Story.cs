@@ -39,7 +39,8 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
     private static Story Of(int seed, Random dice, int months, int loans, Move[] moves)
     {
         var opening = Enumerable.Repeat(Move.Of(LendingMoves.LendAsync), loans)
-            .Prepend(Move.Of(CapitalMoves.InvestAsync)).Select(move => new Step(Day(0, 15), move, dice.Next()));
+            .Prepend(Move.Of(TermsMoves.PromiseAndInvestAsync))
+            .Select(move => new Step(Day(0, 15), move, dice.Next()));
         var work = moves.Select(move => new Step(AnyDay(), move, dice.Next()));
         var closings = Enumerable.Range(1, months)
             .Select(month => new Step(Day(month, 2), Move.Of(OfficeMoves.CloseMonthAsync), dice.Next()));

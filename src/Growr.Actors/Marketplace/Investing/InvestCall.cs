@@ -70,4 +70,5 @@ public enum InvestAction
     Statements,
     FollowLoans,
     AnnounceFunding,
+    WaiveBreach,
 }

@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Tenancy;
 
@@ -35,6 +36,14 @@ public sealed record Statement
     /// <summary>Null unless the investor's capital is in the project, and from programs that do not state it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public StatedRisk? Risk { get; init; }
+
+    /// <summary>Null unless the project has senior terms.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SeniorTerms? Terms { get; init; }
+
+    /// <summary>Null without terms, and unless the investor is invited or has capital in the project.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public StatedHealth? Health { get; init; }
 
     /// <summary>How the lender approves its decisions; null for BASIC with nothing to report.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -78,8 +87,9 @@ public sealed record Statement
 
     private JsonElement Timeless() => JsonSerializer.SerializeToElement<object?[]>(
         [
-            this with { IssuedAtSeconds = 0, Returns = null, Risk = null }, Returns?.PaidToOthers,
+            this with { IssuedAtSeconds = 0, Returns = null, Risk = null, Health = null }, Returns?.PaidToOthers,
             Returns?.Lost.IsPositive, Risk?.AtRiskPercent,
+            Health is null ? null : Health with { Cash = Health.SeniorPrincipal },
         ],
         PeerJson.Options);
 
@@ -91,6 +101,7 @@ public sealed record Statement
         && Entries.DistinctBy(entry => entry.Key).Count() == Entries.Count
         && Intents.All(IsWellFormed) && Entries.All(IsWellFormed) && (Returns is null || IsWellFormed(Returns))
         && (Approvals is null || IsWellFormed(Approvals)) && Risk?.AtRiskPercent is not (< 0 or > 100)
+        && Terms?.Fault() is null && (Health is null || IsWellFormed(Health))
         && Amounts().All(amount => amount.Currency == currency && !amount.IsNegative)
         && Amounts().Sum(amount => (decimal)amount.MinorUnits) <= MinorUnitsMax;
 
@@ -103,6 +114,10 @@ public sealed record Statement
         && intent.Payments?.All(one => IsWellFormed(one.Token) && Enum.IsDefined(one.State) && AreShort(one.Proof))
             != false
         && intent.Messages.All(message => AreShort(message.Text) && IsYear(message.At.Year));
+
+    private static bool IsWellFormed(StatedHealth health) =>
+        Enum.IsDefined(health.State) && health.Reasons.All(Enum.IsDefined) && health.AtRiskPercent is >= 0 and <= 100
+        && IsYear(health.Since.Year) && IsYear((health.WaivedUntil ?? health.Since).Year);
 
     private static bool IsWellFormed(TokenAmount amount) =>
         amount is { Token.Length: <= 20, Units.Length: > 0 and <= 80, Digits: >= 0 and <= TokenAmount.DigitsMax }
@@ -124,6 +139,7 @@ public sealed record Statement
         .SelectMany(intent => (Money?[])[intent.Amount, intent.Funded, intent.RepaidPrincipal, intent.RepaidYield])
         .Concat(Intents.Select(intent => intent.Quote?.Amount))
         .Concat([Returns?.Owed, Returns?.Lost, Returns?.OwedThen, Returns?.Impairment, Risk?.Provision, Risk?.Cash])
+        .Concat([Health?.Cash, Health?.SeniorPrincipal])
         .OfType<Money>()
         .Concat(Entries.Select(entry => entry.Amount))
         .Concat(Returns?.PaidToOthers.Select(payment => payment.Amount) ?? []);

@@ -62,6 +62,10 @@ public sealed record StatedEntry(
 
     public string? SourceId { get; init; }
 
+    /// <summary>The day from which the money earns, if that is after its value date.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? EarnsFrom { get; init; }
+
     /// <summary>The reference of the transfer.</summary>
     public string? Proof { get; init; }
 
@@ -92,6 +96,22 @@ public sealed record StatedReturns(DateOnly On, Money Owed, Money Lost, DateOnly
 /// <param name="Provision">What is set aside for losses.</param>
 /// <param name="Cash">What could be paid to its capital today.</param>
 public sealed record StatedRisk(int AtRiskPercent, Money Provision, Money Cash);
+
+/// <summary>How the project keeps its senior terms, in the lender's word.</summary>
+/// <param name="State">As the end of the last day, or a waiver since, has left it.</param>
+/// <param name="Reasons">What it broke when that day ended.</param>
+/// <param name="Since">The first day of this state.</param>
+/// <param name="AtRiskPercent">The share at risk today.</param>
+/// <param name="Cash">The cash that counts in the cover, with what approved loans hold.</param>
+/// <param name="SeniorPrincipal">All senior capital that is in place.</param>
+public sealed record StatedHealth(
+    HealthState State, IReadOnlyList<BreachReason> Reasons, DateOnly Since, int AtRiskPercent, Money Cash,
+    Money SeniorPrincipal)
+{
+    /// <summary>The last day of the investor's own waiver; null unless one is in force.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? WaivedUntil { get; init; }
+}
 
 /// <summary>Money that was due to the investor, and was paid to others first.</summary>
 public sealed record StatedPaymentToOthers(DateOnly On, Money Amount, string Reason);

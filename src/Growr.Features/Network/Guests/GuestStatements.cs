@@ -41,6 +41,10 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
                 Actions = InvestCall.NewActions,
                 Intents = shown,
                 Entries = entries,
+                Terms = account?.Senior?.Terms,
+                Health = account?.Senior is not null && Intent.ShowsHealth(view.Intents[^1].Status)
+                    ? Stated(await ProjectHealth.OfAsync(node, call.Tenant, account, view.Intents[^1].Id))
+                    : null,
                 Returns = returns?.GetValueOrDefault(project),
                 Risk = view.Intents.Any(one => one.Status == IntentStatus.Funded)
                     ? await RiskAsync(call.Tenant, account!)
@@ -55,6 +59,12 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
         var sums = (await loans.RiskAsync(tenant, account)).Sums();
         return new(sums.AtRiskPercent!.Value, sums.Provision!.Value, (await loans.PlanAsync(tenant, account)).Cash);
     }
+
+    private static StatedHealth Stated(ProjectHealth health) => new(
+        health.State, health.Reasons, health.Since!.Value, health.AtRiskPercent, health.Cash, health.SeniorPrincipal)
+    {
+        WaivedUntil = health.WaivedUntil,
+    };
 
     private static StatedIntent Stated(IntentView intent, FundingProgress? progress) => new(intent.Id, intent.Status)
     {
@@ -84,6 +94,7 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
            {
                IntentId = Ids.IsValid(row.IntentId) ? new IntentId(row.IntentId!) : null,
                SourceId = Ids.IsValid(row.FundingId) ? row.FundingId : null,
+               EarnsFrom = row.AssignedOn,
                Proof = row.Proof,
                Receipt = entry.Receipt,
            },

@@ -30,6 +30,7 @@ internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, Inten
             InvestAction.SignContract => SignAsync(request, request.Arguments<SignContract>()),
             InvestAction.RejectInvitation => request.DoAsync(request.Arguments<RejectInvitation>()),
             InvestAction.WithdrawIntent => request.DoAsync(request.Arguments<WithdrawIntent>()),
+            InvestAction.WaiveBreach => request.DoAsync(request.Arguments<WaiveBreach>()),
             InvestAction.AnnounceFunding => AnnounceAsync(request, request.Arguments<AnnounceFunding>()),
             var other => throw new UnreachableException($"{other}"),
         };

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
@@ -22,8 +23,14 @@ internal static partial class DocumentSamples
 
     public static readonly Organization Organization = new()
     {
-        Id = new TenantId("ahero"), Name = "Ahero", LegalName = "Ahero Growers (Cooperative) Ltd", Kind = OrganizationKind.Cooperative, Country = "KE",
-        TimeZone = "Africa/Nairobi", Locale = "en", Currency = Kes,
+        Id = new TenantId("ahero"),
+        Name = "Ahero",
+        LegalName = "Ahero Growers (Cooperative) Ltd",
+        Kind = OrganizationKind.Cooperative,
+        Country = "KE",
+        TimeZone = "Africa/Nairobi",
+        Locale = "en",
+        Currency = Kes,
     };
 
     public static SignableDocument Agreement(string project = "Irrigation", int months = 12, DueDates? dates = null) =>
@@ -31,8 +38,15 @@ internal static partial class DocumentSamples
 
     public static readonly FundingSource SeniorSource = new()
     {
-        Id = "senior", Type = FundingType.Bank, NetworkName = FundingNetwork.Bank, TokenName = "KES", Tranche = Tranche.Senior, InterestRate = RateE4.FromPercent(8),
-        FundingMinAmount = Shillings(1_000_00), FundingMaxAmount = Shillings(900_000_00), Terms = "Repaid with the project's end.",
+        Id = "senior",
+        Type = FundingType.Bank,
+        NetworkName = FundingNetwork.Bank,
+        TokenName = "KES",
+        Tranche = Tranche.Senior,
+        InterestRate = RateE4.FromPercent(8),
+        FundingMinAmount = Shillings(1_000_00),
+        FundingMaxAmount = Shillings(900_000_00),
+        Terms = "Repaid with the project's end.",
     };
 
     /// <param name="source">Where the money comes through; by default <see cref="SeniorSource"/>.</param>
@@ -46,6 +60,9 @@ internal static partial class DocumentSamples
         return new InvestorContract("intent-7", Investor.Did(), Shillings(250_000_00), new DateOnly(2026, 2, 1))
         {
             TextVersion = version,
+            Terms = version is not (8 or 9) ? null : new SeniorTerms(
+                [new(new(2026, 8, 1), RateE4.FromPercent(25)), new(new(2027, 2, 1), RateE4.FromPercent(75))], 30,
+                RateE4.FromPercent(15), RateE4.FromPercent(110)),
         }.Write(to ?? Organization, Lender.Did(), view with { Offer = view.Offer with { Name = project } },
             source ?? SeniorSource);
     }
@@ -57,8 +74,15 @@ internal static partial class DocumentSamples
 
     private static ProjectView Project() => new(new ProjectKey("irrigation"), ProjectStatus.Activated, new ActorId("admin"), new ProjectOffer
     {
-        Name = "Irrigation", StartDate = new DateOnly(2026, 1, 1), EndDate = new DateOnly(2026, 12, 31), Amount = Shillings(900_000_00), EligibilityCriteria = "{}",
-        LoanMinDuration = 3, LoanMaxDuration = 12, LoanMinAmount = Shillings(5_000_00), LoanMaxAmount = Shillings(50_000_00),
+        Name = "Irrigation",
+        StartDate = new DateOnly(2026, 1, 1),
+        EndDate = new DateOnly(2026, 12, 31),
+        Amount = Shillings(900_000_00),
+        EligibilityCriteria = "{}",
+        LoanMinDuration = 3,
+        LoanMaxDuration = 12,
+        LoanMinAmount = Shillings(5_000_00),
+        LoanMaxAmount = Shillings(50_000_00),
         LoanTerms = new LoanTerms { Type = LoanType.Declining, InterestRate = RateE4.FromPercent(18) },
     }, 1, [], Shillings(0), 0, 1);
 
@@ -71,12 +95,37 @@ internal static partial class DocumentSamples
         var none = Shillings(0);
         return new LoanView
         {
-            Key = new LoanKey("loan-1"), LoanRef = "ref-1", ProjectKey = new ProjectKey("irrigation"), OrganizationId = Organization.Id, UserDid = Borrower.Did(),
-            VerifierDid = Lender.Did(), Status = LoanStatus.Approved, Terms = terms, ContractAmount = contract.Amount, Duration = months,
-            DisbursementFee = contract.DisbursementFee, PayoutAmount = contract.Payout, PayoutTo = new PayoutTo(PaymentRail.Cash), AppliedOn = new DateOnly(2026, 3, 1),
-            RepaidAmount = none, OutstandingAmount = none, OutstandingPrincipal = none, Penalties = none, CreditBalance = none, RecoveredAfterWriteOff = none,
-            CashBack = none, CashBackDue = none, RiskDeposit = none, ScheduleVersion = 1, CriteriaVersion = 1, VerificationResultHash = new string('a', 64), DaysPastDue = 0,
-            Bucket = ArrearsBucket.Current, RescheduledCount = 0, IsRescheduledNotCured = false, Version = 3,
+            Key = new LoanKey("loan-1"),
+            LoanRef = "ref-1",
+            ProjectKey = new ProjectKey("irrigation"),
+            OrganizationId = Organization.Id,
+            UserDid = Borrower.Did(),
+            VerifierDid = Lender.Did(),
+            Status = LoanStatus.Approved,
+            Terms = terms,
+            ContractAmount = contract.Amount,
+            Duration = months,
+            DisbursementFee = contract.DisbursementFee,
+            PayoutAmount = contract.Payout,
+            PayoutTo = new PayoutTo(PaymentRail.Cash),
+            AppliedOn = new DateOnly(2026, 3, 1),
+            RepaidAmount = none,
+            OutstandingAmount = none,
+            OutstandingPrincipal = none,
+            Penalties = none,
+            CreditBalance = none,
+            RecoveredAfterWriteOff = none,
+            CashBack = none,
+            CashBackDue = none,
+            RiskDeposit = none,
+            ScheduleVersion = 1,
+            CriteriaVersion = 1,
+            VerificationResultHash = new string('a', 64),
+            DaysPastDue = 0,
+            Bucket = ArrearsBucket.Current,
+            RescheduledCount = 0,
+            IsRescheduledNotCured = false,
+            Version = 3,
         };
     }
 

@@ -44,6 +44,22 @@ public sealed partial class PlainContractTests
         Assert.Equal("4b442197e7090be9979765df9161ca95", Contract(Senior, version: 3, project: "تعاونية, किसान समूह").Hash[..32]);
 
     [Theory]
+    [InlineData(8)]
+    [InlineData(9)]
+    public void A_contract_with_senior_terms_has_their_days_limits_and_audit(int version)
+    {
+        var text = TextOf(Contract(version == 8 ? Senior : Chain, version));
+        string[] said =
+        [
+            "Pay by 1 August 2026", "25 % ", "62,500.00", "187,500.00", "at most 15 %", "at least 110 %",
+            "more than 30 days", "auditor", $"growr-investor-contract/{version}",
+        ];
+        Assert.All(said, one => Assert.Contains(one, text, StringComparison.Ordinal));
+        Assert.DoesNotContain("no fixed day", text, StringComparison.Ordinal);
+        Assert.Equal(version == 9, text.Contains("When and how your payment counts", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData(3, false, false)]
     [InlineData(6, true, false)]
     [InlineData(7, true, true)]

@@ -1,4 +1,5 @@
 using Growr.Actors.Accounting;
+using Growr.Features.Investing;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Reports;
@@ -17,6 +18,8 @@ internal sealed class Figures : Dictionary<string, decimal>
             ["the money at risk"] = report.Risk!.AtRisk.Units(),
             ["PAR 30"] = report.AtRisk30.Amount?.Units() ?? 0,
             ["the agent's cash"] = await OfAgentAsync(office),
+            ["what is unpaid of senior dues"] =
+                (await office.AskAsync(new GetProjectHealth(office.Project)))!.Dues.Sum(due => due.Unpaid.Units()),
         };
         foreach (var borrower in play.Borrowers)
         {

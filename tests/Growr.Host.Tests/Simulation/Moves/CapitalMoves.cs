@@ -16,6 +16,8 @@ internal static class CapitalMoves
     [Move]
     public static async Task InvestAsync(Play play)
     {
+        if (!await TermsMoves.AllowAsync(play, 0))
+            return;
         var (tranche, amount) = (play.Dice.Pick(Tranche.Senior, Tranche.Junior), play.Dice.Hundreds(100, 600));
         var investor = await SignAsync(play, Source($"fund{play.Investors.Count}", tranche), amount, "0110223344");
         var slip = play.World.Receive(Purse.Bank, amount, play.Today);
@@ -66,7 +68,7 @@ internal static class CapitalMoves
         var (kind, amount) = claim.YieldNow.IsPositive && play.Dice.Next(2) == 0
             ? (FundingKind.Yield, claim.YieldNow.Units())
             : (FundingKind.Principal, Math.Floor(claim.PrincipalNow.Units() / play.Dice.Pick(1, 2, 20)));
-        if (amount == 0)
+        if (amount == 0 || (claim.Tranche == Tranche.Junior && !await TermsMoves.AllowAsync(play, amount)))
             return;
         play.Tell($"{investor.Name} is paid {amount:N2} of {kind}.");
         (investor.WasPaid, var step) = (true, play.Step);

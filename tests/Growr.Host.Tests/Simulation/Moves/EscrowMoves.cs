@@ -11,6 +11,8 @@ internal static class EscrowMoves
     [Move]
     public static async Task InvestAsync(Play play)
     {
+        if (!await TermsMoves.AllowAsync(play, 0))
+            return;
         await play.BothAsync(PrepareAsync);
         var (arbiter, back) = (new SigningWallet("arbiter"), new SigningWallet("refunds").FirstAddressOf(0));
         var source = CapitalMoves.Source($"escrow{play.Investors.Count}", Tranche.Senior) with

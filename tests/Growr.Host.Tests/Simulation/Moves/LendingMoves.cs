@@ -95,6 +95,8 @@ internal static class LendingMoves
             return null;
         if (await FreeAsync(play.Careless) < amount)
             await play.Careless.CorrectAsync();
+        if (!await TermsMoves.AllowAsync(play, amount, isLoan: true))
+            return null;
         var borrower = await JoinAsync(play);
         play.Tell($"{borrower.Name} borrows {amount:N2} for {duration} instalments, by {rail}.");
         borrower.Loan = await play.BothAsync(office => SignAsync(office, borrower, amount, duration, rail));

@@ -84,6 +84,8 @@ internal static class WalletMoves
     [Move]
     public static async Task InvestAsync(Play play)
     {
+        if (!await TermsMoves.AllowAsync(play, 0))
+            return;
         await play.BothAsync(PrepareAsync);
         var source = CapitalMoves.Source($"chain{play.Investors.Count}", Tranche.Senior) with
         {

@@ -1,3 +1,4 @@
+using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Network.Partners;
 using Growr.Host.Tests.Support;
 
@@ -25,6 +26,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
             await PartnerPagesTests.PlayAsync(walk, node);
         await using (var node = await PortalNode.StartAsync(clock: new TestClock()))
             await SheetPageTests.PlayAsync(walk, node);
+        await new SeniorTermsTests().PlayAsync(walk);
         await ApprovalScenes.PlayAsync(walk);
         await RecoveryScenes.PlayAsync(walk);
 

@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using Growr.Actors.Funding;
+using Growr.Actors.Lending;
+
+namespace Growr.Features.Funding;
+
+/// <summary>How a project stands for its senior capital. The figures are today's; the state is judged when a day
+/// ends.</summary>
+/// <param name="Terms">The senior terms; null if the project has none.</param>
+/// <param name="State">Whether it keeps them.</param>
+/// <param name="Reasons">What it broke when the last day ended.</param>
+/// <param name="Since">The first day of this state; null without terms.</param>
+/// <param name="AtRiskPercent">The share at risk.</param>
+/// <param name="CoverPercent">Cash and running principal that is not at risk, in percent of senior principal; null
+/// without senior principal.</param>
+/// <param name="Room">What can stay lent beyond every unpaid due day. It is below zero if a day lacks money, and null
+/// if nothing is unpaid.</param>
+/// <param name="Cash">The project's cash in the lender's books, with what approved loans hold.</param>
+/// <param name="SeniorPrincipal">Senior capital that is in place.</param>
+/// <param name="Dues">What is due to all senior capital together.</param>
+public sealed record ProjectHealth(
+    SeniorTerms? Terms, HealthState State, ImmutableArray<BreachReason> Reasons, DateOnly? Since, int AtRiskPercent,
+    int? CoverPercent, Money? Room, Money Cash, Money SeniorPrincipal, ImmutableArray<CapitalDue> Dues)
+{
+    /// <summary>The last day of your own waiver; null unless one is in force.</summary>
+    public DateOnly? WaivedUntil { get; init; }
+
+    internal static async Task<ProjectHealth> OfAsync(
+        GrowrNode node, TenantId tenant, FundingView account, params IEnumerable<IntentId> own)
+    {
+        var loans = await ProjectCapital.OfAsync(node, tenant, account.ProjectKey);
+        var today = await node.TodayAsync(tenant);
+        var (senior, risk) = (account.Senior, PortfolioRisk.Of(account.Currency, loans.Exposures, today));
+        var cash = SeniorRules.CashOf(account, loans.SumsIn(account.Currency, today));
+        return new(senior?.Terms, senior?.State ?? HealthState.Good, senior?.Breach.Reasons ?? [], senior?.Since,
+            risk.AtRiskPercent, Breaches.CoverPercent(cash, risk.Sound(), account.SeniorInPlace), senior?.LeastRoom(),
+            cash, account.SeniorInPlace, CapitalDues.Of(account, today))
+        {
+            WaivedUntil = own.Max(intent => senior?.WaivedUntil(intent.Value)),
+        };
+    }
+}

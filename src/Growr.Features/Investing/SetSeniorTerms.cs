@@ -1,0 +1,43 @@
+using Growr.Actors.Books;
+using Growr.Actors.Funding;
+using Growr.Actors.Investing;
+using Growr.Actors.Tenancy;
+using Growr.Features.Funding;
+
+namespace Growr.Features.Investing;
+
+/// <summary>
+/// Sets the due days and limits of all senior capital of a project. They are fixed while a senior contract is offered
+/// or signed, or senior capital is in place.
+/// </summary>
+/// <param name="ProjectKey">Key of the project.</param>
+/// <param name="Terms">The days and limits. Whoever sees the project can read them.</param>
+[Needs(Act.HandleFunding)]
+internal sealed record SetSeniorTerms(ProjectKey ProjectKey, SeniorTerms Terms) : Command<ProjectHealth>
+{
+    protected override async Task<ProjectHealth> RunAsync(Call call)
+    {
+        var (account, funds) = (await call.AccountAsync(ProjectKey), call.FundsOf(ProjectKey));
+        var today = await call.TodayAsync();
+        if (!await call.Node.Entities.HasDone(funds, call.Command)
+            && (Terms.Fault(today) ?? (await HasContractAsync(call, account) ? SeniorRules.Fixed : null)) is { } fault)
+            throw new RefusedError(fault);
+        call.Node.Release.Require(Releases.Fourth);
+        var loans = (await ProjectCapital.OfAsync(call.Node, call.Tenant, ProjectKey))
+            .OutlookOn(call.Node.Journal, account.Currency, today);
+        (await call.Node.Funding.Send(new SeniorCommands.SetSeniorTerms(funds, call.Command, call.User, Terms, loans)))
+            .OrThrow();
+        return await ProjectHealth.OfAsync(call.Node, call.Tenant, await call.AccountAsync(ProjectKey));
+    }
+
+    // A contract that is offered at this very moment cannot be signed, because it has other terms.
+    private async Task<bool> HasContractAsync(Call call, FundingView account)
+    {
+        await call.Books.CaughtUpIfHereAsync();
+        foreach (var (id, project, status) in IntentRows.All(call.Books.Read("funding")).ToList())
+            if (project == ProjectKey && status is IntentStatus.Confirmed or IntentStatus.Signed or IntentStatus.Funded
+                && account.IsSenior((await call.Node.Intents.Find(call.Tenant, id))?.Contract?.Commitment.SourceId))
+                return true;
+        return false;
+    }
+}

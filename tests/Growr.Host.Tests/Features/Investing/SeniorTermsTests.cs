@@ -1,0 +1,187 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Lending;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Investing;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Projects;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Node.Running;
+using static Growr.Host.Tests.Support.Lender;
+
+namespace Growr.Host.Tests.Features.Investing;
+
+/// <summary>36,000 of senior capital at 10 %, all due on day 160, beside 20,000 of junior capital.</summary>
+[Slow]
+public sealed class SeniorTermsTests
+{
+    private Scene _scene = null!;
+    private ProjectKey _key;
+
+    private Lender Lender => _scene.Lender;
+
+    [Fact]
+    public async Task A_project_keeps_cash_back_misses_its_day_stops_is_waived_and_recovers()
+    {
+        var walk = new FormWalk();
+        await PlayAsync(walk);
+        Assert.Empty(walk.Faults);
+    }
+
+    internal async Task PlayAsync(FormWalk walk)
+    {
+        await using var node = await PortalNode.StartAsync();
+        _scene = await new Scene(walk, node, await FoundAsync(node.Api.Gate)).OpenAsync();
+        var investor = await _scene.JoinAsync(UserType.Investor);
+        var stranger = await _scene.JoinAsync(UserType.Investor);
+        var (dueOn, intent) = (_scene.Today.AddDays(160), await InvestAsync(investor));
+        var (capital, own) = ($"office/projects/{_key}/capital", $"invest/projects/{_key}/intent");
+        Assert.Equal([new(dueOn, Kes("36000"), Kes("1600"), Kes("37600"), 0)],
+            await Lender.AskAsync(new ListCapitalDues(intent), investor));
+        Assert.Null(await Lender.AskAsync(new GetProjectHealth(_key), stranger));
+        Assert.Equal(Codes.NotFound, (await RefusalAsync(Lender.AskAsync(new ListCapitalDues(intent), stranger))).Code);
+        Assert.Equal(dueOn, (await Lender.AskAsync(new GetSeniorTerms(_key), Caller.Public))!.FirstPrincipalOn());
+
+        // Four instalments are back in time, so 40,000 over 7 leave about 17,600 lent, and over 8 over 20,000.
+        var borrower = await Lender.BorrowerAsync();
+        Assert.Equal(Kes("18400"), (await HealthAsync()).Room);
+        var refusal = await RefusalAsync(Lender.ApplyAsync(borrower, _key, "40000", duration: 12));
+        Assert.Equal(Codes.InsufficientFunds, refusal.Code);
+        Assert.Contains("longest duration that fits is 7.", string.Concat(refusal.Reasons), StringComparison.Ordinal);
+        var approved = await Lender.ApplyAsync(borrower, _key, "40000", duration: 7);
+        var room = Kes("18400") - approved.Schedule[4..].Aggregate(Kes("0"), (sum, line) => sum + line.Principal);
+        Assert.Equal(room, (await HealthAsync()).Room);
+        await node.PassAsync(1);
+        Assert.Equal(room, (await HealthAsync()).Room);
+        await Lender.DoAsync(new CancelLoan(approved.Key, "Not needed"));
+        await Lender.LendAsync(borrower, _key);
+        await node.PassAsync(1);
+        Assert.Equal((Kes("18400"), 155), ((await HealthAsync()).Room!.Value, (await HealthAsync()).CoverPercent));
+
+        await node.PassAsync(159);
+        var health = await HealthAsync();
+        Assert.Equal((HealthState.Curing, 100, Kes("12390")), (health.State, health.AtRiskPercent, health.Room!.Value));
+        Assert.Equal([BreachReason.Overdue, BreachReason.AtRisk], health.Reasons);
+        var wrong = new WaiveBreach(intent, _scene.Today, "not the password");
+        await RefusalAsync(Lender.DoAsync(wrong, investor));
+        Assert.Equal(Codes.Forbidden, (await RefusalAsync(Lender.DoAsync(wrong))).Code);
+        Assert.Equal(HealthState.Curing, (await HealthAsync()).State);
+        var late = (await Lender.DoAsync(new InviteInvestor(_key, stranger.User))).Intent.Id;
+        Assert.Equal(Codes.IllegalState, (await RefusalAsync(AcceptAsync(late, stranger))).Code);
+
+        await node.PassAsync(10);
+        var version = (await Lender.AskAsync(new GetFunding(_key)))!.Version;
+        await new EndOfDay(node.Node, Lender.Tenant).CloseAsync(_scene.Today.AddDays(-1));
+        Assert.Equal(version, (await Lender.AskAsync(new GetFunding(_key)))!.Version);
+        Assert.Equal(Codes.ProjectClosedForLoans, (await RefusalAsync(Lender.ApplyAsync(borrower, _key))).Code);
+        await SeesAsync("office", "approves no loans", "is due to senior investors");
+        await SeesAsync(capital, "A payment is overdue.", "11 days late");
+
+        await _scene.SendAsync(investor, own, "waive", $"until={_scene.Today:O}", $"password={ApiClient.Password}");
+        health = (await Lender.AskAsync(new GetProjectHealth(_key), investor))!;
+        Assert.Equal((HealthState.Waived, _scene.Today), (health.State, health.WaivedUntil!.Value));
+
+        var refund = await RefundAsync(intent, "1710", FundingKind.Yield);
+        await RefundAsync(intent, "36000", FundingKind.Principal);
+        await Lender.DoAsync(new RevertFunding(_key, refund.Row.Key, "The account is closed"));
+        await node.PassAsync(1);
+        health = await HealthAsync();
+        Assert.Equal((HealthState.Good, Kes("1710")), (health.State, health.Dues[0].Unpaid));
+
+        await node.RestartAsync(() => { });
+        await new EndOfDay(node.Node, Lender.Tenant).CloseAsync(_scene.Today.AddDays(-1));
+        var after = (await node.Api.Gate.AskAsync(Lender.Admin, new GetProjectHealth(_key)))!;
+        Assert.Equal((health.State, health.Since, health.Room), (after.State, after.Since, after.Room));
+    }
+
+    private async Task<IntentId> InvestAsync(Caller investor)
+    {
+        var like = (await Lender.AskAsync(new GetProject(Lender.Project)))!;
+        _key = (await Lender.DoAsync(new CreateProject(like.Offer with
+        {
+            Name = "Harvest",
+            IsPublic = true,
+            LoanTerms = like.Offer.LoanTerms with { CashBackRate = RateE4.Zero },
+        }))).Key;
+        var own = like.Funding[0].Source;
+        await Lender.DoAsync(new AddProjectFunding(_key, own));
+        await Lender.DoAsync(new AddProjectFunding(_key, own with
+        {
+            Id = "senior",
+            Tranche = Tranche.Senior,
+            InterestRate = RateE4.FromPercent(10),
+            LeverageFactor = FactorE4.Parse("4"),
+        }));
+        await Lender.DoAsync(new ActivateProject(_key));
+        await PayInAsync(own.Id, "20000", intent: null);
+        await _scene.SendAsync(_scene.Admin, $"office/projects/{_key}/capital", "terms",
+            $"days={_scene.Today.AddDays(160):O} 100 %", "atRiskMax=20", "cureDays=10");
+
+        var id = (await Lender.DoAsync(new InviteInvestor(_key, investor.User))).Intent.Id;
+        var terms = (await Lender.AskAsync(new GetProjectHealth(_key), investor))!.Terms!;
+        var contract = await AcceptAsync(id, investor);
+        var other = new SetSeniorTerms(_key, terms with { CureDays = 90 });
+        Assert.Equal(Codes.IllegalState, (await RefusalAsync(Lender.DoAsync(other))).Code);
+        var sign = new SignContract(id, contract.Hash, ApiClient.Password);
+        await ChangeUnseenAsync(other.Terms);
+        Assert.Equal(Codes.Conflict, (await RefusalAsync(Lender.DoAsync(sign, investor))).Code);
+        await ChangeUnseenAsync(terms);
+        await Lender.DoAsync(sign, investor);
+        var signed = (await Lender.Gate.Node.Intents.Find(Lender.Tenant, id))!.Contract!.Commitment;
+        Assert.Equal((8, terms), (signed.TextVersion, signed.Terms));
+        await PayInAsync("senior", "36000", id.Value);
+        return id;
+    }
+
+    private Task<DocumentView> AcceptAsync(IntentId id, Caller investor) => Lender.DoAsync(new AcceptInvitation(
+        id, new() { Amount = Kes("36000"), SourceId = "senior", InvestorAddress = "0110 2233" }), investor);
+
+    /// <summary>As if the terms were set at the moment at which the contract was offered.</summary>
+    private async Task ChangeUnseenAsync(SeniorTerms terms)
+    {
+        var (none, funds) = (Kes("0"), FundingGateway.IdOf(Lender.Tenant, _key));
+        Assert.IsType<Replies.Done>(await Lender.Gate.Node.Funding.Send(new SeniorCommands.SetSeniorTerms(
+            funds, new(Ids.NewRandom()), Lender.Admin.User, terms,
+            new(new(_scene.Today, none, none, none, none), 0, none, []))));
+    }
+
+    private Task<FundingRowView> PayInAsync(string source, string amount, string? intent) => Lender.DoAsync(new Fund(
+        _key, new()
+        {
+            SourceId = source,
+            Amount = Kes(amount),
+            IntentId = intent,
+            Proof = $"IN-{source}",
+            ValueDate = _scene.Today,
+        }));
+
+    private Task<FundingRowView> RefundAsync(IntentId intent, string amount, FundingKind kind) =>
+        Lender.DoAsync(new Refund(_key, new()
+        {
+            SourceId = "senior",
+            IntentId = intent.Value,
+            Amount = Kes(amount),
+            Kind = kind,
+            Proof = $"OUT-{kind}",
+            ValueDate = _scene.Today,
+        }));
+
+    private async Task SeesAsync(string place, params string[] texts)
+    {
+        var page = await (await _scene.BrowserAsync()).GetAsync(place);
+        Assert.All(texts, text => Assert.Contains(text, page.Html, StringComparison.Ordinal));
+    }
+
+    private async Task<ProjectHealth> HealthAsync() => (await Lender.AskAsync(new GetProjectHealth(_key)))!;
+
+    private static async Task<Refusal> RefusalAsync(Task refused) =>
+        (await Assert.ThrowsAsync<RefusedError>(() => refused)).Refusal;
+}

@@ -1,0 +1,44 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Features.Funding;
+using Growr.Features.Investing;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>Senior capital gets due days. Nobody pays the yield on its day on purpose, so breaches follow.</summary>
+internal static class TermsMoves
+{
+    [Move]
+    public static async Task PromiseAndInvestAsync(Play play)
+    {
+        if (play.Investors is [] && play.Dice.Next(3) == 0)
+        {
+            var terms = new SeniorTerms(
+                [new(play.Today.AddDays(60), RateE4.Zero), new(play.Today.AddYears(2), RateE4.OneHundredPercent)],
+                play.Dice.Pick(10, 90));
+            play.Tell($"The office promises senior yield for {terms.Days[0].On:O}.");
+            await play.BothAsync(office => office.DoAsync(new SetSeniorTerms(office.Project, terms)));
+        }
+        await CapitalMoves.InvestAsync(play);
+    }
+
+    [Move(3)]
+    public static async Task WaiveAsync(Play play)
+    {
+        if (CapitalMoves.AnyInvestor(play) is not { } investor
+            || (await HealthAsync(play.Careful)).State == HealthState.Good)
+            return;
+        play.Tell($"{investor.Name} waives the breach, if their capital has a vote.");
+        await play.BothAsync(office => office.TryAsync(
+            new WaiveBreach(investor.Contract[office].Id, play.Today.AddDays(60), Office.Password),
+            investor.Contract[office].Caller));
+    }
+
+    /// <summary>Past states stay, so a mistake can leave the careless office in another one.</summary>
+    public static async Task<bool> AllowAsync(Play play, decimal amount, bool isLoan = false) =>
+        (await play.BothAsync(HealthAsync)).Values.All(health => !(health.Room < amount.Kes())
+            && (isLoan ? health.State != HealthState.Stopped : health.State == HealthState.Good));
+
+    private static async Task<ProjectHealth> HealthAsync(Office office) =>
+        (await office.AskAsync(new GetProjectHealth(office.Project)))!;
+}
