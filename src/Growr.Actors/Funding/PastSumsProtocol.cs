@@ -10,7 +10,7 @@ public sealed record PastSums(
     DateOnly On, Money Cash, Money Lent, Money Lost, Money CashBack, Money DepositsUsed, Money ImportedBack)
 {
     /// <summary>A project's account and loans as they stood then.</summary>
-    internal (FundingView Account, LoanSums Loans) Rewind(FundingView account)
+    public (FundingView Account, LoanSums Loans) Rewind(FundingView account)
     {
         var none = Money.Zero(account.Currency);
         var rows = account.Rows.RemoveAll(one => !InvestorClaim.Counts(one) || InvestorClaim.DayOf(one.Row) > On);

@@ -125,6 +125,10 @@ public static class IntentCommands
     /// <summary>What the project's account says of the intent's money now.</summary>
     public sealed record NoteCapital(EntityId EntityId, CommandId CommandId, ActorId By, IntentId IntentId, IntentCapital Capital) : IOneIntentCommand;
 
+    /// <summary>The investor notes a payment, confirms a refund or disputes an entry. That moves no money.</summary>
+    public sealed record NoteLine(
+        EntityId EntityId, CommandId CommandId, ActorId By, IntentId IntentId, SealedLine Line) : IOneIntentCommand;
+
     /// <summary>The business date <paramref name="On"/> is over.</summary>
     /// <param name="EntityId">The investor in the project.</param>
     /// <param name="CommandId">Same for a retry.</param>
@@ -168,6 +172,9 @@ public static class IntentEvents
     public sealed record IntentExpired(EventMeta Meta, IntentId IntentId) : IIntentEvent;
 
     public sealed record CapitalNoted(EventMeta Meta, IntentId IntentId, IntentCapital Capital) : IIntentEvent;
+
+    [Since(Releases.Fourth)]
+    public sealed record LineNoted(EventMeta Meta, IntentId IntentId, SealedLine Line) : IIntentEvent;
 }
 
 public static class IntentQueries
@@ -177,7 +184,12 @@ public static class IntentQueries
 }
 
 /// <summary>All intents of one investor in one project, oldest first.</summary>
-public sealed record IntentsView(ImmutableArray<Intent> Intents, long Version) : IWire;
+public sealed record IntentsView(ImmutableArray<Intent> Intents, long Version) : IWire
+{
+    /// <summary>The investor's notes about all of them, oldest first; null without any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<SealedLine>? Lines { get; init; }
+}
 
 /// <summary>One version of the contract, with the signatures of its parties. Only the last one counts.</summary>
 public sealed record IntentContract(Commitment Commitment, ContractSignature? Investor, ContractSignature? Originator);

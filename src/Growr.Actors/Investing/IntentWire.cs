@@ -28,6 +28,8 @@ public static class IntentWire
         new("intents.withdrawn", typeof(IntentEvents.IntentWithdrawn)),
         new("intents.expired", typeof(IntentEvents.IntentExpired)),
         new("intents.capital-noted", typeof(IntentEvents.CapitalNoted)),
+        new("intents.note-line", typeof(IntentCommands.NoteLine)),
+        new("intents.line-noted", typeof(IntentEvents.LineNoted)),
         new("intents.get", typeof(IntentQueries.GetIntents)),
         new("intents.view", typeof(IntentsView)),
     ];

@@ -14,6 +14,11 @@ namespace Growr.Actors.Investing;
 /// </summary>
 public sealed record ProjectInvestor(EntityId Id, ImmutableArray<Intent> Intents, long Version) : IAggregate<ProjectInvestor, IIntentCommand, IIntentEvent>
 {
+    /// <summary>A statement repeats each of them, and must fit into one answer.</summary>
+    public const int LinesMax = 500;
+
+    public ImmutableArray<SealedLine> Lines { get; init; } = [];
+
     public static ProjectInvestor Empty(EntityId id) => new(id, [], 0);
 
     public Decision<IIntentEvent> Decide(IIntentCommand command, EventMeta meta) => command switch
@@ -23,6 +28,7 @@ public sealed record ProjectInvestor(EntityId Id, ImmutableArray<Intent> Intents
             : Accept<IIntentEvent>(new InvitationRequested(meta, Next, request.ProjectKey, request.By, request.Amount, request.Message)),
         InviteInvestor invite => Invite(invite, meta),
         EndDay day => Accept<IIntentEvent>([.. Intents.Where(one => IntentSteps.IsOver(one, day)).Select(one => new IntentExpired(meta, one.Id))]),
+        NoteLine note when Intents.Any(one => one.Id == note.IntentId) => Note(note, meta),
         IOneIntentCommand one => Intents.FirstOrDefault(known => known.Id == one.IntentId) is { } intent
             ? IntentSteps.Decide(intent, one, meta)
             : Refuse(Codes.NotFound, $"There is no intent {one.IntentId} for this project."),
@@ -31,6 +37,8 @@ public sealed record ProjectInvestor(EntityId Id, ImmutableArray<Intent> Intents
 
     public ProjectInvestor Apply(IIntentEvent @event)
     {
+        if (@event is LineNoted noted)
+            return this with { Lines = Lines.Add(noted.Line), Version = Version + 1 };
         var known = Intents.FirstOrDefault(one => one.Id == @event.IntentId);
         var after = IntentSteps.After(known, @event);
         return this with { Intents = known is null ? Intents.Add(after) : Intents.Replace(known, after), Version = Version + 1 };
@@ -38,11 +46,21 @@ public sealed record ProjectInvestor(EntityId Id, ImmutableArray<Intent> Intents
 
     public IWire Answer(IEntityQuery query) => query switch
     {
-        IntentQueries.GetIntents => Intents.IsEmpty ? new Replies.Absent(Id) : new IntentsView(Intents, Version),
+        IntentQueries.GetIntents => Intents.IsEmpty ? new Replies.Absent(Id) : new IntentsView(Intents, Version)
+        {
+            Lines = Lines.IsEmpty ? null : Lines,
+        },
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };
 
     private IntentId Next => new(string.Create(CultureInfo.InvariantCulture, $"{Id.Key}.{Intents.Length + 1}"));
+
+    private Decision<IIntentEvent> Note(NoteLine note, EventMeta meta) =>
+        Lines.Any(line => line.Id == note.Line.Id) ? AlreadyDone<IIntentEvent>()
+        : Intents.All(one => one.Contract?.Investor is null)
+            ? Refuse(Codes.IllegalState, "There is no signed contract for this project yet.")
+        : note.Line.RefusalAfter(Lines, LinesMax) is { } refusal ? refusal
+        : Accept<IIntentEvent>(new LineNoted(meta, note.IntentId, note.Line));
 
     private Decision<IIntentEvent> Invite(InviteInvestor invite, EventMeta meta) => Intents.FirstOrDefault(one => one.IsActive) switch
     {

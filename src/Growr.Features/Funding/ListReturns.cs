@@ -25,10 +25,9 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
     {
         var (first, none) = (flows[0], Money.Zero(flows[0].Amount.Currency));
         var (tenant, account) = (await call.FindAnyAccountAsync(first.ProjectKey))!.Value;
-        var (today, intents) = (await call.Node.TodayAsync(tenant), account.IntentsOf(call.User));
+        var today = await call.Node.TodayAsync(tenant);
         var (project, lender) =
             ((await call.Node.Projects.Find(tenant, first.ProjectKey))!, call.Node.FindOrganization(tenant)!);
-        var entries = InvestorEntries.Of(account, call.User.Value);
         var ahead = today.AddDays(Math.Clamp(project.Offer.EndDate.DayNumber - today.DayNumber, 0, 365));
         // What was paid back without naming an intent is shared by all investors, whoever really got it.
         var isKnown = !account.Rows.Any(one => one is
@@ -37,6 +36,7 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
             Row: { PaymentType: FundingDirection.Outgoing, IntentId: null, Reverts: null, OfImportedLoans: false },
         } && account.Rows.Any(own => own.Row.FundingId == one.Row.FundingId && own.Row.InvestorRef == call.User.Value));
         var plan = await call.Get<FundedLoans>().PlanAsync(tenant, account);
+        var share = new InvestorShare(account, plan, call.User);
         var later = RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, ahead)).Lines
             .ToDictionary(line => (line.SourceId, line.IntentId), line => line.Yield);
         var owed = Own(line => line.Expected);
@@ -54,6 +54,7 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
             Owed = owed,
             Lost = Own(line => line.Lost),
             Impairment = owed - worth,
+            Covered = Own(line => line.PrincipalNow + line.YieldNow),
             ExpectedOn = ahead,
             OwedThen = owed + Own(line =>
                 account.IsClosed || line.Lost.IsPositive ? none : later[(line.SourceId, line.IntentId)] - line.Yield),
@@ -74,24 +75,9 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
 
         Money Total(IEnumerable<Money> amounts) => amounts.Aggregate(none, (sum, one) => sum + one);
 
-        // Capital that came without an intent has one line for all who paid it, and each has their part of its loss.
-        Money OwnOf(string source, string? intent, Money whole)
-        {
-            if (intent is not null) return intents.Contains(intent) ? whole : none;
-            var all = plan.Lines.FirstOrDefault(line => line.SourceId == source && line.IntentId is null)?.Principal;
-            var own = Total(
-                from one in entries
-                where one.Status == FundingRowStatus.Confirmed && one.Row.FundingId == source
-                    && one.Row is { IntentId: null, Reverts: null, Kind: FundingKind.Principal }
-                select one.Row.PaymentType == FundingDirection.Incoming ? one.Row.Amount : -one.Row.Amount);
-            return all is { IsPositive: true } inPlace
-                ? (whole.Exact() * Money.Min(own, inPlace).Exact() / inPlace.Exact())
-                    .RoundTo(none.Currency, RoundingMode.Down)
-                : none;
-        }
+        Money OwnOf(string source, string? intent, Money whole) => share.Of(source, intent, whole);
 
-        Money Own(Func<RepaymentLine, Money> part) =>
-            Total(plan.Lines.Select(line => OwnOf(line.SourceId, line.IntentId, part(line))));
+        Money Own(Func<RepaymentLine, Money> part) => share.Of(part);
     }
 
     /// <summary>As XIRR of a spreadsheet has it. A few days would give rates that mean nothing.</summary>
@@ -162,6 +148,11 @@ internal sealed record ProjectReturn
     /// lender on another node does not state it.
     /// </summary>
     public Money? Impairment { get; init; }
+
+    /// <summary>
+    /// The part of `owed` that the project's cash covers today. Null if a lender on another node does not state it.
+    /// </summary>
+    public Money? Covered { get; init; }
 
     /// <summary>Money that was due to you and that the organization paid to others first, oldest first.</summary>
     public required ImmutableArray<PaymentToOthers> PaidToOthers { get; init; }

@@ -32,22 +32,43 @@ internal sealed class SharingHistory(GrowrNode node, Months months)
             : LoanReplay.ChangedAfter(node.Journal, tenant, kept.Offset);
         shared = kept?.Shared ?? shared;
         if (changed.Count > 0)
-        {
-            var calendar = new BookingCalendar(
-                PastLoans.DaysUntil(offset, node.Journal, tenant, today), closings, await months.TableAsync(tenant));
-            foreach (var life in changed.Chunk(PastLoans.LoansPerRead)
-                .SelectMany(some => node.Journal.ReadOf(some, offset).GroupBy(one => one.Entity)))
-            {
-                var events = life.Select(one => (one.Offset, Event: (ILoanEvent)one.Event)).ToList();
-                if (Loan.Empty(life.Key).Apply(events[0].Event).Application?.ProjectKey != project)
-                    continue;
-                var before = BookedEvent.Of(events.Where(one => one.Offset <= kept?.Offset), calendar);
-                shared = shared.Plus(life.Key, before, calendar, sign: -1)
-                    .Plus(life.Key, BookedEvent.Of(events, calendar), calendar);
-            }
-        }
+            shared = Replay(shared, project, changed, (kept?.Offset, offset), new(
+                PastLoans.DaysUntil(offset, node.Journal, tenant, today), closings, await months.TableAsync(tenant)));
         _kept[(tenant, project)] = new(shared, offset, closed);
         return shared.Sums;
+    }
+
+    /// <summary>A project's account and loans at the end of a past day. It replays all its loans.</summary>
+    public async Task<(FundingView Account, LoanSums Loans)> AtEndOfAsync(
+        TenantId tenant, FundingView account, DateOnly day)
+    {
+        var (loans, today) =
+            (await ProjectCapital.OfAsync(node, tenant, account.ProjectKey), await node.TodayAsync(tenant));
+        var shared = SharingDays.Of(account)?.Days.Where(one => one <= day).ToList() ?? [];
+        var days = shared.Append(day).Distinct().ToList();
+        var past = Replay(new(account.Currency, days, new LoanFunds[days.Count]), account.ProjectKey,
+            loans.Keys.Select(key => LendingGateway.IdOf(tenant, key)), (null, loans.Offset),
+            new(PastLoans.DaysUntil(loans.Offset, node.Journal, tenant, today), await months.PeriodsAsync(tenant),
+                await months.TableAsync(tenant))).Sums;
+        var (then, sums) = past[^1].Rewind(account);
+        return (then, sums with { Past = shared is [] ? null : past });
+    }
+
+    private SharingDays Replay(
+        SharingDays shared, ProjectKey project, IEnumerable<EntityId> changed, (long? Known, long Until) offsets,
+        BookingCalendar calendar)
+    {
+        foreach (var life in changed.Chunk(PastLoans.LoansPerRead)
+            .SelectMany(some => node.Journal.ReadOf(some, offsets.Until).GroupBy(one => one.Entity)))
+        {
+            var events = life.Select(one => (one.Offset, Event: (ILoanEvent)one.Event)).ToList();
+            if (Loan.Empty(life.Key).Apply(events[0].Event).Application?.ProjectKey != project)
+                continue;
+            var before = BookedEvent.Of(events.Where(one => one.Offset <= offsets.Known), calendar);
+            shared = shared.Plus(life.Key, before, calendar, sign: -1)
+                .Plus(life.Key, BookedEvent.Of(events, calendar), calendar);
+        }
+        return shared;
     }
 
     private sealed record Reading(SharingDays Shared, long Offset, (DateOnly Until, long Offset) Closed);

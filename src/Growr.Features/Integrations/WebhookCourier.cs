@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
+using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Payments;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
@@ -29,7 +30,8 @@ internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, Accoun
 
     public WebhookPost Post => field ??= new(_web, keys, node.Settings.Clock);
 
-    public override IReadOnlyCollection<string> Kinds { get; } = [EntityKinds.Loans, EntityKinds.Payments];
+    public override IReadOnlyCollection<string> Kinds { get; } =
+        [EntityKinds.Loans, EntityKinds.Payments, ToldWarnings.Kind];
 
     public override async Task<IEnumerable<WebhookKey>> FindAsync()
     {

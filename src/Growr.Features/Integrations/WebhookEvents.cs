@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Payments;
 using static Growr.Actors.Lending.LoanEvents;
 using static Growr.Actors.Payments.PaymentEvents;
@@ -20,6 +21,9 @@ internal enum WebhookTopic
 
     /// <summary>A payment to or from a borrower was entered, confirmed, ended or taken back.</summary>
     Payments,
+
+    /// <summary>An investment of a fund has a new warning.</summary>
+    Warnings,
 }
 
 /// <summary>Which events become messages, and what those contain: keys and amounts, never a person.</summary>
@@ -69,12 +73,15 @@ internal static class WebhookEvents
             [typeof(PaymentExpired)] = (WebhookTopic.Payments, "payment.expired"),
             [typeof(PaymentReallocated)] = (WebhookTopic.Payments, "payment.reallocated"),
             [typeof(PaymentReversed)] = (WebhookTopic.Payments, "payment.reversed"),
+            [typeof(WarningRaised)] = (WebhookTopic.Warnings, "investment.warning"),
         }.ToFrozenDictionary();
 
     /// <param name="stored">One of <see cref="Kinds"/>.</param>
     /// <param name="payment">For the event of a payment.</param>
-    public static JsonObject DataOf(StoredEvent stored, PaymentFacts? payment) => payment is null
-        ? new() { ["loanKey"] = stored.Entity.Key, ["version"] = stored.Seq }
+    public static JsonObject DataOf(StoredEvent stored, PaymentFacts? payment) =>
+        stored.Event is WarningRaised { Warning: var (code, about) }
+            ? new() { ["remoteIntentId"] = stored.Entity.Key, ["warning"] = code, ["about"] = about }
+        : payment is null ? new() { ["loanKey"] = stored.Entity.Key, ["version"] = stored.Seq }
         : new()
         {
             ["loanKey"] = payment.LoanKey.Value,

@@ -3,11 +3,12 @@ using Growr.Actors.Funding;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
+using Growr.Features.Ledgers;
 
 namespace Growr.Host.Demo;
 
 /// <summary>The senior capital that the demo's investor has in a project.</summary>
-internal sealed class Investment(Stage stage, ProjectKey project, IntentId intent)
+internal sealed class Investment(Stage stage, ProjectKey project, IntentId intent, Caller investor)
 {
     /// <summary>The investor is invited, both sides sign the contract, and the money arrives.</summary>
     public static async Task<Investment> MakeAsync(Stage stage, ProjectKey project, Caller investor, string password)
@@ -26,14 +27,14 @@ internal sealed class Investment(Stage stage, ProjectKey project, IntentId inten
             Proof = "RF18 LAKESIDE 1",
             ValueDate = stage.Today,
         }));
-        return new Investment(stage, project, intent);
+        return new Investment(stage, project, intent, investor);
     }
 
-    /// <summary>Pays what the capital has earned until today.</summary>
+    /// <summary>Pays what the capital has earned until today, and the investor confirms it.</summary>
     public async Task PayYieldAsync()
     {
         var plan = await stage.AskAsync(stage.Admin, new PlanRepayment(project));
-        await stage.DoAsync(stage.Admin, new Refund(project, new OutgoingFunding
+        var paid = await stage.DoAsync(stage.Admin, new Refund(project, new OutgoingFunding
         {
             SourceId = Source,
             IntentId = intent.Value,
@@ -42,6 +43,7 @@ internal sealed class Investment(Stage stage, ProjectKey project, IntentId inten
             Proof = $"YIELD {stage.Today:yyyy-MM}",
             ValueDate = stage.Today,
         }));
+        await stage.DoAsync(investor, new ConfirmRefundReceived(intent, paid.Row.Amount, stage.Today, paid.Row.Key));
     }
 
     private const string Source = "investor";

@@ -11,7 +11,7 @@ public sealed class MoneyCommandTests
     private static readonly string[] FeaturesWithoutMoney =
     [
         "Accounts", "Backups", "Credentials", "Help", "Integrations", "Network", "Nostr", "OpenId", "Operating",
-        "Newcomers", "Tenancy", "Timelines",
+        "Newcomers", "Tenancy", "Timelines", "Ledgers",
     ];
 
     private static readonly string[] WithoutMoney =

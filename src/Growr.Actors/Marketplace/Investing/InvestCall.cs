@@ -71,4 +71,7 @@ public enum InvestAction
     FollowLoans,
     AnnounceFunding,
     WaiveBreach,
+    Paid,
+    Received,
+    Disputed,
 }

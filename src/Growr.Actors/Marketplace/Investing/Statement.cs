@@ -49,6 +49,10 @@ public sealed record Statement
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LenderApprovals? Approvals { get; init; }
 
+    /// <summary>The investor's signed calls about payments and refunds, oldest first; null without any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Notes { get; init; }
+
     /// <summary>The actions that the lender takes beyond those of release 1.2.0. Unknown names are ignored.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Actions { get; init; }
@@ -139,7 +143,7 @@ public sealed record Statement
         .SelectMany(intent => (Money?[])[intent.Amount, intent.Funded, intent.RepaidPrincipal, intent.RepaidYield])
         .Concat(Intents.Select(intent => intent.Quote?.Amount))
         .Concat([Returns?.Owed, Returns?.Lost, Returns?.OwedThen, Returns?.Impairment, Risk?.Provision, Risk?.Cash])
-        .Concat([Health?.Cash, Health?.SeniorPrincipal])
+        .Concat([Health?.Cash, Health?.SeniorPrincipal, Returns?.Covered])
         .OfType<Money>()
         .Concat(Entries.Select(entry => entry.Amount))
         .Concat(Returns?.PaidToOthers.Select(payment => payment.Amount) ?? []);

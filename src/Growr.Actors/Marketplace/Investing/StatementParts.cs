@@ -89,6 +89,10 @@ public sealed record StatedReturns(DateOnly On, Money Owed, Money Lost, DateOnly
     /// <summary>The part of what is owed that the provisions of loans at risk would take.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? Impairment { get; init; }
+
+    /// <summary>The part of what is owed that the project's cash covers.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? Covered { get; init; }
 }
 
 /// <summary>How the whole project stands, in the lender's word.</summary>

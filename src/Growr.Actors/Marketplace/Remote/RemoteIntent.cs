@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
@@ -16,6 +17,8 @@ namespace Growr.Actors.Marketplace.Remote;
 public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentCommand, IRemoteIntentEvent>, IWire
 {
     public const string Kind = "remote";
+
+    public const int LinesMax = 2000;
 
     public RemoteStep? Step { get; init; }
 
@@ -36,6 +39,14 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
 
     /// <summary>The intent in which that place last changed.</summary>
     public IntentId? PayToChangedIn { get; init; }
+
+    /// <summary>The investor's own ledger, oldest first; null without a line.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<SealedLine>? Lines { get; init; }
+
+    /// <summary>Each version of each entry that the lender has stated, in encrypted lists; null without any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<string>? Entries { get; init; }
 
     /// <summary>Whether anything has happened yet.</summary>
     [JsonIgnore]
@@ -69,6 +80,11 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
         GiveUp end when Step?.Id == end.Step =>
             Accept<IRemoteIntentEvent>(new StepEnded(meta, ShowsDone(Step) ? null : end.Refusal)),
         EndStep or GiveUp => AlreadyDone<IRemoteIntentEvent>(),
+        WriteLine write when Knows(write.Line) => AlreadyDone<IRemoteIntentEvent>(),
+        WriteLine write => write.Line.RefusalAfter(Lines ?? [], LinesMax) is { } refusal
+            ? refusal
+            : Accept<IRemoteIntentEvent>(new LineWritten(meta, write.Line)),
+        Learn learn => Accept([.. Note(learn, meta)]),
         _ when Step is not null =>
             Refuse(Codes.IllegalState, "Your last step is still on its way to the lender. Wait for the answer."),
         _ => Begin(command, meta),
@@ -80,6 +96,8 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
         StepEnded { Refusal: null } when Step!.Action is RemoteAction.AcceptInvitation or RemoteAction.SignContract =>
             this with { Step = null, Agreed = Step },
         StepEnded ended => this with { Step = null, Refusal = ended.Refusal },
+        LineWritten written => this with { Lines = [.. Lines ?? [], written.Line] },
+        EntriesStated stated => this with { Entries = [.. Entries ?? [], stated.Entries] },
         StatementHeard { Facts: var facts } heard => this with
         {
             Latest = facts,
@@ -130,6 +148,16 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
         if (Step is not null && Step.Id == heard.Answers)
             yield return new StepEnded(meta, null);
     }
+
+    private IEnumerable<IRemoteIntentEvent> Note(Learn learn, EventMeta meta)
+    {
+        if (learn.Entries is { } entries)
+            yield return new EntriesStated(meta, entries);
+        foreach (var line in learn.Lines.DistinctBy(line => line.Id).Where(line => !Knows(line)))
+            yield return new LineWritten(meta, line);
+    }
+
+    private bool Knows(SealedLine line) => Lines?.Any(known => known.Id == line.Id) == true;
 
     // The version alone would miss a restored lender whose entity has grown again, and one who drops a payment.
     private bool KnowsLess(StatementFacts? facts) =>

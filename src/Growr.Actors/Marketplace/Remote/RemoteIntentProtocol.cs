@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Investing;
@@ -83,6 +84,20 @@ public static class RemoteIntentCommands
     public sealed record Leave(EntityId EntityId, CommandId CommandId, ActorId By, string Arguments)
         : IRemoteIntentCommand;
 
+    /// <summary>Adds a line to the investor's ledger. It counts at once, and needs no step.</summary>
+    public sealed record WriteLine(EntityId EntityId, CommandId CommandId, ActorId By, SealedLine Line)
+        : IRemoteIntentCommand;
+
+    /// <summary>A statement has something that this node did not know.</summary>
+    /// <param name="EntityId">The investment.</param>
+    /// <param name="CommandId">Same for a retry.</param>
+    /// <param name="By">Who acts.</param>
+    /// <param name="Entries">The new versions of entries as a JSON list, encrypted; null without any.</param>
+    /// <param name="Lines">The investor's own lines that this node has lost by a restore.</param>
+    public sealed record Learn(
+        EntityId EntityId, CommandId CommandId, ActorId By, string? Entries, ImmutableArray<SealedLine> Lines)
+        : IRemoteIntentCommand;
+
     /// <summary>The lender states this now. Null means that it does not know the investment.</summary>
     public sealed record Hear(EntityId EntityId, CommandId CommandId, ActorId By, StatementFacts? Facts)
         : IRemoteIntentCommand
@@ -113,6 +128,13 @@ public static class RemoteIntentEvents
     /// <summary>With <paramref name="IsBehind"/>, the lender knows less than it has signed before.</summary>
     [Since(Releases.Third)]
     public sealed record StatementHeard(EventMeta Meta, StatementFacts? Facts, bool IsBehind) : IRemoteIntentEvent;
+
+    [Since(Releases.Fourth)]
+    public sealed record LineWritten(EventMeta Meta, SealedLine Line) : IRemoteIntentEvent;
+
+    /// <summary>The lender has stated entries for the first time, or differently. They are encrypted.</summary>
+    [Since(Releases.Fourth)]
+    public sealed record EntriesStated(EventMeta Meta, string Entries) : IRemoteIntentEvent;
 }
 
 /// <summary>Is answered with the <see cref="RemoteIntent"/> itself.</summary>

@@ -17,6 +17,10 @@ public static class RemoteIntentWire
         new("remote.step-opened", typeof(RemoteIntentEvents.StepOpened)),
         new("remote.step-ended", typeof(RemoteIntentEvents.StepEnded)),
         new("remote.statement-heard", typeof(RemoteIntentEvents.StatementHeard)),
+        new("remote.write-line", typeof(RemoteIntentCommands.WriteLine)),
+        new("remote.learn", typeof(RemoteIntentCommands.Learn)),
+        new("remote.line-written", typeof(RemoteIntentEvents.LineWritten)),
+        new("remote.entries-stated", typeof(RemoteIntentEvents.EntriesStated)),
         new("remote.get", typeof(GetRemoteIntent)),
         new("remote.state", typeof(RemoteIntent)),
     ];

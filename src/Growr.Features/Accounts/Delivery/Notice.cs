@@ -65,4 +65,10 @@ internal enum Notice
 
     /// <summary>To an investor: a refund under senior terms has come back to the lender.</summary>
     RefundBounced,
+
+    /// <summary>To an investor, or the admins of a fund: an investment has a new warning.</summary>
+    InvestmentWarning,
+
+    /// <summary>To an organization's admins: an investor disagrees with an entry.</summary>
+    EntryDisputed,
 }

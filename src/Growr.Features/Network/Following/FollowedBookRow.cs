@@ -10,7 +10,7 @@ internal sealed class FollowedBookRow
     /// <summary>It counts the books of the project from 1. The last is followed, and the others are evidence.</summary>
     public required int Number { get; init; }
 
-    public required string Book { get; init; }
+    public required string Book { get; set; }
 
     /// <summary>How far its loans are in the table.</summary>
     public long LengthBlocks { get; set; }

@@ -51,6 +51,32 @@ internal sealed class FollowedBooks(AccountsStore store)
         return texts.ConvertAll(text => JsonSerializer.Deserialize<FollowedLoan>(text, PeerJson.Options)!);
     }
 
+    /// <summary>
+    /// Keeps the loans as they are for an investor whose capital leaves, because the copy may go on for others. They
+    /// are then read with the ID of the investment in place of the lender's DID.
+    /// </summary>
+    public async Task ShelveAsync(string organizationDid, ProjectKey project, string investment)
+    {
+        if (await ShownAsync(organizationDid, project) is not { } book)
+            return;
+        var from = book.Place();
+        await store.DoAsync(async db =>
+        {
+            var kept = await db.Set<FollowedBookRow>().FindAsync(investment, project.Value, 1) ?? db.Add(
+                new FollowedBookRow { OrganizationDid = investment, ProjectKey = project.Value, Number = 1, Book = "" })
+                .Entity;
+            (kept.Book, kept.LengthBlocks, kept.TreeHash, kept.HeardAt, kept.Conflict) =
+                (book.Book, book.LengthBlocks, book.TreeHash, book.HeardAt, book.Conflict);
+            var to = kept.Place();
+            var old = await db.Set<FollowedLoanRow>().Where(row => row.Place == to)
+                .ToDictionaryAsync(row => row.LoanRef);
+            foreach (var loan in await db.Set<FollowedLoanRow>().Where(row => row.Place == from).ToListAsync())
+                (old.GetValueOrDefault(loan.LoanRef)
+                    ?? db.Add(new FollowedLoanRow { Place = to, LoanRef = loan.LoanRef }).Entity).Loan = loan.Loan;
+            return true;
+        });
+    }
+
     /// <summary>The row of the book that the lender names now.</summary>
     /// <returns>Null if it has named too many.</returns>
     public Task<FollowedBookRow?> NoteAsync(string organizationDid, ProjectKey project, CoreKey key) =>

@@ -3,16 +3,14 @@ using Growr.Features.Network.Remote;
 
 namespace Growr.Features.Network.Following;
 
-/// <summary>
-/// The investors' book that `remoteLoans` shows; null until it was copied, and once your capital has left the project.
-/// </summary>
+/// <summary>The investors' book that `remoteLoans` shows; null until it was copied.</summary>
 /// <param name="Id">ID of the remote intent.</param>
 [Named("remoteBook"), Needs(Act.HandleIntents)]
 internal sealed record GetRemoteBook(string Id) : Query<RemoteBookView?>
 {
     protected override async Task<RemoteBookView?> RunAsync(Call call) =>
-        await call.DealAsync(Id) is { State.Kept.IsFunded: true } deal
-        && await call.Get<FollowedBooks>().ShownAsync(deal.OrganizationDid, deal.ProjectKey) is { } book
+        await call.DealAsync(Id) is var deal
+        && await call.Get<FollowedBooks>().ShownAsync(deal.LoansAt, deal.ProjectKey) is { } book
             ? new(book.Book, (int)book.LengthBlocks, book.TreeHash!, book.HeardAt!.Value, book.Conflict)
             : null;
 }

@@ -5,8 +5,8 @@ using Growr.Features.Network.Remote;
 namespace Growr.Features.Network.Following;
 
 /// <summary>
-/// The loans of a project on another node, without their borrowers, for as long as your capital is in it. They come
-/// from this node's copy. For 15 seconds after each query, the copy follows the lender at once.
+/// The loans of a project on another node, without their borrowers, from this node's copy. For 15 seconds after each
+/// query, the copy follows the lender at once. When your capital has left, they stay as they were then.
 /// </summary>
 /// <param name="Id">ID of the remote intent.</param>
 /// <param name="NewestFirst">True to sort by the month of the payout, instead of by reference.</param>
@@ -15,17 +15,16 @@ internal sealed record ListRemoteLoans(string Id, bool NewestFirst = false) : Li
 {
     protected override async Task<Page<FundedLoan>> RunAsync(Call call)
     {
-        // The copy may go on for other investors of this node.
-        if (await call.DealAsync(Id) is not { State.Kept.IsFunded: true } deal)
-            return this.EmptyPage<FundedLoan>();
-        call.Get<LiveLoans>().NoteLook(deal);
+        var deal = await call.DealAsync(Id);
+        if (deal.State.Kept is { IsFunded: true })
+            call.Get<LiveLoans>().NoteLook(deal);
         if (NewestFirst)
-            return this.NewestPageOf(await call.Get<FollowedBooks>().LoansAsync(deal.OrganizationDid, deal.ProjectKey),
+            return this.NewestPageOf(await call.Get<FollowedBooks>().LoansAsync(deal.LoansAt, deal.ProjectKey),
                 loan => (loan.PaidOutIn is { } month ? DateOnly.ParseExact(month, "yyyy-MM") : null, loan.LoanRef));
         return await this.ReadAsync<FundedLoan>("ref/", async (after, size) =>
         {
             var loans = await call.Get<FollowedBooks>()
-                .LoansAsync(deal.OrganizationDid, deal.ProjectKey, after, size + 1);
+                .LoansAsync(deal.LoansAt, deal.ProjectKey, after, size + 1);
             return (loans.Take(size).ToList(), loans.Count > size);
         }, loan => loan.LoanRef);
     }

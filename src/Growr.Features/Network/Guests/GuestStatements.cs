@@ -7,6 +7,7 @@ using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
+using Growr.Features.Ledgers;
 using Growr.Features.Rails.Paying;
 
 namespace Growr.Features.Network.Guests;
@@ -23,9 +24,10 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
         foreach (var project in projects)
         {
             // An intent hears of money after the account, so in this order the entries cover what it counts.
-            var view = (await node.Intents.Find(desk.Between(call.User, call.Tenant, project)))!;
+            var place = desk.Between(call.User, call.Tenant, project);
+            var view = (await node.Intents.Find(place))!;
             var account = await node.Funding.Find(call.Tenant, project);
-            var entries = account is null ? [] : EntriesOf(account, call.User);
+            var entries = account is null ? [] : LocalLedgers.EntriesOf(account, call.User);
             if (entries.Count > 0) returns ??= await ReturnsAsync(call);
             var shown = await Task.WhenAll(view.Intents.Select(async one =>
                 Stated(await desk.ShownAsync(call, call.Tenant, one), await progresses.OfAsync(call.Tenant, one))));
@@ -45,6 +47,9 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
                 Health = account?.Senior is not null && Intent.ShowsHealth(view.Intents[^1].Status)
                     ? Stated(await ProjectHealth.OfAsync(node, call.Tenant, account, view.Intents[^1].Id))
                     : null,
+                Notes = view.Lines is null
+                    ? null
+                    : call.Get<LocalLedgers>().NotesOf(place, view).ConvertAll(note => note.Call!),
                 Returns = returns?.GetValueOrDefault(project),
                 Risk = view.Intents.Any(one => one.Status == IntentStatus.Funded)
                     ? await RiskAsync(call.Tenant, account!)
@@ -84,22 +89,6 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
         Messages = [.. intent.Messages.Select(one => new StatedMessage(one.At, one.By == intent.InvestorId, one.Text))],
     };
 
-    // Money in another currency never counts, and would make the statement unreadable.
-    private static List<StatedEntry> EntriesOf(FundingView account, ActorId investor) =>
-    [
-        .. from entry in InvestorEntries.Of(account, investor.Value)
-           let row = entry.Row
-           where row.Reverts is null && row.Amount.Currency == account.Currency
-           select new StatedEntry(row.Key, row.PaymentType, row.Kind, entry.Status, row.Amount, row.ValueDate)
-           {
-               IntentId = Ids.IsValid(row.IntentId) ? new IntentId(row.IntentId!) : null,
-               SourceId = Ids.IsValid(row.FundingId) ? row.FundingId : null,
-               EarnsFrom = row.AssignedOn,
-               Proof = row.Proof,
-               Receipt = entry.Receipt,
-           },
-    ];
-
     private static async Task<Dictionary<ProjectKey, StatedReturns>> ReturnsAsync(Call call)
     {
         var (all, today) = (new Dictionary<ProjectKey, StatedReturns>(), await call.TodayAsync());
@@ -110,6 +99,7 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
                 all[one.ProjectKey] = new(today, one.Owed, one.Lost, one.ExpectedOn, one.OwedThen)
                 {
                     Impairment = one.Impairment,
+                    Covered = one.Covered,
                     HasYearlyReturn = one.YearlyReturn is not null,
                     PaidToOthers =
                         [.. one.PaidToOthers.Select(to => new StatedPaymentToOthers(to.On, to.Amount, to.Reason))],

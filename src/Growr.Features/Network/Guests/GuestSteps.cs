@@ -2,7 +2,9 @@ using System.Diagnostics;
 using Growr.Actors.Books;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Marketplace.Ledgers;
 using Growr.Features.Investing;
+using Growr.Features.Ledgers;
 using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Network.Guests;
@@ -32,6 +34,7 @@ internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, Inten
             InvestAction.WithdrawIntent => request.DoAsync(request.Arguments<WithdrawIntent>()),
             InvestAction.WaiveBreach => request.DoAsync(request.Arguments<WaiveBreach>()),
             InvestAction.AnnounceFunding => AnnounceAsync(request, request.Arguments<AnnounceFunding>()),
+            InvestAction.Paid or InvestAction.Received or InvestAction.Disputed => NoteAsync(request),
             var other => throw new UnreachableException($"{other}"),
         };
         await step;
@@ -91,6 +94,23 @@ internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, Inten
         await request.DoAsync(announce);
     }
 
+    /// <summary>A note names its project, because a restored lender may have lost the newest intent.</summary>
+    private Task<InvestorLedger> NoteAsync(GuestRequest request)
+    {
+        var (call, project) = (request.Call, request.Arguments<Noted>().ProjectKey);
+        var intent = desk.OwnIn(call.Tenant, call.User).Where(own => own.Project == project)
+            .Select(own => (IntentId?)own.Id).FirstOrDefault() ?? throw RefusedError.NotFound("No such intent.");
+        if (request.Sent.Call.Length > LedgerNotes.CallCharsMax || LedgerNotes.LineOf(request.Signed) is not { } line)
+            throw RefusedError.Invalid("arguments", "This note cannot be read.");
+        var signed = new StoredNote(line, request.Sent.Call);
+        return request.DoAsync<InvestorLedger>(line.Kind switch
+        {
+            LineKind.Paid => new NotePayment(intent, line.Amount, line.On, "") { Signed = signed },
+            LineKind.Received => new ConfirmRefundReceived(intent, line.Amount, line.On) { Signed = signed },
+            _ => new DisputeEntry(intent, request.Arguments<Disputed>().FundingKey, "") { Signed = signed },
+        });
+    }
+
     /// <summary>A repeat keeps its answer after a block, and does not bring an erased name back.</summary>
     private async Task<bool> IsNewAsync(Call call, IntentId intent) =>
         !await call.Node.Intents.HasDone((await desk.IntentAsync(call, intent)).Id, call.Command);
@@ -102,4 +122,8 @@ internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, Inten
             || await nodes.TrustAsync(request.Account?.NodeDid) == NodeTrust.Blocked)
             throw new RefusedError(Codes.Forbidden, "This lender takes no new investments from your node.");
     }
+
+    private sealed record Noted(ProjectKey ProjectKey);
+
+    private sealed record Disputed(FundingKey FundingKey);
 }

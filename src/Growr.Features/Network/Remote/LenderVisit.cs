@@ -9,7 +9,7 @@ namespace Growr.Features.Network.Remote;
 /// <summary>What a visit does for our investors: it delivers their waiting steps, and asks for statements.</summary>
 internal sealed class LenderVisit(
     RemoteIntents intents, MetLenders lenders, LenderCalls calls, StatementIntake statements, Holders holders,
-    TimeProvider clock) : IVisitStep
+    LineDelivery lines, TimeProvider clock) : IVisitStep
 {
     // Two visits at once could hand in their statements in the wrong order, and the lender would seem behind.
     private readonly ConcurrentDictionary<(string, string), SemaphoreSlim> _turns = [];
@@ -72,7 +72,7 @@ internal sealed class LenderVisit(
         // An earlier try may have arrived, which only good statements can show.
         foreach (var end in intake.HasFlag(Intake.BadStatement) ? [] : givenUp)
             await intents.SendAsync(end);
-        return intake;
+        return intake.HasFlag(Intake.BadStatement) ? intake : intake | await lines.SendAsync(visit, met);
     }
 
     /// <summary>Why a step is not sent any more; null if it is.</summary>

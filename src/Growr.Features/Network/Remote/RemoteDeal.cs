@@ -26,5 +26,9 @@ internal sealed record RemoteDeal(RemoteIntentRow Row, KnownOrganization Lender,
     public string? ContractHash =>
         (State.Latest?.Intent.Status == IntentStatus.Confirmed ? State.Latest : State.Kept)?.Intent.ContractHash;
 
+    /// <summary>What the copied loans are stored under: the lender's DID, or this ID once the capital has left.
+    /// </summary>
+    public string LoansAt => State.Kept is { IsFunded: true } ? OrganizationDid : Id;
+
     public static EntityId EntityOf(string id) => EntityId.Of(MembershipRules.Node, RemoteIntent.Kind, id);
 }

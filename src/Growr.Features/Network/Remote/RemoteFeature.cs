@@ -2,6 +2,7 @@ using Growr.Actors.Marketplace.Remote;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Funding;
+using Growr.Features.Ledgers;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Network.Remote;
@@ -16,6 +17,7 @@ internal sealed class RemoteFeature : IFeature
         .Service<Holders>().Service<RemoteIntents>().Service<RemotePapers>().Service<RemoteViews>()
         .Service<MetLenders>().Service<LenderCalls>().Service<StatementIntake>().Service<ContractIntake>()
         .Service<IHoldingsElsewhere, RemoteHoldings>()
+        .Service<RemoteLines>().Service<LineDelivery>().Service<ILedgersElsewhere, RemoteLedgers>()
         .VisitStep<LenderVisit>().VisitStep<RestoreSearch>()
         .Job<RemoteJob>()
         .Table<MetLenderRow>("remote_lenders", AccountsFeature.OfPeople,

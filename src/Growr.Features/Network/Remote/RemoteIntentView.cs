@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Investing;
 using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Marketplace.Remote;
 using Growr.Actors.Tenancy;
 using Growr.Features.Investing;
@@ -67,9 +68,13 @@ public sealed record RemoteIntentView(
 
     /// <summary>
     /// What you should know: CONFLICT, BLOCKED, BEHIND, PAY_TO_CHANGED, OTHER_TERMS, TAKEN_BACK, BAD_ANSWER,
-    /// AT_RISK or POOR_RATE, and about the book of loans DIFFERS, FORKED, RESTARTED or UNREADABLE.
+    /// AT_RISK or POOR_RATE; those of `ledger`; the lender's public ones while you have money there; and about the book
+    /// of loans DIFFERS, FORKED, RESTARTED or UNREADABLE.
     /// </summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
+
+    /// <summary>Your own record, compared with all that the lender has stated.</summary>
+    public required Ledger Ledger { get; init; }
 
     /// <summary>When the lender last sent a good statement; null before the first.</summary>
     public DateTimeOffset? HeardAt { get; init; }
@@ -87,6 +92,12 @@ public sealed record RemoteIntentView(
     /// <inheritdoc cref="RemoteIntent.Latest"/>
     [JsonIgnore]
     public Statement? Latest { get; init; }
+
+    /// <summary>The rounds whose contract was signed, also where they have ended without money.</summary>
+    public IEnumerable<StatedIntent> Contracts() => Kept?.Intents.Where(one => one.IsSigned()
+        || one is { Status: IntentStatus.Expired or IntentStatus.Withdrawn, ContractHash: not null }) ?? [];
+
+    public bool HasContract() => Contracts().Any() || !Ledger.Items.IsEmpty;
 
     private StatedIntent? Current => Kept?.Current();
 

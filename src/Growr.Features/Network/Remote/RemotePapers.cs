@@ -26,6 +26,21 @@ internal sealed class RemotePapers(AccountsStore store, RemoteIntents intents, T
     public async Task<Statement?> StatementAsync(RemoteDeal deal, StatementFacts? facts) =>
         await TextAsync(deal, facts?.Digest) is { } text ? Statement.ReadStored(text) : null;
 
+    /// <summary>The statements in the project's currency that had come by a time, newest first.</summary>
+    public async IAsyncEnumerable<Statement> StatementsAsync(RemoteDeal deal, DateTimeOffset until)
+    {
+        var kept = (await ListAsync(deal, isContract: false)).Where(one => one.Value <= until);
+        foreach (var moment in kept.GroupBy(one => one.Value, one => one.Key).OrderByDescending(same => same.Key))
+        {
+            var some = new List<Statement>();
+            foreach (var digest in moment)
+                some.Add(Statement.ReadStored((await TextAsync(deal, digest))!));
+            foreach (var one in some.Where(one => one.Currency.Code == deal.Row.Currency)
+                .OrderByDescending(one => (one.IssuedAtSeconds, one.Version)))
+                yield return one;
+        }
+    }
+
     public Task<RemoteContract?> ContractAsync(RemoteDeal deal, string? hash) =>
         FindAsync<RemoteContract>(deal, isContract: true, hash);
 

@@ -1,11 +1,14 @@
+using System.Text.Json;
 using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Marketplace.Remote;
 using Growr.Features.Network.Following;
+using Growr.Features.Network.Watching;
 using Growr.Features.Rails.Paying;
 using Growr.Features.Rails.Providers.Lightning;
 using Growr.Features.Rails.Watching;
@@ -16,7 +19,8 @@ namespace Growr.Features.Network.Remote;
 /// <summary>Shows an investment to its investor, with the warnings that it has earned.</summary>
 internal sealed class RemoteViews(
     RemoteIntents intents, RemotePapers papers, MetLenders lenders, LenderCalls calls, FollowedBooks books,
-    LightningSettings lightning, Explorers explorers, PriceCache prices, TimeProvider clock)
+    LightningSettings lightning, Explorers explorers, PriceCache prices, TimeProvider clock, RemoteLines lines,
+    OwnNetwork network, Lenders watched)
 {
     public const string PoorRate = "POOR_RATE";
 
@@ -26,7 +30,10 @@ internal sealed class RemoteViews(
         var text = await papers.TextAsync(deal, state.Kept?.Digest);
         var kept = text is null ? null : Statement.ReadStored(text);
         var place = await PlaceAsync(deal, kept?.Current());
-        var warnings = (await WarningsAsync(deal, kept, place)).ToList();
+        var latest = state.IsBehind ? await papers.StatementAsync(deal, state.Latest) : kept;
+        var ledger = Ledger.Of(lines.FactsOf(deal, kept, latest));
+        var warnings = (await WarningsAsync(deal, kept, place)).Union(ledger.Warnings.Select(one => one.Code))
+            .Union(ledger.IsOut || state.Binds ? await PublicWarningsAsync(deal) : []).ToList();
         var mayPay = state.Step is null
             && !warnings.Exists(code => code is "CONFLICT" or "BLOCKED" or "BEHIND" or "OTHER_TERMS");
         return new(
@@ -43,7 +50,8 @@ internal sealed class RemoteViews(
             HeardAt = deal.Row.HeardAt,
             Currency = Currency.Parse(deal.Row.Currency),
             Kept = kept,
-            Latest = state.IsBehind ? await papers.StatementAsync(deal, state.Latest) : kept,
+            Latest = latest,
+            Ledger = ledger,
         };
     }
 
@@ -92,9 +100,6 @@ internal sealed class RemoteViews(
             ("PAY_TO_CHANGED", deal.State.HasChangedPayTo && !place.IsInContract),
             ("OTHER_TERMS", deal.State.HasOtherTerms || place.IsForeign
                 || (kept is not null && (kept.ExceedsContract() || await ClaimsSignatureAsync(deal, kept)))),
-            ("TAKEN_BACK", kept?.Entries.Any(entry =>
-                entry is { PaymentType: FundingDirection.Incoming, Status: FundingRowStatus.Reverted }
-                && !kept.CountsAgain(entry)) == true),
             ("BAD_ANSWER", (await lenders.FindAsync(deal.OrganizationDid, deal.Investor))!.HasBadAnswer
                 || (place is { To: not null, Quote: null } && kept!.Current().Quote is not null)),
             ("AT_RISK", kept?.Risk?.AtRiskPercent > PortfolioRisk.UnwarnedPercentMax),
@@ -103,6 +108,11 @@ internal sealed class RemoteViews(
         return all.Where(one => one.Applies).Select(one => one.Code).Concat(
             deal.State.Kept is { IsFunded: true } ? await books.WarningsAsync(deal.Lender.Did, deal.ProjectKey) : []);
     }
+
+    private async Task<IEnumerable<string>> PublicWarningsAsync(RemoteDeal deal) =>
+        from lender in network.IsOn ? await watched.AllAsync(deal.OrganizationDid) : []
+        from warning in lender.Facts.Warnings(clock.GetUtcNow())
+        select JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{warning}");
 
     private async Task<bool> HasPoorRateAsync(PayQuote? quote) =>
         quote?.PayTo is { Rate: { } rate } to && clock.GetUtcNow() < to.Until && RateRules.IsPoor(

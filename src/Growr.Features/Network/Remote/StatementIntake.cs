@@ -5,6 +5,8 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
+using Growr.Features.Ledgers;
+using Growr.Features.Network.Following;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network.Remote;
@@ -12,7 +14,8 @@ namespace Growr.Features.Network.Remote;
 /// <summary>Checks the statements of a lender, keeps them, and tells the entities.</summary>
 internal sealed class StatementIntake(
     RemoteIntents intents, RemotePapers papers, ContractIntake contracts, LenderCalls calls, AccountsStore store,
-    NetworkMetrics metrics, TimeProvider clock, Holders holders, AttemptLimits limits, AccountKeys keys, GrowrNode node)
+    NetworkMetrics metrics, TimeProvider clock, Holders holders, AttemptLimits limits, AccountKeys keys, GrowrNode node,
+    RemoteLines lines, FollowedBooks books, WarningJob warnings)
 {
     /// <param name="visit">The visit that brought them.</param>
     /// <param name="met">Whose they are.</param>
@@ -47,6 +50,10 @@ internal sealed class StatementIntake(
         // One in another currency is not believed, but it is signed, and so it is evidence too.
         if ((isNew && !await papers.KeepAsync(deal, facts, text)) || statement.Currency.Code != deal.Row.Currency)
             return Refused();
+        if (isNew && !await lines.LearnAsync(deal, statement))
+            return Refused();
+        if (isNew && !facts.IsFunded && deal.State.Kept is { IsFunded: true })
+            await books.ShelveAsync(deal.OrganizationDid, deal.ProjectKey, deal.Id);
         // Contracts come first, so that the investor never sees a hash without its document.
         var intake = await contracts.FetchAsync(visit, deal, statement, isNew) ? Intake.None : Intake.BadContract;
         var now = clock.GetUtcNow();
@@ -57,6 +64,7 @@ internal sealed class StatementIntake(
             && statement.Approvals.IsWarningAfter(before.Approvals))
             await WarnAsync(deal, facts);
         await intents.SendAsync(Heard(deal, facts) with { Answers = step });
+        if (isNew) warnings.Wake(MembershipRules.Node);
         return isNew ? intake | Intake.News : intake;
     }
 

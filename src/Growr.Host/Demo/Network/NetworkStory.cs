@@ -1,5 +1,6 @@
 using Growr.Actors.Investing;
 using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Marketplace.Watching;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
@@ -121,6 +122,8 @@ internal sealed class NetworkStory(
         }
         await _lender.PayBackAsync(Investment.IntentId!.Value);
         await ReachAsync(IntentStatus.Settled);
+        foreach (var refund in Investment.Ledger.Items.Where(item => item.State == ItemState.Stated))
+            await StepAsync(new ConfirmRemoteRefund(Investment.Id, refund.Amount, refund.On, refund.FundingKey));
         Say($"The fund gets back {Investment.RepaidPrincipal}, and {Investment.RepaidYield} of yield.");
     }
 

@@ -9,6 +9,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Funding;
+using Growr.Features.Ledgers;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Projects;

@@ -30,11 +30,14 @@ public sealed class ForeignIdTests
         "cashEntries", "reverseCashEntry", "confirmCashEntry", "rejectCashEntry",
         // These are asked in JoinRequestTests.
         "askToJoin", "askToInvest", "admitApplicant", "admitInvestor", "declineApplicant",
+        // These need a signed contract, and are asked in LocalLedgerTests.
+        "notePayment", "confirmRefundReceived", "disputeEntry", "investorNotes",
         // Its code is the only way to it.
         "payLink",
         // These need a network, and are asked in its tests.
         "networkProjects", "remoteIntent", "remoteContract", "remoteStatements", "remoteLoans", "remoteBook",
         "requestRemoteInvitation", "acceptRemoteInvitation", "signRemoteContract", "leaveRemoteIntent",
+        "noteRemotePayment", "confirmRemoteRefund", "disputeRemoteEntry", "valueRemoteInvestment",
         "announceRemoteFunding"];
 
     [Fact]

@@ -162,7 +162,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _investor.SendAsync("sign", "read=yes", "password=not my password");
         await _investor.IsRefusedAsync();
         await _investor.SendAsync("sign", $"password={Password}");
-        await _investor.SeesAsync("0110 2233 4455");
+        await _investor.SeesAsync("Do not pay yet.");
         await _admin.GoAsync("office");
         await _admin.FollowAsync("Sign the contract with {0}", "Lakeside Fund");
         await AddSecondAdminAsync();

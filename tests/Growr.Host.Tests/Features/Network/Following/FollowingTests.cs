@@ -37,8 +37,10 @@ public sealed class FollowingTests(OpenHouse open) : IClassFixture<OpenHouse>
         await NobodyElseReadsTheCopyAsync(fund, leaving, staying);
         await FollowLoansTests.SettleAsync(House, House.Project, $"{leaving.Deal.IntentId}");
         await leaving.UntilAsync(deal => deal.Status == IntentStatus.Settled);
-        Assert.Equal((0, 1), ((await leaving.LookAsync()).Count, (await staying.LookAsync()).Count));
         await AMissingPublicLoanIsShownAsync(fund, staying, loan);
+        // Whoever has left keeps the loans as they were, and sees none of the later ones.
+        Assert.Equal(Lender.Kes("300"), Assert.Single(await leaving.LookAsync()).Repaid);
+        Assert.Equal(4, (await staying.LookAsync()).Count);
         await AWriteOffIsAtRiskOnBothNodesAsync(fund, staying, lender, project);
     }
 

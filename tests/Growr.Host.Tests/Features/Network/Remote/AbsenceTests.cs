@@ -55,7 +55,7 @@ public sealed class AbsenceTests
     {
         await using var nodes = new TwoNodes();
         var (begun, later) = (await nodes.UpToAsync(Move.Approve), await nodes.OfferAsync());
-        await RunAsync("backup", "--data", nodes.Fund.DataFolder, "--to", BackupOf(nodes.Fund));
+        await BackUpAsync(nodes.Fund);
         await begun.GoAsync(Move.Accept, Move.Fund);
         var id = (await later.GoAsync(Move.Request, Move.Fund)).Id;
 
@@ -76,12 +76,12 @@ public sealed class AbsenceTests
     {
         await using var nodes = new TwoNodes();
         var deal = await nodes.UpToAsync(Move.Accept);
-        await RunAsync("backup", "--data", nodes.Lender.DataFolder, "--to", BackupOf(nodes.Lender));
+        await BackUpAsync(nodes.Lender);
         await deal.GoAsync(Move.Sign, Move.Fund);
 
         await RestoreAsync(nodes, nodes.Lender);
 
-        await deal.WarnsAsync("BEHIND");
+        await deal.UntilAsync(() => deal.Warnings.Take(2).SequenceEqual(["BEHIND", "ENTRY_CHANGED"]));
         Assert.Equal("FUNDED", deal.Seen.Text("status"));
         Assert.Equal(["-5000.00"], await deal.FlowsAsync());
         await deal.TakeAsync(Move.Sign);
@@ -113,10 +113,10 @@ public sealed class AbsenceTests
         Assert.Empty(await waiting.AtLenderAsync());
         Assert.Equal(Codes.IllegalState, await funded.Investor.RefusalAsync("requestRemoteInvitation", waiting.Asking));
         await funded.GoAsync(Move.RepayPart, Move.RepayPart);
-        Assert.Equal(["CONFLICT"], funded.Warnings);
+        Assert.Equal(["CONFLICT", "UNCONFIRMED"], funded.Warnings);
 
         await nodes.Operator.DoAsync("setNodeTrust", $"did: \"{nodes.Lender.Did}\", trust: BLOCKED");
-        await funded.WarnsAsync("CONFLICT", "BLOCKED");
+        await funded.WarnsAsync("CONFLICT", "BLOCKED", "UNCONFIRMED");
     }
 
     [Fact]
@@ -134,7 +134,10 @@ public sealed class AbsenceTests
             (await deal.Investor.AskAsync($"remoteIntent(id: \"{id}\") {{ status }}")).Text("status") == "INVITED");
     }
 
-    private static Task RestoreAsync(TwoNodes nodes, TestNode node) => nodes.RestartAsync(node, async () =>
+    internal static Task BackUpAsync(TestNode node) =>
+        RunAsync("backup", "--data", node.DataFolder, "--to", BackupOf(node));
+
+    internal static Task RestoreAsync(TwoNodes nodes, TestNode node) => nodes.RestartAsync(node, async () =>
     {
         Directory.Delete(node.DataFolder, recursive: true);
         await RunAsync("restore", BackupOf(node), "--data", node.DataFolder);

@@ -97,8 +97,23 @@ internal sealed record Investment(Office Office, Account Investor, string Lender
         await UntilAsync(async () => (await FlowsAsync()).Count >= 3);
         Assert.Equal(["-5000.00", "2000.00", "3000.00"], await FlowsAsync());
         Assert.Single(Seen.GetProperty("receipts").EnumerateArray());
+        await ConfirmAsync();
         Assert.Empty(Warnings);
         Assert.Null(Refusal);
+    }
+
+    /// <summary>The investor confirms each refund that is only stated.</summary>
+    public async Task ConfirmAsync()
+    {
+        var intent = await Investor.AskAsync(
+            $"remoteIntent(id: \"{Id}\") {{ ledger {{ items {{ state fundingKey on amount {{ amount }} }} }} }}");
+        foreach (var item in intent.GetProperty("ledger").GetProperty("items").EnumerateArray())
+            if (item.Text("state") == "STATED")
+                await Investor.DoAsync("confirmRemoteRefund", $$"""
+                    id: "{{Id}}", fundingKey: "{{item.Text("fundingKey")}}", on: "{{item.Text("on")}}",
+                    amount: { amount: "{{item.GetProperty("amount").Text("amount")}}", currency: "KES" }
+                    """);
+        await LookAsync();
     }
 
     public async Task<List<string>> FlowsAsync() =>
@@ -108,9 +123,9 @@ internal sealed record Investment(Office Office, Account Investor, string Lender
             .Select(one => one.GetProperty("amount").Text("amount")!).Order(StringComparer.Ordinal),
     ];
 
-    private Task<JsonElement> PayAsync(string way, int amount) => Office.Admin.DoAsync(way, $$"""
+    public Task<JsonElement> PayAsync(string way, int amount, string? proof = null) => Office.Admin.DoAsync(way, $$"""
         projectKey: "{{Project}}", funding: { sourceId: "own", amount: {{Office.Kes(amount)}}, {{Intent}},
-          proof: "{{Ids.NewRandom()}}", valueDate: "2025-06-02" }
+          proof: "{{proof ?? Ids.NewRandom()}}", valueDate: "2025-06-02" }
         """, "{ row { key } }");
 
     private string Intent => $"intentId: \"{Seen.Text("intentId")}\"";

@@ -79,7 +79,7 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
     [Fact]
     public async Task A_changed_account_is_warned_about_and_both_statements_are_kept()
     {
-        var deal = await nodes.UpToAsync(Move.Sign);
+        var deal = await nodes.UpToAsync(Move.Countersign);
         var before = await AccountsAsync(deal);
 
         nodes.Lie(deal, said => said with
@@ -105,13 +105,13 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await deal.ArrivesAsync(Move.Fund);
 
         nodes.Lie(deal, said => said with { Version = said.Version + 1, Entries = [] });
-        await deal.WarnsAsync("BEHIND");
+        await deal.WarnsAsync("BEHIND", "ENTRY_CHANGED");
         Assert.Equal(["-5000.00"], await deal.FlowsAsync());
 
         nodes.Instead = null;
         await nodes.Office.Admin.DoAsync(
             "revertFunding", $"projectKey: \"{deal.Project}\", fundingKey: \"{key}\", reason: \"Never came\"");
-        await deal.WarnsAsync("TAKEN_BACK");
+        await deal.WarnsAsync("TAKEN_BACK", "ENTRY_CHANGED");
         Assert.Empty(await deal.FlowsAsync());
     }
 
@@ -132,7 +132,7 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
     [
         .. (await deal.Investor.ListAsync($"remoteStatements(id: \"{deal.Id}\")", "statement"))
             .Select(one => Statement.ReadStored(one.Text("statement")!).Intents[0].PayTo?.Bank?.Account)
-            .OfType<string>().Order(StringComparer.Ordinal),
+            .OfType<string>().Distinct().Order(StringComparer.Ordinal),
     ];
 
     private static Statement Invitation(Statement said, string key, string currency, string more = "") => said with

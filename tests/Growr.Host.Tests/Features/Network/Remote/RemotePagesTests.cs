@@ -69,9 +69,11 @@ public sealed class RemotePagesTests(Chromium chromium, ITestOutputHelper output
         await visitor.SendAsync("sign", "read=yes", "password=not the right one");
         await visitor.IsRefusedAsync();
         await visitor.SendAsync("sign", "read=yes", $"password={Password}");
-        await AppearsAsync(visitor, Office.BankAccount);
+        await AppearsAsync(visitor, "Do not pay yet.");
         await deal.ArrivesAsync(Move.Sign);
-        await deal.GoAsync(Move.Countersign, Move.RepayRest);
+        await deal.GoAsync(Move.Countersign, Move.Countersign);
+        await AppearsAsync(visitor, Office.BankAccount);
+        await deal.GoAsync(Move.Fund, Move.RepayRest);
         await AppearsAsync(visitor, "Invest more");
         await deal.IsSettledOnceAsync();
     }

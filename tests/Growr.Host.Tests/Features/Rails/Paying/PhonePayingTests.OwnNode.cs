@@ -51,7 +51,7 @@ public sealed partial class PhonePayingTests
 
         await house.Chain.ReorganizeAsync(3);
         var back = await HeardAsync(one => one.Progress?.Payments is [{ State: SeenState.Seen }]);
-        Assert.Equal("TAKEN_BACK", Assert.Single(back.Warnings));
+        Assert.True(back.Warnings is ["TAKEN_BACK", "ENTRY_CHANGED"]);
         Assert.Null(back.Progress!.Quote);
         await house.MineAsync(3);
         var again = await HeardAsync(one => one.Progress?.Payments is [{ State: SeenState.Counted }]);

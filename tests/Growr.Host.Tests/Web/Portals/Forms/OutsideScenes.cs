@@ -70,6 +70,7 @@ internal static class OutsideScenes
         await deal.GoAsync(Move.Request, Move.Accept);
         await walk.AtAsync(investor, $"invest/remote/{deal.Id}");
         await deal.GoAsync(Move.Sign, Move.RepayRest);
+        await DisagreeAsync(walk, deal, investor, admin);
         await walk.FromAsync(investor, "invest");
         await walk.AtAsync(admin, $"office/projects/{deal.Project}/investors");
         await walk.AtAsync(admin, $"office/projects/{await office.ProjectAsync(isPublic: false)}/investors");
@@ -81,6 +82,16 @@ internal static class OutsideScenes
         var sandbox = await house.OrganizationAsync("Trial", isSandbox: true);
         await walk.AtAsync(PageClient.Of(sandbox.Admin), "office/month");
         await NewcomersAsync(walk, house);
+    }
+
+    private static async Task DisagreeAsync(FormWalk walk, Investment deal, PageClient investor, PageClient admin)
+    {
+        var (own, office) = ($"invest/remote/{deal.Id}", $"office/projects/{deal.Project}/investors");
+        await investor.DoAsync(own, "paid", "amount=70", "on=2026-01-02", "reference=FT 1");
+        var payment = (await deal.Investor.ListAsync("cashFlows(network: true)", "key"))[0].GetProperty("key");
+        await investor.DoAsync(own, $"dispute:{payment}", "reason=Another day");
+        await walk.AtAsync(investor, own);
+        await Wait.UntilAsync(async () => (await admin.GetAsync(office)).Text.Contains("Another day"));
     }
 
     private static async Task NewcomersAsync(FormWalk walk, LendingHouse house)

@@ -1,12 +1,16 @@
+using System.Text.Json;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
 using Growr.Features.Documents;
+using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Node.Documents;
 
-namespace Growr.Features.Funding;
+namespace Growr.Features.Ledgers;
 
-/// <summary>What you paid in and received in a calendar year, as a PDF in English. Sandboxes are left out.</summary>
+/// <summary>
+/// What you paid in and received in a calendar year, and `ledgerYears`, as a PDF in English. Sandboxes are left out.
+/// </summary>
 /// <param name="Year">The year, such as 2026.</param>
 /// <param name="Network">True to include your investments on other nodes, as they were last heard.</param>
 [Named("investorStatement"), Needs(Act.HandleFunding), Costly]
@@ -20,12 +24,15 @@ internal sealed record GetInvestorStatement(int Year, bool Network = false) : Qu
         pdf.Title(title);
         pdf.Row("For", await Holdings.HolderNameAsync(call));
         pdf.Row("Date of this statement", LoanAgreement.Day(DateOnly.FromDateTime(call.Now.UtcDateTime)));
-        if (currencies.Count == 0)
+        var investments = await ListLedgerYears.OfAsync(call, Year, Network);
+        if (currencies.Count + investments.Count == 0)
             pdf.Row("Investments", "none");
+        foreach (var investment in investments)
+            Describe(pdf, investment);
         foreach (var all in currencies)
         {
             var flows = all.Where(flow => flow.On.Year == Year).ToList();
-            pdf.Heading(all.Key.Code);
+            pdf.Heading($"{all.Key.Code}, as the lenders state it");
             pdf.Row("Paid in", $"{-Sum(flows, FundingKind.Principal, flow => flow.IsNegative)}");
             pdf.Row("Donated", $"{-Sum(flows, FundingKind.Donation, _ => true)}");
             pdf.Row("Capital received back", $"{Sum(flows, FundingKind.Principal, flow => flow.IsPositive)}");
@@ -51,6 +58,31 @@ internal sealed record GetInvestorStatement(int Year, bool Network = false) : Qu
             pdf.Row($"Last heard on {LoanAgreement.Day(DateOnly.FromDateTime(flow.HeardAt!.Value.UtcDateTime))}",
                 $"{flow.Organization}, {flow.OrganizationDid}");
         return DocumentView.Of(new SignableDocument(title, pdf.Write(title, call.Now)));
+    }
+
+    private static void Describe(PdfDocument pdf, InvestmentYear one)
+    {
+        var year = one.Figures;
+        pdf.Heading($"{one.Investment.Project}, {one.Investment.Organization}");
+        (string Name, Money Amount)[] rows =
+        [
+            ("Opening value", year.Opening), ("Paid in", year.PaidIn), ("Received and confirmed", -year.Received),
+            ("Withheld tax", -year.Tax), ("Bank charges", -year.Charges), ("Stated by the lender", -year.Stated),
+            ("Accrued yield", year.Yield), ("Losses", -year.Losses), ("Own valuation", year.Valuation),
+            ("Closing value", year.Closing),
+        ];
+        pdf.Figures(["Value", $"{year.Closing.Currency}"],
+            [.. rows.Select(row => (string[])[row.Name, row.Amount.ToDecimalString()])], hasTotal: true);
+        if (!year.Moves.IsEmpty)
+            pdf.Figures(["Bank reference", "Day", "Kind", "Status", "Change of value"],
+            [
+                .. year.Moves.Select(move => (string[])
+                [
+                    move.Item.Reference ?? "none", $"{move.On:O}", $"{move.Item.Kind}",
+                    JsonNamingPolicy.KebabCaseLower.ConvertName($"{move.Item.State}").Replace('-', ' '),
+                    move.Change.ToDecimalString(),
+                ]),
+            ], hasTotal: false);
     }
 
     private static void List(PdfDocument pdf, List<CapitalFlow> flows) => pdf.Table(

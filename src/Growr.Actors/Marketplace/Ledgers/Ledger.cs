@@ -1,0 +1,92 @@
+using System.Collections.Immutable;
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+
+namespace Growr.Actors.Marketplace.Ledgers;
+
+/// <summary>An investor's own record of one project, compared with all that the lender has stated.</summary>
+public sealed record Ledger
+{
+    /// <summary>The currency of the project.</summary>
+    public required Currency Currency { get; init; }
+
+    /// <summary>Each transfer once, oldest first.</summary>
+    public required ImmutableArray<LedgerItem> Items { get; init; }
+
+    /// <summary>The investor's lines that were not replaced, oldest first.</summary>
+    public required ImmutableArray<LedgerLine> Lines { get; init; }
+
+    /// <summary>What the investor should know, with the entry or line that each is about.</summary>
+    public ImmutableArray<LedgerWarning> Warnings { get; init; } = [];
+
+    /// <summary>Whether the investor has capital or other money at the lender, by the word of either.</summary>
+    public bool IsOut { get; init; }
+
+    /// <summary>Payments that the lender has no entry for.</summary>
+    public Money OnItsWay => Sum(item => item.State == ItemState.OnItsWay ? item.Amount : None);
+
+    /// <summary>Payments that the lender does not count, and that have not come back.</summary>
+    public Money OwedBack => Sum(item =>
+        item is { FundingKey: not null, Counts: false } ? Money.Max(None, item.Paid() - item.Confirmed()) : None);
+
+    /// <summary>Refunds that the investor has confirmed, with their tax and charges.</summary>
+    public Money Confirmed => Sum(item => item.PaymentType == FundingDirection.Outgoing ? item.Confirmed() : None);
+
+    /// <summary>Refunds that only the lender has stated, without disputed ones.</summary>
+    public Money Stated => Sum(item => item.Stated());
+
+    /// <summary>The amounts of the disputed entries.</summary>
+    public Money Disputed => Sum(item => item.State == ItemState.Disputed ? item.Amount : None);
+
+    /// <summary>The newest value of the investor's own, with the money that has moved since; null without one.
+    /// </summary>
+    public Money? OwnValue => OwnValueOn(DateOnly.MaxValue);
+
+    /// <summary>Compares the lines, all entries ever stated, and the newest statement.</summary>
+    public static Ledger Of(LedgerFacts facts)
+    {
+        var replaced = facts.Lines.Select(line => line.Replaces).ToHashSet();
+        var lines = facts.Lines.Where(line => !replaced.Contains(line.Id)).DistinctBy(line => line.Id).ToList();
+        var ledger = new Ledger
+        {
+            Currency = facts.Currency,
+            Lines = [.. lines],
+            Items = [.. LedgerItems.Of(lines, EntryHistory.Of(facts.Earlier, facts.Entries))],
+        };
+        ledger = ledger with
+        {
+            IsOut = facts.IsFunded || (ledger.OnItsWay + ledger.OwedBack + ledger.Disputed).IsPositive,
+        };
+        return ledger with { Warnings = [.. LedgerWarnings.Of(ledger, facts)] };
+    }
+
+    /// <summary>What has changed the investment, on the investor's days where they are known. Gifts do not.</summary>
+    public IEnumerable<LedgerMove> Moves() =>
+        from item in Items
+        where item.Kind != FundingKind.Donation
+        from move in (LedgerMove[])
+        [
+            new(item, item.Payment?.On ?? item.On, item.Paid()),
+            new(item, item.Arrival?.On ?? item.On, -item.Confirmed() - item.Stated()),
+        ]
+        where !move.Change.IsZero
+        orderby move.On
+        select move;
+
+    public Money? OwnValueOn(DateOnly day) =>
+        Lines.Where(line => line.Kind == LineKind.Valued && line.On <= day).OrderBy(line => line.On).LastOrDefault()
+            is { } valued
+            ? Money.Max(None, Moves().Where(move => move.On > valued.On && move.On <= day)
+                .Aggregate(valued.Amount, (sum, move) => sum + move.Change))
+            : null;
+
+    private Money None => Money.Zero(Currency);
+
+    private Money Sum(Func<LedgerItem, Money> part) => Items.Aggregate(None, (sum, item) => sum + part(item));
+}
+
+/// <summary>Money that left the investor, or came back.</summary>
+/// <param name="Item">The transfer.</param>
+/// <param name="On">The investor's day, or else the lender's.</param>
+/// <param name="Change">Above zero for a payment; below zero for what came back, with tax and charges.</param>
+public sealed record LedgerMove(LedgerItem Item, DateOnly On, Money Change);

@@ -1,0 +1,55 @@
+using Growr.Actors.Marketplace.Ledgers;
+using Growr.Features.Funding;
+using Growr.Features.Investing;
+
+namespace Growr.Features.Ledgers;
+
+/// <summary>The ledger of one investor in one project.</summary>
+/// <param name="ProjectKey">Key of the project.</param>
+/// <param name="Project">Name of the project.</param>
+/// <param name="Organization">Name of the lender.</param>
+/// <param name="Ledger">The investor's lines, compared with the lender's entries.</param>
+public sealed record InvestorLedger(ProjectKey ProjectKey, string Project, string Organization, Ledger Ledger)
+{
+    /// <summary>ID of the newest signed intent at a lender of this node; null without one.</summary>
+    public IntentId? IntentId { get; init; }
+
+    /// <summary>ID of the remote intent; null for a lender of this node.</summary>
+    public string? RemoteId { get; init; }
+
+    /// <summary>DID of the lender; null for a lender of this node.</summary>
+    public string? OrganizationDid { get; init; }
+
+    /// <summary>Name of the investor; null except for the lender.</summary>
+    public string? Investor { get; init; }
+
+    /// <summary>Whether the organization is a sandbox, which moves no real money.</summary>
+    public bool IsSandbox { get; init; }
+
+    /// <summary>The caller's, as an investor.</summary>
+    internal static async Task<List<InvestorLedger>> OfAsync(Call call, bool network)
+    {
+        call.Needs(Actors.Tenancy.Scope.ReadOwn);
+        var all = new List<InvestorLedger>();
+        var paid = (await Positions.EntriesAsync(call)).Select(one => (one.Lender.Id, one.Key));
+        var signed = (await call.Get<IntentDesk>().OwnAsync(call))
+            .Where(one => one.Intent.Contract?.Investor is not null).Select(one => (one.Tenant, one.Intent.ProjectKey));
+        foreach (var (tenant, project) in paid.Union(signed))
+            all.Add(await call.Get<LocalLedgers>().OfAsync(tenant, call.User, project));
+        return network ? [.. all, .. await call.Get<ILedgersElsewhere>().OfAsync(call.Caller)] : all;
+    }
+
+    public override string ToString() => $"ledger in {ProjectKey}";
+}
+
+/// <summary>Knows the ledgers of investments on other nodes.</summary>
+internal interface ILedgersElsewhere
+{
+    Task<List<InvestorLedger>> OfAsync(Caller investor);
+
+    /// <summary>By the last statement that had come at the end of a day; null without one.</summary>
+    Task<Earned?> EarnedAsync(Call call, string remoteId, DateOnly day);
+
+    /// <summary>Tells all holders of their new warnings.</summary>
+    Task WarnAsync(CancellationToken stop);
+}

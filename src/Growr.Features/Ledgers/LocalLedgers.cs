@@ -1,0 +1,118 @@
+using System.Text.Json;
+using Growr.Actors.Books;
+using Growr.Actors.Funding;
+using Growr.Actors.Investing;
+using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Marketplace.Ledgers;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Funding;
+using Growr.Features.Investing;
+
+namespace Growr.Features.Ledgers;
+
+/// <summary>The ledgers at the lenders of this node: those of investors with an account here, and of guests.</summary>
+internal sealed class LocalLedgers(
+    GrowrNode node, IntentDesk desk, AccountKeys keys, FundedLoans loans, SharingHistory history, Outbox outbox)
+{
+    public async Task<InvestorLedger> OfAsync(TenantId tenant, ActorId investor, ProjectKey project)
+    {
+        var view = await node.Intents.Find(desk.Between(investor, tenant, project));
+        var (ledger, lender) = (Ledger.Of(await FactsAsync(tenant, investor, project)), node.FindOrganization(tenant)!);
+        var name = PrivacyFilter.Clean((await node.Projects.Find(tenant, project))!.Offer.Name);
+        // Without a contract the investor can write no line, and so could end no warning.
+        var signed = view?.Intents.LastOrDefault(one => one.Contract?.Investor is not null);
+        return new(project, name, lender.Name, signed is not null ? ledger : ledger with { Warnings = [] })
+        {
+            IntentId = signed?.Id,
+            IsSandbox = lender.IsSandbox,
+        };
+    }
+
+    /// <summary>Checks and stores a line of the caller. A guest's own node has checked what it means.</summary>
+    /// <param name="call">The investor's.</param>
+    /// <param name="intentId">Any intent of theirs in the project.</param>
+    /// <param name="signed">What a guest has sent; null for an investor with an account.</param>
+    /// <param name="typed">Makes the line of an investor with an account.</param>
+    public async Task<InvestorLedger> WriteAsync(
+        Call call, IntentId intentId, StoredNote? signed, Func<LedgerFacts, LedgerLine> typed)
+    {
+        call.Needs(Scope.Own);
+        var (place, intent) = await desk.IntentAsync(call, intentId);
+        var facts = await FactsAsync(place.Tenant, call.User, intent.ProjectKey);
+        if (signed?.Line.FaultIn(facts.Currency) is { } fault)
+            throw new RefusedError(fault);
+        if ((signed?.Line ?? TypedLines.Checked(facts, typed(facts))) is { } line)
+        {
+            var box = desk.Sealed(place, JsonSerializer.Serialize(signed ?? new(line), PeerJson.WithoutNulls), Field);
+            await desk.DoAsync(call, new IntentCommands.NoteLine(
+                place, call.Command, call.User, intentId, new(line.Id, line.Replaces, box)));
+        }
+        var after = await OfAsync(place.Tenant, call.User, intent.ProjectKey);
+        if (Disputes(after.Ledger).Except(Disputes(Ledger.Of(facts))).Any())
+            await outbox.TellAsync(Notice.EntryDisputed, null, place.Tenant, call.Command);
+        return after;
+
+        static IEnumerable<LedgerWarning> Disputes(Ledger ledger) =>
+            ledger.Warnings.Where(one => one.Code == LedgerWarnings.Disputed);
+    }
+
+    /// <summary>What an investor has written about the intents in one place, oldest first.</summary>
+    public List<StoredNote> NotesOf(EntityId place, IntentsView? view) =>
+    [
+        .. (view?.Lines ?? []).Select(line =>
+            JsonSerializer.Deserialize<StoredNote>(keys.OpenAlike(place.Key, Field, line.Box), PeerJson.Options)!),
+    ];
+
+    /// <returns>Null before the investor's first entry.</returns>
+    public async Task<Earned?> EarnedAsync(Call call, ProjectKey project, DateOnly day)
+    {
+        if (await call.FindAnyAccountAsync(project) is not var (tenant, account)
+            || !EntriesOf(account, call.User).Exists(entry => entry.ValueDate <= day))
+            return null;
+        var (then, sums) = day < await node.TodayAsync(tenant)
+            ? await history.AtEndOfAsync(tenant, account, day)
+            : (account, await loans.SumsAsync(tenant, account));
+        var share = new InvestorShare(
+            then, RepaymentPlan.Of(then, RepaymentPlan.LastDay(then, sums.On), sums), call.User);
+        return Earned.Of(EntriesOf(then, call.User), share.Of(line => line.Expected), share.Of(line => line.Lost));
+    }
+
+    /// <summary>Money in another currency never counts, and would make a statement unreadable.</summary>
+    public static List<StatedEntry> EntriesOf(FundingView account, ActorId investor) =>
+    [
+        .. from entry in InvestorEntries.Of(account, investor.Value)
+           let row = entry.Row
+           where row.Reverts is null && row.Amount.Currency == account.Currency
+           select new StatedEntry(row.Key, row.PaymentType, row.Kind, entry.Status, row.Amount, row.ValueDate)
+           {
+               IntentId = Ids.IsValid(row.IntentId) ? new IntentId(row.IntentId!) : null,
+               SourceId = Ids.IsValid(row.FundingId) ? row.FundingId : null,
+               EarnsFrom = row.AssignedOn,
+               Proof = row.Proof,
+               Receipt = entry.Receipt,
+           },
+    ];
+
+    private async Task<LedgerFacts> FactsAsync(TenantId tenant, ActorId investor, ProjectKey project)
+    {
+        var place = desk.Between(investor, tenant, project);
+        var (view, account) = (await node.Intents.Find(place), await node.Funding.Find(tenant, project));
+        return new(
+            account?.Currency ?? (await node.Projects.Find(tenant, project))!.Offer.Amount.Currency,
+            NotesOf(place, view).ConvertAll(note => note.Line), account is null ? [] : EntriesOf(account, investor),
+            await node.TodayAsync(tenant))
+        {
+            IsFunded = view?.Intents.Any(one => one.Status == IntentStatus.Funded) == true,
+        };
+    }
+
+    private const string Field = "line";
+}
+
+/// <summary>A line as the lender keeps it, with the call that a guest has signed.</summary>
+internal sealed record StoredNote(LedgerLine Line, string? Call = null)
+{
+    public override string ToString() => $"note {Line.Id}";
+}

@@ -1,0 +1,34 @@
+using System.Collections.Immutable;
+using Growr.Actors.Marketplace.Ledgers;
+
+namespace Growr.Features.Ledgers;
+
+/// <summary>Tells each warning once: by a letter, and by an event that the webhooks of a fund hear of.</summary>
+internal sealed class WarningPost(GrowrNode node, EntityGateway entities)
+{
+    /// <param name="owner">The fund whose investment it is; the node for a person's.</param>
+    /// <param name="investment">Its ID.</param>
+    /// <param name="warnings">All that hold now.</param>
+    /// <param name="send">Sends the letter about the new ones.</param>
+    public async Task TellAsync(
+        TenantId owner, string investment, IEnumerable<LedgerWarning> warnings,
+        Func<List<LedgerWarning>, CommandId, Task> send)
+    {
+        var (id, command) = (EntityId.Of(owner, ToldWarnings.Kind, investment), new CommandId(Ids.NewRandom()));
+        var holding = warnings.GroupBy(one => one.Code).SelectMany(same => same.TakeLast(OfOneCodeMax))
+            .ToImmutableArray();
+        // Members of the previous release do not know the entity.
+        if (holding.IsEmpty ? !node.Release.Needs(Releases.Fourth) : !node.Release.TryRequire(Releases.Fourth))
+            return;
+        var told = (await entities.Query<ToldWarnings>(new GetToldWarnings(id)))!;
+        var news = told.NewOf(holding).ToList();
+        // The letter comes first, so that a crash repeats it and does not lose it.
+        if (news is not [])
+            await send(news, command);
+        if (news is not [] || told.EndedOf(holding, node.Now).Any())
+            (await entities.Send(new ReviewWarnings(id, command, ActorId.System, holding))).OrThrow();
+    }
+
+    // A lender could invent thousands of entries.
+    private const int OfOneCodeMax = 100;
+}

@@ -1,0 +1,23 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Ledgers;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>Confirms what has reached you from a lender on another node.</summary>
+/// <param name="Id">ID of the remote intent.</param>
+/// <param name="Amount">What has reached you. Zero says that nothing has, and so accepts a changed entry.</param>
+/// <param name="On">The day on which it reached you.</param>
+/// <param name="FundingKey">The lender's entry: a refund, or a payment of yours that came back. Leave it out for money
+/// that the lender has not stated.</param>
+/// <param name="Tax">Tax that was withheld.</param>
+/// <param name="Charges">What banks have taken.</param>
+/// <param name="Reference">The reference of the transfer; by default that of the entry.</param>
+/// <param name="Replaces">ID of your line that this one corrects.</param>
+[Needs(Act.HandleIntents)]
+internal sealed record ConfirmRemoteRefund(
+    string Id, Money Amount, DateOnly On, FundingKey? FundingKey = null, Money? Tax = null, Money? Charges = null,
+    string? Reference = null, string? Replaces = null) : Command<RemoteIntentView>
+{
+    protected override Task<RemoteIntentView> RunAsync(Call call) =>
+        call.WriteLineAsync(Id, _ => call.Received(FundingKey, Amount, On, (Tax, Charges), Reference, Replaces));
+}

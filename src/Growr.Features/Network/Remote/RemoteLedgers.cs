@@ -1,0 +1,67 @@
+using Growr.Actors.Marketplace.Ledgers;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Ledgers;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>Gives the portfolio the ledgers of investments on other nodes, and tells holders of new warnings.</summary>
+internal sealed class RemoteLedgers(
+    GrowrNode node, OwnNetwork network, RemoteIntents intents, RemotePapers papers, RemoteLines lines,
+    RemoteViews views, MetLenders lenders, Holders holders, WarningPost post) : ILedgersElsewhere
+{
+    private readonly DateTimeOffset _startedAt = node.Now;
+
+    public async Task<List<InvestorLedger>> OfAsync(Caller investor)
+    {
+        var all = new List<InvestorLedger>();
+        foreach (var deal in await intents.OfAsync(investor))
+            if (Ledger.Of(await lines.FactsAsync(deal)) is { Items.IsEmpty: false } ledger)
+                all.Add(new(deal.ProjectKey,
+                    (await papers.StatementAsync(deal, deal.State.Kept))?.ProjectName ?? deal.Row.Project,
+                    deal.Lender.Manifest.Name, ledger)
+                {
+                    RemoteId = deal.Id,
+                    OrganizationDid = deal.OrganizationDid,
+                });
+        return all;
+    }
+
+    public async Task<Earned?> EarnedAsync(Call call, string remoteId, DateOnly day)
+    {
+        var end = new DateTimeOffset(day, TimeOnly.MaxValue, TimeSpan.Zero);
+        return await papers.StatementsAsync(await intents.OwnAsync(call, remoteId), end)
+            .FirstOrDefaultAsync(one => one.Returns is not null) is { Returns: { } returns } last
+            ? Earned.Of(last.Entries, returns.Owed, returns.Lost)
+            : null;
+    }
+
+    public async Task WarnAsync(CancellationToken stop)
+    {
+        foreach (var met in network.VisitsHere ? await lenders.AllAsync() : [])
+            if (await holders.FindAsync(new(met.HolderId)) is { IsActive: true })
+                foreach (var deal in await intents.OfAsync(met))
+                {
+                    stop.ThrowIfCancellationRequested();
+                    await WarnAsync(deal);
+                }
+    }
+
+    private async Task WarnAsync(RemoteDeal deal)
+    {
+        var view = await views.OfAsync(deal);
+        // After this node was off, the silence may be its own.
+        if (view.Warnings.Contains(LedgerWarnings.NotHeard) && node.Now < _startedAt + FirstVisitsWithin)
+            return;
+        var others = view.Warnings.Except(view.Ledger.Warnings.Select(one => one.Code));
+        await post.TellAsync(
+            (await holders.FundOfAsync(deal.Investor))?.Id ?? MembershipRules.Node, deal.Id,
+            [.. view.Ledger.Warnings, .. others.Select(code => new LedgerWarning(code))],
+            // A conflict has a letter of its own.
+            (news, command) => news.Exists(one => one.Code != "CONFLICT")
+                ? holders.TellAsync(Notice.InvestmentWarning, deal.Investor, command)
+                : Task.CompletedTask);
+    }
+
+    private static readonly TimeSpan FirstVisitsWithin = TimeSpan.FromMinutes(10);
+}

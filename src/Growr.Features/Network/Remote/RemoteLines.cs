@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using Growr.Actors.Investing;
+using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Marketplace.Ledgers;
+using Growr.Actors.Marketplace.Remote;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>Keeps the lines of an investment's ledger and the entries that they are compared with.</summary>
+internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemotePapers papers)
+{
+    /// <summary>A lender could otherwise change its entries until the entity fills the memory.</summary>
+    public const int VersionsMax = 10_000;
+
+    /// <param name="deal">The investment.</param>
+    /// <param name="kept">The statement that counts.</param>
+    /// <param name="latest">The newest one.</param>
+    public LedgerFacts FactsOf(RemoteDeal deal, Statement? kept, Statement? latest) => new(
+        Currency.Parse(deal.Row.Currency), LinesOf(deal), latest?.Entries ?? [],
+        DateOnly.FromDateTime(node.Now.UtcDateTime))
+    {
+        Earlier = [.. VersionsOf(deal), .. kept?.Entries ?? []],
+        Silence = node.Now - (deal.Row.HeardAt ?? node.Now),
+        IsFunded = deal.State.Kept?.IsFunded == true,
+    };
+
+    public async Task<LedgerFacts> FactsAsync(RemoteDeal deal)
+    {
+        var kept = await papers.StatementAsync(deal, deal.State.Kept);
+        return FactsOf(deal, kept, deal.State.IsBehind ? await papers.StatementAsync(deal, deal.State.Latest) : kept);
+    }
+
+    public SealedLine Seal(RemoteDeal deal, LedgerLine line) =>
+        new(line.Id, line.Replaces, intents.Seal(deal.Id, line));
+
+    /// <summary>Remembers the entries of a new statement, and takes back the lines that a restore has lost.</summary>
+    /// <returns>False if the lender has changed its entries too often.</returns>
+    public async Task<bool> LearnAsync(RemoteDeal deal, Statement statement)
+    {
+        var known = VersionsOf(deal);
+        var stated = known is [] ? await EarlierAsync(deal).SelectMany(one => one.Entries).ToListAsync() : [];
+        var news = EntryHistory.VersionsIn([.. stated, .. statement.Entries]).Except(known).ToList();
+        ImmutableArray<SealedLine> lost =
+        [
+            .. statement.Echoed().ExceptBy((deal.State.Lines ?? []).Select(line => line.Id), line => line.Id)
+                .Select(line => Seal(deal, line)),
+        ];
+        if (known.Count + news.Count > VersionsMax)
+            return false;
+        if ((news is not [] || !lost.IsEmpty) && node.Release.TryRequire(Releases.Fourth))
+            await intents.SendAsync(new RemoteIntentCommands.Learn(deal.Entity, new(Ids.NewRandom()), ActorId.System,
+                news is [] ? null : intents.Seal(deal.Id, news), lost));
+        return true;
+    }
+
+    /// <summary>The lines that the lender takes and its newest statement does not repeat, oldest first.</summary>
+    public async Task<List<LedgerLine>> UnsentAsync(RemoteDeal deal) =>
+        deal.State.Lines is null || await papers.StatementAsync(deal, deal.State.Latest) is not { } latest ? [] :
+        [
+            .. LinesOf(deal).Where(line => line.Action() is { } action && latest.Takes(action))
+                .ExceptBy(latest.Echoed().Select(line => line.Id), line => line.Id),
+        ];
+
+    private List<LedgerLine> LinesOf(RemoteDeal deal) =>
+        [.. (deal.State.Lines ?? []).Select(line => intents.Open<LedgerLine>(deal.Id, line.Box))];
+
+    private List<StatedEntry> VersionsOf(RemoteDeal deal) =>
+        [.. (deal.State.Entries ?? []).SelectMany(box => intents.Open<List<StatedEntry>>(deal.Id, box))];
+
+    // Release 1.2.0 kept the statements, but no list of their entries.
+    private IAsyncEnumerable<Statement> EarlierAsync(RemoteDeal deal) =>
+        deal.State.Kept?.Acknowledged.IsPositive == true
+            ? papers.StatementsAsync(deal, DateTimeOffset.MaxValue).Reverse()
+            : AsyncEnumerable.Empty<Statement>();
+}

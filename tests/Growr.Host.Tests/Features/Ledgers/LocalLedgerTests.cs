@@ -1,0 +1,144 @@
+using System.Text;
+using Growr.Actors.Common;
+using Growr.Actors.Marketplace.Ledgers;
+using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Ledgers;
+using Growr.Features.Loans;
+using Growr.Host.Tests.Features.Investing;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Network.Following;
+using Growr.Host.Tests.Features.Network.Guests;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+
+namespace Growr.Host.Tests.Features.Ledgers;
+
+/// <summary>An investor with an account at the lender.</summary>
+public sealed class LocalLedgerTests(LendingHouse house)
+{
+    private PageClient _investor = null!, _office = null!;
+    private string _project = "", _intent = "";
+
+    private string Own => $"invest/projects/{_project}/intent";
+
+    private string Investors => $"office/projects/{_project}/investors";
+
+    [Fact]
+    public async Task The_page_asks_for_money_only_after_both_have_signed_and_until_it_is_sent()
+    {
+        await SignAsync("waits");
+        var early = await _investor.GetAsync(Own);
+        early.Says("Do not pay yet.");
+        Assert.DoesNotContain("Send the money", early.Text, StringComparison.Ordinal);
+
+        await _office.DoAsync(Investors, "sign:");
+        (await _investor.GetAsync(Own)).Says("Send the money");
+
+        var sent = await _investor.DoAsync(Own, "paid", "amount=5000", "on=2026-01-12", "reference=FT 77");
+        Assert.DoesNotContain("Send the money", sent.Text, StringComparison.Ordinal);
+        (await _investor.GetAsync("invest/portfolio")).Says("On its way");
+    }
+
+    [Fact]
+    public async Task A_noted_payment_fills_the_offices_form_and_a_dispute_waits_there_until_it_is_confirmed()
+    {
+        await SignAsync("notes");
+        await _investor.DoAsync(Own, "paid", "amount=5000", "on=2026-01-02", "reference=FT 78");
+        (await _investor.GetAsync("invest/portfolio")).Says("The lender has not booked a payment");
+        (await _office.GetAsync("office")).Says("Fund notes has sent");
+        var card = await _office.GetAsync(Investors);
+        Assert.All((string[])["FT 78", "2026-01-02"], value => Assert.Contains($"value=\"{value}\"", card.Html));
+        await _office.DoAsync(Investors, "noted:", "amount=5000", "proof=FT 78", "valueDate=2026-01-02");
+        await house.PayBackAsync(_project, _intent, "2000");
+        (await _investor.GetAsync("invest/portfolio")).Says("that you have not confirmed");
+
+        await _investor.DoAsync(Own, "dispute:", "reason=Nothing on our account");
+        (await _office.GetAsync("office")).Says("Fund notes disputes an entry of");
+        (await _office.GetAsync(Investors)).Says("Nothing on our account");
+        await _investor.DoAsync(Own, "received:", "amount=1700", "tax=300", "on=2026-01-12");
+
+        Assert.DoesNotContain("Fund notes", (await _office.GetAsync("office")).Text.Replace(
+            "Sign the contract with Fund notes", "", StringComparison.Ordinal), StringComparison.Ordinal);
+        (await _office.GetAsync(Investors)).Says("Confirmed");
+        Assert.DoesNotContain("Needs your attention", (await _investor.GetAsync("invest/portfolio")).Text);
+        (await _investor.GetAsync("invest/statements/2026")).Says("Withheld tax");
+    }
+
+    [Fact]
+    public async Task Only_the_investor_writes_a_line_and_a_repeated_command_writes_no_second()
+    {
+        var investor = await SignAsync("repeats");
+        await investor.DataAsync(Noting("once", 100));
+        await investor.DataAsync(Noting("once", 100));
+
+        Assert.Equal(Codes.Conflict, await investor.CodeAsync(Noting("once", 200)));
+        Assert.Equal(Codes.Duplicate, await investor.CodeAsync(Noting("twice", 100)));
+        Assert.Equal(Codes.NotFound, await house.Investor.CodeAsync(Noting("other", 100)));
+        Assert.Equal(Codes.Forbidden, await house.Admin.CodeAsync(Noting("office", 100)));
+        var asked = $$"""
+            { investorNotes(projectKey: "{{_project}}") { edges { node { ledger { onItsWay { amount } } } } } }
+            """;
+        Assert.Equal("100.00", LendingHouse.TextOf(
+            Assert.Single((await house.Admin.DataAsync(asked)).GetProperty("investorNotes").Nodes()),
+            "ledger", "onItsWay", "amount"));
+        foreach (var other in (ApiClient[])[house.Stranger, house.Investor])
+            Assert.Empty((await other.DataAsync(asked)).GetProperty("investorNotes").Nodes());
+
+        string Noting(string command, int amount) => $$"""
+            mutation { notePayment(commandId: "{{command}}", intentId: "{{_intent}}", on: "2026-01-12",
+              reference: "FT 79", amount: { amount: "{{amount}}", currency: "KES" }) { projectKey } }
+            """;
+    }
+
+    [Fact, Slow]
+    public async Task A_loss_is_in_the_year_of_its_write_off_and_not_in_the_year_before()
+    {
+        await using var own = new LendingHouse { Clock = new(new(2026, 12, 20, 9, 0, 0, TimeSpan.Zero)) };
+        var (lender, project) = (new Lender(own.Gate, new(own.Organization)), new ProjectKey(own.Project));
+        var investor = new Caller(Role.Investor, new(await Deals.IdAsync(own.Investor)), MembershipRules.Node, "test");
+        var intent = await own.ContractedAsync(own.Investor, own.Project);
+        await lender.DoAsync(new Fund(project, new()
+        {
+            SourceId = "own",
+            Amount = Lender.Kes("5000"),
+            IntentId = intent,
+            Proof = "FT 80",
+            ValueDate = own.Clock.Today,
+        }));
+        await RunningLoan.InAsync(own, own.Project);
+        await lender.DoAsync(new NotePayment(new(intent), Lender.Kes("700"), own.Clock.Today, "FT 81"), investor);
+        await own.NextMonthAsync();
+        var loan = (await lender.AskAsync(new ListLoans())).Edges[0].Node;
+        var proposed = await lender.DoAsync(new WriteOffLoan(loan.Key, "The borrower has died.", IsEarly: true));
+        await lender.DoAsync(new ConfirmLoanChange(loan.Key, proposed.Proposal!.Number), lender.SecondAdmin);
+
+        var stated = (await lender.AskAsync(new ListReturns(), investor)).Edges[0].Node;
+        var (first, second) = (await YearAsync(2026), await YearAsync(2027));
+
+        Assert.True(stated.Lost.IsPositive);
+        Assert.Equal((Lender.Kes("0"), Lender.Kes("5700")), (first.Losses, first.Closing));
+        Assert.Equal((first.Closing, stated.Lost, stated.Owed + Lender.Kes("700")),
+            (second.Opening, second.Losses, second.Closing));
+        var pdf = Encoding.Latin1.GetString(
+            Convert.FromBase64String((await lender.AskAsync(new GetInvestorStatement(2027), investor)).Content));
+        Assert.Contains($"-{stated.Lost.ToDecimalString()}", pdf, StringComparison.Ordinal);
+        await own.Gate.Get<WarningJob>().RunNowAsync(lender.Tenant);
+        Assert.Equal("NOT_BOOKED", Assert.Single(own.Node.Journal.Read(MembershipRules.Node, 0, 1_000)
+            .Select(one => one.Event).OfType<WarningRaised>()).Warning.Code);
+
+        async Task<LedgerYear> YearAsync(int year) =>
+            Assert.Single((await lender.AskAsync(new ListLedgerYears(year), investor)).Edges).Node.Figures;
+    }
+
+    private async Task<ApiClient> SignAsync(string name)
+    {
+        var investor = await house.MemberAsync("INVESTOR", $"{name}@ledgers.example", $"Fund {name}");
+        _project = await house.ProjectAsync($"Ledger {name}");
+        _intent = await house.ContractedAsync(investor, _project);
+        (_investor, _office) = (PageClient.Of(investor), PageClient.Of(house.Admin));
+        return investor;
+    }
+}
