@@ -9,10 +9,11 @@ public abstract class BorrowerPage : PortalPage
 {
     internal sealed override void Admit() => Visit.Require(Act.ReadLoans, Scope.Self);
 
-    /// <summary>Open loans first, then those that have ended; in each group the newest first.</summary>
+    /// <summary>Late loans first, the longest late on top; then the other open ones, then those that have ended.</summary>
     internal async Task<List<LoanView>> LoansAsync() =>
     [
         .. (await Visit.AskAsync(new ListLoans(OrderBy: LoanOrder.AppliedOn, Descending: true) { First = 100 })).Items()
-            .OrderBy(loan => loan.Status is LoanStatus.Repaid or LoanStatus.Cancelled or LoanStatus.WrittenOff),
+            .OrderBy(loan => loan.Status is LoanStatus.Repaid or LoanStatus.Cancelled or LoanStatus.WrittenOff)
+            .ThenByDescending(loan => loan.AmountDue is null ? 0 : loan.DaysPastDue),
     ];
 }

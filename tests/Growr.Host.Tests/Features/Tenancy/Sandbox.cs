@@ -63,9 +63,9 @@ internal sealed class Sandbox
     }
 
     /// <summary>A loan that was paid out in cash.</summary>
-    public async Task<string> LentAsync(ApiClient borrower)
+    public async Task<string> LentAsync(ApiClient borrower, string? project = null)
     {
-        var application = await _house.KeptApplicationAsync(borrower, Project);
+        var application = await _house.KeptApplicationAsync(borrower, project ?? Project);
         var loan = LendingHouse.TextOf(
             await borrower.DataAsync(LendingHouse.Apply, new { id = _house.NewCommand(), application }),
             "applyForLoan",

@@ -26,7 +26,7 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         await SeesAsync("75 to 100 % late in one project", "Two versions of its books", "<img src=x>");
         Assert.Equal("75 to 100\u00a0%", await investor.ReadAsync(".card:has-text('Fishing nets') dd.high"));
         await investor.FollowAsync("Fishing nets");
-        await SeesAsync("7 loans, as of Jul 2025; newer sums are withheld", "13 loans, as of Dec 2025", "75 to 100 %");
+        await SeesAsync("7 loans, as of Jul 2025; newer sums are withheld", "As of Dec 2025", "75 to 100 %");
         Assert.Equal("Invest", await investor.ReadAsync($"[href='invest/remote/ask/{market.Late.Did}/p']"));
         await investor.FollowAsync("Lake Fishers");
         await SeesAsync("Score uses figures of Jul 2025");

@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Tenancy;
 
@@ -19,6 +21,46 @@ public sealed class LateLoanTests(LendingHouse house)
         (await desk.CollectAsync("3611")).Reads(
             "Booked KES 3,611.00 for Chebet Koech. KES 3,611.00 is still due now.",
             "Late since 12 Mar 2026: 1 payment and KES 100.00 in fees.");
+    }
+
+    [Fact]
+    public async Task All_that_is_late_comes_first_on_the_borrowers_page()
+    {
+        var desk = await LoanDesk.OpenAsync(house);
+        var project = await new NewOffice(house, desk.Sandbox.Id, desk.Sandbox.Admin)
+            .ProjectAsync("openLoansPerBorrowerMax=2", "open=yes", "capital=50000", "proof=OWN 2");
+        await desk.Sandbox.MoveAsync(new(2026, 2, 10));
+        await desk.Sandbox.LentAsync(desk.Member, NewOffice.KeyOf(project));
+
+        await desk.Sandbox.MoveAsync(new(2026, 2, 13));
+        (await desk.Borrower.GetAsync("my")).Reads("Late KES", "Late since 12 Feb 2026", "Pay", "Your other loans");
+        await desk.Sandbox.MoveAsync(new(2026, 3, 13));
+        var page = await desk.Borrower.GetAsync("my");
+        page.Reads("in all, on 2 loans.", "Late since 12 Feb 2026", "Late on your loan of", "Late since 10 Mar 2026");
+        var sums = Regex.Matches(page.Text, @"KES ([\d,.]+\d)").Select(one => decimal.Parse(one.Groups[1].Value,
+            CultureInfo.InvariantCulture)).ToList();
+        Assert.Contains(sums[0] - sums[1], sums[2..]);
+    }
+
+    [Fact]
+    public async Task The_page_to_pay_says_what_holds_here()
+    {
+        var desk = await LoanDesk.OpenAsync(house);
+        var page = await desk.Borrower.GetAsync($"my/pay/{desk.Key}");
+        page.Reads("to your agent", "a code with the amount on this page", "By transfer", "Call Some One");
+        Assert.All(["No agent visits you", "text message"], page.Omits);
+
+        await desk.Admin.DoAsync($"office/people/{await desk.Member.IdAsync()}", "assign", "agentId=");
+        (await desk.Borrower.GetAsync($"my/pay/{desk.Key}")).Reads("Bring the money to the office.", "No agent visits");
+    }
+
+    [Fact]
+    public async Task Each_button_of_a_correction_names_what_it_proposes()
+    {
+        var desk = await LoanDesk.OpenAsync(house);
+        var page = await desk.Admin.GetAsync(desk.Loan);
+        Assert.All(["Propose the waiver", "Propose the new schedule", "Propose the write-off"], page.Says);
+        page.Omits(">Propose<");
     }
 
     [Fact]
