@@ -67,6 +67,18 @@ public sealed class Quoting
         where ids?.Contains(wanted.Id) != false
         select _visit.Words.Credential(wanted.Types[0]));
 
+    /// <summary>The smallest loan, a round one in the middle, and the largest: a tap is easier than typing.</summary>
+    internal IEnumerable<LoanWish> Suggestions()
+    {
+        var (least, most) = (Offer.LoanMinAmount, Offer.LoanMaxAmount);
+        var middle = new Money(Math.Max(1, most.MinorUnits / least.MinorUnits / 2) * least.MinorUnits, least.Currency);
+        return new[] { least, middle, most }.Distinct().Select(amount => new LoanWish
+        {
+            Amount = amount,
+            Duration = amount == least && least != most ? Offer.LoanMinDuration : Offer.LoanMaxDuration,
+        });
+    }
+
     internal string AddressOf(LoanWish wish) =>
         $"{_visit.Path}?amount={wish.Amount.ToDecimalString()}&duration={wish.Duration}"
         + (wish.FirstDueOn is { } first ? $"&first={first:O}" : "");

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Features.Core.Wording;
@@ -14,6 +15,30 @@ public sealed class ProjectPageTests(LendingHouse house)
 {
     private static readonly string[] Senior =
         ["id=Equity Bank", "interestRate=9", "fundingMinAmount=1000", "account=0110 2233 4455"];
+
+    [Theory]
+    [InlineData("small", "Small loan", 3)]
+    [InlineData("weekly", "Weekly loan", 16)]
+    [InlineData("business", "Business loan", 18)]
+    [InlineData("harvest", "Farm loan", 1)]
+    public async Task A_preset_shows_its_schedule_beside_a_short_form_and_is_saved_as_it_was_shown(
+        string preset, string name, int payments)
+    {
+        var office = await NewOffice.OpenAsync(house, $"Preset{preset}");
+        var place = $"{NewOffice.Making}?preset={preset}";
+        var page = await office.Pages.GetAsync(place);
+        var schedule = ScheduleIn(page);
+        Assert.Equal(payments + 2, Regex.Count(schedule, "<tr>"));
+        Assert.Equal(7, Regex.Count(page.Html.Split("data-name=\"project\"")[1].Split("<details")[0], "<label"));
+
+        var project = (await office.SendAsync(place, "project")).Location!;
+
+        Assert.Equal(name, (await office.StoredAsync(project)).Offer.Name);
+        Assert.Equal(schedule, ScheduleIn(await office.Pages.GetAsync($"{project}/edit/terms")));
+        Assert.DoesNotContain("<table", (await office.SendAsync(place, "project", "interestRate=much")).Html);
+
+        static string ScheduleIn(PageClient.Shown page) => Regex.Match(page.Html, "(?s)<table.*?</table>").Value;
+    }
 
     [Fact]
     public async Task One_form_opens_a_project_with_its_capital_once()
