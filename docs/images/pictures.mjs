@@ -13,8 +13,8 @@ async function start () {
   await withGrowr(run, async printed => {
     admin = await Visitor.at(`${await printed(ADDRESS)}/setup`)
     await setUp(admin, await printed(/first operator: (\S+)\s/))
-    const member = await addMember(admin)
     await openProject(admin)
+    const member = await addMember(admin)
     await lend(admin, member)
   })
   // The demo offers no wallets.
@@ -26,24 +26,15 @@ async function start () {
 }
 
 async function setUp (admin, code) {
+  save('start-setup', await admin.top(520, 640))
+  await admin.page.setViewportSize({ width: admin.width, height: 700 })
+  await admin.press(/We lend/)
   await admin.fill({
-    'Setup code': code, 'Your name': 'Kofi Mensah', 'E-mail address': 'kofi@ahero.example',
-    'New password': PASSWORD, 'The same again': PASSWORD
+    'Setup code': code, 'Your name': 'Grace Atieno', 'E-mail address': 'grace@ahero.example',
+    'New password': PASSWORD, 'The same again': PASSWORD,
+    'Name of the organization': 'Ahero Growers', 'Legal name': 'Ahero Growers Ltd', Country: 'Kenya (KES)'
   })
   await admin.press('Create my account')
-  await admin.setUpAuthenticator()
-  await admin.press('Create the first organization', 'New organization')
-  await admin.fill({
-    Name: 'Ahero Growers', 'Legal name': 'Ahero Growers Ltd', Country: 'Kenya (KES)',
-    'Name of the first admin': 'Grace Atieno', 'E-mail address of the first admin': 'grace@ahero.example',
-    'I am this admin myself': true, 'Who approves payouts and corrections': 'One admin alone'
-  })
-  await admin.press('Create the organization')
-  save('start-invitation', await admin.top(480))
-  const invitation = await admin.read('[role=status] .long')
-  await admin.press('Sign out')
-  await admin.page.goto(invitation)
-  await join(admin, 'grace@ahero.example', PASSWORD)
   await admin.setUpAuthenticator()
   save('start-checklist', await admin.top(700))
 }
@@ -70,10 +61,9 @@ async function addMember (admin) {
 }
 
 async function openProject (admin) {
-  await admin.press('Projects', 'New project')
+  await admin.press('Make your first project', /Small loan/)
   await admin.fill({
-    Name: 'Dairy goats', 'All loans together': '500000', 'Smallest amount': '1000', 'Largest amount': '12000',
-    'Interest in percent a year': '24', 'Open for applications': true, 'Our own capital': '100000',
+    Name: 'Dairy goats', 'Open for applications': true, 'Our own capital': '100000',
     'Reference of the transfer': 'CAPITAL-1'
   })
   await admin.page.locator('#preview table').waitFor()
@@ -82,19 +72,14 @@ async function openProject (admin) {
 }
 
 async function lend (admin, member) {
-  await member.press('Apply', 'See what it costs')
-  await member.fill({ Amount: '12000', 'Number of payments': '3' })
-  await member.press('See what it costs')
+  await member.press('Apply', 'See what it costs', /12,000, 3 months/)
   const cost = await member.top(640)
   await member.fill({ 'The lender may check': true })
-  await member.press(/Apply for/)
-  await admin.press('Today', /asks for/, 'Approve')
-  await member.press('Loan', 'Read and sign')
+  await member.press(/Apply for/, 'Read and sign')
   const agreement = await member.top(640)
   await member.fill({ 'I have read the agreement': true, PIN })
   await member.press('Sign the agreement')
-  await admin.page.reload()
-  await admin.press(/Pay out/)
+  await admin.press('Today', /loan to pay out/, /Halima Njeri/, /Pay out/)
   await member.press('Loan', 'Or confirm it here')
   await saveRow('start-borrower', cost, agreement, await member.top(640))
   await member.press(/in my hand/)
@@ -120,7 +105,7 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
   const borrower = await signIn(address, /Halima/, PHONE)
   await saveRow('overview', marketplace, await admin.top(750, 1120), await borrower.top(680))
   for (const [name, height, ...labels] of [
-    ['inbox', 640, 'Inbox'],
+    ['inbox', 640, /Inbox/],
     ['late-loan', 785, 'Check and decide'],
     ['people', 620, 'People'],
     ['application', 735, 'Today', /Tabitha Oloo asks/],

@@ -88,7 +88,6 @@ export class Visitor {
   }
 
   async setUpAuthenticator () {
-    await this.press('Set up an authenticator')
     await this.fill({ 'Code of your authenticator': totp(await this.read('[data-key]')) })
     await this.press('Confirm', 'Continue')
   }

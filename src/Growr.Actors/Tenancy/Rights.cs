@@ -11,7 +11,10 @@ namespace Growr.Actors.Tenancy;
 public static class Rights
 {
     /// <summary>How far a role's right to an action goes; <see cref="None"/> when it has none.</summary>
-    public static Scope Of(Role role, Act act) => Table[act][(int)role];
+    public static Scope Of(Role role, Act act) => role == Role.Auditor ? OfAuditor(act) : Table[act][(int)role];
+
+    /// <summary>Whether a right only lets a role look. Such a role is refused every command that needs it.</summary>
+    public static bool OnlyReads(Role role, Act act) => role == Role.Auditor && act != Act.ChangeUsers;
 
     /// <summary>
     /// The same for the staff of a fund, who have no lending office. They read as an investor does, and their admins
@@ -23,6 +26,7 @@ public static class Rights
         (Act.HandleIntents, false) => ReadOwn,
         (Act.ManageUsers or Act.ReadUsers or Act.ChangeUsers or Act.ManageOrganization or Act.ReadAuditLog, true) =>
             Of(role, act),
+        (Act.ReadUsers or Act.ReadAuditLog, _) when role == Role.Auditor => Of(role, act),
         _ => Of(Role.Investor, act),
     };
 
@@ -33,6 +37,16 @@ public static class Rights
     public static Refusal? RefusalOf(Role role, Scope scope) => scope != None ? null
         : role == Role.Public ? new Refusal(Codes.Unauthenticated, "Sign in first.")
         : new Refusal(Codes.Forbidden, "Your role does not allow this. Ask an admin of your organization.");
+
+    // Settings are left out, because they show addresses and keys with which money can be reported or moved.
+    private static Scope OfAuditor(Act act) => act switch
+    {
+        Act.ChangeUsers => Self,
+        Act.ReadUsers or Act.ReadOrganization or Act.ReadProjects or Act.ReadLoans or Act.ReadAuditLog
+            or Act.ManageProjects or Act.MoveLoans or Act.CollectCash or Act.HandleIntents or Act.HandleFunding =>
+            Of(Role.OriginatorAdmin, act),
+        _ => None,
+    };
 
     private static readonly FrozenDictionary<Act, Scope[]> Table = new Dictionary<Act, Scope[]>
     {

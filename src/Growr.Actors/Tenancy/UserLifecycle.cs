@@ -47,10 +47,12 @@ public static class UserLifecycle
     public static bool UsesPhone(UserType type) => type is UserType.OriginatorAgent or UserType.Borrower;
 
     /// <summary>Whether this kind of user signs in with a second factor; others with a password may.</summary>
-    public static bool NeedsSecondFactor(UserType type) => type is UserType.NodeOperator or UserType.OriginatorAdmin;
+    public static bool NeedsSecondFactor(UserType type) =>
+        type is UserType.NodeOperator or UserType.OriginatorAdmin or UserType.Auditor;
 
     /// <summary>Whether this kind of user belongs to an organization.</summary>
-    public static bool IsMember(UserType type) => type is UserType.OriginatorAdmin or UserType.OriginatorAgent or UserType.Borrower;
+    public static bool IsMember(UserType type) =>
+        type is UserType.OriginatorAdmin or UserType.OriginatorAgent or UserType.Borrower or UserType.Auditor;
 
     public static Role RoleOf(UserType type) => type switch
     {
@@ -59,6 +61,7 @@ public static class UserLifecycle
         UserType.OriginatorAgent => Role.OriginatorAgent,
         UserType.Investor => Role.Investor,
         UserType.Borrower => Role.Borrower,
+        UserType.Auditor => Role.Auditor,
         _ => throw new ArgumentOutOfRangeException(nameof(type), type, "No such kind of user."),
     };
 }

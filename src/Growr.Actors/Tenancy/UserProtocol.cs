@@ -21,6 +21,10 @@ public enum UserType
 
     /// <summary>A borrower, who takes loans.</summary>
     Borrower,
+
+    /// <summary>An accountant or auditor, who reads an organization's books and changes nothing in them.</summary>
+    [Since(Releases.Fourth)]
+    Auditor,
 }
 
 /// <summary>Whether the person has registered, and whether the account can be used.</summary>
@@ -46,6 +50,6 @@ public enum UserStatus
 /// <summary>What happens to an account; which of it is possible when stands in <see cref="UserLifecycle"/>.</summary>
 public enum UserStep { Invite, Register, Block, Unblock, Erase, Leave, ResetPin, ResetPassword, ChangeContact }
 
-/// <summary>Who asks for something: one of the five kinds of user, the node itself, another node, or nobody in particular.</summary>
+/// <summary>Who asks for something: a kind of user, the node itself, another node, or nobody in particular.</summary>
 [JsonConverter(typeof(CodeEnumConverter<Role>))]
-public enum Role { NodeOperator, OriginatorAdmin, OriginatorAgent, Investor, Borrower, System, Peer, Public }
+public enum Role { NodeOperator, OriginatorAdmin, OriginatorAgent, Investor, Borrower, System, Peer, Public, Auditor }

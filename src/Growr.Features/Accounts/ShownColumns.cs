@@ -11,7 +11,7 @@ internal static class ShownColumns
         SELECT "Id", "TenantId", "Type", "Status", "Locale", "Name", "Contact", "ContactHash", "AgentId",
             "IsRestricted", "ProfileVersion", "StatusReason", "CreatedAt", "LastLoginAt", "InvitationExpiresAt",
             "PinResetAt", "ConsentVersion", "ConsentAt", "Membership", "RemindersStoppedAt", "SetUpBy",
-            "InvestorProfile", "IsOperator"
+            "InvestorProfile", "IsOperator", "HasOperatorRights"
         FROM users WHERE "Id" = @p1
         """, user.Value);
 
@@ -40,5 +40,6 @@ internal static class ShownColumns
         SetUpBy = row.TextOrNull(20),
         InvestorProfile = row.BytesOrNull(21),
         IsOperator = row.GetBoolean(22),
+        HasOperatorRights = row.GetBoolean(23),
     };
 }

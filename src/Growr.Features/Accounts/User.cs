@@ -86,5 +86,9 @@ public sealed record User(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOperator { get; init; }
 
+    /// <summary>True for the admin who has set up the node (`setUpNode`), and can open the operator's pages.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasOperatorRights { get; init; }
+
     public override string ToString() => $"user {Id}";
 }

@@ -237,6 +237,7 @@ internal sealed class UserAccounts(
             WantsReminders = row.RemindersStoppedAt is null,
             SetUpBy = row.Type == UserType.OriginatorAdmin ? AdminAccounts.SetUpBy(row) : [],
             IsOperator = row.IsOperator,
+            HasOperatorRights = row.HasOperatorRights,
             InvestorProfile = row.InvestorProfile is { } profile ? JsonSerializer.Deserialize<InvestorProfile>(keys.Open(row, "investor", profile)) : null,
         };
     }

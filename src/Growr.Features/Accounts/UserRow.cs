@@ -94,6 +94,9 @@ internal sealed class UserRow : ISealedRow
     /// <summary>True for an admin who is declared to operate the node too. It is never taken back.</summary>
     public bool IsOperator { get; set; }
 
+    /// <summary>True for the admin who has set up the node. Unlike a declaration, it gives rights.</summary>
+    public bool HasOperatorRights { get; set; }
+
     /// <summary>Counts changes; a change of a row that has changed meanwhile is not stored.</summary>
     public long Version { get; set; }
 

@@ -64,7 +64,7 @@ internal sealed class Gate(IServiceProvider services, GrowrNode node, AuditLog l
         T answer;
         try
         {
-            answer = await work(Admit(caller, use.Access));
+            answer = await work(Admit(caller, use.Access, use.IsChange));
         }
         catch (Exception fault) when (caller.IsSignedIn && fault is not INotBegun)
         {
@@ -89,6 +89,11 @@ internal sealed class Gate(IServiceProvider services, GrowrNode node, AuditLog l
     /// <summary>The caller, with what follows from the kind of their organization.</summary>
     public Caller Placed(Caller caller) =>
         node.FindOrganization(caller.Tenant) is { IsFund: true } ? caller with { IsOfFund = true } : caller;
+
+    private Call Admit(Caller caller, Access access, bool isChange) =>
+        isChange && access.Act is { } act && Rights.OnlyReads(caller.Role, act)
+            ? throw new RefusedError(Codes.Forbidden, "Your account can only read. Ask an admin to make this change.")
+            : Admit(caller, access);
 
     /// <summary>How far the caller's right goes.</summary>
     /// <exception cref="RefusedError">The caller has none.</exception>
@@ -130,7 +135,9 @@ internal sealed class Gate(IServiceProvider services, GrowrNode node, AuditLog l
 
         Task<object?> AnswerAsync()
         {
-            var call = Admit(caller, info.Access) with { Asked = asked, ClientId = commandId, Stop = stop };
+            var call = Admit(caller, info.Access, info.IsCommand)
+                with
+            { Asked = asked, ClientId = commandId, Stop = stop };
             if (audited is not null && caller.IsSignedIn)
                 call = call with { WithAudit = audited.Beside };
             return info.TakesSecret ? signIns.ThroughAsync(caller.From, () => answer(call)) : answer(call);

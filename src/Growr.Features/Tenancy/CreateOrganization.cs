@@ -18,7 +18,7 @@ internal sealed record CreateOrganization(NewOrganization Organization, NewAdmin
         if (admin is { IsOperator: true })
             call.Node.Release.Require(Releases.Fourth);
         await call.Get<FoundingTurn>().WaitAsync();
-        try { await MakeAsync(call, wanted); }
+        try { await MakeAsync(call, wanted, call.Command); }
         finally { call.Get<FoundingTurn>().Release(); }
         var made = await call.ShownAsync(call.Node.FindOrganization(wanted.Id)!);
         var invited = admin is null ? null : (await call.Get<Invitations>().InviteAsync(
@@ -29,7 +29,8 @@ internal sealed record CreateOrganization(NewOrganization Organization, NewAdmin
         return new CreatedOrganization(made, invited);
     }
 
-    private static async Task MakeAsync(Call call, Organization wanted)
+    /// <summary>Call it during the <see cref="FoundingTurn"/>. A repeat finishes what was cut short.</summary>
+    internal static async Task MakeAsync(Call call, Organization wanted, CommandId command)
     {
         if (call.Node.FindOrganization(wanted.Id) is { } earlier)
         {
@@ -47,6 +48,6 @@ internal sealed record CreateOrganization(NewOrganization Organization, NewAdmin
             }
         }
         if (await call.Node.Dates.OfAsync(wanted.Id) is null)
-            (await call.Node.Dates.OpenAsync(wanted, call.Command, call.User)).OrThrow();
+            (await call.Node.Dates.OpenAsync(wanted, command, call.User)).OrThrow();
     }
 }

@@ -3,12 +3,12 @@ using Growr.Features.Accounts;
 
 namespace Growr.Features.Tenancy;
 
-/// <summary>Number of people in each organization, by kind and status of account.</summary>
+/// <summary>Number of people in each organization, by kind and status of account, without auditors.</summary>
 [Named("memberCounts"), Needs(Act.ManageNode)]
 internal sealed record ListMemberCounts : ListQuery<Page<MemberCount>>
 {
     protected override async Task<Page<MemberCount>> RunAsync(Call call) =>
         this.PageOf(
-            await call.Get<Members>().CountAsync(), "member-count/",
+            (await call.Get<Members>().CountAsync()).Where(one => one.Type != UserType.Auditor), "member-count/",
             one => $"{one.OrganizationId}/{one.Type}/{one.Status}");
 }

@@ -14,6 +14,9 @@ internal sealed record SuspendOrganization(TenantId Id, string Reason) : Command
 {
     protected override async Task<OrganizationView> RunAsync(Call call)
     {
+        if ((await call.Get<UserAccounts>().FindAsync(call.User))?.Tenant == Id)
+            throw new RefusedError(Codes.IllegalState,
+                "You are an admin of this organization, and would lock yourself out. Ask another operator.");
         // First nothing new can begin, then what is there ends. A repeat does what a cut left undone.
         var suspended = call.Change(Id, new OrganizationChange.Suspend(Input.Words(Reason)) { Command = call.Command });
         if (suspended.Status == OrganizationStatus.Suspended)

@@ -24,6 +24,10 @@ internal static class Lists
     public static async Task<List<User>> UnconfirmedAdminsAsync(this Visit visit, TenantId organization) =>
         (await visit.AdminsAsync(organization)).FindAll(admin => !admin.SetUpBy.IsEmpty);
 
+    /// <summary>Whether an admin's account is surely another person's than the one who looks.</summary>
+    public static bool IsApart(this Visit visit, User admin) =>
+        new AdminAccount(admin.Id, admin.SetUpBy).IsApartFrom(new(visit.Me!.Id, visit.Me.SetUpBy));
+
     public static Task<List<User>> AdminsAsync(this Visit visit, TenantId organization)
     {
         var admins = new ListMembers(organization, UserType.OriginatorAdmin, UserStatus.Active) { First = 100 };

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
+using Growr.Actors.Tenancy;
 using Growr.Features.Rails.Paying;
 using Growr.Features.Tenancy;
 using Growr.Web.Http;
@@ -27,7 +28,8 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         PortalRoute.In(gate.Node.Features).Select(page => new HttpRoute(page.Template, http => HandleAsync(http, page))
         {
             When = (http, value) => IsForPages(http.Request.Method) && page.IsAt(http.Request.Path.Value ?? "", value),
-            Organization = _ => null,
+            // An admin who also operates the node has the session of an organization, whose home may be elsewhere.
+            Organization = _ => PortalRoute.IsForOperators(page.Template) ? MembershipRules.Node.Value : null,
             FindOrganization = page.IsPayLink ? OrganizationOfLinkAsync : null,
             IgnoresBearer = true,
         }));

@@ -23,6 +23,8 @@ internal sealed record PortalRoute(string Template, Type Page)
             .Aggregate(Template, (text, name) => text.Replace($"{{{name}}}", value(name), StringComparison.Ordinal))
             .TrimEnd('/');
 
+    public static bool IsForOperators(string path) => path.TrimStart('/').Split('/')[0] == "node";
+
     public bool IsOpen => Page.IsDefined(typeof(OpenToAllAttribute));
 
     /// <summary>Its code leads to the organization, and it looks the same whoever is signed in.</summary>

@@ -6,5 +6,5 @@ namespace Growr.Web.Portals;
 /// <summary>The pages.</summary>
 internal sealed class PortalsFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Endpoint<PortalFront>();
+    public void AddTo(NodeBuilder node) => node.Endpoint<PortalFront>().Service<WorkCounts>();
 }

@@ -1,3 +1,4 @@
+using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
@@ -66,6 +67,8 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <summary>What features have added to the node.</summary>
     public IEnumerable<T> Added<T>() => gate.Node.Features.All<T>();
 
+    public WorkCounts Counts => gate.Get<WorkCounts>();
+
     /// <summary>The organization's business date.</summary>
     public DateOnly Today => Organization?.BusinessDate ?? DateOnly.FromDateTime(Now.UtcDateTime);
 
@@ -126,7 +129,9 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         else if (http.Request.Headers["Sec-Fetch-Mode"] != "cors" && (Said = Notes.Read(DoneMark, Path)) is not null)
             Notes.Drop(DoneMark);
         Me = caller.IsSignedIn ? await AskAsync(new GetMe()) : null;
-        if (Me?.OrganizationId is { } id && !caller.IsLimited)
+        if (IsAlsoOperator && PortalRoute.IsForOperators(Path))
+            await BecomeOperatorAsync();
+        else if (Me?.OrganizationId is { } id && !caller.IsLimited)
             Organization = await AskAsync(new GetOrganization(id));
     }
 
@@ -144,13 +149,32 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <summary>Whether the node still waits for its first operator.</summary>
     public async Task<bool> NeedsSetupAsync() => Demo is null && !await gate.Get<Operators>().AnyAsync();
 
-    public bool May(Act act) => Caller.RightTo(act) != Scope.None;
+    /// <summary>Whether the person can do such things, and so is offered their forms and links.</summary>
+    public bool May(Act act) => Sees(act) && !Rights.OnlyReads(caller.Role, act);
+
+    /// <summary>Whether the person can at least look at such things, as auditors do.</summary>
+    public bool Sees(Act act) => Caller.RightTo(act) != Scope.None;
+
+    public bool IsAuditor => caller.Role == Role.Auditor;
+
+    /// <summary>True for an admin who has set up the node. On pages below node/, that person is an operator.</summary>
+    public bool IsAlsoOperator => Me is { HasOperatorRights: true } && !caller.IsLimited;
+
+    /// <summary>This visit with the rights of an operator; null for a person who has none.</summary>
+    public async Task<Visit?> AsOperatorAsync()
+    {
+        if (caller.Role == Role.NodeOperator || !IsAlsoOperator)
+            return May(Act.ManageNode) && !caller.IsLimited ? this : null;
+        var same = (Visit)MemberwiseClone();
+        await same.BecomeOperatorAsync();
+        return same;
+    }
 
     /// <summary>For a page that would be of no use without a right, although its queries would answer.</summary>
     /// <exception cref="RefusedError">FORBIDDEN.</exception>
     public void Require(Act act, params Scope[] scopes)
     {
-        if (!May(act) || (scopes.Length > 0 && !scopes.Contains(Caller.RightTo(act))))
+        if (!Sees(act) || (scopes.Length > 0 && !scopes.Contains(Caller.RightTo(act))))
             throw new RefusedError(Codes.Forbidden, Words["This page is not for your kind of account."]);
     }
 
@@ -268,6 +292,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <param name="said">What has happened. That page shows it once, instead of "Done."</param>
     public void Done(string? path = null, string? said = null)
     {
+        Counts.Forget(caller.User);
         Notes.Leave(DoneMark, path ?? Path, said is { Length: <= PageNotes.LengthMax } ? said : Words["Done."]);
         GoTo(path ?? With("", null));
     }
@@ -285,10 +310,15 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     }
 
     /// <summary>The first session of an admin or operator is not renewed until they have an authenticator.</summary>
-    public void EnterNew(SignedInView session)
+    public async Task EnterNewAsync(SignedInView session)
     {
         Keep(session);
-        GoTo(UserLifecycle.NeedsSecondFactor(session.User.Type) ? "me/authenticator" : "");
+        GoTo("");
+        if (!UserLifecycle.NeedsSecondFactor(session.User.Type)
+            || !SessionToken.TryParse(session.AccessToken, out var token))
+            return;
+        caller = Caller.Of(new(session.User.Id, session.User.Tenant, session.User.Type), token.Session.Key);
+        await Access.SecondFactor.BeginAsync(this, present: null);
     }
 
     public void Keep(SignedInView session) => browsers.Keep(http, session.AccessToken, session.RefreshToken);
@@ -301,6 +331,12 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     /// <summary>The page from which somebody was sent to sign in.</summary>
     public string Wanted => SessionEndpoint.OwnPlace(Asked("to"));
+
+    private Task BecomeOperatorAsync()
+    {
+        (caller, Organization) = (caller with { Role = Role.NodeOperator, Tenant = MembershipRules.Node }, null);
+        return gate.Node.Gossip?.CatchUpAsync() ?? Task.CompletedTask;
+    }
 
     /// <summary>Adds what was typed into <see cref="Parts.SoleFields"/>.</summary>
     private Command<T> WithApproval<T>(Command<T> command) =>

@@ -56,8 +56,8 @@ public sealed class RightsTests
     }
 
     [Fact]
-    public void The_table_has_every_role_and_every_action() =>
-        Assert.Equal(Enum.GetValues<Role>().Length * Enum.GetValues<Act>().Count(act => !Own.ContainsKey(act)),
+    public void The_table_has_every_role_but_the_auditor_and_every_action() =>
+        Assert.Equal((Enum.GetValues<Role>().Length - 1) * Enum.GetValues<Act>().Count(act => !Own.ContainsKey(act)),
             Cells.Select(cell => (cell.Data.Item1, cell.Data.Item2)).Distinct().Count());
 
     /// <summary>Rows of our own: the document says who the callers of these actions are, or that there is a log, and has no row for them. In the order of the roles.</summary>
@@ -79,6 +79,18 @@ public sealed class RightsTests
         foreach (var (act, scopes) in Own)
             foreach (var (role, scope) in Enum.GetValues<Role>().Zip(scopes))
                 Assert.Equal((act, role, scope), (act, role, Rights.Of(role, act)));
+    }
+
+    [Fact]
+    public void An_auditor_sees_no_more_than_an_admin_and_changes_only_the_own_account()
+    {
+        Assert.All(Enum.GetValues<Act>().Except([Act.ChangeUsers]), act =>
+        {
+            Assert.Contains(Rights.Of(Role.Auditor, act), (Scope[])[Scope.None, Rights.Of(Role.OriginatorAdmin, act)]);
+            Assert.True(Rights.OnlyReads(Role.Auditor, act));
+        });
+        Assert.Equal(Scope.Self, Rights.Of(Role.Auditor, Act.ChangeUsers));
+        Assert.Equal(Scope.None, Rights.Of(Role.Auditor, Act.ManageOrganization));
     }
 
     private static string[] Split(string line) => [.. line.Trim('|').Split('|').Select(cell => cell.Trim())];

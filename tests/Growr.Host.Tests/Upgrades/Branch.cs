@@ -47,6 +47,9 @@ internal sealed class Branch
         Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
     }
 
+    public Task InviteAuditorAsync() => _admin.DataAsync(
+        Mutation("addMember", """member: { type: AUDITOR, name: "Ida", email: "ida@audit.example" }""", "otp"));
+
     /// <summary>A new borrower applies.</summary>
     /// <returns>The key of the loan.</returns>
     public async Task<string> ApplyAsync()

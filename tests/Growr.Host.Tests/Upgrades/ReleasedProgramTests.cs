@@ -95,12 +95,18 @@ public sealed class ReleasedProgramTests(PostgresServer server, ITestOutputHelpe
     [Theory]
     [InlineData("a proof with a space")]
     [InlineData("an imported member")]
+    [InlineData("an auditor")]
     public async Task What_the_first_release_would_read_but_handle_wrongly_keeps_it_out_of_the_files(string change)
     {
         await StartAsync(_released);
         await StopAsync("");
         await StartAsync(Present);
-        await (change == "an imported member" ? _branch.ImportMemberAsync() : _branch.FundAsync("bank 1"));
+        await (change switch
+        {
+            "an imported member" => _branch.ImportMemberAsync(),
+            "an auditor" => _branch.InviteAuditorAsync(),
+            _ => _branch.FundAsync("bank 1"),
+        });
         await StopAsync("", isFinal: true);
         await RefusedAsync(_released, "data", "was written by a newer growr");
     }

@@ -3,7 +3,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Accounts.Approving;
 
 /// <summary>What admins have decided alone under the approval policies SOLE and BASIC; newest first.</summary>
-[Named("soleDecisions"), Needs(Act.ManageOrganization)]
+[Named("soleDecisions"), Needs(Act.ReadAuditLog)]
 internal sealed record ListSoleDecisions : ListQuery<Page<SoleDecision>>
 {
     protected override async Task<Page<SoleDecision>> RunAsync(Call call)

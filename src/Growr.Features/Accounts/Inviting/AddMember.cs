@@ -4,8 +4,8 @@ using Growr.Features.Accounts.Delivery;
 namespace Growr.Features.Accounts;
 
 /// <summary>
-/// Invites a person: admins, investors and operators by e-mail address, agents and borrowers by phone number. The node
-/// sends the code to that person. If it cannot, the code is in the answer, and you hand it over. All admins of
+/// Invites a person: admins, auditors, investors and operators by e-mail address, agents and borrowers by phone number.
+/// The node sends the code to that person. If it cannot, the code is in the answer, and you hand it over. All admins of
 /// an organization are told of a new one; see `confirmAdmin`.
 /// </summary>
 [Needs(Act.ManageUsers)]

@@ -9,8 +9,10 @@ internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccou
 {
     /// <summary>Every start asks this, and should not wait until EF Core has compiled a query.</summary>
     public async Task<bool> AnyAsync() => await store.ReadAsync(
-        new Sql("""SELECT 1 FROM users WHERE "TenantId" = @p1 AND "Type" = 'NODE_OPERATOR' AND "Id" <> @p2 LIMIT 1""",
-            UserAccounts.NodeTenant.Value, GuestId), _ => true) is not [];
+        new Sql("""
+            SELECT 1 FROM users
+            WHERE ("TenantId" = @p1 AND "Type" = 'NODE_OPERATOR' AND "Id" <> @p2) OR "Id" = @p3 LIMIT 1
+            """, UserAccounts.NodeTenant.Value, GuestId, FirstId), _ => true) is not [];
 
     /// <summary>
     /// The operator that visitors of a served demo look through. It has no password and is not the first operator, so
@@ -25,11 +27,12 @@ internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccou
     });
 
     /// <summary>The node's first operator, while there is none. Whoever may call this has the setup code.</summary>
-    public async Task<Answer<User>> RegisterFirstAsync(string name, Contact email, string password, string locale, Attempt attempt)
+    /// <remarks>With an organization, the account is that of its first admin, and has an operator's rights.</remarks>
+    public async Task<Answer<User>> RegisterFirstAsync(
+        string name, Contact email, string password, string locale, Attempt attempt, TenantId? organization = null)
     {
         if (SecretRules.PasswordFault(password, email.Value) is { } fault) return fault;
-        // The same for all who try, so that two at once cannot both be the first.
-        var id = keys.MadeBy("operator", ActorId.System, new CommandId("first"));
+        var id = FirstId;
         var hash = await users.HashAsync(id, password);
         return await store.DoAsync<Answer<User>>(async db =>
         {
@@ -37,8 +40,12 @@ internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccou
             if (await AnyAsync(db))
                 return new Refusal(Codes.IllegalState, "This node already has an operator. Ask them for an invitation, "
                     + "or run growr operator recover on the node's machine.");
-            var row = users.Row(id, UserType.NodeOperator, UserAccounts.NodeTenant, name, email, locale, UserStatus.Active);
+            var type = organization is null ? UserType.NodeOperator : UserType.OriginatorAdmin;
+            var row = users.Row(
+                id, type, organization ?? UserAccounts.NodeTenant, name, email, locale, UserStatus.Active);
             row.SecretHash = hash;
+            if (organization is not null)
+                (row.IsOperator, row.HasOperatorRights, row.SetUpBy) = (true, true, "");
             db.Users.Add(row);
             db.Commands.Add(Done(attempt));
             return users.Shown(row);
@@ -53,7 +60,7 @@ internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccou
         if (SecretRules.PasswordFault(password, email.Value) is { } fault) return fault;
         var contact = users.ContactHash(email);
         var known = await store.DoAsync(db => db.Users.AsNoTracking().SingleOrDefaultAsync(row => row.ContactHash == contact));
-        if (known is { Type: not UserType.NodeOperator })
+        if (known is { Type: not UserType.NodeOperator, HasOperatorRights: false })
             return new Refusal(Codes.Duplicate,
                 "Another account already uses this e-mail address. Use a different one.") { Field = "email" };
         var id = known?.Id ?? keys.MadeBy("operator", ActorId.System, new CommandId(attempt.Id));
@@ -76,11 +83,14 @@ internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccou
 
     private CommandRow Done(Attempt attempt) => new() { Id = attempt.Id, Digest = "", At = clock.GetUtcNow() };
 
+    // The same for all who try, so that two at once cannot both be the first.
+    private string FirstId => keys.MadeBy("operator", ActorId.System, new CommandId("first"));
+
     private string GuestId => keys.MadeBy("operator", ActorId.System, new CommandId("demo"));
 
     private Task<bool> AnyAsync(AccountsDb db)
     {
-        var guest = GuestId;
-        return db.Users.AnyAsync(row => row.Type == UserType.NodeOperator && row.Id != guest);
+        var (guest, first) = (GuestId, FirstId);
+        return db.Users.AnyAsync(row => (row.Type == UserType.NodeOperator && row.Id != guest) || row.Id == first);
     }
 }

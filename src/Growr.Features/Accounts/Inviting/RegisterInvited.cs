@@ -4,8 +4,8 @@ using Growr.Features.Credentials;
 namespace Growr.Features.Accounts;
 
 /// <summary>
-/// Registers a borrower, agent, admin or investor as whatever they were invited for. For clients that know only what
-/// the person types.
+/// Registers a borrower, agent, admin, auditor or investor as whatever they were invited for. For clients that know
+/// only what the person types.
 /// </summary>
 /// <param name="Contact">The phone number or e-mail address that was invited.</param>
 /// <param name="Otp">The code of the invitation.</param>
@@ -18,7 +18,9 @@ internal sealed record RegisterInvited(string Contact, string Otp, string Secret
         var isEmail = Contact.Contains('@', StringComparison.Ordinal);
         var user = (await call.Get<UserAccounts>().RegisterAsync(
             isEmail ? Input.Email(Contact) : await call.PhoneAsync(Contact),
-            isEmail ? [UserType.OriginatorAdmin, UserType.Investor] : [UserType.Borrower, UserType.OriginatorAgent],
+            isEmail
+                ? [UserType.OriginatorAdmin, UserType.Auditor, UserType.Investor]
+                : [UserType.Borrower, UserType.OriginatorAgent],
             Input.Code(Otp), isEmail ? Secret : Input.NewPin(Secret), call.Attempt)).OrThrow();
         if (user.Type == UserType.Borrower)
             await call.Get<Borrowers>().BeginAsync(user);

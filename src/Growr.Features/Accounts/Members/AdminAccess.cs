@@ -14,6 +14,18 @@ internal static class AdminAccess
     {
         if (type == UserType.OriginatorAdmin)
             call.Node.Release.Require(Releases.Third);
+        // They cannot read the account of an auditor at all.
+        if (type == UserType.Auditor)
+            call.Node.Release.Require(Releases.Fourth);
+    }
+
+    /// <summary>An admin who could move or reset an operator's account would get the whole node.</summary>
+    /// <exception cref="RefusedError">FORBIDDEN.</exception>
+    public static void RequireMayOpen(this Call call, User user)
+    {
+        if (user.HasOperatorRights && call.Caller.Role != Role.NodeOperator)
+            throw new RefusedError(Codes.Forbidden, "This account also operates the node. Ask another operator, or "
+                + "run growr operator recover on the node's machine.");
     }
 
     /// <summary>Tells all admins of an organization what has happened to an account, if it is an admin's.</summary>

@@ -22,6 +22,10 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
         (await AdminsOf(db, admin.Tenant.Value).Where(row => row.Status == UserStatus.Active).ToListAsync())
         .Exists(row => new AdminAccount(new(row.Id), SetUpBy(row)).IsApartFrom(new(admin.Id, admin.SetUpBy))));
 
+    public Task<List<User>> UnconfirmedAsync() => store.DoAsync(async db => (await db.Users.AsNoTracking()
+        .Where(row => row.Type == UserType.OriginatorAdmin && row.Status == UserStatus.Active
+            && row.SetUpBy != null && row.SetUpBy != "").ToListAsync()).ConvertAll(users.Shown));
+
     public Task<User> DeclareOperatorAsync(ActorId id) => store.DoAsync(async db =>
     {
         var row = (await db.Users.FindAsync(id.Value))!;
@@ -55,11 +59,11 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
 
     /// <summary>Notes, as part of a unit of work, who has invited, moved or reset an account.</summary>
     /// <param name="db">The unit of work.</param>
-    /// <param name="row">Only those of admins and agents keep it.</param>
+    /// <param name="row">Only those of staff keep it.</param>
     /// <param name="by">An admin; null for an operator.</param>
     public static async Task NoteAsync(AccountsDb db, UserRow row, ActorId? by)
     {
-        if (row.Type is not (UserType.OriginatorAdmin or UserType.OriginatorAgent))
+        if (row.Type is not (UserType.OriginatorAdmin or UserType.OriginatorAgent or UserType.Auditor))
             return;
         // Whoever has checked the account before this change must check it again.
         if (row is { Type: UserType.OriginatorAdmin, Status: UserStatus.Active })

@@ -216,7 +216,8 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
     {
         var ended = await store.DoAsync(async db =>
         {
-            var rows = await db.Users.Where(row => row.TenantId == organization.Value && row.Type == UserType.OriginatorAdmin).ToListAsync();
+            var rows = await db.Users.Where(row => row.TenantId == organization.Value
+                && (row.Type == UserType.OriginatorAdmin || row.Type == UserType.Auditor)).ToListAsync();
             var sessions = new List<EntityId>();
             foreach (var row in rows)
             {

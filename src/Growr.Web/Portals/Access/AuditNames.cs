@@ -68,7 +68,8 @@ internal sealed class AuditNames(Visit visit)
     };
 
     private async Task<Named?> KeyAsync(string id) =>
-        IsOffice && (_keys ??= await visit.AllAsync(new ListApiKeys())).Find(key => key.Id.Value == id) is { } found
+        visit.May(Act.ManageOrganization)
+        && (_keys ??= await visit.AllAsync(new ListApiKeys())).Find(key => key.Id.Value == id) is { } found
             ? new(T["API key {0}", found.Name], "office/settings/keys")
             : null;
 

@@ -9,7 +9,7 @@ public abstract class BorrowerPage : PortalPage
 {
     internal sealed override void Admit() => Visit.Require(Act.ReadLoans, Scope.Self);
 
-    /// <summary>Late loans first, the longest late on top; then the other open ones, then those that have ended.</summary>
+    /// <summary>The longest late first, then the other open loans, then those that have ended.</summary>
     internal async Task<List<LoanView>> LoansAsync() =>
     [
         .. (await Visit.AskAsync(new ListLoans(OrderBy: LoanOrder.AppliedOn, Descending: true) { First = 100 })).Items()

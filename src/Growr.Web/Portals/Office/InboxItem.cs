@@ -5,13 +5,10 @@ namespace Growr.Web.Portals.Office;
 /// <param name="Path">The page on which it is decided.</param>
 /// <param name="By">Who has asked.</param>
 /// <param name="IsForMe">False if the admin who looks cannot be the second person.</param>
-internal sealed record InboxItem(string Title, string Path, ActorId By, bool IsForMe)
+internal sealed record InboxItem(string Title, string Path, ActorId By, bool IsForMe) : WorkItem(Title, Path)
 {
     /// <summary>Names somebody whom the office cannot look up.</summary>
     public string? Asker { get; init; }
-
-    /// <summary>True for the request of a newcomer, which one admin decides.</summary>
-    public bool IsFromOutside { get; init; }
 
     /// <summary>Loads what only the inbox shows.</summary>
     public required Func<Task<InboxDetails>> Details { get; init; }

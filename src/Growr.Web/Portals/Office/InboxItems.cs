@@ -5,28 +5,42 @@ using Growr.Features.Reports;
 
 namespace Growr.Web.Portals.Office;
 
-/// <summary>Collects what waits for approval from each <see cref="InboxSource"/> that a feature has added.</summary>
-internal sealed class InboxItems(OfficePage page, IReadOnlyList<LendingFigures> figures)
+/// <summary>Collects a person's list of work from each <see cref="InboxSource"/> that a feature has added.</summary>
+internal sealed class InboxItems(Visit visit, IReadOnlyList<LendingFigures> figures)
 {
     /// <summary>A source reads only this many of its kind.</summary>
     public const int KindMax = 10;
 
+    public const string Path = "office/inbox";
+
+    /// <summary>Requests that wait for a decision, also those that somebody else must make.</summary>
     public List<InboxItem> Found { get; } = [];
+
+    /// <summary>What the person can do without anybody having asked, or without a second person.</summary>
+    public List<WorkItem> Tasks { get; } = [];
+
+    /// <summary>The list of work: faults first, then requests, then everyday tasks.</summary>
+    public List<WorkItem> Mine => [.. Found.Where(one => one.IsForMe).Concat(Tasks).OrderBy(one => !one.IsWarning)];
 
     /// <summary>True if a kind has more than were read.</summary>
     public bool HasMore { get; set; }
 
-    public Visit Visit => page.Visit;
+    public Visit Visit => visit;
 
     public IReadOnlyList<LendingFigures> Figures => figures;
 
-    public static async Task<InboxItems> FindAsync(OfficePage page, IReadOnlyList<LendingFigures> figures, bool isWhole)
+    public static async Task<InboxItems> FindAsync(Visit visit)
     {
-        var inbox = new InboxItems(page, figures);
-        foreach (var source in page.Visit.Added<InboxSource>().Where(one => isWhole || one.IsOnToday))
-            await source.FindAsync(inbox);
+        var inbox = new InboxItems(visit, await visit.AskAsync(new GetLendingFigures()));
+        foreach (var source in visit.Added<InboxSource>())
+            if (visit.May(source.IsForAgents ? Act.CollectCash : Act.MoveLoans))
+                await source.FindAsync(inbox);
+        visit.Counts.Note(visit, Path, inbox.Mine.Count);
         return inbox;
     }
+
+    /// <summary>Adds a task that needs no second person.</summary>
+    public void Add(string title, string path) => Tasks.Add(new(title, path));
 
     public Task AddAsync(ApprovalRule rule, ActorId by, string title, string path, InboxDetails details) =>
         AddAsync(rule, by, title, path, () => Task.FromResult(details));
@@ -42,7 +56,7 @@ internal sealed class InboxItems(OfficePage page, IReadOnlyList<LendingFigures> 
         Found.Add(new(title, path, by, refusal is null) { Details = details });
     }
 
-    public bool IsApart(User admin) => page.IsApart(admin);
+    public bool IsApart(User admin) => visit.IsApart(admin);
 
     public List<TItem> Some<TItem>(Page<TItem> first) where TItem : class
     {
@@ -51,10 +65,13 @@ internal sealed class InboxItems(OfficePage page, IReadOnlyList<LendingFigures> 
     }
 
     public async Task<LoanRow?> RowAsync(LoanKey key) =>
-        await Visit.AskAsync(new GetLoan(key)) is { } loan ? (await page.RowsAsync([loan]))[0] : null;
+        await Visit.AskAsync(new GetLoan(key)) is { } loan ? (await LoanRow.OfAsync(visit, [loan]))[0] : null;
 }
 
-/// <summary>One kind of request in the inbox. A feature adds it to the node.</summary>
-/// <param name="FindAsync">Adds the requests that wait.</param>
-/// <param name="IsOnToday">False for a kind that Today only counts.</param>
-internal sealed record InboxSource(Func<InboxItems, Task> FindAsync, bool IsOnToday = true);
+/// <summary>One kind of work in the inbox. A feature adds it to the node.</summary>
+/// <param name="FindAsync">Adds the requests and tasks that wait.</param>
+internal sealed record InboxSource(Func<InboxItems, Task> FindAsync)
+{
+    /// <summary>True if it is asked for agents too, and not only for admins.</summary>
+    public bool IsForAgents { get; init; }
+}

@@ -14,6 +14,9 @@ public abstract class OfficePage : PortalPage
 
     internal bool IsAdmin => Visit.May(Act.MoveLoans);
 
+    /// <summary>True for admins and auditors. Agents see only their own borrowers and cash.</summary>
+    internal bool SeesAll => Visit.Sees(Act.MoveLoans);
+
     internal override void Admit() => Visit.Require(Act.ReadLoans, Scope.OwnOrganization, Scope.AssignedBorrowers);
 
     /// <summary>Confirms a payment that waits, in whichever direction it goes.</summary>
@@ -40,7 +43,7 @@ public abstract class OfficePage : PortalPage
     });
 
     /// <summary>An agent may not look up colleagues.</summary>
-    internal async Task<string> StaffNameAsync(ActorId id) => id != Visit.Caller.User && !IsAdmin
+    internal async Task<string> StaffNameAsync(ActorId id) => id != Visit.Caller.User && !SeesAll
         ? T["The office"]
         : (id == Visit.Caller.User ? Visit.Me : await Visit.AskAsync(new GetUser(id)))?.Name ?? T["Name erased"];
 
@@ -48,14 +51,10 @@ public abstract class OfficePage : PortalPage
     internal async Task<List<User>> AgentsAsync()
     {
         var agents = new ListMembers(Type: UserType.OriginatorAgent, Status: UserStatus.Active) { First = 100 };
-        return IsAdmin
+        return SeesAll
             ? await Lists.AllAsync<User>(async after => await Visit.AskAsync(agents with { After = after }))
             : [];
     }
-
-    /// <summary>Whether an admin's account is surely another person's than the one who looks.</summary>
-    internal bool IsApart(User admin) =>
-        new AdminAccount(admin.Id, admin.SetUpBy).IsApartFrom(new(Visit.Me!.Id, Visit.Me.SetUpBy));
 
     /// <summary>Loans with the names of their borrowers and projects.</summary>
     internal Task<List<LoanRow>> RowsAsync(IReadOnlyList<LoanView> loans) => LoanRow.OfAsync(Visit, loans);

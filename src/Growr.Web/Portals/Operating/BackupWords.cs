@@ -14,4 +14,14 @@ internal static class BackupWords
         { IsOverdue: true } => T["There is no recent backup"],
         _ => null,
     };
+
+    /// <param name="T">The reader's words.</param>
+    /// <param name="age">Of the newest backup that passed its check; null if there is none.</param>
+    public static string AgeOf(Words T, TimeSpan? age) => age switch
+    {
+        null => T["There is no automatic backup yet."],
+        { TotalHours: < 2 } => T["The last backup is less than two hours old."],
+        { TotalDays: < 2 } some => T["The last backup is {0} hours old.", (int)some.TotalHours],
+        { } some => T["The last backup is {0} days old.", some.Days],
+    };
 }

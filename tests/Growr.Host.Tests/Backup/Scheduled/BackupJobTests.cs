@@ -36,6 +36,7 @@ public sealed class BackupJobTests(PostgresServer server)
         Assert.Single((await office.AfterAsync(minutes: 1)).Kept);
         Assert.Equal((60, 0), (office.Gauge("age"), office.Gauge("overdue")));
         Assert.DoesNotContain(warning, (await admin.GetAsync("office")).Text);
+        (await owner.GetAsync("node")).Says("The last backup is less than two hours old.");
         office.Key = RecoveryKey.Parse(shown.Code)!;
         Assert.Contains("is complete", (await office.RunAsync("backup", "verify", office.Place)).Output[0]);
         (await owner.DoAsync("node/backups", "now")).Says("Passed the check");

@@ -20,7 +20,7 @@ public sealed class GateTests(ApiNode node)
         "getFeed", "getZaps", "nostrProfile", "payLink", "quotePayLink",
         "_service", "beginSocialLogin", "findPublic", "getOTP", "getStatusList", "loginByEmail", "loginByPhone",
             "loginBySocial", "project", "refreshToken", "registerBorrower", "registerInvestor", "registerOperator",
-            "registerOriginator", "setPassword", "setPIN", "verifyReceipt"];
+            "registerOriginator", "setPassword", "setPIN", "setUpNode", "verifyReceipt"];
 
     [Fact]
     public void The_gate_asks_the_table_for_every_role_and_every_action()

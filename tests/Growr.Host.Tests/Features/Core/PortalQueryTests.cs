@@ -145,7 +145,7 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
     {
         await using var mail = new LendingHouse();
         var owner = PageClient.Of(mail.Operator);
-        (await owner.GetAsync("node")).Says("Nothing is wrong.");
+        Assert.DoesNotContain("class=\"fault\"", (await owner.GetAsync("node")).Html);
         var later = mail.Clock.GetUtcNow().AddHours(1);
         await mail.Gate.Get<AccountsStore>().DoAsync(db => Task.FromResult(db.Dispatches.Add(
             new()

@@ -75,6 +75,9 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
     private async Task SetUpAsync()
     {
         await TourAsync(_operator, "impact impact/how sign-in join forgot setup");
+        await _operator.FollowAsync("We lend");
+        await _operator.FollowAsync("Back");
+        await _operator.FollowAsync("We host");
         string[] secret = [$"secret={Password}", $"again={Password}"];
         await _operator.SendAsync("setup", ["setupCode=wrong", "name=Kofi", "email=kofi@node.example", .. secret]);
         await _operator.IsRefusedAsync();
@@ -82,7 +85,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _operator.ProtectAsync(_node.Clock);
         await _operator.SeesAsync("Nothing is wrong.");
         await TourAsync(_operator, "node/backups node/backups/recovery-key");
-        await TourAsync(_operator, "node/network node/keys node/jobs node/settings audit node/organizations");
+        await TourAsync(_operator, "node/network node/keys node/jobs node/settings node/audit node/organizations");
         await _operator.SendAsync("create", "name=Ahero Growers", "legalName=Ahero Growers", "country=KE",
             "currency=cows", "adminName=Grace", "email=grace@ahero.example");
         await _operator.IsRefusedAsync("currency");

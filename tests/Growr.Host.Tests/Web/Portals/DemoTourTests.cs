@@ -32,7 +32,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         // Files and redirects, and what only the story comes to.
         string[] elsewhere =
         [
-            "/office/newcomers", "/books/{Key}/rows", "/contracts/{Id}", "/impact.csv", "/impact.json",
+            "/audit", "/office/newcomers", "/books/{Key}/rows", "/contracts/{Id}", "/impact.csv", "/impact.json",
             "/invest/statements/{Year}/{Kind}", "/join/{Code}", "/loans/{Key}/{Kind}", "/my/sign/{Key}", "/setup",
             "/give/{Key}", "/pay/{Code}", "/office/projects/{Key}/posts", "/office/money/payouts",
             "/office/money/payouts/{Key}",

@@ -34,7 +34,7 @@ public sealed class InboxTests(LendingHouse house)
         var today = await office.Pages.GetAsync("office");
         Lacks(today, Steps);
         today.Says(Alone);
-        Assert.Equal(403, (await PageClient.Of(agent).GetAsync(Inbox)).Status);
+        Lacks(await PageClient.Of(agent).GetAsync(Inbox), Alone);
 
         async Task DoneAsync(int steps) => (await office.Pages.GetAsync("office")).Says($"{steps} of 7 are done");
     }

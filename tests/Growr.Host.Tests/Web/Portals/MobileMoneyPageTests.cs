@@ -51,7 +51,7 @@ public sealed class MobileMoneyPageTests(Chromium chromium)
         await house.PayoutAsync(payout.Key, one => one.Status == PayoutStatus.Accepted);
         // Neither of the two may get into a file for the bank.
         await admin.GoAsync("office/money");
-        await admin.SeesAsync("Nothing waits for you.");
+        await admin.SeesAsync("No payment is under way.");
         await admin.GoAsync(Mobile);
         await admin.SendAsync("paid:", "proof=FROM STATEMENT");
         Assert.Equal(PayoutStatus.Paid, (await lender.AskAsync(new FindPayout(silent.Key)))!.Status);

@@ -65,7 +65,7 @@ public sealed class OfficeMonthTests(Chromium chromium) : IAsyncLifetime
 
     private async Task SetUpAsync()
     {
-        await _operator.GoAsync("setup");
+        await _operator.GoAsync("setup?for=host");
         await _operator.SendAsync("setup", $"setupCode={_node.Api.SetupCode}", "name=Kofi", "email=kofi@node.example",
             $"secret={Password}", $"again={Password}");
         await _operator.ProtectAsync(_node.Clock);

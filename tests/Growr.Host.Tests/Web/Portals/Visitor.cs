@@ -56,10 +56,9 @@ internal sealed class Visitor(IPage page, Words words, Inspector? inspector) : I
         FormsSent++;
     }
 
-    /// <summary>Sets up an authenticator, and gives its key.</summary>
+    /// <summary>Confirms the authenticator whose QR code follows a registration, and gives its key.</summary>
     public async Task<byte[]> ProtectAsync(TimeProvider clock)
     {
-        await SendAsync("begin");
         var key = Totp.Secret((await ReadAsync("[data-key]")).Replace(" ", "", StringComparison.Ordinal));
         await SendAsync("confirm", $"code={Totp.Code(key, Totp.StepAt(clock.GetUtcNow()))}");
         await FollowAsync("Continue");

@@ -10,7 +10,7 @@ public abstract class PeriodPage : OfficePage
     /// <summary>Why there are no figures, such as a count that goes on.</summary>
     internal string? Obstacle { get; private set; }
 
-    internal override void Admit() => Visit.Require(Act.ManageOrganization);
+    internal override void Admit() => Visit.Require(Act.MoveLoans);
 
     internal async Task<PeriodReport?> ReportAsync(DateOnly from, DateOnly until)
     {

@@ -21,7 +21,6 @@ internal sealed class InvestorRequests : IFeature
             inbox.Found.Add(new(title!, $"office/projects/{notes.ProjectKey}/investors", visit.Caller.User, true)
             {
                 Asker = notes.Investor ?? "–",
-                IsFromOutside = true,
                 Details = () => Task.FromResult(new InboxDetails(advice, item.Dispute?.Reason)),
             });
 

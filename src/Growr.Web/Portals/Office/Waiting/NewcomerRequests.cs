@@ -20,7 +20,6 @@ internal sealed class NewcomerRequests : IFeature
             inbox.Found.Add(new(title, "office/newcomers", visit.Caller.User, IsForMe: true)
             {
                 Asker = request.Name,
-                IsFromOutside = true,
                 Details = () => Task.FromResult(new InboxDetails(advice, null)),
             });
         }

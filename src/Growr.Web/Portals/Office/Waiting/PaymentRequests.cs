@@ -13,7 +13,7 @@ internal sealed class PaymentRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Add(new InboxSource(FindReversalsAsync))
-        .Add(new InboxSource(FindPaymentsAsync, IsOnToday: false));
+        .Add(new InboxSource(FindPaymentsAsync));
 
     private static async Task FindReversalsAsync(InboxItems inbox)
     {

@@ -21,7 +21,7 @@ public sealed class WitnessingPageTests(Chromium chromium)
 
         var inspector = new Inspector("Kofi");
         await using var visitor = await Visitor.ComeAsync(chromium, node, "en", inspector, hasScripts: true);
-        await visitor.GoAsync("setup");
+        await visitor.GoAsync("setup?for=host");
         await visitor.SendAsync("setup", $"setupCode={node.Api.SetupCode}", "name=Kofi", "email=kofi@node.example",
             $"secret={ApiClient.Password}", $"again={ApiClient.Password}");
         await visitor.GoAsync("node/network");

@@ -77,9 +77,9 @@ public sealed class AccessPageTests(LendingHouse house)
         await using var node = await PortalNode.StartAsync();
         var owner = new PageClient(node.Pages);
         (await owner.GetAsync("sign-in")).Says("Set up this node");
-        (await owner.GetAsync("setup")).Says("At least 12 characters.");
-        await owner.DoAsync("setup", "setup", $"setupCode={node.Api.SetupCode}", "name=Kofi", "email=k@node.example",
-            $"secret={secret}", $"again={secret}");
+        (await owner.GetAsync("setup?for=host")).Says("At least 12 characters.");
+        await owner.DoAsync("setup?for=host", "setup", $"setupCode={node.Api.SetupCode}", "name=Kofi",
+            "email=k@node.example", $"secret={secret}", $"again={secret}");
         Assert.DoesNotContain("Set up this node", (await new PageClient(node.Pages).GetAsync("sign-in")).Text);
 
         (await CreateAsync("A", "country=UG")).Says("A · UGX · Africa/Kampala");

@@ -1,0 +1,76 @@
+using Growr.Actors.Investing;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Credentials;
+using Growr.Features.Funding;
+using Growr.Features.Help;
+using Growr.Features.Investing;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Node.Hosting;
+
+namespace Growr.Web.Portals.Office;
+
+/// <summary>The everyday work of an office, which one person does.</summary>
+internal sealed class DailyTasks : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Add(new InboxSource(FindFaultsAsync))
+        .Add(new InboxSource(FindLoansAsync))
+        .Add(new InboxSource(FindCapitalAsync))
+        .Add(new InboxSource(FindBorrowersAsync) { IsForAgents = true });
+
+    private static async Task FindFaultsAsync(InboxItems inbox) => inbox.Tasks.AddRange(
+        from task in (await DueTasks.FindAsync(inbox.Visit)).Concat(await ProviderTasks.FindAsync(inbox.Visit))
+            .Concat(await NostrWords.TasksAsync(inbox.Visit))
+        select new WorkItem(task.Text, task.Path) { IsWarning = true });
+
+    private static async Task FindLoansAsync(InboxItems inbox)
+    {
+        var (visit, T) = (inbox.Visit, inbox.Visit.Words);
+        var asked = await visit.AskAsync(
+            new ListLoans(Status: LoanStatus.Draft, OrderBy: LoanOrder.AppliedOn) { First = InboxItems.KindMax });
+        foreach (var row in await LoanRow.OfAsync(visit, asked.Items()))
+            inbox.Add(T["{0} asks for {1}", row.Borrower, row.Loan.ContractAmount], $"office/loans/{row.Loan.Key}");
+        if (asked.TotalCount > InboxItems.KindMax)
+            inbox.Add(T["All {0} applications", asked.TotalCount], "office/loans?show=applied");
+        if (inbox.Figures.Sum(one => one.WaitingForPayout) is > 0 and var signed)
+            inbox.Add(T.Count(signed, "{0} loan to pay out", "{0} loans to pay out"), "office/loans?show=approved");
+        foreach (var key in inbox.Figures.SelectMany(one => one.Overpaid))
+            if (await inbox.RowAsync(key) is { } row)
+                inbox.Add(T["{0} has paid {1} too much", row.Borrower, row.Loan.CreditBalance], $"office/loans/{key}");
+        foreach (var wish in inbox.Some(await visit.AskAsync(new ListVCRequests { First = InboxItems.KindMax })))
+            if (await visit.AskAsync(new GetUser(wish.Borrower)) is { } person)
+                inbox.Add(T["{0} asks for a credential: {1}", person.Name, T.Name(wish.Category)],
+                    $"office/people/{person.Id}/issue/{wish.Category}?wish={wish.Id}");
+    }
+
+    private static async Task FindCapitalAsync(InboxItems inbox)
+    {
+        var (visit, T) = (inbox.Visit, inbox.Visit.Words);
+        foreach (var intent in await visit.AllAsync(new ListIntents()))
+        {
+            var investors = $"office/projects/{intent.ProjectKey}/investors";
+            if (intent.Status == IntentStatus.Requested)
+                inbox.Add(T["{0} would like to invest", intent.Investor], investors);
+            else if (intent.Status is IntentStatus.Signed or IntentStatus.Funded
+                && intent.Contracts is [.., { OriginatorSignedAt: null }])
+                inbox.Add(T["Sign the contract with {0}", intent.Investor], investors);
+        }
+        foreach (var entry in inbox.Some(await visit.AskAsync(new ListUnmatched { First = InboxItems.KindMax })))
+            inbox.Add(
+                T["Capital of {0} is not posted yet", entry.Row.Amount], $"office/projects/{entry.ProjectKey}/capital");
+    }
+
+    private static async Task FindBorrowersAsync(InboxItems inbox)
+    {
+        var (visit, T) = (inbox.Visit, inbox.Visit.Words);
+        foreach (var call in inbox.Some(await visit.AskAsync(new ListHelpRequests { First = InboxItems.KindMax })))
+            inbox.Add($"{T["Call {0}", call.Borrower.Name]}: {T.Name(call.Kind)}", $"office/people/{call.Borrower.Id}");
+        // Admins get a request for each payment that needs a second person.
+        var waiting = new ListPayments(Waiting: true, NeedsChecker: visit.May(Act.MoveLoans) ? false : null);
+        if ((await visit.AskAsync(waiting with { First = 1 })).TotalCount is > 0 and var payments)
+            inbox.Add(T.Count(payments, "{0} payment to confirm", "{0} payments to confirm"), "office/money");
+    }
+}
