@@ -106,6 +106,7 @@ internal static partial class SourceMessages
         "Growr.Actors/Lending", "Growr.Actors/Payments", "Growr.Actors/Projects", "Growr.Actors/Statements",
         "Growr.Actors/Tenancy", "Growr.Actors/Rails", "Growr.Node/Tenancy", "Growr.Features",
         "Growr.Web/Api", "Growr.Web/Endpoints", "Growr.Web/Http", "Growr.Actors/Marketplace/Remote",
+        "Growr.Actors/Marketplace/Ledgers",
     ];
 
     private static readonly string[] WithPhrases =

@@ -37,10 +37,11 @@ public sealed class FollowingTests(OpenHouse open) : IClassFixture<OpenHouse>
         await NobodyElseReadsTheCopyAsync(fund, leaving, staying);
         await FollowLoansTests.SettleAsync(House, House.Project, $"{leaving.Deal.IntentId}");
         await leaving.UntilAsync(deal => deal.Status == IntentStatus.Settled);
-        await AMissingPublicLoanIsShownAsync(fund, staying, loan);
-        // Whoever has left keeps the loans as they were, and sees none of the later ones.
+        // Whoever has left keeps the loans as they were, and sees nothing that happens later.
+        await loan.RepayAsync("100");
+        await staying.VisitUntilAsync(async () => (await staying.LookAsync())[0].Repaid == Lender.Kes("400"));
         Assert.Equal(Lender.Kes("300"), Assert.Single(await leaving.LookAsync()).Repaid);
-        Assert.Equal(4, (await staying.LookAsync()).Count);
+        await AMissingPublicLoanIsShownAsync(fund, staying, loan);
         await AWriteOffIsAtRiskOnBothNodesAsync(fund, staying, lender, project);
     }
 
