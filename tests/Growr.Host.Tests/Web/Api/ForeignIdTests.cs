@@ -28,6 +28,8 @@ public sealed class ForeignIdTests
         "confirmRail", "rejectRail", "orderRefund", "raiseFee", "renewPayout", "submitSigned", "sendPayouts",
         // These are asked in CashBookTests.
         "cashEntries", "reverseCashEntry", "confirmCashEntry", "rejectCashEntry",
+        // It is asked in ListTests.
+        "cashBoxLines",
         // These are asked in JoinRequestTests.
         "askToJoin", "askToInvest", "admitApplicant", "admitInvestor", "declineApplicant",
         // These need a signed contract, and are asked in LocalLedgerTests.
