@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Features.Core.Wording;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Portals.Lending;
 using Growr.Web.Portals;
 using Growr.Web.Portals.Office;
 using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
@@ -151,9 +152,10 @@ public sealed class ProjectPageTests(LendingHouse house)
         var office = await OpenAsync(house, "Mistyping");
         var project = await office.ProjectAsync("open=yes", "capital=90000", "proof=OWN 1");
         var page = $"{project}/capital";
-        var entry = (await office.Pages.GetAsync(page)).Html.Split("name=\"fundingKey\"")[1]
-            .Split("<option")[2].Split('"')[1];
-        await office.DoAsync(page, "revert", $"fundingKey={entry}", "enteredWrongly=yes", "reason=A zero too many");
+        var entry = (await office.Pages.GetAsync(page)).LinkTo($"{page.TrimStart('/')}/");
+        (await office.Pages.GetAsync(entry)).Reads("Money in", "KES 90,000.00", "OWN 1", "Reverse this entry");
+        await office.DoAsync(entry, "revert", "enteredWrongly=yes", "reason=A zero too many");
+        (await office.Pages.GetAsync(entry)).Omits("Reverse this entry");
         await office.DoAsync(page, "fund", "amount=9000", "proof=OWN 1");
         (await office.DoAsync(page, "fund", "amount=500", "proof=GIFT 1", "donation=yes"))
             .Says("Junior capital: KES 9,000.00 of");

@@ -44,10 +44,11 @@ internal static class ApprovalScenes
     private static async Task ReverseCapitalAsync(Scene scene, WalletOffice office, PageClient browser)
     {
         var (page, entry) = ($"office/projects/{office.Project}/capital", (await office.AccountAsync()).Rows[0].Row);
-        await browser.DoAsync(page, "revert", $"fundingKey={entry.Key}", "reason=Bounced");
+        await scene.SeeAsync($"{page}/{entry.Key}");
+        await browser.DoAsync($"{page}/{entry.Key}", "revert", "reason=Bounced");
         (await browser.GetAsync("office/inbox")).Says("An entry of capital waits for approval");
         await scene.SendAsync(scene.Admin, page, "drop");
-        (await browser.DoAsync(page, "revert", $"fundingKey={entry.Key}", "reason=Bounced")).Says("is to be reversed");
+        (await browser.DoAsync($"{page}/{entry.Key}", "revert", "reason=Bounced")).Says("is to be reversed");
         await browser.DoAsync(page, "approve:", "approval.reason=Checked", $"password={ApiClient.Password}");
         Assert.Equal(entry.Key, (await office.AccountAsync()).Rows[^1].Row.Reverts);
     }

@@ -25,6 +25,8 @@ public sealed class ListTests(LendingHouse house) : IClassFixture<LendingHouse>
         Assert.Equal([member], (await ReadAsync(desk.Agent, "office/people")).Column("Member number"));
         (await desk.Admin.GetAsync(desk.Loan)).Reads($"Loan number {loan}", $"Member number {member}");
         (await desk.Borrower.GetAsync(receipt)).Reads($"Member number {member}", $"Loan number {loan}");
+        (await desk.Borrower.GetAsync("my")).Reads($"Loan number {loan}");
+        (await desk.Agent.GetAsync("office/round?until=2026-03-12")).Reads("Chebet Koech", loan);
         foreach (var number in (string[])[loan, member, member.ToLowerInvariant(), ShortNumber.Of(receipt[9..])])
         {
             (await desk.Agent.GetAsync($"office/search?q={number}")).Says("Chebet Koech");
