@@ -93,6 +93,11 @@ public sealed class ListTests(LendingHouse house) : IClassFixture<LendingHouse>
         (await desk.Admin.DoAsync(slip, "reverse", "reason=Mistyped")).Reads("Reference SLIP-1", "Entered by Some One");
         await desk.Second.DoAsync(slip, "confirm:");
         Assert.Equal(["700.00"], (await ReadAsync(desk.Agent, "office/money/box")).Column("Balance"));
+        await desk.Sandbox.DoAsync("receiveCash", $$"""
+            agentId: "{{await desk.Sandbox.Agent.IdAsync()}}", amount: { amount: "300", currency: "KES" }
+            """, "{ agentId }");
+        Assert.Equal("400.00", (await ReadAsync(desk.Agent, "office/money/box")).Column("Balance")[0]);
+        Assert.Equal("5,300.00", (await ReadAsync(desk.Admin, "office/money/box")).Column("Balance")[0]);
         var admin = await desk.Sandbox.Admin.IdAsync();
         Assert.Equal(403, (await desk.Agent.GetAsync($"office/money/box?of={admin}")).Status);
         Assert.Equal(404, (await PageClient.Of(house.Admin).GetAsync(slip)).Status);
