@@ -77,6 +77,23 @@
   }
 
   if (!window.caches || !navigator.serviceWorker) return
+  // The pages of collection sheets go at signing out, and when another person signs in. A session that only ends
+  // leaves them, because their agent may be on the way to the meeting.
+  function dropSheets (kept) {
+    return caches.keys().then(function (names) {
+      var others = names.filter(function (name) { return /^sheets\//.test(name) && name !== 'sheets/' + kept })
+      return Promise.all(others.map(function (name) { return caches.delete(name) }))
+    })
+  }
+  if (role) dropSheets(document.body.getAttribute('data-person'))
+  document.addEventListener('submit', function (event) {
+    var form = event.target
+    if (!/\/sign-out$/.test(form.action)) return
+    function leave () { form.submit() }
+    event.preventDefault()
+    dropSheets('').then(leave, leave)
+  })
+
   // Phones are shared, so a borrower's offline pages go when anybody else comes. Clear-Site-Data would delete wallets.
   var person = role === 'Borrower' ? document.body.getAttribute('data-person') : ''
   var isSame = person && localStorage.getItem('person') === person

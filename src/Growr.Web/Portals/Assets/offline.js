@@ -1,29 +1,88 @@
-// Keeps the pages under /my that a borrower has seen, for when there is no network. Signing out empties it.
+// Serves kept pages when there is no network. Under /my it keeps those that a borrower sees. Under /office it keeps
+// none itself: sheets.js does that for collection sheets. growr.js deletes both when their person goes.
 'use strict'
+var DEADLINE_MS = 3000
+var isOffice = /\/office$/.test(self.registration.scope)
+var sheets = self.registration.scope + '/sheets/'
+var isAfterForm = false
+
 self.addEventListener('install', function () { self.skipWaiting() })
 self.addEventListener('activate', function (event) { event.waitUntil(self.clients.claim()) })
 
 self.addEventListener('fetch', function (event) {
   var request = event.request
+  var isPage = request.mode === 'navigate'
+  // What a form has done must be seen, however slow the network is.
+  var isPatient = isAfterForm
+  if (isPage) isAfterForm = request.method !== 'GET'
   if (request.method !== 'GET') return
+  if (isPage) return event.respondWith(page(event, isPatient))
+  // The address of a file changes with its content.
+  if (!/\.(css|js|svg)\?/.test(request.url)) return
+  event.respondWith(find(request.url).then(function (kept) { return kept || load(event, request.url) }))
+})
+
+function page (event, isPatient) {
   // A page is kept once, whatever its query says.
-  var key = request.mode === 'navigate' ? request.url.split(/[?#]/)[0] : request.url
-  event.respondWith(fetch(request).then(function (answer) {
-    if (!answer.ok || answer.redirected) return answer
+  var key = event.request.url.split(/[?#]/)[0].replace(/\/office\/sheets$/, '$&/')
+  var loaded = load(event, key)
+  var found = sweep().then(function () { return find(key) })
+  var answered = loaded.then(function (answer) {
+    if (answer.status < 502) return answer
+    return found.then(function (kept) { return kept ? marked(kept) : answer })
+  }, function (fault) {
+    return found.then(function (kept) { return kept ? marked(kept) : elsewhere(fault) })
+  })
+  var late = new Promise(function (resolve) {
+    found.then(function (kept) {
+      if (kept && !isPatient) setTimeout(function () { resolve(marked(kept)) }, DEADLINE_MS)
+    })
+  })
+  event.waitUntil(found)
+  return Promise.race([answered, late])
+}
+
+function load (event, key) {
+  return fetch(event.request).then(function (answer) {
+    if (isOffice || !answer.ok || answer.redirected) return answer
     var copy = answer.clone()
     event.waitUntil(caches.open('growr').then(function (cache) { return cache.put(key, copy) }))
     return answer
-  }, function (fault) {
-    return caches.match(key, { ignoreVary: true }).then(function (kept) {
-      if (!kept) throw fault
-      return request.mode === 'navigate' ? marked(kept) : kept
-    })
-  }))
-})
+  })
+}
+
+function find (key) { return caches.match(key, { ignoreVary: true }) }
+
+// Without a network, every other page of the office leads to the sheets on this phone.
+function elsewhere (fault) {
+  return find(sheets).then(function (list) {
+    if (!list) throw fault
+    return Response.redirect(sheets)
+  })
+}
+
+// Sheets have the names of borrowers, so each has a last moment.
+function sweep () {
+  return caches.keys().then(function (names) {
+    return Promise.all(names.filter(function (name) { return /^sheets\//.test(name) }).map(function (name) {
+      return caches.open(name).then(sweepOne)
+    }))
+  })
+}
+
+function sweepOne (cache) {
+  return cache.keys().then(function (requests) {
+    return Promise.all(requests.map(function (request) {
+      return cache.match(request).then(function (kept) {
+        return kept && Date.now() > Number(kept.headers.get('Kept-Until')) && cache.delete(request)
+      })
+    }))
+  })
+}
 
 // An old amount must not look like today's.
 function marked (page) {
-  return page.text().then(function (text) {
+  return page.clone().text().then(function (text) {
     var headers = { 'Content-Type': 'text/html; charset=utf-8' }
     headers['Content-Security-Policy'] = page.headers.get('Content-Security-Policy')
     return new Response(text.replace('offline" hidden', 'offline"').replace(/<p class="notice done".*?<\/p>/, ''), {

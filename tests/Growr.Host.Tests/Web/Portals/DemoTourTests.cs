@@ -38,6 +38,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
             "/office/money/payouts/{Key}",
             "/my/plan/{Key}", "/office/money/held", "/office/search", "/sign-in/with/{Provider}",
             "/office/loans/{Key}/history", "/office/people/{Id}/history", "/date", "/node/backups/recovery-key",
+            "/office/people/{Id}/card", "/office/sheets",
         ];
         // The pages of a network have tours of their own.
         Assert.DoesNotContain(
