@@ -3,6 +3,7 @@ using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Registers;
+using Growr.Features.Sheets;
 
 namespace Growr.Features.Imports;
 
@@ -33,6 +34,10 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
     /// <summary>Whether a code goes to the phone.</summary>
     public bool IsInvited { get; init; }
 
+    /// <summary>The group that the list names; null if it was full, or the member stays in another one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Group { get; init; }
+
     /// <summary>Why it is not taken.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportFault? Reason { get; init; }
@@ -41,7 +46,7 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
 }
 
 /// <summary>An organization brings its members from a list.</summary>
-internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, People people)
+internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, People people, Groups groups)
 {
     public static readonly FileUse Use = new("importMembers", Access.To(Act.ManageUsers)) { IsChange = true };
 
@@ -78,6 +83,7 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, 
             node.Release.Require(form.WithoutPhone ? Releases.Fourth : Releases.Second);
             // What has begun to be stored is finished, also when its sender has gone.
             await TakeAsync(caller.Tenant, rows, form, isDryRun: false, CancellationToken.None);
+            await JoinGroupsAsync(caller.Tenant, rows);
         }
         return new ImportAnswer(
             isDone,
@@ -177,6 +183,21 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, 
         }
     }
 
+    private async Task JoinGroupsAsync(TenantId tenant, List<ReadRow> rows)
+    {
+        foreach (var some in rows.Where(row => row.Shown!.Group is not null)
+            .ToLookup(row => Groups.NameKey(row.Shown!.Group!)))
+        {
+            // Older members of a cluster would not erase a member from a group, so the column waits for the upgrade.
+            var joined = node.Release.TryRequire(Releases.Fourth)
+                ? await groups.JoinAsync(
+                    tenant, some.First().Shown!.Group!, [.. some.Select(row => row.Shown!.UserId!.Value)])
+                : [];
+            foreach (var row in some.Where(row => !joined.Contains(row.Shown!.UserId!.Value)))
+                row.Shown = row.Shown! with { Group = null };
+        }
+    }
+
     private static MemberImportRow Shown(ReadRow row, MemberFate fate) =>
         new(row.Row.Line, row.Row.Sheet, fate.Outcome)
         {
@@ -187,6 +208,7 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, 
             HasNoPhone = fate.HasNoPhone,
             Membership = fate.User?.Membership ?? row.Member!.Membership,
             IsInvited = fate.IsInvited,
+            Group = fate.Refusal is null ? MemberList.GroupOf(row.Row) : null,
             Reason = fate.Refusal is { } refusal
                 ? new ImportFault(refusal.Code, refusal.Field!, row.Row[refusal.Field!], refusal.Message)
                 : null,

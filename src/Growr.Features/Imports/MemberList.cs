@@ -13,6 +13,9 @@ internal sealed partial class MemberList(string? country)
             new("status", ListValue.Text,
                 "=status, =member status, =membership status, =client status, =statut, =estado, =situacao, =hali",
                 "The status. Members who have left are not imported."),
+            new("group", ListValue.Text,
+                "=group, =group name, =groupe, =nom du groupe, =grupo, =nombre del grupo, =kikundi, =jina la kikundi",
+                "The group that the member meets with."),
             new(null, ListValue.Text, Others),
             new(
                 "firstName",
@@ -127,6 +130,12 @@ internal sealed partial class MemberList(string? country)
             : TypedPhone.StoredForms(phone.Value, phone.Value).Select(Contact.Stored).ToList();
         return (new ImportedMember(name, phone, forms, new Membership(number, since, email)), null);
     }
+
+    /// <summary>Null for what cannot be the name of a group.</summary>
+    public static string? GroupOf(ListRow row) =>
+        Given(row, "group") is { Length: <= Sheets.Groups.NameLengthMax } name
+            ? TypedText.OneLine(TypedText.Visible(name))
+            : null;
 
     public static string NameOf(ListRow row)
     {
