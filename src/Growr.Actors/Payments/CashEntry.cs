@@ -17,6 +17,7 @@ public sealed record CashEntry(
     public CashProposal? Proposal { get; init; }
 
     /// <summary>ID of the admin who has seen this deposit at the bank or in a statement; null if none has.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ActorId? SeenBy { get; init; }
 
     /// <summary>True for a deposit that only the word of the person whose cash it was stands for.</summary>

@@ -35,7 +35,7 @@ internal sealed class SheetsFeature : IFeature
         .AfterRestore("sheets", (tables, _) => tables.Run("""
             UPDATE sheets SET "IsSettled" = false WHERE "ChangedAt" > (SELECT max("ChangedAt") FROM sheets) - 3600000
             """))
-        .Exported<GroupsFile>();
+        .Exported<GroupsFile>().Exported<VisitsFile>();
 }
 
 internal static class SheetTables

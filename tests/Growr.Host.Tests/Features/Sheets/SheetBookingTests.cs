@@ -56,6 +56,7 @@ public sealed class SheetBookingTests(CashPhoneHouse house) : SheetStory(house),
         await Lender.DoAsync(new ConfirmCashEntry(reversal.Proposal!.Id), Lender.SecondAdmin);
         Assert.Contains("taken back", Assert.Single(await ToldAsync(Lender.Agent)));
         await Lender.DoAsync(handover with { Amount = Kes("550") });
+        Assert.Equal(Kes("550"), (await Lender.AskAsync(new ListCashBoxLines())).Items().Single().Balance);
         await Lender.DoAsync(new DepositOfficeCash(Kes("550"), "D3"));
         var statement = $"Date,Amount,Reference\n{await Meeting.TodayAsync():O},550.00,D3";
         Assert.DoesNotContain((await Lender.AskAsync(new Growr.Features.Statements.Reconcile(statement))).Missing,

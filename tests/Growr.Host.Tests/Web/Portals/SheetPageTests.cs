@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Features.Core;
@@ -19,7 +20,9 @@ public sealed class SheetPageTests(ITestOutputHelper output)
     public async Task A_meeting_goes_from_the_round_through_the_inbox_to_the_cash_box_and_a_visit()
     {
         await using var node = await PortalNode.StartAsync(clock: new TestClock());
-        await PlayAsync(new FormWalk(), node);
+        var walk = new FormWalk();
+        await PlayAsync(walk, node);
+        Assert.Empty(walk.Faults.Concat(walk.Unmet().Where(one => Regex.IsMatch(one, "^(Sheet|Group|Round|Agent)"))));
     }
 
     [Fact]
@@ -95,7 +98,7 @@ public sealed class SheetPageTests(ITestOutputHelper output)
 
         await meeting.DoAsync(new CorrectSheet(id, loans[2], Kes("550"), "Her schedule is signed."));
         await SaysAsync("office/inbox", "waits for approval");
-        await scene.SendAsync(admin, sheet, "approve");
+        await (await scene.BrowserAsync()).DoAsync(sheet, "approve");
         await node.Node.IdleAsync();
         Assert.Equal(Kes("550"), (await meeting.CashAsync()).Total);
         await Assert.ThrowsAsync<RefusedError>(() =>
@@ -106,6 +109,7 @@ public sealed class SheetPageTests(ITestOutputHelper output)
         await meeting.SendAsync(await meeting.OpenAsync(), 600, 0, 0);
         var visits = await meeting.Lender.AskAsync(new ListMembersToVisit());
         Assert.Equal([true, true], visits.Edges.Select(one => one.Node.IsShort));
+        await scene.SeeAsync(sheet);
 
         async Task SaysAsync(string place, string text, Caller? person = null) =>
             (await (await scene.BrowserAsync(person)).GetAsync(place)).Says(text);
