@@ -122,6 +122,24 @@ public static class IntentCommands
     /// <summary>The investor steps back after signing; ILLEGAL_STATE once money came.</summary>
     public sealed record WithdrawIntent(EntityId EntityId, CommandId CommandId, ActorId By, IntentId IntentId) : IOneIntentCommand;
 
+    /// <summary>The investor wants repayments at another account, sealed. It replaces an earlier wish.</summary>
+    public sealed record AskForAccount(
+        EntityId EntityId, CommandId CommandId, ActorId By, IntentId IntentId, string Address) : IOneIntentCommand;
+
+    /// <summary>An admin has checked the new account. CONFLICT if another one waits by now, or none.</summary>
+    public sealed record CheckAccount(
+        EntityId EntityId, CommandId CommandId, ActorId By, IntentId IntentId, string Address) : IOneIntentCommand
+    {
+        /// <summary>False while the approval policy wants a second admin.</summary>
+        public bool IsApproved { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { IsApproved = false };
+    }
+
+    /// <summary>The organization goes on paying to the previous account.</summary>
+    public sealed record DeclineAccount(EntityId EntityId, CommandId CommandId, ActorId By, IntentId IntentId)
+        : IOneIntentCommand;
+
     /// <summary>What the project's account says of the intent's money now.</summary>
     public sealed record NoteCapital(EntityId EntityId, CommandId CommandId, ActorId By, IntentId IntentId, IntentCapital Capital) : IOneIntentCommand;
 
@@ -171,6 +189,15 @@ public static class IntentEvents
 
     public sealed record IntentExpired(EventMeta Meta, IntentId IntentId) : IIntentEvent;
 
+    [Since(Releases.Fourth)]
+    public sealed record AccountAsked(EventMeta Meta, IntentId IntentId, string Address) : IIntentEvent;
+
+    [Since(Releases.Fourth)]
+    public sealed record AccountChecked(EventMeta Meta, IntentId IntentId, bool IsApproved) : IIntentEvent;
+
+    [Since(Releases.Fourth)]
+    public sealed record AccountDeclined(EventMeta Meta, IntentId IntentId) : IIntentEvent;
+
     public sealed record CapitalNoted(EventMeta Meta, IntentId IntentId, IntentCapital Capital) : IIntentEvent;
 
     [Since(Releases.Fourth)]
@@ -193,6 +220,9 @@ public sealed record IntentsView(ImmutableArray<Intent> Intents, long Version) :
 
 /// <summary>One version of the contract, with the signatures of its parties. Only the last one counts.</summary>
 public sealed record IntentContract(Commitment Commitment, ContractSignature? Investor, ContractSignature? Originator);
+
+/// <summary>A new account for repayments, sealed, and the admin who has checked it first.</summary>
+public sealed record AskedAccount(string Address, ActorId? CheckedBy = null);
 
 /// <summary>A message between an investor and an organization.</summary>
 /// <param name="At">When it was written.</param>
@@ -219,6 +249,21 @@ public sealed record Intent(IntentId Id, ProjectKey ProjectKey, ActorId Investor
     public IntentCapital? Capital { get; init; }
     public ImmutableArray<IntentMessage> Messages { get; init; } = [];
     public ImmutableArray<IntentStep> History { get; init; } = [];
+
+    /// <summary>The confirmed accounts after the contract's, sealed, oldest first; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<string>? LaterAccounts { get; init; }
+
+    /// <summary>The account that the investor has asked for. No money goes there until it is confirmed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AskedAccount? NewAccount { get; init; }
+
+    /// <summary>How often the account for repayments was changed.</summary>
+    [JsonIgnore] public int AccountChanges => LaterAccounts?.Length ?? 0;
+
+    /// <summary>Where repayments went after so many changes, sealed; null without a contract.</summary>
+    public string? AccountAfter(int changes) =>
+        changes == 0 ? Contract?.Commitment.Address : LaterAccounts!.Value[changes - 1];
 
     /// <summary>The contract that counts.</summary>
     [JsonIgnore] public IntentContract? Contract => Contracts.IsEmpty ? null : Contracts[^1];

@@ -32,6 +32,15 @@ internal static class IntentSteps
             CountersignContract when isReached && intent.Contract!.Originator is not null => AlreadyDone<IIntentEvent>(),
             CountersignContract sign when isReached => Signed(intent, sign.Hash, new ContractCountersigned(meta, intent.Id, sign.Signature)),
             WithdrawIntent when intent.Status == IntentStatus.Signed => Accept<IIntentEvent>(new IntentWithdrawn(meta, intent.Id)),
+            AskForAccount ask when isReached => intent.AccountChanges < ContractsMax
+                ? Accept<IIntentEvent>(new AccountAsked(meta, intent.Id, ask.Address))
+                : Refuse(Codes.LimitExceeded, "The account of this contract cannot be changed again."),
+            CheckAccount check => intent.NewAccount?.Address == check.Address
+                ? Accept<IIntentEvent>(new AccountChecked(meta, intent.Id, check.IsApproved))
+                : Refuse(Codes.Conflict, "The investor does not ask for this account now. Look again."),
+            DeclineAccount => intent.NewAccount is null
+                ? AlreadyDone<IIntentEvent>()
+                : Accept<IIntentEvent>(new AccountDeclined(meta, intent.Id)),
             _ =>
                 Refuse(Codes.IllegalState, $"This is not possible while the intent "
                     + $"is {System.Text.Json.JsonNamingPolicy.SnakeCaseUpper.ConvertName(intent.Status.ToString())}."),
@@ -61,6 +70,17 @@ internal static class IntentSteps
         ContractCountersigned e => WithContract(intent!, intent!.Contract! with { Originator = e.Signature }),
         IntentWithdrawn e => Moved(intent!, IntentStatus.Withdrawn, e.Meta),
         IntentExpired e => Moved(intent!, IntentStatus.Expired, e.Meta),
+        AccountAsked e => intent! with
+        {
+            NewAccount = e.Address == intent.AccountAfter(intent.AccountChanges) ? null : new(e.Address),
+        },
+        AccountChecked { IsApproved: true } => intent! with
+        {
+            LaterAccounts = (intent.LaterAccounts ?? []).Add(intent.NewAccount!.Address),
+            NewAccount = null,
+        },
+        AccountChecked e => intent! with { NewAccount = intent.NewAccount! with { CheckedBy = e.Meta.By } },
+        AccountDeclined => intent! with { NewAccount = null },
         CapitalNoted e when intent!.Status is IntentStatus.Signed or IntentStatus.Funded or IntentStatus.Settled => Moved(intent with { Capital = e.Capital }, StandingBy(e.Capital), e.Meta),
         CapitalNoted e => intent! with { Capital = e.Capital },
         _ => throw new UnreachableException(@event.GetType().Name),

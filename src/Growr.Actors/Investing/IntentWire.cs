@@ -30,6 +30,12 @@ public static class IntentWire
         new("intents.capital-noted", typeof(IntentEvents.CapitalNoted)),
         new("intents.note-line", typeof(IntentCommands.NoteLine)),
         new("intents.line-noted", typeof(IntentEvents.LineNoted)),
+        new("intents.ask-for-account", typeof(IntentCommands.AskForAccount)),
+        new("intents.check-account", typeof(IntentCommands.CheckAccount)),
+        new("intents.decline-account", typeof(IntentCommands.DeclineAccount)),
+        new("intents.account-asked", typeof(IntentEvents.AccountAsked)),
+        new("intents.account-checked", typeof(IntentEvents.AccountChecked)),
+        new("intents.account-declined", typeof(IntentEvents.AccountDeclined)),
         new("intents.get", typeof(IntentQueries.GetIntents)),
         new("intents.view", typeof(IntentsView)),
     ];

@@ -35,7 +35,12 @@ public sealed record WalletOrder(
 }
 
 /// <summary>Whose capital goes back, and how the project's loans stood when that was ordered.</summary>
-public sealed record RefundOrder(IntentId IntentId, string SourceId, FundingKind Kind, LoanSums? Loans);
+public sealed record RefundOrder(IntentId IntentId, string SourceId, FundingKind Kind, LoanSums? Loans)
+{
+    /// <summary>How often the investor's account had been changed then. A later change does not redirect it.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int AccountChanges { get; init; }
+}
 
 /// <summary>One version of a payout. Any version may be the one that pays, and only one can.</summary>
 /// <param name="Manner">The same for all versions.</param>

@@ -42,6 +42,9 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         // Whoever signs a contract vouches for the account in it, also after the admin who entered it has left.
         NamingAccount = new(Approvers.OneAdmin) { IfGone = null },
         RefundingOutOfOrder = new(Approvers.TwoAccounts),
+        ConfirmingAccount = new(Approvers.OneAdmin),
+        SigningInvestment = new(Approvers.TwoPersons),
+        ChangingAccount = new(Approvers.TwoPersons),
         RelaxingPolicy = new(Approvers.TwoPersons);
 
     public static Refusal OrdererIsGone => new(Codes.IllegalState,

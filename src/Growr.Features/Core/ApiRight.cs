@@ -36,4 +36,10 @@ internal enum ApiRight
 
     /// <summary>`fund`.</summary>
     RecordFunding,
+
+    /// <summary>
+    /// For a fund: `remoteIntent`, `remoteIntents`, `remoteContract`, `remoteStatements`, `remoteLoans`, `remoteBook`,
+    /// `fundedLoanSums`, `portfolio`, `returns`, `cashFlows`, `ledgers`, `ledgerYears` and `investorStatement`.
+    /// </summary>
+    ReadInvestments,
 }

@@ -85,6 +85,14 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
             throw new RefusedError(Codes.Forbidden, "Your kind of account may not do this.");
     }
 
+    /// <summary>For what the admins of a lender set up, and a fund has no use for.</summary>
+    /// <exception cref="RefusedError">FORBIDDEN.</exception>
+    public void NeedsLender()
+    {
+        if (Caller.IsOfFund)
+            throw new RefusedError(Codes.Forbidden, "Your kind of account may not do this.");
+    }
+
     /// <summary>For searching and sorting by borrowers, which tells who they are.</summary>
     /// <exception cref="RefusedError">FORBIDDEN.</exception>
     public void NeedsPeople()

@@ -6,7 +6,7 @@ namespace Growr.Features.Documents;
 /// <summary>The sections of <see cref="PlainInvestorContract"/> for senior terms. Their text never changes.</summary>
 internal static class ContractDays
 {
-    public static void Write(PdfDocument pdf, SeniorTerms terms, Money amount)
+    public static void Write(PdfDocument pdf, SeniorTerms terms, Money amount, string payingBack)
     {
         pdf.Keep(lines: 10);
         pdf.Heading("When and how you get money back");
@@ -20,7 +20,7 @@ internal static class ContractDays
             + "all senior capital, each gets the same share. Money that we pay late earns until we pay it.");
         pdf.Paragraph("We keep cash back for these days. We lend money for longer than until 30 days before such a day "
             + "only if, by the plans of our loans, that day does not need it.");
-        pdf.Paragraph("We pay to the account or address that you gave us with your amount. It is not on this paper. If "
+        pdf.Paragraph($"{payingBack} If "
             + "our payment comes back from there, it stays due, but we have not missed its day while the project has "
             + "the cash for it.");
         pdf.Paragraph("We cannot change these days and limits while this contract holds.");

@@ -9,7 +9,7 @@ namespace Growr.Features.Documents;
 /// <summary>
 /// What an investor and the originator sign before capital comes in. Here are the first two versions of its text, which
 /// contracts keep that were offered with them; new ones have <see cref="PlainInvestorContract"/>. It names the investor by
-/// a DID and no other way.
+/// a DID, and only a company also by its name.
 /// </summary>
 /// <param name="IntentId">The investor's intent, as funding rows refer to it.</param>
 /// <param name="InvestorDid">What the investor signs with.</param>
@@ -28,6 +28,9 @@ internal sealed record InvestorContract(string IntentId, string InvestorDid, Mon
 
     /// <summary>As in <see cref="Commitment.Terms"/>.</summary>
     public SeniorTerms? Terms { get; init; }
+
+    /// <summary>The company that invests; null for a person. Only versions from 8 on can name one.</summary>
+    public Creditor? Creditor { get; init; }
 
     /// <param name="originator">The organization.</param>
     /// <param name="originatorDid">What it signs with.</param>
@@ -65,4 +68,10 @@ internal sealed record InvestorContract(string IntentId, string InvestorDid, Mon
         var title = $"Investor contract {IntentId}";
         return new SignableDocument(title, pdf.Write(title, new DateTimeOffset(On, TimeOnly.MinValue, TimeSpan.Zero)));
     }
+}
+
+/// <summary>A company as its contract names it, with the account for its repayments.</summary>
+internal sealed record Creditor(string LegalName, string? RegistrationNumber, string Country, string Account)
+{
+    public override string ToString() => "company that invests";
 }

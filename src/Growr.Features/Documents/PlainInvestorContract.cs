@@ -27,15 +27,23 @@ internal static class PlainInvestorContract
     /// <summary>Versions 3 and 5 for junior capital that shares profit and loss by time.</summary>
     public const int ByTimeVersion = 6, WatchedByTimeVersion = 7;
 
-    /// <summary>Versions 3 and 5 with the days, limits and audit of senior terms.</summary>
+    /// <summary>Versions 3 and 5 with senior terms, the name of a company, or both.</summary>
     public const int TermsVersion = 8, WatchedTermsVersion = 9;
 
-    public static int VersionFor(bool isWatched, bool sharesByTime, bool hasTerms) => sharesByTime
-        ? isWatched ? WatchedByTimeVersion : ByTimeVersion
-        : hasTerms ? isWatched ? WatchedTermsVersion : TermsVersion
-        : isWatched ? WatchedVersion : Version;
+    /// <summary>Versions 6 and 7 with the name of a company.</summary>
+    public const int NamedByTimeVersion = 10, WatchedNamedByTimeVersion = 11;
 
-    public static bool SharesByTime(int? version) => version is ByTimeVersion or WatchedByTimeVersion;
+    public static int VersionFor(bool isWatched, bool sharesByTime, bool hasTermsOrName) =>
+        (sharesByTime, hasTermsOrName) switch
+        {
+            (true, true) => isWatched ? WatchedNamedByTimeVersion : NamedByTimeVersion,
+            (true, false) => isWatched ? WatchedByTimeVersion : ByTimeVersion,
+            (false, true) => isWatched ? WatchedTermsVersion : TermsVersion,
+            (false, false) => isWatched ? WatchedVersion : Version,
+        };
+
+    public static bool SharesByTime(int? version) =>
+        version is ByTimeVersion or WatchedByTimeVersion or NamedByTimeVersion or WatchedNamedByTimeVersion;
 
     /// <param name="version">Of the text, as the contract has it.</param>
     /// <param name="contract">Who gives how much.</param>
@@ -46,10 +54,11 @@ internal static class PlainInvestorContract
     public static SignableDocument Of(int version, InvestorContract contract, Organization taker, string takerDid,
         ProjectView project, FundingSource source)
     {
-        if (version is < Version or > WatchedTermsVersion)
+        if (version is < Version or > WatchedNamedByTimeVersion)
             throw new UnreachableException($"There is no investor contract of version {version}.");
         var names = $"{taker.LegalName}{taker.Name}{taker.HelpContact}{project.Offer.Name}{source.Terms}"
-            + $"{source.Bank?.Name}{source.Bank?.Account}{source.FundingAddress}{source.TokenName}";
+            + $"{source.Bank?.Name}{source.Bank?.Account}{source.FundingAddress}{source.TokenName}"
+            + $"{contract.Creditor?.LegalName}{contract.Creditor?.RegistrationNumber}{contract.Creditor?.Account}";
         var pdf = new PdfDocument(PdfDocument.IsLatin(names) ? null : new PdfLetters()) { IsSandbox = taker.IsSandbox };
         pdf.Title("Investor contract");
         pdf.Paragraph($"You, the investor, give money to {taker.LegalName} (\"we\") for the project "
@@ -70,9 +79,9 @@ internal static class PlainInvestorContract
             pdf.Section("What you can earn", earning);
         Ranks(pdf, contract.Amount.Currency, project, source);
         if (contract.Terms is { } days)
-            ContractDays.Write(pdf, days, contract.Amount);
+            ContractDays.Write(pdf, days, contract.Amount, PayingBack(contract));
         else
-            pdf.Section("When and how you get money back", Returning(project.Offer));
+            pdf.Section("When and how you get money back", Returning(project.Offer, PayingBack(contract)));
         Terms(pdf, source.Terms);
         pdf.Section("Questions and complaints",
             "You can ask us about your money or complain at any time. " + (taker.HelpContact is { } help
@@ -87,7 +96,8 @@ internal static class PlainInvestorContract
     }
 
     private static bool IsWatched(int? version) =>
-        version is FirstWatchedVersion or WatchedVersion or WatchedByTimeVersion or WatchedTermsVersion;
+        version is FirstWatchedVersion or WatchedVersion or WatchedByTimeVersion or WatchedTermsVersion
+            or WatchedNamedByTimeVersion;
 
     private static void Facts(PdfDocument pdf, InvestorContract contract, ProjectOffer offer, FundingSource source)
     {
@@ -233,7 +243,7 @@ internal static class PlainInvestorContract
             pdf.Cells(isHead: false, Whole(lost), Whole(ofJunior), Whole(ofSenior));
     }
 
-    private static IReadOnlyList<string> Returning(ProjectOffer offer)
+    private static IReadOnlyList<string> Returning(ProjectOffer offer, string payingBack)
     {
         var (unit, every) = (offer.LoanTerms.PeriodUnit, offer.LoanTerms.PeriodEvery);
         var last = Actors.Common.Calendar.Step(offer.EndDate, unit, every, offer.LoanMaxDuration);
@@ -244,9 +254,14 @@ internal static class PlainInvestorContract
                 + "It can take longer: borrowers can pay late, and we can let the project go on.",
             "If there is not enough for all who gave the same kind of capital, each gets a part. Who is owed more gets "
                 + "more.",
-            "We pay to the account or address that you gave us with your amount. It is not on this paper.",
+            payingBack,
         ];
     }
+
+    private static string PayingBack(InvestorContract contract) => contract.Creditor is null
+        ? "We pay to the account or address that you gave us with your amount. It is not on this paper."
+        : "We pay to your account or address at the end of this paper. If you give us a new one, we pay there once we "
+            + "have confirmed it.";
 
     /// <summary>What the organization has written for this source, line by line.</summary>
     private static void Terms(PdfDocument pdf, string terms)
@@ -274,9 +289,16 @@ internal static class PlainInvestorContract
     private static void Details(PdfDocument pdf, InvestorContract contract, Organization taker, string takerDid,
         ProjectView project, FundingSource source)
     {
-        pdf.Keep(lines: 17);
+        pdf.Keep(lines: contract.Creditor is null ? 17 : 21);
         pdf.Heading("Details and signatures");
-        pdf.Paragraph("Your name is not on this paper. You and we each have a key instead.");
+        if (contract.Creditor is { } company)
+        {
+            pdf.Paragraph("You invest as this company. Its name stays on this paper, even if you are erased.");
+            pdf.Row("Investor", $"{company.LegalName}, {company.Country}");
+            if (company.RegistrationNumber is { } number) pdf.Row("Registration number", number);
+            pdf.Row("We repay to", company.Account);
+        }
+        else pdf.Paragraph("Your name is not on this paper. You and we each have a key instead.");
         pdf.Row("Organization", $"{taker.LegalName} ({taker.Name}), {taker.Country}");
         pdf.Row("Our key", takerDid);
         pdf.Row("Your key", contract.InvestorDid);

@@ -5,7 +5,7 @@ namespace Growr.Features.Funding;
 /// <summary>The sums of the loans in `fundedLoans` or `remoteLoans`; null if you see none there.</summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="OrganizationDid">DID of the lender, if it is on another node.</param>
-[Named("fundedLoanSums"), Needs(Act.ReadLoans), Costly]
+[Named("fundedLoanSums"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadInvestments), Costly]
 internal sealed record GetFundedLoanSums(ProjectKey ProjectKey, string? OrganizationDid = null) : Query<FundedLoanSums?>
 {
     protected override async Task<FundedLoanSums?> RunAsync(Call call)

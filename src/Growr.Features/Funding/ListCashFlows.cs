@@ -6,7 +6,7 @@ namespace Growr.Features.Funding;
 /// <param name="Year">Only this calendar year.</param>
 /// <param name="Network">True to include your investments on other nodes, as they were last heard.</param>
 /// <param name="Reversed">True to list instead your payments that a lender has confirmed and then reversed.</param>
-[Named("cashFlows"), Needs(Act.HandleFunding), Costly]
+[Named("cashFlows"), Needs(Act.HandleFunding), ForKeys(ApiRight.ReadInvestments), Costly]
 internal sealed record ListCashFlows(int? Year = null, bool Network = false, bool Reversed = false)
     : ListQuery<Page<CapitalFlow>>
 {

@@ -4,7 +4,7 @@ namespace Growr.Features.Funding;
 
 /// <summary>Your investments: what you have paid in, where, and what came back.</summary>
 /// <param name="Network">True to include your investments on other nodes, as they were last heard.</param>
-[Named("portfolio"), Needs(Act.HandleFunding), Costly]
+[Named("portfolio"), Needs(Act.HandleFunding), ForKeys(ApiRight.ReadInvestments), Costly]
 internal sealed record ListPortfolio(bool Network = false) : ListQuery<Page<Position>>
 {
     protected override async Task<Page<Position>> RunAsync(Call call)

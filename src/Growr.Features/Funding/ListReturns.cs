@@ -7,7 +7,7 @@ namespace Growr.Features.Funding;
 
 /// <summary>What each project that you have invested in has paid, owes you, and returns in a year.</summary>
 /// <param name="Network">True to include your investments on other nodes, as they were last heard.</param>
-[Named("returns"), Needs(Act.HandleFunding), Costly]
+[Named("returns"), Needs(Act.HandleFunding), ForKeys(ApiRight.ReadInvestments), Costly]
 internal sealed record ListReturns(bool Network = false) : ListQuery<Page<ProjectReturn>>
 {
     protected override async Task<Page<ProjectReturn>> RunAsync(Call call)

@@ -41,6 +41,8 @@ internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights
     {
         if (Rights.IsEmpty)
             throw RefusedError.Invalid("rights", "Give the key at least one right, such as READ_LOANS.");
+        if (Rights.Contains(ApiRight.ReadInvestments))
+            call.Node.Release.Require(Releases.Fourth);
         if (ExpiresAt <= call.Now || ExpiresAt > call.Now.AddYears(2))
             throw RefusedError.Invalid("expiresAt", "Give a time in the future, at most two years from now.");
         if (!await call.Get<ApiKeys>().AddAsync(key))

@@ -1,7 +1,10 @@
+using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
 using Growr.Actors.Marketplace.Ledgers;
+using Growr.Actors.Marketplace.Remote;
 using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Node.Outbound;
@@ -15,7 +18,8 @@ namespace Growr.Features.Integrations;
 /// stored together with the offset they came from, and deleted after their delivery, so none is lost; after a crash one
 /// may come twice.
 /// </summary>
-internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, AccountKeys keys, IMeterFactory meters)
+internal sealed class WebhookCourier(
+    GrowrNode node, AccountsStore store, AccountKeys keys, IMeterFactory meters, IFundInvestments investments)
     : DueQueue<WebhookKey, WebhookMessageRow>("webhooks", AtOnceMax, store, node.Settings.Clock), IDisposable
 {
     /// <summary>Without any delivery; a receiver may be away for a long weekend.</summary>
@@ -28,10 +32,13 @@ internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, Accoun
     private readonly StrongBox<int> _stopped = new StrongBox<int>().WithGauge(
         meters.Create("Growr.Webhooks"), "growr.webhooks.stopped", box => box.Value, "Webhooks that send nothing.");
 
+    // The events of investments are stored under no organization, so they wake the webhooks of all funds.
+    private readonly ConcurrentDictionary<WebhookKey, bool> _ofFunds = [];
+
     public WebhookPost Post => field ??= new(_web, keys, node.Settings.Clock);
 
     public override IReadOnlyCollection<string> Kinds { get; } =
-        [EntityKinds.Loans, EntityKinds.Payments, ToldWarnings.Kind];
+        [EntityKinds.Loans, EntityKinds.Payments, RemoteIntent.Kind, ToldWarnings.Kind];
 
     public override async Task<IEnumerable<WebhookKey>> FindAsync()
     {
@@ -47,6 +54,9 @@ internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, Accoun
         : await base.RunAsync(key, stop);
 
     public void Dispose() => _web.Dispose();
+
+    protected override IEnumerable<WebhookKey> WokenBy(TenantId tenant, IEnumerable<WebhookKey> waiting) =>
+        tenant == MembershipRules.Node ? _ofFunds.Keys : waiting;
 
     // The messages of one loan keep their order.
     protected override IOrderedQueryable<WebhookMessageRow> Rows(AccountsDb db, WebhookKey key) => db.WebhookMessages
@@ -66,14 +76,20 @@ internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, Accoun
         if (await ReadAsync(key) is not { } webhook)
             return false;
         var (tenant, topics) = (new TenantId(webhook.TenantId), NameList.Read<WebhookTopic>(webhook.Topics));
+        var isFund = node.FindOrganization(tenant) is { IsFund: true };
+        if (isFund)
+            _ofFunds[key] = true;
         // The rest waits in the journal.
         var waiting = await Store.DoAsync(db =>
             db.WebhookMessages.CountAsync(row => row.WebhookId == webhook.Id));
-        if (waiting >= WaitingMax || node.Journal.Read(tenant, webhook.Offset, EventsPerRead) is not [_, ..] events)
+        if (waiting >= WaitingMax
+            || node.Journal.Read(isFund ? MembershipRules.Node : tenant, webhook.Offset, EventsPerRead)
+                is not [_, ..] events)
             return false;
         var messages = new List<WebhookMessageRow>();
         foreach (var stored in events)
-            if (WebhookEvents.Kinds.TryGetValue(stored.Event.GetType(), out var kind) && topics.Contains(kind.Topic))
+            if (WebhookEvents.Kinds.TryGetValue(stored.Event.GetType(), out var kind) && topics.Contains(kind.Topic)
+                && (!isFund || await investments.BelongsAsync(stored.Entity, tenant)))
                 messages.Add(await MessageOfAsync(webhook, stored, kind.Type));
         await Store.DoAsync(async db =>
         {
@@ -89,7 +105,7 @@ internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, Accoun
 
     private async Task<WebhookMessageRow> MessageOfAsync(WebhookRow webhook, StoredEvent stored, string type)
     {
-        var (tenant, at) = (stored.Entity.Tenant, stored.Event.Meta.At);
+        var (tenant, at) = (new TenantId(webhook.TenantId), stored.Event.Meta.At);
         var payment = stored.Event switch
         {
             PaymentEvents.PaymentAdded added => added.Facts,

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Growr.Actors.Marketplace.Ledgers;
+using Growr.Actors.Marketplace.Remote;
 using Growr.Actors.Payments;
 using static Growr.Actors.Lending.LoanEvents;
 using static Growr.Actors.Payments.PaymentEvents;
@@ -24,12 +25,18 @@ internal enum WebhookTopic
 
     /// <summary>An investment of a fund has a new warning.</summary>
     Warnings,
+
+    /// <summary>For a fund: one of its investments on another node has changed.</summary>
+    Investments,
 }
 
 /// <summary>Which events become messages, and what those contain: keys and amounts, never a person.</summary>
 internal static class WebhookEvents
 {
     public const string TestType = "webhook.test";
+
+    public static bool IsForFunds(this WebhookTopic topic) =>
+        topic is WebhookTopic.Investments or WebhookTopic.Warnings;
 
     /// <summary>Steps of a process that may still come to nothing are not here.</summary>
     public static FrozenDictionary<Type, (WebhookTopic Topic, string Type)> Kinds { get; } =
@@ -74,6 +81,10 @@ internal static class WebhookEvents
             [typeof(PaymentReallocated)] = (WebhookTopic.Payments, "payment.reallocated"),
             [typeof(PaymentReversed)] = (WebhookTopic.Payments, "payment.reversed"),
             [typeof(WarningRaised)] = (WebhookTopic.Warnings, "investment.warning"),
+            [typeof(RemoteIntentEvents.StepOpened)] = (WebhookTopic.Investments, "investment.step_taken"),
+            [typeof(RemoteIntentEvents.StepEnded)] = (WebhookTopic.Investments, "investment.step_ended"),
+            [typeof(RemoteIntentEvents.StatementHeard)] = (WebhookTopic.Investments, "investment.statement_heard"),
+            [typeof(RemoteIntentEvents.LineWritten)] = (WebhookTopic.Investments, "investment.line_written"),
         }.ToFrozenDictionary();
 
     /// <param name="stored">One of <see cref="Kinds"/>.</param>
@@ -81,6 +92,8 @@ internal static class WebhookEvents
     public static JsonObject DataOf(StoredEvent stored, PaymentFacts? payment) =>
         stored.Event is WarningRaised { Warning: var (code, about) }
             ? new() { ["remoteIntentId"] = stored.Entity.Key, ["warning"] = code, ["about"] = about }
+        : stored.Event is IRemoteIntentEvent
+            ? new() { ["remoteIntentId"] = stored.Entity.Key, ["version"] = stored.Seq }
         : payment is null ? new() { ["loanKey"] = stored.Entity.Key, ["version"] = stored.Seq }
         : new()
         {

@@ -47,16 +47,19 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
         if (!isRepeat && senior?.OfferFault(today) is { } closed)
             throw new RefusedError(closed);
         var days = isRepeat ? intent.Contract?.Commitment.Terms : senior?.Terms;
+        var creditor = await desk.CompanyOfAsync(call.User) is { } company && node.Release.TryRequire(Releases.Fourth)
+            ? new Creditor(company.LegalName, company.RegistrationNumber, company.Country, form.InvestorAddress.Trim())
+            : null;
         // A repeat gives the text that was offered, also after an update.
         var text = isRepeat ? intent.Contract?.Commitment.TextVersion
             : PlainInvestorContract.VersionFor(sources.IsWatched(source), source.Tranche == Tranche.Junior
                 && await call.Get<JuniorSharing>()
                     .AreByTimeAsync(id.Tenant, (await node.Funding.Find(id.Tenant, project.Key))!, IntentId),
-                days is not null);
+                days is not null || creditor is not null);
         if (text == PlainInvestorContract.WatchedVersion)
             node.Release.Require(Releases.Fourth);
         var contract = new InvestorContract(IntentId.Value, did, form.Amount, today)
-        { TextVersion = text, Terms = days }
+        { TextVersion = text, Terms = days, Creditor = creditor }
             .Write(node.FindOrganization(id.Tenant)!, node.Verifiers.SignerOf(id.Tenant).Did(), project, printed);
         var commitment = new Commitment(
             form.Amount, source.Id, did, desk.Sealed(id, form.InvestorAddress.Trim(), "address"),

@@ -8,6 +8,8 @@ internal sealed record FindByInvestor : ListQuery<Page<IntentView>>
 {
     protected override async Task<Page<IntentView>> RunAsync(Call call)
     {
+        if (call.Caller.IsOfFund)
+            return this.EmptyPage<IntentView>();
         call.Needs(Scope.Own);
         return await this.PageOfAsync(
             await call.Get<IntentDesk>().OwnAsync(call), "own/",

@@ -1,4 +1,6 @@
+using System.Text.Json;
 using Growr.Actors.Investing;
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 
 namespace Growr.Features.Investing;
@@ -18,26 +20,36 @@ internal sealed class GuestAccounts(GrowrNode node, AccountsStore store, Account
         if (!GuestId.IsOne(id)
             || await store.DoAsync(db => db.Set<GuestRow>().FindAsync(id.Value).AsTask()) is not { } row)
             return null;
-        return new Guest(row.Did, Opened("name", row.Name), Opened("contact", row.Contact), row.NodeDid);
+        return new Guest(row.Did, Opened("name", row.Name), Opened("contact", row.Contact), row.NodeDid)
+        {
+            Company = Opened("company", row.Company) is { } json
+                ? JsonSerializer.Deserialize<InvestorProfile>(json)
+                : null,
+        };
 
         string? Opened(string field, string? box) => box is null ? null : keys.OpenAlike(row.Id, field, box);
     }
 
     /// <summary>
     /// Makes an account, or adds what it lacks. A name stays, so that nobody is approved under one and signs under
-    /// another.
+    /// another. A company is replaced, because a fund can take over, and the contract shows it before anybody signs.
     /// </summary>
     public async Task<ActorId> KeepAsync(TenantId tenant, Guest guest)
     {
         // Earlier releases would not delete guests with their organization.
         node.Release.Require(Releases.Third);
         var id = IdOf(tenant, guest.Did);
+        // Release 1.2.0 would not erase the company with the name.
+        var company = guest.Company is not null && node.Release.TryRequire(Releases.Fourth)
+            ? JsonSerializer.Serialize(guest.Company)
+            : null;
         return await store.DoAsync(async db =>
         {
             var row = await db.Set<GuestRow>().FindAsync(id.Value)
                 ?? db.Add(new GuestRow { Id = id.Value, TenantId = tenant.Value, Did = guest.Did }).Entity;
             row.Name ??= Sealed("name", guest.Name);
             row.Contact ??= Sealed("contact", guest.Contact);
+            row.Company = Sealed("company", company) ?? row.Company;
             row.NodeDid ??= guest.NodeDid;
             return id;
         });
@@ -45,11 +57,14 @@ internal sealed class GuestAccounts(GrowrNode node, AccountsStore store, Account
         string? Sealed(string field, string? text) => text is null ? null : keys.SealAlike(id.Value, field, text);
     }
 
+    public Task SetContactAsync(ActorId id, string contact) => store.DoAsync(async db =>
+        (await db.Set<GuestRow>().FindAsync(id.Value))!.Contact = keys.SealAlike(id.Value, "contact", contact));
+
     /// <summary>The DIDs stay: contracts name the one, and a block must still find the other.</summary>
     public Task EraseAsync(ActorId id) => store.DoAsync(async db =>
     {
         var row = (await db.Set<GuestRow>().FindAsync(id.Value))!;
-        return row.Name = row.Contact = null;
+        return row.Name = row.Contact = row.Company = null;
     });
 
     private const int KeyChars = 32;
@@ -62,10 +77,12 @@ internal sealed class GuestAccounts(GrowrNode node, AccountsStore store, Account
 /// <param name="NodeDid">The DID of the investor's node; null if it has not named itself.</param>
 public sealed record Guest(string Did, string? Name = null, string? Contact = null, string? NodeDid = null)
 {
+    internal InvestorProfile? Company { get; init; }
+
     public override string ToString() => "investor on another node";
 }
 
-/// <summary>Name and contact are encrypted.</summary>
+/// <summary>Name, contact and company are encrypted.</summary>
 internal sealed class GuestRow
 {
     public required string Id { get; init; }
@@ -77,6 +94,8 @@ internal sealed class GuestRow
     public string? Name { get; set; }
 
     public string? Contact { get; set; }
+
+    public string? Company { get; set; }
 
     public string? NodeDid { get; set; }
 }

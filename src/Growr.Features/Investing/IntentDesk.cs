@@ -96,13 +96,16 @@ internal sealed class IntentDesk(
             : $"…{guest.Did[^8..]}");
         return new IntentView(intent.Id, tenant, Node.Organizations.First(one => one.Id == tenant).Name, intent.ProjectKey, intent.Investor,
             name, intent.Status, intent.AmountHint, terms?.Amount, terms?.SourceId,
-            Opened("address", terms?.Address), Opened("tax", terms?.TaxData),
+            AccountOf(tenant, intent, intent.AccountChanges), Opened("tax", terms?.TaxData),
             source is null || !isLive ? null : CapitalDestination.Of(source),
             intent.Capital?.Funded, intent.Capital?.RepaidPrincipal, intent.Capital?.RepaidYield, [.. intent.Contracts.Select(ContractVersion.Of)],
             [.. intent.Messages.Select(message => message with { Text = Opened(Said, message.Text)! })],
             intent.History, Node.IsSandbox(tenant))
         {
             Guest = guest,
+            Company = isKnown ? await CompanyOfAsync(intent.Investor) : null,
+            NewAccount =
+                intent.NewAccount is { } asked ? new(Opened("address", asked.Address)!, asked.CheckedBy) : null,
             Approvals = Node.FindOrganization(tenant)?.ForInvestors(),
             ArbiterKey = source?.ArbiterKey,
             Escrow = source?.ArbiterKey is null ? null : await escrows.ShownAsync(tenant, intent),
@@ -111,6 +114,17 @@ internal sealed class IntentDesk(
 
         string? Opened(string field, string? box) => box is null ? null : keys.OpenAlike(place, field, box);
     }
+
+    /// <inheritdoc cref="Intent.AccountAfter"/>
+    public string? AccountOf(TenantId tenant, Intent intent, int changes) => intent.AccountAfter(changes) is { } box
+        ? keys.OpenAlike(Between(intent.Investor, tenant, intent.ProjectKey).Key, "address", box)
+        : null;
+
+    /// <summary>The company that an investor says they are; null for a person.</summary>
+    public async Task<InvestorProfile?> CompanyOfAsync(ActorId investor) =>
+        await guests.FindAsync(investor) is { } guest
+            ? guest.Company
+            : (await users.FindAsync(investor))?.InvestorProfile?.AsCompany();
 
     /// <summary>Seals what somebody wrote, for a place that <see cref="Between"/> names.</summary>
     public string Sealed(EntityId between, string text, string field = Said) =>

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 
 namespace Growr.Features.Investing;
@@ -62,6 +63,14 @@ public sealed record IntentView(IntentId Id, TenantId OrganizationId, string Org
     /// <summary>What is known of an investor on another node; null for one with an account here.</summary>
     public Guest? Guest { get; init; }
 
+    /// <summary>The company that the investor says they are, which new contracts name; null for a person.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public InvestorProfile? Company { get; init; }
+
+    /// <summary>The account that the investor has asked for with `changeDetails`; null if none waits.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public NewAccount? NewAccount { get; init; }
+
     /// <summary>How the lender approves its decisions; null for BASIC with nothing to report.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LenderApprovals? Approvals { get; init; }
@@ -77,6 +86,14 @@ public sealed record IntentView(IntentId Id, TenantId OrganizationId, string Org
     /// <summary>The escrow that the investor has opened; null without one.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public EscrowView? Escrow { get; init; }
+}
+
+/// <summary>An account for repayments that waits for `confirmInvestorAccount`. No money goes there before.</summary>
+/// <param name="InvestorAddress">The bank account or address.</param>
+/// <param name="CheckedBy">ID of the admin who has confirmed it first; null if none has.</param>
+public sealed record NewAccount(string InvestorAddress, ActorId? CheckedBy)
+{
+    public override string ToString() => "new account of an investor";
 }
 
 /// <summary>Where to send capital: a bank account, or an address on a network.</summary>

@@ -13,7 +13,7 @@ namespace Growr.Features.Ledgers;
 /// </summary>
 /// <param name="Year">The year, such as 2026.</param>
 /// <param name="Network">True to include your investments on other nodes, as they were last heard.</param>
-[Named("investorStatement"), Needs(Act.HandleFunding), Costly]
+[Named("investorStatement"), Needs(Act.HandleFunding), ForKeys(ApiRight.ReadInvestments), Costly]
 internal sealed record GetInvestorStatement(int Year, bool Network = false) : Query<DocumentView>
 {
     protected override async Task<DocumentView> RunAsync(Call call)

@@ -6,7 +6,7 @@ namespace Growr.Features.Ledgers;
 /// <summary>How the value of each of your investments has changed in a calendar year. Sandboxes are left out.</summary>
 /// <param name="Year">The year, such as 2026.</param>
 /// <param name="Network">True to include your investments on other nodes, as they were heard at the year's end.</param>
-[Named("ledgerYears"), Needs(Act.HandleFunding), Costly]
+[Named("ledgerYears"), Needs(Act.HandleFunding), ForKeys(ApiRight.ReadInvestments), Costly]
 internal sealed record ListLedgerYears(int Year, bool Network = false) : ListQuery<Page<InvestmentYear>>
 {
     protected override async Task<Page<InvestmentYear>> RunAsync(Call call) => this.PageOf(

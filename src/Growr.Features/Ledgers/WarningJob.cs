@@ -44,7 +44,7 @@ internal sealed class WarningJob(
                 is not { } intent || GuestId.IsOne(intent.Investor))
                 continue;
             var own = await ledgers.OfAsync(lender, intent.Investor, intent.ProjectKey);
-            await post.TellAsync(MembershipRules.Node, place.Key, own.Ledger.Warnings,
+            await post.TellAsync(place.Key, own.Ledger.Warnings,
                 (_, command) => outbox.TellAsync(Notice.InvestmentWarning, intent.Investor, lender, command));
         }
     }

@@ -1,20 +1,20 @@
 using System.Collections.Immutable;
 using Growr.Actors.Marketplace.Ledgers;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Ledgers;
 
 /// <summary>Tells each warning once: by a letter, and by an event that the webhooks of a fund hear of.</summary>
 internal sealed class WarningPost(GrowrNode node, EntityGateway entities)
 {
-    /// <param name="owner">The fund whose investment it is; the node for a person's.</param>
     /// <param name="investment">Its ID.</param>
     /// <param name="warnings">All that hold now.</param>
     /// <param name="send">Sends the letter about the new ones.</param>
     public async Task TellAsync(
-        TenantId owner, string investment, IEnumerable<LedgerWarning> warnings,
-        Func<List<LedgerWarning>, CommandId, Task> send)
+        string investment, IEnumerable<LedgerWarning> warnings, Func<List<LedgerWarning>, CommandId, Task> send)
     {
-        var (id, command) = (EntityId.Of(owner, ToldWarnings.Kind, investment), new CommandId(Ids.NewRandom()));
+        var id = EntityId.Of(MembershipRules.Node, ToldWarnings.Kind, investment);
+        var command = new CommandId(Ids.NewRandom());
         var holding = warnings.GroupBy(one => one.Code).SelectMany(same => same.TakeLast(OfOneCodeMax))
             .ToImmutableArray();
         // Members of the previous release do not know the entity.

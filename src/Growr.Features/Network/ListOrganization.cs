@@ -13,6 +13,7 @@ internal sealed record ListOrganization : Command<string>
 {
     protected override async Task<string> RunAsync(Call call)
     {
+        call.NeedsLender();
         call.Get<OwnNetwork>().Require();
         if (call.Organization.IsSandbox)
             throw new RefusedError(Codes.IllegalState, "A sandbox cannot be listed in the network.");

@@ -33,6 +33,7 @@ internal sealed record ConnectRail(
 {
     protected override async Task<RailView> RunAsync(Call call)
     {
+        call.NeedsLender();
         var own = call.Organization;
         if (own.IsSandbox)
             throw new RefusedError(Codes.IllegalState, "A sandbox moves no money, so it cannot connect a provider.");

@@ -10,6 +10,8 @@ internal static class Places
         var (T, loans) = (visit.Words, visit.Caller.RightTo(Act.ReadLoans));
         var (isInvestor, isOperator) = (loans == Scope.FundedPseudonymously, visit.May(Act.ManageNode));
         var isGuest = !visit.Caller.IsSignedIn && visit.Path.Split('/')[0] is "" or "borrow" or "projects" or "impact";
+        var isFundAdmin = visit.Caller.IsOfFund && visit.May(Act.ManageOrganization);
+        var isOfficeAdmin = !visit.Caller.IsOfFund && visit.May(Act.ManageOrganization);
         var (lending, finance, hosting, care) = (T["Lending"], T["Finance"], T["Hosting"], T["Maintenance"]);
         (MenuEntry Entry, bool IsOpen)[] all =
         [
@@ -30,13 +32,15 @@ internal static class Places
             (new("office/reports", T["Reports"], Icons.Chart, finance), visit.Sees(Act.MoveLoans)),
             (new("office/settings/approvals", T["Approvals"], Icons.People), visit.IsAuditor),
             (new("audit", T["Audit log"], Icons.Book), visit.IsAuditor),
-            (new("office/settings", T["Settings"], Icons.Sliders), visit.May(Act.ManageOrganization)),
+            (new("office/settings", T["Settings"], Icons.Sliders), isOfficeAdmin),
             (new("node", T["Node"], Icons.Pulse), visit.IsAlsoOperator && !isOperator),
             (new("invest", T["Discover"], Icons.Compass), isInvestor),
             (new("invest/portfolio", T["Portfolio"], Icons.Case), isInvestor),
             (new("invest/remote", T["Other nodes"], Icons.Globe), isInvestor && visit.IsInNetwork),
             (new("invest/live", T["Books"], Icons.Book), isInvestor),
             (new("invest/statements", T["Statements"], Icons.Paper), isInvestor),
+            (new("fund/people", T["People"], Icons.People), isFundAdmin),
+            (new("office/settings", T["Settings"], Icons.Sliders), isFundAdmin),
             (new("node", T["Health"], Icons.Pulse), isOperator),
             (new("node/organizations", T["Organizations"], Icons.Building, hosting), isOperator),
             (new("node/people", T["People"], Icons.People, hosting), isOperator),
@@ -53,6 +57,10 @@ internal static class Places
         ];
         return all.Where(place => place.IsOpen && !visit.Caller.IsLimited).Select(place => place.Entry);
     }
+
+    /// <summary>Of the office, a fund has only the settings.</summary>
+    public static bool IsForLenders(string path) => path.ToLowerInvariant().Split('/')
+        is ["office", ..] and not [_, "settings"] and not [_, "settings", not "partners"];
 
     public static bool IsOffice(Visit visit) =>
         visit.Caller.RightTo(Act.ReadLoans) is Scope.OwnOrganization or Scope.AssignedBorrowers;

@@ -11,6 +11,8 @@ public abstract class PortalPage : PortalPart
     public sealed override async Task SetParametersAsync(ParameterView parameters)
     {
         parameters.SetParameterProperties(this);
+        if (Visit.Caller.IsOfFund && Places.IsForLenders(Visit.Path))
+            throw new RefusedError(Codes.Forbidden, Visit.Words["This page is not for your kind of account."]);
         Admit();
         if (Visit.Form is { } form)
         {

@@ -57,7 +57,10 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     public OrganizationView? Organization { get; private set; }
 
     /// <summary>True if an admin looks, and the approval policy lets one admin decide alone.</summary>
-    public bool DecidesAlone => Organization?.ApprovalPolicy == ApprovalPolicy.Sole && May(Act.MoveLoans);
+    public bool DecidesAlone => Organization?.ApprovalPolicy == ApprovalPolicy.Sole && May(Act.ManageOrganization);
+
+    /// <summary>False for the staff of a fund who only read its investments.</summary>
+    public bool MayInvest => Caller.RightTo(Act.HandleIntents) != Scope.ReadOwn;
 
     /// <summary>What a page says after a proposal was made.</summary>
     public string Proposed => DecidesAlone

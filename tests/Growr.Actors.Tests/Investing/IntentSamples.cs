@@ -23,6 +23,9 @@ public sealed class IntentSamples : IJournalSamples
             yield return new ContractSigned(meta, id, signature);
             yield return new ContractCountersigned(meta, id, signature);
             yield return new IntentWithdrawn(meta, id);
+            yield return new AccountAsked(meta, id, "sealed");
+            yield return new AccountChecked(meta, id, IsApproved: true);
+            yield return new AccountDeclined(meta, id);
             yield return new IntentExpired(meta, id);
             yield return new CapitalNoted(meta, id, new IntentCapital(7, Kes("5000.00"), Kes("1000.00"), Kes("12.50"), false));
         }

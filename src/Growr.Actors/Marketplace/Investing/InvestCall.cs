@@ -74,4 +74,5 @@ public enum InvestAction
     Paid,
     Received,
     Disputed,
+    ChangeDetails,
 }

@@ -29,6 +29,14 @@ public sealed record StatedIntent(IntentId Id, IntentStatus Status)
     /// <summary>Newest first. Null unless the lender's node finds the money itself, and gives quotes.</summary>
     public IReadOnlyList<StatedPayment>? Payments { get; init; }
 
+    /// <summary>Where the lender sends repayments.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? InvestorAddress { get; init; }
+
+    /// <summary>The account that the investor has asked for, until the lender confirms or declines it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? NewInvestorAddress { get; init; }
+
     public Money? Funded { get; init; }
 
     public Money? RepaidPrincipal { get; init; }

@@ -133,6 +133,9 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
                 Open(RemoteAction.RejectInvitation, leave.Arguments),
             (Leave leave, IntentStatus.Signed) => Open(RemoteAction.WithdrawIntent, leave.Arguments),
             (Leave, _) => Refuse(Codes.IllegalState, "You can leave only between the invitation and your payment."),
+            (Change change, IntentStatus.Signed or IntentStatus.Funded) =>
+                Open(RemoteAction.ChangeDetails, change.Arguments),
+            (Change, _) => Refuse(Codes.IllegalState, "You can change your details only while a signed contract runs."),
             _ => throw new UnreachableException(command.GetType().Name),
         };
 
@@ -168,6 +171,7 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
         RemoteAction.RequestInvitation => now.Id != step.Before?.Id,
         RemoteAction.AcceptInvitation => now.Terms == step.Terms && now.ContractHash != step.Before!.ContractHash,
         RemoteAction.SignContract => now.Status is IntentStatus.Signed or IntentStatus.Funded or IntentStatus.Settled,
+        RemoteAction.ChangeDetails => false,
         _ => now.Id != step.Before!.Id || !Intent.MayEnd(now.Status),
     };
 

@@ -23,6 +23,10 @@ public enum RemoteAction
 
     /// <summary>Leaving after it is signed.</summary>
     WithdrawIntent,
+
+    /// <summary>A new contact, or a new account for repayments.</summary>
+    [Since(Releases.Fourth)]
+    ChangeDetails,
 }
 
 /// <summary>The amount of a contract, and the source that it comes through.</summary>
@@ -43,7 +47,8 @@ public sealed record RemoteStep(
 
     /// <summary>Whether the step leads towards a payment.</summary>
     [JsonIgnore]
-    public bool Commits => Action is not (RemoteAction.RejectInvitation or RemoteAction.WithdrawIntent);
+    public bool Commits =>
+        Action is RemoteAction.RequestInvitation or RemoteAction.AcceptInvitation or RemoteAction.SignContract;
 
     public bool IsOverdue(DateTimeOffset now) => now >= At.AddDays(RepeatedDays);
 }
@@ -62,7 +67,7 @@ public sealed record IntentFacts(
 
 public interface IRemoteIntentCommand : IEntityCommand;
 
-/// <summary>The first four open a step, and are ILLEGAL_STATE while one is open. Visits send the others.</summary>
+/// <summary>The first five open a step, and are ILLEGAL_STATE while one is open. Visits send the others.</summary>
 public static class RemoteIntentCommands
 {
     /// <summary>Begins a round of investing. DUPLICATE while one is under way.</summary>
@@ -82,6 +87,10 @@ public static class RemoteIntentCommands
 
     /// <summary>Declines the invitation, or withdraws from a signed contract.</summary>
     public sealed record Leave(EntityId EntityId, CommandId CommandId, ActorId By, string Arguments)
+        : IRemoteIntentCommand;
+
+    /// <summary>Gives a new contact or account for a signed contract.</summary>
+    public sealed record Change(EntityId EntityId, CommandId CommandId, ActorId By, string Arguments)
         : IRemoteIntentCommand;
 
     /// <summary>Adds a line to the investor's ledger. It counts at once, and needs no step.</summary>

@@ -11,6 +11,7 @@ public static class RemoteIntentWire
         new("remote.commit", typeof(RemoteIntentCommands.Commit)),
         new("remote.sign", typeof(RemoteIntentCommands.Sign)),
         new("remote.leave", typeof(RemoteIntentCommands.Leave)),
+        new("remote.change", typeof(RemoteIntentCommands.Change)),
         new("remote.hear", typeof(RemoteIntentCommands.Hear)),
         new("remote.end-step", typeof(RemoteIntentCommands.EndStep)),
         new("remote.give-up", typeof(RemoteIntentCommands.GiveUp)),

@@ -5,7 +5,7 @@ namespace Growr.Features.Network.Following;
 
 /// <summary>The investors' book that `remoteLoans` shows; null until it was copied.</summary>
 /// <param name="Id">ID of the remote intent.</param>
-[Named("remoteBook"), Needs(Act.HandleIntents)]
+[Named("remoteBook"), Needs(Act.HandleIntents), ForKeys(ApiRight.ReadInvestments)]
 internal sealed record GetRemoteBook(string Id) : Query<RemoteBookView?>
 {
     protected override async Task<RemoteBookView?> RunAsync(Call call) =>

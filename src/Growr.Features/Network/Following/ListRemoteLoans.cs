@@ -10,7 +10,7 @@ namespace Growr.Features.Network.Following;
 /// </summary>
 /// <param name="Id">ID of the remote intent.</param>
 /// <param name="NewestFirst">True to sort by the month of the payout, instead of by reference.</param>
-[Named("remoteLoans"), Needs(Act.HandleIntents)]
+[Named("remoteLoans"), Needs(Act.HandleIntents), ForKeys(ApiRight.ReadInvestments)]
 internal sealed record ListRemoteLoans(string Id, bool NewestFirst = false) : ListQuery<Page<FundedLoan>>
 {
     protected override async Task<Page<FundedLoan>> RunAsync(Call call)

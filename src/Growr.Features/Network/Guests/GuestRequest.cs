@@ -30,14 +30,17 @@ internal sealed record GuestRequest(GuestCall Sent, InvestCall Signed, Call Call
     /// <exception cref="RefusedError">VALIDATION.</exception>
     public Guest Claimed()
     {
-        var (name, contact) = Arguments<OwnWord>();
+        var (name, contact, company) = Arguments<OwnWord>();
         Input.Plain(contact);
         return new(Signed.Investor, name is null ? null : NewMember.Checked(name),
-            contact is null ? null : Input.Words(contact), Sent.Node);
+            contact is null ? null : Input.Words(contact), Sent.Node)
+        {
+            Company = company?.Checked("company"),
+        };
     }
 
     /// <summary>Runs a use case as the guest.</summary>
     public Task<T> DoAsync<T>(Command<T> step) => Call.Gate.DoAsync(Call.Caller, Signed.CommandId!.Value.Value, step);
 
-    private sealed record OwnWord(string? Name = null, string? Contact = null);
+    private sealed record OwnWord(string? Name = null, string? Contact = null, InvestorProfile? Company = null);
 }

@@ -83,6 +83,8 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
             : null,
         Payments = progress?.Payments.Select(one =>
             new StatedPayment(one.Proof!, one.Token, one.State, one.Confirmations, one.ConfirmationsNeeded)).ToList(),
+        InvestorAddress = intent.InvestorAddress,
+        NewInvestorAddress = intent.NewAccount?.InvestorAddress,
         Funded = intent.Funded,
         RepaidPrincipal = intent.RepaidPrincipal,
         RepaidYield = intent.RepaidYield,

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Growr.Actors.Books;
+using Growr.Actors.Investing;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Ledgers;
@@ -35,6 +36,7 @@ internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, Inten
             InvestAction.WaiveBreach => request.DoAsync(request.Arguments<WaiveBreach>()),
             InvestAction.AnnounceFunding => AnnounceAsync(request, request.Arguments<AnnounceFunding>()),
             InvestAction.Paid or InvestAction.Received or InvestAction.Disputed => NoteAsync(request),
+            InvestAction.ChangeDetails => ChangeAsync(request, request.Arguments<Changed>()),
             var other => throw new UnreachableException($"{other}"),
         };
         await step;
@@ -111,6 +113,20 @@ internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, Inten
         });
     }
 
+    private async Task ChangeAsync(GuestRequest request, Changed changed)
+    {
+        var (call, claimed) = (request.Call, request.Claimed());
+        var (_, intent) = await desk.IntentAsync(call, changed.IntentId);
+        if (changed.InvestorAddress is { } account)
+            await request.DoAsync(new ChangeDetails(changed.IntentId, account));
+        // What was erased after the end of an investment does not come back.
+        if (!intent.IsActive)
+            return;
+        await guests.KeepAsync(call.Tenant, claimed);
+        if (claimed.Contact is { } contact)
+            await guests.SetContactAsync(call.User, contact);
+    }
+
     /// <summary>A repeat keeps its answer after a block, and does not bring an erased name back.</summary>
     private async Task<bool> IsNewAsync(Call call, IntentId intent) =>
         !await call.Node.Intents.HasDone((await desk.IntentAsync(call, intent)).Id, call.Command);
@@ -126,4 +142,6 @@ internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, Inten
     private sealed record Noted(ProjectKey ProjectKey);
 
     private sealed record Disputed(FundingKey FundingKey);
+
+    private sealed record Changed(IntentId IntentId, string? InvestorAddress = null);
 }

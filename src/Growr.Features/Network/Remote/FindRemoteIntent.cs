@@ -6,7 +6,7 @@ namespace Growr.Features.Network.Remote;
 /// One of your investments on another node, as it was last heard. Asking makes this node visit the lender.
 /// </summary>
 /// <param name="Id">ID of the remote intent.</param>
-[Named("remoteIntent"), Needs(Act.HandleIntents)]
+[Named("remoteIntent"), Needs(Act.HandleIntents), ForKeys(ApiRight.ReadInvestments)]
 internal sealed record FindRemoteIntent(string Id) : Query<RemoteIntentView>
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)

@@ -10,7 +10,7 @@ namespace Growr.Features.Network.Remote;
 /// </summary>
 /// <param name="Id">ID of the remote intent.</param>
 /// <param name="ContractHash">Hash of an earlier contract; by default the current one.</param>
-[Named("remoteContract"), Needs(Act.HandleIntents)]
+[Named("remoteContract"), Needs(Act.HandleIntents), ForKeys(ApiRight.ReadInvestments)]
 internal sealed record GetRemoteContract(string Id, string? ContractHash = null) : Query<DocumentView?>
 {
     protected override async Task<DocumentView?> RunAsync(Call call)

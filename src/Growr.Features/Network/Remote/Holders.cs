@@ -46,9 +46,11 @@ internal sealed class Holders(GrowrNode node, AccountsStore store, UserAccounts 
     {
         if (await FundOfAsync(id) is { } fund)
             return new(fund.LegalName, fund.HelpContact ?? await AdminsAddressAsync(fund.Id),
-                IsActive: fund.Status == OrganizationStatus.Active);
+                IsActive: fund.Status == OrganizationStatus.Active,
+                InvestorProfile.Of(fund));
         return await users.FindAsync(id) is { Status: UserStatus.Active or UserStatus.Blocked } person
-            ? new(person.InvestorProfile?.LegalName ?? person.Name, person.Email, person.Status == UserStatus.Active)
+            ? new(person.InvestorProfile?.LegalName ?? person.Name, person.Email, person.Status == UserStatus.Active,
+                person.InvestorProfile?.AsCompany())
             : null;
     }
 
@@ -70,7 +72,8 @@ internal sealed class Holders(GrowrNode node, AccountsStore store, UserAccounts 
 /// <param name="Name">The legal name, if there is one.</param>
 /// <param name="Contact">How the lender can reach them.</param>
 /// <param name="IsActive">False for a blocked person and a suspended fund, whose steps are not sent.</param>
-internal sealed record Holder(string Name, string? Contact, bool IsActive)
+/// <param name="Company">What contracts name; null for a person.</param>
+internal sealed record Holder(string Name, string? Contact, bool IsActive, InvestorProfile? Company)
 {
     public override string ToString() => "holder of investments";
 }

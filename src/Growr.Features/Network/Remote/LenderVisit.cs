@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Remote;
 using Growr.Features.Accounts.Delivery;
@@ -108,6 +110,8 @@ internal sealed class LenderVisit(
     {
         if (step.Action is RemoteAction.RequestInvitation or RemoteAction.AcceptInvitation)
             (typed["name"], typed["contact"]) = (investor.Name, investor.Contact);
+        if (investor.Company is { } company && step.Action != RemoteAction.SignContract)
+            typed["company"] = JsonSerializer.SerializeToNode(company, PeerJson.WithoutNulls);
         if (step.Action != RemoteAction.RequestInvitation)
             typed["intentId"] = step.Before!.Id.Value;
         if (step.Action == RemoteAction.WithdrawIntent)

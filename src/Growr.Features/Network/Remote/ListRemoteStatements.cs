@@ -4,7 +4,7 @@ namespace Growr.Features.Network.Remote;
 
 /// <summary>Every differing statement that a lender has signed about your investment, oldest first.</summary>
 /// <param name="Id">ID of the remote intent.</param>
-[Named("remoteStatements"), Needs(Act.HandleIntents), Costly]
+[Named("remoteStatements"), Needs(Act.HandleIntents), ForKeys(ApiRight.ReadInvestments), Costly]
 internal sealed record ListRemoteStatements(string Id) : ListQuery<Page<KeptStatement>>
 {
     protected override async Task<Page<KeptStatement>> RunAsync(Call call)

@@ -1,8 +1,9 @@
 using Growr.Actors.Marketplace.Remote;
-using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Funding;
+using Growr.Features.Integrations;
 using Growr.Features.Ledgers;
+using Growr.Features.Tenancy;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Network.Remote;
@@ -10,7 +11,7 @@ namespace Growr.Features.Network.Remote;
 /// <summary>The investments of this node's investors in projects of other nodes.</summary>
 internal sealed class RemoteFeature : IFeature
 {
-    // Investors belong to no organization, so none of these rows goes when one is deleted.
+    // A fund's papers are found through its intents, so their table comes first and is emptied first.
     public void AddTo(NodeBuilder node) => node
         .Entity<RemoteIntent, IRemoteIntentCommand, IRemoteIntentEvent>(RemoteIntent.Kind)
         .Messages(RemoteIntentWire.Types)
@@ -20,12 +21,15 @@ internal sealed class RemoteFeature : IFeature
         .Service<RemoteLines>().Service<LineDelivery>().Service<ILedgersElsewhere, RemoteLedgers>()
         .VisitStep<LenderVisit>().VisitStep<RestoreSearch>()
         .Job<RemoteJob>()
-        .Table<MetLenderRow>("remote_lenders", AccountsFeature.OfPeople,
-            table => table.HasKey(row => new { row.OrganizationDid, row.HolderId }))
-        .Table<RemoteIntentRow>("remote_intents", AccountsFeature.OfPeople,
-            table => table.HasIndex(row => row.HolderId))
-        .Table<RemotePaperRow>("remote_papers", TableOwner.Nobody,
+        .Service<FundProposals>().Exported<FundInvestments>()
+        .Service<IFundInvestments, FundInvestments>().Service<IDeletionGuard, FundInvestments>()
+        .Table<RemotePaperRow>("remote_papers", FundInvestments.OfIntents,
             table => table.HasKey(row => new { row.IntentId, row.IsContract, row.Hash }))
+        .Table<MetLenderRow>("remote_lenders", FundInvestments.OfHolders,
+            table => table.HasKey(row => new { row.OrganizationDid, row.HolderId }))
+        .Table<RemoteIntentRow>("remote_intents", FundInvestments.OfHolders,
+            table => table.HasIndex(row => row.HolderId))
+        .Table<ProposalRow>("remote_proposals", TableOwner.Organization, table => table.HasKey(row => row.IntentId))
         .Table<HandOverRow>("remote_hand_overs", TableOwner.Organization, table => table.HasKey(row => row.HolderId))
         .Table<SearchRow>("remote_searches", TableOwner.Nobody, table => table.HasKey(row => row.OrganizationDid))
         .AfterRestore("remote_searches", (tables, _) => RestoreSearch.Begin(tables));

@@ -37,6 +37,18 @@ public sealed record RemoteIntentView(
     /// <summary>Why your last step failed; null if it did not. The message can be the lender's own text.</summary>
     public Refusal? Refusal { get; init; }
 
+    /// <summary>The step of your fund that waits for its second admin; null if none does.</summary>
+    public RemoteProposal? Proposal { get; init; }
+
+    /// <summary>
+    /// Where repayments go: before you sign, what you have entered; afterwards, what the lender states. Null if it
+    /// does not state it.
+    /// </summary>
+    public string? InvestorAddress { get; init; }
+
+    /// <summary>The new account that the lender has not confirmed yet; null if none waits.</summary>
+    public string? NewInvestorAddress => Current?.NewInvestorAddress is { } typed ? TypedText.OneLine(typed) : null;
+
     /// <summary>Amount of the contract; null without one.</summary>
     public Money? Amount => Current?.Amount;
 

@@ -1,5 +1,6 @@
 using System.Linq.Expressions;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Remote;
 using Growr.Features.Core.Store;
@@ -81,6 +82,12 @@ internal sealed class RemoteIntents(
     public Task<bool> HasDoneAsync(string id, CommandId command) => entities.HasDone(RemoteDeal.EntityOf(id), command);
 
     public async Task SendAsync(IRemoteIntentCommand command) => (await entities.Send(command)).OrThrow();
+
+    /// <summary>The account for repayments in the acceptance that waits for a signature; null without one.</summary>
+    public string? AcceptedAccount(RemoteDeal deal) =>
+        deal.State.Agreed is { Action: RemoteAction.AcceptInvitation } accepted
+            ? (string?)Open<JsonObject>(deal.Id, accepted.Arguments)["commitment"]!["investorAddress"]
+            : null;
 
     public string Seal<T>(string id, T value) =>
         keys.SealAlike(id, RemoteIntent.Kind, JsonSerializer.Serialize(value, PeerJson.WithoutNulls));

@@ -55,8 +55,7 @@ internal sealed class RemoteLedgers(
             return;
         var others = view.Warnings.Except(view.Ledger.Warnings.Select(one => one.Code));
         await post.TellAsync(
-            (await holders.FundOfAsync(deal.Investor))?.Id ?? MembershipRules.Node, deal.Id,
-            [.. view.Ledger.Warnings, .. others.Select(code => new LedgerWarning(code))],
+            deal.Id, [.. view.Ledger.Warnings, .. others.Select(code => new LedgerWarning(code))],
             // A conflict has a letter of its own.
             (news, command) => news.Exists(one => one.Code != "CONFLICT")
                 ? holders.TellAsync(Notice.InvestmentWarning, deal.Investor, command)

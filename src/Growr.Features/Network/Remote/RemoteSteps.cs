@@ -46,7 +46,7 @@ internal static class RemoteSteps
             call.Get<OwnNetwork>().Require();
             if (deal.Lender.Node.Trust == NodeTrust.Blocked)
                 throw new RefusedError(Codes.IllegalState, "The operator of this node has blocked the lender's node.");
-            if (deal.Lender.IsInConflict && step is not RemoteIntentCommands.Leave)
+            if (deal.Lender.IsInConflict && step is not (RemoteIntentCommands.Leave or RemoteIntentCommands.Change))
                 throw new RefusedError(MetLenders.InConflict);
         }
         await intents.SendAsync(step);

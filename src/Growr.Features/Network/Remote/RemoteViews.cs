@@ -20,7 +20,7 @@ namespace Growr.Features.Network.Remote;
 internal sealed class RemoteViews(
     RemoteIntents intents, RemotePapers papers, MetLenders lenders, LenderCalls calls, FollowedBooks books,
     LightningSettings lightning, Explorers explorers, PriceCache prices, TimeProvider clock, RemoteLines lines,
-    OwnNetwork network, Lenders watched)
+    OwnNetwork network, Lenders watched, FundProposals proposals)
 {
     public const string PoorRate = "POOR_RATE";
 
@@ -42,6 +42,9 @@ internal sealed class RemoteViews(
         {
             WaitingStep = state.Step?.Action,
             Refusal = state.Refusal is { } box ? intents.Open<Refusal>(deal.Id, box) : null,
+            Proposal = await proposals.FindAsync(deal),
+            InvestorAddress = intents.AcceptedAccount(deal)
+                ?? (kept?.Current().InvestorAddress is { } stated ? TypedText.OneLine(stated) : null),
             ContractHash = deal.ContractHash,
             Statement = text,
             Warnings = [.. warnings],

@@ -2,18 +2,24 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace.Remote;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Network.Remote;
 
 /// <summary>
 /// Signs the contract with a lender on another node, with the key that this node keeps for you. Your password stays
-/// here. When the status is SIGNED, `payTo` says where to send the money.
+/// here. When the status is SIGNED, `payTo` says where to send the money. In a fund, two admins must send this: the
+/// first gets a `proposal`.
 /// </summary>
 /// <param name="Id">ID of the remote intent.</param>
 /// <param name="ContractHash">`hash` of the document that was read: SHA-256 in lower-case hex.</param>
 /// <param name="Password">Your password.</param>
+/// <param name="InvestorAddress">The account for repayments that you have checked; CONFLICT if it is another by
+/// now.</param>
 [Needs(Act.HandleIntents)]
-internal sealed record SignRemoteContract(string Id, string ContractHash, string Password) : Command<RemoteIntentView>
+internal sealed record SignRemoteContract(
+    string Id, string ContractHash, string Password, string? InvestorAddress = null)
+    : ApprovingCommand<RemoteIntentView>
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)
     {
@@ -21,12 +27,15 @@ internal sealed record SignRemoteContract(string Id, string ContractHash, string
         var contract = await call.Get<RemotePapers>().ContractAsync(deal, Input.Id(ContractHash))
             ?? throw new RefusedError(
                 Codes.Conflict, "This is not the current contract. Read it again.", "contractHash");
+        if (InvestorAddress is { } read && read != (call.Get<RemoteIntents>().AcceptedAccount(deal) ?? read))
+            throw new RefusedError(Codes.Conflict, "This is not the current contract. Read it again.", "contractHash");
         if (!await call.Get<Profiles>().HasSecretAsync(call.User))
             throw RefusedError.Invalid("password", "Your account has no password, and you need one to sign.");
         (await call.Get<Logins>().ProveAsync(call.User, Password)).OrThrow();
         var key = call.Get<LenderCalls>().KeyOf(deal.Investor, deal.OrganizationDid);
         var arguments = new { ContractHash, Signature = DetachedJws.Sign(contract.Content, call.Now, key) };
-        return await call.StepAsync(deal, new RemoteIntentCommands.Sign(
-            deal.Entity, call.Command, call.User, call.Get<RemoteIntents>().Seal(Id, arguments), ContractHash));
+        var step = new RemoteIntentCommands.Sign(
+            deal.Entity, call.Command, call.User, call.Get<RemoteIntents>().Seal(Id, arguments), ContractHash);
+        return await call.Get<FundProposals>().StepAsync(call, deal, step, Wish.Of(deal, RemoteAction.SignContract));
     }
 }

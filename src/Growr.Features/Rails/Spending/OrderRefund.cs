@@ -32,7 +32,10 @@ internal sealed record OrderRefund(IntentId IntentId, Money Amount, FundingKind?
         var wallet = await call.PayingWalletAsync(call.Get<Wallets>().On(source.NetworkName))
             ?? throw SpendingAccess.NoWallet;
         var order = new WalletOrder(wallet.Kind.Name, intent.ProjectKey, Amount, await call.TodayAsync(), null,
-            new(IntentId, source.Id, kind, await call.RefundSumsAsync(account, source.Id)));
+            new(IntentId, source.Id, kind, await call.RefundSumsAsync(account, source.Id))
+            {
+                AccountChanges = intent.AccountChanges,
+            });
         var row = await call.NewRowAsync(wallet, WalletPayout.IdOf(call.Tenant, key), order, $"{IntentId} {kind}");
         return await call.InTurnAsync(new(call.Tenant, wallet.Kind), row, () => Task.FromResult<IWalletPayoutCommand>(
             new WalletPayoutCommands.Order(row.Entity(), call.Command, call.User, order, null)));

@@ -15,8 +15,8 @@ internal sealed class Payees(
 {
     /// <summary>Null once the borrower is erased.</summary>
     public async Task<string?> TargetAsync(EntityId payout, WalletOrder order) => order.Refund is { } refund
-        ? (await intents.ShownAsync(
-            ActorId.System, payout.Tenant, (await node.Intents.Find(payout.Tenant, refund.IntentId))!)).InvestorAddress
+        ? intents.AccountOf(
+            payout.Tenant, (await node.Intents.Find(payout.Tenant, refund.IntentId))!, refund.AccountChanges)
         : (await node.Payments.Find(payout.Tenant, new(payout.Key)))!.Facts.Target is { } box
             ? await targets.OpenedAsync(payout.Tenant, box)
             : null;

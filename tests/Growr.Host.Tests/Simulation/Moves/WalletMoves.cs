@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
+using Growr.Actors.Investing;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Features.Core;
+using Growr.Features.Investing;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Paying;
 using Growr.Features.Rails.Spending;
@@ -112,8 +114,11 @@ internal static class WalletMoves
             return;
         play.Tell($"{investor.Name} is paid 2,000.00 in bitcoin.");
         await play.BothAsync(PrepareAsync);
-        await SendAsync(play, await play.BothAsync(async office =>
-            (await office.DoAsync(new OrderRefund(investor.Contract[office].Id, 2_000m.Kes()))).Key), 2_000);
+        var refunds = await play.BothAsync(async office =>
+            (await office.DoAsync(new OrderRefund(investor.Contract[office].Id, 2_000m.Kes()))).Key);
+        play.Tell("  Before it is sent, the investor asks for another address, which is declined and then confirmed.");
+        await ChangeAddressAsync(play.Careless, investor.Contract[play.Careless], $"0x{play.Today.DayNumber:x40}");
+        await SendAsync(play, refunds, 2_000);
     }
 
     [Move]
@@ -170,6 +175,16 @@ internal static class WalletMoves
                 await SignAsync(office, await office.DoAsync(new RaiseFee(key, FeeRate)));
             await MineAsync(office);
         });
+    }
+
+    private static async Task ChangeAddressAsync(Office office, (IntentId Id, Caller Investor) contract, string address)
+    {
+        var ask = new ChangeDetails(contract.Id, address, Office.Password);
+        await office.DoAsync(ask, contract.Investor);
+        await office.DoAsync(new DeclineInvestorAccount(contract.Id));
+        var intent = await office.DoAsync(ask, contract.Investor);
+        foreach (var admin in ((Caller?[])[null, office.Second]).TakeWhile(_ => intent.NewAccount is not null))
+            intent = await office.DoAsync(new ConfirmInvestorAccount(contract.Id, address), admin);
     }
 
     private static async Task SignAsync(Office office, SentMoney draft)

@@ -34,6 +34,9 @@ public sealed class ForeignIdTests
         "askToJoin", "askToInvest", "admitApplicant", "admitInvestor", "declineApplicant",
         // These need a signed contract, and are asked in LocalLedgerTests.
         "notePayment", "confirmRefundReceived", "disputeEntry", "investorNotes",
+        // These are asked in FundTests and NewAccountTests.
+        "handOverInvestments", "changeRemoteDetails", "rejectRemoteProposal", "changeDetails", "confirmInvestorAccount",
+        "declineInvestorAccount",
         // Its code is the only way to it.
         "payLink",
         // These need a network, and are asked in its tests.

@@ -72,6 +72,24 @@ public sealed class AbsenceTests
     }
 
     [Fact]
+    public async Task A_restored_fund_finds_what_a_colleague_who_came_after_the_backup_has_invested()
+    {
+        await using var nodes = new TwoNodes();
+        var fund = await nodes.FundAsync();
+        var deal = await nodes.Office.OfferAsync(fund.Admin, nodes.VisitAsync);
+        await RunAsync("backup", "--data", nodes.Fund.DataFolder, "--to", BackupOf(nodes.Fund));
+        var colleagues = deal with { Investor = await fund.ColleagueAsync() };
+        await (await colleagues.GoAsync(Move.Request, Move.Accept)).TakeAsync(Move.Sign);
+        await deal.LookAsync();
+        await deal.GoAsync(Move.Sign, Move.Fund);
+
+        await RestoreAsync(nodes, nodes.Fund);
+
+        await deal.ArrivesAsync(Move.Fund);
+        Assert.Equal(["-5000.00"], await deal.FlowsAsync());
+    }
+
+    [Fact]
     public async Task A_restored_lender_is_behind_until_the_lost_steps_are_taken_again()
     {
         await using var nodes = new TwoNodes();

@@ -52,6 +52,13 @@ public sealed class TwoNodes : IAsyncLifetime, IPeerCalls
         return await Office.OfferAsync(investor, VisitAsync);
     }
 
+    internal async Task<TestFund> FundAsync(string policy = "BASIC")
+    {
+        _started.Wait();
+        Instead = null;
+        return await TestFund.OpenAsync(await Operator.ClientAsync(), () => Fund.Public, Clock, policy);
+    }
+
     internal async Task<Investment> UpToAsync(Move move) => await (await OfferAsync()).GoAsync(Move.Request, move);
 
     /// <summary>Makes a regular visit, and returns when it is over.</summary>

@@ -1,0 +1,29 @@
+using Growr.Actors.Investing;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
+
+namespace Growr.Features.Investing;
+
+/// <summary>
+/// Confirms the `newAccount` of an intent, after you have checked it with somebody you know there. Refunds that are
+/// ordered from then on go to it. Under STRICT, two admins must send this.
+/// </summary>
+/// <param name="IntentId">ID of the intent.</param>
+/// <param name="InvestorAddress">The account that you have checked; CONFLICT if another one waits by now.</param>
+[Needs(Act.HandleIntents)]
+internal sealed record ConfirmInvestorAccount(IntentId IntentId, string InvestorAddress) : ApprovingCommand<IntentView>
+{
+    protected override async Task<IntentView> RunAsync(Call call)
+    {
+        call.Needs(Scope.OwnProjects);
+        var (desk, approvals, rule) = (call.Get<IntentDesk>(), call.Get<Approvals>(), ApprovalRule.ConfirmingAccount);
+        var (id, intent) = await desk.IntentAsync(call, IntentId);
+        var account = desk.Sealed(id, InvestorAddress.Trim(), "address");
+        var isApproved = intent.NewAccount?.Address == account && !await call.Node.Intents.HasDone(id, call.Command)
+            && await approvals.AgreeAsync(call, rule, intent.NewAccount.CheckedBy) != Approved.NotYet;
+        var check = new IntentCommands.CheckAccount(id, call.Command, call.User, IntentId, account);
+        var view = await desk.DoAsync(call, check with { IsApproved = isApproved });
+        await approvals.TellAsync(call, rule, Affected.Only([intent.Investor]));
+        return view;
+    }
+}

@@ -1,0 +1,108 @@
+using Growr.Actors.Marketplace.Remote;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>
+/// The steps of a fund that take two admins. Both send the same command: the first becomes the investment's proposal,
+/// and the second opens the step.
+/// </summary>
+internal sealed class FundProposals(AccountsStore store, RemoteIntents intents, Approvals approvals)
+{
+    /// <summary>Takes the step of a person at once, and that of a fund when its policy is met.</summary>
+    public async Task<RemoteIntentView> StepAsync(Call call, RemoteDeal deal, IRemoteIntentCommand step, Wish wish)
+    {
+        if (!call.Caller.IsOfFund)
+            return await call.StepAsync(deal, step);
+        var box = intents.Seal(deal.Id, wish);
+        if (!await intents.HasDoneAsync(deal.Id, call.Command) && !await AgreeAsync(call, deal, step, wish, box))
+            return await call.Get<RemoteViews>().OfAsync(deal);
+        var view = await call.StepAsync(deal, step);
+        await store.ChangeAsync(db => db.Proposals.Where(row => row.IntentId == deal.Id && row.Wish == box)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.IsOpen, false)));
+        return view with { Proposal = view.Proposal?.Action == wish.Action ? null : view.Proposal };
+    }
+
+    /// <returns>Null if none waits, or the investment has moved on.</returns>
+    public async Task<RemoteProposal?> FindAsync(RemoteDeal deal) =>
+        await RowAsync(deal) is { IsOpen: true } row && intents.Open<Wish>(deal.Id, row.Wish) is var wish
+        && wish == Wish.Of(deal, wish.Action, wish.InvestorAddress, wish.Contact)
+            ? new(wish.Action, new(row.By), wish.InvestorAddress, wish.Contact)
+            : null;
+
+    public Task RejectAsync(RemoteDeal deal) => store.ChangeAsync(db => db.Proposals
+        .Where(row => row.IntentId == deal.Id).ExecuteUpdateAsync(set => set.SetProperty(row => row.IsOpen, false)));
+
+    private async Task<bool> AgreeAsync(Call call, RemoteDeal deal, IRemoteIntentCommand step, Wish wish, string box)
+    {
+        var known = await RowAsync(deal);
+        if (known?.Command == call.Command.Value)
+            return known.Wish == box ? false : throw RefusedError.CommandReused;
+        // Nobody is asked to confirm what cannot be done.
+        if (deal.State.Decide(step, EventMeta.OfStep(deal.Entity, 0, call.Now))
+            is Decision<IRemoteIntentEvent>.Refused refused)
+            throw new RefusedError(refused.Refusal);
+        var rule = wish.Action == RemoteAction.SignContract
+            ? ApprovalRule.SigningInvestment
+            : ApprovalRule.ChangingAccount;
+        var first = known is { IsOpen: true } && known.Wish == box ? new ActorId(known.By) : (ActorId?)null;
+        if (await approvals.AgreeAsync(call, rule, first) != Approved.NotYet)
+            return true;
+        return await store.DoAsync(async db =>
+        {
+            var row = await db.Proposals.FindAsync(deal.Id)
+                ?? db.Proposals.Add(new() { IntentId = deal.Id, TenantId = call.Tenant.Value }).Entity;
+            (row.Wish, row.By, row.Command, row.IsOpen) = (box, call.User.Value, call.Command.Value, true);
+            return false;
+        });
+    }
+
+    private Task<ProposalRow?> RowAsync(RemoteDeal deal) =>
+        store.DoAsync(async db => await db.Proposals.FindAsync(deal.Id));
+}
+
+/// <summary>What both admins must agree on.</summary>
+/// <param name="Action">The step.</param>
+/// <param name="About">The state of the investment that it was meant for.</param>
+/// <param name="InvestorAddress">The new account; null for a signature.</param>
+/// <param name="Contact">A new contact that goes with it.</param>
+internal sealed record Wish(RemoteAction Action, string About, string? InvestorAddress = null, string? Contact = null)
+{
+    // The contract of an older lender lacks the account, so the acceptance that has named it counts too.
+    public static Wish Of(RemoteDeal deal, RemoteAction action, string? account = null, string? contact = null) =>
+        new(action, action == RemoteAction.SignContract
+            ? $"{deal.State.Latest?.Intent} {deal.State.Agreed?.Id}"
+            : $"{deal.State.Latest?.Intent.Id}", account, contact);
+
+    public override string ToString() => $"wish: {Action}";
+}
+
+/// <summary>A step of a fund that waits for its second admin, who sends the same command.</summary>
+/// <param name="Action">SIGN_CONTRACT or CHANGE_DETAILS.</param>
+/// <param name="By">ID of the admin who has proposed it.</param>
+/// <param name="InvestorAddress">The new account for repayments; null for a signature.</param>
+/// <param name="Contact">The new contact that goes with it; null without one.</param>
+public sealed record RemoteProposal(RemoteAction Action, ActorId By, string? InvestorAddress, string? Contact)
+{
+    public override string ToString() => $"proposal: {Action}";
+}
+
+/// <summary>The newest proposal about an investment. It stays when it has ended, so that a repeat is known.</summary>
+internal sealed class ProposalRow
+{
+    public required string IntentId { get; init; }
+
+    public required string TenantId { get; init; }
+
+    /// <summary>Encrypted, and the same text for the same wish.</summary>
+    public string Wish { get; set; } = "";
+
+    public string By { get; set; } = "";
+
+    public string Command { get; set; } = "";
+
+    public bool IsOpen { get; set; }
+}
