@@ -21,6 +21,7 @@ public static class LoanCommands
                 DueDates = Application.DueDates?.Chosen(),
                 Language = null,
                 HasSeniorTerms = false,
+                Clauses = null,
             },
         };
     }

@@ -263,10 +263,20 @@ public sealed record LoanApplication(string LoanRef, ProjectKey ProjectKey, Mone
     [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Language { get; init; }
 
+    /// <summary>Null for an agreement before version 7.</summary>
+    [Since(Releases.Fourth)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public AgreementClauses? Clauses { get; init; }
+
     /// <summary>Whether the project had senior terms, so that its funds must be told the loan's plan.</summary>
     [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool HasSeniorTerms { get; init; }
 }
+
+/// <summary>Which of its optional clauses a loan agreement has. They are fixed when the borrower applies.</summary>
+/// <param name="NamesAuditor">An auditor whom the lender and the investors accept may learn who the borrower is.
+/// </param>
+/// <param name="HasSheets">Cash that the agent has signed for is paid, and the group sees what is due.</param>
+public sealed record AgreementClauses(bool NamesAuditor, bool HasSheets);
 
 /// <summary>What was owed on a running loan when the organization imported it.</summary>
 /// <param name="On">The day for which these amounts were given. Earlier payments are already taken off.</param>

@@ -64,6 +64,7 @@ public static class LoanViews
             ApprovedBy = loan.Status == LoanStatus.Draft ? null : loan.ApprovedBy,
             AgreementVersion = loan.AgreementVersion,
             AgreementLanguage = application.Language,
+            AgreementClauses = application.Clauses,
             Signature = loan.Signature,
             Disbursement = loan.Disbursement,
             PayoutUnderWay = loan.PayoutUnderWay,

@@ -187,6 +187,10 @@ public sealed record LoanView : IWire
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? AgreementLanguage { get; init; }
 
+    /// <summary>The optional clauses of the agreement; null before version 7, which means none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AgreementClauses? AgreementClauses { get; init; }
+
     /// <summary>The borrower's signature; null before it.</summary>
     public LoanSignature? Signature { get; init; }
 

@@ -5,8 +5,8 @@ namespace Growr.Features.Documents;
 
 /// <summary>
 /// The sentences, dates and numbers of a borrower's papers in one language. They are signed, so they depend on neither
-/// the wording of the pages nor the machine's cultures. The files in Texts serve versions 4 to 6 of the agreement and
-/// version 1 of a new plan, and never change: a correction needs a new version with its own files.
+/// the wording of the pages nor the machine's cultures. The files in Texts serve versions 4 to 7 of the agreement and
+/// version 1 of a new plan. A released sentence never changes: a correction is a new sentence of a new version.
 /// </summary>
 internal sealed class AgreementLanguage
 {

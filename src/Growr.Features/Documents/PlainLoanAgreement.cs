@@ -18,6 +18,9 @@ internal static class PlainLoanAgreement
     /// <summary>Adds the limits of a cash-back, and that no two instalments share a day.</summary>
     public const int LimitedVersion = 6;
 
+    /// <summary>Says what investors see of each loan, and has the loan's <see cref="AgreementClauses"/>.</summary>
+    public const int ClausedVersion = 7;
+
     /// <param name="version">Of the text, as the loan has it.</param>
     /// <param name="lender">The organization.</param>
     /// <param name="lenderDid">What it signs with.</param>
@@ -25,11 +28,11 @@ internal static class PlainLoanAgreement
     /// <param name="loan">Applied for or approved.</param>
     public static SignableDocument Of(int version, Organization lender, string lenderDid, string project, LoanView loan)
     {
-        if (version is not (4 or CappedVersion or LimitedVersion))
+        if (version is not (4 or CappedVersion or LimitedVersion or ClausedVersion))
             throw new UnreachableException($"There is no loan agreement of version {version}.");
         return Write(lender, lenderDid, project, new(loan.AgreementLanguage), new(
             version, LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan), loan.AppliedOn, loan.PayoutTo,
-            loan.Key.Value, loan.ProjectKey.Value, loan.UserDid, loan.VerificationResultHash));
+            loan.Key.Value, loan.ProjectKey.Value, loan.UserDid, loan.VerificationResultHash, loan.AgreementClauses));
     }
 
     /// <summary>The agreement of an invented loan whose terms call for most of the sentences.</summary>
@@ -46,8 +49,9 @@ internal static class PlainLoanAgreement
             Penalty = new() { LateFee = Money.Parse("100", lender.Currency), InterestRate = RateE4.FromPercent(6) },
         };
         var contract = new LoanContract(terms, Money.Parse("20000", lender.Currency), 6);
-        return Write(lender, "-", "-", language,
-            new(LimitedVersion, contract, today, today, new(PaymentRail.Cash, null), "-", "-", "-", "-"));
+        return Write(lender, "-", "-", language, new(
+            ClausedVersion, contract, today, today, new(PaymentRail.Cash, null), "-", "-", "-", "-",
+            new(NamesAuditor: true, HasSheets: true)));
     }
 
     private static SignableDocument Write(
@@ -67,11 +71,7 @@ internal static class PlainLoanAgreement
         pdf.Section(language.Say("How you get the money"),
             HandedOver(loan.PayoutTo, language),
             language.Say("You can cancel free of charge until we start to pay the money out."));
-        pdf.Section(language.Say("How to pay"),
-            language.Say("You can pay our staff in cash. They count the money first, then you get a code. Tell them "
-                + "the code only if the amount in the message is right: the code confirms your payment."),
-            language.Say("If you pay in another way, use only the number, account or address that we gave you, and "
-                + "keep the reference of your payment."));
+        pdf.Section(language.Say("How to pay"), [.. WaysToPay(loan, language)]);
         pdf.Section(language.Say("If you pay late"), [.. words.Late()]);
         pdf.Section(language.Say("If you pay early"), [.. words.Early()]);
         pdf.Section(language.Say("Questions and complaints"),
@@ -81,13 +81,7 @@ internal static class PlainLoanAgreement
                     : language.Say("Talk to the person who visits you, or come to our office.")),
             language.Say("If our answer does not help you, you can go to the authority that protects borrowers in your "
                 + "country."));
-        pdf.Section(language.Say("What we record about you"),
-            language.Say("We record this loan, your payments and their dates. You can see this record, and so can "
-                + "those of our staff who work on your loan."),
-            language.Say("Investors and the public can see figures about our loans, but not who you are. Others see "
-                + "your credit history only if you agree."),
-            language.Say("If you ask us to delete your data after the loan, we delete your name and contact. The "
-                + "record of the loan stays, without your name."));
+        pdf.Section(language.Say("What we record about you"), [.. Privacy(loan, language)]);
         Details(pdf, lender, lenderDid, project, loan, language);
         var title = language.Say($"Loan agreement {loan.Key}");
         var at = new DateTimeOffset(loan.AppliedOn, TimeOnly.MinValue, TimeSpan.Zero);
@@ -101,6 +95,40 @@ internal static class PlainLoanAgreement
         pdf.Table(words.TableHead, words.TableRows());
         pdf.Paragraph(language.Say($"This table is for a payout on {language.Day(on)}. {words.OtherPayoutDay}"));
         if (words.DaysOff is { } off) pdf.Paragraph(off);
+    }
+
+    private static IEnumerable<string> WaysToPay(Particulars loan, AgreementLanguage language)
+    {
+        yield return language.Say("You can pay our staff in cash. They count the money first, then you get a code. "
+            + "Tell them the code only if the amount in the message is right: the code confirms your payment.");
+        if (loan.Clauses is { HasSheets: true })
+            yield return language.Say("At a meeting of your group, you can also pay our agent in cash without a code. "
+                + "The agent then signs the amount on your printed schedule. Cash that the agent has signed for is "
+                + "paid, even if it does not reach our office. Keep that paper, and show it to us if a payment is "
+                + "missing.");
+        yield return language.Say("If you pay in another way, use only the number, account or address that we gave "
+            + "you, and keep the reference of your payment.");
+    }
+
+    private static IEnumerable<string> Privacy(Particulars loan, AgreementLanguage language)
+    {
+        yield return language.Say("We record this loan, your payments and their dates. You can see this record, and so "
+            + "can those of our staff who work on your loan.");
+        if (loan.Clauses is { HasSheets: true })
+            yield return language.Say("If you are in a group, its members can see at a meeting what you have to pay, "
+                + "and what you pay.");
+        yield return loan.Version < ClausedVersion
+            ? language.Say("Investors and the public can see figures about our loans, but not who you are. Others see "
+                + "your credit history only if you agree.")
+            : language.Say("Investors see the amounts and repayments of each loan, and whether it is late, without a "
+                + "name. The public can see less exact figures. So somebody who knows your amount, or sees you pay, "
+                + "could recognise your loan. Others see your credit history only if you agree.");
+        if (loan.Clauses is { NamesAuditor: true })
+            yield return language.Say("Investors in this project can have loans checked by an auditor whom they and we "
+                + "accept. If yours is chosen, we give the auditor your name, your contact and the record of this "
+                + "loan, and the auditor may visit you. The auditor reports to the investors without your name.");
+        yield return language.Say("If you ask us to delete your data after the loan, we delete your name and contact. "
+            + "The record of the loan stays, without your name.");
     }
 
     private static string HandedOver(PayoutTo to, AgreementLanguage language) => to switch
@@ -140,5 +168,5 @@ internal static class PlainLoanAgreement
 
     private sealed record Particulars(
         int Version, LoanContract Contract, DateOnly TableDay, DateOnly AppliedOn, PayoutTo PayoutTo, string Key,
-        string ProjectKey, string UserDid, string ResultHash);
+        string ProjectKey, string UserDid, string ResultHash, AgreementClauses? Clauses);
 }

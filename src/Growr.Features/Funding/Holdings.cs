@@ -43,4 +43,7 @@ internal interface IHoldingsElsewhere
 
     /// <summary>The sums of the loans of a project, while the investor's capital is in it.</summary>
     Task<FundedLoanSums?> LoanSumsAsync(Caller investor, string organizationDid, ProjectKey project);
+
+    /// <summary>Those loans, from this node's copy.</summary>
+    Task<List<FundedLoan>> LoansAsync(Caller investor, string organizationDid, ProjectKey project);
 }

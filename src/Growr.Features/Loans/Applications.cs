@@ -35,6 +35,9 @@ internal sealed class Applications(
         {
             Language = await LanguageAsync(call, borrower.Id),
             HasSeniorTerms = senior is not null,
+            Clauses = node.Release.TryRequire(Releases.Fourth)
+                ? new(NamesAuditor: senior is not null, HasSheets: call.Organization.AgentCashMax is not null)
+                : null,
         };
         await borrower.NoteProjectAsync();
         // Hashes of who she is, as credentials say that the node keeps for her or that she shows.

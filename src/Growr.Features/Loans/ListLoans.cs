@@ -15,7 +15,8 @@ namespace Growr.Features.Loans;
 /// <param name="LateByMoreThan">Only loans that are late by more than this number of days.</param>
 /// <param name="DueUntil">Only loans with an unpaid instalment that is due on this day or before.</param>
 /// <param name="Search">Words that must all fit: beginnings of the borrower's name, digits of the phone number, an
-/// amount of the loan, its key, or its number.</param>
+/// amount of the loan, its key, or its number. Admins can also give a `loanRef` or its first eight characters, which is
+/// noted in the audit log.</param>
 /// <param name="OrderBy">What to sort by; by default KEY.</param>
 /// <param name="Descending">True to reverse the order.</param>
 /// <param name="BorrowerName">Any part of the borrower's name; accents and capitals do not matter.</param>
@@ -94,6 +95,9 @@ internal sealed record ListLoans(
         if (BorrowerId is null && clues is [])
             return null;
         var people = await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
+        if (BorrowerId is null && name is ""
+            && await LoanRefSearch.FindAsync(call, lists, query, Search) is [_, ..] referred)
+            return [.. people.WithOwners([.. referred])];
         var loans = BorrowerId is { } id
             ? people.RowsOf(Tables.Loans, query, [id])
             : people.Candidates(Tables.Loans, query, clues).UnionBy(

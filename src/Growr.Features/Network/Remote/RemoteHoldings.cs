@@ -47,6 +47,11 @@ internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers,
             : known.Sums;
     }
 
+    public async Task<List<FundedLoan>> LoansAsync(Caller investor, string organizationDid, ProjectKey project) =>
+        (await intents.InAsync(investor, organizationDid, project)).Exists(one => one.State.Kept is { IsFunded: true })
+            ? await books.LoansAsync(organizationDid, project)
+            : [];
+
     private static IEnumerable<CapitalFlow> FlowsOf(RemoteDeal deal, Statement statement, bool reversed) =>
         from entry in statement.Entries
         where CapitalFlow.IsListed(entry.Status, entry.Receipt, reversed)

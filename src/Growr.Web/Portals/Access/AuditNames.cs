@@ -33,6 +33,7 @@ internal sealed class AuditNames(Visit visit)
     /// <returns>Null if it is about nothing else that has a name, or the reader may not see it.</returns>
     public async Task<Named?> TargetAsync(AuditEntry entry) => entry.Target is not { } id || id == entry.Actor ? null
         : entry.Action == "export" ? new(T.Name(id), null)
+        : entry.Action == LoanRefSearch.Action ? await FindAsync(typeof(LoanKey), id)
         : await FindAsync(Targets.GetValueOrDefault(entry.Action), id);
 
     /// <summary>The kind of ID that <see cref="Audited"/> notes: an argument, or else what came to be.</summary>

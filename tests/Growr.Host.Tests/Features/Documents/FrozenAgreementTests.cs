@@ -32,11 +32,44 @@ public sealed class FrozenAgreementTests
         Assert.All([days, amount, $"growr-loan-agreement/6/{code}"], words => Assert.Contains(words, read));
         var papers = Papers(loan, 4, 6).ToList();
         Assert.All(papers, paper => Assert.DoesNotMatch(@"\b([Yy]ou|the|of|every|days)\b|\[U\+", TextOf(paper)));
-        var frozen = texts.Select(text => text.Key + text.Value).Order(StringComparer.Ordinal);
+        var (sixth, seventh) = (EnglishOf(6, null), EnglishOf(7, AllClauses[^1]));
+        var frozen = texts.Where(text => sixth.Contains(text.Key) || !seventh.Contains(text.Key))
+            .Select(text => text.Key + text.Value).Order(StringComparer.Ordinal);
         Assert.Equal(hash, HashOf(frozen.Concat(papers.Select(paper => paper.Hash))));
 
         static IEnumerable<string> Holes(string text) => Catalog.Hole().Matches(text).Select(one => one.Value).Order();
     }
+
+    [Theory]
+    [InlineData(null, "f4c5c2018565be3b6712de051903622e")]
+    [InlineData("fr", "a6008cafc3359a35d387063c774e29f0")]
+    [InlineData("es", "0315ebd98dd995228c73876e58b47f7a")]
+    [InlineData("sw", "5f0cfee0b3d6477cb3578621fb9bc25d")]
+    public void Version_7_keeps_its_bytes_with_any_clauses(string? code, string hash)
+    {
+        var papers = AllClauses.Select(clauses => LoanAgreement.Of(Organization, Lender.Did(), "Maji",
+            Loan(6) with { AgreementVersion = 7, AgreementLanguage = code, AgreementClauses = clauses })).ToList();
+        if (code is not null) Assert.DoesNotMatch(@"\b([Yy]ou|the|of)\b|\[U\+", TextOf(papers[^1]));
+        Assert.Equal(hash, HashOf(papers.Select(paper => paper.Hash)));
+    }
+
+    [Fact]
+    public void Version_7_says_that_a_loan_can_be_recognised_and_has_only_the_clauses_of_its_loan() =>
+        Assert.All(AllClauses, clauses =>
+        {
+            var text = EnglishOf(7, clauses);
+            Assert.Contains("could recognise your loan", text);
+            Assert.DoesNotContain("not who you are", text);
+            Assert.Equal(clauses.NamesAuditor, text.Contains("an auditor whom they and we accept"));
+            Assert.Equal(clauses.HasSheets, text.Contains("Cash that the agent has signed for is paid"));
+            Assert.Equal(clauses.HasSheets, text.Contains("its members can see at a meeting what you have to pay"));
+        });
+
+    private static AgreementClauses[] AllClauses =>
+        [new(false, false), new(true, false), new(false, true), new(true, true)];
+
+    private static string EnglishOf(int version, AgreementClauses? clauses) => TextOf(LoanAgreement.Of(
+        Organization, Lender.Did(), "Maji", Loan(6) with { AgreementVersion = version, AgreementClauses = clauses }));
 
     private static string HashOf(IEnumerable<string> parts) =>
         SignableDocument.HashOf(Encoding.UTF8.GetBytes(string.Concat(parts)))[..32];

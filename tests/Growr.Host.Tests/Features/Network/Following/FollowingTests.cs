@@ -1,5 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Investing;
+using Growr.Actors.Lending;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
@@ -9,6 +12,7 @@ using Growr.Features.Reports;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network.Guests;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
@@ -42,7 +46,25 @@ public sealed class FollowingTests(OpenHouse open) : IClassFixture<OpenHouse>
         await staying.VisitUntilAsync(async () => (await staying.LookAsync())[0].Repaid == Lender.Kes("400"));
         Assert.Equal(Lender.Kes("300"), Assert.Single(await leaving.LookAsync()).Repaid);
         await AMissingPublicLoanIsShownAsync(fund, staying, loan);
+        await TheSampleIsDrawnHereAsync(fund, staying, leaving);
         await AWriteOffIsAtRiskOnBothNodesAsync(fund, staying, lender, project);
+    }
+
+    private static async Task TheSampleIsDrawnHereAsync(TestNode fund, FundedInvestor investor, FundedInvestor gone)
+    {
+        var (deal, held) = (investor.Deal, await investor.HeldAsync());
+        var draw = new GetLoanSample(deal.ProjectKey, 3, "May", deal.OrganizationDid);
+        var drawn = await fund.Gate.AskAsync(investor.Caller, draw, Stop);
+        Assert.NotEmpty(drawn);
+        Assert.Equal(LoanSample.Draw(held, one => (one.LoanRef, one.OutstandingPrincipal.MinorUnits), 3, "May"), drawn);
+        Assert.Empty(await fund.Gate.AskAsync(gone.Caller, draw, Stop));
+
+        var book = (await fund.Gate.AskAsync(investor.Caller, new GetRemoteBook(deal.Id), Stop))!;
+        var session = await fund.Gate.Get<Logins>().BeginAsync(investor.Caller.User, Proof.Registration, Attempt.New());
+        var page = await PageClient.Of(fund.Public.With(session.Shown().AccessToken))
+            .GetAsync($"invest/remote/{deal.Id}?seed=May&size=3");
+        foreach (var text in drawn.Select(one => one.LoanRef).Append(book.TreeHash).Append($"{book.Length} blocks"))
+            page.Says(text);
     }
 
     private static async Task AWriteOffIsAtRiskOnBothNodesAsync(
