@@ -135,9 +135,8 @@ internal sealed class Gate(IServiceProvider services, GrowrNode node, AuditLog l
 
         Task<object?> AnswerAsync()
         {
-            var call = Admit(caller, info.Access, info.IsCommand)
-                with
-            { Asked = asked, ClientId = commandId, Stop = stop };
+            var admitted = Admit(caller, info.Access, info.IsCommand);
+            var call = admitted with { Asked = asked, ClientId = commandId, Stop = stop };
             if (audited is not null && caller.IsSignedIn)
                 call = call with { WithAudit = audited.Beside };
             return info.TakesSecret ? signIns.ThroughAsync(caller.From, () => answer(call)) : answer(call);
