@@ -177,6 +177,15 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     }
 
     [Fact]
+    public async Task A_card_has_a_picture_progress_and_a_button_and_signed_figures_name_their_month_once()
+    {
+        var page = await (await AsAsync(null)).GetAsync("impact");
+        Assert.Matches("(?s)class=\"land.*<progress.*keyfacts checked.*button[^>]*>See the project", page.Html);
+        Assert.Contains("figures thirds checked", page.Html);
+        Assert.Equal(1, Regex.Count(page.Text, "As of "));
+    }
+
+    [Fact]
     public async Task The_cash_that_is_paid_out_was_drawn_from_the_bank()
     {
         var month = await (await AsAsync("Grace")).GetAsync("office/month");

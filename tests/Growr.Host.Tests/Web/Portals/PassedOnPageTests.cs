@@ -28,4 +28,13 @@ public sealed class PassedOnPageTests(PassedOnApiNode node)
         request.Method = HttpMethods.Get;
         Assert.Equal(node.Organization, await Routed.TenantOfAsync(node.Gate, request.HttpContext));
     }
+
+    [Fact]
+    public async Task An_operators_page_goes_to_the_home_of_the_node_also_with_an_admins_cookie()
+    {
+        var request = new DefaultHttpContext().Request;
+        (request.Path, request.Headers.Cookie) = ("/node/keys", $"__Host-growr={node.Admin.Token}");
+        request.Method = HttpMethods.Get;
+        Assert.Equal("node", await Routed.TenantOfAsync(node.Gate, request.HttpContext));
+    }
 }
