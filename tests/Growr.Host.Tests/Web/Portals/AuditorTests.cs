@@ -18,8 +18,8 @@ public sealed class AuditorTests(LendingHouse house)
 {
     private static readonly string[] OwnAccount =
     [
-        "beginSecondFactor", "confirmSecondFactor", "eraseUser", "logout", "revokeSession", "setReminders",
-        "updateUser", "withdrawErasure",
+        "beginSecondFactor", "confirmSecondFactor", "eraseUser", "handOverInvestments", "logout", "revokeSession",
+        "setReminders", "updateUser", "withdrawErasure",
     ];
 
     [Fact]
@@ -40,6 +40,8 @@ public sealed class AuditorTests(LendingHouse house)
         foreach (var change in (string[])[Change("eraseUser", admin), Change("withdrawErasure", admin),
             Change("updateUser", $"{admin}, expectedVersion: 1, changes: {{ name: \"Mallory\" }}")])
             Assert.Equal(Codes.NotFound, await auditor.CodeAsync(change));
+        Assert.Equal(Codes.Forbidden, await auditor.CodeAsync(
+            Change("handOverInvestments", $"organizationId: \"{house.Organization}\", password: \"any\"")));
         (await PageClient.Of(auditor).DoAsync("me", "save", "locale=sw")).Says("The settings are saved.");
 
         // The gate's own words, so that a use case which refuses its empty arguments does not pass.
