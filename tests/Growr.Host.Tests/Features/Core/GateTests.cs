@@ -17,7 +17,7 @@ public sealed class GateTests(ApiNode node)
         ["bookProof", "publicContact", "publicFigures", "publicLoans", "registerInvited",
         "networkCoverage", "networkOrganizations", "networkProjects", "reputation",
         "askToInvest", "askToJoin", "investmentOffers", "loanOffers", "marketSummary",
-        "getFeed", "getZaps", "nostrProfile", "payLink", "quotePayLink",
+        "getFeed", "getZaps", "nostrProfile", "payLink", "quotePayLink", "seniorTerms",
         "_service", "beginSocialLogin", "findPublic", "getOTP", "getStatusList", "loginByEmail", "loginByPhone",
             "loginBySocial", "project", "refreshToken", "registerBorrower", "registerInvestor", "registerOperator",
             "registerOriginator", "setPassword", "setPIN", "setUpNode", "verifyReceipt"];

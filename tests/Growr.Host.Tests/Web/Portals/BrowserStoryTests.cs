@@ -165,7 +165,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _investor.SendAsync("sign", "read=yes", "password=not my password");
         await _investor.IsRefusedAsync();
         await _investor.SendAsync("sign", $"password={Password}");
-        await _investor.SeesAsync("Do not pay yet.");
+        await _investor.SeesAsync("Do not pay yet. {0} must sign the contract first.", "Ahero Growers");
         await _admin.GoAsync("office");
         await _admin.FollowAsync("Sign the contract with {0}", "Lakeside Fund");
         await AddSecondAdminAsync();
@@ -280,7 +280,8 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _admin.SendAsync("refund:", "kind=Principal", "amount=10000", "proof=BACK 1");
         await _admin.SeesAsync("{0} was entered as paid back.", Kes("10000"));
         await _investor.GoAsync("invest/portfolio");
-        Assert.Equal(_investor.Words.Round(Kes("10000")), await _investor.ReadAsync(".figure:nth-child(2) b"));
+        Assert.Equal(_investor.Words.Round(Kes("10000")), await _investor.ReadAsync(".figure:nth-child(1) b"));
+        Assert.Equal(_investor.Words.Round(Kes("0")), await _investor.ReadAsync(".figure:nth-child(2) b"));
         await _investor.FollowAsync("Check the receipt");
         await _investor.SeesAsync("The signature is right. It was made by {0}.", "Ahero Growers");
     }
