@@ -9,6 +9,17 @@ public sealed class SimulationTests(PostgresServer server)
     [Fact]
     public Task Stories_pass_all_checks() => PlayAsync(2);
 
+    [Fact]
+    public async Task Cash_that_an_agent_keeps_at_meetings_is_found_and_charged_to_her()
+    {
+        await using var node = new SimulatedNode();
+        var play = Assert.Single(await node.PlayAsync(Story.OfMeetings(seed: 1)));
+        Assert.True(play.Failure is null, $"{play}");
+        Assert.Superset(
+            new HashSet<string> { "CorrectSheet", "ApproveSheet", "ReceiveCash" },
+            node.Accepted.Select(command => command.Name).ToHashSet());
+    }
+
     [Fact, Requires(Need.Deep)]
     public async Task Many_stories_pass_all_checks_and_carry_out_every_command_that_a_move_names() =>
         Assert.Empty(MoneyCommandTests.Simulated().Except(await PlayAsync(2_000)));

@@ -33,6 +33,18 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
         return Of(seed, dice, months: 12, loans: 5, Draw(dice, Move.All, 60));
     }
 
+    /// <summary>Two months in which most money comes at meetings.</summary>
+    public static Story OfMeetings(int seed)
+    {
+        var dice = new Random(seed);
+        Func<Play, Task>[] moves =
+        [
+            SheetMoves.MeetAsync, SheetMoves.MeetAsync, SheetMoves.HandOverAsync, SheetMoves.BankOwnCashAsync,
+            CashMoves.CollectAsync, CashMoves.EmptyCashBoxAsync,
+        ];
+        return Of(seed, dice, months: 2, loans: 3, Draw(dice, moves.Select(Move.Of), 20));
+    }
+
     private static Move[] Draw(Random dice, IEnumerable<Move> moves, int count) =>
         dice.GetItems(moves.SelectMany(one => Enumerable.Repeat(one, one.Weight)).ToArray(), count);
 

@@ -91,7 +91,10 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
         Assert.Contains("KES 99.00", Assert.Single(await ToldAsync(Lender.Agent)));
         Assert.Equal((Kes("0"), Kes("5901")), ((await Meeting.CashAsync()).Held, (await Meeting.CashAsync()).Total));
 
-        await Lender.AskAsync(new Reconcile($"Date,Amount,Reference\n{await Meeting.TodayAsync():O},900.00,REAL-1"));
+        var statement = new Reconcile($"Date,Amount,Reference\n{await Meeting.TodayAsync():O},900.00,REAL-1");
+        await Lender.AskAsync(statement, Lender.Admin with { Role = Actors.Tenancy.Role.Auditor });
+        Assert.Equal(2, (await Meeting.CashAsync()).Unconfirmed.Length);
+        await Lender.AskAsync(statement);
         Assert.Equal("INVENTED", Assert.Single((await Meeting.CashAsync()).Unconfirmed).Reference);
         Assert.Equal(Codes.LimitExceeded, await CodeOfAsync(Meeting.OpenAsync(1)));
         var seen = new ConfirmDeposit(Meeting.Agent.User, "invented");

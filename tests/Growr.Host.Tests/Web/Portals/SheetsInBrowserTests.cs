@@ -34,9 +34,10 @@ public sealed class SheetsInBrowserTests(Chromium chromium)
         var box = admin.Page.Locator($"[name='paid.{meeting.Loans[0]}']");
         await admin.Page.EmulateMediaAsync(new() { Media = Media.Print });
         await Assertions.Expect(box).ToBeVisibleAsync();
-        await admin.Page.EmulateMediaAsync(new() { Media = Media.Null });
+        await admin.Page.SetViewportSizeAsync(680, 500);
         if (Environment.GetEnvironmentVariable("SCREENSHOTS") is { Length: > 0 } folder)
-            await admin.Page.PdfAsync(new() { Path = Path.Combine(folder, "sheet.pdf"), Format = "A4" });
+            await admin.Page.ScreenshotAsync(new() { Path = Path.Combine(folder, "sheet-printed.png") });
+        await admin.Page.EmulateMediaAsync(new() { Media = Media.Null });
 
         await Assertions.Expect(box).ToHaveValueAsync("");
         await admin.Page.Locator("[data-fill]").First.ClickAsync();

@@ -19,10 +19,13 @@ internal sealed class SheetRequests : IFeature
         foreach (var sheet in inbox.Some(sheets))
         {
             var (name, on, path) = (sheet.GroupName, sheet.On, $"office/sheets/{sheet.Id}");
+            if (sheet.Status == SheetStatus.Open)
+            {
+                inbox.Add(T["The sheet of {0} for {1} has not come", name, on], path);
+                continue;
+            }
             var (title, what) = sheet switch
             {
-                { Status: SheetStatus.Open } => (T["The sheet of {0} for {1} has not come", name, on],
-                    T["Ask the agent for it, or type it from the paper."]),
                 { Status: SheetStatus.Waiting } => (T["The sheet of {0} for {1} waits for approval", name, on],
                     string.Join(' ', sheet.Holds.Select(hold => SheetResult.Why(T, hold)))),
                 _ when sheet.Conflicts.Any(one => !one.IsSettled) =>
@@ -44,17 +47,10 @@ internal sealed class SheetRequests : IFeature
         var T = inbox.Visit.Words;
         foreach (var visit in inbox.Some(
             await inbox.Visit.AskAsync(new ListMembersToVisit { First = InboxItems.KindMax })))
-        {
-            var title = visit.IsShort
-                ? T["Visit {0}, whose line was short on {1}", visit.Name, visit.On]
-                : T["Visit {0}, who was picked by chance", visit.Name];
-            var details = new InboxDetails(T[
-                "Somebody other than the agent compares the member's signed schedule with the loan, and adds a note."],
-                null);
-            inbox.Found.Add(new(title, $"office/people/{visit.MemberId}", visit.AgentId, true)
-            {
-                Details = () => Task.FromResult(details),
-            });
-        }
+            inbox.Add(
+                visit.IsShort
+                    ? T["Visit {0}, whose line was short on {1}, and add a note", visit.Name, visit.On]
+                    : T["Visit {0}, who was picked by chance, and add a note", visit.Name],
+                $"office/people/{visit.MemberId}");
     }
 }
