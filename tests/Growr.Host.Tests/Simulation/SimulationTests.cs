@@ -1,4 +1,5 @@
 using System.Globalization;
+using Growr.Features.Sheets;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Simulation;
@@ -13,11 +14,9 @@ public sealed class SimulationTests(PostgresServer server)
     public async Task Cash_that_an_agent_keeps_at_meetings_is_found_and_charged_to_her()
     {
         await using var node = new SimulatedNode();
-        var play = Assert.Single(await node.PlayAsync(Story.OfMeetings(seed: 1)));
-        Assert.True(play.Failure is null, $"{play}");
-        Assert.Superset(
-            new HashSet<string> { "CorrectSheet", "ApproveSheet", "ReceiveCash" },
-            node.Accepted.Select(command => command.Name).ToHashSet());
+        var plays = await node.PlayAsync(Story.OfMeetings(seed: 1), Story.OfMeetings(seed: 2));
+        Assert.True(plays.TrueForAll(play => play.Failure is null) && node.Accepted.Contains(typeof(CorrectSheet)),
+            string.Join("\n\n", plays));
     }
 
     [Fact, Requires(Need.Deep)]

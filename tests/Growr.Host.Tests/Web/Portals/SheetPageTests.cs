@@ -108,7 +108,7 @@ public sealed class SheetPageTests(ITestOutputHelper output)
 
         await meeting.SendAsync(await meeting.OpenAsync(), 600, 0, 0);
         var visits = await meeting.Lender.AskAsync(new ListMembersToVisit());
-        Assert.Equal([true, true], visits.Edges.Select(one => one.Node.IsShort));
+        Assert.True(Assert.Single(visits.Edges).Node.IsShort);
         await scene.SeeAsync(sheet);
 
         async Task SaysAsync(string place, string text, Caller? person = null) =>

@@ -156,11 +156,12 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
 
     private async Task<Confirm> SheetAsync()
     {
-        var (loan, member) = await Office.LoanAsync();
-        await Meeting.LimitAsync(Office.Lender, Office.Of(100));
-        var group = await new Meeting(Office.Lender).GroupAsync("Tuesday", member);
+        var (lender, member, paid) = (Office.Lender, await Office.Lender.BorrowerAsync(), Lender.Kes("900"));
+        var loan = await lender.LendAsync(member, await lender.ProjectAsync("Market women"));
+        await Meeting.LimitAsync(lender, Lender.Kes("100"));
+        var group = await new Meeting(lender).GroupAsync("Tuesday", member);
         var sheet = await DoAsync(new OpenSheet(group.Id, await Office.TodayAsync()));
-        await DoAsync(new SubmitSheet(sheet.Id, [new(loan, Office.Of(900))], Office.Of(900)));
+        await DoAsync(new SubmitSheet(sheet.Id, [new(loan, paid)], paid));
         return By(new ApproveSheet(sheet.Id), now => now.Status != SheetStatus.Waiting);
     }
 
