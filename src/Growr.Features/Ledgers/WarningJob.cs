@@ -1,4 +1,7 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using Growr.Actors.Books;
+using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
@@ -13,6 +16,10 @@ internal sealed class WarningJob(
     GrowrNode node, LocalLedgers ledgers, ILedgersElsewhere elsewhere, WarningPost post, Outbox outbox)
     : Job<TenantId>("warnings")
 {
+    private readonly ConcurrentDictionary<EntityId, Stamp> _seen = [];
+
+    private sealed record Stamp(DateOnly On, long Version, int? Entries, HealthState? State);
+
     public override TimeSpan FindEvery => TimeSpan.FromHours(1);
 
     public override TimeSpan AfterFault => TimeSpan.FromMinutes(10);
@@ -31,18 +38,42 @@ internal sealed class WarningJob(
         return Next.Rest(TimeSpan.FromSeconds(10));
     }
 
+    /// <summary>
+    /// A ledger reads all entries of its project, so it is made only once a day, and when its intents, the entries or
+    /// the project's state have changed. An investment counts as seen when the caller asks for the next.
+    /// </summary>
+    public async IAsyncEnumerable<(EntityId Place, Intent Intent)> ChangedAsync(
+        TenantId lender, [EnumeratorCancellation] CancellationToken stop)
+    {
+        var today = await node.TodayAsync(lender);
+        foreach (var project in node.BooksOf(lender).ReadIfSound("funding", IntentRows.All)
+            .ToLookup(one => one.Project, one => IntentGateway.IdOf(lender, one.Id)))
+        {
+            var account = await node.Funding.Find(lender, project.Key);
+            var entries = account?.Rows.Count(one => one.Status != FundingRowStatus.Detected);
+            foreach (var place in project.Distinct())
+            {
+                stop.ThrowIfCancellationRequested();
+                // Guests are warned by their own nodes.
+                if (await node.Intents.Find(place) is not { } view
+                    || view.Intents.FirstOrDefault(one => one.Contract?.Investor is not null) is not { } intent
+                    || GuestId.IsOne(intent.Investor))
+                    continue;
+                var stamp = new Stamp(today, view.Version, entries, account?.Senior?.State);
+                if (_seen.GetValueOrDefault(place) == stamp)
+                    continue;
+                yield return (place, intent);
+                _seen[place] = stamp;
+            }
+        }
+    }
+
     protected override TenantId? OwnerOf(TenantId key) => key == MembershipRules.Node ? null : key;
 
     private async Task WarnAsync(TenantId lender, CancellationToken stop)
     {
-        foreach (var place in node.BooksOf(lender).ReadIfSound("funding", IntentRows.All)
-            .Select(one => IntentGateway.IdOf(lender, one.Id)).Distinct())
+        await foreach (var (place, intent) in ChangedAsync(lender, stop))
         {
-            stop.ThrowIfCancellationRequested();
-            // Guests are warned by their own nodes.
-            if ((await node.Intents.Find(place))?.Intents.FirstOrDefault(one => one.Contract?.Investor is not null)
-                is not { } intent || GuestId.IsOne(intent.Investor))
-                continue;
             var own = await ledgers.OfAsync(lender, intent.Investor, intent.ProjectKey);
             await post.TellAsync(place.Key, own.Ledger.Warnings,
                 (_, command) => outbox.TellAsync(Notice.InvestmentWarning, intent.Investor, lender, command));

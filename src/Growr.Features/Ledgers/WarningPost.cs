@@ -18,7 +18,7 @@ internal sealed class WarningPost(GrowrNode node, EntityGateway entities)
         var holding = warnings.GroupBy(one => one.Code).SelectMany(same => same.TakeLast(OfOneCodeMax))
             .ToImmutableArray();
         // Members of the previous release do not know the entity.
-        if (holding.IsEmpty ? !node.Release.Needs(Releases.Fourth) : !node.Release.TryRequire(Releases.Fourth))
+        if (!(EndsRollback(holding) ? node.Release.TryRequire(Releases.Fourth) : node.Release.Needs(Releases.Fourth)))
             return;
         var told = (await entities.Query<ToldWarnings>(new GetToldWarnings(id)))!;
         var news = told.NewOf(holding).ToList();
@@ -28,6 +28,10 @@ internal sealed class WarningPost(GrowrNode node, EntityGateway entities)
         if (news is not [] || told.EndedOf(holding, node.Now).Any())
             (await entities.Send(new ReviewWarnings(id, command, ActorId.System, holding))).OrThrow();
     }
+
+    /// <summary>After an upgrade all earlier refunds are unconfirmed, which must not end the way back.</summary>
+    public static bool EndsRollback(IEnumerable<LedgerWarning> holding) =>
+        holding.Any(one => one.Code != LedgerWarnings.Unconfirmed);
 
     // A lender could invent thousands of entries.
     private const int OfOneCodeMax = 100;

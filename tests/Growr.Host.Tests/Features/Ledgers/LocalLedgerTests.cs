@@ -128,9 +128,31 @@ public sealed class LocalLedgerTests(LendingHouse house)
         await own.Gate.Get<WarningJob>().RunNowAsync(lender.Tenant);
         Assert.Equal("NOT_BOOKED", Assert.Single(own.Node.Journal.Read(MembershipRules.Node, 0, 1_000)
             .Select(one => one.Event).OfType<WarningRaised>()).Warning.Code);
+        Assert.Equal(0, await ChangedAsync());
+        await lender.DoAsync(new Fund(project, new()
+        {
+            SourceId = "own",
+            Amount = Lender.Kes("1000"),
+            Proof = "FT 83",
+            ValueDate = own.Clock.Today,
+        }));
+        Assert.Equal(1, await ChangedAsync());
+        await lender.DoAsync(new NotePayment(new(intent), Lender.Kes("1"), own.Clock.Today, "FT 82"), investor);
+        Assert.Equal(1, await ChangedAsync());
+        Assert.Equal(0, await ChangedAsync());
+
+        ValueTask<int> ChangedAsync() => own.Gate.Get<WarningJob>().ChangedAsync(lender.Tenant, default).CountAsync();
 
         async Task<LedgerYear> YearAsync(int year) =>
             Assert.Single((await lender.AskAsync(new ListLedgerYears(year), investor)).Edges).Node.Figures;
+    }
+
+    [Fact]
+    public void Refunds_that_nobody_could_confirm_before_an_upgrade_do_not_end_its_rollback()
+    {
+        LedgerWarning old = new(LedgerWarnings.Unconfirmed, "out1"), late = new(LedgerWarnings.NotBooked, "line1");
+        Assert.False(WarningPost.EndsRollback([old]));
+        Assert.True(WarningPost.EndsRollback([old, late]));
     }
 
     private async Task<ApiClient> SignAsync(string name)
