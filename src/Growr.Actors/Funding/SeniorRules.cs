@@ -59,7 +59,7 @@ public static class SeniorRules
             : NoRoom;
 
     /// <summary>Why junior capital cannot be paid an amount; null if it can.</summary>
-    internal static Refusal? JuniorFault(SeniorStanding standing, Money amount) =>
+    public static Refusal? JuniorFault(SeniorStanding standing, Money amount) =>
         standing.State != HealthState.Good
             ? Refuse(Codes.IllegalState, "Nothing is paid to junior capital while the project breaks its senior terms.")
         : standing.LeastRoom() is { } room && amount > room

@@ -151,7 +151,10 @@ public static class SeniorCommands
     /// <summary>The day before that of the loans is over. A day that was judged before changes nothing.</summary>
     public sealed record EndDay(EntityId EntityId, CommandId CommandId, ActorId By, LoanOutlook? Loans) : ISeniorCommand
     {
-        IEntityCommand IEntityCommand.AsMeant => this with { Loans = null };
+        /// <summary>That of the account before the loans were read.</summary>
+        public long? ExpectedVersion { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { Loans = null, ExpectedVersion = null };
     }
 
     /// <summary>An investor lets lending go on. ILLEGAL_STATE without a breach, or without a vote in it.</summary>

@@ -1,7 +1,9 @@
+using Growr.Actors.Funding;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
+using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
@@ -26,7 +28,8 @@ internal sealed class Payees(
         order.LoanKey is { } loan
             ? await obstacles.OfPaymentAsync((await node.Payments.Find(payout.Tenant, new(payout.Key)))!.Facts,
                 (await node.Lending.Find(payout.Tenant, loan, null))!)
-            : await approvals.CountsAsync(orderedBy) ? null : ApprovalRule.OrdererIsGone;
+            : await approvals.CountsAsync(orderedBy) ? await SeniorObstacleAsync(payout.Tenant, order)
+            : ApprovalRule.OrdererIsGone;
 
     /// <summary>A PSBT or invoice names its target, so that of a borrower is erased with them.</summary>
     public async Task<string> SealAsync(TenantId tenant, WalletOrder order, string text)
@@ -45,6 +48,15 @@ internal sealed class Payees(
 
     public static RefusedError NoTarget =>
         new(Codes.IllegalState, "The wallet cannot pay to this address. It may belong to another network.");
+
+    /// <summary>
+    /// An order can wait for any time, so senior terms are asked again. Its own amount has left the room already.
+    /// </summary>
+    private async Task<Refusal?> SeniorObstacleAsync(TenantId tenant, WalletOrder order) =>
+        await node.Funding.Find(tenant, order.ProjectKey) is { Senior: { } terms } account
+        && !account.IsSenior(order.Refund!.SourceId)
+            ? SeniorRules.JuniorFault(terms, Money.Zero(account.Currency))
+            : null;
 
     private const string Field = "refund";
 }

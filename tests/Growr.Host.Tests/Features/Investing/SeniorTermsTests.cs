@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
+using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
@@ -10,10 +11,12 @@ using Growr.Features.Investing;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
+using Growr.Features.Rails.Spending;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Node.Lists;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;
 
@@ -34,6 +37,46 @@ public sealed class SeniorTermsTests
         var walk = new FormWalk();
         await PlayAsync(walk);
         Assert.Empty(walk.Faults);
+    }
+
+    [Fact]
+    public async Task A_manual_approval_needs_room_and_a_payout_during_the_end_of_a_day_is_no_breach()
+    {
+        await using var node = await PortalNode.StartAsync();
+        _scene = await new Scene(new FormWalk(), node, await FoundAsync(node.Api.Gate)).OpenAsync();
+        await InvestAsync(await _scene.JoinAsync(UserType.Investor), ApprovalMode.Manual, "coverMin=150");
+        var borrower = await Lender.BorrowerAsync();
+        var draft = await Lender.ApplyAsync(await Lender.BorrowerAsync(), _key, "40000", duration: 12);
+        var refusal = await RefusalAsync(Lender.DoAsync(new ApproveLoan(draft.Key)));
+        Assert.Equal(Codes.InsufficientFunds, refusal.Code);
+        Assert.EndsWith("longest duration that fits is 7.", $"{refusal.Message}", StringComparison.Ordinal);
+        Assert.Equal((LoanStatus.Draft, Kes("18400")),
+            ((await Lender.LoanAsync(draft.Key)).Status, (await HealthAsync()).Room!.Value));
+
+        var loan = await Lender.DoAsync(new ApproveLoan((await Lender.ApplyAsync(borrower, _key)).Key));
+        var agreement = await Lender.AskAsync(new GetLoanAgreement(loan.Key), borrower.Caller);
+        await Lender.DoAsync(new SignLoan(loan.Key, agreement!.Hash, Pin), borrower.Caller);
+        var payout = await Lender.DoAsync(new AddDisbursement(loan.Key));
+        // Without these 6,000, the cover would be 138 %.
+        var readings = await ReadingsAsync(day: 1, reading => reading > 1
+            ? Task.CompletedTask
+            : Lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: "PAID"), Lender.SecondAdmin));
+        Assert.Equal((HealthState.Good, 2), ((await HealthAsync()).State, readings));
+        Assert.Equal(SeniorDays.ReadingsMax, await ReadingsAsync(day: 2, reading => Lender.DoAsync(new Fund(
+            _key, new() { SourceId = "own", Amount = Kes("100"), Proof = $"IN{reading}", ValueDate = _scene.Today }))));
+
+        async Task<int> ReadingsAsync(int day, Func<int, Task> meanwhile)
+        {
+            var (funds, count) = (FundingGateway.IdOf(Lender.Tenant, _key), 0);
+            Assert.IsType<Replies.Done>(await SeniorDays.JudgeAsync(node.Node, funds, new($"day{day}"), async () =>
+            {
+                var loans = (await ProjectCapital.OfAsync(node.Node, Lender.Tenant, _key))
+                    .OutlookOn(node.Node.Journal, Kes("0").Currency, _scene.Today.AddDays(day));
+                await meanwhile(++count);
+                return loans;
+            }));
+            return count;
+        }
     }
 
     internal async Task PlayAsync(FormWalk walk)
@@ -65,8 +108,11 @@ public sealed class SeniorTermsTests
         await Lender.LendAsync(borrower, _key);
         await node.PassAsync(1);
         Assert.Equal((Kes("18400"), 155), ((await HealthAsync()).Room!.Value, (await HealthAsync()).CoverPercent));
+        Assert.Null(await WalletObstacleAsync(intent, "own"));
 
         await node.PassAsync(159);
+        Assert.Equal(Codes.IllegalState, (await WalletObstacleAsync(intent, "own"))?.Code);
+        Assert.Null(await WalletObstacleAsync(intent, "senior"));
         var health = await HealthAsync();
         Assert.Equal((HealthState.Curing, 100, Kes("12390")), (health.State, health.AtRiskPercent, health.Room!.Value));
         Assert.Equal([BreachReason.Overdue, BreachReason.AtRisk], health.Reasons);
@@ -102,13 +148,15 @@ public sealed class SeniorTermsTests
         Assert.Equal((health.State, health.Since, health.Room), (after.State, after.Since, after.Room));
     }
 
-    private async Task<IntentId> InvestAsync(Caller investor)
+    private async Task<IntentId> InvestAsync(
+        Caller investor, ApprovalMode mode = ApprovalMode.Auto, string limit = "atRiskMax=20")
     {
         var like = (await Lender.AskAsync(new GetProject(Lender.Project)))!;
         _key = (await Lender.DoAsync(new CreateProject(like.Offer with
         {
             Name = "Harvest",
             IsPublic = true,
+            ApprovalMode = mode,
             LoanTerms = like.Offer.LoanTerms with { CashBackRate = RateE4.Zero },
         }))).Key;
         var own = like.Funding[0].Source;
@@ -123,7 +171,7 @@ public sealed class SeniorTermsTests
         await Lender.DoAsync(new ActivateProject(_key));
         await PayInAsync(own.Id, "20000", intent: null);
         await _scene.SendAsync(_scene.Admin, $"office/projects/{_key}/capital", "terms",
-            $"days={_scene.Today.AddDays(160):O} 100 %", "atRiskMax=20", "cureDays=10");
+            $"days={_scene.Today.AddDays(160):O} 100 %", limit, "cureDays=10");
 
         var id = (await Lender.DoAsync(new InviteInvestor(_key, investor.User))).Intent.Id;
         var terms = (await Lender.AskAsync(new GetProjectHealth(_key), investor))!.Terms!;
@@ -173,6 +221,12 @@ public sealed class SeniorTermsTests
             Proof = $"OUT-{kind}",
             ValueDate = _scene.Today,
         }));
+
+    /// <summary>What holds back a refund from a wallet that was ordered earlier.</summary>
+    private Task<Refusal?> WalletObstacleAsync(IntentId intent, string source) =>
+        Lender.Gate.Get<Payees>().ObstacleAsync(WalletPayout.IdOf(Lender.Tenant, new("ordered")),
+            new("bitcoin", _key, Kes("100"), _scene.Today, null, new(intent, source, FundingKind.Principal, null)),
+            Lender.Admin.User);
 
     private async Task SeesAsync(string place, params string[] texts)
     {
