@@ -27,7 +27,8 @@ internal sealed record GetFundedLoanSums(ProjectKey ProjectKey, string? Organiza
 /// <param name="LatePercent">That share in whole percent, rounded up.</param>
 public sealed record FundedLoanSums(Money OutstandingPrincipal, Money Late, int LatePercent)
 {
-    /// <summary>As in `PortfolioRisk`. A lender on another node states it; null if it does not.</summary>
+    /// <summary>As in `PortfolioRisk`. For a lender on another node, the higher of what its rows show and what it
+    /// states; null if neither tells.</summary>
     public int? AtRiskPercent { get; init; }
 
     /// <summary>What the lender sets aside for losses of these loans; null if it does not state it.</summary>

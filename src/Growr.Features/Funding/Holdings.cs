@@ -46,4 +46,7 @@ internal interface IHoldingsElsewhere
 
     /// <summary>Those loans, from this node's copy.</summary>
     Task<List<FundedLoan>> LoansAsync(Caller investor, string organizationDid, ProjectKey project);
+
+    /// <summary>How a project keeps its terms, as this node judges it.</summary>
+    Task<ProjectHealth?> HealthAsync(Caller investor, string organizationDid, ProjectKey project);
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
+using Growr.Actors.Marketplace.Investing;
 
 namespace Growr.Features.Funding;
 
@@ -24,6 +25,10 @@ public sealed record ProjectHealth(
 {
     /// <summary>The last day of your own waiver; null unless one is in force.</summary>
     public DateOnly? WaivedUntil { get; init; }
+
+    /// <summary>As investors are told it. The project must have terms.</summary>
+    internal StatedHealth Stated() =>
+        new(State, Reasons, Since!.Value, AtRiskPercent, Cash, SeniorPrincipal) { WaivedUntil = WaivedUntil };
 
     internal static async Task<ProjectHealth> OfAsync(
         GrowrNode node, TenantId tenant, FundingView account, params IEnumerable<IntentId> own)

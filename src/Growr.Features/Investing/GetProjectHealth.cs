@@ -8,11 +8,19 @@ namespace Growr.Features.Investing;
 /// How a project keeps its senior terms, for its admins and investors, also invited ones. Null for anybody else.
 /// </summary>
 /// <param name="ProjectKey">Key of the project.</param>
+/// <param name="OrganizationDid">DID of the lender, if it is on another node. This node then judges the state itself.
+/// The cash and the senior principal are the lender's word, the dues are your own, and there is no room. The answer is
+/// null if the lender states no figures.</param>
 [Named("projectHealth"), Needs(Act.HandleFunding), Costly]
-internal sealed record GetProjectHealth(ProjectKey ProjectKey) : Query<ProjectHealth?>
+internal sealed record GetProjectHealth(ProjectKey ProjectKey, string? OrganizationDid = null) : Query<ProjectHealth?>
 {
     protected override async Task<ProjectHealth?> RunAsync(Call call)
     {
+        if (OrganizationDid is not null)
+        {
+            call.Needs(Scope.ReadOwn);
+            return await call.Get<IHoldingsElsewhere>().HealthAsync(call.Caller, OrganizationDid, ProjectKey);
+        }
         if (call.Scope == Scope.OwnOrganization)
             return await call.FindAccountAsync(ProjectKey) is { } own
                 ? await ProjectHealth.OfAsync(call.Node, call.Tenant, own)

@@ -5,6 +5,7 @@ using Growr.Actors.Investing;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Ledgers;
+using Growr.Actors.Marketplace.Remote;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Funding;
@@ -99,12 +100,28 @@ internal sealed class LocalLedgers(
     {
         var place = desk.Between(investor, tenant, project);
         var (view, account) = (await node.Intents.Find(place), await node.Funding.Find(tenant, project));
+        var intents = view?.Intents ?? [];
+        var isFunded = intents.Any(one => one.Status == IntentStatus.Funded);
+        var health = isFunded ? await ProjectHealth.OfAsync(node, tenant, account!) : null;
         return new(
             account?.Currency ?? (await node.Projects.Find(tenant, project))!.Offer.Amount.Currency,
             NotesOf(place, view).ConvertAll(note => note.Line), account is null ? [] : EntriesOf(account, investor),
             await node.TodayAsync(tenant))
         {
-            IsFunded = view?.Intents.Any(one => one.Status == IntentStatus.Funded) == true,
+            IsFunded = isFunded,
+            Promises =
+            [
+                .. from intent in intents
+                   where intent.Contract?.Commitment.Terms is not null
+                   let signed = intent.Contract!.Commitment
+                   from source in account?.Sources.Where(one => one.Source.Id == signed.SourceId) ?? []
+                   select (intent.Id, new SeniorPromise(signed.Terms!, source.Source.InterestRate)),
+            ],
+            Terms = health?.Terms,
+            Health = health?.Terms is null ? null : health.Stated(),
+            AtRiskPercent = health?.AtRiskPercent,
+            WaivedUntil = account?.Senior?.Waivers.Where(waiver => intents.Any(one => one.Id.Value == waiver.IntentId))
+                .Max(waiver => (DateOnly?)waiver.Until),
         };
     }
 

@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using Growr.Actors.Books;
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
+using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 
@@ -75,8 +76,15 @@ internal sealed class WarningJob(
         await foreach (var (place, intent) in ChangedAsync(lender, stop))
         {
             var own = await ledgers.OfAsync(lender, intent.Investor, intent.ProjectKey);
-            await post.TellAsync(place.Key, own.Ledger.Warnings,
-                (_, command) => outbox.TellAsync(Notice.InvestmentWarning, intent.Investor, lender, command));
+            await post.TellAsync(place.Key, own.Ledger.Warnings, (news, command) => IsToldByLender(news, own.Ledger)
+                ? Task.CompletedTask
+                : outbox.TellAsync(Notice.InvestmentWarning, intent.Investor, lender, command));
         }
     }
+
+    // The lender's own letter tells of each new state, and of the missed day that has caused it. It counts a disputed
+    // refund as paid, so it says nothing of a breach that follows from one.
+    private static bool IsToldByLender(List<LedgerWarning> news, Ledger ledger) => ledger.Disputed.IsZero
+        && news.Exists(one => one.Code == LedgerWarnings.Breach)
+        && news.TrueForAll(one => one.Code is LedgerWarnings.Breach or LedgerWarnings.Overdue);
 }

@@ -41,6 +41,7 @@ public sealed class NetworkDemoTests
 
         Assert.Equal(0, told.ExitCode);
         Assert.Contains(quoted, line => line.Contains("credit record", StringComparison.Ordinal));
+        Assert.Contains(quoted, line => line.Contains("The stop is lifted", StringComparison.Ordinal));
         Assert.Equal(quoted, told.Errors.Intersect(quoted));
     }
 

@@ -29,6 +29,12 @@ public sealed record FollowedLoan(
             .Where(counts).Aggregate(Money.Zero(currency), (sum, risk) => sum + part(risk));
     }
 
+    /// <summary>The first day of the last month with a payout; null without one.</summary>
+    public static DateOnly? LastPayoutIn(IEnumerable<FollowedLoan> loans) =>
+        loans.Select(loan => loan.PaidOutIn).Max(StringComparer.Ordinal) is { } month
+            ? DateOnly.ParseExact(month, "yyyy-MM", CultureInfo.InvariantCulture)
+            : null;
+
     /// <returns>Null if the row is malformed.</returns>
     public static FollowedLoan? Of(JsonElement row) =>
         row.Text("loanRef") is { } loanRef && Ids.IsValid(loanRef)

@@ -18,6 +18,10 @@ public sealed record EntryHistory(StatedEntry Entry, bool IsMissing, IReadOnlyLi
 
     public bool IsPayment => Entry.PaymentType == FundingDirection.Incoming;
 
+    /// <summary>The round that it was first stated for. A lender cannot end a debt by moving its payment.</summary>
+    public IntentId? Round =>
+        Versions.FirstOrDefault(one => one.Key == Entry.Key && one.IntentId is not null)?.IntentId;
+
     public bool HasOtherAmount => Versions.Any(one => one.Amount != Entry.Amount);
 
     /// <summary>Whether more than the amount has changed. Money that waited may begin to count.</summary>
@@ -31,7 +35,7 @@ public sealed record EntryHistory(StatedEntry Entry, bool IsMissing, IReadOnlyLi
     /// <summary>What is worth remembering of a statement's entries.</summary>
     public static IEnumerable<StatedEntry> VersionsIn(IEnumerable<StatedEntry> entries) => entries
         .Where(entry => entry.Status is not (FundingRowStatus.Detected or FundingRowStatus.Proposed))
-        .Select(entry => entry with { Receipt = null, IntentId = null, SourceId = null });
+        .Select(entry => entry with { Receipt = null, SourceId = null });
 
     public static List<EntryHistory> Of(IEnumerable<StatedEntry> earlier, IEnumerable<StatedEntry> newest)
     {

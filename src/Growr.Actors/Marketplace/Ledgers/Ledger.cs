@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 
@@ -21,6 +22,21 @@ public sealed record Ledger
 
     /// <summary>Whether the investor has capital or other money at the lender, by the word of either.</summary>
     public bool IsOut { get; init; }
+
+    /// <summary>What is due by the senior terms that the investor has signed, oldest first. A stated refund counts as
+    /// paid unless it is disputed.</summary>
+    public ImmutableArray<CapitalDue> Dues { get; init; } = [];
+
+    /// <summary>What is unpaid of the dues whose day is over.</summary>
+    public Money Overdue => Dues.Where(due => due.DaysLate > 0).Aggregate(None, (sum, due) => sum + due.Unpaid);
+
+    /// <summary>The higher of what the copied loans show and what the lender states; null if neither tells.</summary>
+    [JsonIgnore]
+    public int? AtRiskPercent { get; init; }
+
+    /// <summary>Null unless the project has senior terms that concern the investor.</summary>
+    [JsonIgnore]
+    public LedgerHealth? Health { get; init; }
 
     /// <summary>Payments that the lender has no entry for.</summary>
     public Money OnItsWay => Sum(item => item.State == ItemState.OnItsWay ? item.Amount : None);
@@ -47,15 +63,23 @@ public sealed record Ledger
     {
         var replaced = facts.Lines.Select(line => line.Replaces).ToHashSet();
         var lines = facts.Lines.Where(line => !replaced.Contains(line.Id)).DistinctBy(line => line.Id).ToList();
+        var entries = EntryHistory.Of(facts.Earlier, facts.Entries);
+        ImmutableArray<LedgerItem> items = [.. LedgerItems.Of(lines, entries)];
+        var dues = LedgerDues.Of(facts, items, entries);
+        var atRisk = new[] { facts.AtRiskPercent, facts.Loans?.Risk.AtRiskPercent }.Max();
         var ledger = new Ledger
         {
             Currency = facts.Currency,
             Lines = [.. lines],
-            Items = [.. LedgerItems.Of(lines, EntryHistory.Of(facts.Earlier, facts.Entries))],
+            Items = items,
+            Dues = dues.Dues,
+            AtRiskPercent = atRisk,
+            Health = LedgerHealth.Of(facts, dues, atRisk),
         };
         ledger = ledger with
         {
-            IsOut = facts.IsFunded || (ledger.OnItsWay + ledger.OwedBack + ledger.Disputed).IsPositive,
+            IsOut = facts.IsFunded
+                || (ledger.OnItsWay + ledger.OwedBack + ledger.Disputed + ledger.Overdue).IsPositive,
         };
         return ledger with { Warnings = [.. LedgerWarnings.Of(ledger, facts)] };
     }

@@ -1,5 +1,8 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Lending;
 using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Marketplace.Remote;
 
 namespace Growr.Actors.Marketplace.Ledgers;
 
@@ -19,4 +22,28 @@ public sealed record LedgerFacts(
 
     /// <summary>Whether the lender says that the investor's capital is in the project.</summary>
     public bool IsFunded { get; init; }
+
+    /// <summary>The senior terms of each round whose contract has some, oldest first.</summary>
+    public IReadOnlyList<(IntentId Round, SeniorPromise Promise)> Promises { get; init; } = [];
+
+    /// <summary>The terms that the lender states. They count for an investor who has signed none.</summary>
+    public SeniorTerms? Terms { get; init; }
+
+    /// <summary>How the project keeps its terms, in the lender's word.</summary>
+    public StatedHealth? Health { get; init; }
+
+    /// <summary>The share at risk in the lender's word; null if it does not state one.</summary>
+    public int? AtRiskPercent { get; init; }
+
+    /// <summary>What the investor's copy of the loans shows; null without a copy that tells their risk.</summary>
+    public CopiedLoans? Loans { get; init; }
+
+    /// <summary>The last day of the investor's newest waiver.</summary>
+    public DateOnly? WaivedUntil { get; init; }
 }
+
+/// <summary>The sums of a project's signed rows.</summary>
+/// <param name="Risk">What is at risk.</param>
+/// <param name="LastPayoutIn">The first day of the last month with a payout; null without one.</param>
+/// <param name="IsAwaited">True while the rows that belong to the stated cash are still to come.</param>
+public sealed record CopiedLoans(PortfolioRisk Risk, DateOnly? LastPayoutIn, bool IsAwaited = false);

@@ -1,8 +1,12 @@
+using Growr.Actors.Funding;
+using Growr.Actors.Lending;
+
 namespace Growr.Actors.Marketplace.Ledgers;
 
 /// <summary>Something that an investor should know. Each is told once.</summary>
 /// <param name="Code">What is wrong, such as NOT_BOOKED.</param>
-/// <param name="About">The key of the entry or the ID of the line that it is about; null for the whole.</param>
+/// <param name="About">The key of the entry, the ID of the line, the due day or the state that it is about; null for
+/// the whole.</param>
 public sealed record LedgerWarning(string Code, string? About = null);
 
 /// <summary>The rules for warnings. A new one is a line in <see cref="Of"/>, with its facts in
@@ -10,14 +14,23 @@ public sealed record LedgerWarning(string Code, string? About = null);
 public static class LedgerWarnings
 {
     public const string TakenBack = "TAKEN_BACK", EntryChanged = "ENTRY_CHANGED", Disputed = "DISPUTED",
-        NotBooked = "NOT_BOOKED", Unconfirmed = "UNCONFIRMED", NotHeard = "NOT_HEARD";
+        NotBooked = "NOT_BOOKED", Unconfirmed = "UNCONFIRMED", NotHeard = "NOT_HEARD", Overdue = "OVERDUE",
+        Breach = "BREACH", LendsInBreach = "LENDS_IN_BREACH", AtRisk = "AT_RISK";
 
     public const int PatienceDays = 7;
 
+    /// <summary>A loan that was approved before a stop can be paid out for this long.</summary>
+    public const int ApprovalDays = 30;
+
     internal static IEnumerable<LedgerWarning> Of(Ledger ledger, LedgerFacts facts)
     {
+        var health = ledger.IsOut ? ledger.Health : null;
         return
         [
+            .. ledger.Dues.Where(due => due.DaysLate > 0).Select(due => new LedgerWarning(Overdue, $"{due.On:O}")),
+            .. When(Breach, health is { State: not HealthState.Good }, $"{health?.State}".ToUpperInvariant()),
+            .. When(LendsInBreach, health is { State: HealthState.Stopped, Since: { } since }
+                && facts.Loans?.LastPayoutIn > since.AddDays(ApprovalDays)),
             .. Each(TakenBack, item =>
                 item is { IsReverted: true, State: not ItemState.Confirmed } && item.Paid().IsPositive),
             .. Each(EntryChanged, item => item.State == ItemState.Changed),
@@ -26,11 +39,15 @@ public static class LedgerWarnings
                 item.State == ItemState.OnItsWay && facts.Today >= item.On.AddDays(PatienceDays)),
             .. Each(Unconfirmed, item => item.State == ItemState.Stated),
             .. When(NotHeard, ledger.IsOut && facts.Silence >= TimeSpan.FromDays(PatienceDays)),
+            // Where a limit was agreed, the breach is the warning.
+            .. When(AtRisk, facts.IsFunded && health?.Terms.AtRiskMax is null
+                && ledger.AtRiskPercent > PortfolioRisk.UnwarnedPercentMax),
         ];
 
         IEnumerable<LedgerWarning> Each(string code, Func<LedgerItem, bool> holds) => ledger.Items.Where(holds)
             .Select(item => new LedgerWarning(code, item.FundingKey?.Value ?? item.Payment!.Id));
 
-        static IEnumerable<LedgerWarning> When(string code, bool holds) => holds ? [new(code)] : [];
+        static IEnumerable<LedgerWarning> When(string code, bool holds, string? about = null) =>
+            holds ? [new(code, about)] : [];
     }
 }

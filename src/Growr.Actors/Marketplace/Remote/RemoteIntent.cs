@@ -20,6 +20,9 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
 
     public const int LinesMax = 2000;
 
+    /// <summary>A lender could otherwise invent rounds until the entity fills the memory.</summary>
+    public const int PromisesMax = 200;
+
     public RemoteStep? Step { get; init; }
 
     /// <summary>Why the last step failed, encrypted; null if it did not.</summary>
@@ -48,6 +51,14 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<string>? Entries { get; init; }
 
+    /// <summary>Each contract with senior terms as it was first stated, oldest first; null without one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<IntentFacts>? Promised { get; init; }
+
+    /// <summary>The last day of the newest waiver that the lender took.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? WaivedUntil { get; init; }
+
     /// <summary>Whether anything has happened yet.</summary>
     [JsonIgnore]
     public bool Exists => Step is not null || Refusal is not null || Kept is not null;
@@ -63,13 +74,21 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
     public bool Binds => Step?.Action == RemoteAction.SignContract
         || Kept is { IsFunded: true } or { Intent.Status: IntentStatus.Signed };
 
-    /// <summary>Whether the lender states another amount, source or contract than the investor agreed to.</summary>
+    /// <summary>Whether the lender states another amount, source, contract or senior terms than were agreed.</summary>
     [JsonIgnore]
-    public bool HasOtherTerms => Step?.Action != RemoteAction.AcceptInvitation
-        && Agreed is { Before: { } then } && Latest?.Intent is { Terms: not null } now
+    public bool HasOtherTerms => Step?.Action != RemoteAction.AcceptInvitation && (HasOtherContract || HasOtherPromise);
+
+    private bool HasOtherContract => Agreed is { Before: { } then } && Latest?.Intent is { Terms: not null } now
         && (then.Id == now.Id || now.Status == IntentStatus.Confirmed)
         && (now.Terms != (Agreed.Terms ?? then.Terms)
             || (Agreed.Action == RemoteAction.SignContract && now.ContractHash != then.ContractHash));
+
+    private bool HasOtherPromise =>
+        Latest?.Intent is { Status: IntentStatus.Confirmed or IntentStatus.Signed or IntentStatus.Funded } now
+        && PromiseOf(now.Id) != now.Promise;
+
+    /// <summary>The senior terms of a round's contract, whatever the lender states now; null without any.</summary>
+    public SeniorPromise? PromiseOf(IntentId? round) => Promised?.FirstOrDefault(one => one.Id == round)?.Promise;
 
     public static RemoteIntent Empty(EntityId id) => new();
 
@@ -95,12 +114,14 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
         StepOpened opened => this with { Step = opened.Step, Refusal = null },
         StepEnded { Refusal: null } when Step!.Action is RemoteAction.AcceptInvitation or RemoteAction.SignContract =>
             this with { Step = null, Agreed = Step },
+        StepEnded { Refusal: null } when Step!.Until is { } until => this with { Step = null, WaivedUntil = until },
         StepEnded ended => this with { Step = null, Refusal = ended.Refusal },
         LineWritten written => this with { Lines = [.. Lines ?? [], written.Line] },
         EntriesStated stated => this with { Entries = [.. Entries ?? [], stated.Entries] },
         StatementHeard { Facts: var facts } heard => this with
         {
             Latest = facts,
+            Promised = facts is null ? Promised : PromisedAfter(facts.Intent),
             Kept = heard.IsBehind ? Kept : facts,
             Refusal = facts?.Intent.Status == Latest?.Intent.Status ? Refusal : null,
             PayTo = facts?.Intent.PayTo ?? PayTo,
@@ -136,12 +157,30 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
             (Change change, IntentStatus.Signed or IntentStatus.Funded) =>
                 Open(RemoteAction.ChangeDetails, change.Arguments),
             (Change, _) => Refuse(Codes.IllegalState, "You can change your details only while a signed contract runs."),
+            (Waive waive, IntentStatus.Funded) => Open(RemoteAction.WaiveBreach, waive.Arguments),
+            (Waive, _) => Refuse(Codes.IllegalState, "You can waive a breach only while you have capital there."),
             _ => throw new UnreachableException(command.GetType().Name),
         };
 
         Decision<IRemoteIntentEvent> Open(RemoteAction action, string arguments, RemoteTerms? terms = null) =>
-            Accept<IRemoteIntentEvent>(
-                new StepOpened(meta, new(command.CommandId, action, meta.At, arguments, Latest?.Intent, terms)));
+            Accept<IRemoteIntentEvent>(new StepOpened(
+                meta,
+                new(command.CommandId, action, meta.At, arguments, Latest?.Intent, terms)
+                {
+                    Until = (command as Waive)?.Until,
+                }));
+    }
+
+    // Only a new contract that the investor has asked for replaces the terms, so those that were read are signed.
+    private ImmutableArray<IntentFacts>? PromisedAfter(IntentFacts now)
+    {
+        var kept = Promised ?? [];
+        if (now.Status == IntentStatus.Confirmed
+            && (Step ?? Agreed) is { Action: RemoteAction.AcceptInvitation } asked && asked.Before!.Id == now.Id)
+            kept = kept.RemoveAll(one => one.Id == now.Id && one.ContractHash != now.ContractHash);
+        if (now.Promise is not null && kept.Length < PromisesMax && !kept.Any(one => one.Id == now.Id))
+            kept = kept.Add(now);
+        return kept.IsEmpty ? null : kept;
     }
 
     private IEnumerable<IRemoteIntentEvent> Note(Hear heard, EventMeta meta)
@@ -171,7 +210,7 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
         RemoteAction.RequestInvitation => now.Id != step.Before?.Id,
         RemoteAction.AcceptInvitation => now.Terms == step.Terms && now.ContractHash != step.Before!.ContractHash,
         RemoteAction.SignContract => now.Status is IntentStatus.Signed or IntentStatus.Funded or IntentStatus.Settled,
-        RemoteAction.ChangeDetails => false,
+        RemoteAction.ChangeDetails or RemoteAction.WaiveBreach => false,
         _ => now.Id != step.Before!.Id || !Intent.MayEnd(now.Status),
     };
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 
 namespace Growr.Actors.Marketplace.Remote;
@@ -27,10 +28,17 @@ public enum RemoteAction
     /// <summary>A new contact, or a new account for repayments.</summary>
     [Since(Releases.Fourth)]
     ChangeDetails,
+
+    /// <summary>A waiver, which lets the project lend although it breaks its senior terms.</summary>
+    [Since(Releases.Fourth)]
+    WaiveBreach,
 }
 
 /// <summary>The amount of a contract, and the source that it comes through.</summary>
 public sealed record RemoteTerms(Money Amount, string SourceId);
+
+/// <summary>The due days and limits of a senior contract, and its yearly rate.</summary>
+public sealed record SeniorPromise(SeniorTerms Terms, RateE4 Rate);
 
 /// <summary>A step that waits for the lender's answer.</summary>
 /// <param name="Id">The command ID of every try.</param>
@@ -44,6 +52,10 @@ public sealed record RemoteStep(
 {
     /// <summary>A lender remembers a command ID for 30 days. After that, a repeat could be done twice.</summary>
     public const int RepeatedDays = 25;
+
+    /// <summary>The last day of a waiver; null for other steps.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? Until { get; init; }
 
     /// <summary>Whether the step leads towards a payment.</summary>
     [JsonIgnore]
@@ -63,11 +75,16 @@ public sealed record StatementFacts(string Digest, long Version, IntentFacts Int
 
 /// <summary>One intent in a statement. <paramref name="PayTo"/> is a hash of where the money is to go.</summary>
 public sealed record IntentFacts(
-    IntentId Id, IntentStatus Status, RemoteTerms? Terms, string? ContractHash, string? PayTo);
+    IntentId Id, IntentStatus Status, RemoteTerms? Terms, string? ContractHash, string? PayTo)
+{
+    /// <summary>Null unless a senior contract is offered or in force, in a project with senior terms.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SeniorPromise? Promise { get; init; }
+}
 
 public interface IRemoteIntentCommand : IEntityCommand;
 
-/// <summary>The first five open a step, and are ILLEGAL_STATE while one is open. Visits send the others.</summary>
+/// <summary>The first six open a step, and are ILLEGAL_STATE while one is open. Visits send the others.</summary>
 public static class RemoteIntentCommands
 {
     /// <summary>Begins a round of investing. DUPLICATE while one is under way.</summary>
@@ -91,6 +108,10 @@ public static class RemoteIntentCommands
 
     /// <summary>Gives a new contact or account for a signed contract.</summary>
     public sealed record Change(EntityId EntityId, CommandId CommandId, ActorId By, string Arguments)
+        : IRemoteIntentCommand;
+
+    /// <summary>Lets the project lend until a day, although it breaks its senior terms.</summary>
+    public sealed record Waive(EntityId EntityId, CommandId CommandId, ActorId By, string Arguments, DateOnly Until)
         : IRemoteIntentCommand;
 
     /// <summary>Adds a line to the investor's ledger. It counts at once, and needs no step.</summary>

@@ -12,6 +12,7 @@ public static class RemoteIntentWire
         new("remote.sign", typeof(RemoteIntentCommands.Sign)),
         new("remote.leave", typeof(RemoteIntentCommands.Leave)),
         new("remote.change", typeof(RemoteIntentCommands.Change)),
+        new("remote.waive", typeof(RemoteIntentCommands.Waive)),
         new("remote.hear", typeof(RemoteIntentCommands.Hear)),
         new("remote.end-step", typeof(RemoteIntentCommands.EndStep)),
         new("remote.give-up", typeof(RemoteIntentCommands.GiveUp)),

@@ -5,6 +5,7 @@ using Growr.Actors.Funding;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
+using Growr.Actors.Lending;
 using Growr.Actors.Marketplace.Investing;
 
 namespace Growr.Actors.Marketplace.Remote;
@@ -34,13 +35,27 @@ public static class StatementCheck
         return new(
             HashOf(statement with { IssuedAtSeconds = 0 }),
             statement.Version,
-            new(now.Id, now.Status, terms, now.ContractHash, now.PayTo is null ? null : HashOf(now.PayTo)),
+            new(now.Id, now.Status, terms, now.ContractHash, now.PayTo is null ? null : HashOf(now.PayTo))
+            {
+                Promise = statement.Promise(),
+            },
             statement.Sum(entry => entry is
             {
                 PaymentType: FundingDirection.Incoming, Status: FundingRowStatus.Confirmed or FundingRowStatus.Reverted,
             }),
             statement.Intents.Any(intent => intent.Status == IntentStatus.Funded));
     }
+
+    /// <summary>What is stated for the current contract; null unless it is offered or in force, and senior.</summary>
+    public static SeniorPromise? Promise(this Statement statement) =>
+        statement.Terms is { } terms
+        && statement.Current() is { Status: IntentStatus.Confirmed or IntentStatus.Signed or IntentStatus.Funded } now
+        && statement.Project.Member("funding") is { ValueKind: JsonValueKind.Array } sources
+        && sources.EnumerateArray().FirstOrDefault(one => one.Text("id") == now.SourceId) is var source
+        && source.Text("tranche") == "SENIOR" && RateE4.TryParse(source.Text("interestRate") ?? "0", out var rate)
+        && rate >= RateE4.Zero && rate <= LoanTerms.InterestRateMax
+            ? new(terms, rate)
+            : null;
 
     /// <summary>Whether more capital is stated for an intent than its contract is for.</summary>
     public static bool ExceedsContract(this Statement statement) => statement.Intents.Any(intent =>

@@ -1,6 +1,8 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Following;
+using Growr.Actors.Marketplace.Ledgers;
 using Growr.Features.Core.Store;
 using Growr.Features.Funding;
 using Growr.Hypercore.Crypto;
@@ -13,6 +15,23 @@ internal sealed class FollowedBooks(AccountsStore store)
 {
     /// <summary>A lender begins a new book after each restore. Without a limit it could fill our disk.</summary>
     public const int BooksOfProjectMax = 16;
+
+    // An open page asks every second, and a book can have thousands of loans.
+    private readonly ConcurrentDictionary<string, ((long, DateOnly) Of, FollowedSums Sums)> _sums = [];
+
+    /// <summary>What the loans of a book add up to on a day.</summary>
+    public async Task<FollowedSums> SumsAsync(FollowedBookRow book, Currency currency, DateOnly today)
+    {
+        if (_sums.TryGetValue(book.Place(), out var known) && known.Of == (book.LengthBlocks, today))
+            return known.Sums;
+        var loans = await LoansAsync(book);
+        var sums = new FollowedSums(FundedLoanSums.Of(loans.ConvertAll(Shown)),
+            FollowedLoan.RiskOf(loans, currency, today) is { } risk
+                ? new(risk, FollowedLoan.LastPayoutIn(loans))
+                : null);
+        _sums[book.Place()] = ((book.LengthBlocks, today), sums);
+        return sums;
+    }
 
     /// <summary>DIFFERS and UNREADABLE last while they are true; FORKED and RESTARTED stay.</summary>
     public async Task<IReadOnlyList<string>> WarningsAsync(string organizationDid, ProjectKey project)
@@ -37,9 +56,7 @@ internal sealed class FollowedBooks(AccountsStore store)
     public async Task<List<FundedLoan>> LoansAsync(
         string organizationDid, ProjectKey project, string? after = null, int count = int.MaxValue) =>
         await ShownAsync(organizationDid, project) is not { } book ? []
-            : (await LoansAsync(book, after, count)).ConvertAll(loan => new FundedLoan(
-                loan.LoanRef, loan.Status, loan.ContractAmount, loan.Duration, loan.PaidOutIn, loan.Repaid,
-                loan.OutstandingPrincipal, loan.Bucket).With(loan.Risk));
+            : (await LoansAsync(book, after, count)).ConvertAll(Shown);
 
     public async Task<List<FollowedLoan>> LoansAsync(
         FollowedBookRow book, string? after = null, int count = int.MaxValue)
@@ -129,6 +146,10 @@ internal sealed class FollowedBooks(AccountsStore store)
             return row;
         });
 
+    private static FundedLoan Shown(FollowedLoan loan) => new FundedLoan(
+        loan.LoanRef, loan.Status, loan.ContractAmount, loan.Duration, loan.PaidOutIn, loan.Repaid,
+        loan.OutstandingPrincipal, loan.Bucket).With(loan.Risk);
+
     private static async Task<FollowedBookRow> NewestAsync(AccountsDb db, FollowedBookRow book) =>
         (await db.Set<FollowedBookRow>().FindAsync(book.OrganizationDid, book.ProjectKey, book.Number))!;
 
@@ -137,3 +158,6 @@ internal sealed class FollowedBooks(AccountsStore store)
             .Where(row => row.OrganizationDid == organizationDid && row.ProjectKey == project.Value)
             .OrderBy(row => row.Number).ToListAsync();
 }
+
+/// <summary>The first is null without loans, and the second if a row does not tell its risk.</summary>
+internal sealed record FollowedSums(FundedLoanSums? Owed, CopiedLoans? Risk);

@@ -45,7 +45,7 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
                 Entries = entries,
                 Terms = account?.Senior?.Terms,
                 Health = account?.Senior is not null && Intent.ShowsHealth(view.Intents[^1].Status)
-                    ? Stated(await ProjectHealth.OfAsync(node, call.Tenant, account, view.Intents[^1].Id))
+                    ? (await ProjectHealth.OfAsync(node, call.Tenant, account, view.Intents[^1].Id)).Stated()
                     : null,
                 Notes = view.Lines is null
                     ? null
@@ -64,12 +64,6 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
         var sums = (await loans.RiskAsync(tenant, account)).Sums();
         return new(sums.AtRiskPercent!.Value, sums.Provision!.Value, (await loans.PlanAsync(tenant, account)).Cash);
     }
-
-    private static StatedHealth Stated(ProjectHealth health) => new(
-        health.State, health.Reasons, health.Since!.Value, health.AtRiskPercent, health.Cash, health.SeniorPrincipal)
-    {
-        WaivedUntil = health.WaivedUntil,
-    };
 
     private static StatedIntent Stated(IntentView intent, FundingProgress? progress) => new(intent.Id, intent.Status)
     {

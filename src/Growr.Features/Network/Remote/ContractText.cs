@@ -15,6 +15,8 @@ internal sealed partial class ContractText(byte[] pdf)
     /// <summary>Whether the lender's node finds the money itself. Each such contract can have a new address.</summary>
     public bool IsWatched => Has("When and how your payment counts)");
 
+    public bool HasDueDays => Has("If we miss a day or break a limit)");
+
     /// <summary>Whether the investor has signed this place. Bank accounts are not compared.</summary>
     public bool Names(StatedPayTo to) => AddressRow().Matches(_text) switch
     {

@@ -29,8 +29,8 @@ internal sealed class FundProposals(AccountsStore store, RemoteIntents intents, 
     /// <returns>Null if none waits, or the investment has moved on.</returns>
     public async Task<RemoteProposal?> FindAsync(RemoteDeal deal) =>
         await RowAsync(deal) is { IsOpen: true } row && intents.Open<Wish>(deal.Id, row.Wish) is var wish
-        && wish == Wish.Of(deal, wish.Action, wish.InvestorAddress, wish.Contact)
-            ? new(wish.Action, new(row.By), wish.InvestorAddress, wish.Contact)
+        && wish == Wish.Of(deal, wish.Action, wish.InvestorAddress, wish.Contact) with { Until = wish.Until }
+            ? new(wish.Action, new(row.By), wish.InvestorAddress, wish.Contact, wish.Until)
             : null;
 
     public Task RejectAsync(RemoteDeal deal) => store.ChangeAsync(db => db.Proposals
@@ -45,9 +45,9 @@ internal sealed class FundProposals(AccountsStore store, RemoteIntents intents, 
         if (deal.State.Decide(step, EventMeta.OfStep(deal.Entity, 0, call.Now))
             is Decision<IRemoteIntentEvent>.Refused refused)
             throw new RefusedError(refused.Refusal);
-        var rule = wish.Action == RemoteAction.SignContract
-            ? ApprovalRule.SigningInvestment
-            : ApprovalRule.ChangingAccount;
+        var rule = wish.Action == RemoteAction.ChangeDetails
+            ? ApprovalRule.ChangingAccount
+            : ApprovalRule.SigningInvestment;
         var first = known is { IsOpen: true } && known.Wish == box ? new ActorId(known.By) : (ActorId?)null;
         if (await approvals.AgreeAsync(call, rule, first) != Approved.NotYet)
             return true;
@@ -71,6 +71,9 @@ internal sealed class FundProposals(AccountsStore store, RemoteIntents intents, 
 /// <param name="Contact">A new contact that goes with it.</param>
 internal sealed record Wish(RemoteAction Action, string About, string? InvestorAddress = null, string? Contact = null)
 {
+    /// <summary>The last day of a waiver.</summary>
+    public DateOnly? Until { get; init; }
+
     // The contract of an older lender lacks the account, so the acceptance that has named it counts too.
     public static Wish Of(RemoteDeal deal, RemoteAction action, string? account = null, string? contact = null) =>
         new(action, action == RemoteAction.SignContract
@@ -81,11 +84,13 @@ internal sealed record Wish(RemoteAction Action, string About, string? InvestorA
 }
 
 /// <summary>A step of a fund that waits for its second admin, who sends the same command.</summary>
-/// <param name="Action">SIGN_CONTRACT or CHANGE_DETAILS.</param>
+/// <param name="Action">SIGN_CONTRACT, CHANGE_DETAILS or WAIVE_BREACH.</param>
 /// <param name="By">ID of the admin who has proposed it.</param>
-/// <param name="InvestorAddress">The new account for repayments; null for a signature.</param>
+/// <param name="InvestorAddress">The new account for repayments; null for other steps.</param>
 /// <param name="Contact">The new contact that goes with it; null without one.</param>
-public sealed record RemoteProposal(RemoteAction Action, ActorId By, string? InvestorAddress, string? Contact)
+/// <param name="Until">The last day of a waiver; null for other steps.</param>
+public sealed record RemoteProposal(
+    RemoteAction Action, ActorId By, string? InvestorAddress, string? Contact, DateOnly? Until)
 {
     public override string ToString() => $"proposal: {Action}";
 }

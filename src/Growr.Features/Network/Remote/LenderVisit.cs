@@ -110,7 +110,8 @@ internal sealed class LenderVisit(
     {
         if (step.Action is RemoteAction.RequestInvitation or RemoteAction.AcceptInvitation)
             (typed["name"], typed["contact"]) = (investor.Name, investor.Contact);
-        if (investor.Company is { } company && step.Action != RemoteAction.SignContract)
+        if (investor.Company is { } company
+            && step.Action is not (RemoteAction.SignContract or RemoteAction.WaiveBreach))
             typed["company"] = JsonSerializer.SerializeToNode(company, PeerJson.WithoutNulls);
         if (step.Action != RemoteAction.RequestInvitation)
             typed["intentId"] = step.Before!.Id.Value;

@@ -1,18 +1,16 @@
-using System.Collections.Concurrent;
 using Growr.Actors.Funding;
 using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Marketplace.Ledgers;
 using Growr.Features.Funding;
 using Growr.Features.Network.Following;
 
 namespace Growr.Features.Network.Remote;
 
 /// <summary>Turns the statements that count into the rows of an investor's portfolio.</summary>
-internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers, FollowedBooks books, Holders holders)
+internal sealed class RemoteHoldings(
+    RemoteIntents intents, RemotePapers papers, FollowedBooks books, Holders holders, RemoteLines lines)
     : IHoldingsElsewhere
 {
-    // An open page asks every second, and a book can have thousands of loans.
-    private readonly ConcurrentDictionary<string, (long LengthBlocks, FundedLoanSums? Sums)> _sums = [];
-
     public async Task<Holdings> OfAsync(Caller investor)
     {
         var all = new Holdings();
@@ -39,18 +37,40 @@ internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers,
                 .Find(one => one.State.Kept is { IsFunded: true }) is not { } deal
             || await books.ShownAsync(organizationDid, project) is not { } book)
             return null;
-        if (!_sums.TryGetValue(book.Place(), out var known) || known.LengthBlocks != book.LengthBlocks)
-            _sums[book.Place()] = known =
-                (book.LengthBlocks, FundedLoanSums.Of(await books.LoansAsync(organizationDid, project)));
-        return known.Sums is { } sums && await papers.StatementAsync(deal, deal.State.Kept) is { Risk: { } stated }
-            ? sums with { AtRiskPercent = stated.AtRiskPercent, Provision = stated.Provision }
-            : known.Sums;
+        var facts = await lines.FactsAsync(deal);
+        return (await books.SumsAsync(book, facts.Currency, facts.Today)).Owed is { } sums
+            ? sums with
+            {
+                AtRiskPercent = Ledger.Of(facts).AtRiskPercent,
+                Provision = (await papers.StatementAsync(deal, deal.State.Kept))!.Risk?.Provision,
+            }
+            : null;
     }
 
     public async Task<List<FundedLoan>> LoansAsync(Caller investor, string organizationDid, ProjectKey project) =>
         (await intents.InAsync(investor, organizationDid, project)).Exists(one => one.State.Kept is { IsFunded: true })
             ? await books.LoansAsync(organizationDid, project)
             : [];
+
+    public async Task<ProjectHealth?> HealthAsync(Caller investor, string organizationDid, ProjectKey project)
+    {
+        foreach (var deal in await intents.InAsync(investor, organizationDid, project))
+            if (await lines.FactsAsync(deal) is var facts
+                && HealthOf(facts, Ledger.Of(facts), await papers.StatementAsync(deal, deal.State.Kept)) is { } health)
+                return health;
+        return null;
+    }
+
+    /// <returns>Null unless the lender states the project's cash.</returns>
+    public static ProjectHealth? HealthOf(LedgerFacts facts, Ledger ledger, Statement? kept) =>
+        (kept?.Health?.Cash ?? kept?.Risk?.Cash) is { } cash && ledger.Health is var own
+            ? new(own?.Terms, own?.State ?? HealthState.Good, own?.Reasons ?? [], own?.Since,
+                ledger.AtRiskPercent!.Value, own?.CoverPercent, Room: null, cash,
+                kept!.Health?.SeniorPrincipal ?? Money.Zero(cash.Currency), ledger.Dues)
+            {
+                WaivedUntil = facts.WaivedUntil >= facts.Today ? facts.WaivedUntil : null,
+            }
+            : null;
 
     private static IEnumerable<CapitalFlow> FlowsOf(RemoteDeal deal, Statement statement, bool reversed) =>
         from entry in statement.Entries

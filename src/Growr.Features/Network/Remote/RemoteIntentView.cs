@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Marketplace.Remote;
 using Growr.Actors.Tenancy;
+using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Rails.Paying;
 
@@ -79,14 +81,28 @@ public sealed record RemoteIntentView(
     public string? Statement { get; init; }
 
     /// <summary>
-    /// What you should know: CONFLICT, BLOCKED, BEHIND, PAY_TO_CHANGED, OTHER_TERMS, TAKEN_BACK, BAD_ANSWER,
-    /// AT_RISK or POOR_RATE; those of `ledger`; the lender's public ones while you have money there; and about the book
-    /// of loans DIFFERS, FORKED, RESTARTED or UNREADABLE.
+    /// What you should know: CONFLICT, BLOCKED, BEHIND, PAY_TO_CHANGED, OTHER_TERMS, BAD_ANSWER or POOR_RATE; those of
+    /// `ledger`, such as OVERDUE, BREACH, LENDS_IN_BREACH and AT_RISK; the lender's public ones while you have money
+    /// there; and about the book of loans DIFFERS, FORKED, RESTARTED or UNREADABLE.
     /// </summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
 
     /// <summary>Your own record, compared with all that the lender has stated.</summary>
     public required Ledger Ledger { get; init; }
+
+    /// <summary>The senior terms of your contract, whatever the lender states later. Without such a contract, those
+    /// that it states from your invitation on; null without any.</summary>
+    public SeniorTerms? Terms { get; init; }
+
+    /// <summary>The yearly rate of a contract with senior terms; null without one.</summary>
+    public RateE4? YearlyRate { get; init; }
+
+    /// <summary>What is due on each day of the terms, as this node computes it. A stated refund counts as paid unless
+    /// it is disputed.</summary>
+    public ImmutableArray<CapitalDue> Dues => Ledger.Dues;
+
+    /// <summary>As `projectHealth` gives it for this lender.</summary>
+    public ProjectHealth? Health { get; init; }
 
     /// <summary>When the lender last sent a good statement; null before the first.</summary>
     public DateTimeOffset? HeardAt { get; init; }

@@ -50,8 +50,9 @@ internal sealed class RemoteLedgers(
     private async Task WarnAsync(RemoteDeal deal)
     {
         var view = await views.OfAsync(deal);
-        // After this node was off, the silence may be its own.
-        if (view.Warnings.Contains(LedgerWarnings.NotHeard) && node.Now < _startedAt + FirstVisitsWithin)
+        // After this node was off, the silence may be its own, and a refund may not have been heard of yet.
+        if (view.Warnings.Any(code => code is LedgerWarnings.NotHeard or LedgerWarnings.Overdue)
+            && !(deal.Row.HeardAt >= _startedAt) && node.Now < _startedAt + FirstVisitsWithin)
             return;
         var others = view.Warnings.Except(view.Ledger.Warnings.Select(one => one.Code));
         await post.TellAsync(

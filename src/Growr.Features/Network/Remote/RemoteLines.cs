@@ -3,11 +3,12 @@ using Growr.Actors.Investing;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Marketplace.Remote;
+using Growr.Features.Network.Following;
 
 namespace Growr.Features.Network.Remote;
 
 /// <summary>Keeps the lines of an investment's ledger and the entries that they are compared with.</summary>
-internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemotePapers papers)
+internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemotePapers papers, FollowedBooks books)
 {
     /// <summary>A lender could otherwise change its entries until the entity fills the memory.</summary>
     public const int VersionsMax = 10_000;
@@ -15,19 +16,25 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
     /// <param name="deal">The investment.</param>
     /// <param name="kept">The statement that counts.</param>
     /// <param name="latest">The newest one.</param>
-    public LedgerFacts FactsOf(RemoteDeal deal, Statement? kept, Statement? latest) => new(
-        Currency.Parse(deal.Row.Currency), LinesOf(deal), latest?.Entries ?? [],
-        DateOnly.FromDateTime(node.Now.UtcDateTime))
+    public async Task<LedgerFacts> FactsAsync(RemoteDeal deal, Statement? kept, Statement? latest) => new(
+        Currency.Parse(deal.Row.Currency), LinesOf(deal), latest?.Entries ?? [], Today)
     {
         Earlier = [.. VersionsOf(deal), .. kept?.Entries ?? []],
         Silence = node.Now - (deal.Row.HeardAt ?? node.Now),
         IsFunded = deal.State.Kept?.IsFunded == true,
+        Promises = [.. (deal.State.Promised ?? []).Select(one => (one.Id, one.Promise!))],
+        Terms = kept?.Terms,
+        Health = kept?.Health,
+        AtRiskPercent = kept?.Risk?.AtRiskPercent ?? kept?.Health?.AtRiskPercent,
+        Loans = kept is not null && deal.State.Kept!.IsFunded ? await LoansAsync(deal, kept) : null,
+        WaivedUntil = deal.State.WaivedUntil,
     };
 
     public async Task<LedgerFacts> FactsAsync(RemoteDeal deal)
     {
         var kept = await papers.StatementAsync(deal, deal.State.Kept);
-        return FactsOf(deal, kept, deal.State.IsBehind ? await papers.StatementAsync(deal, deal.State.Latest) : kept);
+        return await FactsAsync(
+            deal, kept, deal.State.IsBehind ? await papers.StatementAsync(deal, deal.State.Latest) : kept);
     }
 
     public SealedLine Seal(RemoteDeal deal, LedgerLine line) =>
@@ -60,6 +67,20 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
             .. LinesOf(deal).Where(line => line.Action() is { } action && latest.Takes(action))
                 .ExceptBy(latest.Echoed().Select(line => line.Id), line => line.Id),
         ];
+
+    private DateOnly Today => DateOnly.FromDateTime(node.Now.UtcDateTime);
+
+    // A payout lowers the stated cash before its row has come. A lender cannot keep the rows back for over a day.
+    private async Task<CopiedLoans?> LoansAsync(RemoteDeal deal, Statement kept) =>
+        await books.ShownAsync(deal.OrganizationDid, deal.ProjectKey) is { HeardAt: { } copied } book
+        && (await books.SumsAsync(book, kept.Currency, Today)) is { Risk: { } loans } sums
+        // A book without loans says nothing of a project whose rows will not tell their risk.
+        && (sums.Owed is not null || kept.Terms is not null)
+            ? loans with
+            {
+                IsAwaited = copied < kept.IssuedAt && copied < deal.Row.HeardAt && node.Now < copied.AddDays(1),
+            }
+            : null;
 
     private List<LedgerLine> LinesOf(RemoteDeal deal) =>
         [.. (deal.State.Lines ?? []).Select(line => intents.Open<LedgerLine>(deal.Id, line.Box))];

@@ -2,7 +2,6 @@ using System.Text.Json;
 using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
-using Growr.Actors.Lending;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Ledgers;
@@ -31,7 +30,8 @@ internal sealed class RemoteViews(
         var kept = text is null ? null : Statement.ReadStored(text);
         var place = await PlaceAsync(deal, kept?.Current());
         var latest = state.IsBehind ? await papers.StatementAsync(deal, state.Latest) : kept;
-        var ledger = Ledger.Of(lines.FactsOf(deal, kept, latest));
+        var facts = await lines.FactsAsync(deal, kept, latest);
+        var ledger = Ledger.Of(facts);
         var warnings = (await WarningsAsync(deal, kept, place)).Union(ledger.Warnings.Select(one => one.Code))
             .Union(ledger.IsOut || state.Binds ? await PublicWarningsAsync(deal) : []).ToList();
         var mayPay = state.Step is null
@@ -55,6 +55,9 @@ internal sealed class RemoteViews(
             Kept = kept,
             Latest = latest,
             Ledger = ledger,
+            Terms = state.PromiseOf(state.Latest?.Intent.Id)?.Terms ?? ledger.Health?.Terms,
+            YearlyRate = state.PromiseOf(state.Latest?.Intent.Id)?.Rate,
+            Health = RemoteHoldings.HealthOf(facts, ledger, kept),
         };
     }
 
@@ -102,10 +105,10 @@ internal sealed class RemoteViews(
             ("BEHIND", deal.State.IsBehind),
             ("PAY_TO_CHANGED", deal.State.HasChangedPayTo && !place.IsInContract),
             ("OTHER_TERMS", deal.State.HasOtherTerms || place.IsForeign
-                || (kept is not null && (kept.ExceedsContract() || await ClaimsSignatureAsync(deal, kept)))),
+                || (kept is not null && (kept.ExceedsContract() || await ClaimsSignatureAsync(deal, kept)
+                    || await MisstatesDaysAsync(deal, kept)))),
             ("BAD_ANSWER", (await lenders.FindAsync(deal.OrganizationDid, deal.Investor))!.HasBadAnswer
                 || (place is { To: not null, Quote: null } && kept!.Current().Quote is not null)),
-            ("AT_RISK", kept?.Risk?.AtRiskPercent > PortfolioRisk.UnwarnedPercentMax),
             (PoorRate, await HasPoorRateAsync(place.Quote)),
         ];
         return all.Where(one => one.Applies).Select(one => one.Code).Concat(
@@ -130,6 +133,12 @@ internal sealed class RemoteViews(
         && !new[] { deal.State.Step, deal.State.Agreed }.Any(step =>
             step?.Action == RemoteAction.SignContract && step.Before!.ContractHash == intent.ContractHash)
         && (await papers.ContractAsync(deal, intent.ContractHash))?.SignatureOf(kept.Investor) is null;
+
+    /// <summary>Whether the contract has due days and the statement has none, or the other way round.</summary>
+    private async Task<bool> MisstatesDaysAsync(RemoteDeal deal, Statement kept) =>
+        kept.Current() is { Status: IntentStatus.Confirmed or IntentStatus.Signed or IntentStatus.Funded } intent
+        && await papers.ContractAsync(deal, intent.ContractHash) is { } contract
+        && new ContractText(contract.Content).HasDueDays != (kept.Promise() is not null);
 
     /// <summary>The stated place to pay, compared with the signed contract.</summary>
     /// <param name="IsInContract">True if the contract has a place of its own, and no other is stated.</param>

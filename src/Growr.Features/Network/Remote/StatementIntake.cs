@@ -46,6 +46,9 @@ internal sealed class StatementIntake(
         NodeVisit visit, RemoteDeal deal, Statement statement, string text, CommandId? step)
     {
         var facts = statement.Facts();
+        // Members of the previous release could not read the terms. They are kept when the upgrade is over.
+        if (facts.Intent.Promise is not null && !node.Release.TryRequire(Releases.Fourth))
+            facts = facts with { Intent = facts.Intent with { Promise = null } };
         var isNew = facts != deal.State.Latest;
         // One in another currency is not believed, but it is signed, and so it is evidence too.
         if ((isNew && !await papers.KeepAsync(deal, facts, text)) || statement.Currency.Code != deal.Row.Currency)

@@ -80,19 +80,19 @@ internal sealed class DemoLender(DemoNode node, Stage stage, ProjectKey project)
         await stage.Books.CaughtUpAsync();
     }
 
-    /// <summary>Pays an investor what the contract gives.</summary>
-    public async Task PayBackAsync(IntentId intent)
+    /// <summary>Pays an investor what the contract gives of these kinds.</summary>
+    public async Task PayBackAsync(IntentId intent, params FundingKind[] kinds)
     {
         var plan = await stage.AskAsync(stage.Admin, new PlanRepayment(project));
         var owed = plan!.Lines.Single(line => line.IntentId == intent.Value);
-        foreach (var kind in (FundingKind[])[FundingKind.Principal, FundingKind.Yield])
+        foreach (var kind in kinds)
             await stage.DoAsync(stage.Admin, new Refund(project, new OutgoingFunding
             {
                 SourceId = SeniorSource,
                 IntentId = intent.Value,
                 Kind = kind,
                 Amount = kind == FundingKind.Yield ? owed.Yield : owed.Principal,
-                Proof = $"RF19 {kind}",
+                Proof = $"RF19 {kind} {stage.Today:MMdd}",
                 ValueDate = stage.Today,
             }));
     }

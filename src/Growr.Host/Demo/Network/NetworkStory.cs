@@ -1,3 +1,5 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Ledgers;
@@ -14,9 +16,9 @@ using Growr.Host.Cli;
 namespace Growr.Host.Demo.Network;
 
 /// <summary>
-/// A fund finds two lenders through a mirror. It invests in one and is repaid. The other hides its arrears in a second
-/// set of books, and is caught. A borrower brings her record from one to the other. The nodes know of each other only
-/// what travels over their connections.
+/// A fund finds two lenders through a mirror. It invests in one, which misses a due day, is stopped, and repays. The
+/// other hides its arrears in a second set of books, and is caught. A borrower brings her record from one to the other.
+/// The nodes know of each other only what travels over their connections.
 /// </summary>
 internal sealed class NetworkStory(
     DemoNode honest, DemoNode cheating, DemoNode fund, DemoNode mirror, Output print, CancellationToken stop)
@@ -33,6 +35,11 @@ internal sealed class NetworkStory(
     public RemoteIntentView Investment { get; private set; } = null!;
 
     public IReadOnlyList<DemoLender> Lenders => [_lender, _cheat];
+
+    /// <summary>The first yield is due after a month, and the rest a month after the last instalment.</summary>
+    private static SeniorTerms Terms => new(
+        [new(DueDays().First().AddDays(1), RateE4.Zero), new(DueDays().Last().AddMonths(1), RateE4.OneHundredPercent)],
+        CureDays: 10, AtRiskMax: RateE4.FromPercent(10), CoverMin: RateE4.FromPercent(110));
 
     private string SecretCopy => cheating.Folder + "-copy";
 
@@ -53,6 +60,7 @@ internal sealed class NetworkStory(
         await honest.StartAsync(_clock, _ofLenders);
         var goats = Story.Offer(_clock.Today) with { IsOpenToNewcomers = false };
         _lender = await DemoLender.OpenAsync(honest, _clock, goats, capital: 50_000);
+        await _lender.Stage.DoAsync(_lender.Stage.Admin, new SetSeniorTerms(_lender.Project, Terms));
 
         await cheating.StartAsync(_clock, network: null);
         var stalls = goats with
@@ -119,12 +127,37 @@ internal sealed class NetworkStory(
             await UntilAsync(new ListRemoteLoans(Investment.Id),
                 loans => loans.Edges.Sum(loan => loan.Node.Repaid.MinorUnits) == _lender.Collected.MinorUnits, honest);
             Say($"Instalment {month + 1}. The fund sees each loan, without names: {_lender.Collected} is repaid.");
+            if (month == 0) await MissAsync(Terms.Days[0].On);
         }
-        await _lender.PayBackAsync(Investment.IntentId!.Value);
+        await _lender.PayBackAsync(Investment.IntentId!.Value, FundingKind.Principal, FundingKind.Yield);
         await ReachAsync(IntentStatus.Settled);
+        await ConfirmAsync();
+        Say($"The fund gets back {Investment.RepaidPrincipal}, and {Investment.RepaidYield} of yield.");
+    }
+
+    private async Task MissAsync(DateOnly dueOn)
+    {
+        await TurnAsync(dueOn.AddDays(1), HealthState.Curing);
+        Say($"The lender has missed a due day. The fund's node warns that {Investment.Ledger.Overdue} is overdue.");
+        await TurnAsync(dueOn.AddDays(Terms.CureDays + 1), HealthState.Stopped);
+        Say($"{Terms.CureDays} days to recover are over. The lender's node approves no more loans.");
+        await _lender.PayBackAsync(Investment.IntentId!.Value, FundingKind.Yield);
+        await TurnAsync(_clock.Today.AddDays(1), HealthState.Good);
+        await ConfirmAsync();
+        Say("The lender has paid, and the fund confirms it. The stop is lifted.");
+
+        async Task TurnAsync(DateOnly day, HealthState state)
+        {
+            await _lender.Stage.TurnToAsync(day);
+            Investment = await UntilAsync(new FindRemoteIntent(Investment.Id),
+                now => now.Kept!.Health!.State == state && now.Health!.State == state, honest);
+        }
+    }
+
+    private async Task ConfirmAsync()
+    {
         foreach (var refund in Investment.Ledger.Items.Where(item => item.State == ItemState.Stated))
             await StepAsync(new ConfirmRemoteRefund(Investment.Id, refund.Amount, refund.On, refund.FundingKey));
-        Say($"The fund gets back {Investment.RepaidPrincipal}, and {Investment.RepaidYield} of yield.");
     }
 
     private async Task CatchAsync()

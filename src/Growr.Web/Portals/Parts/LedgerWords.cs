@@ -30,9 +30,42 @@ internal static class LedgerWords
         _ => "waits",
     };
 
-    /// <summary>What is wrong and what to do; null for a code that is not about the ledger.</summary>
-    public static string[]? WarningOf(this Words words, string code) => code switch
+    /// <summary>For a project in breach. To an investor, a stop is the lender's duty and not a known fact.</summary>
+    public static string StateOf(this Words words, HealthState state) => state switch
     {
+        HealthState.Stopped => words["The project breaks its senior terms, and must not approve loans"],
+        _ => Health.Said(words, state),
+    };
+
+    public static string ReasonOf(this Words words, BreachReason reason) => reason switch
+    {
+        BreachReason.Overdue => words["A payment is overdue."],
+        BreachReason.AtRisk => words["The share at risk is above its limit."],
+        _ => words["The cover is below its limit."],
+    };
+
+    /// <summary>What is wrong and what to do; null for a code that is not about the ledger.</summary>
+    public static string[]? WarningOf(this Words words, string code, Ledger ledger) => code switch
+    {
+        LedgerWarnings.Overdue =>
+        [
+            words["{0} has been overdue since {1}.", ledger.Overdue, ledger.Dues.First(due => due.DaysLate > 0).On],
+            words["Ask the lender when it will pay. Late capital goes on earning."],
+        ],
+        LedgerWarnings.Breach when ledger.Health is { } health =>
+        [
+            $"{words.StateOf(health.State)}.", string.Join(' ', health.Reasons.Select(words.ReasonOf)),
+        ],
+        LedgerWarnings.LendsInBreach =>
+        [
+            words["The project has paid out a loan although its lending must be stopped."],
+            words["Ask the lender to explain it, and keep its signed statements."],
+        ],
+        LedgerWarnings.AtRisk =>
+        [
+            words["{0} of the loans' principal is at risk.", words.Percent(ledger.AtRiskPercent)],
+            words["This counts late and rescheduled loans, and the write-offs of the last year."],
+        ],
         LedgerWarnings.TakenBack =>
         [
             words["The lender no longer counts one of your payments."],

@@ -125,6 +125,41 @@ public sealed class RemoteIntentTests
         Assert.Equal(Codes.Conflict, CodeOf(At(IntentStatus.Invited).After(Accepting).After(Answer(other)), Signing));
     }
 
+    [Fact]
+    public void The_senior_terms_that_came_with_a_contract_count_until_the_investor_asks_for_another()
+    {
+        var other = Promise with { Rate = RateE4.FromPercent(1) };
+        var offered = At(IntentStatus.Invited).After(Accepting).After(Answer(With(IntentStatus.Confirmed, Promise)));
+        var signed = offered.After(Signing).After(Answer(With(IntentStatus.Signed, Promise)));
+
+        Assert.False(signed.HasOtherTerms);
+        Assert.Equal(Codes.Conflict, CodeOf(offered.After(Heard(With(IntentStatus.Confirmed, other))), Signing));
+        StatementFacts[] lies =
+        [
+            With(IntentStatus.Funded, other), With(IntentStatus.Funded, null),
+            With(IntentStatus.Confirmed, other, "new"),
+        ];
+        Assert.All(lies.Select(lie => signed.After(Heard(lie))),
+            after => Assert.Equal((true, Promise), (after.HasOtherTerms, after.PromiseOf(new("i.1")))));
+        var again = offered.After(Accepting).After(Answer(With(IntentStatus.Confirmed, other, "new")));
+        Assert.Equal((false, other), (again.HasOtherTerms, again.PromiseOf(new("i.1"))));
+
+        static StatementFacts With(IntentStatus status, SeniorPromise? promise, string hash = "hash") =>
+            Said(status) with { Intent = Said(status).Intent with { Promise = promise, ContractHash = hash } };
+    }
+
+    [Fact]
+    public void A_waiver_needs_capital_and_counts_only_once_the_lender_has_taken_it()
+    {
+        var waive = new Waive(Id, Step, By, "box", new(2026, 10, 1));
+        var waiting = At(IntentStatus.Funded).After(waive);
+
+        Assert.Equal(Codes.IllegalState, CodeOf(At(IntentStatus.Signed), waive));
+        Assert.Null(waiting.After(new EndStep(Id, Step, By, Step, "no")).WaivedUntil);
+        Assert.Null(waiting.After(new GiveUp(Id, Step, By, Step, "late")).WaivedUntil);
+        Assert.Equal(waive.Until, waiting.After(Answer(Said(IntentStatus.Funded))).WaivedUntil);
+    }
+
     private static StatementFacts Signed(Func<IntentFacts, IntentFacts> change) =>
         Said(IntentStatus.Signed) with { Intent = change(Said(IntentStatus.Signed).Intent) };
 

@@ -9,6 +9,9 @@ public sealed class RemoteSamples : IJournalSamples
 {
     internal static RemoteTerms Terms { get; } = new(Kes(5000), "senior");
 
+    internal static SeniorPromise Promise { get; } =
+        new(new([new(new(2026, 9, 1), RateE4.OneHundredPercent)], CureDays: 10), RateE4.FromPercent(9));
+
     public IEnumerable<IDomainEvent> Events =>
     [
         new RemoteIntentEvents.StepOpened(Samples.Meta("node"), new(
@@ -17,6 +20,12 @@ public sealed class RemoteSamples : IJournalSamples
         new RemoteIntentEvents.StepEnded(Samples.Meta("node"), "box"),
         new RemoteIntentEvents.StatementHeard(Samples.Meta("node"), Said(IntentStatus.Funded), IsBehind: false),
         new RemoteIntentEvents.StatementHeard(Samples.Meta("node"), null, IsBehind: true),
+        new RemoteIntentEvents.StepOpened(Samples.Meta("node"), new(
+            new("step-3"), RemoteAction.WaiveBreach, Decisions.Now, "box",
+            Said(IntentStatus.Funded).Intent with { Promise = Promise }, null)
+        {
+            Until = new(2026, 10, 1),
+        }),
     ];
 
     /// <summary>What an honest lender states at a status of the first round.</summary>

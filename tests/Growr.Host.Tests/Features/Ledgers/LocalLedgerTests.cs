@@ -1,11 +1,14 @@
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Marketplace.Ledgers;
+using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Funding;
+using Growr.Features.Investing;
 using Growr.Features.Ledgers;
 using Growr.Features.Loans;
+using Growr.Features.Projects;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network.Following;
@@ -13,6 +16,7 @@ using Growr.Host.Tests.Features.Network.Guests;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Ledgers;
 
@@ -94,6 +98,49 @@ public sealed class LocalLedgerTests(LendingHouse house)
     }
 
     [Fact, Slow]
+    public async Task A_missed_day_gives_the_dues_and_warnings_of_a_fund_and_only_the_lenders_letter()
+    {
+        await using var mail = new MailInbox();
+        await using var own = new LendingHouse { Mail = mail };
+        var (lender, key) = (new Lender(own.Gate, new(own.Organization)), new ProjectKey(own.Project));
+        var investor = new Caller(Role.Investor, new(await Deals.IdAsync(own.Investor)), MembershipRules.Node, "test");
+        var (source, today) = ((await lender.AskAsync(new GetProject(key)))!.Funding[0].Source, own.Clock.Today);
+        await lender.DoAsync(new AddProjectFunding(
+            key, source with { Id = "senior", Tranche = Tranche.Senior, LeverageFactor = FactorE4.Parse("4") }));
+        await lender.DoAsync(new SetSeniorTerms(key, new([new(today.AddDays(1), RateE4.OneHundredPercent)], 10)));
+        var id = new IntentId(await own.InvitedAsync(own.Investor, own.Project));
+        var contract = await lender.DoAsync(new AcceptInvitation(
+            id, new() { Amount = Lender.Kes("5000"), SourceId = "senior", InvestorAddress = "0110 2233" }), investor);
+        await lender.DoAsync(new SignContract(id, contract.Hash, ApiClient.Password), investor);
+        await lender.DoAsync(new Fund(key, new()
+        {
+            SourceId = "senior",
+            Amount = Lender.Kes("5000"),
+            IntentId = id.Value,
+            Proof = "FT 81",
+            ValueDate = today,
+        }));
+        own.Clock.GoTo(today.AddDays(2));
+        await new EndOfDay(own.Node, lender.Tenant).CloseAsync(today.AddDays(1));
+        await own.Node.BooksOf(lender.Tenant).CaughtUpAsync();
+
+        await own.Gate.Get<WarningJob>().RunNowAsync(lender.Tenant);
+
+        Assert.Equal(await lender.AskAsync(new ListCapitalDues(id), investor),
+            Assert.Single((await lender.AskAsync(new ListLedgers(), investor)).Edges).Node.Ledger.Dues);
+        Assert.Equal(["OVERDUE", "BREACH"], own.Node.Journal.Read(MembershipRules.Node, 0, 10_000)
+            .Select(one => one.Event).OfType<WarningRaised>().Select(one => one.Warning.Code));
+        // The waiver's letter to the investor is the last one.
+        await lender.DoAsync(new WaiveBreach(id, own.Clock.Today, ApiClient.Password), investor);
+        var letters = new List<string>();
+        while (!letters.Exists(one => one.Contains("go on lending")))
+            if (await mail.NextAsync() is var letter && letter.Contains("To: investor@"))
+                letters.Add(letter);
+        Assert.Single(letters, one => one.Contains("Subject: A project of"));
+        Assert.DoesNotContain(letters, one => one.Contains("needs your attention"));
+    }
+
+    [Fact, Slow]
     public async Task A_loss_is_in_the_year_of_its_write_off_and_not_in_the_year_before()
     {
         await using var own = new LendingHouse { Clock = new(new(2026, 12, 20, 9, 0, 0, TimeSpan.Zero)) };
@@ -126,8 +173,10 @@ public sealed class LocalLedgerTests(LendingHouse house)
             Convert.FromBase64String((await lender.AskAsync(new GetInvestorStatement(2027), investor)).Content));
         Assert.Contains($"-{stated.Lost.ToDecimalString()}", pdf, StringComparison.Ordinal);
         await own.Gate.Get<WarningJob>().RunNowAsync(lender.Tenant);
-        Assert.Equal("NOT_BOOKED", Assert.Single(own.Node.Journal.Read(MembershipRules.Node, 0, 1_000)
-            .Select(one => one.Event).OfType<WarningRaised>()).Warning.Code);
+        Assert.Single(own.Node.Journal.Read(MembershipRules.Node, 0, 1_000),
+            one => one.Event is WarningRaised { Warning.Code: "NOT_BOOKED" });
+        Assert.Equal(["NOT_BOOKED", "AT_RISK"],
+            (await lender.AskAsync(new ListLedgers(), investor)).Edges[0].Node.Ledger.Warnings.Select(one => one.Code));
         Assert.Equal(0, await ChangedAsync());
         await lender.DoAsync(new Fund(project, new()
         {

@@ -37,6 +37,8 @@ public sealed class ForeignIdTests
         // These are asked in FundTests and NewAccountTests.
         "handOverInvestments", "changeRemoteDetails", "rejectRemoteProposal", "changeDetails", "confirmInvestorAccount",
         "declineInvestorAccount",
+        // It is asked in RemoteTermsTests.
+        "waiveRemoteBreach",
         // Its code is the only way to it.
         "payLink",
         // These need a network, and are asked in its tests.

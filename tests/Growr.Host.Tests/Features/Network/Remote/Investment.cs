@@ -16,6 +16,10 @@ internal sealed record Investment(Office Office, Account Investor, string Lender
     /// <summary>What the investor's node last showed.</summary>
     public JsonElement Seen { get; private set; }
 
+    public string Source { get; init; } = "own";
+
+    public DateOnly ValueDate { get; init; } = new(2025, 6, 2);
+
     public string Id => Seen.Text("id")!;
 
     public IEnumerable<string?> Warnings => Seen.GetProperty("warnings").EnumerateArray().Select(one => $"{one}");
@@ -29,7 +33,8 @@ internal sealed record Investment(Office Office, Account Investor, string Lender
     public static bool IsInvestors(Move move) => move is Move.Request or Move.Accept or Move.Sign;
 
     public string Accepting(int amount = 5000) => $$"""
-        id: "{{Id}}", commitment: { amount: {{Office.Kes(amount)}}, sourceId: "own", investorAddress: "{{Address}}" }
+        id: "{{Id}}", commitment: { amount: {{Office.Kes(amount)}}, sourceId: "{{Source}}",
+          investorAddress: "{{Address}}" }
         """;
 
     public string Signing(string password = ApiClient.Password) => $"id: \"{Id}\", {Hash}, password: \"{password}\"";
@@ -124,8 +129,8 @@ internal sealed record Investment(Office Office, Account Investor, string Lender
     ];
 
     public Task<JsonElement> PayAsync(string way, int amount, string? proof = null) => Office.Admin.DoAsync(way, $$"""
-        projectKey: "{{Project}}", funding: { sourceId: "own", amount: {{Office.Kes(amount)}}, {{Intent}},
-          proof: "{{proof ?? Ids.NewRandom()}}", valueDate: "2025-06-02" }
+        projectKey: "{{Project}}", funding: { sourceId: "{{Source}}", amount: {{Office.Kes(amount)}}, {{Intent}},
+          proof: "{{proof ?? Ids.NewRandom()}}", valueDate: "{{ValueDate.ToString("O")}}" }
         """, "{ row { key } }");
 
     private string Intent => $"intentId: \"{Seen.Text("intentId")}\"";

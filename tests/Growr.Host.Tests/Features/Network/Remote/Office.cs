@@ -30,10 +30,10 @@ internal sealed record Office(Account Admin, string Id)
         return await investor.RegisterAsync("registerInvestor", invited.GetProperty("addMember").Text("otp")!);
     }
 
-    public async Task<string> ProjectAsync(bool isPublic = true)
+    public async Task<string> ProjectAsync(bool isPublic = true, string name = "Dairy goats")
     {
         var key = (await Admin.DoAsync("createProject", $$"""
-            offer: { name: "Dairy goats", isPublic: {{(isPublic ? "true" : "false")}}, startDate: "2020-01-01",
+            offer: { name: "{{name}}", isPublic: {{(isPublic ? "true" : "false")}}, startDate: "2020-01-01",
               endDate: "2099-12-31", amount: {{Kes(900_000)}}, loanMinDuration: 3, loanMaxDuration: 12,
               eligibilityCriteria: {{JsonSerializer.Serialize(Cast.Criteria)}}, loanMinAmount: {{Kes(5_000)}},
               loanMaxAmount: {{Kes(50_000)}}, loanTerms: { type: DECLINING, interestRate: "18" } }
@@ -48,9 +48,9 @@ internal sealed record Office(Account Admin, string Id)
     }
 
     /// <summary>Opens a public project, and waits until the investor's node lists it.</summary>
-    public async Task<Investment> OfferAsync(Account investor, Func<Task>? hurry = null)
+    public async Task<Investment> OfferAsync(Account investor, Func<Task>? hurry = null, string name = "Dairy goats")
     {
-        var (project, found) = (await ProjectAsync(), new List<JsonElement>());
+        var (project, found) = (await ProjectAsync(name: name), new List<JsonElement>());
         await Wait.UntilAsync(async () =>
         {
             await (hurry?.Invoke() ?? Task.CompletedTask);

@@ -30,6 +30,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await new SeniorTermsTests().PlayAsync(walk);
         await using (var nodes = new TwoNodes())
             await FundScenes.PlayAsync(walk, nodes);
+        await new RemoteTermsTests().PlayAsync(walk);
         await ApprovalScenes.PlayAsync(walk);
         await RecoveryScenes.PlayAsync(walk);
 

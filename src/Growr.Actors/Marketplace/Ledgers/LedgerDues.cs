@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+
+namespace Growr.Actors.Marketplace.Ledgers;
+
+/// <summary>What is due by the terms that the investor has signed, from the ledger and the reader's own day.</summary>
+/// <param name="Dues">Those of all rounds, oldest first.</param>
+/// <param name="Principal">The senior principal that is still out.</param>
+/// <param name="IsLateByBounce">Whether nothing would be late if no refund had been reverted.</param>
+internal sealed record LedgerDues(ImmutableArray<CapitalDue> Dues, Money Principal, bool IsLateByBounce)
+{
+    public static LedgerDues Of(LedgerFacts facts, IEnumerable<LedgerItem> items, List<EntryHistory> entries)
+    {
+        var none = Money.Zero(facts.Currency);
+        var rounds = items.Join(entries, item => item.FundingKey, one => one.Entry.Key, (item, one) => (item, one))
+            .ToLookup(pair => pair.one.Round);
+        var principal = facts.Promises.SelectMany(signed => Counted(signed.Round, withBounced: false))
+            .Where(entry => entry.Kind == FundingKind.Principal)
+            .Aggregate(none, (sum, one) =>
+                sum + (one.Direction == FundingDirection.Incoming ? one.Amount : -one.Amount));
+        return new([.. DuesOf(withBounced: false).OrderBy(due => due.On)], Money.Max(none, principal),
+            !DuesOf(withBounced: true).Any(due => due.DaysLate > 0));
+
+        IEnumerable<CapitalDue> DuesOf(bool withBounced) =>
+            from signed in facts.Promises
+            let counted = Counted(signed.Round, withBounced).ToList()
+            where counted.Exists(entry => entry.Direction == FundingDirection.Incoming)
+            from due in CapitalDues.Of(signed.Promise.Terms, signed.Promise.Rate, facts.Currency, counted, facts.Today)
+            select due;
+
+        IEnumerable<CapitalDues.Entry> Counted(IntentId round, bool withBounced) => rounds[round]
+            .Select(pair => pair.one.IsPayment ? PaymentOf(pair.item, pair.one)
+                : RefundOf(pair.item, withBounced && HasBounced(pair.item, round)))
+            .OfType<CapitalDues.Entry>();
+
+        // A lender reverts a refund that came back. That excuses nothing after a dispute, or after its next try.
+        bool HasBounced(LedgerItem refund, IntentId round) => refund.IsReverted
+            && !facts.Lines.Any(line => line.Kind == LineKind.Disputed && line.FundingKey == refund.FundingKey)
+            && !rounds[round].Any(pair => pair.item is { PaymentType: FundingDirection.Outgoing, Counts: true } next
+                && next.Kind == refund.Kind && next.On >= refund.On);
+    }
+
+    // A payment that has once counted stays owed until the investor agrees that it does not.
+    private static CapitalDues.Entry? PaymentOf(LedgerItem item, EntryHistory one) =>
+        (one.Counts || item.State is ItemState.Changed or ItemState.Disputed)
+        && one.Versions.LastOrDefault(version => version.Status == FundingRowStatus.Confirmed) is { } counted
+            ? new(FundingDirection.Incoming, counted.Kind, counted.Amount, counted.EarnsFrom ?? counted.ValueDate)
+            : null;
+
+    // A stated refund counts as paid unless it is disputed. If the amounts differ, what has arrived counts.
+    private static CapitalDues.Entry? RefundOf(LedgerItem item, bool countsAnyway) => item.Dispute is not null
+        ? null
+        : new(FundingDirection.Outgoing, item.Kind,
+            countsAnyway ? item.Amount : Money.Min(item.Amount, item.Stated() + item.Confirmed()), item.On);
+}

@@ -1,0 +1,168 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Marketplace.Following;
+using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Marketplace.Ledgers;
+using static Growr.Actors.Tests.Marketplace.Ledgers.LedgerSamples;
+
+namespace Growr.Actors.Tests.Marketplace.Ledgers;
+
+/// <summary>100,000 come on day 0 at 9 %. A quarter is due on day 180, and the rest on day 360.</summary>
+public sealed class LedgerTermsTests
+{
+    private static readonly IntentId Round = new("i.1");
+
+    private static readonly SeniorTerms Terms = new(
+        [new(On(180), RateE4.FromPercent(25)), new(On(360), RateE4.FromPercent(75))], CureDays: 10,
+        AtRiskMax: RateE4.FromPercent(10), CoverMin: RateE4.FromPercent(110));
+
+    private static readonly StatedEntry In = Payment("in", 100_000) with { IntentId = Round };
+
+    private static readonly StatedHealth Good = new(HealthState.Good, [], Day, 0, Kes(50_000), Kes(100_000));
+
+    [Fact]
+    public void The_dues_are_those_of_the_worked_example_also_when_the_first_is_paid_ten_days_late()
+    {
+        Assert.Equal(
+            [
+                new(On(180), Kes(25_000), Kes(4_500), Kes(29_500), 0),
+                new(On(360), Kes(75_000), Kes(3_375), Kes(78_375), 0),
+            ],
+            Ledger.Of(At(0)).Dues.AsEnumerable());
+        Assert.Equal(343_750, Ledger.Of(At(190).States(In, Capital(190), Yield(190))).Dues[1].Yield.MinorUnits);
+    }
+
+    [Theory]
+    [InlineData(180, "")]
+    [InlineData(181, "OVERDUE:2026-08-29 BREACH:CURING")]
+    [InlineData(190, "OVERDUE:2026-08-29 BREACH:CURING")]
+    [InlineData(191, "OVERDUE:2026-08-29 BREACH:STOPPED")]
+    [InlineData(361, "OVERDUE:2026-08-29 OVERDUE:2027-02-25 BREACH:STOPPED")]
+    public void The_readers_clock_finds_a_missed_day_although_the_lender_says_that_all_is_well(int day, string told) =>
+        Assert.Equal(told, At(day).Warns());
+
+    [Fact]
+    public void A_stated_refund_counts_as_paid_unless_it_is_disputed_and_then_only_what_has_arrived()
+    {
+        var paid = At(181).States(In, Capital(180), Yield(180));
+
+        Assert.Equal("UNCONFIRMED:capital UNCONFIRMED:yield", paid.Warns());
+        Assert.Equal(Kes(4_500), Ledger.Of(paid.Writes(Dispute("yield"))).Overdue);
+        Assert.Equal(Kes(500), Ledger.Of(paid.Writes(Received("yield", 4_000))).Overdue);
+        Assert.Equal("", paid.Writes(Received("capital", 25_000))
+            .Writes(Received("yield", 4_000) with { Tax = Kes(500) }).Warns());
+    }
+
+    [Fact]
+    public void A_debt_stays_when_the_lender_drops_or_moves_the_payment_or_calls_it_settled()
+    {
+        Assert.Equal(Kes(29_500), Ledger.Of(At(181).States()).Overdue);
+        Assert.Equal(Kes(29_500), Ledger.Of(At(181).States(In with { IntentId = new("i.2") })).Overdue);
+        Assert.Equal("OVERDUE:2026-08-29 BREACH:CURING",
+            (At(181) with { IsFunded = false, Health = null, Terms = null }).Warns());
+        Assert.Empty(Ledger.Of(At(181).States(Reverted(In)).Writes(Received("in", 100_000))).Dues);
+    }
+
+    [Fact]
+    public void A_refund_that_bounces_is_overdue_but_no_breach_while_the_cash_is_there()
+    {
+        var sent = At(181).States(In, Capital(180), Yield(180));
+        var bounced = sent.States(In, Capital(180), Reverted(Yield(180)));
+
+        Assert.Equal((Kes(4_500), HealthState.Good), (Ledger.Of(bounced).Overdue, StateOf(bounced)));
+        Assert.Equal(HealthState.Curing, StateOf(bounced with { Health = Good with { Cash = Kes(4_499) } }));
+        Assert.Equal(HealthState.Curing, StateOf(sent.Writes(Dispute("yield")).States([.. bounced.Entries])));
+    }
+
+    [Theory]
+    [InlineData(100_000, 10_000, false, "")]
+    [InlineData(100_000, 10_001, false, "AtRisk")]
+    [InlineData(60_000, 0, false, "")]
+    [InlineData(59_999, 0, false, "Cover")]
+    [InlineData(59_999, 0, true, "")]
+    public void The_rows_show_a_broken_limit_of_the_signed_terms(long owed, long atRisk, bool isAwaited, string reasons)
+    {
+        var facts = At(30) with
+        {
+            Terms = Terms with { AtRiskMax = null, CoverMin = null },
+            Loans = new(new(Kes(owed), Kes(0), Kes(atRisk)), null, isAwaited),
+        };
+
+        Assert.Equal(reasons, string.Join(' ', Ledger.Of(facts).Health!.Reasons));
+        Assert.Equal(reasons == "" ? "" : "BREACH:CURING", facts.Warns());
+    }
+
+    [Fact]
+    public void A_breach_that_the_lender_admits_is_told_to_all_whose_money_is_there()
+    {
+        var junior = At(30) with
+        {
+            Promises = [],
+            Health = Good with { State = HealthState.Stopped, Reasons = [BreachReason.Cover] },
+        };
+
+        Assert.Equal("BREACH:STOPPED", junior.Warns());
+        Assert.Equal("", (junior with { IsFunded = false, Entries = [] }).Warns());
+    }
+
+    // The stop begins on 9 September, and October begins 22 days later.
+    [Theory]
+    [InlineData("2026-10", null, false)]
+    [InlineData("2026-11", null, true)]
+    [InlineData("2026-11", 215, false)]
+    public void A_payout_in_a_month_that_began_over_30_days_into_a_stop_is_told(string month, int? waived, bool isTold)
+    {
+        var loan = new FollowedLoan("a", "DISBURSED", Kes(1), 1, month, Kes(0), Kes(1), "CURRENT");
+        var paidOut = FollowedLoan.LastPayoutIn(
+            [loan with { PaidOutIn = null }, loan with { PaidOutIn = "2026-03" }, loan]);
+        var facts = At(260) with
+        {
+            Loans = new(new(Kes(100_000), Kes(0), Kes(0)), paidOut),
+            WaivedUntil = waived is { } day ? On(day) : null,
+        };
+
+        // A lender cannot hide it by naming a later day for the stop.
+        Assert.All([Good, Good with { State = HealthState.Stopped, Since = On(259) }], stated =>
+            Assert.Equal(isTold, (facts with { Health = stated }).Warns().Contains("LENDS_IN_BREACH")));
+    }
+
+    [Theory]
+    [InlineData(200_000, null, HealthState.Stopped)]
+    [InlineData(200_001, null, HealthState.Waived)]
+    [InlineData(100_000, 200, HealthState.Waived)]
+    [InlineData(100_000, 199, HealthState.Stopped)]
+    public void A_stated_waiver_counts_only_with_the_vote_of_whoever_holds_half(
+        long senior, int? waived, HealthState state) => Assert.Equal(state, StateOf(At(200) with
+        {
+            Health = Good with { State = HealthState.Waived, SeniorPrincipal = Kes(senior) },
+            WaivedUntil = waived is { } day ? On(day) : null,
+        }));
+
+    [Theory]
+    [InlineData(null, "")]
+    [InlineData(5, "")]
+    [InlineData(6, "AT_RISK:")]
+    public void Without_terms_over_five_percent_at_risk_is_told(int? percent, string told) => Assert.Equal(
+        told, (Nothing with { Entries = [In], IsFunded = true, AtRiskPercent = percent }).Warns());
+
+    private static LedgerFacts At(int day) => Nothing with
+    {
+        Today = On(day),
+        Entries = [In],
+        IsFunded = true,
+        Promises = [(Round, new(Terms, RateE4.FromPercent(9)))],
+        Terms = Terms,
+        Health = Good,
+        AtRiskPercent = 0,
+    };
+
+    private static HealthState StateOf(LedgerFacts facts) => Ledger.Of(facts).Health!.State;
+
+    private static StatedEntry Capital(int day) =>
+        Refund("capital", 25_000) with { IntentId = Round, ValueDate = On(day) };
+
+    private static StatedEntry Yield(int day) =>
+        Refund("yield", 4_500) with { IntentId = Round, ValueDate = On(day), Kind = FundingKind.Yield };
+
+    private static DateOnly On(int day) => Day.AddDays(day);
+}
