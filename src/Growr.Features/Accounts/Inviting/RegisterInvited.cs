@@ -4,8 +4,8 @@ using Growr.Features.Credentials;
 namespace Growr.Features.Accounts;
 
 /// <summary>
-/// Registers a borrower, agent, admin, auditor or investor as whatever they were invited for. For clients that know
-/// only what the person types.
+/// Registers a borrower, agent, admin, auditor, investor or operator as whatever they were invited for. For clients
+/// that know only what the person types.
 /// </summary>
 /// <param name="Contact">The phone number or e-mail address that was invited.</param>
 /// <param name="Otp">The code of the invitation.</param>
@@ -19,7 +19,7 @@ internal sealed record RegisterInvited(string Contact, string Otp, string Secret
         var user = (await call.Get<UserAccounts>().RegisterAsync(
             isEmail ? Input.Email(Contact) : await call.PhoneAsync(Contact),
             isEmail
-                ? [UserType.OriginatorAdmin, UserType.Auditor, UserType.Investor]
+                ? [UserType.OriginatorAdmin, UserType.Auditor, UserType.Investor, UserType.NodeOperator]
                 : [UserType.Borrower, UserType.OriginatorAgent],
             Input.Code(Otp), isEmail ? Secret : Input.NewPin(Secret), call.Attempt)).OrThrow();
         if (user.Type == UserType.Borrower)

@@ -76,6 +76,11 @@ public sealed class SetupTests(ITestOutputHelper output)
         (await grace.GetAsync("node")).Reads("Your organization", "This node makes no backups");
         (await SendAsync(grace, hosted, "suspend", "reason=Try")).Says("would lock yourself out");
 
+        var further = await SendAsync(grace, "node/people", "invite", "type=NodeOperator", "name=Olive",
+            "email=olive@node.example");
+        (await SendAsync(new(node.Pages), $"join/{further.Code}", "join", ["contact=olive@node.example", .. Secret]))
+            .Says("Two-factor authentication");
+
         // As the operator she gets no second person either.
         var invited = await SendAsync(grace, hosted, "invite", "name=Brian", "email=brian@ahero.example");
         await SendAsync(brian, $"join/{invited.Code}", "join", ["contact=brian@ahero.example", .. Secret]);
