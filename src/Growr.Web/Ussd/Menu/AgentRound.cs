@@ -17,7 +17,7 @@ internal static class AgentRound
 {
     public static Step AgentMain(this Dialogue d) => d.Ask("agent.main", [], choice => choice switch
     {
-        "1" => d.Member(LoanFinder.IsBeingRepaid, d.CollectAsync),
+        "1" => d.Member(LoanFinder.IsBeingRepaid, (who, loan) => d.CollectAsync(who, loan, hasCard: false)),
         "2" => d.Member(LoanLookup.IsOpen, d.WaitingCodeAsync),
         "3" => d.Member(loan => loan.Status != LoanStatus.Draft, (who, loan) => d.Service(who, loan)),
         "4" => d.ListAsync("a.due", "duelist", d.DueAsync, d.MainAsync),
@@ -42,16 +42,17 @@ internal static class AgentRound
             return await d.WhichAsync(loans, loan => next(who, loan));
         });
 
-    private static async Task<Step> CollectAsync(this Dialogue d, string who, LoanView loan)
+    private static async Task<Step> CollectAsync(this Dialogue d, string who, LoanView loan, bool hasCard)
     {
         var (key, all) = (loan.Key, (await d.AskAsync(new GetPayoff(loan.Key)))?.Amount ?? loan.OutstandingAmount);
-        var hasLink = d.SendsNews && await d.OffersLinksAsync();
+        var hasLink = !hasCard && d.SendsNews && await d.OffersLinksAsync();
+        var question = hasCard ? "a.conf.nosms" : hasLink ? "a.conf.btc" : "a.conf";
         return Ask(loan.AmountDue is { IsPositive: true } || loan.NextDue is null ? "a.amt.due" : "a.amt",
             [("who", who), ("inst", loan.NextPayment()), ("due", loan.NextDue?.On), ("bal", loan.OutstandingAmount)]);
 
         // How far cash may be rounded up is the use case's to say.
         Step Ask(string id, (string, object?)[] values) => d.Amount(id, values, Questions.OneOf(all), all,
-            amount => d.Ask(hasLink ? "a.conf.btc" : "a.conf", [("who", who), ("inst", amount)], choice =>
+            amount => d.Ask(question, [("who", who), ("inst", amount)], choice =>
                 choice == "1" ? RequestAsync(amount) : choice == "2" && hasLink ? LinkAsync(amount)
                 : choice == "0" ? d.MainAsync() : Step.NotUnderstood),
             d.MainAsync, takesMore: true);
@@ -66,7 +67,7 @@ internal static class AgentRound
         {
             try
             {
-                return d.Code(who, await d.DoAsync(new RequestPaymentCode(key, amount)));
+                return d.Code(who, await d.DoAsync(new RequestPaymentCode(key, amount)), hasCard);
             }
             catch (RefusedError refused) when (refused.Refusal.Field == "amount")
             {
@@ -81,11 +82,11 @@ internal static class AgentRound
             ? d.Code(who, waiting)
             : d.ServiceCode(loan) ?? d.Empty(d.MainAsync);
 
-    private static Step Code(this Dialogue d, string who, PaymentView payment)
+    private static Step Code(this Dialogue d, string who, PaymentView payment, bool hasCard = false)
     {
         var (key, amount, direction) = (payment.Key, payment.Facts.Amount, payment.Facts.Direction);
         if (direction == PaymentDirection.Repayment)
-            return d.Code("a.code", [("who", who)], async code =>
+            return d.Code(hasCard ? "a.code.card" : "a.code", [("who", who)], async code =>
                 await d.DoAsync(new ConfirmRepayment(key, code)) is var paid && paid.AwaitsDate()
                     ? d.End("pay.stored", ("inst", amount))
                     : d.End("a.ok", ("inst", amount), ("who", who), ("bal", paid.OutstandingAfter),
@@ -127,9 +128,11 @@ internal static class AgentRound
         var people = await d.BorrowersAsync(loans.Select(loan => loan.UserDid));
         return loans.ConvertAll(loan =>
         {
-            var (key, who) = (loan.Key, PhoneTexts.ShortName(people.GetValueOrDefault(loan.UserDid)?.Name ?? "-"));
+            var person = people.GetValueOrDefault(loan.UserDid);
+            var (key, who) = (loan.Key, PhoneTexts.ShortName(person?.Name ?? "-"));
             return new Line($"{who} {d.Texts.Of(loan.NextPayment())}",
-                async () => await d.CollectAsync(who, await d.LoanAsync(key)));
+                async () => await d.CollectAsync(who, await d.LoanAsync(key),
+                    person is not null && await d.AskAsync(new GetUser(person.Id)) is { CardNumber: not null }));
         });
     }
 
