@@ -12,8 +12,8 @@ namespace Growr.Features.Sheets;
 /// </summary>
 internal sealed class MemberVisits(AccountsStore store, AccountKeys keys, TimeProvider clock)
 {
-    public Task AddShortAsync(SheetView sheet, User member) =>
-        store.DoAsync(db => AddAsync(db, $"{sheet.Id}:{member.Id}", sheet, member, isShort: true));
+    public Task AddShortAsync(SheetView sheet, User member, int turn) =>
+        store.DoAsync(db => AddAsync(db, $"{sheet.Id}:{member.Id}:{turn}", sheet, member, isShort: true));
 
     /// <summary>Picks one whose line was not short, once for each group and month. Nobody can foresee whom.</summary>
     public Task DrawAsync(TenantId tenant, SheetView sheet, List<User> members) => store.DoAsync(async db =>

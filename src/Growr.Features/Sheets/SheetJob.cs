@@ -71,7 +71,7 @@ internal sealed partial class SheetJob(
         if (news.Kind == SheetNewsKind.Short)
         {
             if (!texts.Reaches(to))
-                await visits.AddShortAsync(sheet, to);
+                await visits.AddShortAsync(sheet, to, news.Turn);
             return;
         }
         // A borrower who has paid in another way that day has its receipt, and would be misled.

@@ -3,33 +3,39 @@ using Growr.Actors.Payments;
 namespace Growr.Features.Sheets;
 
 /// <summary>What the borrower of one line must learn. A line that is booked has its receipt.</summary>
-internal sealed record SheetNews(int Place, SheetLine Line, SheetNewsKind Kind)
+/// <param name="Place">The place of the line on its sheet.</param>
+/// <param name="Line">The line.</param>
+/// <param name="Kind">What there is to learn.</param>
+/// <param name="Turn">It differs where news of the same kind must be told again.</param>
+internal sealed record SheetNews(int Place, SheetLine Line, SheetNewsKind Kind, int Turn)
 {
     /// <summary>The same news has the same ID, however often it is found.</summary>
-    public string Id => $"{Place}:{Kind}:{(Kind == SheetNewsKind.Noted ? Line.Number : 0)}";
+    public string Id => $"{Place}:{Kind}:{Turn}";
 
     public static IEnumerable<SheetNews> Of(SheetView sheet, DateOnly today) =>
         IsAwaited(sheet, today)
             ? []
             : from line in sheet.Lines.Index()
-              from kind in KindsOf(sheet, line.Item)
-              select new SheetNews(line.Index, line.Item, kind);
+              from news in Of(sheet, line.Index, line.Item)
+              select news;
 
     /// <summary>Whether the sheet is open and may still come in time.</summary>
     public static bool IsAwaited(SheetView sheet, DateOnly today) =>
         sheet.Status == SheetStatus.Open && !SheetRules.IsLate(sheet.On, today);
 
-    private static IEnumerable<SheetNewsKind> KindsOf(SheetView sheet, SheetLine line)
+    private static IEnumerable<SheetNews> Of(SheetView sheet, int place, SheetLine line)
     {
         var isWaiting = sheet.Status == SheetStatus.Waiting;
         // A correction says nothing before it is approved.
         var paid = isWaiting && line.Reason is not null ? Money.Max(line.Sent, line.Booked) : line.Paid;
+        // Taking back what was sent is news also to those who were told while the sheet was missing.
+        var turn = paid < line.Sent ? 1 : 0;
         if (paid.IsZero && (line.Loan.Due + line.Sent).IsPositive)
-            yield return SheetNewsKind.None;
+            yield return new(place, line, SheetNewsKind.None, turn);
         if (line.Paid.IsPositive && line.Booked.IsZero && (isWaiting ? line.Reason is null : line.Problem is not null))
-            yield return SheetNewsKind.Noted;
+            yield return new(place, line, SheetNewsKind.Noted, line.Number);
         if (paid < Money.Max(line.Loan.Due, line.Sent))
-            yield return SheetNewsKind.Short;
+            yield return new(place, line, SheetNewsKind.Short, turn);
     }
 }
 

@@ -3,6 +3,7 @@ using Growr.Actors.Payments;
 using Growr.Features.Payments;
 using Growr.Features.Sheets;
 using Growr.Features.Statements;
+using Growr.Features.Timelines;
 using Growr.Host.Tests.Support;
 using Growr.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
@@ -77,6 +78,29 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
     }
 
     [Fact]
+    public async Task Cancelling_a_late_sheet_tells_its_payers_again_and_lists_a_visited_member_again()
+    {
+        await GatherAsync(members: 1, days: 0);
+        var (member, card) = (Meeting.Members[0], await LendToCardAsync());
+        await PassAsync(35);
+        var sheet = await Meeting.OpenAsync(group: await Meeting.GroupAsync("Friday", member, card));
+        await PassAsync(8);
+        Assert.Contains(await ToldAsync(member), text => text.Contains("No payment was recorded"));
+        Assert.Single((await Lender.AskAsync(new ListMembersToVisit())).Edges);
+        await PassAsync(1);
+        await Lender.DoAsync(new AddNote(card.Id, "Her schedule is signed."));
+
+        var lines = sheet.Lines.Select(line => new SheetAmount(line.LoanKey, line.Due));
+        await Meeting.DoAsync(new SubmitSheet(sheet.Id, [.. lines], sheet.Due), Meeting.Agent);
+        Assert.Contains(await ToldAsync(member), text => text.Contains("has recorded"));
+        Assert.Empty((await Lender.AskAsync(new ListMembersToVisit())).Edges);
+
+        await Meeting.DoAsync(new CancelSheet(sheet.Id, "It came too late"));
+        Assert.Contains("No payment was recorded", Assert.Single(await ToldAsync(member)));
+        Assert.Equal(card.Id, Assert.Single((await Lender.AskAsync(new ListMembersToVisit())).Edges).Node.MemberId);
+    }
+
+    [Fact]
     public async Task A_deposit_that_the_agent_enters_counts_against_her_until_an_admin_or_a_statement_confirms_it()
     {
         await GatherAsync(members: 2);
@@ -129,10 +153,32 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
         Assert.Equal(SheetHold.AbovePayoff, Assert.Single(sheet.Holds));
     }
 
+    [Fact]
+    public async Task The_menu_does_not_say_that_a_code_was_sent_to_a_member_with_a_card()
+    {
+        await GatherAsync(members: 0, days: 0);
+        var card = await LendToCardAsync();
+        await PassAsync(31);
+
+        var phone = await House.DialAsync(Lender.Agent, "4", "1", "500");
+        Assert.EndsWith("1 Yes\n0 No", phone.Screen);
+        Assert.StartsWith("CON Ask Jane A to sign in with the card", await phone.TypeAsync("1"));
+        Assert.Contains("KES 500.00", await phone.TypeAsync(await Lender.WaitingCodeAsync(card)));
+    }
+
     [Theory]
     [InlineData("Call 0711 000 002 or come to the office", "0711 000 002")]
     [InlineData("Room 12, +254-711-000002.", "+254-711-000002")]
     [InlineData("P.O. Box 1234, Ahero", null)]
     public void The_offices_number_is_found_in_its_contact(string contact, string? phone) =>
         Assert.Equal(phone, SheetJob.PhoneIn(contact));
+
+    private async Task<Member> LendToCardAsync()
+    {
+        var card = await Lender.JoinAsync(await Lender.DoAsync(Cards.Of("Jane Auma")));
+        var payout = await Lender.OrderAsync(card);
+        await Lender.DoAsync(
+            new ConfirmDisbursement(payout.Key, await Lender.WaitingCodeAsync(card)), Lender.SecondAdmin);
+        return card;
+    }
 }

@@ -84,7 +84,8 @@ internal static class SheetMoves
     {
         var (office, cheated) = (play.Careless, paid.Keys.Where(one => written[one] != paid[one]).ToList());
         await office.Host.IdleAsync();
-        var listed = (await office.AskAsync(new ListMembersToVisit())).Edges.Select(edge => edge.Node.MemberId);
+        var listed = (await office.AskAsync(new ListMembersToVisit())).Edges
+            .Where(edge => edge.Node.IsShort).Select(edge => edge.Node.MemberId);
         FailedCheckException.ThrowIfAny(Check,
             from borrower in cheated
             where DueOf(office, sheet, borrower) > 0 && !listed.Contains(borrower.Person[office].Id)
