@@ -15,7 +15,7 @@ public static class LedgerWarnings
 {
     public const string TakenBack = "TAKEN_BACK", EntryChanged = "ENTRY_CHANGED", Disputed = "DISPUTED",
         NotBooked = "NOT_BOOKED", Unconfirmed = "UNCONFIRMED", NotHeard = "NOT_HEARD", Overdue = "OVERDUE",
-        Breach = "BREACH", LendsInBreach = "LENDS_IN_BREACH", AtRisk = "AT_RISK";
+        Breach = "BREACH", LendsInBreach = "LENDS_IN_BREACH", AtRisk = "AT_RISK", NotStated = "NOT_STATED";
 
     public const int PatienceDays = 7;
 
@@ -37,6 +37,8 @@ public static class LedgerWarnings
             .. Each(Disputed, item => item.State == ItemState.Disputed),
             .. Each(NotBooked, item =>
                 item.State == ItemState.OnItsWay && facts.Today >= item.On.AddDays(PatienceDays)),
+            .. Each(NotStated, item =>
+                item.State == ItemState.NotStated && facts.Today >= item.On.AddDays(PatienceDays)),
             .. Each(Unconfirmed, item => item.State == ItemState.Stated),
             .. When(NotHeard, ledger.IsOut && facts.Silence >= TimeSpan.FromDays(PatienceDays)),
             // Where a limit was agreed, the breach is the warning.
@@ -45,7 +47,7 @@ public static class LedgerWarnings
         ];
 
         IEnumerable<LedgerWarning> Each(string code, Func<LedgerItem, bool> holds) => ledger.Items.Where(holds)
-            .Select(item => new LedgerWarning(code, item.FundingKey?.Value ?? item.Payment!.Id));
+            .Select(item => new LedgerWarning(code, item.FundingKey?.Value ?? (item.Payment ?? item.Arrival)!.Id));
 
         static IEnumerable<LedgerWarning> When(string code, bool holds, string? about = null) =>
             holds ? [new(code, about)] : [];

@@ -86,6 +86,11 @@ internal static class LedgerWords
             words["The lender has not booked a payment that you sent a week ago or more."],
             words["Send it the proof of your transfer, and do not pay twice."],
         ],
+        LedgerWarnings.NotStated =>
+        [
+            words["The lender has not entered money that reached you a week ago or more."],
+            words["Ask it to enter the transfer, so that it does not pay twice."],
+        ],
         LedgerWarnings.Unconfirmed =>
         [
             words["The lender states a repayment that you have not confirmed."],

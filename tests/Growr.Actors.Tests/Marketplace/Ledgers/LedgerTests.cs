@@ -101,6 +101,16 @@ public sealed class LedgerTests
     }
 
     [Fact]
+    public void Money_that_came_and_has_no_entry_after_seven_days_is_not_stated()
+    {
+        var came = Nothing.Writes(Received("", 4_000) with { FundingKey = null });
+        var on = came.Lines[0].On;
+        Assert.Equal("", (came with { Today = on.AddDays(6) }).Warns());
+        Assert.Equal("NOT_STATED:1", (came with { Today = on.AddDays(7) }).Warns());
+        Assert.Equal("", (came.States(Refund("r", 4_000)) with { Today = on.AddDays(7) }).Warns());
+    }
+
+    [Fact]
     public void Money_that_came_before_its_entry_is_counted_once_also_when_it_is_confirmed_again()
     {
         var early = Nothing.Writes(Received("", 4_000) with { FundingKey = null });
