@@ -1,38 +1,66 @@
+using System.Reflection;
 using Growr.Features.Core;
 using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Simulation;
 
-/// <summary>Every command counts as touching money, unless this file says why it does not.</summary>
+/// <summary>Every command and upload counts as touching money, unless this file says why it does not.</summary>
 public sealed class MoneyCommandTests
 {
-    // The lender's node does all that an investor on another node asks for through the commands of Investing.
     private static readonly string[] FeaturesWithoutMoney =
     [
-        "Accounts", "Backups", "Credentials", "Help", "Integrations", "Network", "Nostr", "OpenId", "Operating",
-        "Newcomers", "Tenancy", "Timelines", "Ledgers",
+        "Accounts", "Backups", "Credentials", "Help", "Integrations", "Nostr", "OpenId", "Operating", "Newcomers",
+        "Timelines",
     ];
 
     private static readonly string[] WithoutMoney =
     [
         // These come before any money is owed or held.
-        "ApproveInvestor", "RejectInvestor", "RejectInvitation", "RequestInvitation", "WithdrawIntent", "DeclineLoan",
-        "DeclineNewPlan", "DeactivateProject", "ModifyProjectParams", "SetFundingStatus",
+        "RejectInvestor", "RejectInvitation", "RequestInvitation", "WithdrawIntent", "DeclineLoan",
+        "DeclineNewPlan", "DeactivateProject", "ModifyProjectParams", "SetFundingStatus", "MeetLender",
+        "LeaveRemoteIntent",
         // These change texts, people or the records of deliveries.
         "UpdateProject", "SetPublicContact", "EraseGuest", "SaveStatementLayout", "RemoveStatementLayout",
         "RequestServiceOtp", "ConfirmService",
         // These start or stop listening, or take a notice off a list.
         "CreateListener", "DisconnectRail", "RetryRail", "DismissPrompt", "ReviewBalance",
+        // This asks the lender for a quote. The lender's wallet finds the money, as it does in the moves.
+        "AnnounceRemoteFunding",
+        // These decide which nodes see or believe what.
+        "ListOrganization", "SetNodeTrust", "AcceptNewBooks", "SetPartner", "RemovePartner", "ShareRecord",
+        "LinkRecord",
+        // These set an organization's access, limits and policy. Each office keeps the policy STRICT.
+        "SetUpNode", "ConfirmPolicyRequest", "RejectPolicyRequest", "SetOrganizationQuota", "AllowSupport",
+        "SuspendOrganization", "ResumeOrganization",
+        // This removes all books together, and has guards of its own for money that is still owed.
+        "DeleteOrganization",
+        // Only a sandbox can do this, and it moves no real money.
+        "MoveBusinessDate",
+        // This upload brings people, and no balances.
+        "MemberImport",
     ];
 
     private static IEnumerable<Type> Commands =>
         UseCaseInfo.In(Composition.Features).Where(one => one.IsCommand).Select(one => one.Type);
 
+    /// <summary>The classes that take uploads which change something.</summary>
+    private static IEnumerable<Type> Uploads =>
+        from type in Composition.Features.Assemblies.SelectMany(assembly => assembly.GetTypes())
+        from member in type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)
+        where member.FieldType == typeof(FileUse) && member.GetValue(null) is FileUse { IsChange: true }
+        select type;
+
+    private static IEnumerable<Type> NotSimulated => Commands.Except(Simulated())
+        .Concat(Uploads.Where(upload => !Moves.Contains($"{upload.Name}.Use,", StringComparison.Ordinal)));
+
+    private static string Moves => field ??= string.Concat(Directory
+        .GetFiles(Path.Combine(Sources.Root, "tests/Growr.Host.Tests/Simulation/Moves")).Select(File.ReadAllText));
+
     [Fact]
-    public void Every_command_that_touches_money_is_in_a_move_of_the_simulation()
+    public void Every_command_and_upload_that_touches_money_is_in_a_move_of_the_simulation()
     {
-        var missing = Commands.Except(Simulated())
+        var missing = NotSimulated
             .Where(command => !FeaturesWithoutMoney.Contains(command.Namespace!.Split('.')[2]))
             .Select(command => command.Name).Except(WithoutMoney).ToList();
         Assert.True(missing is [], $"No move in Simulation/Moves sends {string.Join(", ", missing)}. Add one.");
@@ -40,13 +68,9 @@ public sealed class MoneyCommandTests
 
     [Fact]
     public void Only_commands_that_exist_and_are_not_simulated_are_excused() =>
-        Assert.Empty(WithoutMoney.Except(Commands.Except(Simulated()).Select(one => one.Name)));
+        Assert.Empty(WithoutMoney.Except(NotSimulated.Select(one => one.Name)));
 
     /// <summary>The commands that moves make. The deep run shows that the node also carries each of them out.</summary>
-    internal static IEnumerable<Type> Simulated()
-    {
-        var folder = Path.Combine(Sources.Root, "tests/Growr.Host.Tests/Simulation/Moves");
-        var moves = string.Concat(Directory.GetFiles(folder).Select(File.ReadAllText));
-        return Commands.Where(command => moves.Contains($"new {command.Name}(", StringComparison.Ordinal));
-    }
+    internal static IEnumerable<Type> Simulated() =>
+        Commands.Where(command => Moves.Contains($"new {command.Name}(", StringComparison.Ordinal));
 }

@@ -25,6 +25,10 @@ internal sealed record Move(Func<Play, Task> PlayAsync, int Weight)
 
     public string Name => $"{PlayAsync.Method.DeclaringType!.Name}.{PlayAsync.Method.Name}";
 
+    public bool BringsFund => PlayAsync == FundMoves.InvestAsync;
+
+    public bool NeedsFund => PlayAsync.Method.DeclaringType == typeof(FundMoves) && !BringsFund;
+
     public static Move Of(Func<Play, Task> method) =>
         new(method, method.Method.GetCustomAttribute<MoveAttribute>()!.Weight);
 }

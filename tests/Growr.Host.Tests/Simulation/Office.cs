@@ -1,5 +1,6 @@
 using System.Text;
 using Growr.Actors.Common;
+using Growr.Actors.Identity.Jose;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
@@ -21,6 +22,7 @@ internal sealed class Office(SimulatedNode node, TenantId tenant)
 
     public SimulatedNode Host => node;
     public TenantId Tenant => tenant;
+    public string Did => field ??= node.Gate.Node.Verifiers.SignerOf(tenant).Did();
     public ProjectKey Project { get; set; }
     public Caller Admin { get; } = new(Role.OriginatorAdmin, new("first"), tenant, "test");
     public Caller Second { get; } = new(Role.OriginatorAdmin, new("second"), tenant, "test");

@@ -16,6 +16,9 @@ internal sealed class Play(Story story, Office careful, Office careless)
     public List<Borrower> Borrowers { get; } = [];
     public List<Investor> Investors { get; } = [];
 
+    /// <summary>The investor on another node; null in most stories.</summary>
+    public SimulatedFund? Fund { get; set; }
+
     /// <summary>The exports of each closed month, as they were when it was closed.</summary>
     public SortedDictionary<DateOnly, string> Closed { get; } = [];
 
@@ -55,16 +58,26 @@ internal sealed class Play(Story story, Office careful, Office careless)
     public Task LiveAsync(DateOnly day) => GuardAsync(async () =>
     {
         var before = _told.Count;
+        // Some warnings come with time alone, so they are looked for before a move can correct their cause.
+        if (Fund is not null && story.Steps.Exists(one => one.On == day))
+        {
+            await TurnToAsync(day);
+            await FundCheck.RunAsync(this);
+        }
         foreach (var step in story.Steps.Where(one => one.On == day))
         {
             (Step, Dice) = (step, new(step.Dice));
             await TurnToAsync(day);
             careless.LosesAnswers = Dice.Next(6) == 0;
-            await step.Move.PlayAsync(this);
+            // A shortened story may have lost the step that brings its fund.
+            if (Fund is not null || !step.Move.NeedsFund)
+                await step.Move.PlayAsync(this);
         }
         var isLast = story.Steps is [.., var last] && last.On == day;
         if (isLast)
             await careless.CorrectAsync();
+        if (_told.Count > before && Fund is not null)
+            await FundCheck.RunAsync(this);
         if (_told.Count > before && careless.Corrections.Count == 0)
             await CheckAsync();
         if (isLast)

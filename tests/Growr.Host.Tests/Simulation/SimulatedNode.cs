@@ -26,6 +26,7 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
     private readonly TestClock _clock = new(new(Story.Start, new(9, 0), TimeSpan.Zero));
     private readonly OutsideWeb _web = new(isLoopbackAllowed: true);
     private GrowrNode _node = null!;
+    private FundNode? _funds;
     private int _phones;
 
     public Gate Gate => _node.Get<Gate>();
@@ -36,6 +37,9 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
     public MpesaStandIn Mpesa { get; } = new();
     public TestLog Log { get; } = new();
 
+    /// <summary>The node of all funds. It runs only if a story has one.</summary>
+    public FundNode Funds => _funds!;
+
     /// <summary>The commands that it has carried out.</summary>
     public HashSet<Type> Accepted { get; } = [];
 
@@ -43,7 +47,9 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
     {
         await Mpesa.StartAsync();
         await Bitcoin.StartAsync();
+        _funds = stories.Any(story => story.HasFund) ? new(this) : null;
         await StartAsync();
+        await (_funds?.StartAsync() ?? Task.CompletedTask);
         var plays = new List<Play>();
         foreach (var story in stories)
         {
@@ -71,7 +77,11 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
     public string NewPhone() => $"+25471{++_phones:D7}";
 
     /// <summary>Waits for entities and jobs. Use cases wait for the books that they read.</summary>
-    public Task IdleAsync() => _node.IdleAsync(withBooks: false);
+    public async Task IdleAsync()
+    {
+        await _node.IdleAsync(withBooks: false);
+        await (_funds?.IdleAsync() ?? Task.CompletedTask);
+    }
 
     /// <summary>Waits for the entities alone, which is cheap enough to follow every command.</summary>
     public async Task StepsDoneAsync()
@@ -106,6 +116,7 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        await (_funds?.DisposeAsync() ?? ValueTask.CompletedTask);
         await _node.DisposeAsync();
         await Mpesa.DisposeAsync();
         await Bitcoin.DisposeAsync();
@@ -125,6 +136,8 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
             PublicUrl = Mpesa.Url,
             AsksLoopback = true,
         };
+        if (_funds is not null)
+            settings = settings.With(FundNode.Network);
         var bitcoin = new BitcoinSettings(new(Bitcoin.Url), BitcoinNetwork.Regtest);
         _node = await OwnNode.StartAsync(settings.With(new MemoryRails(Chain, Lightning)).With(bitcoin), WithRails);
         _node.Release.Require(Releases.Fourth);

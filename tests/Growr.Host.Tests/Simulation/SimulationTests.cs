@@ -19,6 +19,16 @@ public sealed class SimulationTests(PostgresServer server)
             string.Join("\n\n", plays));
     }
 
+    [Fact, Slow]
+    public async Task A_fund_is_warned_of_each_difference_and_of_nothing_else()
+    {
+        await using var node = new SimulatedNode();
+        var play = (await node.PlayAsync(Story.OfFund(Depth.Seed)))[0];
+        Say($"seed {Depth.Seed}\n{play}");
+        await AssertPassedAsync(play);
+        Assert.NotEmpty(play.Fund!.Transfers);
+    }
+
     [Fact, Requires(Need.Deep)]
     public async Task Many_stories_pass_all_checks_and_carry_out_every_command_that_a_move_names() =>
         Assert.Empty(MoneyCommandTests.Simulated().Except(await PlayAsync(2_000)));

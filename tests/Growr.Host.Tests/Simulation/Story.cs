@@ -18,19 +18,28 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
     // Instalments fall due on the day of the payout, so these give payments that are early, punctual and a day late.
     private static readonly int[] OfficeDays = [2, 15, 16, 25];
 
-    /// <summary>Each story leaves out half the moves, so that the others meet more often.</summary>
+    /// <summary>Each story leaves out half the moves, so that the others meet more often. A third have a fund.
+    /// </summary>
     public static Story Of(int seed)
     {
         var dice = new Random(seed);
         var (months, loans) = (Months[seed / PerNode % Months.Length], dice.Pick(1, 2, 2, 5));
-        return Of(seed, dice, months, loans, Draw(dice, Move.All.Where(_ => dice.Next(2) == 0), 20));
+        var (usual, ofFund) = (Move.All.Where(one => !one.NeedsFund && dice.Next(2) == 0), seed % 3 == 0 ? 8 : 0);
+        return Of(seed, dice, months, loans,
+            [.. Draw(dice, usual, 20 - ofFund), .. Draw(dice, Move.All.Where(one => one.NeedsFund), ofFund)]);
     }
 
-    /// <summary>Twelve closed months, with moves of all kinds.</summary>
+    /// <summary>Three months in which each move of a fund is drawn, and no other.</summary>
+    public static Story OfFund(int seed) => Of(seed, new(seed), months: 2, loans: 1,
+        [.. Move.All.Where(one => one.NeedsFund).SelectMany(one => Enumerable.Repeat(one, one.Weight))]);
+
+    public bool HasFund => Steps.Exists(step => step.Move.BringsFund);
+
+    /// <summary>Twelve closed months, with moves of all kinds, but without a fund.</summary>
     public static Story OfYear(int seed)
     {
         var dice = new Random(seed);
-        return Of(seed, dice, months: 12, loans: 5, Draw(dice, Move.All, 60));
+        return Of(seed, dice, months: 12, loans: 5, Draw(dice, Move.All.Where(one => !one.NeedsFund), 60));
     }
 
     /// <summary>Two months in which most money comes at meetings.</summary>
@@ -51,6 +60,7 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
     private static Story Of(int seed, Random dice, int months, int loans, Move[] moves)
     {
         var opening = Enumerable.Repeat(Move.Of(LendingMoves.LendAsync), loans)
+            .Concat(moves.Any(one => one.NeedsFund) ? [Move.Of(FundMoves.InvestAsync)] : [])
             .Prepend(Move.Of(TermsMoves.PromiseAndInvestAsync))
             .Select(move => new Step(Day(0, 15), move, dice.Next()));
         var work = moves.Select(move => new Step(AnyDay(), move, dice.Next()));

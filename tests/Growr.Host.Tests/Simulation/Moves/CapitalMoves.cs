@@ -1,11 +1,13 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
+using Growr.Features.Ledgers;
 using Growr.Features.Projects;
 
 namespace Growr.Host.Tests.Simulation;
@@ -22,6 +24,10 @@ internal static class CapitalMoves
         var investor = await SignAsync(play, Source($"fund{play.Investors.Count}", tranche), amount, "0110223344");
         var slip = play.World.Receive(Purse.Bank, amount, play.Today);
         investor.Transfer = (slip, await EnterAsync(play, slip, (office, typed) => Incoming(office, typed, investor)));
+        if (play.Dice.Next(3) == 0)
+            await play.BothAsync(office => office.DoAsync(
+                new NotePayment(investor.Contract[office].Id, amount.Kes(), slip.On, slip.Reference),
+                investor.Contract[office].Caller));
     }
 
     [Move(2)]
@@ -63,19 +69,32 @@ internal static class CapitalMoves
     [Move(4)]
     public static async Task RepayAsync(Play play)
     {
-        if (AnyInvestor(play) is not { } investor || await investor.ClaimAsync(play.Careful) is not { } claim)
+        if (AnyInvestor(play) is not { } investor || await RefundAsync(play, investor) is not { Slip: var slip }
+            || play.Dice.Next(3) > 0)
             return;
+        var (id, caller) = investor.Contract[play.Careful];
+        var own = await play.Careful.DoAsync(new ConfirmRefundReceived(id, slip.Amount.Kes(), slip.On), caller);
+        if (own.Ledger.Items.Any(item => item.State == ItemState.NotStated))
+            throw new FailedCheckException("a ledger", $"the confirmation of {slip.Amount:N2} has found no entry");
+    }
+
+    /// <summary>Pays an investor some of what is due; null if nothing is.</summary>
+    public static async Task<Transfer?> RefundAsync(Play play, Investor investor)
+    {
+        if (await investor.ClaimAsync(play.Careful) is not { } claim)
+            return null;
         var (kind, amount) = claim.YieldNow.IsPositive && play.Dice.Next(2) == 0
             ? (FundingKind.Yield, claim.YieldNow.Units())
             : (FundingKind.Principal, Math.Floor(claim.PrincipalNow.Units() / play.Dice.Pick(1, 2, 20)));
         if (amount == 0 || (claim.Tranche == Tranche.Junior && !await TermsMoves.AllowAsync(play, amount)))
-            return;
+            return null;
         play.Tell($"{investor.Name} is paid {amount:N2} of {kind}.");
         (investor.WasPaid, var step) = (true, play.Step);
-        await play.EnterAsync(play.World.Pay(Purse.Bank, amount, play.Today), RefundAsync, ReverseAsync);
+        var slip = play.World.Pay(Purse.Bank, amount, play.Today);
+        return new(FundingDirection.Outgoing, slip, EnterAsync, await play.EnterAsync(slip, EnterAsync, ReverseAsync));
 
         // Less may be due by the time of a correction. The refusal then tells the office to give a reason.
-        async Task<FundingKey> RefundAsync(Office office, Slip typed)
+        async Task<FundingKey> EnterAsync(Office office, Slip typed)
         {
             var (money, key) = (Outgoing(office, typed, investor) with { Kind = kind }, default(FundingKey));
             if (play.Step == step)
@@ -127,13 +146,17 @@ internal static class CapitalMoves
             var terms = new CommitmentForm { Amount = amount.Kes(), SourceId = source.Id, InvestorAddress = address };
             var contract = await office.DoAsync(new AcceptInvitation(id, terms), investor);
             await office.DoAsync(new SignContract(id, contract.Hash, Office.Password), investor);
-            var countersign = new CountersignContract(id, contract.Hash);
-            if ((source.Bank ?? (object?)source.FundingAddress) is not null && await office.TryAloneAsync(countersign))
-                throw new FailedCheckException("one admin", "she signed a contract with an account of her choice");
-            await office.DoAsync(countersign, office.Second);
+            await CountersignAsync(office, source, new CountersignContract(id, contract.Hash));
             return (id, investor);
         })));
         return play.Investors[^1];
+    }
+
+    public static async Task CountersignAsync(Office office, FundingSource source, CountersignContract countersign)
+    {
+        if ((source.Bank ?? (object?)source.FundingAddress) is not null && await office.TryAloneAsync(countersign))
+            throw new FailedCheckException("one admin", "she signed a contract with an account of her choice");
+        await office.DoAsync(countersign, office.Second);
     }
 
     public static FundingSource Source(string id, Tranche tranche) => new()
@@ -180,7 +203,7 @@ internal static class CapitalMoves
         Play play, Slip slip, Func<Office, Slip, Command<FundingRowView>> entry) =>
         play.EnterAsync(slip, (office, typed) => PostAsync(office, entry(office, typed)), ReverseAsync);
 
-    private static async Task<FundingKey> PostAsync(Office office, Command<FundingRowView> command)
+    public static async Task<FundingKey> PostAsync(Office office, Command<FundingRowView> command)
     {
         var entry = await office.DoAsync(command);
         if (entry.Status == FundingRowStatus.Proposed)

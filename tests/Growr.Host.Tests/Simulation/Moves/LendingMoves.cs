@@ -78,8 +78,8 @@ internal static class LendingMoves
                 + $"{person.Phone},12000,{today.AddDays(-45):O},12,{balance},{today.AddDays(6):O}"));
             using var turn = new SemaphoreSlim(1);
             var form = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = office.Project, On = today };
-            var answer = await office.Host.Gate.Get<LoanImport>()
-                .RunAsync(by, new(list, turn, Timeout.InfiniteTimeSpan, default), form);
+            var answer = await office.Host.Gate.HandleFileAsync(by, LoanImport.Use,
+                call => call.Get<LoanImport>().RunAsync(by, new(list, turn, Timeout.InfiniteTimeSpan, default), form));
             var loans = await office.AskAsync(new ListLoans(BorrowerId: person.Id, Status: LoanStatus.Disbursed));
             Assert.True(loans.Edges.Any(), System.Text.Json.JsonSerializer.Serialize(answer.Rows));
             return loans.Edges[0].Node.Key;

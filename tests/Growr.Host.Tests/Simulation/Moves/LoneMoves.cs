@@ -5,6 +5,7 @@ using Growr.Actors.Payments;
 using Growr.Features.Accounting;
 using Growr.Features.Core;
 using Growr.Features.Funding;
+using Growr.Features.Ledgers;
 using Growr.Features.Payments;
 
 namespace Growr.Host.Tests.Simulation;
@@ -87,6 +88,10 @@ internal static class LoneMoves
             is not { Row.Key: var key })
             return;
         await OneAdminCheck.IsFoundOutAsync(play, slip.Reference);
+        var (id, caller) = investor.Contract[office];
+        var own = await office.TryAsync(new DisputeEntry(id, key, "Nothing has come."), caller);
+        if (own?.Ledger.Warnings.Contains(new("DISPUTED", key.Value)) == false)
+            throw new FailedCheckException("a ledger", $"the dispute of {slip.Reference} raises no warning");
         await CapitalMoves.ReverseAsync(office, key);
     }
 
