@@ -33,7 +33,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     public Caller Admin { get; } = new(Role.OriginatorAdmin, new("first"), tenant, "test");
     public Caller SecondAdmin { get; } = new(Role.OriginatorAdmin, new("second"), tenant, "test");
     public Caller Operator { get; } = new(Role.NodeOperator, new("operator"), MembershipRules.Node, "test");
-    public Member Agent { get; private set; } = null!;
+    public Member Agent { get; set; } = null!;
     public ProjectKey Project { get; set; }
 
     /// <summary>The next code that a phone gets, on a node that sends them.</summary>
@@ -74,12 +74,13 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         .Aggregate(Kes("0"), (sum, line) => sum + line.Amount);
 
     public async Task<ProjectKey> ProjectAsync(
-        string name, Func<LoanTerms, LoanTerms>? terms = null, string criteria = Criteria)
+        string name, Func<LoanTerms, LoanTerms>? terms = null, string criteria = Criteria, bool isPublic = false)
     {
         var today = (await gate.Node.Dates.OfAsync(tenant))!.Value;
         var key = (await DoAsync(new CreateProject(new()
         {
             Name = name,
+            IsPublic = isPublic,
             StartDate = today,
             EndDate = today.AddYears(9),
             Amount = Kes("500000000"),

@@ -7,11 +7,14 @@ internal static class ReleasedProgram
 {
     public const string Commit = "7ac249b";
 
+    /// <summary>Release 1.2.0, the first that invests across nodes.</summary>
+    public const string NetworkCommit = "75d4fdbc";
+
     /// <returns>The path of the executable.</returns>
-    public static async Task<string> FindAsync()
+    public static async Task<string> FindAsync(string commit = Commit)
     {
         RequiresAttribute.Check(Need.Build);
-        var start = new ProcessStartInfo("bash", [Path.Combine(Sources.Root, "tests/build-release"), Commit])
+        var start = new ProcessStartInfo("bash", [Path.Combine(Sources.Root, "tests/build-release"), commit])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

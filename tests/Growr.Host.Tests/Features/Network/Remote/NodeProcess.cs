@@ -6,23 +6,29 @@ using Growr.Host.Tests.Web.Api;
 namespace Growr.Host.Tests.Features.Network.Remote;
 
 /// <summary>A node in a process of its own, which can be killed and started again at the same addresses.</summary>
-internal sealed class NodeProcess(string data, LeapingClock clock) : IAsyncDisposable
+internal sealed class NodeProcess(string data, Func<string[], GrowrProcess> start) : IAsyncDisposable
 {
     private readonly string _http = $"127.0.0.1:{FreePort.Find()}";
     private GrowrProcess? _process;
     private string[] _options = [];
     private string? _setupCode;
 
+    public NodeProcess(string data, LeapingClock clock)
+        : this(data, arguments => GrowrProcess.StartWith(clock.Variables, arguments)) { }
+
     public string Data => data;
 
     public int Port { get; } = FreePort.Find();
+
+    /// <summary>Known after the first start.</summary>
+    public string Did { get; private set; } = "";
 
     public ApiClient Public { get; private set; } = null!;
 
     /// <param name="options">By default those of the last start.</param>
     public async Task StartAsync(params string[] options)
     {
-        _process = GrowrProcess.StartWith(clock.Variables,
+        _process = start(
         [
             "run", "--json", "--data", data, "--listen", $"127.0.0.1:{Port}", "--http", _http, "--ask-loopback",
             "--http-user-rate", "0", "--network", "test", "--visit-every", "1",
@@ -30,6 +36,7 @@ internal sealed class NodeProcess(string data, LeapingClock clock) : IAsyncDispo
         ]);
         var started = await _process.JsonAsync();
         (Public, _setupCode) = (new(new(started.Text("http")!)), started.Text("setupCode"));
+        Did = started.Text("nodeDid")!;
     }
 
     public Task<ApiClient> OperatorAsync() => Public.SignedInAsync("registerOperator",

@@ -48,9 +48,14 @@ internal sealed record Office(Account Admin, string Id)
     }
 
     /// <summary>Opens a public project, and waits until the investor's node lists it.</summary>
-    public async Task<Investment> OfferAsync(Account investor, Func<Task>? hurry = null, string name = "Dairy goats")
+    public async Task<Investment> OfferAsync(
+        Account investor, Func<Task>? hurry = null, string name = "Dairy goats") =>
+        await FindAsync(investor, await ProjectAsync(name: name), hurry);
+
+    /// <summary>Waits until the investor's node lists a public project.</summary>
+    public async Task<Investment> FindAsync(Account investor, string project, Func<Task>? hurry = null)
     {
-        var (project, found) = (await ProjectAsync(name: name), new List<JsonElement>());
+        var found = new List<JsonElement>();
         await Wait.UntilAsync(async () =>
         {
             await (hurry?.Invoke() ?? Task.CompletedTask);

@@ -1,0 +1,124 @@
+using System.Text;
+using System.Text.Json;
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Investing;
+using Growr.Features.Projects;
+using Growr.Host.Tests.Features.Network;
+using Growr.Host.Tests.Features.Network.Remote;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+
+namespace Growr.Host.Tests.Upgrades;
+
+/// <summary>An investment from request to repayment, with the program of release 1.2.0 on the other side.</summary>
+[Slow, Requires(Need.Build)]
+public sealed class ReleasedInvestingTests : IAsyncLifetime
+{
+    private static readonly TimeProvider Clock = TimeProvider.System;
+
+    private readonly TestFolder _folder = new();
+    private readonly TestNode _present = new(Clock);
+    private NodeProcess _released = null!;
+
+    [Fact]
+    public async Task The_released_fund_signs_senior_terms_follows_the_loans_and_sees_its_refunds()
+    {
+        await _present.StartAsync();
+        await _released.StartAsync("--join", $"127.0.0.1:{_present.Address.Port}", "--trust", _present.Did);
+        var office = await Office.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
+        var lender = new Lender(_present.Gate, new(office.Id));
+        var today = await _present.Node.TodayAsync(lender.Tenant);
+        await PromiseAsync(lender, today.AddDays(400));
+        var investor = await Office.InvestorAsync(await _released.OperatorAsync(), () => _released.Public, Clock);
+        var deal = await office.FindAsync(investor, lender.Project.Value);
+
+        deal = await (deal with { Source = "senior", ValueDate = today }).GoAsync(Move.Request, Move.Fund);
+        var paper = await investor.AskAsync($"remoteContract(id: \"{deal.Id}\") {{ content }}");
+        Assert.Contains("On fixed days until",
+            Encoding.Latin1.GetString(paper.GetProperty("content").GetBytesFromBase64()), StringComparison.Ordinal);
+
+        await lender.LendAsync(await lender.BorrowerAsync());
+        var followed = await Wait.ForAsync(
+            () => investor.ListAsync($"remoteLoans(id: \"{deal.Id}\")", "loanRef outstandingPrincipal { amount }"),
+            loans => loans is [var loan] && AmountOf(loan, "outstandingPrincipal") == "6000.00");
+        var guest = Assert.Single((await lender.AskAsync(new ListIntents(lender.Project))).Edges).Node.InvestorId;
+        var own = Assert.Single((await lender.AskAsync(new ListFundedLoans(lender.Project),
+            new(Role.Investor, guest, lender.Tenant, "test") { IsGuest = true })).Edges).Node;
+        Assert.Equal((own.LoanRef, false), (followed[0].Text("loanRef"), own.IsAtRisk));
+        await deal.GoAsync(Move.RepayPart, Move.RepayPart);
+        Assert.Empty(deal.Warnings);
+
+        await deal.GoAsync(Move.RepayRest, Move.RepayRest);
+        Assert.Equal(["-5000.00", "2000.00", "3000.00"], await deal.FlowsAsync());
+        Assert.Empty(deal.Warnings);
+        Assert.Empty(_present.Log.Faults);
+    }
+
+    [Fact]
+    public async Task The_released_lender_shows_a_funds_legal_name_and_is_sent_none_of_its_lines()
+    {
+        var metrics = $"127.0.0.1:{FreePort.Find()}";
+        await _released.StartAsync("--metrics", metrics);
+        await _present.StartAsync(
+            TestNetwork.Usual with { Join = [new("127.0.0.1", _released.Port)], Trusted = [_released.Did] });
+        var office = await Office.OpenAsync(await _released.OperatorAsync(), () => _released.Public, Clock);
+        var staff = await TestFund.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
+        var (fund, colleague) = (staff.Admin, await staff.ColleagueAsync());
+
+        var deal = await (await office.OfferAsync(fund)).GoAsync(Move.Request, Move.Accept);
+        await (deal with { Investor = colleague }).TakeAsync(Move.Sign);
+        await deal.GoAsync(Move.Sign, Move.Countersign);
+        Assert.Equal("Heron Capital B.V.", Assert.Single(await deal.AtLenderAsync()).Text("investor"));
+        await fund.DoAsync("noteRemotePayment",
+            $"id: \"{deal.Id}\", amount: {Office.Kes(5000)}, on: \"{deal.ValueDate:O}\", reference: \"FT 91\"");
+        await deal.WarnsAsync("NOT_BOOKED");
+        Assert.Equal(Codes.IllegalState, await fund.RefusalAsync("changeRemoteDetails",
+            $"id: \"{deal.Id}\", password: \"{ApiClient.Password}\", contact: \"desk@heron.example\""));
+
+        await deal.GoAsync(Move.Fund, Move.RepayPart);
+        Assert.Equal(["UNCONFIRMED"], deal.Warnings);
+        await deal.ConfirmAsync();
+        await deal.GoAsync(Move.RepayRest, Move.RepayRest);
+        await deal.IsSettledOnceAsync();
+
+        var seen = await fund.AskAsync($"remoteIntent(id: \"{deal.Id}\") {{ ledger {{ confirmed {{ amount }} }} }}");
+        Assert.Equal("5000.00", AmountOf(seen.GetProperty("ledger"), "confirmed"));
+        // It counts each call with an action that it does not know as refused.
+        using var http = new HttpClient();
+        var counted = await http.GetStringAsync(
+            new Uri($"http://{metrics}/metrics"), TestContext.Current.CancellationToken);
+        Assert.Contains("growr_network_calls", counted, StringComparison.Ordinal);
+        Assert.DoesNotContain("what=\"call\"", counted, StringComparison.Ordinal);
+        Assert.Empty(_present.Log.Faults);
+    }
+
+    public async ValueTask InitializeAsync()
+    {
+        var program = await ReleasedProgram.FindAsync(ReleasedProgram.NetworkCommit);
+        _released = new(Path.Combine(_folder.Path, "data"), arguments => GrowrProcess.StartOf(program, arguments));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _released.DisposeAsync();
+        await _present.DisposeAsync();
+        _folder.Dispose();
+    }
+
+    private static async Task PromiseAsync(Lender lender, DateOnly day)
+    {
+        lender.Agent = await lender.RegisterAsync(await lender.InviteAsync("Juma", UserType.OriginatorAgent));
+        lender.Project = await lender.ProjectAsync("Dairy goats", isPublic: true);
+        await lender.DoAsync(
+            new AddProjectFunding(lender.Project, Simulation.CapitalMoves.Source("senior", Tranche.Senior)));
+        await lender.DoAsync(new SetSeniorTerms(
+            lender.Project, new SeniorTerms([new(day, RateE4.OneHundredPercent)], 30, RateE4.FromPercent(10))));
+    }
+
+    private static string? AmountOf(JsonElement owner, string name) => owner.GetProperty(name).Text("amount");
+}
