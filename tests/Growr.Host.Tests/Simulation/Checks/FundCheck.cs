@@ -64,7 +64,8 @@ internal static class FundCheck
         var open = ledger.Stated + ledger.OnItsWay + ledger.OwedBack + ledger.Disputed;
         var shown = (ledger.Items.Sum(item => item.Paid().Units()), ledger.Confirmed.Units(), open.Units());
         var items = string.Join(", ", ledger.Items.Select(item => $"{item.Reference} {item.Amount} {item.State}"));
-        Require(shown == (paid, back, 0), $"paid, confirmed and open are {shown} instead of {(paid, back, 0)}: {items}");
+        Require(shown == (paid, back, 0),
+            $"paid, confirmed and open are {shown} instead of {(paid, back, 0)}: {items}");
 
         var health = (await office.AskAsync(new GetProjectHealth(office.Project)))!;
         var isHealthy = health is { State: HealthState.Good, AtRiskPercent: <= 5 }
