@@ -10,7 +10,7 @@ public sealed class MembershipRulesTests
 
     [Theory]
     [InlineData(Scope.AdminsOfAnyOrganization, "OriginatorAdmin", "OriginatorAdmin")]
-    [InlineData(Scope.UsersOfOwnOrganization, "OriginatorAdmin,OriginatorAgent,Borrower", "")]
+    [InlineData(Scope.UsersOfOwnOrganization, "OriginatorAdmin,OriginatorAgent,Borrower,Auditor", "")]
     [InlineData(Scope.BorrowersToInvite, "Borrower", "")]
     [InlineData(Scope.None, "", "")]
     public void Each_scope_invites_whom_it_names_and_nobody_else(Scope scope, string own, string other)
@@ -60,7 +60,7 @@ public sealed class MembershipRulesTests
 
     [Theory]
     [InlineData(Scope.AdminsOfAnyOrganization, "OriginatorAdmin", "OriginatorAdmin")]
-    [InlineData(Scope.UsersOfOwnOrganization, "OriginatorAdmin,OriginatorAgent,Borrower,Investor,NodeOperator", "")]
+    [InlineData(Scope.UsersOfOwnOrganization, "OriginatorAdmin,OriginatorAgent,Borrower,Investor,NodeOperator,Auditor", "")]
     [InlineData(Scope.AssignedBorrowers, "Borrower", "")]
     [InlineData(Scope.Self, "", "")]
     public void Each_scope_sees_whom_it_names_and_nobody_else(Scope scope, string own, string other)
