@@ -167,6 +167,7 @@ public sealed class NodeFolder : IDisposable
                 file.Flush(flushToDisk: true);
             }
             System.IO.File.Move(draft, File(StartedName));
+            FolderFlush.Flush(Path);
         }
         (Pause, IsStartPause) = (StoredPause(StartedName), true);
     }
