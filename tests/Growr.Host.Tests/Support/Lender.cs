@@ -26,6 +26,8 @@ internal sealed class Lender(Gate gate, TenantId tenant)
 {
     public const string Pin = "4829";
 
+    private static int _numbers = 470;
+
     private int _phones;
 
     public Gate Gate => gate;
@@ -40,6 +42,9 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     public Func<string, Task<string>>? CodeOf { get; private init; }
 
     public static Money Kes(string amount) => Money.Parse(amount, Currency.Parse("KES"));
+
+    /// <summary>A number that no other test has, for one more organization on a shared node.</summary>
+    public static int NextNumber() => Interlocked.Increment(ref _numbers);
 
     public static async Task<Lender> FoundAsync(
         Gate gate, Func<string, Task<string>>? codeOf = null, int number = 0, bool hasProject = true)

@@ -14,6 +14,7 @@ using Growr.Node.Running;
 namespace Growr.Host.Tests.Features.Accounts;
 
 /// <summary>Members without a phone, on a node that sends text messages.</summary>
+[Slow]
 public sealed class CardMemberTests(CashPhoneHouse house) : IClassFixture<CashPhoneHouse>
 {
     private static int _lenders;

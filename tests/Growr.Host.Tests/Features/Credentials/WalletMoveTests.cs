@@ -21,13 +21,12 @@ namespace Growr.Host.Tests.Features.Credentials;
 /// <summary>A record moves to a wallet in two steps, and comes back when the wallet is lost.</summary>
 public sealed class WalletMoveTests(LendingHouse house) : IAsyncLifetime
 {
-    private static int _lenders = 480;
     private Lender _lender = null!;
     private Member _member = null!;
 
     public async ValueTask InitializeAsync()
     {
-        _lender = await Lender.FoundAsync(house.Gate, number: Interlocked.Increment(ref _lenders));
+        _lender = await Lender.FoundAsync(house.Gate, number: Lender.NextNumber());
         _member = await _lender.BorrowerAsync();
     }
 

@@ -18,6 +18,7 @@ using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Investing;
 
+[Slow]
 public sealed class NewAccountTests(PayingHouse house) : IClassFixture<PayingHouse>
 {
     private const string Old = PayingOffice.Target, Password = WalletOffice.Password;

@@ -18,7 +18,7 @@ public sealed class AffordabilityTests(LendingHouse house)
     [Fact]
     public async Task A_borrower_who_pays_3000_a_month_can_take_2000_more_but_not_2001_or_twice_at_once()
     {
-        var lender = await FoundAsync(house.Gate, number: 471, hasProject: false);
+        var lender = await FoundAsync(house.Gate, number: NextNumber(), hasProject: false);
         var (dear, free) = (await ProjectAsync("Dear", 200), await ProjectAsync("Free", 0));
         var member = await lender.BorrowerAsync();
         await lender.DoAsync(new IssueVC(new()

@@ -20,7 +20,7 @@ public sealed class AuditSampleTests(LendingHouse house)
     [Fact]
     public async Task An_investor_draws_running_loans_of_a_project_that_has_their_capital()
     {
-        var lender = await FoundAsync(house.Gate, number: 485);
+        var lender = await FoundAsync(house.Gate, number: NextNumber());
         var member = await lender.BorrowerAsync();
         LoanKey[] running = [await lender.LendAsync(member), await lender.LendAsync(member)];
         await lender.ApplyAsync(await lender.BorrowerAsync(), lender.Project);
@@ -53,7 +53,7 @@ public sealed class AuditSampleTests(LendingHouse house)
     [Fact]
     public async Task Admins_find_a_reference_in_the_open_and_are_told_whether_its_agreement_names_the_auditor()
     {
-        var lender = await FoundAsync(house.Gate, number: 486);
+        var lender = await FoundAsync(house.Gate, number: NextNumber());
         var member = await lender.BorrowerAsync();
         var earlier = await lender.LoanAsync(await lender.LendAsync(member));
         await lender.DoAsync(new SetSeniorTerms(

@@ -44,7 +44,7 @@ public sealed class ProtectionTests(LendingHouse house)
     [Fact]
     public async Task A_fee_puts_a_short_loan_above_the_cap_and_not_a_long_one()
     {
-        var lender = await FoundAsync(house.Gate, number: 472, hasProject: false);
+        var lender = await FoundAsync(house.Gate, number: NextNumber(), hasProject: false);
         var project = await lender.ProjectAsync("Fee", terms => terms with { DisbursementFeeFixed = Kes("120") });
         var member = await lender.BorrowerAsync();
         var rate = (await lender.AskAsync(new QuoteLoan(project, Kes("6000"), 12))).YearlyRateWithoutCashBack!.Value;
@@ -60,7 +60,7 @@ public sealed class ProtectionTests(LendingHouse house)
     [Fact]
     public async Task A_loan_from_before_the_cap_gets_a_cheaper_plan_but_no_dearer_one_above_it()
     {
-        var lender = await FoundAsync(house.Gate, number: 473, hasProject: false);
+        var lender = await FoundAsync(house.Gate, number: NextNumber(), hasProject: false);
         var loan = await lender.LendAsync(await lender.BorrowerAsync(), await lender.ProjectAsync("Old", _ => Flat));
         var longer = new RescheduleLoan(loan, Flat, 12, "Drought");
         var early = (await lender.DoAsync(longer)).Proposal!.Number;
@@ -75,7 +75,7 @@ public sealed class ProtectionTests(LendingHouse house)
     [Fact]
     public async Task A_loan_keeps_the_language_in_which_it_was_applied_for()
     {
-        var lender = await FoundAsync(house.Gate, number: 474);
+        var lender = await FoundAsync(house.Gate, number: NextNumber());
         var earlier = await ApplyAsync("fr");
         await RefusedAsync(Codes.Validation, SetAsync(lender, new() { AgreementLanguages = ["de"] }));
         await SetAsync(lender, new() { AgreementLanguages = ["fr"] });

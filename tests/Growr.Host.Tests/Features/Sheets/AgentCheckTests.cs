@@ -11,6 +11,7 @@ using static Growr.Host.Tests.Support.Lender;
 namespace Growr.Host.Tests.Features.Sheets;
 
 /// <summary>What stops or finds an agent who cheats.</summary>
+[Slow]
 public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), IClassFixture<CashPhoneHouse>
 {
     [Fact]

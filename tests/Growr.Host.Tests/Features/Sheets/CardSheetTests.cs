@@ -14,6 +14,7 @@ using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Sheets;
 
+[Slow]
 public sealed class CardSheetTests(CashPhoneHouse house) : IClassFixture<CashPhoneHouse>
 {
     private Lender Lender => house.Lender;
