@@ -206,15 +206,12 @@ public sealed class RemoteLedgerTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await using var inbox = await WebhookInbox.OpenAsync();
         await using var own = new TwoNodes { FundSettings = usual => usual with { AsksLoopback = true } };
         await own.OfferAsync();
-        var admin = new Account(() => own.Fund.Public, "desk@heron.example", own.Clock);
-        var made = await own.Operator.DoAsync("createOrganization", $$"""
-            admin: { name: "Ines", email: "{{admin.Email}}" }, organization: { name: "Heron", legalName: "Heron Ltd",
-              kind: INVESTOR, country: "KE", timeZone: "UTC", currency: "KES" }
-            """, "{ admin { otp } }");
-        await admin.RegisterAsync("registerOriginator", made.GetProperty("admin").Text("otp")!);
-        await admin.DoAsync("createWebhook", $"url: \"{inbox.Url}\", topics: [WARNINGS]");
+        var fund = await own.FundAsync("BASIC");
+        await fund.Admin.DoAsync("createWebhook", $"url: \"{inbox.Url}\", topics: [WARNINGS]");
+        var deal = await (await own.Office.OfferAsync(fund.Admin, own.VisitAsync)).GoAsync(Move.Request, Move.Accept);
+        await (deal with { Investor = await fund.ColleagueAsync() }).TakeAsync(Move.Sign);
 
-        var deal = await (await own.Office.OfferAsync(admin, own.VisitAsync)).GoAsync(Move.Request, Move.RepayRest);
+        await deal.GoAsync(Move.Sign, Move.RepayRest);
 
         Heard[] heard = [await inbox.NextAsync(), await inbox.NextAsync()];
         Assert.All(heard, one => Assert.Equal(("investment.warning", "UNCONFIRMED", deal.Id),
