@@ -1,5 +1,4 @@
 using Growr.Actors.Funding;
-using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Investing;

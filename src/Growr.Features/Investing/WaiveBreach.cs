@@ -1,5 +1,4 @@
 using Growr.Actors.Funding;
-using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Funding;

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Swarm;
 using Growr.Features.Network;

@@ -4,7 +4,6 @@ using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 using Growr.Actors.Marketplace.Following;
-using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Funding;
 
 namespace Growr.Actors.Marketplace.Ledgers;

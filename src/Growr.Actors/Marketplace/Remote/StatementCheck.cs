@@ -5,7 +5,6 @@ using Growr.Actors.Funding;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
-using Growr.Actors.Lending;
 using Growr.Actors.Marketplace.Investing;
 
 namespace Growr.Actors.Marketplace.Remote;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Growr.Actors.Books;
-using Growr.Actors.Investing;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Ledgers;

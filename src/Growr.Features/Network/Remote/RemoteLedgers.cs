@@ -1,5 +1,4 @@
 using Growr.Actors.Marketplace.Ledgers;
-using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Ledgers;
 

@@ -11,7 +11,6 @@ using Growr.Features.Loans;
 using Growr.Features.Projects;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
-using Growr.Host.Tests.Features.Network.Following;
 using Growr.Host.Tests.Features.Network.Guests;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;

@@ -7,7 +7,6 @@ using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Loans;
 using Growr.Features.Tenancy;
-using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;

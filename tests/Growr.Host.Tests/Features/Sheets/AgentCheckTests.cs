@@ -5,7 +5,6 @@ using Growr.Features.Sheets;
 using Growr.Features.Statements;
 using Growr.Features.Timelines;
 using Growr.Host.Tests.Support;
-using Growr.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Sheets;

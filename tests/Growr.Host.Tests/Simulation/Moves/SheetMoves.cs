@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Features.Payments;
 using Growr.Features.Sheets;

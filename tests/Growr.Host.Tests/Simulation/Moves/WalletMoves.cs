@@ -1,5 +1,4 @@
 using Growr.Actors.Common;
-using Growr.Actors.Investing;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Features.Core;
 using Growr.Features.Sheets;

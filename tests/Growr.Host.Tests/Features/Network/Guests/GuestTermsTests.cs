@@ -3,7 +3,6 @@ using Growr.Actors.Funding;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Swarm;
-using Growr.Actors.Tenancy;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Projects;

@@ -10,7 +10,6 @@ using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Features.Network.Watching;
 using Growr.Host.Tests.Features.Network.Witnessing;
 using Growr.Host.Tests.Support;
-using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using DemoClock = Growr.Host.Demo.DemoClock;
 

@@ -6,7 +6,6 @@ using Growr.Features.Core.Store;
 using Growr.Features.Network.Remote;
 using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Features.Tenancy;
-using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;

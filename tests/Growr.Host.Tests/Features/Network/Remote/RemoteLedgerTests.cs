@@ -11,7 +11,6 @@ using Growr.Features.Ledgers;
 using Growr.Features.Network.Remote;
 using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Support;
-using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;

@@ -6,7 +6,6 @@ using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Tenancy;
 using Growr.Features.Ledgers;
 using Growr.Features.Network.Following;
-using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;

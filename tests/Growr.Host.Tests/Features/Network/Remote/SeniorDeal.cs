@@ -1,5 +1,4 @@
 using Growr.Actors.Common;
-using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
