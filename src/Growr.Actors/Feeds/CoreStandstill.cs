@@ -26,8 +26,8 @@ public static class CoreStandstill
                  : "The owner of its key signed both, so neither can be trusted. ")
         + "It is no longer served or followed, and the evidence is stored with it."
         + (isOwn ? $" The rest of the node keeps running. Stop the node and run \"growr book audit {core.Key}\" to "
-        + "see both logs. To use the book again, restore the newest copy of the data folder; readers that have seen "
-        + "both logs will not follow it again." : "");
+        + "see both logs. Then begin new books: run \"growr book recover\" with a witness, or else "
+        + "\"growr book accept-loss\". Readers that have seen both logs will not follow this one again." : "");
 
     /// <summary>Our key signed more than the storage holds.</summary>
     internal static string Explain(ICoreReader core, LogHead another) =>

@@ -107,7 +107,7 @@ public sealed class RocksCoreStorage : ICoreStorage, IDeletesCores
         foreach (var key in emptied)
             if (_numbers.TryGetValue(key, out var number) && IsInConflict(number))
                 throw new IOException($"Core {key} is in conflict and cannot be rebuilt: its key signed two logs, and "
-                    + "a rebuild would remove the evidence. Restore the newest copy of the data folder instead.");
+                    + "a rebuild would remove the evidence. Run \"growr book recover\" instead.");
         using var target = RocksDatabase.Open(folder);
         _database.CopyTo(target, RocksKeys.OfCore(0));
         foreach (var (key, number) in _numbers)

@@ -156,7 +156,7 @@ public sealed class BooksActorTests : IDisposable
         var outOfService = Assert.Single(again.OutOfService);
         Assert.Equal(stopped.Key, outOfService.Key);
         Assert.Contains(why, outOfService.Message, StringComparison.Ordinal);
-        Assert.Contains("restore the newest copy of the data folder", outOfService.Message, StringComparison.Ordinal);
+        Assert.Contains("growr book recover", outOfService.Message, StringComparison.Ordinal);
 
         async Task WriteAsync(string id, long version)
         {

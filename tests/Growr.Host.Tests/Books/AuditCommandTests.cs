@@ -148,14 +148,14 @@ public sealed class AuditCommandTests(ToldFolder told)
         var shown = await InProcess.RunAsync("book", "audit", key.ToId(), "--data", folder.Path);
         Assert.Contains(shown.Output, line => line.Contains("in conflict", StringComparison.Ordinal));
         Assert.Contains(shown.Output, line => line.Contains(conflict.Shown.TreeHash.ToHex(), StringComparison.Ordinal));
-        Assert.Contains("Restore the newest copy", (await InProcess.RunAsync("book", "rebuild", key.ToId(), "--data", folder.Path)).Error(UserError.Failure), StringComparison.Ordinal);
+        Assert.Contains("growr book recover", (await InProcess.RunAsync("book", "rebuild", key.ToId(), "--data", folder.Path)).Error(UserError.Failure), StringComparison.Ordinal);
 
         await using var node = GrowrProcess.Start("run", "--data", folder.Path, "--listen", "127.0.0.1:0", "--json");
         var ready = await node.JsonAsync();
         Assert.Equal(3, ready.GetProperty("books").GetArrayLength());
         var outOfService = Assert.Single(ready.GetProperty("outOfService").EnumerateArray());
         Assert.Equal(key.ToId(), outOfService.GetProperty("key").GetString());
-        Assert.Contains("restore the newest copy of the data folder", outOfService.GetProperty("message").GetString(), StringComparison.Ordinal);
+        Assert.Contains("growr book recover", outOfService.GetProperty("message").GetString(), StringComparison.Ordinal);
         await node.SignalAsync("TERM");
         Assert.Equal(0, (await node.EndAsync()).ExitCode);
     }
