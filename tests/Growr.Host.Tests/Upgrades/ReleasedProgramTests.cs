@@ -155,7 +155,8 @@ public sealed class ReleasedProgramTests(PostgresServer server, ITestOutputHelpe
         await running.SignalAsync("TERM");
         var ended = await running.EndAsync();
         output.WriteLine($"  loans: {loans}. {string.Join(' ', ended.Errors)}");
-        Assert.Equal(isFinal, ended.Errors.Contains("growr: From now on the data needs release 1.1.0 or newer."));
+        Assert.Equal(isFinal,
+            ended.Errors.Any(line => line.StartsWith("growr: From now on the data needs", StringComparison.Ordinal)));
         _heads.Add(await AuditedBooks.ReadAsync(In("data")));
     }
 

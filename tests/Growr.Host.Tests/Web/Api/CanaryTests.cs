@@ -202,7 +202,7 @@ public sealed class CanaryTests
             }
         // Investors belong to the node, so its operator's audit log calls them by name.
         foreach (var (place, page) in await Portals.PageAccessTests.AllAsync(client, ids))
-            answers.Append(client == house.Operator && place == "/audit?"
+            answers.Append(client == house.Operator && place is ("/audit?" or "/node/audit?")
                 ? (page.Html + page.Text).Replace(Investor[0], "", StringComparison.Ordinal)
                 : page.Html + page.Text);
         return answers.ToString();

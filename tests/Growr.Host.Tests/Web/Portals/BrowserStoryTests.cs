@@ -280,8 +280,9 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _admin.SendAsync("refund:", "kind=Principal", "amount=10000", "proof=BACK 1");
         await _admin.SeesAsync("{0} was entered as paid back.", Kes("10000"));
         await _investor.GoAsync("invest/portfolio");
-        Assert.Equal(_investor.Words.Round(Kes("10000")), await _investor.ReadAsync(".figure:nth-child(1) b"));
-        Assert.Equal(_investor.Words.Round(Kes("0")), await _investor.ReadAsync(".figure:nth-child(2) b"));
+        foreach (var (place, amount) in ((int, string)[])[(1, "10000"), (2, "0"), (3, "10000")])
+            Assert.Equal(_investor.Words.Round(Kes(amount)),
+                await _investor.ReadAsync($"h2 + .figures .figure:nth-child({place}) b"));
         await _investor.FollowAsync("Check the receipt");
         await _investor.SeesAsync("The signature is right. It was made by {0}.", "Ahero Growers");
     }

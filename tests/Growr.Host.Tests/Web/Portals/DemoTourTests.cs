@@ -38,7 +38,8 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
             "/office/money/payouts/{Key}", "/office/groups/{Id}", "/office/sheets/{Id}",
             "/my/plan/{Key}", "/office/money/held", "/office/search", "/sign-in/with/{Provider}",
             "/office/loans/{Key}/history", "/office/people/{Id}/history", "/date", "/node/backups/recovery-key",
-            "/office/people/{Id}/card", "/office/sheets",
+            "/office/people/{Id}/card", "/office/sheets", "/fund/people", "/fund/people/{Id}",
+            "/fund/people/{Id}/correct",
         ];
         // The pages of a network have tours of their own.
         Assert.DoesNotContain(
