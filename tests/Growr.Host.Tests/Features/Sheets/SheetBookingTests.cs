@@ -129,6 +129,30 @@ public sealed class SheetBookingTests(CashPhoneHouse house) : SheetStory(house),
     }
 
     [Fact]
+    public async Task Another_organization_reaches_no_group_sheet_or_cash_by_their_IDs()
+    {
+        await GatherAsync(members: 1);
+        var (sheet, group, other) = (await Meeting.OpenAsync(), Meeting.Group.Id, House.Lender);
+        await Meeting.SendAsync(sheet, 550);
+        await Meeting.LimitAsync(other, Kes("9000"));
+        Assert.Empty((await other.AskAsync(new ListGroups(group))).Edges);
+        Assert.Empty((await other.AskAsync(new ListSheets(GroupId: group))).Edges);
+        Task[] tried =
+        [
+            other.DoAsync(new OpenSheet(group, await Meeting.TodayAsync())), other.DoAsync(Meeting.Filled(sheet, 1)),
+            other.DoAsync(new CorrectSheet(sheet.Id, Meeting.Loans[0], Kes("1"), "Less.")),
+            other.DoAsync(new ApproveSheet(sheet.Id)), other.DoAsync(new CancelSheet(sheet.Id, "Rain.")),
+            other.DoAsync(new ReceiveCash(Meeting.Agent.User, Kes("1"))),
+            other.DoAsync(new ConfirmDeposit(Meeting.Agent.User, "SLIP")),
+        ];
+        Assert.All(await Task.WhenAll(tried.Select(CodeOfAsync)), code => Assert.Equal(Codes.NotFound, code));
+
+        await other.DoAsync(new SaveGroup(new("Ours", other.Agent.Id, [], group)));
+        Assert.Equal(Meeting.Group.Name, Assert.Single((await Lender.AskAsync(new ListGroups())).Edges).Node.Name);
+        await BalancesAsync("550");
+    }
+
+    [Fact]
     public async Task A_group_has_a_name_of_its_own_an_agent_and_at_most_100_members_who_leave_it_when_erased()
     {
         await GatherAsync(members: 1, days: 1);

@@ -28,6 +28,11 @@ public sealed class ForeignIdTests
         "confirmRail", "rejectRail", "orderRefund", "raiseFee", "renewPayout", "submitSigned", "sendPayouts",
         // These are asked in CashBookTests.
         "cashEntries", "reverseCashEntry", "confirmCashEntry", "rejectCashEntry",
+        // These are asked in SheetBookingTests.
+        "sheet", "groups", "sheets", "approveSheet", "cancelSheet", "correctSheet", "openSheet", "saveGroup",
+        "submitSheet", "confirmDeposit", "receiveCash",
+        // It finds a project as the query of projects does, and is null without terms.
+        "seniorTerms",
         // It is asked in ListTests.
         "cashBoxLines",
         // These are asked in JoinRequestTests.

@@ -47,8 +47,8 @@ public sealed class OfficeMonthTests(Chromium chromium) : IAsyncLifetime
         await ImportMembersAsync();
         await LendAsync();
         var (forms, people) = (_all.Sum(one => one.FormsSent), _all.Count(one => one.FormsSent > 0));
-        await ImportLoansAsync();
         await InviteStaffAsync();
+        await ImportLoansAsync();
         await MoveDateAsync("2026-02-20");
         await WaiveAsync();
         await DoRoundAsync();
@@ -122,6 +122,11 @@ public sealed class OfficeMonthTests(Chromium chromium) : IAsyncLifetime
         await _admin.GoAsync("office/loans/import");
         await _admin.SendAsync("import", $"file={Loans}");
         await _admin.SendAsync("take");
+        await _admin.IsRefusedAsync();
+        await _second.GoAsync("office");
+        await _second.FollowAsync("Loans that owe {0} are to be imported", Kes("12500"));
+        await _second.SendAsync("import", $"file={Loans}");
+        await _second.SendAsync("take");
         await _admin.GoAsync("office");
         await _admin.SeesAsync(_admin.Words.Round(Kes("24500")));
     }
