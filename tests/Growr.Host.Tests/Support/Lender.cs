@@ -198,7 +198,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     public async Task<LoanKey> LendAsync(Member member, ProjectKey? project = null)
     {
         var payout = await WaitingPayoutAsync(member, project);
-        await DoAsync(new ConfirmDisbursement(payout.Key, Proof: Ids.NewRandom()), SecondAdmin);
+        await DoAsync(new ConfirmDisbursement(payout.Key, Proof: $"t{Ids.NewRandom()[..8]}"), SecondAdmin);
         return payout.Facts.LoanKey;
     }
 

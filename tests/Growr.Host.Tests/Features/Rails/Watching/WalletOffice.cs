@@ -177,7 +177,7 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
     {
         var loan = await SignedAsync(amount);
         var payout = await DoAsync(new AddDisbursement(loan.Key));
-        await DoAsync(new ConfirmDisbursement(payout.Key, Proof: Ids.NewRandom()), Lender.SecondAdmin);
+        await DoAsync(new ConfirmDisbursement(payout.Key, Proof: $"t{Ids.NewRandom()[..8]}"), Lender.SecondAdmin);
         return loan;
     }
 
