@@ -46,7 +46,9 @@ internal sealed class WarningJob(
     public async IAsyncEnumerable<(EntityId Place, Intent Intent)> ChangedAsync(
         TenantId lender, [EnumeratorCancellation] CancellationToken stop)
     {
-        var today = await node.TodayAsync(lender);
+        // A new organization has no date for a moment.
+        if (await node.Dates.OfAsync(lender) is not { } today)
+            yield break;
         foreach (var project in node.BooksOf(lender).ReadIfSound("funding", IntentRows.All)
             .ToLookup(one => one.Project, one => IntentGateway.IdOf(lender, one.Id)))
         {
