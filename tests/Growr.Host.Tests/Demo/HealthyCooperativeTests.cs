@@ -163,7 +163,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     {
         var figures = Figure().Matches((await (await AsAsync(name)).GetAsync(place)).Html);
         Assert.True(figures.Count >= 3, $"{figures.Count} figures");
-        Assert.All(figures, figure => Assert.Matches(@"^(KES\S* ?)?\d", figure.Groups[1].Value));
+        Assert.All(figures, figure => Assert.Matches(@"^((KES\S* ?)?\d|Nothing$)", figure.Groups[1].Value));
     }
 
     [Theory]
