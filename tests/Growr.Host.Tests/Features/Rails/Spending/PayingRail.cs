@@ -15,6 +15,7 @@ namespace Growr.Host.Tests.Features.Rails.Spending;
 internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(name, rail), IHasTargets
 {
     public const string BySignature = "signing";
+    public const string OfAnotherNetwork = "0xff00000000000000000000000000000000000001";
 
     private readonly ConcurrentDictionary<TenantId, Outside> _outside = [];
 
@@ -26,9 +27,7 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
 
     public Outside Of(TenantId tenant) => _outside.GetOrAdd(tenant, _ => new());
 
-    // Addresses that begin with 0xff are of another network.
-    public string? TargetOf(string typed) =>
-        typed.StartsWith("0xff", StringComparison.Ordinal) ? null : AddressOf(typed);
+    public string? TargetOf(string typed) => typed == OfAnotherNetwork ? null : AddressOf(typed);
 
     public override IWatched Open(Wallet wallet) => HasInvoices ? new Hot(this, wallet)
         : wallet.Settings.Values.Any(key => key.StartsWith(BySignature, StringComparison.Ordinal))

@@ -193,7 +193,7 @@ public sealed class SpendingTests(PayingHouse house) : IClassFixture<PayingHouse
     {
         var office = await house.OfficeAsync(Transfer);
         await RefusesAsync(Codes.Validation,
-            office.Office.SignedAsync(to: new(PaymentRail.Rootstock, $"0xff{PayingOffice.Target[4..]}")));
+            office.Office.SignedAsync(to: new(PaymentRail.Rootstock, PayingRail.OfAnotherNetwork)));
     }
 
     [Fact]
