@@ -12,14 +12,19 @@ namespace Growr.Benchmarks.Fills;
 /// </summary>
 internal static class PostgresTables
 {
-    public static void CopyRows(string folder, string database)
+    /// <summary>If an earlier release has made the tables, what it does not know is left out.</summary>
+    public static void CopyRows(string folder, string database, bool isOfEarlierRelease)
     {
         using var to = Open(database);
         foreach (var file in Directory.GetFiles(folder, "*.db"))
         {
             using var from = new SqliteConnection($"Data Source={file};Pooling=false");
             from.Open();
-            foreach (var table in from.Rows(OwnTables, row => row.GetString(0))) Copy(from, to, table);
+            foreach (var table in from.Rows(OwnTables, row => row.GetString(0)))
+            {
+                var columns = isOfEarlierRelease ? to.Rows(ColumnsOf(table), row => row.GetString(0)) : ["*"];
+                if (columns is not []) Copy(from, to, table, string.Join(", ", columns));
+            }
         }
         to.Run("SELECT setval(pg_get_serial_sequence('journal', 'ordering'), max(ordering)) FROM journal");
     }
@@ -40,9 +45,9 @@ internal static class PostgresTables
         connection.Run("VACUUM ANALYZE");
     }
 
-    private static void Copy(SqliteConnection from, NpgsqlConnection to, string table)
+    private static void Copy(SqliteConnection from, NpgsqlConnection to, string table, string selected)
     {
-        using var select = PlainSql.Command(from, $"SELECT * FROM {table}", []);
+        using var select = PlainSql.Command(from, $"SELECT {selected} FROM {table}", []);
         using var row = select.ExecuteReader();
         if (!row.HasRows && !to.Has(table)) return;
         var columns = Enumerable.Range(0, row.FieldCount).ToList();
@@ -68,6 +73,11 @@ internal static class PostgresTables
         connection.Run("SET session_replication_role = replica");
         return connection;
     }
+
+    private static string ColumnsOf(string table) => $"""
+        SELECT quote_ident(attname) FROM pg_attribute
+        WHERE attrelid = to_regclass('{table}') AND attnum > 0 AND NOT attisdropped
+        """;
 
     private const string OwnTables =
         "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name NOT GLOB '__EF*'";

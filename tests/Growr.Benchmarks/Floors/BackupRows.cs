@@ -28,9 +28,8 @@ internal static class BackupRows
     public static async Task RepaymentsAsync(Bench bench)
     {
         var (folder, count) = (await bench.CopyOfStartedAsync(Larger(bench)), bench.Pick(200, 10));
-        var node = await bench.Site.StartAsync(folder, ["--backup-to", bench.Site.NewFolder()], bench.Ours);
-        var office = await Office.OpenAsync([node], Fill.LendersIn(folder)[0], bench.Stop);
-        var lender = new GrowrLender(node, office, bench.Stop);
+        var lender = await bench.StartLenderAsync(folder, "--backup-to", bench.Site.NewFolder());
+        var node = lender.Node;
         var (@operator, _) = await AdminWork.OpenAsync([node], organizations: 0, bench.Stop);
         var recipient = (await @operator.AskAsync("{ newRecoveryKey { recipient } }")).GetProperty("recipient");
         await lender.SignAgentsInAsync();

@@ -13,17 +13,23 @@ namespace Growr.Benchmarks.Floors;
 /// <param name="Ours">The published program that is measured.</param>
 internal sealed record Bench(Site Site, string Ours)
 {
-    /// <summary>The published program of another release than 1.1.0 to compare with.</summary>
+    /// <summary>The published program of another release than 1.2.0 to compare with.</summary>
     public string? Beside { get; init; }
 
     /// <summary>What the rows call the release that they compare with.</summary>
-    public string Released => Path.GetFileName(Path.GetDirectoryName(Beside)) ?? "e318f54f";
+    public string Released => Path.GetFileName(Path.GetDirectoryName(Beside)) ?? "75d4fdbc";
+
+    /// <summary>The size of the large fill, if it is not the usual one.</summary>
+    public int? LargeLoans { get; init; }
+
+    /// <summary>Whether <see cref="Ours"/> is the earlier release, which cannot read the present books.</summary>
+    private bool IsReleased { get; init; }
 
     public Fill Empty => new(0);
 
     public Fill Small => new(Pick(2_000, 50));
 
-    public Fill Large => new(Pick(100_000, 500));
+    public Fill Large => new(LargeLoans ?? Pick(100_000, 500));
 
     /// <summary>Approval is manual here, as in the MoleculerJS services.</summary>
     public Fill Medium => new(Pick(20_000, 500), ApprovalMode.Manual);
@@ -40,12 +46,22 @@ internal sealed record Bench(Site Site, string Ours)
 
     public async Task<string> ReleasedAsync() => Beside ?? await PublishAsync(Released, Stop);
 
+    /// <summary>The bench of the release to compare with, which makes its own first start on each fill.</summary>
+    public async Task<Bench> OfReleasedAsync() => this with { Ours = await ReleasedAsync(), IsReleased = true };
+
+    /// <summary>Starts a node on a fill, and signs in the admin of its lender.</summary>
+    public async Task<GrowrLender> StartLenderAsync(string folder, params string[] options)
+    {
+        var node = await Site.StartAsync(folder, options, Ours);
+        return new(node, await Office.OpenAsync([node], Fill.LendersIn(folder)[0], Stop), Stop);
+    }
+
     public async Task<string> CopyOfRawAsync(Fill fill) => await CopyAsync(await fill.RawAsync(Site.Kept!, Stop));
 
     public async Task<string> CopyOfStartedAsync(Fill fill) => await CopyAsync(await StartedAsync(fill));
 
     /// <summary>The fill after its first start, with books and checkpoints.</summary>
-    public Task<string> StartedAsync(Fill fill) => fill.KeepAsync(Site.Kept!, "started", async folder =>
+    public Task<string> StartedAsync(Fill fill) => KeepAsync(fill, "started", async folder =>
     {
         await CopyAsync(await fill.RawAsync(Site.Kept!, Stop), folder);
         var node = await Site.StartAsync(folder, [], Ours);
@@ -65,12 +81,12 @@ internal sealed record Bench(Site Site, string Ours)
 
     /// <summary>The started fill as the files of a PostgreSQL, and the folder of its node or first member.</summary>
     public Task<string> OnPostgresAsync(Fill fill, bool isCluster) =>
-        fill.KeepAsync(Site.Kept!, isCluster ? "cluster" : "postgresql", async kept =>
+        KeepAsync(fill, isCluster ? "cluster" : "postgresql", async kept =>
         {
             var (started, server) = (await StartedAsync(fill), Site.NewServer());
             var data = new NodeData(await CopyAsync(started, $"{kept}/node"), await server.NewDatabaseAsync());
             await MakeTablesAsync(data);
-            PostgresTables.CopyRows(started, data.Database);
+            PostgresTables.CopyRows(started, data.Database, IsReleased);
             PostgresTables.Settle(data.Database);
             await Shell.RunAsync($"cd \"$1\"; rm -rf *.db* {(isCluster ? "custody/*/" : "")}", [data.Folder], Stop);
             var node = isCluster
@@ -89,6 +105,9 @@ internal sealed record Bench(Site Site, string Ours)
         await Shell.RunAsync(Copy, [folder, to ??= Site.NewFolder()], Stop);
         return to;
     }
+
+    private Task<string> KeepAsync(Fill fill, string state, Func<string, Task> make) =>
+        fill.KeepAsync(Site.Kept!, IsReleased ? $"{state}-{Released}" : state, make);
 
     /// <summary>Some tables are made at their first use, so a node with the same key works a little.</summary>
     private async Task MakeTablesAsync(NodeData data)

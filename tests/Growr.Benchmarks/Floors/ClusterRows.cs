@@ -18,7 +18,8 @@ internal static class ClusterRows
             await QuietAsync(bench, side.Nodes);
             return (Used(side.Nodes) - before).TotalMilliseconds / commands;
         });
-        new Floor(1.25, 1.1).Print("a command with three members beside one", costs[0], costs[1], "ms");
+        new Floor(Worst: null, Aim: 1.25)
+            .Print("a command with three members beside one", costs[0], costs[1], "ms");
 
         async Task<(NodeProcess[] Nodes, List<Client> Admins)> WarmAsync(int members)
         {
@@ -60,7 +61,7 @@ internal static class ClusterRows
         Cluster[] sides = [await OpenAsync(bench.Ours), await OpenAsync(await bench.ReleasedAsync())];
         var kills = bench.Pick(30, 2);
         var seconds = await KillAsync(bench, sides, kills);
-        new Floor(0.6, 0.4).Print(
+        new Floor(1.3, 0.9).Print(
             $"silence after kill -9, {kills} in a row, beside {bench.Released}", seconds[0], seconds[1], "s");
 
         async Task<Cluster> OpenAsync(string program)

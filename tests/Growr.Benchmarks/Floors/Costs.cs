@@ -51,10 +51,12 @@ internal static class Costs
     /// <param name="requests">In a block.</param>
     /// <param name="blocksMax">After these the row is measured anyway, with a warning.</param>
     /// <param name="block">Ends when the side is idle.</param>
-    public static async Task WarmAsync(string name, Func<int> compiled, int requests, int blocksMax, Func<Task> block)
+    /// <param name="blocksMin">These run even if the side is warm before.</param>
+    public static async Task WarmAsync(
+        string name, Func<int> compiled, int requests, int blocksMax, Func<Task> block, int blocksMin = 1)
     {
         var (blocks, inHundred) = (0, double.MaxValue);
-        for (; inHundred >= 1 && blocks < blocksMax; blocks++)
+        for (; (inHundred >= 1 || blocks < blocksMin) && blocks < blocksMax; blocks++)
         {
             var before = compiled();
             await block();
@@ -66,9 +68,9 @@ internal static class Costs
 
     /// <summary>Does some things with all clients at once.</summary>
     /// <returns>How long it took.</returns>
-    public static async Task<TimeSpan> TogetherAsync(int count, Func<int, Task> one)
+    public static async Task<TimeSpan> TogetherAsync(int count, Func<int, Task> one, int clients = Clients)
     {
-        var (began, all) = (Stopwatch.StartNew(), new ParallelOptions { MaxDegreeOfParallelism = Clients });
+        var (began, all) = (Stopwatch.StartNew(), new ParallelOptions { MaxDegreeOfParallelism = clients });
         await Parallel.ForAsync(0, count, all, async (number, _) => await one(number));
         return began.Elapsed;
     }

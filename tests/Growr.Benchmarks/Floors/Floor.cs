@@ -1,18 +1,25 @@
 namespace Growr.Benchmarks.Floors;
 
-/// <summary>The worst ratio of two figures that is accepted, and the one that is aimed at.</summary>
-internal sealed record Floor(double Worst, double Aim)
+/// <summary>The worst ratio of two figures that is accepted, if any, and the one that is aimed at.</summary>
+internal sealed record Floor(double? Worst, double Aim)
 {
     public static readonly string Head =
         $"{"row",-54} {"figure",9} {"beside",9} {"unit",-4} {"ratio",6} {"floor",8} {"aim",5}";
 
+    public bool IsMoreBetter { get; init; } = Aim > Worst;
+
+    /// <summary>Whether the ratio counts whole things, so that a fraction of one is not counted.</summary>
+    public bool IsWhole { get; init; }
+
     public void Print(string row, double figure, double beside, string unit)
     {
-        var (ratio, isMoreBetter) = (figure / beside, Aim > Worst);
-        var verdict = figure <= 0 || beside <= 0 ? "TOO SMALL TO TELL"
-            : (isMoreBetter ? ratio >= Worst : ratio <= Worst) ? "met" : "MISSED";
+        var ratio = IsWhole ? Math.Floor(figure / beside) : figure / beside;
+        var isMet = IsMoreBetter ? ratio >= (Worst ?? Aim) : ratio <= (Worst ?? Aim);
+        var verdict = ratio <= 0 || beside <= 0 ? "TOO SMALL TO TELL"
+            : Worst is null ? (isMet ? "aim met" : "aim not met")
+            : isMet ? "met" : "MISSED";
         Console.WriteLine($"{row,-54} {figure,9:0.00} {beside,9:0.00} {unit,-4} {ratio,6:0.00} "
-            + $"{(isMoreBetter ? ">=" : "<=")} {Worst,5:0.00} {Aim,5:0.00}  {verdict}");
+            + $"{(IsMoreBetter ? ">=" : "<=")} {Worst,5:0.00} {Aim,5:0.00}  {verdict}");
     }
 
     /// <summary>Measures both figures of a row and prints it, or why it has failed.</summary>

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using Growr.Benchmarks.Workloads.Clustering;
 
 namespace Growr.Benchmarks.Floors;
@@ -16,6 +17,9 @@ internal static class FloorTable
         var kept = ClusterFigures.TakePath(names, "--keep") ?? Path.Combine(Path.GetTempPath(), "growr-fills");
         var program = ClusterFigures.TakePath(names, "--program");
         var beside = ClusterFigures.TakePath(names, "--beside");
+        int? loans = ClusterFigures.Take(names, "--loans") is { } count
+            ? int.Parse(count, CultureInfo.InvariantCulture)
+            : null;
         if (names.Except(Groups.Keys).FirstOrDefault() is { } unknown)
         {
             await Console.Error.WriteLineAsync(
@@ -30,7 +34,7 @@ internal static class FloorTable
                     program ??= await Bench.PublishAsync("HEAD", stop);
                 var began = Stopwatch.StartNew();
                 await using var site = new Site { IsSmall = isSmall, Kept = kept, Stop = stop };
-                await Groups[name](new Bench(site, program ?? "") { Beside = beside });
+                await Groups[name](new Bench(site, program ?? "") { Beside = beside, LargeLoans = loans });
                 Site.Note($"{name} took {began.Elapsed.TotalSeconds:0} s");
             }, stop);
         return _hasFailed || stop.IsCancellationRequested ? 1 : 0;
@@ -66,6 +70,10 @@ internal static class FloorTable
         ["prepare"] = PrepareAsync,
         ["start"] = StartRows.BesideReleasedAsync,
         ["released"] = RequestRows.BesideReleasedAsync,
+        ["report"] = MonthRows.ReportAsync,
+        ["waits"] = DiskRows.WaitsAsync,
+        ["slow-disk"] = DiskRows.RatesAsync,
+        ["looks"] = MonthRows.LooksAsync,
         ["apply-http"] = RequestRows.BesideMoleculerAsync,
         ["sizes"] = RequestRows.BySizeAsync,
         ["sorted"] = RequestRows.SortedAsync,

@@ -24,6 +24,8 @@ internal sealed class GrowrLender(NodeProcess node, Office office, CancellationT
     private Uri? _confirmation;
     private int _applicants, _payers;
 
+    public NodeProcess Node => node;
+
     public Office Office => office;
 
     public TimeSpan Processor => node.Processor;
@@ -72,6 +74,16 @@ internal sealed class GrowrLender(NodeProcess node, Office office, CancellationT
         var code = new OneTimeCodes(this, "payment-code").Make(PaymentGateway.IdOf(_lender.Tenant, key), command);
         if (StatusOf(await _agents[agent].AskAsync(Confirm, new { id = Ids.NewRandom(), key, code })) != "CONFIRMED")
             throw new InvalidOperationException($"Payment {key} is not confirmed.");
+    }
+
+    /// <summary>The admin enters a repayment with its proof, always for a loan of the large project.</summary>
+    public async Task EnterRepaymentAsync()
+    {
+        var (member, amount) = (NextPayer(), new { amount = "100", currency = "KES" });
+        while (_lender.ProjectOf(member) != _lender.Project(0)) member = NextPayer();
+        var payment = await office.Admin.AskAsync(
+            AddRepayment, new { id = Ids.NewRandom(), loan = _lender.LoanOf(member), amount, proof = Ids.NewRandom() });
+        if (StatusOf(payment) != "CONFIRMED") throw new InvalidOperationException($"A repayment is {payment}.");
     }
 
     public async Task ConnectAsync(MomoSim provider)
@@ -139,6 +151,11 @@ internal sealed class GrowrLender(NodeProcess node, Office office, CancellationT
     private const string Confirm = """
         mutation($id: ID!, $key: ID!, $code: String!) {
           confirmRepayment(commandId: $id, key: $key, code: $code) { status } }
+        """;
+
+    private const string AddRepayment = """
+        mutation($id: ID!, $loan: ID!, $amount: MoneyInput!, $proof: String!) {
+          addRepayment(commandId: $id, loanKey: $loan, amount: $amount, rail: BANK, proof: $proof) { status } }
         """;
 
     private const string Connect = """

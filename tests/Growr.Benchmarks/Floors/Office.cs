@@ -9,7 +9,7 @@ namespace Growr.Benchmarks.Floors;
 /// <summary>What the admin of a filled organization reads. Every answer is checked.</summary>
 internal sealed class Office(Client admin, FilledLender lender, string tokenFile, CancellationToken stop)
 {
-    private string? _cursor;
+    private string? _cursor, _month;
     private int _searches;
 
     public Client Admin => admin;
@@ -62,6 +62,15 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
 
     public Task TodayAsync() => admin.GetAsync("/office");
 
+    /// <summary>The report of the open month, which must differ from the one before.</summary>
+    public async Task ChangedMonthAsync()
+    {
+        var today = TimeProvider.System.GetUtcNow().ToOffset(Fill.ZoneOffset);
+        var from = new DateOnly(today.Year, today.Month, 1);
+        var report = (await admin.AskAsync(Report, new { from, until = from.AddMonths(1).AddDays(-1) })).GetRawText();
+        _month = report != _month ? report : throw new InvalidOperationException("The report lacks a repayment.");
+    }
+
     /// <summary>The next 50 loans; after the last ones the first again.</summary>
     public async Task PageAsync()
     {
@@ -98,6 +107,11 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
     private const string Fund = """
         mutation($id: ID!, $key: ID!, $funding: IncomingFundingInput!) {
           fund(commandId: $id, projectKey: $key, funding: $funding) { status } }
+        """;
+
+    private const string Report = """
+        query($from: Date!, $until: Date!) { periodReport(from: $from, until: $until) { currencies {
+          accounts { account closing { amount } } classes { class loans principal { amount } } } } }
         """;
 
     private const string Loans = """

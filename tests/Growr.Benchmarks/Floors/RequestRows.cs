@@ -13,23 +13,26 @@ namespace Growr.Benchmarks.Floors;
 /// </summary>
 internal sealed class RequestRows(Bench bench, Applicants applicants)
 {
+    /// <summary>If set, all sides are warmed up with exactly so many blocks, and so do the same work.</summary>
+    private int? WarmingBlocks { get; init; }
+
     public static async Task BySizeAsync(Bench bench)
     {
         await using var applicants = await Applicants.StartAsync();
-        var (rows, floor) = (new RequestRows(bench, applicants), new Floor(1.5, 1.1));
+        var (rows, floor, aim) = (new RequestRows(bench, applicants), new Floor(1.5, 1.1), new Floor(Worst: null, 1.5));
         Side<GrowrLender>[] sides =
         [
             await rows.StartAsync("large", await bench.CopyOfStartedAsync(bench.Large), bench.Ours, Costs.NoPatrol),
             await rows.StartAsync("small", await bench.CopyOfStartedAsync(bench.Small), bench.Ours, Costs.NoPatrol),
         ];
-        await RowAsync("Today", () => rows.ReadsAsync(sides, office => office.TodayAsync()));
-        await RowAsync("50 loans", () => rows.ReadsAsync(sides, office => office.PageAsync()));
-        await RowAsync("a search", () => rows.ReadsAsync(sides, office => office.SearchAsync()));
-        await RowAsync("a repayment", () => rows.RepaymentsAsync(sides));
-        await RowAsync("an application", () => rows.ApplicationsAsync(sides));
-        await RowAsync("an arrival", () => rows.ArrivalsAsync(sides));
+        await RowAsync(floor, "Today", () => rows.ReadsAsync(sides, office => office.TodayAsync()));
+        await RowAsync(floor, "50 loans", () => rows.ReadsAsync(sides, office => office.PageAsync()));
+        await RowAsync(floor, "a search", () => rows.ReadsAsync(sides, office => office.SearchAsync()));
+        await RowAsync(aim, "a repayment", () => rows.RepaymentsAsync(sides));
+        await RowAsync(aim, "an application", () => rows.ApplicationsAsync(sides));
+        await RowAsync(floor, "an arrival", () => rows.ArrivalsAsync(sides));
 
-        Task RowAsync(string what, Func<Task<double[]>> measure) => floor.RowAsync(
+        Task RowAsync(Floor target, string what, Func<Task<double[]>> measure) => target.RowAsync(
             $"{what}: {bench.Large.Loans} loans beside {bench.Small.Loans}", "ms", measure, bench.Stop);
     }
 
@@ -52,15 +55,18 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
     public static async Task BesideReleasedAsync(Bench bench)
     {
         await using var applicants = await Applicants.StartAsync();
-        var (rows, floor, then) = (new RequestRows(bench, applicants), new Floor(0.55, 0.35), bench.Released);
+        var rows = new RequestRows(bench, applicants) { WarmingBlocks = 5 };
+        var (floor, then, released) = (new Floor(1.1, 0.7), bench.Released, await bench.OfReleasedAsync());
         Side<GrowrLender>[] sides =
         [
             await rows.StartAsync("ours", await bench.CopyOfStartedAsync(bench.Small), bench.Ours, Costs.NoPatrol),
-            await rows.StartAsync(
-                then, await bench.CopyOfRawAsync(bench.Small), await bench.ReleasedAsync(), Costs.NoPatrol),
+            await rows.StartAsync(then, await released.CopyOfStartedAsync(bench.Small), released.Ours, Costs.NoPatrol),
         ];
         await floor.RowAsync($"an application beside {then}", "ms", () => rows.ApplicationsAsync(sides), bench.Stop);
         await floor.RowAsync($"a repayment beside {then}", "ms", () => rows.RepaymentsAsync(sides), bench.Stop);
+        var (ours, theirs) = (sides[0].Lender.Node, sides[1].Lender.Node);
+        Site.Note($"at most {ours.PeakMegabytes:0} MB, beside {theirs.PeakMegabytes:0}");
+        floor.Print($"memory after this work beside {then}", ours.ResidentMegabytes, theirs.ResidentMegabytes, "MB");
     }
 
     public static async Task WithTermsAsync(Bench bench)
@@ -86,10 +92,11 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
         services.Tell(applicants.StatusListsLine);
         var main = new MoleculerLender(services, services.Answer().GetProperty("port").GetInt32(), compiled, "main");
         var theirs = new Side<ILender>("MoleculerJS", main, main with { ProjectKey = "neighbour" });
-        await new Floor(0.8, 1.3).RowAsync("apply-http beside MoleculerJS", "/s", async () => await rows.RatesAsync(
+        var aim = new Floor(Worst: null, Aim: 1.0) { IsMoreBetter = true };
+        await aim.RowAsync("apply-http beside MoleculerJS", "/s", async () => await rows.RatesAsync(
             await rows.StartAsync("SQLite", await bench.CopyOfStartedAsync(bench.Medium), bench.Ours), theirs),
             bench.Stop);
-        await new Floor(0.6, 1.0).RowAsync("apply-http on PostgreSQL beside MoleculerJS", "/s", async () =>
+        await aim.RowAsync("apply-http on PostgreSQL beside MoleculerJS", "/s", async () =>
         {
             var data = await bench.CopyOnPostgresAsync(bench.Medium, isCluster: false);
             var ours = await rows.StartAsync("PostgreSQL", data.Folder, bench.Ours, "--database", data.Database);
@@ -116,7 +123,7 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
             costs.Add((lender, cost));
             return rate;
         });
-        ours.Lender.Office.Admin.Nodes[0].Kill();
+        ours.Lender.Node.Kill();
         var byLender = costs.ToLookup(one => one.Of, one => one.Milliseconds);
         Site.Note($"processor: {Costs.Median([.. byLender[ours.Lender]]):0.00} ms an application without a database "
             + $"server, beside {Costs.Median([.. byLender[theirs.Lender]]):0.00}");
@@ -125,7 +132,7 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
 
     private Task<double[]> ApplicationsAsync(Side<GrowrLender>[] sides)
     {
-        // Small blocks, because each adds to the loans. No list is asked for: release 1.1.0 would pay more for it.
+        // Small blocks, because each adds to the loans.
         var (warming, measured) = (bench.Pick(400, 8), bench.Pick(120, 8));
         return CompareAsync(sides, 2 * warming, blocksMax: 20, async lender => (await ApplyAsync(
             lender, lender.Office.Lender.IsNeighbour ? warming : measured, () => Task.CompletedTask)).Milliseconds);
@@ -195,8 +202,8 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
         Side<T>[] sides, int requests, int blocksMax, Func<T, Task<double>> block) where T : ILender
     {
         await Task.WhenAll(sides.Select(side => Costs.WarmAsync(
-            side.Name, () => side.Lender.CompiledMethods, requests, bench.Pick(blocksMax, 1),
-            () => block(side.Neighbour))));
+            side.Name, () => side.Lender.CompiledMethods, requests, bench.Pick(WarmingBlocks ?? blocksMax, 1),
+            () => block(side.Neighbour), blocksMin: WarmingBlocks ?? 1)));
         return await Costs.InTurnsAsync(sides, bench.Pick(5, 1), side => block(side.Lender));
     }
 

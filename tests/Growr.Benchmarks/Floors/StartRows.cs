@@ -9,10 +9,10 @@ internal static class StartRows
 {
     public static async Task BesideReleasedAsync(Bench bench)
     {
-        (string Program, string Folder, List<double> Listed)[] sides =
+        (string Program, string Folder, List<double> Listed, List<double> Megabytes)[] sides =
         [
-            (bench.Ours, await bench.CopyOfRawAsync(bench.Empty), []),
-            (await bench.ReleasedAsync(), await bench.CopyOfRawAsync(bench.Empty), []),
+            (bench.Ours, await bench.CopyOfRawAsync(bench.Empty), [], []),
+            (await bench.ReleasedAsync(), await bench.CopyOfRawAsync(bench.Empty), [], []),
         ];
         // The first start makes the books, and is not counted.
         foreach (var side in sides)
@@ -21,12 +21,16 @@ internal static class StartRows
         {
             var (node, _) = await StartAsync(bench, side.Folder, side.Program);
             side.Listed.Add(node.Age.TotalSeconds);
+            await Costs.QuietAsync(() => node.Processor, bench.Stop);
+            side.Megabytes.Add(node.ResidentMegabytes);
             await node.StopAsync(bench.Stop);
             return node.Started.TotalSeconds;
         });
         Site.Note($"an admin has signed in and has a list after {Costs.Median(sides[0].Listed):0.00} s, "
             + $"beside {Costs.Median(sides[1].Listed):0.00}");
-        new Floor(0.6, 0.3).Print($"start to the first answer beside {bench.Released}", seconds[0], seconds[1], "s");
+        var (floor, megabytes) = (new Floor(1.1, 0.7), Array.ConvertAll(sides, side => Costs.Median(side.Megabytes)));
+        floor.Print($"start to the first answer beside {bench.Released}", seconds[0], seconds[1], "s");
+        floor.Print($"memory of an idle node beside {bench.Released}", megabytes[0], megabytes[1], "MB");
     }
 
     public static async Task BySizeAsync(Bench bench)

@@ -33,14 +33,17 @@ internal static class ClusterFigures
         }
     }
 
-    /// <summary>Takes an option and its path out of the arguments; null if it is not among them.</summary>
-    public static string? TakePath(List<string> arguments, string option)
+    public static string? TakePath(List<string> arguments, string option) =>
+        Take(arguments, option) is { } path ? Path.GetFullPath(path) : null;
+
+    /// <summary>Takes an option and its value out of the arguments; null if it is not among them.</summary>
+    public static string? Take(List<string> arguments, string option)
     {
         var at = arguments.IndexOf(option);
         if (at < 0 || at + 1 == arguments.Count) return null;
-        var path = Path.GetFullPath(arguments[at + 1]);
+        var value = arguments[at + 1];
         arguments.RemoveRange(at, 2);
-        return path;
+        return value;
     }
 
     private static readonly OrderedDictionary<string, Func<Site, Task<Measurement[]>>> Groups = new()
