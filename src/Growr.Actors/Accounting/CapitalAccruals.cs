@@ -19,56 +19,67 @@ public sealed class CapitalAccruals(
     private readonly Dictionary<ProjectKey, SharingDays?> _shared =
         invested.ToDictionary(one => one.Key, one => SharingDays.Of(one.Value));
 
+    /// <summary>All that the sums of loans depend on: the projects with investors, and their days of sharing.</summary>
+    public Dictionary<string, IReadOnlyList<DateOnly>> Basis =>
+        _shared.ToDictionary(one => one.Key.Value, one => one.Value?.Days ?? []);
+
     /// <summary>Notes a posting of the organization's own capital.</summary>
     public void NoteOwn(Posting posting)
     {
         foreach (var (_, amount) in posting.Lines.Where(line => line.Account == LedgerAccount.Capital))
-            Add((posting.ProjectKey!.Value, amount.Currency, posting.On), default, -amount.MinorUnits);
+            Add((posting.ProjectKey!.Value, amount.Currency, posting.On), own: -amount.MinorUnits);
     }
 
     /// <summary>Notes the risk deposits that a posting has used for losses. It must not be a loan's.</summary>
     public void NoteDeposits(Posting posting)
     {
         foreach (var (_, amount) in posting.Lines.Where(line => line.Account == LedgerAccount.Deposits))
-            Add((posting.ProjectKey!.Value, amount.Currency, posting.On), default, used: amount.MinorUnits);
+            Add((posting.ProjectKey!.Value, amount.Currency, posting.On), used: amount.MinorUnits);
     }
 
     /// <summary>Notes a loan on the day that it has reached, with all its postings so far.</summary>
     /// <returns>What to pass as <paramref name="before"/> on its next day.</returns>
-    internal LoanFunds Note(PastLoan loan, List<Posting> postings, LoanFunds before)
+    internal LoanFunds Note(PastLoan loan, List<Posting> postings, LoanFunds before, PortfolioSums sums)
     {
         if (loan.State.Application is not { ProjectKey: var project, Amount.Currency: var currency })
             return before;
         var now = LoanFunds.Of(loan, postings, invested.ContainsKey(project));
+        var key = (project, currency, loan.On);
         if (now != before)
-            Add((project, currency, loan.On), now.Plus(before, sign: -1));
+            sums.Funds[key] = sums.Funds.GetValueOrDefault(key).Plus(now).Plus(before, sign: -1);
         return now;
     }
 
     /// <summary>Notes a loan, once, for the days on which junior capital came or went.</summary>
-    internal void NoteShares(PastLoan loan)
+    internal void NoteShares(PastLoan loan, PortfolioSums sums)
     {
         if (loan.State.Application?.ProjectKey is { } project && _shared.GetValueOrDefault(project) is { } shared)
-            _shared[project] = shared.Plus(loan.State.Id, loan.Events, calendar);
+            foreach (var (day, funds) in
+                shared.Days.Zip(LoanFunds.On(shared.Days, new(loan.State.Id, loan.Events), calendar)))
+                sums.Shares[(project, day)] = sums.Shares.GetValueOrDefault((project, day)).Plus(funds);
     }
 
     /// <summary>To be read after everything was noted.</summary>
-    internal IEnumerable<Posting> Postings(Func<DateOnly, IEnumerable<DateOnly>> daysFrom)
+    internal IEnumerable<Posting> Postings(PortfolioSums sums, Func<DateOnly, IEnumerable<DateOnly>> daysFrom)
     {
         // Yield accrues even before the first loan.
         foreach (var (project, account) in invested)
-            Add((project, account.Currency, account.Rows.Min(one => one.Row.ValueDate)), default);
-        foreach (var changes in _changes.GroupBy(change => (change.Key.Project, change.Key.Currency)))
+            Add((project, account.Currency, account.Rows.Min(one => one.Row.ValueDate)));
+        var all = sums.Funds.Select(one => KeyValuePair.Create(one.Key, new Change(one.Value, 0, 0))).Concat(_changes);
+        foreach (var changes in all.GroupBy(change => (change.Key.Project, change.Key.Currency)))
         {
             var ((project, currency), before) = (changes.Key, (CapitalValuation?)null);
+            var shared = _shared.GetValueOrDefault(project) is { } days
+                ? days with { Funds = [.. days.Days.Select(day => sums.Shares.GetValueOrDefault((project, day)))] }
+                : null;
             foreach (var day in daysFrom(changes.Min(change => change.Key.On))
                 .Where(day => day.AddDays(1) >= calendar.PresentRulesFrom))
             {
                 var past = changes.Where(change => change.Key.On <= day).Select(change => change.Value).ToList();
                 var loans = past.Aggregate(default(LoanFunds), (sum, one) => sum.Plus(one.Loans));
                 var own = new Money(past.Sum(one => one.Own), currency);
-                var now = CapitalValuation.Of(AccountOn(project, day), loans, own, past.Sum(one => one.Used), day,
-                    _shared.GetValueOrDefault(project));
+                var now = CapitalValuation.Of(
+                    AccountOn(project, day), loans, own, past.Sum(one => one.Used), day, shared);
                 foreach (var posting in Booked(now.Since(before), day, project.Value))
                     yield return posting with { ProjectKey = project };
                 before = now;
@@ -92,10 +103,10 @@ public sealed class CapitalAccruals(
         return account with { Rows = [.. rows.Select(one => one with { Status = FundingRowStatus.Confirmed })] };
     }
 
-    private void Add((ProjectKey, Currency, DateOnly) key, LoanFunds loans, long own = 0, long used = 0)
+    private void Add((ProjectKey, Currency, DateOnly) key, long own = 0, long used = 0)
     {
         var known = _changes.GetValueOrDefault(key);
-        _changes[key] = checked(new(known.Loans.Plus(loans), known.Own + own, known.Used + used));
+        _changes[key] = checked(new(default, known.Own + own, known.Used + used));
     }
 
     private readonly record struct Change(LoanFunds Loans, long Own, long Used);

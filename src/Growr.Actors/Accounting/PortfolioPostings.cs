@@ -9,11 +9,13 @@ namespace Growr.Actors.Accounting;
 /// </summary>
 public sealed class PortfolioPostings(BookingCalendar calendar, DateOnly from, DateOnly until)
 {
-    private readonly Dictionary<(DateOnly On, ProjectKey Project), Valuation> _changes = [];
     private readonly DateOnly _last = until < calendar.Today ? until : calendar.Today;
 
     /// <summary>Books the costs of capital on the same days; null to leave them out.</summary>
     public CapitalAccruals? Capital { get; init; }
+
+    /// <summary>Each loan is added to these, and the valuations are made from them.</summary>
+    public PortfolioSums Sums { get; init; } = new();
 
     /// <summary>Takes a loan from its beginning to the last day, or to today.</summary>
     public List<Posting> Of(PastLoan loan, Func<PaymentKey, (PaymentRail Rail, string? Proof)> wayOf)
@@ -23,22 +25,22 @@ public sealed class PortfolioPostings(BookingCalendar calendar, DateOnly from, D
         foreach (var day in DaysFrom(loan.Events[0].On).TakeWhile(_ => !loan.HasEnded))
         {
             postings.AddRange(books.Until(day));
-            funds = Capital?.Note(loan, postings, funds) ?? funds;
+            funds = Capital?.Note(loan, postings, funds, Sums) ?? funds;
             if (books.Revalue() is not { } change)
                 continue;
             var key = (day, loan.State.Application!.ProjectKey);
-            _changes[key] = Valuation.Sum(_changes.GetValueOrDefault(key), change)!;
+            Sums.Values[key] = Valuation.Sum(Sums.Values.GetValueOrDefault(key), change)!;
         }
         loan.GoTo(_last);
-        Capital?.NoteShares(loan);
+        Capital?.NoteShares(loan, Sums);
         return postings;
     }
 
     /// <summary>To be read after the last loan.</summary>
-    public IEnumerable<Posting> Valuations() => _changes.SelectMany(change => change.Value
+    public IEnumerable<Posting> Valuations() => Sums.Values.SelectMany(change => change.Value
         .Postings(change.Key.On, change.Key.Project.Value)
         .Select(posting => posting with { ProjectKey = change.Key.Project }))
-        .Concat(Capital?.Postings(DaysFrom).Where(posting => posting.On <= until) ?? []);
+        .Concat(Capital?.Postings(Sums, DaysFrom).Where(posting => posting.On <= until) ?? []);
 
     private IEnumerable<DateOnly> DaysFrom(DateOnly first)
     {

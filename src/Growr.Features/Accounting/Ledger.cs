@@ -6,7 +6,7 @@ using Growr.Features.Payments;
 namespace Growr.Features.Accounting;
 
 /// <summary>The double-entry journal of an organization, made from its events and its closed months.</summary>
-/// <remarks>LIMIT: it replays all loans, however short the period is.</remarks>
+/// <remarks>LIMIT: a list of postings replays all loans, however short the period is.</remarks>
 internal sealed class Ledger(GrowrNode node, Months months, IEnumerable<ILedgerSource> sources)
 {
     /// <summary>The loans and payments as they are now, however long the reading takes.</summary>
@@ -31,7 +31,7 @@ internal sealed class Ledger(GrowrNode node, Months months, IEnumerable<ILedgerS
         LedgerView view = default)
     {
         using var sorted = new Spool();
-        foreach (var (posting, place) in (await OpenAsync(organization, view)).Postings(from, until, null, stop))
+        foreach (var (posting, place) in (await OpenAsync(organization, view)).Postings(from, until, stop))
             if (posting.On >= from)
                 sorted.Add($"{posting.On:O} {place}", PostingBytes.Of(posting));
         foreach (var bytes in sorted.Read())

@@ -10,10 +10,8 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others, Past
     /// <summary>All postings up to the end of a period, not sorted.</summary>
     /// <param name="from">Its first day.</param>
     /// <param name="until">Its last day.</param>
-    /// <param name="see">Gets each loan as it stood on that day.</param>
     /// <param name="stop">Ends the reading.</param>
-    public IEnumerable<PlacedPosting> Postings(
-        DateOnly from, DateOnly until, Action<PastLoan>? see, CancellationToken stop)
+    public IEnumerable<PlacedPosting> Postings(DateOnly from, DateOnly until, CancellationToken stop)
     {
         return All().Select(one => one with { Posting = View.Of(one.Posting) })
             .Where(one => one.Posting.On <= until && !one.Posting.Lines.IsEmpty);
@@ -25,42 +23,35 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others, Past
             {
                 foreach (var posting in portfolio.Of(loan, Loans.WaysOf(loan.State.Key)))
                     yield return PlacedPosting.Of(posting);
-                Others.Note(loan);
-                see?.Invoke(loan);
+                Others.Note(OtherPostings.TakenBackIn(loan));
             }
-            foreach (var other in Others.Closed.Concat(Others.Open()))
-            {
-                if (Capital.IsOwn(other.Posting))
-                    portfolio.Capital.NoteOwn(other.Posting);
-                portfolio.Capital.NoteDeposits(other.Posting);
-                yield return other;
-            }
-            foreach (var posting in portfolio.Valuations())
-                yield return new(posting, $"4 {posting.Document}");
+            foreach (var one in AfterLoans(portfolio))
+                yield return one;
         }
+    }
+
+    /// <summary>The postings of no single loan, once all loans are in the portfolio and noted.</summary>
+    public IEnumerable<PlacedPosting> AfterLoans(PortfolioPostings portfolio)
+    {
+        foreach (var other in Others.Closed.Concat(Others.Open))
+        {
+            if (Capital.IsOwn(other.Posting))
+                portfolio.Capital!.NoteOwn(other.Posting);
+            portfolio.Capital!.NoteDeposits(other.Posting);
+            yield return other;
+        }
+        foreach (var posting in portfolio.Valuations())
+            yield return new(posting, $"4 {posting.Document}");
     }
 
     /// <summary>The trial balance of a period.</summary>
     /// <inheritdoc cref="Postings"/>
-    public List<AccountBalance> Balances(DateOnly from, DateOnly until, Action<PastLoan>? see, CancellationToken stop)
+    public List<AccountBalance> Balances(DateOnly from, DateOnly until, CancellationToken stop)
     {
-        var sums = new Dictionary<(LedgerAccount Account, Currency), (Money Opening, Money Debit, Money Credit)>();
-        foreach (var (posting, _) in Postings(from, until, see, stop))
-            foreach (var (account, amount) in posting.Lines)
-            {
-                var (key, none) = ((account, amount.Currency), Money.Zero(amount.Currency));
-                var sum = sums.TryGetValue(key, out var known) ? known : (Opening: none, Debit: none, Credit: none);
-                sums[key] = posting.On < from ? sum with { Opening = sum.Opening + amount }
-                    : amount.IsPositive ? sum with { Debit = sum.Debit + amount }
-                    : sum with { Credit = sum.Credit - amount };
-            }
-        return
-        [
-            .. sums.Select(one => new AccountBalance(
-                    one.Key.Account.Number, one.Key.Account.Name, one.Value.Opening, one.Value.Debit, one.Value.Credit,
-                    one.Value.Opening + one.Value.Debit - one.Value.Credit))
-                .OrderBy(one => one.Account).ThenBy(one => one.Opening.Currency.Code, StringComparer.Ordinal),
-        ];
+        var balance = new TrialBalance(from);
+        foreach (var (posting, _) in Postings(from, until, stop))
+            balance.Add(posting);
+        return balance.Accounts();
     }
 }
 

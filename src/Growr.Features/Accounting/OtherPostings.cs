@@ -35,18 +35,27 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
     /// <summary>Those of closed months.</summary>
     public required List<PlacedPosting> Closed { get; init; }
 
-    /// <summary>Money that waits was in its loan until the repayment was taken back.</summary>
-    public void Note(PastLoan loan)
+    /// <summary>The arrivals whose repayments were taken out of a loan again, each with the day.</summary>
+    public static IEnumerable<(EntityId Arrival, DateOnly On)> TakenBackIn(PastLoan loan)
     {
         foreach (var (on, @event) in loan.Events)
             if (@event is LoanEvents.RepaymentReversed back
-                && Arrival.Behind(PaymentGateway.IdOf(loans.Tenant, back.PaymentKey)) is { } id
-                && Waiting.TryGetValue(id, out var money) && money.On < on)
+                && Arrival.Behind(PaymentGateway.IdOf(loan.State.Id.Tenant, back.PaymentKey)) is { } id)
+                yield return (id, on);
+    }
+
+    /// <summary>Money that waits was in its loan until the repayment was taken back.</summary>
+    public void Note(IEnumerable<(EntityId Arrival, DateOnly On)> takenBack)
+    {
+        foreach (var (id, on) in takenBack)
+            if (Waiting.TryGetValue(id, out var money) && money.On < on)
                 Waiting[id] = (money.Arrival, on);
     }
 
     /// <summary>Those of open days, after all loans were noted.</summary>
-    public IEnumerable<PlacedPosting> Open()
+    public List<PlacedPosting> Open => field ??= [.. OfOpenDays()];
+
+    private IEnumerable<PlacedPosting> OfOpenDays()
     {
         var firstOpen = loans.Calendar.FirstOpenOn;
         var isOpen = Present().ToLookup(one => one.Posting.On >= firstOpen);
@@ -66,7 +75,8 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
             one with { Posting = one.Posting.Reversed(one.Posting.On, one.Posting.Text) };
     }
 
-    private List<JsonObject> Capital => field ??= [.. Rows(BookKeys.AllFunding).Select(row => row.Value)];
+    /// <summary>The rows of capital as they are now.</summary>
+    public List<JsonObject> Capital => field ??= [.. Rows(BookKeys.AllFunding).Select(row => row.Value)];
 
     /// <summary>All of them as their sources have them now.</summary>
     public IEnumerable<PlacedPosting> Present() =>

@@ -40,7 +40,9 @@ internal sealed class PastCapital(BookingCalendar calendar, OtherPostings others
 
     private List<(ProjectKey Project, FundingRowView Entry)> EntriesAt(ulong blocks) =>
     [
-        .. from row in others.Funding.Changes(BookKeys.AllFunding, 0, blocks)
-           select (new ProjectKey(row.Value!.Text("projectKey")), LedgerRows.CapitalOf(row.Value!)),
+        .. from row in blocks == others.FundingBlocks
+               ? others.Capital
+               : others.Funding.Changes(BookKeys.AllFunding, 0, blocks).Select(one => one.Value!)
+           select (new ProjectKey(row.Text("projectKey")), LedgerRows.CapitalOf(row)),
     ];
 }

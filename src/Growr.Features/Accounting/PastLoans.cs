@@ -42,23 +42,30 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
     /// <summary>By project and key, each before its first day.</summary>
     public IEnumerable<PastLoan> All(CancellationToken stop)
     {
-        foreach (var some in lists.Loans(new()).Select(row => row.Key).Chunk(LoansPerRead))
-        {
-            stop.ThrowIfCancellationRequested();
-            foreach (var loan in Of(some))
-                yield return loan;
-        }
+        foreach (var loan in Of(lists.Loans(new()).Select(row => row.Key), offset, stop))
+            yield return loan;
         // Tables that were thrown away meanwhile have ended the list early; then this refuses.
         lists.Today();
     }
 
+    /// <summary>The loans that have events after an earlier offset.</summary>
+    public List<LoanKey> ChangedAfter(long earlier) =>
+        [.. LoanReplay.ChangedAfter(journal, Tenant, earlier).Loans.Select(id => new LoanKey(id.Key))];
+
     /// <summary>Leaves out loans that began after the offset.</summary>
-    public IEnumerable<PastLoan> Of(IEnumerable<LoanKey> few)
+    public IEnumerable<PastLoan> Of(IEnumerable<LoanKey> few) => Of(few, offset, CancellationToken.None);
+
+    /// <summary>The same up to another offset, which is not after its own.</summary>
+    public IEnumerable<PastLoan> Of(IEnumerable<LoanKey> keys, long upTo, CancellationToken stop)
     {
-        var ids = few.Select(key => LendingGateway.IdOf(Tenant, key)).ToList();
-        var events = journal.ReadOf(ids, offset)
-            .ToLookup(one => one.Entity, one => (one.Offset, (ILoanEvent)one.Event));
-        return ids.Where(events.Contains).Select(id => new PastLoan(id, BookedEvent.Of(events[id], Calendar)));
+        foreach (var ids in keys.Select(key => LendingGateway.IdOf(Tenant, key)).Chunk(LoansPerRead))
+        {
+            stop.ThrowIfCancellationRequested();
+            var events = journal.ReadOf(ids, upTo)
+                .ToLookup(one => one.Entity, one => (one.Offset, (ILoanEvent)one.Event));
+            foreach (var id in ids.Where(events.Contains))
+                yield return new(id, BookedEvent.Of(events[id], Calendar));
+        }
     }
 
     public IReadOnlyList<StoredEvent> EventsOf(EntityId entity) => journal.ReadOf([entity], offset);

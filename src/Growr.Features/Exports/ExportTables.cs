@@ -6,6 +6,7 @@ using Growr.Actors.Books;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
 using Growr.Features.Registers;
+using Growr.Features.Reports;
 
 namespace Growr.Features.Exports;
 
@@ -37,8 +38,14 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
             "funding" => tables.Funding(await RowsAsync()),
             "risk" => tables.Risk(await RowsAsync()),
             "journal" => tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop, form.View)),
-            _ => Balances((await ledger.OpenAsync(call.Organization, form.View)).Balances(from, until, null, stop)),
+            _ => Balances(await BalancesAsync()),
         };
+
+        // Other views move lines within each posting, so they cannot be made from the sums of a report.
+        async Task<List<AccountBalance>> BalancesAsync() =>
+            form.View == default && until.Year >= 2000 && from <= until && from <= await call.TodayAsync()
+                ? (await call.Get<PeriodCounts>().FinishAsync(call.Organization, from, until).WaitAsync(stop)).Accounts
+                : (await ledger.OpenAsync(call.Organization, form.View)).Balances(from, until, stop);
 
         async Task<PastRows> RowsAsync() =>
             new(await ledger.LoansAsync(call.Tenant), from, until, form.IsByOwnDate, stop);

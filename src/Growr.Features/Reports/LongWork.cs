@@ -32,6 +32,17 @@ internal sealed class LongWork<T>(TimeProvider clock, TimeSpan patience) : IDisp
         return await piece.Work;
     }
 
+    /// <summary>The same for a caller without a deadline.</summary>
+    /// <exception cref="RefusedError">RATE_LIMITED.</exception>
+    public async Task<T> FinishAsync(TenantId tenant, Func<CancellationToken, Task<T>> work)
+    {
+        var piece = Begin(tenant, name: null, work);
+        await EndOfAsync(piece.Work);
+        lock (_pieces)
+            _pieces.Remove(piece);
+        return await piece.Work;
+    }
+
     /// <summary>Returns when nothing runs any more.</summary>
     public async Task StopAsync()
     {
@@ -44,7 +55,7 @@ internal sealed class LongWork<T>(TimeProvider clock, TimeSpan patience) : IDisp
 
     public void Dispose() => _stop.Dispose();
 
-    private Piece Begin(TenantId tenant, string name, Func<CancellationToken, Task<T>> work)
+    private Piece Begin(TenantId tenant, string? name, Func<CancellationToken, Task<T>> work)
     {
         lock (_pieces)
         {
@@ -82,10 +93,10 @@ internal sealed class LongWork<T>(TimeProvider clock, TimeSpan patience) : IDisp
     private static async Task EndOfAsync(Task work) =>
         await work.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    private sealed class Piece(TenantId tenant, string name)
+    private sealed class Piece(TenantId tenant, string? name)
     {
         public TenantId Tenant => tenant;
-        public string Name => name;
+        public string? Name => name;
         public Task<T> Work { get; set; } = null!;
         public bool IsLate { get; set; }
         public DateTimeOffset? EndedAt { get; set; }

@@ -26,7 +26,7 @@ internal sealed record ProposeMonthClosing(DateOnly Month) : Command<MonthClosin
         RequireNext(before, first);
         call.Node.Release.Require(Releases.Fourth);
         var count = await call.Get<PeriodCounts>().CountAsync(call, first, last, isToClose: true);
-        return await call.Get<AccountsStore>().DoAsync(async db =>
+        var proposal = await call.Get<AccountsStore>().DoAsync(async db =>
         {
             var isRepeat =
                 (await call.Get<DoneCommands>().TakeAsync(db, call.Command, "month", $"{first:O}")).OrThrow();
@@ -39,6 +39,8 @@ internal sealed record ProposeMonthClosing(DateOnly Month) : Command<MonthClosin
                 throw ConfirmMonthClosing.Gone();
             return MonthClosing.Of(db.Add(RowOf(call, id, count)).Entity);
         });
+        call.Get<OpenMonthJob>().Wake(call.Tenant);
+        return proposal;
     }
 
     private static void RequireNext(List<MonthClosing> months, DateOnly month)

@@ -5,5 +5,7 @@ namespace Growr.Features.Reports;
 /// <summary>Figures about loans, of today and of any day before.</summary>
 internal sealed class ReportsFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Service<PeriodCounts>().Hosted<PeriodCounts>();
+    public void AddTo(NodeBuilder node) => node
+        .Service<KeptCounts>().Service<PeriodCounts>().Hosted<PeriodCounts>()
+        .Settings(new ReportSettings()).Job<OpenMonthJob>();
 }

@@ -88,7 +88,7 @@ internal sealed class StatementDesk(GrowrNode node)
         var ledger = await node.Get<Ledger>().OpenAsync(organization);
         var today = ledger.Loans.Calendar.Today;
         var changes =
-            from one in ledger.Postings(today, today, null, stop)
+            from one in ledger.Postings(today, today, stop)
             from line in one.Posting.Lines
             where line.Account == account
             let isOpening = one.Posting.Lines.Any(other => other.Account == LedgerAccount.Opening)

@@ -86,7 +86,10 @@ internal sealed class Office(SimulatedNode node, TenantId tenant)
         var due = Corrections.ToList();
         Corrections.Clear();
         foreach (var correct in due)
+        {
             await correct();
+            await KeptMonthCheck.RunAsync(this);
+        }
     }
 
     public Task<T> AskAsync<T>(Query<T> query, Caller? by = null) => node.Gate.AskAsync(by ?? Admin, query);

@@ -69,9 +69,12 @@ internal sealed class Play(Story story, Office careful, Office careless)
             (Step, Dice) = (step, new(step.Dice));
             await TurnToAsync(day);
             careless.LosesAnswers = Dice.Next(6) == 0;
+            var told = _told.Count;
             // A shortened story may have lost the step that brings its fund.
             if (Fund is not null || !step.Move.NeedsFund)
                 await step.Move.PlayAsync(this);
+            if (_told.Count > told)
+                await KeptMonthCheck.RunAsync(careless);
         }
         var isLast = story.Steps is [.., var last] && last.On == day;
         if (isLast)

@@ -19,6 +19,8 @@ public sealed class LedgerHouseUsers : ICollectionFixture<LedgerHouse>;
 /// <inheritdoc cref="LedgerHouseUsers"/>
 public sealed class LedgerHouse : IAsyncLifetime
 {
+    public const int PreparedFromLoans = 5;
+
     private readonly TestFolder _folder = new();
     private readonly DemoClock _clock = new(new DateTimeOffset(2026, 1, 2, 9, 0, 0, TimeSpan.Zero));
     private GrowrNode _node = null!;
@@ -35,7 +37,8 @@ public sealed class LedgerHouse : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         var address = new IPEndPoint(IPAddress.Loopback, 0);
-        _node = await OwnNode.StartAsync(new() { DataFolder = _folder.Path, Http = address, Clock = _clock });
+        var settings = new NodeSettings { DataFolder = _folder.Path, Http = address, Clock = _clock };
+        _node = await OwnNode.StartAsync(settings.With(new ReportSettings(PreparedFromLoans)));
         _api = await ApiServer.StartAsync(_node, address);
     }
 
@@ -51,6 +54,12 @@ public sealed class LedgerHouse : IAsyncLifetime
     {
         _clock.GoTo(MonthEnd.AddDays(2));
         await new EndOfDay(_node, Lender.Tenant).CloseAsync(MonthEnd.AddDays(1));
+    }
+
+    public async Task PassDayAsync()
+    {
+        _clock.GoTo(Today.AddDays(1));
+        await new EndOfDay(_node, Lender.Tenant).CloseAsync(Today.AddDays(-1));
     }
 
     public async Task CloseMonthAsync() => await Lender.DoAsync(
