@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Growr.Actors.Projects;
 using Growr.Benchmarks.Fills;
 using Growr.Benchmarks.Workloads.Clustering;
 
@@ -15,7 +16,8 @@ internal static class DiskRows
     /// <summary>The sync is so long that a time, divided by it, counts the waits for the disk.</summary>
     public static async Task WaitsAsync(Bench bench)
     {
-        var folder = await bench.CopyOfStartedAsync(bench.Small);
+        // A fill has as many applicants as loans, and each applies once.
+        var folder = await bench.CopyOfStartedAsync(new Fill(bench.Pick(400, 50), ApprovalMode.Manual));
         await using var applicants = await Applicants.StartAsync();
         using var disk = await SlowDisk.InstallAsync(bench.Stop);
         var (sync, crowd) = (TimeSpan.FromMilliseconds(200), bench.Pick(48, 40));
