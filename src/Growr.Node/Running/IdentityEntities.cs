@@ -46,7 +46,7 @@ internal sealed class IdentityEntities : IFeature
     private static Props SessionOf(GrowrNode node, EntityId id)
     {
         var (clock, keys, stored) = (node.Settings.Clock, node.UnlockedKeys, node.Sessions.Stored);
-        return Props.Create(() => new IdentitySessionActor(clock, keys, stored));
+        return new ActorMaker<IdentitySessionActor>(() => new(clock, keys, stored)).Props;
     }
 
     /// <summary>Keys of issuers have connections of their own, so that what people ask there does not hold them up.

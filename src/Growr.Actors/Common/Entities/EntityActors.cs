@@ -35,7 +35,7 @@ public sealed class EntityActors
         where TState : class, IAggregate<TState, TCommand, TEvent>
         where TCommand : class, IEntityCommand
         where TEvent : class, IDomainEvent =>
-        Props.Create<AggregateActor<TState, TCommand, TEvent>>(id, settings);
+        new ActorMaker<AggregateActor<TState, TCommand, TEvent>>(() => new(id, settings)).Props;
 
     internal Props Of(EntityId id, IEntityRouter router) =>
         _kinds.TryGetValue(id.Kind, out var props) ? props(id, router) : Props.Create(() => new UnknownKind(id.Kind));
