@@ -126,7 +126,7 @@ internal sealed class Applications(
     /// later one is open, and this stops it once that one runs.
     /// </summary>
     private async Task<bool> HasBorrowedSinceAsync(TenantId tenant, PersonNames names, VerificationOutcome result) =>
-        (await lookup.LoansOfAsync(tenant, names)).Any(loan => loan.OutstandingAmount.IsPositive
+        (await lookup.UnrepaidAsync(tenant, names)).Any(loan => loan.OutstandingAmount.IsPositive
             && (loan.PlanSignature ?? loan.Signature)?.At > result.ExpiresAt - IdentityLimits.ResultLifetime);
 
     private Task<PersonNames?> NamesAsync(TenantId tenant, ActorId person) =>
@@ -137,7 +137,7 @@ internal sealed class Applications(
     {
         // After a timeout or a crash, an application can still be on its way to its project.
         var last = await subjects.LastApplicationsAsync(tenant, person);
-        var keys = last.Union(await lookup.LoanKeysAsync(tenant, names));
+        var keys = lookup.Unrepaid(tenant, last.Union(await lookup.LoanKeysAsync(tenant, names)));
         var found = await Task.WhenAll(keys.Select(key => StandingAsync(tenant, key)));
         var standing = found.ToLookup(status => status);
         return new BorrowerLoans(standing[LoanStatus.Draft].Count() + standing[LoanStatus.Approved].Count(),

@@ -29,30 +29,43 @@ internal sealed class LoanLookup(
     public async Task<IReadOnlyList<LoanView>> LoansOfAsync(TenantId tenant, ActorId borrower)
     {
         using var names = await node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, borrower));
-        return await LoansOfAsync(tenant, names);
+        return names is null ? [] : await FindAsync(tenant, await LoanKeysAsync(tenant, names));
     }
 
-    /// <summary>The same by the borrower's names, which are null for an erased record.</summary>
-    public async Task<IReadOnlyList<LoanView>> LoansOfAsync(TenantId tenant, PersonNames? names)
+    /// <summary>The same without most repaid ones. The names are null for an erased record.</summary>
+    public async Task<IReadOnlyList<LoanView>> UnrepaidAsync(TenantId tenant, PersonNames? names) =>
+        names is null ? [] : await FindAsync(tenant, Unrepaid(tenant, await LoanKeysAsync(tenant, names)));
+
+    /// <summary>Leaves out the loans that were repaid with their last event, so that they need not be woken.</summary>
+    public IEnumerable<LoanKey> Unrepaid(TenantId tenant, IEnumerable<LoanKey> keys)
     {
-        if (names is null)
-            return [];
-        var (keys, today) = (await LoanKeysAsync(tenant, names), await node.Dates.OfAsync(tenant));
-        var loans = await Task.WhenAll(keys.Select(key => node.Lending.Find(tenant, key, today)));
-        return [.. loans.OfType<LoanView>().OrderBy(loan => loan.Key.Value, StringComparer.Ordinal)];
+        var ids = keys.Select(key => LendingGateway.IdOf(tenant, key)).ToList();
+        return ids.Except(node.Journal.EndingWith<LoanEvents.LoanRepaid, LoanEvents.NoticeTaken>(ids))
+            .Select(id => new LoanKey(id.Key));
     }
 
     /// <summary>What each loan of a borrower takes of a month; empty if the criteria do not check that.</summary>
     public async Task<ImmutableArray<Money>> BurdensAsync(
-        TenantId tenant, ActorId borrower, EligibilityCriteria criteria) =>
-        criteria.Affordability is null ? [] : [.. (await LoansOfAsync(tenant, borrower)).Select(MonthlyBurden.Of)];
+        TenantId tenant, ActorId borrower, EligibilityCriteria criteria)
+    {
+        if (criteria.Affordability is null) return [];
+        using var names = await node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, borrower));
+        return [.. (await UnrepaidAsync(tenant, names)).Select(MonthlyBurden.Of)];
+    }
 
     /// <summary>The same for an applicant, whose key need not be read again.</summary>
     public async Task<ImmutableArray<Money>> BurdensAsync(
         TenantId tenant, Applicant borrower, EligibilityCriteria criteria)
     {
         using var names = criteria.Affordability is null ? null : await borrower.NamesNowAsync();
-        return [.. (await LoansOfAsync(tenant, names)).Select(MonthlyBurden.Of)];
+        return [.. (await UnrepaidAsync(tenant, names)).Select(MonthlyBurden.Of)];
+    }
+
+    private async Task<IReadOnlyList<LoanView>> FindAsync(TenantId tenant, IEnumerable<LoanKey> keys)
+    {
+        var today = await node.Dates.OfAsync(tenant);
+        var loans = await Task.WhenAll(keys.Select(key => node.Lending.Find(tenant, key, today)));
+        return [.. loans.OfType<LoanView>().OrderBy(loan => loan.Key.Value, StringComparer.Ordinal)];
     }
 
     /// <summary>The loans and applications of a borrower in all projects, whatever came of them.</summary>

@@ -69,13 +69,38 @@ public sealed class JournalReader
     private static List<StoredEvent> ReadFrom(
         DbConnection connection, IEnumerable<EntityId> entities, long upTo, Func<IDataRecord, StoredEvent> read)
     {
-        var (names, isFile) = (entities.Select(id => id.ToString()).ToArray(), connection is SqliteConnection);
-        var among = isFile ? "IN (SELECT value FROM json_each(@p1))" : "= ANY(@p1)";
+        var (among, names) = Among(connection, entities);
         // With the sum, no plan goes through the whole journal in its order.
         var events = connection.Rows(
             $"SELECT {Columns} FROM journal WHERE persistence_id {among} AND ordering + 0 <= @p2",
-            read, isFile ? JsonSerializer.Serialize(names) : names, upTo);
+            read, names, upTo);
         return [.. events.OrderBy(one => one.Offset)];
+    }
+
+    /// <summary>Which of some entities have stored nothing since an event of one type, except those of another.</summary>
+    /// <exception cref="StorageException">The database cannot be read.</exception>
+    public List<EntityId> EndingWith<TLast, TIgnored>(IReadOnlyCollection<EntityId> entities)
+        where TLast : IDomainEvent
+        where TIgnored : IDomainEvent => entities.Count == 0 ? [] : _database.Use(connection =>
+    {
+        var (among, names) = Among(connection, entities);
+        return connection.Rows(
+            $"""
+            SELECT persistence_id FROM journal AS one WHERE persistence_id {among} AND manifest = @p2 AND NOT EXISTS (
+                SELECT 1 FROM journal
+                WHERE persistence_id = one.persistence_id AND sequence_number > one.sequence_number AND manifest <> @p3)
+            """,
+            row => EntityId.Parse(row.GetString(0)),
+            names, _wire.Types.Of(typeof(TLast)).Manifest, _wire.Types.Of(typeof(TIgnored)).Manifest);
+    });
+
+    /// <summary>The condition that an entity is among some, and its first parameter.</summary>
+    private static (string Among, object Names) Among(DbConnection connection, IEnumerable<EntityId> entities)
+    {
+        var names = entities.Select(id => id.ToString()).ToArray();
+        return connection is SqliteConnection
+            ? ("IN (SELECT value FROM json_each(@p1))", JsonSerializer.Serialize(names))
+            : ("= ANY(@p1)", names);
     }
 
     private StoredEvent EventOf(IDataRecord row)

@@ -4,6 +4,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
+using Growr.Features.Loans;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Web.Api;
 using Microsoft.Data.Sqlite;
@@ -21,6 +22,26 @@ public sealed class BorrowerCheckTests(LendingHouse house)
         Assert.Equal(["NOT_ELIGIBLE: the borrower has an open application."], await ReasonsAsync(borrower, person, other));
         await CancelAsync(borrower, loan);
         Assert.Empty(await ReasonsAsync(borrower, person, other));
+    }
+
+    [Fact]
+    public async Task A_repaid_loan_is_not_asked_until_its_repayment_is_reversed()
+    {
+        var (borrower, person) = await house.BorrowerAsync("+254749000091");
+        var (tenant, project) = (new TenantId(house.Organization), await house.ProjectAsync("Repaid and reopened"));
+        var loan = new LoanKey(await AppliedAsync(borrower, person, project));
+        await house.PaidOutAsync(borrower, loan.Value);
+        var (id, lookup) = (LendingGateway.IdOf(tenant, loan), house.Gate.Get<LoanLookup>());
+        var owed = (await house.Node.Lending.Find(tenant, loan))!.OutstandingAmount;
+        Assert.IsType<LoanReplies.RepaymentTaken>(await house.Node.Lending.Send(
+            new LoanCommands.RegisterRepayment(id, Next(), ActorId.System, new("all"), owed, house.Clock.Today)));
+        Assert.Empty(lookup.Unrepaid(tenant, [loan]));
+
+        Assert.IsNotType<Replies.Refused>(await house.Node.Lending.Send(
+            new LoanCommands.ReverseRepayment(id, Next(), ActorId.System, new("all"), "Bounced.")));
+        Assert.Equal(
+            ["NOT_ELIGIBLE: the borrower has running loans up to the limit, 1."],
+            await ReasonsAsync(borrower, person, project));
     }
 
     [Fact]
