@@ -2,7 +2,11 @@ using System.CommandLine;
 using System.Data.Common;
 using System.Diagnostics;
 using System.Globalization;
+using System.Runtime.Serialization;
+using Growr.Actors.Books;
 using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Backup;
 using Growr.Host.Cli;
 using Growr.Node.Running;
 
@@ -17,7 +21,8 @@ internal static class AuditCommand
             + "default all books.", Arity = ArgumentArity.ZeroOrOne };
         var data = DataOption.Of("Data folder of a stopped node.");
         var json = new Option<bool>("--json") { Description = "Print one JSON object, for programs." };
-        var audit = new Command("audit", "Check every stored block, tree node and signature of this node's books.") { book, data, json };
+        var audit = new Command("audit", "Check every stored block, tree node and signature of this node's books, "
+            + "and compare loans, payments and funding accounts.") { book, data, json };
         var owner = new OwnerOptions(audit, data);
         audit.SetAction((arguments, stop) => Task.FromResult(Run(
             arguments.GetValue(book), owner.Read(arguments), owner.DatabaseOf(arguments),
@@ -29,48 +34,74 @@ internal static class AuditCommand
     {
         var folder = owner.Folder;
         using var books = new StoredBooks(owner);
-        var audits = books.Find(nameOrKey).Select(book => BookAudit.Run(books, book, Progress(book, print, stop))).ToList();
+        var audits = books.Find(nameOrKey).Select(book => BookAudit.Run(books, book,
+            Progress<ulong>("block", blocks => $"{book.Title}: {blocks} blocks checked", print, stop))).ToList();
         var damaged = audits.Count(audit => !audit.IsIntact);
-        var incomplete = nameOrKey is null ? Incomplete(folder, database) : [];
+        using var journal = nameOrKey is null ? JournalOf(folder, database) : null;
+        var (incomplete, money) = journal is null ? ([], null) : CheckEvents(journal, books, print, stop);
         var intact = damaged + incomplete.Count == 0;
-        if (print.IsJson) print.Json(new { data = folder, intact, books = audits.Select(Json), incomplete });
+        if (print.IsJson)
+            print.Json(new
+            {
+                data = folder, intact, books = audits.Select(Json), incomplete,
+                money = money?.Select(one => one.Json()),
+            });
         else Print(audits, print);
+        money?.ForEach(one => one.Print(print));
+        if (nameOrKey is null && money is null)
+            print.Say("The events were not checked, and the money was not compared. Name their database with "
+                + "--database.");
         if (incomplete is [var first, ..])
             throw new UserError($"The journal lacks events of {first}. Keep a copy of the data, and restore the newest "
                 + "backup that has them. With --json all such records are listed.");
-        if (intact) return 0;
         if (audits.Exists(audit => audit.Cluster?.Finding() is not null))
             throw new UserError($"The database is older than the books in {folder}. Keep the folder, stop all members "
                 + "and restore the newest backup. If there is no newer one, run growr book accept-loss.");
+        if (money?.Find(one => !one.Agrees) is { } differing)
+            throw new UserError($"The loans, payments and funding accounts of {differing.Organization.Label} do not "
+                + "agree. Do not enter this money again, because a part of it is booked. Keep a copy of the data, and "
+                + "restore a backup from before the difference.");
+        if (intact) return 0;
         throw new UserError(
             $"{damaged} of {audits.Count} books in {folder} {(damaged == 1 ? "is" : "are")} not intact. Keep a copy of "
                 + "the folder. growr book rebuild KEY empties a damaged book of this node, and the next start writes "
                 + "it again from the journal. For a book in conflict, restore the newest copy of the folder.");
     }
 
-    /// <summary>A start does not read old events, so it cannot miss one.</summary>
-    private static List<string> Incomplete(string folder, string? database)
+    /// <summary>Null for events in PostgreSQL, if the database is not named.</summary>
+    private static Database? JournalOf(string folder, string? database)
     {
         var file = Path.Combine(folder, NodeFolder.JournalName);
-        if (database is null && !File.Exists(file)) return [];
-        Database journal = File.Exists(file)
-            ? new SqliteDatabase(file, DatabaseOptions.Unpooled)
-            : new PostgresDatabase(database!, new() { TimeoutSeconds = 0 });
-        try { return journal.Incomplete(); }
-        catch (DbException fault) { throw new UserError($"The events cannot be read: {fault.Message}"); }
+        return File.Exists(file) ? new SqliteDatabase(file, DatabaseOptions.Unpooled)
+            : database is null ? null
+            : new PostgresDatabase(database, new() { TimeoutSeconds = 0 });
     }
 
-    private static Action<ulong> Progress(StoredBook book, Output print, CancellationToken stop)
+    /// <summary>A start does not read old events, so it cannot miss one.</summary>
+    private static (List<string> Incomplete, List<MoneyReport>? Money) CheckEvents(
+        Database journal, StoredBooks books, Output print, CancellationToken stop)
+    {
+        try { return (journal.Incomplete(), [.. books.Organizations.Select(Compare)]); }
+        catch (Exception fault) when (fault is DbException or SerializationException)
+        {
+            throw new UserError($"The events cannot be read: {fault.Message}");
+        }
+
+        MoneyReport Compare(Organization one) => new(one, MoneyAudit.Run(journal, ContentCheck.Types, one.Id,
+            Progress<int>("loan", loans => $"{one.Label}: {loans} loans compared", print, stop)));
+    }
+
+    private static Action<T> Progress<T>(string unit, Func<T, string> line, Output print, CancellationToken stop)
     {
         var since = Stopwatch.GetTimestamp();
-        return blocks =>
+        return count =>
         {
             if (stop.IsCancellationRequested)
-                throw new UserError("stopped before every block was read, so the check is not complete.",
+                throw new UserError($"stopped before every {unit} was read, so the check is not complete.",
                     UserError.Stopped);
             if (Stopwatch.GetElapsedTime(since) < ProgressStep) return;
             since = Stopwatch.GetTimestamp();
-            print.Progress($"{book.Title}: {blocks} blocks checked");
+            print.Progress(line(count));
         };
     }
 

@@ -32,7 +32,8 @@ internal sealed class StoredBooks : IDisposable
         {
             _keys = owner.OpenKeys();
             Quarantine = new FeedQuarantine(Path.Combine(folder, NodeFolder.QuarantineName));
-            Books = [.. Known(owner.Organizations(_keys))];
+            Organizations = owner.Organizations(_keys);
+            Books = [.. Known(Organizations)];
         }
         catch
         {
@@ -45,6 +46,8 @@ internal sealed class StoredBooks : IDisposable
     public RocksCoreStorage Cores { get; }
 
     public FeedQuarantine Quarantine { get; }
+
+    public IReadOnlyList<Organization> Organizations { get; }
 
     /// <summary>This node's books first, then cores it knows no name for.</summary>
     public IReadOnlyList<StoredBook> Books { get; }

@@ -15,6 +15,7 @@ public sealed class AuditCommandTests(ToldFolder told)
         using var folder = told.Copy();
         var audit = (await AuditAsync(folder)).Json;
         Assert.True(audit.GetProperty("intact").GetBoolean());
+        Assert.True(audit.GetProperty("money")[0].GetProperty("agrees").GetBoolean());
         var books = audit.GetProperty("books").EnumerateArray().ToList();
         Assert.Equal(8, books.Count);
         Assert.All(books, book =>

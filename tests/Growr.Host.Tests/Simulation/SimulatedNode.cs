@@ -1,7 +1,9 @@
+using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Rails.Providers.Bitcoin;
+using Growr.Host.Backup;
 using Growr.Host.Demo;
 using Growr.Host.Run;
 using Growr.Host.Tests.Features.Rails.Lightning;
@@ -70,6 +72,7 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
             {
                 await IdleAsync();
                 FailedCheckException.ThrowIfAny("the log", [Log.Errors]);
+                FailedCheckException.ThrowIfAny("the audit", [.. Audit(play.Careful), .. Audit(play.Careless)]);
             });
         return plays;
     }
@@ -122,6 +125,12 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
         await Bitcoin.DisposeAsync();
         _web.Dispose();
         _folder.Dispose();
+    }
+
+    private IEnumerable<string> Audit(Office office)
+    {
+        var audit = MoneyAudit.Run(_node.Folder.Journal, ContentCheck.Types, office.Tenant);
+        return audit.Differences.Select(one => one.Text).Concat(audit.Open.Select(one => one.Text));
     }
 
     private async Task StartAsync()

@@ -63,8 +63,16 @@ public sealed class JournalReader
     /// <summary>The same without a running node.</summary>
     public static IReadOnlyList<StoredEvent> ReadFrom(
         DbConnection connection, WireTypes types, IEnumerable<EntityId> entities, long upTo) =>
-        ReadFrom(connection, entities, upTo, row => new(row.GetInt64(0), EntityId.Parse(row.GetString(1)),
-            row.GetInt64(2), (IDomainEvent)types.Named(row.GetString(3)).Read((byte[])row.GetValue(4))));
+        ReadFrom(connection, entities, upTo, row => EventOf(row, types));
+
+    /// <summary>The events that meet an SQL condition, without a running node.</summary>
+    internal static List<StoredEvent> ReadWhere(
+        DbConnection connection, WireTypes types, string where, ReadOnlySpan<object> values) =>
+        connection.Rows($"SELECT {Columns} FROM journal WHERE {where}", row => EventOf(row, types), values);
+
+    private static StoredEvent EventOf(IDataRecord row, WireTypes types) => new(
+        row.GetInt64(0), EntityId.Parse(row.GetString(1)), row.GetInt64(2),
+        (IDomainEvent)types.Named(row.GetString(3)).Read((byte[])row.GetValue(4)));
 
     private static List<StoredEvent> ReadFrom(
         DbConnection connection, IEnumerable<EntityId> entities, long upTo, Func<IDataRecord, StoredEvent> read)
