@@ -11,6 +11,7 @@ namespace Growr.Actors.Common;
 
 /// <summary>
 /// The shell around one aggregate: recovers it, decides one command at a time, stores, then answers.
+/// It has one write under way at most. What arrives meanwhile waits, and is then decided into one <see cref="Batch"/>.
 /// What the node is doing for it survives a restart: events, remembered commands and the pending step all come back.
 /// A journal that fails stops the actor, as nobody knows what it stored; the caller asks again with the same command
 /// id.
@@ -26,8 +27,13 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     private readonly AwakeEntities _awake = AwakeEntities.In(Context.System);
     private readonly AwakeEntities.Window _window;
     private readonly WaitingCallers<TCommand> _waiting = new();
-    private readonly HashSet<string> _faults = [];
-    private EntityState<TState, TCommand, TEvent> _stored;
+    private readonly Decider<TState, TCommand, TEvent> _decider;
+    private readonly Queue<Envelope> _backlog = [];
+
+    // What the journal has, and the events of the batch. Between two messages, a batch is one that is being written.
+    private EntityState<TState, TCommand, TEvent> _entity;
+    private Batch? _batch;
+
     private ProcessStep? _inFlight;
     private int _failedTries;
     private bool _isLeaving;
@@ -38,16 +44,16 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     private bool _isSaving;
 
     // What a step has led to while the next one is asked. Only the process knows it: losing it repeats the step.
-    private ImmutableArray<Applied> _unstored = [];
+    private ImmutableArray<Decider<TState, TCommand, TEvent>.Applied> _unstored = [];
 
-    // The traced request that the open process belongs to, and the span of the events that are being stored.
-    private Activity? _cause, _storingSpan;
+    // The traced request that the open process belongs to.
+    private Activity? _cause;
 
     public AggregateActor(EntityId id, AggregateSettings settings)
     {
         (_id, _settings, _window, PersistenceId) = (id, settings, new(settings.Clock), id.ToString());
-        _wire = WireSerializer.In(Context.System);
-        _stored = new(TState.Empty(id), new CommandMemory(), 0);
+        (_wire, _decider) = (WireSerializer.In(Context.System), new(id, settings, Log));
+        _entity = new(TState.Empty(id), new CommandMemory(), 0);
         _checkpoint = TState.IsLong ? CheckpointStore.In(Context.System)?.Begin(id) : null;
         if (_checkpoint is not null) SnapshotPluginId = CheckpointSnapshots.PluginId;
     }
@@ -69,13 +75,15 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     protected override void PostStop()
     {
         _awake.Close(_id, _window);
+        Abandon(nameof(Stop), TurnAway);
+        while (_backlog.TryDequeue(out var next)) TurnAway(next.Message, next.Sender);
         base.PostStop();
     }
 
     protected override bool AroundReceive(Receive receive, object message)
     {
         var isHandled = base.AroundReceive(receive, message);
-        _awake.SetBusy(_window, !_isLeaving && (_window.Shown is null || _inFlight is not null));
+        _awake.SetBusy(_window, !_isLeaving && (_window.Shown is null || _inFlight is not null || _backlog.Count > 0));
         return isHandled;
     }
 
@@ -84,11 +92,11 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         if (_isLeaving) return;
         try
         {
-            if (Unmarked(message) is TEvent @event) _stored = _stored.After(@event);
+            if (Unmarked(message) is TEvent @event) _entity = _entity.After(@event);
             else if (message is SnapshotOffer { Snapshot: Checkpoint found } offer)
             {
                 (_checkpoint, _savedVersion) = (found, offer.Metadata.SequenceNr);
-                _stored = EntityState<TState, TCommand, TEvent>.Of(found);
+                _entity = EntityState<TState, TCommand, TEvent>.Of(found);
             }
             // What was read once need not be read at each waking.
             else if (message is RecoveryCompleted) GoOn(_settings.EventsPerCheckpoint / 10);
@@ -99,35 +107,45 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
 
     protected override void OnCommand(object message)
     {
-        try
-        {
-            if (message is Stop) Context.Stop(Self);
-            else if (message is SaveSnapshotSuccess or SaveSnapshotFailure) EndSaving(message as SaveSnapshotFailure);
-            else if (_isSaving) Stash.Stash();
-            else if (!_isLeaving) Hear(message);
-        }
-        catch (CheckpointException fault) { BeginAgain(fault); }
-        // The shard keeps it for the next actor of this entity.
-        if (_isLeaving && message is IEntityMessage) Context.Parent.Forward(message);
+        if (message is Stop) Context.Stop(Self);
+        else if (message is SaveSnapshotSuccess or SaveSnapshotFailure) EndSaving(message as SaveSnapshotFailure);
+        // An entity that writes is not idle, so it never passivates with a write left.
+        else if (message is not ReceiveTimeout || !IsWriting) _backlog.Enqueue(new(message, Sender));
+        HearBacklog();
     }
 
-    private void Hear(object message)
+    private bool IsWriting => _batch is not null || _isSaving;
+
+    private void HearBacklog()
+    {
+        if (IsWriting) return;
+        while (_batch is not { IsFull: true } && _backlog.TryDequeue(out var next))
+        {
+            try { if (!_isLeaving) Hear(next.Message, next.Sender); }
+            catch (CheckpointException fault) { BeginAgain(fault); }
+            if (_isLeaving) PassOn(next.Message, next.Sender);
+        }
+        if (_batch is not null) Store(_batch);
+    }
+
+    private void Hear(object message, IActorRef caller)
     {
         _awake.CountMessage();
         switch (message)
         {
-            case TCommand command when command.EntityId == _id: Handle(command, Sender); break;
-            case TCommand command: Refuse(Sender, command, Codes.NotFound,
-                "This command was sent to the wrong record."); break;
-            case IEntityQuery query: Sender.Tell(_stored.Answer(query, _settings.Clock.GetUtcNow())); break;
+            case TCommand command when command.EntityId == _id: Handle(command, caller); break;
+            case TCommand command:
+                Refuse(caller, command, Codes.NotFound, "This command was sent to the wrong record.");
+                break;
+            case IEntityQuery query: Answer(query, caller, _entity.Answer(query, _settings.Clock.GetUtcNow())); break;
             case WakeEntity: break;   // recovery has taken up what was open
             case StepAnswered answered: OnStepAnswered(answered); break;
             case StepFailed failed when EndFlight(failed.Step): TryLater(failed.Cause); break;
             case StepFailed: break;
             case RetryStep: RunProcess(); break;
-            case ReceiveTimeout when _window.WasRead || _stored.Step is not null: _window.WasRead = false; break;
+            case ReceiveTimeout when _window.WasRead || _entity.Step is not null: _window.WasRead = false; break;
             case ReceiveTimeout: Passivate(); break;
-            default: Sender.Tell(new Replies.NotUnderstood(_id, message.GetType().Name)); break;
+            default: Answer(message, caller, new Replies.NotUnderstood(_id, message.GetType().Name)); break;
         }
     }
 
@@ -140,16 +158,12 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         Context.Stop(Self);
     }
 
-    /// <summary>
-    /// Tells everybody who waits. Whoever comes next finds an entity that knows what the journal has.
-    /// </summary>
+    /// <summary>Whoever comes next finds an entity that knows what the journal has.</summary>
     private void Leave(Exception cause, long sequenceNr)
     {
         Log.Error(cause, "{Entity}: event {SequenceNr} could not be stored", PersistenceId, sequenceNr);
-        _storingSpan?.Fail(cause.GetType().Name);
-        _storingSpan?.Stop();
         Passivate();
-        _waiting.Answer(command => new Replies.Refused(command.CommandId, UndeliveredCommands.OutOfService));
+        Abandon(cause.GetType().Name, TurnAway);
         // A process that was under way goes on, whether or not anybody asks.
         Context.System.Scheduler.ScheduleTellOnce(_settings.StepBackoffMax, Context.Parent, new WakeEntity(_id),
             ActorRefs.NoSender);
@@ -161,8 +175,28 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         Log.Warning(fault, "{Entity} is read again from the journal", PersistenceId);
         _checkpoint!.GiveUp(fault);
         Passivate();
-        _waiting.PassOn(Context.Parent);
+        Abandon(fault.GetType().Name, PassOn);
         Context.Parent.Tell(new WakeEntity(_id));
+    }
+
+    private void Abandon(string cause, Action<object, IActorRef> reopen)
+    {
+        _batch?.Abandon(cause, reopen);
+        _batch = null;
+        _waiting.Answer(reopen);
+    }
+
+    /// <summary>A command is to be sent again, and a read is answered by the next actor of this entity.</summary>
+    private static void TurnAway(object message, IActorRef caller)
+    {
+        if (message is not IEntityCommand command) PassOn(message, caller);
+        else caller.Tell(new Replies.Refused(command.CommandId, UndeliveredCommands.OutOfService));
+    }
+
+    /// <summary>The shard keeps it for the next actor of this entity.</summary>
+    private static void PassOn(object message, IActorRef caller)
+    {
+        if (message is IEntityMessage) Context.Parent.Tell(message, caller);
     }
 
     /// <summary>The shard holds back what comes until this actor is gone.</summary>
@@ -176,7 +210,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     {
         var now = _settings.Clock.GetUtcNow();
         var digest = _wire.Digest(command.AsMeant);
-        if (_stored.Memory.Find(command.CommandId, now) is { } earlier)
+        if (_entity.Memory.Find(command.CommandId, now) is { } earlier)
         {
             if (earlier.Digest == digest) AnswerWhenReady(command, caller);
             else Refuse(caller, command, Codes.Conflict, "This commandId was already used for another request. Send a "
@@ -190,15 +224,15 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
             return;
         }
         var meta = new EventMeta(_id.Tenant, command.CommandId, digest, command.By, now);
-        switch (Decide(_stored, command, state => state.Decide(command, meta), out var applied))
+        switch (_decider.Decide(_entity, command, state => state.Decide(command, meta), out var applied))
         {
             case Decision<TEvent>.Accepted { Events.IsEmpty: false }:
                 _cause = Tracing.SpanOf(command);
-                _waiting.Add(command, caller);
-                Store(applied);
+                Accept(applied);
+                AnswerWhenReady(command, caller);
                 break;
             case Decision<TEvent>.Refused no:
-                caller.Tell(new Replies.Refused(command.CommandId, no.Refusal));
+                Answer(command, caller, new Replies.Refused(command.CommandId, no.Refusal));
                 break;
             default:
                 AnswerWhenReady(command, caller);
@@ -206,84 +240,53 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         }
     }
 
-    /// <summary>What cannot be applied must never be stored: it would stop the entity for ever.</summary>
-    private Decision<TEvent> Decide(EntityState<TState, TCommand, TEvent> entity, object about,
-        Func<TState, Decision<TEvent>> decide, out ImmutableArray<Applied> applied, TState? previous = null)
+    private void Accept(ImmutableArray<Decider<TState, TCommand, TEvent>.Applied> applied)
     {
-        applied = [];
-        try
-        {
-            var decision = decide(previous ?? entity.State);
-            if (decision is not Decision<TEvent>.Accepted { Events: var events }) return decision;
-            var after = entity;
-            applied = [.. events.Select(@event => new Applied(@event, after = after.After(@event)))];
-            _ = after.Step;
-            foreach (var @event in events)
-                if (_settings.Admit(@event) is { } notYet)
-                    return previous is null && entity.State.ForPreviousRelease() is { } state
-                        ? Decide(entity, about, decide, out applied, state)
-                        : notYet;
-            return decision;
-        }
-        catch (OverflowException)
-        {
-            return new Refusal(Codes.Validation, "These amounts are too large to calculate with. Give smaller ones.");
-        }
-        // Of the rules: nothing has changed, and nobody should wait for what never comes.
-        catch (Exception fault) when (fault is not CheckpointException)
-        {
-            // Never its message, which may hold what somebody typed.
-            var place = fault.StackTrace?.Split('\n')[0].Trim();
-            var told = $"{about.GetType().Name} failed with {fault.GetType().Name} {place}";
-            if (_faults.Add(told)) Log.Error("{Entity}: {Fault}", PersistenceId, told);
-            // No "no": a process that hears it must not give up, but go on once the fault is mended.
-            return new Refusal(Codes.Internal, "Something went wrong, and nothing was changed. Send the same request "
-                + "again later, and tell the operator of the node if it fails again.") { Retryable = true };
-        }
+        (_entity, _unstored) = (applied[^1].After, []);
+        _batch ??= new(_settings.BatchMax);
+        foreach (var (@event, then) in applied)
+            _batch.Add(new(_id, then.Version, @event, TState.IsLong ? null : then.State));
+        _batch.EndCommand(_entity.Step is not null, Tracing.Storing(_cause, _id, Version));
+        RunProcess();
     }
 
-    /// <summary>Stores all of them or none.</summary>
-    private void Store(ImmutableArray<Applied> applied)
+    /// <summary>Stores all of its events or none, so an event that is rejected leaves no gap.</summary>
+    private void Store(Batch batch)
     {
-        var (left, after) = (applied.Length, applied[^1].After);
-        (_unstored, _window.Shown) = ([], null);
-        _storingSpan = Tracing.Storing(_cause, _id, after.Version);
-        object[] events = [.. applied.Select(one => one.Event)];
-        // A node that comes back finds by this tag whom to wake.
-        if (after.Step is not null) events[^1] = new Tagged(events[^1], [EventTagger.OpenStep]);
-        PersistAll(events, _ =>
+        var left = batch.Tagged.Count;
+        _window.Shown = null;
+        PersistAllAsync(batch.Tagged, _ =>
         {
             if (--left > 0) return;
-            _storingSpan?.Stop();
-            (_stored, _storingSpan) = (after, null);
-            foreach (var (@event, then) in applied)
-                _awake.Remember(new(_id, then.Version, @event, TState.IsLong ? null : then.State));
+            (_batch, _window.Shown) = (null, _entity);
+            batch.Confirm(_awake);
             Context.System.EventStream.Publish(new JournalGrew(_id));
+            batch.SendAnswers();
             try { GoOn(_settings.EventsPerCheckpoint); }
             catch (CheckpointException fault) { BeginAgain(fault); }
+            HearBacklog();
         });
     }
 
-    /// <summary>The entity knows all that the journal has.</summary>
+    /// <summary>The entity knows all that the journal has, and no more.</summary>
     private void GoOn(int unsavedMax)
     {
-        _window.Shown = _stored;
+        _window.Shown = _entity;
         RunProcess();
         if (_checkpoint is null || Version - _savedVersion <= unsavedMax) return;
         (_isSaving, _savedVersion) = (true, Version);
-        SaveSnapshot(new CheckpointSnapshots.Next(_checkpoint, _stored.Values));
+        SaveSnapshot(new CheckpointSnapshots.Next(_checkpoint, _entity.Values));
     }
 
     private void EndSaving(SaveSnapshotFailure? failure)
     {
         _isSaving = false;
-        Stash.UnstashAll();
         if (failure?.Cause is CheckpointException gone) BeginAgain(gone);
         else if (failure is not null)
             Log.Error(failure.Cause, "{Entity}: the checkpoint was not stored", PersistenceId);
     }
 
-    private EntityState<TState, TCommand, TEvent> Ahead => _unstored is [.., var last] ? last.After : _stored;
+    private EntityState<TState, TCommand, TEvent> Ahead => _unstored is [.., var last] ? last.After : _entity;
 
     /// <summary>The step that is to be asked now.</summary>
     private ProcessStep? OpenStep => Ahead.Step;
@@ -294,18 +297,26 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     /// <summary>Callers wait while a step is open, so that "done" means done everywhere.</summary>
     private void AnswerWhenReady(TCommand command, IActorRef caller)
     {
-        if (_stored.Step is { InBackground: false }) _waiting.Add(command, caller);
-        else caller.Tell(AnswerTo(command));
+        if (_entity.Step is { InBackground: false }) _waiting.Add(command, caller);
+        else Reply(command, caller);
     }
 
-    private CommandReply AnswerTo(TCommand command) => _stored.Reply(command, _settings.Clock.GetUtcNow());
+    private void Reply(TCommand command, IActorRef caller) =>
+        Answer(command, caller, _entity.Reply(command, _settings.Clock.GetUtcNow()));
+
+    /// <summary>Reads and refusals wait for the batch too: they may rest on an event that is never stored.</summary>
+    private void Answer(object question, IActorRef caller, object answer)
+    {
+        if (_batch is null) caller.Tell(answer);
+        else _batch.Hold(question, caller, answer);
+    }
 
     private void RunProcess()
     {
         var step = OpenStep;
-        if (step is not { InBackground: false }) _waiting.Answer(AnswerTo);
+        if (step is not { InBackground: false }) _waiting.Answer(Reply);
         if (step is null) _cause = null;
-        if (step is null || step.Id == _inFlight?.Id) return;
+        if (step is null || step.Id == _inFlight?.Id || _batch is not null) return;
         _inFlight = step;
         Tracing.Attach(step.Message, _cause);
         _ = _settings.Router.Ask(step.Message, _settings.StepDeadline).PipeTo(Self,
@@ -317,7 +328,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     {
         if (!EndFlight(answered.Step)) return;
         var meta = EventMeta.OfStep(_id, Ahead.Version, _settings.Clock.GetUtcNow());
-        if (Decide(Ahead, answered.Reply, state => state.Settle(answered.Reply, meta), out var applied)
+        if (_decider.Decide(Ahead, answered.Reply, state => state.Settle(answered.Reply, meta), out var applied)
             is not Decision<TEvent>.Accepted { Events.IsEmpty: false })
         {
             TryLater(answered.Reply is Replies.Refused no ? no.Refusal.Code : answered.Reply.GetType().Name);
@@ -325,7 +336,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         }
         (_failedTries, _unstored) = (0, _unstored.AddRange(applied));
         if (answered.Step.IsStoredWithNext && OpenStep is { InBackground: false }) RunProcess();
-        else Store(_unstored);
+        else Accept(_unstored);
     }
 
     /// <returns>False when the step was settled meanwhile by a command; then the next one has been started.</returns>
@@ -348,12 +359,10 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     private TimeSpan Backoff(int failedTries) => TimeSpan.FromTicks(Math.Min(
         _settings.StepBackoffMax.Ticks, _settings.StepBackoffMin.Ticks << Math.Min(failedTries, 20)));
 
-    private static void Refuse(IActorRef caller, TCommand command, string code, string message) =>
-        caller.Tell(new Replies.Refused(command.CommandId, new Refusal(code, message)));
+    private void Refuse(IActorRef caller, TCommand command, string code, string message) =>
+        Answer(command, caller, new Replies.Refused(command.CommandId, new Refusal(code, message)));
 
-    private long Version => _stored.Version;
-
-    private sealed record Applied(TEvent Event, EntityState<TState, TCommand, TEvent> After);
+    private long Version => _entity.Version;
 
     private sealed record StepAnswered(ProcessStep Step, object Reply) : INoSerializationVerificationNeeded;
 

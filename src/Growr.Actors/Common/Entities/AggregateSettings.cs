@@ -14,6 +14,9 @@ public sealed record AggregateSettings(TimeProvider Clock, IEntityRouter Router)
 
     public int AwakeMax { get; init; } = 2_000;
 
+    /// <summary>How many events, or answers that rest on them, end a write. Later messages wait undecided.</summary>
+    public int BatchMax { get; init; } = 256;
+
     /// <summary>After how many events a long entity stores a checkpoint.</summary>
     public int EventsPerCheckpoint { get; init; } = 500;
 

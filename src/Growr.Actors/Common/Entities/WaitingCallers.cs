@@ -2,7 +2,7 @@ using Akka.Actor;
 
 namespace Growr.Actors.Common;
 
-/// <summary>Those who have sent an entity a command, and wait until it is stored and its steps are done.</summary>
+/// <summary>Those who have sent an entity a command, and wait until its steps are done.</summary>
 internal sealed class WaitingCallers<TCommand> where TCommand : class, IEntityCommand
 {
     private const int PerCommandMax = 16;
@@ -16,15 +16,9 @@ internal sealed class WaitingCallers<TCommand> where TCommand : class, IEntityCo
     }
 
     /// <summary>If an answer cannot be made, its caller and the later ones go on waiting.</summary>
-    public void Answer(Func<TCommand, CommandReply> answer)
+    public void Answer(Action<TCommand, IActorRef> answer)
     {
-        for (; _waiting.TryPeek(out var next); _waiting.Dequeue()) next.Caller.Tell(answer(next.Command));
-    }
-
-    /// <summary>Sends their commands again, in their names.</summary>
-    public void PassOn(IActorRef to)
-    {
-        while (_waiting.TryDequeue(out var next)) to.Tell(next.Command, next.Caller);
+        for (; _waiting.TryPeek(out var next); _waiting.Dequeue()) answer(next.Command, next.Caller);
     }
 
     // A process that took this for a no would give up what is stored here already.
