@@ -14,11 +14,17 @@ public sealed class LostMessageTests
         nameof(LoanEvents.RecoveryReceived),
     ];
 
+    private static readonly string[] Audited =
+    [
+        "funding CollectionReallocated", "funding CollectionReversed", "funding DisbursementReversed",
+        "funding ReservationReleased", "loans RepaymentReversed", "loans DisbursementReversed",
+    ];
+
     [Fact]
     public void No_order_of_commands_losses_and_crashes_moves_money_wrongly()
     {
         var (count, happened) = (Depth.Pick(30, 60, 300), new Dictionary<string, int>());
-        var cases = Enum.GetNames<PaymentDirection>().Concat(Ends).ToList();
+        var cases = Enum.GetNames<PaymentDirection>().Concat(Ends).Concat(Audited).ToList();
         Worlds.Play(count, seed => Play(seed, happened),
             until: _ => cases.TrueForAll(what => happened.GetValueOrDefault(what) > count / 30),
             summary: () => string.Join(", ", cases.Select(what => $"{happened.GetValueOrDefault(what)} {what}")));
@@ -30,6 +36,7 @@ public sealed class LostMessageTests
         var node = new SimulatedNode(random);
         var people = new SimulatedPeople(random, node);
         var (invariants, investors) = (new MoneyInvariants(node, people), new InvestorInvariants(random, node, people));
+        var audit = new AuditInvariants(node);
         people.Open();
         for (var round = 0; round < 9; round++)
         {
@@ -40,16 +47,19 @@ public sealed class LostMessageTests
                 else people.AskForCapital();
                 for (var moves = random.Next(12); moves > 0; moves--) node.Move();
             }
+            audit.NothingDiffers();
             node.ComeToRest();
             invariants.Check();
             investors.Check();
             new BorrowerInvariants(node).Check();
         }
+        audit.NothingDiffers();
+        var audited = audit.EachLossAndDoublingIsFound();
         var paid = node.Entities.Select(one => one.Value.State).OfType<Payment>()
             .Where(one => one.Status == PaymentStatus.Confirmed);
         var ends = node.Entities.SelectMany(one => one.Value.Events).Select(@event => @event.GetType().Name)
             .Where(Ends.Contains);
-        foreach (var what in paid.Select(payment => $"{payment.Facts!.Direction}").Concat(ends))
+        foreach (var what in paid.Select(payment => $"{payment.Facts!.Direction}").Concat(ends).Concat(audited))
             happened[what] = happened.GetValueOrDefault(what) + 1;
     }
 }
