@@ -87,6 +87,8 @@ public sealed class OpenMonthTests(LedgerHouse house)
         await house.PassDayAsync();
         Assert.Equal(2, await LoansReadAsync());
         Assert.Equal(3, await LoansReadAsync(isToClose: true));
+        await InvestAsync();
+        Assert.Equal(3, await LoansReadAsync());
     }
 
     [Fact]
