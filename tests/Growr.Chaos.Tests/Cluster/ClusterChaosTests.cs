@@ -46,13 +46,17 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
         providers.Balancer = balancer;
         var load = new Workload(balancer, new Recorder(report.Print), inbox, providers.Paybills);
         await load.OpenAsync(cluster.Members[0].SetupCode).WaitAsync(Wait.Patience);
+        await using var fund = new RemoteFund(cluster, load, schedule, logs);
+        var fundOpens = fund.OpenAsync();
         await EventTrap.InstallAsync(cluster.Database);
         var runner = new FaultRunner(cluster, load, await OldBackup.TakeAsync(cluster.Database, load), report);
         await using var followers = new Followers(cluster, load, new LogFile(logs, "followers"));
         await followers.StartAsync();
-        await Task.WhenAll(load.Offices.Select(office => office.LendAsync())).WaitAsync(Wait.Patience);
+        await Task.WhenAll([fundOpens, .. load.Offices.Select(office => office.LendAsync())]).WaitAsync(Wait.Patience);
+        var backups = new Backups(cluster, load.Operator, schedule);
+        await backups.BeginAsync().WaitAsync(Wait.Patience);
 
-        load.Start();
+        load.Start(fund);
         await load.ServedAsync();
         var (running, stop) = (Stopwatch.StartNew(), TestContext.Current.CancellationToken);
         bool GoesOn() => running.Elapsed < schedule.Duration && !stop.IsCancellationRequested;
@@ -67,7 +71,7 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
         }
         await load.FinishAsync();
 
-        var evidence = await EvidenceReader.ReadAsync(cluster.Database, load, followers);
+        var evidence = await EvidenceReader.ReadAsync(cluster.Database, load, followers, fund, backups);
         List<Finding> findings = [.. Checker.Check(evidence), .. load.Recorder.Findings];
         report.Print($"Answers of members under a fault that were checked for old state: {load.Recorder.Reads}");
         report.PrintVerdict(schedule, evidence, findings);

@@ -51,6 +51,12 @@ internal sealed class Report(ITestOutputHelper output, LogFile log)
             + $"{letters} letters (and {evidence.Letters.Count - letters} repeats under the same Idempotency-Key)");
         Print($"Mobile money: {evidence.Transfers.Count} transfers in the provider's log for "
             + $"{evidence.TransfersDue.Count} payouts; {evidence.NewsDue.Count} messages about money");
+        Print($"Sheets: {evidence.Commands.Count(command => command.Field == "submitSheet")}, each sent twice, with "
+            + $"{evidence.LinesDue.Count} lines");
+        Print($"Remote fund: {evidence.AtFund.Projects.Count} investments; {evidence.AtFund.Items.Count} payments and "
+            + $"refunds in its ledgers, and {evidence.AtLenders.Items.Count} in those of the lenders");
+        Print($"Automatic backups: {evidence.Backups.Count(backup => backup.Fault is null)} of "
+            + $"{evidence.Backups.Count} verified, the newest with {evidence.Backups.FirstOrDefault()?.Events} events");
         Print($"Signed heads: {string.Join(", ", heads)}");
         Print($"Seed {schedule.Seed}, {schedule.Members} members, {_faults.Count} faults: "
             + string.Join(", ", harms).ToLowerInvariant());

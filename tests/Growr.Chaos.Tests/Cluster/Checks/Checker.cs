@@ -8,6 +8,8 @@ internal static class Checker
         .. Journal(evidence), .. Books(evidence), .. Heads(evidence), .. Accounts(evidence),
         .. Compare("transfer", evidence.TransfersDue, evidence.Transfers.Select(one => one with { Receipt = "" })),
         .. evidence.Balances.SelectMany(balances => Money(evidence, balances)),
+        .. Compare("line of a sheet", evidence.LinesDue, BookedLines(evidence)),
+        .. Fund(evidence), .. Backups(evidence),
     ];
 
     private static IEnumerable<Finding> Journal(Evidence evidence)
@@ -20,7 +22,7 @@ internal static class Checker
         [
             .. Compare(
                 "event",
-                evidence.Commands.Where(command => command.Field != Paybill)
+                evidence.Commands.Where(command => command.Field is not (Paybill or Line))
                     .Select(command => (command.Tenant, Traces[command.Field].Event, command.StoredId)),
                 byClients[true].Select(stored => (stored.Tenant, stored.Manifest, stored.Command))),
             .. Compare("step", steps.Distinct(), steps),
@@ -84,21 +86,55 @@ internal static class Checker
             select new News(letter.To, words)),
     ];
 
+    /// <summary>The repayments in the loans' book that the payments' book knows as those of a sheet.</summary>
+    private static IEnumerable<SheetLine> BookedLines(Evidence evidence)
+    {
+        var rows = evidence.Books.Where(book => !book.IsPublic).SelectMany(book => book.Rows).ToList();
+        var payments = rows.Where(row => row.Value.Find("method") == "SHEET").DistinctBy(row => row.Key);
+        return
+            from row in rows
+            where row.Key is ['l', 'e', '/', ..] && row.Value.Text("type") == "REPAYMENT"
+            join payment in payments on row.Value.Text("data.paymentKey") equals payment.Key.Split('/')[^1]
+            select new SheetLine(row.Key.Split('/')[1], payment.Value.Number("amount"));
+    }
+
+    // Every lender is honest, so the only fair warning is that a refund waits for the fund's word.
+    private static IEnumerable<Finding> Fund(Evidence evidence) =>
+    [
+        .. Compare("the fund's investment in", evidence.Invested.Projects, evidence.AtFund.Projects),
+        .. Compare("the lender's investor in", evidence.Invested.Projects, evidence.AtLenders.Projects),
+        .. Compare("in the fund's ledger,", evidence.Invested.Items, evidence.AtFund.Items),
+        .. Compare("in the lender's ledger,", evidence.Invested.Items, evidence.AtLenders.Items),
+        .. from warning in evidence.Warnings
+           where warning.Code != "UNCONFIRMED"
+           let isFork = warning.Code is "CONFLICT" or "FORKED" or "DIFFERS" or "RESTARTED"
+           select new Finding(isFork ? Harm.Forked : Harm.Stale, $"the fund has shown {warning}"),
+    ];
+
+    private static IEnumerable<Finding> Backups(Evidence evidence) => evidence.Backups is []
+        ? [new Finding(Harm.Lost, "there is no backup")]
+        : from backup in evidence.Backups
+          where backup.Fault is not null
+          select new Finding(Harm.Lost, $"{backup.Name} counts as a backup, but fails its check: {backup.Fault}");
+
     private static IEnumerable<Finding> Money(Evidence evidence, Balances api)
     {
         var (funded, lent) = (Moved("fund"), Moved("confirmDisbursement") + Moved("sendPayout"));
-        var repaid = Moved("confirmRepayment") + Moved(Paybill);
+        var cash = Moved("confirmRepayment") + Moved(Line);
+        var repaid = cash + Moved(Paybill);
         var loans = evidence.Books.Where(book => book.Tenant == api.Tenant && !book.IsPublic)
             .SelectMany(book => book.Rows).Where(row => row.Key is ['l', '/', ..]).GroupBy(row => row.Key);
         (string What, decimal Expected, decimal Found)[] sums =
         [
             Events("funding.received", funded),
+            Events("funding.repaid", Moved("refund")),
             Events("funding.funds-disbursed", lent),
             Events("loans.disbursed", lent),
             Events("funding.collection-registered", repaid),
             Events("loans.repayment-registered", repaid),
-            ("available funds", funded - lent + repaid, api.Available),
-            ("agents' cash", Moved("confirmRepayment"), api.Collected),
+            ("available funds", funded - Moved("refund") - lent + repaid, api.Available),
+            ("collected cash", cash, api.Collected),
+            ("the agent's cash", cash, api.Held),
             ("the loan book", lent - repaid, loans.Sum(loan => loan.Last().Value.Number("outstandingPrincipal"))),
         ];
         return sums.Where(sum => sum.Expected != sum.Found).Select(sum =>
@@ -127,6 +163,9 @@ internal static class Checker
     /// <summary>In place of a mutation, for money that the provider has taken.</summary>
     public const string Paybill = "paybill";
 
+    /// <summary>In place of a mutation, for the payment that a line of a sheet has become.</summary>
+    public const string Line = "line";
+
     /// <summary>What each mutation leaves in the journal and in the books.</summary>
     private static readonly Dictionary<string, (string Event, string[] Rows)> Traces = new()
     {
@@ -135,6 +174,9 @@ internal static class Checker
         ["activateProject"] = ("projects.activated", ["OFFERED"]),
         ["updateProject"] = ("projects.updated", ["DESCRIBED", "PUBLISHED"]),
         ["fund"] = ("funding.announced", ["FUNDED"]),
+        ["refund"] = ("funding.announced", ["FUNDED"]),
+        ["approveInvestor"] = ("intents.investor-invited", []),
+        ["countersignContract"] = ("intents.contract-countersigned", []),
         ["issueVC"] = ("issuers.credential-issued", []),
         ["createPresentationRequest"] = ("sessions.presentation-opened", []),
         ["applyForLoan"] = ("loans.application-received", ["APPLIED"]),
@@ -145,6 +187,9 @@ internal static class Checker
         ["confirmDisbursement"] = ("payments.confirmation-begun", ["CONFIRMED", "DISBURSED"]),
         ["confirmRepayment"] = ("payments.confirmation-begun", ["CONFIRMED", "REPAYMENT"]),
         ["sendPayout"] = ("payouts.ordered", ["CONFIRMED", "DISBURSED"]),
+        ["openSheet"] = ("sheets.opened", []),
+        ["submitSheet"] = ("sheets.submitted", []),
+        [Line] = ("", ["PENDING", "CONFIRMED", "REPAYMENT"]),
         [Paybill] = ("", ["PENDING", "CONFIRMED", "REPAYMENT"]),
     };
 }

@@ -21,12 +21,17 @@ public sealed class CheckerTests
                 [new("f/goats/1", JsonElement.Parse("""{"key": "f1", "status": "CONFIRMED"}"""))]),
         ],
         Heads = [new("ours", "book", 1, "aa"), new("JavaScript", "book", 2, "bb")],
-        Balances = [new("ahero", 6_000, 0)],
+        Balances = [new("ahero", 6_000, 0, 0)],
         SessionsGiven = [new("amina", 2, 1)],
         Sessions = [new("amina", 2, 1)],
         Users = ["amina"],
         LettersDue = ["+254711"],
         Letters = [new("key", "+254711", "code 1")],
+        Invested = Invested(),
+        AtFund = Invested(),
+        AtLenders = Invested(),
+        Warnings = [new("ahero", "UNCONFIRMED")],
+        Backups = [new("first", 2)],
     };
 
     private List<Row> Rows => _run.Books[0].Rows;
@@ -72,7 +77,7 @@ public sealed class CheckerTests
 
     [Fact]
     public void A_balance_that_is_one_cent_off_is_found() =>
-        Finds(() => _run.Balances[0] = new Balances("ahero", 6_000.01m, 0), Harm.Unbalanced);
+        Finds(() => _run.Balances[0] = new Balances("ahero", 6_000.01m, 0, 0), Harm.Unbalanced);
 
     [Fact]
     public void A_second_session_is_doubled() => Finds(() => _run.Sessions.Add(new("amina", 1, 1)), Harm.Doubled);
@@ -99,6 +104,59 @@ public sealed class CheckerTests
     [Fact]
     public void A_receipt_for_a_payment_that_was_not_made_is_doubled() =>
         Finds(() => _run.Letters.Add(new Letter("other key", "+254711", "we received 700")), Harm.Doubled);
+
+    [Theory]
+    [InlineData("l1", 20, 1)]
+    [InlineData("l1", 20, 0, "Lost")]
+    [InlineData("l1", 20, 2, "Doubled")]
+    [InlineData("l2", 20, 1, "Lost", "Doubled")]
+    [InlineData("l1", 21, 1, "Lost", "Doubled")]
+    public void A_line_of_a_sheet_is_booked_once_on_its_loan(string loan, int amount, int times, params string[] harms)
+    {
+        _run.LinesDue.Add(new("l1", 20));
+        for (var key = 0; key < times; key++)
+            Rows.AddRange(
+                new($"pay/{loan}/p{key}", JsonSerializer.SerializeToElement(
+                    new { status = "CONFIRMED", method = "SHEET", amount })),
+                new($"le/{loan}/{key}", JsonSerializer.SerializeToElement(
+                    new { type = "REPAYMENT", data = new { paymentKey = $"p{key}" } })));
+        Assert.Equal(harms, Checker.Check(_run)
+            .Where(finding => finding.What.StartsWith("line", StringComparison.Ordinal)).Select(one => $"{one.Harm}"));
+    }
+
+    [Fact]
+    public void Cash_that_an_agent_has_not_collected_is_found() =>
+        Finds(() => _run.Balances[0] = _run.Balances[0] with { Held = 20 }, Harm.Unbalanced);
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_payment_that_one_ledger_lacks_is_lost(bool atFund) => Finds(Side(atFund).Items.Clear, Harm.Lost);
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_second_note_of_one_payment_is_doubled(bool atFund) =>
+        Finds(() => Side(atFund).Items.Add(new(null, 6_000, 6_000)), Harm.Doubled);
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_second_investment_is_doubled(bool atFund) =>
+        Finds(() => Side(atFund).Projects.Add("goats"), Harm.Doubled);
+
+    [Fact]
+    public void A_lender_that_the_fund_holds_in_conflict_is_a_fork() =>
+        Finds(() => _run.Warnings.Add(new("ahero", "CONFLICT")), Harm.Forked);
+
+    [Fact]
+    public void A_statement_that_goes_back_is_stale() =>
+        Finds(() => _run.Warnings.Add(new("ahero", "BEHIND")), Harm.Stale);
+
+    [Fact]
+    public void A_run_without_a_backup_has_lost_it() => Finds(_run.Backups.Clear, Harm.Lost);
+
+    [Fact]
+    public void A_backup_that_fails_its_check_is_lost() =>
+        Finds(() => _run.Backups.Add(new("second", 0, "It ends too early.")), Harm.Lost);
+
+    private static Portfolio Invested() => new(["goats"], [new("f1", 6_000, 6_000)]);
+
+    private Portfolio Side(bool atFund) => atFund ? _run.AtFund : _run.AtLenders;
 
     private void Finds(Action spoil, params Harm[] harms)
     {

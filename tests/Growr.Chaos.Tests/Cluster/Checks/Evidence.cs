@@ -12,6 +12,11 @@ internal sealed record Evidence
     public List<string> LettersDue { get; init; } = [];
     public List<News> NewsDue { get; init; } = [];
     public List<Transfer> TransfersDue { get; init; } = [];
+    public List<SheetLine> LinesDue { get; init; } = [];
+    public Portfolio Invested { get; init; } = new([], []);
+    public Portfolio AtFund { get; init; } = new([], []);
+    public Portfolio AtLenders { get; init; } = new([], []);
+    public List<Warning> Warnings { get; init; } = [];
     public List<Transfer> Transfers { get; init; } = [];
     public List<Letter> Letters { get; init; } = [];
     public List<Balances> Balances { get; init; } = [];
@@ -21,6 +26,7 @@ internal sealed record Evidence
     public List<Session> Sessions { get; init; } = [];
     public List<string> Users { get; init; } = [];
     public List<Book> Books { get; init; } = [];
+    public List<Backup> Backups { get; init; } = [];
 }
 
 /// <summary>A mutation that succeeded. Its key names what it made or changed; its amount is what it moved.</summary>
@@ -52,8 +58,23 @@ internal sealed record Transfer(string To, decimal Amount)
     public string Receipt { get; init; } = "";
 }
 
-/// <summary>What the API reports: money that is free to lend, and cash that agents have collected.</summary>
-internal sealed record Balances(string Tenant, decimal Available, decimal Collected);
+/// <summary>What the API reports: money that is free to lend, and what the agent has collected and holds.</summary>
+internal sealed record Balances(string Tenant, decimal Available, decimal Collected, decimal Held);
+
+/// <summary>What a borrower has paid at a meeting.</summary>
+internal sealed record SheetLine(string Loan, decimal Amount);
+
+/// <summary>The fund's investments, each by its project, and the items of their ledgers.</summary>
+internal sealed record Portfolio(List<string> Projects, List<Capital> Items);
+
+/// <summary>A payment or a refund: the lender's entry, if there is one, and what the fund has noted for it.</summary>
+internal sealed record Capital(string? Key, decimal Amount, decimal Noted);
+
+/// <summary>What the fund's node says against a lender.</summary>
+internal sealed record Warning(string Tenant, string Code);
+
+/// <summary>An automatic backup, with the reason if it does not pass its check.</summary>
+internal sealed record Backup(string Name, decimal Events, string? Fault = null);
 
 internal sealed record Head(string Witness, string Book, int Length, string TreeHash, int Fork = 0);
 

@@ -3,8 +3,13 @@ namespace Growr.Chaos.Tests.Cluster;
 /// <summary>Collects the evidence after a run: with plain SQL, and the books with Holepunch's packages.</summary>
 internal static class EvidenceReader
 {
-    public static async Task<Evidence> ReadAsync(Postgres database, Workload load, Followers followers)
+    public static async Task<Evidence> ReadAsync(
+        Postgres database, Workload load, Followers followers, RemoteFund fund, Backups backups)
     {
+        var verifying = backups.ReadAsync();
+        var lenders = await Task.WhenAll(fund.Investments.Select(one => one.AtLenderAsync()));
+        var atFund = await fund.ReadAsync().WaitAsync(Wait.Patience);
+        await fund.CloseAsync();
         // Books follow the journal in order, and a list waits for them: so they are complete after these two.
         foreach (var pulse in load.Pulses)
         {
@@ -18,6 +23,7 @@ internal static class EvidenceReader
             "SELECT DISTINCT encode(core, 'hex'), length::int, encode(tree_hash, 'hex') FROM book_commit "
                 + "WHERE length > 0",
             row => new Head("PostgreSQL", row.GetString(0), row.GetInt32(1), row.GetString(2)));
+        agreed.RemoveAll(head => !followers.Books.Contains(head.Book));
         var books = await followers.ReadBooksAsync(agreed);
         return new Evidence
         {
@@ -26,6 +32,11 @@ internal static class EvidenceReader
             LettersDue = [.. load.Recorder.LettersDue],
             NewsDue = [.. load.Recorder.NewsDue],
             TransfersDue = [.. load.Recorder.TransfersDue],
+            LinesDue = [.. load.Recorder.LinesDue],
+            Invested = new([.. load.Offices.Select(office => office.Project)], [.. load.Recorder.CapitalDue]),
+            AtFund = atFund,
+            AtLenders = new([.. lenders.SelectMany(one => one.Projects)], [.. lenders.SelectMany(one => one.Items)]),
+            Warnings = [.. load.Recorder.Warnings.Keys],
             Transfers = [.. (await Task.WhenAll(load.Offices.Select(one => one.Paybill.PaidOutAsync()))).SelectMany(
                 paid => paid)],
             Letters = [.. load.Inbox.Letters],
@@ -37,6 +48,7 @@ internal static class EvidenceReader
             Sessions = await database.RowsAsync(
                 Sessions, row => new Session(row.GetString(0), row.GetInt64(1), row.GetInt64(2))),
             Users = await database.RowsAsync("""SELECT "Id" FROM users""", row => row.GetString(0)),
+            Backups = await verifying,
         };
     }
 

@@ -11,6 +11,9 @@ internal sealed class Followers(ClusterUnderTest cluster, Workload load, LogFile
     private readonly List<Process> _processes = [];
     private readonly ConcurrentDictionary<Head, bool> _heads = [];
 
+    /// <summary>The keys of the books that they follow. Those for investors are left to the fund's node.</summary>
+    public string[] Books { get; private set; } = [];
+
     /// <summary>Every signed head that one of them has seen.</summary>
     public IEnumerable<Head> Heads => _heads.Keys;
 
@@ -18,11 +21,11 @@ internal sealed class Followers(ClusterUnderTest cluster, Workload load, LogFile
 
     public async Task StartAsync()
     {
-        var books = Parse<string[]>(await Shell.RunAsync(JavaScript("keys")));
+        Books = Parse<string[]>(await Shell.RunAsync(JavaScript("keys")));
         Follow("JavaScript", JavaScript("follow"));
         Follow("ours", [
             .. Inside, Path.Combine(AppContext.BaseDirectory, "Growr.Chaos.Tests"), OurFollower.Command,
-            string.Join(',', books), Peers]);
+            string.Join(',', Books), Peers]);
         await Wait.UntilAsync("both followers see a head", () => Heads.DistinctBy(head => head.Witness).Count() == 2);
     }
 

@@ -38,6 +38,7 @@ internal sealed class FaultRunner(ClusterUnderTest cluster, Workload load, OldBa
     {
         FaultKind.Kill => scene.EndAsync(),
         FaultKind.KillInPayout => scene.KillInPayoutAsync(),
+        FaultKind.KillInBackup => scene.KillInBackupAsync(),
         FaultKind.Stop => scene.EndAsync("TERM"),
         FaultKind.Pause => scene.PauseAsync(),
         FaultKind.Freeze => scene.FreezeAsync(),

@@ -31,6 +31,22 @@ internal static class ProcessFaults
         scene.Load.Balancer.IsPaused = false;
     }
 
+    /// <summary>The member that makes a backup dies while it writes the archive.</summary>
+    public static async Task KillInBackupAsync(this Scene scene)
+    {
+        var asked = TimeProvider.System.GetUtcNow().UtcDateTime;
+        await scene.Load.Operator.ChangeAsync("backUpNow", "", selection: null);
+        Member? writer = null;
+        await Wait.UntilAsync("a member writes a backup", () => (writer = scene.Cluster.Members.FirstOrDefault(
+            member => File.GetLastWriteTimeUtc(DraftOf(member)) > asked)) is not null);
+        await writer!.EndAsync();
+        if (!File.Exists(DraftOf(writer)))
+            scene.Print($"  {writer.Name} had just finished its backup");
+        await scene.AimAtAsync(writer.Machine.Address);
+
+        static string DraftOf(Member member) => $"{member.Data}/backup.unfinished/archive";
+    }
+
     public static async Task PauseAsync(this Scene scene)
     {
         await using var reader = scene.ReadFromVictim();

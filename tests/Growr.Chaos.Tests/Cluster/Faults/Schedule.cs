@@ -7,13 +7,16 @@ internal enum FaultKind
 {
     Kill, KillInPayout, Stop, Pause, Freeze, FreezeInWrite, Cut, OneWayCut, OneLinkCut, Unplug, Flap,
     DatabaseCut, DatabaseRestart, DatabaseCrash, DatabaseFreeze, FullDisk, DamagedFiles, OldFolder,
-    Clock, WrongClock, Replace, RollingRestart, OldBackup, DamagedCheckpoint,
+    Clock, WrongClock, Replace, RollingRestart, OldBackup, DamagedCheckpoint, KillInBackup,
 }
 
 /// <summary>Which faults a run has. The seed decides their order, whose home they hit, and their sizes.</summary>
 internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Duration, IReadOnlyList<FaultKind> Kinds)
 {
     public bool MovesClocks => Kinds.Any(kind => kind is FaultKind.Clock or FaultKind.WrongClock);
+
+    /// <summary>Whether it has only the few faults that CI has time for.</summary>
+    public bool IsShort => Kinds.SequenceEqual(Few) && Count <= Few.Length;
 
     /// <summary>Whether the run ends with a <see cref="LostDatabase"/>.</summary>
     public bool Restores { get; init; }

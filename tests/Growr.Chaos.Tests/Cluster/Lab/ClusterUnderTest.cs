@@ -5,15 +5,17 @@ namespace Growr.Chaos.Tests.Cluster;
 /// <summary>Members on machines of their own, with mutual TLS and one PostgreSQL.</summary>
 internal sealed class ClusterUnderTest : IAsyncDisposable
 {
+    public const string Network = "chaos";
+
     public ClusterUnderTest(MachineRoom room, string logs, bool movesClocks, string publicUrl)
     {
         (Room, Database) = (room, new Postgres(room, logs));
-        Members = [.. room.Machines.Zip(Names, (machine, name) => new Member(
-            name,
+        Members = [.. room.Machines.Select((machine, index) => new Member(
+            Names[index],
             machine,
-            [.. OptionsOf(name), "--public-url", publicUrl],
-            movesClocks ? new MovableClock($"{room.Folder}/{name}.clock") : null,
-            new LogFile(logs, name)))];
+            [.. OptionsOf(Names[index]), "--public-url", publicUrl, "--network-address", RemoteFund.AddressOf(index)],
+            movesClocks ? new MovableClock($"{room.Folder}/{Names[index]}.clock") : null,
+            new LogFile(logs, Names[index])))];
     }
 
     public MachineRoom Room { get; }
@@ -24,11 +26,14 @@ internal sealed class ClusterUnderTest : IAsyncDisposable
 
     public string KeyFile => $"{Room.Folder}/shared.key";
 
+    public string BackupFolder => $"{Room.Folder}/backups";
+
     /// <summary>How often the supervisors started a member that had ended by itself.</summary>
     public int Restarts => Members.Sum(member => member.OwnEnds.Count);
 
     public async Task CreateAsync()
     {
+        Directory.CreateDirectory(BackupFolder);
         await Task.WhenAll(
             Database.CreateAsync(),
             Shell.ScriptAsync("""umask 077; head -c 32 /dev/urandom >"$1" """, KeyFile),
@@ -71,6 +76,7 @@ internal sealed class ClusterUnderTest : IAsyncDisposable
         "--ask-loopback", "--http-proxy", Room.Hub.Address, "--http-rate", "0",
         "--cluster-certificate", $"{Room.Folder}/tls/{name}.pem", "--cluster-key", $"{Room.Folder}/tls/{name}.key",
         "--cluster-authority", $"{Room.Folder}/tls/members-ca.pem",
+        "--network", Network, "--visit-every", "5", "--backup-to", BackupFolder, "--backup-every", "1m",
     ];
 
     private static readonly string[] Names = ["kisumu", "busia", "siaya", "homa-bay", "kakamega"];

@@ -4,9 +4,11 @@ using System.Text.Json;
 
 namespace Growr.Chaos.Tests.Cluster;
 
-/// <summary><c>growr run --cluster</c> under a supervisor, which starts it again when it ends by itself.</summary>
+/// <summary><c>growr run</c> under a supervisor, which starts it again when it ends by itself.</summary>
 internal sealed class Member(string name, Machine machine, string[] options, MovableClock? clock, LogFile log)
 {
+    public const int PeerPort = 49737;
+
     private readonly Lock _turn = new();
     private Process? _process;
     private Task _supervising = Task.CompletedTask;
@@ -14,6 +16,9 @@ internal sealed class Member(string name, Machine machine, string[] options, Mov
     private volatile string? _greeting;
 
     public string Name { get; set; } = name;
+
+    /// <summary>True for a node of its own, which is in no cluster.</summary>
+    public bool IsAlone { get; init; }
 
     public Machine Machine => machine;
 
@@ -23,12 +28,14 @@ internal sealed class Member(string name, Machine machine, string[] options, Mov
 
     public Uri Http { get; } = new($"http://{machine.Address}:8080");
 
-    public string Peer => $"{machine.Address}:49737";
+    public string Peer => $"{machine.Address}:{PeerPort}";
 
     /// <summary>Whether the process runs and has reported its start.</summary>
     public bool HasStarted => _greeting is not null;
 
     public string SetupCode => JsonElement.Parse(_greeting!).Text("setupCode");
+
+    public string NodeDid => JsonElement.Parse(_greeting!).Text("nodeDid");
 
     /// <summary>What the newest process wrote to standard error.</summary>
     public ConcurrentQueue<string> Errors { get; } = [];
@@ -96,10 +103,10 @@ internal sealed class Member(string name, Machine machine, string[] options, Mov
                 return null;
             log.Write($"-- starting as {Name}");
             Errors.Clear();
+            string[] cluster = IsAlone ? [] : ["--member", Name, "--cluster", $"{machine.Address}:4053"];
             _process = Shell.Start([
-                .. machine.Enter, "env", .. clock?.Variables ?? [], Shell.Growr, "run", "--json", "--member", Name,
-                "--data", Data, "--cluster", $"{machine.Address}:4053", "--http", Http.Authority, "--listen", Peer,
-                .. options]);
+                .. machine.Enter, "env", .. clock?.Variables ?? [], Shell.Growr, "run", "--json", .. cluster,
+                "--data", Data, "--http", Http.Authority, "--listen", Peer, .. options]);
             _process.OutputDataReceived += (_, line) => Greet(line.Data);
             _process.ErrorDataReceived += (_, line) => Note(line.Data);
             _process.BeginOutputReadLine();

@@ -7,8 +7,6 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
 {
     public const string Password = "password: \"nine goats under the tree\"";
 
-    private readonly Person _agent = new(balancer, recorder);
-
     public Paybill Paybill => paybill;
 
     /// <summary>Whether the next loan goes by mobile money; the one after it goes the other way.</summary>
@@ -22,6 +20,11 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
 
     public Person SecondAdmin { get; } = new(balancer, recorder);
 
+    public Person Agent { get; } = new(balancer, recorder);
+
+    /// <summary>The last two loans that have made their own payments.</summary>
+    public SignedLoan[] NewestLoans { get; private set; } = [];
+
     /// <summary>The pause before each step of a loan.</summary>
     public TimeSpan Pace { get; set; }
 
@@ -34,16 +37,18 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
               timeZone: "Africa/Nairobi", currency: "KES" }, admin: { name: "Amina", {{email}} }
             """, "id admin { otp }");
         Id = made.Text("id");
-        await Admin.RegisterAsync("registerOriginator", $"{email}, otp: \"{made.Text("admin.otp")}\", {Password}");
-        await Admin.AddSecondFactorAsync();
+        await Admin.RegisterAdminAsync(email, made.Text("admin.otp"));
         email = $"email: \"baraka{number}@ahero.example\"";
         var second = await @operator.ChangeAsync("addMember", $$"""
             member: { type: ORIGINATOR_ADMIN, organizationId: "{{Id}}", name: "Baraka", {{email}} }
             """, "otp");
-        await SecondAdmin.RegisterAsync("registerOriginator", $"{email}, otp: \"{second.Text("otp")}\", {Password}");
-        await SecondAdmin.AddSecondFactorAsync();
+        await SecondAdmin.RegisterAdminAsync(email, second.Text("otp"));
+        await Admin.ChangeAsync("updateOrganization", $$"""
+            changes: { agentCashMax: {{Kes(900_000_000)}} },
+            expectedVersion: {{(await ReadAsync("version")).Text("version")}}
+            """, "id");
         await ConnectAsync();
-        await InviteAsync(_agent, "ORIGINATOR_AGENT", "registerOriginator");
+        await InviteAsync(Agent, "ORIGINATOR_AGENT", "registerOriginator");
         // Without interest, a loan costs the same when a run passes midnight.
         Project = await StepAsync(Admin, "createProject", $$"""
             offer: { name: "Dairy goats", description: "0", isPublic: true, startDate: "2020-01-01",
@@ -56,8 +61,16 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
             key: "{{Project}}", source: { id: "own", type: BANK, networkName: BANK, tokenName: "KES", tranche: JUNIOR,
               fundingMinAmount: {{Kes(1_000)}}, fundingMaxAmount: {{Kes(900_000_000)}} }
             """);
+        await StepAsync(Admin, "addProjectFunding", $$"""
+            key: "{{Project}}", source: { id: "senior", type: BANK, networkName: BANK, tokenName: "KES",
+              tranche: SENIOR, interestRate: "0", leverageFactor: "4", bank: { name: "Ahero", account: "0110 4422" },
+              fundingMinAmount: {{Kes(1_000)}}, fundingMaxAmount: {{Kes(900_000)}} }
+            """);
         await StepAsync(Admin, "activateProject", $"key: \"{Project}\"");
     }
+
+    public Task<JsonElement> ReadAsync(string field) =>
+        Admin.AskAsync($$"""{ organization(id: "{{Id}}") { {{field}} } }""");
 
     public Task ConnectAsync() => Admin.ChangeAsync("connectRail", paybill.Settings, "provider");
 
@@ -84,6 +97,7 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
             await (isMobile ? ArriveAsync(loan, part, $"TL{recorder.Next():00000000}") : CollectAsync(loan, part));
             recorder.NewsDue.Enqueue(new(loan.Phone, News.Received));
         }
+        NewestLoans = [.. NewestLoans.TakeLast(1), loan];
     }
 
     public async Task<SignedLoan> SignedAsync(bool isMobile)
@@ -95,12 +109,12 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
             funding: { sourceId: "own", amount: {{Kes(6_000)}}, proof: "AHERO {{number}}", valueDate: "2024-01-12" }
             """, 6_000, "row { key }");
         var phone = await InviteAsync(borrower, "BORROWER", "registerBorrower");
-        await Admin.ChangeAsync("assignBorrower", $"borrowerId: \"{borrower.Id}\", agentId: \"{_agent.Id}\"", "id");
+        await Admin.ChangeAsync("assignBorrower", $"borrowerId: \"{borrower.Id}\", agentId: \"{Agent.Id}\"", "id");
         var loan = await ApplyAsync(borrower, amount, isMobile ? $"MOBILE_MONEY, target: \"{phone}\"" : "CASH");
         await StepAsync(Admin, "approveLoan", $"key: \"{loan}\"");
         var hash = (await borrower.AskAsync($$"""{ loanAgreement(key: "{{loan}}") { hash } }""")).Text("hash");
         await StepAsync(borrower, "signLoan", $"key: \"{loan}\", contractHash: \"{hash}\", {Pin}");
-        return new(loan, phone, amount);
+        return new(loan, borrower.Id, phone, amount);
     }
 
     public Task<string> OrderAsync(SignedLoan loan) => StepAsync(Admin, "addDisbursement", $"loanKey: \"{loan.Key}\"");
@@ -133,25 +147,33 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
     {
         var funds = await Admin.AskAsync($$"""{ funding(projectKey: "{{Project}}") { available { amount } } }""");
         var cash = await Admin.AskAsync("{ cashFloats { edges { node { collected { amount } } } } }");
-        var collected = cash.GetProperty("edges").EnumerateArray().Sum(agent => agent.Number("node.collected.amount"));
-        return new Balances(Id, funds.Number("available.amount"), collected);
+        var collected = cash.All("edges").Sum(agent => agent.Number("node.collected.amount"));
+        var own = await Agent.AskAsync("{ agentCash { edges { node { total { amount } } } } }");
+        return new Balances(Id, funds.Number("available.amount"), collected, own.Number("edges.0.node.total.amount"));
     }
 
     private async Task HandOverAsync(SignedLoan loan)
     {
         var payout = await OrderAsync(loan);
         var code = await CodeAsync(loan.Phone, "RECEIVED");
-        await StepAsync(_agent, "confirmDisbursement", $"key: \"{payout}\", code: \"{code}\"", loan.Amount);
+        await StepAsync(Agent, "confirmDisbursement", $"key: \"{payout}\", code: \"{code}\"", loan.Amount);
     }
 
     private async Task CollectAsync(SignedLoan loan, int amount)
     {
-        var cash = await StepAsync(_agent, "requestPaymentCode", $"loanKey: \"{loan.Key}\", amount: {Kes(amount)}");
+        var cash = await StepAsync(Agent, "requestPaymentCode", $"loanKey: \"{loan.Key}\", amount: {Kes(amount)}");
         var code = await CodeAsync(loan.Phone, $"PAID {amount}");
-        await StepAsync(_agent, "confirmRepayment", $"key: \"{cash}\", code: \"{code}\"", amount);
+        await StepAsync(Agent, "confirmRepayment", $"key: \"{cash}\", code: \"{code}\"", amount);
     }
 
-    private Task SlowlyUntilAsync(string what, Func<Task<bool>> isSo) => Wait.UntilAsync(what, async () =>
+    /// <summary>It ends early when the run is over.</summary>
+    public async Task RestAsync(int paces)
+    {
+        while (paces-- > 0)
+            await Task.Delay(Pace, balancer.Stopping);
+    }
+
+    public Task SlowlyUntilAsync(string what, Func<Task<bool>> isSo) => Wait.UntilAsync(what, async () =>
     {
         await Task.Delay(700, balancer.Stopping);
         return await isSo();
@@ -192,7 +214,7 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
     }
 
     /// <returns>The key of what was made or changed.</returns>
-    private async Task<string> StepAsync(
+    public async Task<string> StepAsync(
         Person person, string field, string arguments, int amount = 0, string selection = "key")
     {
         await Task.Delay(Pace, balancer.Stopping);
@@ -203,7 +225,7 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
         return key;
     }
 
-    private static string Kes(int amount) => $$"""{ amount: "{{amount}}", currency: "KES" }""";
+    public static string Kes(decimal amount) => $$"""{ amount: "{{amount}}", currency: "KES" }""";
 
     private const string Pin = "pin: \"4829\"";
 
@@ -213,4 +235,4 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
         """;
 }
 
-internal sealed record SignedLoan(string Key, string Phone, int Amount);
+internal sealed record SignedLoan(string Key, string Borrower, string Phone, int Amount);

@@ -36,7 +36,21 @@ internal sealed class Person(LoadBalancer balancer, Recorder recorder)
         recorder.People.Enqueue(this);
     }
 
-    public async Task AddSecondFactorAsync()
+    public async Task RegisterOperatorAsync(string setupCode)
+    {
+        await RegisterAsync(
+            "registerOperator",
+            $"""setupCode: "{setupCode}", name: "Olive", email: "olive@node.example", {Office.Password}""");
+        await AddSecondFactorAsync();
+    }
+
+    public async Task RegisterAdminAsync(string email, string otp)
+    {
+        await RegisterAsync("registerOriginator", $"{email}, otp: \"{otp}\", {Office.Password}");
+        await AddSecondFactorAsync();
+    }
+
+    private async Task AddSecondFactorAsync()
     {
         var secret = Totp.Secret((await ChangeAsync("beginSecondFactor", "", "secret")).Text("secret"));
         var code = Totp.Code(secret, Totp.StepAt(TimeProvider.System.GetUtcNow()));

@@ -20,6 +20,13 @@ internal sealed class Recorder(Action<string> print)
 
     public ConcurrentQueue<Transfer> TransfersDue { get; } = [];
 
+    public ConcurrentQueue<SheetLine> LinesDue { get; } = [];
+
+    public ConcurrentQueue<Capital> CapitalDue { get; } = [];
+
+    /// <summary>Every warning that the fund's node has shown, even for a moment.</summary>
+    public ConcurrentDictionary<Warning, bool> Warnings { get; } = [];
+
     public ConcurrentQueue<Finding> Findings { get; } = [];
 
     /// <summary>A number that is used once in a run.</summary>

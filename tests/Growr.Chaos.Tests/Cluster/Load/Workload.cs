@@ -12,6 +12,8 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
 
     public SmsInbox Inbox => inbox;
 
+    public Person Operator { get; } = new(balancer, recorder);
+
     public IReadOnlyList<Pulse> Pulses { get; } =
     [
         .. paybills.Select((paybill, index) =>
@@ -22,15 +24,11 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
 
     public async Task OpenAsync(string setupCode)
     {
-        var @operator = new Person(balancer, recorder);
-        await @operator.RegisterAsync(
-            "registerOperator",
-            $"""setupCode: "{setupCode}", name: "Olive", email: "olive@node.example", {Office.Password}""");
-        await @operator.AddSecondFactorAsync();
-        await Task.WhenAll(Offices.Select(office => office.OpenAsync(@operator)));
+        await Operator.RegisterOperatorAsync(setupCode);
+        await Task.WhenAll(Offices.Select(office => office.OpenAsync(Operator)));
     }
 
-    public void Start()
+    public void Start(RemoteFund fund)
     {
         balancer.AgainAfter = TimeSpan.FromSeconds(1);
         // Different paces, so that a fault finds each organization at another step.
@@ -40,6 +38,8 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
         [
             .. Pulses.Select(pulse => RepeatAsync(pulse.BeatAsync)),
             .. Offices.Select(office => RepeatAsync(office.LendAsync)),
+            .. Offices.Select(office => RepeatAsync(new Meetings(office, recorder).HoldAsync)),
+            .. fund.Investments.Select(investment => RepeatAsync(investment.GoOnAsync)),
         ];
     }
 
@@ -61,7 +61,7 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
         _isFinishing = true;
         foreach (var office in Offices)
             office.Pace = TimeSpan.Zero;
-        await Wait.UntilAsync("all loans that were begun are finished", () => _working.All(work => work.IsCompleted));
+        await Wait.UntilAsync("all that was begun is finished", () => _working.All(work => work.IsCompleted));
         await Task.WhenAll(_working);
     }
 

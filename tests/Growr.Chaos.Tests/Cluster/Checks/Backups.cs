@@ -1,0 +1,47 @@
+using System.Text.Json;
+
+namespace Growr.Chaos.Tests.Cluster;
+
+/// <summary>The backups that the cluster makes by itself, as an operator sets them up and checks them.</summary>
+internal sealed class Backups(ClusterUnderTest cluster, Person @operator, Schedule schedule)
+{
+    private string KeyFile => $"{cluster.Room.Folder}/recovery.key";
+
+    /// <summary>None is made before this, so each has loans in it.</summary>
+    public async Task BeginAsync()
+    {
+        var key = await @operator.AskAsync("{ newRecoveryKey { secret recipient } }");
+        await Shell.ScriptAsync("""umask 077; echo "$2" >"$1" """, KeyFile, key.Text("secret"));
+        await @operator.ChangeAsync("setBackupRecipient", $"recipient: \"{key.Text("recipient")}\"", selection: null);
+    }
+
+    /// <summary>Verifies whatever <c>growr backup list</c> counts as a backup; in a short run, the newest.</summary>
+    public async Task<List<Backup>> ReadAsync()
+    {
+        var (place, copy) = (cluster.BackupFolder, $"{cluster.BackupFolder}.copy");
+        await Wait.UntilAsync("a backup is finished", () => Directory.EnumerateFiles(place, "*.keys.age").Any());
+        // The cluster goes on, and thins its backups out. Files may go away while they are linked.
+        await Shell.ScriptAsync("""cp -al "$1" "$2" || [ -d "$2" ]""", place, copy);
+        var backups = new List<Backup>();
+        var listed = (await GrowrAsync("list", copy)).All("backups");
+        foreach (var backup in schedule.IsShort ? listed.Take(1) : listed)
+            backups.Add(await VerifyAsync(copy, backup.Text("name")));
+        return backups;
+    }
+
+    private async Task<Backup> VerifyAsync(string folder, string name)
+    {
+        try
+        {
+            var verified = await GrowrAsync("verify", $"{folder}/{name}", "--recovery-key-file", KeyFile);
+            return new(name, verified.Number("events"));
+        }
+        catch (InvalidOperationException refusal)
+        {
+            return new(name, 0, refusal.Message);
+        }
+    }
+
+    private static async Task<JsonElement> GrowrAsync(params string[] arguments) =>
+        JsonElement.Parse(await Shell.RunAsync([Shell.Growr, "backup", .. arguments, "--json"]));
+}
