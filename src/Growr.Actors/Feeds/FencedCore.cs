@@ -137,6 +137,10 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
     {
         var (number, length) = Last;
         var agreed = member.Commits.From(Key, number, Head.LengthBlocks);
+        // A warning that came from an old database has taken a number under which the newest one has blocks.
+        while (agreed is [var first, ..] && first.Number == number && first.LengthBlocks > length
+            && FeedContinuity.Stored(local) is not null)
+            agreed = member.Commits.From(Key, --number, Head.LengthBlocks);
         var isOld = number > 0 && !(agreed is [var last, ..] && last.Number == number && last.LengthBlocks == length);
         if (isOld || agreed.Any(IsAnother))
         {

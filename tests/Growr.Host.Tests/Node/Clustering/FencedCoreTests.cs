@@ -114,6 +114,27 @@ public sealed class FencedCoreTests(PostgresServer server) : IDisposable
     }
 
     [Fact]
+    public async Task A_member_that_was_warned_of_an_old_database_goes_on_when_the_newest_one_is_back()
+    {
+        var (busia, kisumu) = await StartAsync();
+        busia.TakeHome(BookMember.Book);
+        var core = busia.Open(BookMember.Book);
+        busia.Append(core, "one");
+        busia.Append(core, "two", "three");
+        await RunAsync("CREATE TABLE newest AS TABLE book_commit; DELETE FROM book_commit WHERE length = 3");
+        busia.Open(BookMember.Book);
+        kisumu.Open(BookMember.Book);
+        Assert.Equal(Sentence, kisumu.Cores.WhyNotWritten(new TenantId("kisumu")));
+
+        await RunAsync("DELETE FROM book_commit; INSERT INTO book_commit TABLE newest");
+        var found = kisumu.Open(BookMember.Book);
+        Assert.Null(kisumu.Cores.WhyNotWritten(new TenantId("kisumu")));
+        kisumu.TakeHome(BookMember.Book);
+        Assert.Equal(CommitOutcome.Committed, kisumu.Append(found, "four"));
+        Assert.Equal(["one", "two", "three", "four"], busia.Open(BookMember.Book).Texts());
+    }
+
+    [Fact]
     public async Task A_member_without_a_copy_that_went_on_from_an_old_database_stops_when_another_one_has_more()
     {
         var (busia, kisumu) = await StartAsync();
