@@ -17,7 +17,9 @@ internal static class Checker
         var manifests = Traces.Values.Select(trace => trace.Event).ToHashSet();
         var byClients = evidence.Events.ToLookup(stored =>
             manifests.Contains(stored.Manifest) && stored.Command.StartsWith("api:", StringComparison.Ordinal));
-        var steps = byClients[false].Select(stored => (stored.Entity, stored.Manifest, stored.Command)).ToList();
+        // One activation begins a change for each source of capital.
+        var steps = byClients[false].Where(stored => stored.Manifest != "projects.funding-change-begun")
+            .Select(stored => (stored.Entity, stored.Manifest, stored.Command)).ToList();
         return
         [
             .. Compare(
