@@ -7,7 +7,7 @@ namespace Growr.Features.Registers;
 /// the key, so nothing stores it, and no restore gives it to something else. <see cref="SearchText"/> finds it.
 /// </summary>
 /// <remarks>LIMIT: one in about 20 organizations with 20,000 loans has a pair with one number; a search shows both.
-/// </remarks>
+/// So nothing books money by this number: a person chooses among what the search finds.</remarks>
 internal static class ShortNumber
 {
     public static string Of(string key) => (key.Length < 8 ? key : $"{key[..4]}-{key[4..8]}").ToUpperInvariant();

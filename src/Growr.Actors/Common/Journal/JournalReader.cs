@@ -50,6 +50,17 @@ public sealed class JournalReader
             EventOf, tenant.Value, after);
     }
 
+    /// <summary>The events of one entity that are of some types, oldest first. The others are not decoded.</summary>
+    /// <exception cref="DbException">The database is away.</exception>
+    public IReadOnlyList<StoredEvent> ReadSome(EntityId entity, IEnumerable<WireType> types)
+    {
+        using var connection = _database.Open();
+        var among = string.Join(", ", types.Select(type => $"'{type.Manifest}'"));
+        return connection.Rows(
+            $"SELECT {Columns} FROM journal WHERE persistence_id = @p1 AND manifest IN ({among}) "
+            + "ORDER BY sequence_number", EventOf, $"{entity}");
+    }
+
     /// <summary>The events of some entities up to an offset, oldest first.</summary>
     /// <exception cref="DbException">The database is away.</exception>
     public IReadOnlyList<StoredEvent> ReadOf(IEnumerable<EntityId> entities, long upTo)

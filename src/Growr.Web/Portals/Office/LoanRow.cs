@@ -1,4 +1,5 @@
 using Growr.Actors.Lending;
+using Growr.Features.Core.Wording;
 using Growr.Features.Projects;
 
 namespace Growr.Web.Portals.Office;
@@ -9,6 +10,9 @@ public sealed record LoanRow(LoanView Loan, ActorId? BorrowerId, string Borrower
     public required string Number { get; init; }
 
     public override string ToString() => $"{Loan.Key}";
+
+    /// <summary>As one of several choices. Two loans can have the same number, so it says more than that.</summary>
+    internal string In(Words T) => $"{Borrower}, {Number}, {Project}, {T.Of(Loan.OutstandingAmount)}";
 
     /// <summary>Loans with their numbers, and the names of their borrowers and projects.</summary>
     internal static async Task<List<LoanRow>> OfAsync(Visit visit, IReadOnlyList<LoanView> loans)

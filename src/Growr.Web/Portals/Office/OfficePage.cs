@@ -47,6 +47,14 @@ public abstract class OfficePage : PortalPage
         ? T["The office"]
         : (id == Visit.Caller.User ? Visit.Me : await Visit.AskAsync(new GetUser(id)))?.Name ?? T["Name erased"];
 
+    /// <summary>Also the node and API keys enter money, and they have no account.</summary>
+    internal async Task<string> AuthorAsync(ActorId id) => await Visit.AskAsync(new GetUser(id)) switch
+    {
+        null => SeesAll ? T["A program"] : T["The office"],
+        { Name: "" } => T["Name erased"],
+        var person => person.Name,
+    };
+
     /// <summary>None for an agent, who may not list colleagues.</summary>
     internal async Task<List<User>> AgentsAsync()
     {

@@ -38,6 +38,9 @@ public sealed record TableCell(string Text)
 
     public static implicit operator TableCell(string text) => new(text);
 
+    /// <summary>A form or a tag, for the last column.</summary>
+    public static TableCell Of(RenderFragment content) => new("") { Content = content };
+
     /// <summary>What somebody typed; a dash for null.</summary>
     public static TableCell Name(string? text) => new(text ?? "–") { IsName = true };
 

@@ -10,7 +10,9 @@ using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
+using Growr.Features.Registers;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals.Forms;
 using Growr.Node.Running;
 using Growr.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
@@ -158,6 +160,24 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
         Assert.Equal(ArrivalDoubt.NoOpenLoan, await DoubtAsync(new { amount = 9, msisdn = without.Phone }));
         Assert.Equal(ArrivalDoubt.UnknownPayer,
             await DoubtAsync(new { @ref = "0799000002", amount = 9, msisdn = (await LoanAsync()).Member.Phone }));
+    }
+
+    [Fact]
+    public async Task A_short_number_books_nothing_and_among_several_loans_the_admin_must_choose()
+    {
+        var (member, loan) = await LoanAsync();
+        var (other, number) = (await Lender.LendAsync(member, await Lender.ProjectAsync("Ducks")), $"{loan}"[..8]);
+        var proof = await house.PayAsync(new { @ref = number, amount = 9, msisdn = "254799000003" });
+        var key = (await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Key;
+        var admin = await (await new Scene(new(), house.Portal, Lender).OpenAsync()).BrowserAsync();
+
+        var place = $"office/money/mobile?for={key}&search={member.Phone[1..]}";
+        var page = await admin.GetAsync(place);
+        page.Says(ShortNumber.Of(other.Value));
+        var form = ShownForm.In(page.Html).Single(one => one.Name == $"assign:{key}");
+        Assert.Equal(422, (await admin.SendAsync(place, form.Filled(_ => null))).Status);
+        await admin.SendAsync(place, form.Filled(one => one.Name == "loanKey" ? other.Value : null));
+        Assert.Equal(other, (await house.ArrivalAsync(proof, ArrivalStatus.Booked)).LoanKey);
     }
 
     [Fact]

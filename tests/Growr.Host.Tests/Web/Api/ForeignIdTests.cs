@@ -33,6 +33,8 @@ public sealed class ForeignIdTests
         "submitSheet", "confirmDeposit", "receiveCash",
         // It finds a project as the query of projects does, and is null without terms.
         "seniorTerms",
+        // It takes two IDs, and is asked in ProjectPageTests.
+        "fundingEntryAuthor",
         // It is asked in ListTests.
         "cashBoxLines",
         // These are asked in JoinRequestTests.

@@ -153,9 +153,14 @@ public sealed class ProjectPageTests(LendingHouse house)
         var project = await office.ProjectAsync("open=yes", "capital=90000", "proof=OWN 1");
         var page = $"{project}/capital";
         var entry = (await office.Pages.GetAsync(page)).LinkTo($"{page.TrimStart('/')}/");
-        (await office.Pages.GetAsync(entry)).Reads("Money in", "KES 90,000.00", "OWN 1", "Reverse this entry");
+        (await office.Pages.GetAsync(entry)).Reads(
+            "Money in", "KES 90,000.00", "OWN 1", "Entered by Some Admin", "Reverse this entry");
+        var author = $"{{ fundingEntryAuthor(projectKey: \"{KeyOf(project)}\", key: \"{entry.Split('/')[^1]}\") }}";
+        Assert.Null((await house.Admin.DataAsync(author)).GetProperty("fundingEntryAuthor").GetString());
         await office.DoAsync(entry, "revert", "enteredWrongly=yes", "reason=A zero too many");
         (await office.Pages.GetAsync(entry)).Omits("Reverse this entry");
+        (await office.Pages.GetAsync((await office.Pages.GetAsync(page)).LinkTo($"{page.TrimStart('/')}/")))
+            .Reads("Money out", "Entered by Some Admin", "It reverses the entry");
         await office.DoAsync(page, "fund", "amount=9000", "proof=OWN 1");
         (await office.DoAsync(page, "fund", "amount=500", "proof=GIFT 1", "donation=yes"))
             .Says("Junior capital: KES 9,000.00 of");
