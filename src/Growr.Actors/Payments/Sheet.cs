@@ -50,9 +50,10 @@ public sealed record Sheet(EntityId Id, SheetView? View) : IAggregate<Sheet, ISh
         SheetContested e => sheet with { Conflicts = sheet.Conflicts.Add(new(e.Meta.By, e.Lines, IsSettled: false)) },
         SheetCorrected e => Corrected(sheet, e),
         SheetApproved e => Approved(sheet, e),
+        CancellationProposed e => sheet with { CancelProposedBy = e.Meta.By, Reason = e.Reason },
         SheetCancelled e => Cleared(sheet) with
         {
-            Lines = [.. sheet.Lines.Select(line => line with { Paid = line.Booked, Problem = null })],
+            Lines = [.. sheet.Lines.Select(one => one with { Paid = one.Booked, PaidBefore = null, Problem = null })],
             Status = SheetStatus.Cancelled,
             Reason = e.Reason,
         },
@@ -74,8 +75,16 @@ public sealed record Sheet(EntityId Id, SheetView? View) : IAggregate<Sheet, ISh
     };
 
     private static SheetView Corrected(SheetView sheet, SheetCorrected e) => With(sheet, [e.LoanKey],
-        line => line with { Paid = e.Amount, Number = line.Number + 1, Problem = null, Reason = e.Reason }) with
+        line => line with
+        {
+            Paid = e.Amount,
+            PaidBefore = line.PaidBefore ?? line.Paid,
+            Number = line.Number + 1,
+            Problem = null,
+            Reason = e.Reason,
+        }) with
     {
+        CancelProposedBy = null,
         Status = SheetStatus.Waiting,
         Holds = [.. sheet.Holds.Union([SheetHold.LineCorrected])],
         EnteredBy = sheet.Status == SheetStatus.Waiting ? [.. sheet.EnteredBy.Union([e.Meta.By])] : [e.Meta.By],
@@ -89,8 +98,13 @@ public sealed record Sheet(EntityId Id, SheetView? View) : IAggregate<Sheet, ISh
                 e.Doubles) with
             { Status = SheetStatus.Booking };
 
-    private static SheetView Cleared(SheetView sheet) =>
-        sheet with { Holds = [], Conflicts = [.. sheet.Conflicts.Select(one => one with { IsSettled = true })] };
+    private static SheetView Cleared(SheetView sheet) => sheet with
+    {
+        Lines = [.. sheet.Lines.Select(line => line with { PaidBefore = null })],
+        Holds = [],
+        Conflicts = [.. sheet.Conflicts.Select(one => one with { IsSettled = true })],
+        CancelProposedBy = null,
+    };
 
     private static SheetView Doubled(SheetView sheet, ImmutableArray<LoanKey> loans) =>
         With(sheet, loans, line => line.IsToBook ? line with { Problem = SheetRules.Double } : line);

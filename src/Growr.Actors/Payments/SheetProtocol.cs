@@ -105,8 +105,18 @@ public static class SheetCommands
         IEntityCommand IEntityCommand.AsMeant => this with { Version = 0, Admins = [], Doubles = [] };
     }
 
-    /// <summary>ILLEGAL_STATE once a line is booked. The reason is sealed.</summary>
-    public sealed record CancelSheet(EntityId EntityId, CommandId CommandId, ActorId By, string Reason) : ISheetCommand;
+    /// <summary>ILLEGAL_STATE once a line is booked. A sheet with cash on it is only proposed to be cancelled, unless
+    /// the sender has checked the approval.</summary>
+    /// <param name="EntityId">The sheet.</param>
+    /// <param name="CommandId">Same for a retry.</param>
+    /// <param name="By">Who cancels.</param>
+    /// <param name="Reason">It is sealed.</param>
+    /// <param name="ApprovedVersion">The version whose cancellation is approved; null without an approval.</param>
+    public sealed record CancelSheet(
+        EntityId EntityId, CommandId CommandId, ActorId By, string Reason, long? ApprovedVersion = null) : ISheetCommand
+    {
+        IEntityCommand IEntityCommand.AsMeant => this with { ApprovedVersion = null };
+    }
 }
 
 public interface ISheetEvent : IDomainEvent;
@@ -137,6 +147,9 @@ public static class SheetEvents
     public sealed record SheetApproved(
         EventMeta Meta, ImmutableArray<ActorId> Admins, ImmutableArray<LoanKey> Doubles,
         ImmutableArray<LoanKey> Retried) : ISheetEvent;
+
+    [Since(Releases.Fourth)]
+    public sealed record CancellationProposed(EventMeta Meta, string Reason) : ISheetEvent;
 
     [Since(Releases.Fourth)]
     public sealed record SheetCancelled(EventMeta Meta, string Reason) : ISheetEvent;

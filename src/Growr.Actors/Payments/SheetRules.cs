@@ -18,6 +18,8 @@ public static class SheetRules
     internal static Refusal Double =>
         new(Codes.Duplicate, "The same amount was already entered in cash for this loan and day.");
 
+    private static Refusal Changed => new(Codes.Conflict, "This sheet was changed since you read it. Read it again.");
+
     public static bool IsLate(DateOnly on, DateOnly today) => today > on.AddDays(DaysToSend);
 
     internal static Decision<ISheetEvent> Decide(SheetView? sheet, ISheetCommand command, EventMeta meta) =>
@@ -34,10 +36,7 @@ public static class SheetRules
                 },
             CorrectSheet correct => Correct(sheet, correct, meta),
             ApproveSheet approve => Approve(sheet, approve, meta),
-            CancelSheet when sheet.Status == SheetStatus.Cancelled => AlreadyDone<ISheetEvent>(),
-            CancelSheet cancel => sheet.Lines.Any(line => line.PaymentKey is not null)
-                ? Refuse(Codes.IllegalState, "Lines of this sheet are booked. Correct them instead.")
-                : Accept<ISheetEvent>(new SheetCancelled(meta, cancel.Reason)),
+            CancelSheet cancel => Cancel(sheet, cancel, meta),
             _ => throw new UnreachableException(command.GetType().Name),
         };
 
@@ -93,12 +92,25 @@ public static class SheetRules
         if (!sheet.NeedsAdmin)
             return Refuse(Codes.IllegalState, "Nothing of this sheet waits for approval.");
         if (approve.Version != sheet.Version)
-            return Refuse(Codes.Conflict, "This sheet was changed since you read it. Read it again.");
+            return Changed;
         // Problems get an approval of their own, so that nobody books a double together with something else.
         return Accept<ISheetEvent>(sheet.Status == SheetStatus.Waiting || sheet.HasConflict
             ? new SheetApproved(meta, approve.Admins, approve.Doubles, Retried: [])
             : new SheetApproved(meta, approve.Admins, Doubles: [],
                 [.. sheet.Lines.Where(line => line.Problem is not null).Select(line => line.LoanKey)]));
+    }
+
+    private static Decision<ISheetEvent> Cancel(SheetView sheet, CancelSheet cancel, EventMeta meta)
+    {
+        if (sheet.Status == SheetStatus.Cancelled)
+            return AlreadyDone<ISheetEvent>();
+        if (sheet.Lines.Any(line => line.PaymentKey is not null))
+            return Refuse(Codes.IllegalState, "Lines of this sheet are booked. Correct them instead.");
+        if (sheet.Unbooked().IsZero || cancel.ApprovedVersion == sheet.Version)
+            return Accept<ISheetEvent>(new SheetCancelled(meta, cancel.Reason));
+        return cancel.ApprovedVersion is null
+            ? Accept<ISheetEvent>(new CancellationProposed(meta, cancel.Reason))
+            : Changed;
     }
 
     private static Decision<ISheetEvent>? FaultOf(SheetView sheet, SubmitSheet submit)

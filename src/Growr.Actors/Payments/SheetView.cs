@@ -22,7 +22,10 @@ public sealed record SheetView(
 
     public ImmutableArray<SheetConflict> Conflicts { get; init; } = [];
 
-    /// <summary>Why it was cancelled, sealed.</summary>
+    /// <summary>The admin whose proposal to cancel it waits.</summary>
+    public ActorId? CancelProposedBy { get; init; }
+
+    /// <summary>Why it was cancelled or is proposed to be, sealed.</summary>
     public string? Reason { get; init; }
 
     public long Version { get; init; }
@@ -36,8 +39,10 @@ public sealed record SheetView(
     public Money Sum(Func<SheetLine, Money> amount) =>
         Lines.Aggregate(Money.Zero(Currency), (sum, line) => sum + amount(line));
 
-    /// <summary>Cash that the agent has taken, and that no loan has yet.</summary>
-    public Money Unbooked() => Sum(line => line.Paid - Money.Min(line.Paid, line.Booked));
+    /// <summary>Cash that the agent has taken, and that no loan has yet. Only an approved correction lowers it.
+    /// </summary>
+    public Money Unbooked() => Sum(line =>
+        Money.Max(line.Booked, Money.Max(line.Paid, line.PaidBefore ?? line.Paid)) - line.Booked);
 }
 
 /// <summary>One loan of a sheet.</summary>
@@ -47,6 +52,9 @@ public sealed record SheetView(
 /// <param name="Booked">The amount of the payment that counts; zero without one.</param>
 public sealed record SheetLine(SheetLoan Loan, Money Sent, Money Paid, Money Booked)
 {
+    /// <summary>What was paid before a correction that waits; null without one.</summary>
+    public Money? PaidBefore { get; init; }
+
     /// <summary>The payment that counts.</summary>
     public PaymentKey? PaymentKey { get; init; }
 

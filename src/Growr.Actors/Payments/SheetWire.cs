@@ -17,6 +17,7 @@ public static class SheetWire
         new("sheets.approve", typeof(SheetCommands.ApproveSheet)),
         new("sheets.approved", typeof(SheetEvents.SheetApproved)),
         new("sheets.cancel", typeof(SheetCommands.CancelSheet)),
+        new("sheets.cancellation-proposed", typeof(SheetEvents.CancellationProposed)),
         new("sheets.cancelled", typeof(SheetEvents.SheetCancelled)),
         new("sheets.line-booked", typeof(SheetEvents.LineBooked)),
         new("sheets.line-reversed", typeof(SheetEvents.LineReversed)),

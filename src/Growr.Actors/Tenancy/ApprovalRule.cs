@@ -29,6 +29,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         ReceivingCash = new(Approvers.TwoAccounts) { IfGone = null },
         // The cash was taken, whatever has become of the admin who typed the sheet.
         ApprovingSheet = new(Approvers.TwoAccounts) { IfGone = null },
+        CancellingSheet = new(Approvers.TwoAccounts),
         RecordingRepayment = new(Approvers.TwoAccounts) { IfGone = OrdererIsGone },
         ReversingPayment = new(Approvers.TwoAccounts),
         ChangingLoan = new(Approvers.TwoAccounts),

@@ -32,7 +32,10 @@ internal sealed record ShownSheet(
     /// <summary>Other amounts that were sent for it.</summary>
     public ImmutableArray<SheetConflict> Conflicts { get; init; } = [];
 
-    /// <summary>Why it was cancelled; null if it is not.</summary>
+    /// <summary>The admin who has proposed to cancel it; null if no such proposal waits.</summary>
+    public ActorId? CancelProposedBy { get; init; }
+
+    /// <summary>Why it was cancelled, or is proposed to be; otherwise null.</summary>
     public string? Reason { get; init; }
 
     /// <summary>Version of the sheet, to send as `expectedVersion` with `approveSheet`.</summary>
@@ -58,8 +61,9 @@ internal sealed record ShownSheet(
             Holds = sheet.Holds,
             EnteredBy = sheet.EnteredBy,
             Conflicts = sheet.Conflicts,
-            Reason = sheet is { Status: SheetStatus.Cancelled, Reason: { } reason }
-                ? call.Get<AccountKeys>().OpenReason(call.Tenant, reason)
+            CancelProposedBy = sheet.CancelProposedBy,
+            Reason = sheet is { Status: SheetStatus.Cancelled } or { CancelProposedBy: not null }
+                ? call.Get<AccountKeys>().OpenReason(call.Tenant, sheet.Reason!)
                 : null,
             Version = sheet.Version,
         };

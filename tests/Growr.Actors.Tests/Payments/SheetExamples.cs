@@ -28,6 +28,9 @@ internal static class SheetExamples
 
     public static SheetCommands.CancelSheet Cancel() => new(SheetId, Next(), Admin, "It rained.");
 
+    public static SheetCommands.CancelSheet ConfirmCancel(this Sheet sheet) =>
+        Cancel() with { By = Checker, ApprovedVersion = sheet.View!.Version };
+
     public static Sheet Opened() => Sheet.Empty(SheetId).After(Open());
 
     public static Sheet Booked(params long[] paid) => Opened().After(Submit(paid)).Run(Agree);

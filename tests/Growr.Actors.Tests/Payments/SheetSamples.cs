@@ -18,6 +18,7 @@ public sealed class SheetSamples : IJournalSamples
         new SheetContested(Meta, [new(Loan, Amount)], new(Codes.Conflict, "Other amounts.")),
         new SheetCorrected(Meta, Loan, Amount, "She has paid."),
         new SheetApproved(Meta, [new("admin")], [Loan], [Loan]),
+        new CancellationProposed(Meta, "It rained."),
         new SheetCancelled(Meta, "It rained."),
         new LineBooked(Meta, Loan, new("x1")),
         new LineReversed(Meta, Loan),

@@ -148,11 +148,36 @@ public sealed class SheetTests
     public void Only_a_sheet_without_payments_is_cancelled_and_then_only_corrections_count()
     {
         Assert.Equal(Codes.IllegalState, RefusalOf(Decide(Booked(550), Cancel())).Code);
-        var sheet = Opened().After(On(8, Submit(550, 300))).After(Cancel());
+        var sheet = Opened().After(On(8, Submit(550, 300)));
+        sheet = sheet.After(sheet.ConfirmCancel());
         Assert.Equal(Kes(0), sheet.View!.Unbooked());
         Assert.Equal(Codes.IllegalState, RefusalOf(Decide(sheet, Submit(100))).Code);
         sheet = sheet.After(Correct(2, 200));
         Assert.Equal(Kes(200), sheet.After(sheet.Approve()).Run(Agree).View!.Sum(line => line.Booked));
+    }
+
+    [Fact]
+    public void Without_an_approval_neither_cancelling_nor_correcting_frees_the_agent_of_cash()
+    {
+        var late = Opened().After(On(8, Submit(550)));
+        var refused = Opened().After(Submit(550)).AfterAnswer(new Replies.Refused(Next(), new(Codes.Conflict, "No.")));
+        Assert.All([late, refused, late.After(Correct(0, 100)).After(Correct(0, 0))], sheet =>
+        {
+            var after = sheet.After(Cancel()).View!;
+            Assert.Equal((Kes(550), Admin, true), (after.Unbooked(), after.CancelProposedBy, after.NeedsAdmin));
+        });
+        Assert.Equal(SheetStatus.Cancelled, Opened().After(Cancel()).View!.Status);
+    }
+
+    [Fact]
+    public void A_proposal_to_cancel_ends_with_a_correction_or_an_approval_and_covers_only_what_was_read()
+    {
+        var sheet = Opened().After(On(8, Submit(550))).After(Cancel());
+        var corrected = sheet.After(Correct(0, 100));
+        Assert.Null(corrected.View!.CancelProposedBy);
+        Assert.Null(sheet.After(sheet.Approve()).View!.CancelProposedBy);
+        Assert.Equal(Codes.Conflict, RefusalOf(Decide(corrected, sheet.ConfirmCancel())).Code);
+        Assert.Equal(Kes(100), corrected.After(corrected.Approve()).View!.Unbooked());
     }
 
     [Fact]

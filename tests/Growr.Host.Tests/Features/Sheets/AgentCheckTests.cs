@@ -96,6 +96,10 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
         Assert.Empty((await Lender.AskAsync(new ListMembersToVisit())).Edges);
 
         await Meeting.DoAsync(new CancelSheet(sheet.Id, "It came too late"));
+        Assert.Empty(await ToldAsync(member));
+        Assert.Equal(sheet.Due, (await Meeting.CashAsync()).Total);
+        await Meeting.DoAsync(new CancelSheet(sheet.Id, "It came too late"), Lender.SecondAdmin);
+        Assert.Equal(Kes("0"), (await Meeting.CashAsync()).Total);
         Assert.Contains("No payment was recorded", Assert.Single(await ToldAsync(member)));
         Assert.Equal(card.Id, Assert.Single((await Lender.AskAsync(new ListMembersToVisit())).Edges).Node.MemberId);
     }

@@ -120,6 +120,9 @@ internal static class SheetMoves
         await office.DoAsync(new SubmitSheet(sheet.Id,
             [.. paid.Select(one => new SheetAmount(one.Key.Loan[office], one.Value.Kes()))], paid.Values.Sum().Kes()),
             await office.AgentAsync());
+        if (await office.AskAsync(new GetSheet(sheet.Id)) is { Status: SheetStatus.Waiting, Total.IsPositive: true }
+            && (await office.DoAsync(new CancelSheet(sheet.Id, "Alone"))).Status == SheetStatus.Cancelled)
+            throw new FailedCheckException(Check, "one admin has cancelled a sheet with cash on it");
         await ApproveAsync(office, sheet);
     }
 

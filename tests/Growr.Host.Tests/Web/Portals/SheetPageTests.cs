@@ -110,6 +110,13 @@ public sealed class SheetPageTests(ITestOutputHelper output)
         Assert.True(Assert.Single(visits.Edges).Node.IsShort);
         await scene.SeeAsync(sheet);
 
+        var past = await meeting.SendAsync(await meeting.OpenAsync(-1, admin), 9000, 0, 0);
+        var large = $"office/sheets/{(await meeting.DoAsync(new CancelSheet(past.Id, "A slip of the pen"))).Id}";
+        await SaysAsync("office/inbox", "Cancel the sheet of Tuesday");
+        await SaysAsync("office/money/agents", "Waits for approval");
+        await scene.SendAsync(admin, large, "cancel");
+        await SaysAsync(large, "Cancelled");
+
         async Task SaysAsync(string place, string text, Caller? person = null) =>
             (await (await scene.BrowserAsync(person)).GetAsync(place)).Says(text);
     }

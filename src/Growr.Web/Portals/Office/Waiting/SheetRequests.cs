@@ -24,6 +24,13 @@ internal sealed class SheetRequests : IFeature
                 inbox.Add(T["The sheet of {0} for {1} has not come", name, on], path);
                 continue;
             }
+            if (sheet.CancelProposedBy is { } proposer)
+            {
+                await inbox.AddAsync(ApprovalRule.CancellingSheet, proposer,
+                    T["Cancel the sheet of {0} for {1}", name, on], path,
+                    new InboxDetails(T["The agent is then no longer charged with its cash."], sheet.Reason));
+                continue;
+            }
             var (title, what) = sheet switch
             {
                 { Status: SheetStatus.Waiting } => (T["The sheet of {0} for {1} waits for approval", name, on],

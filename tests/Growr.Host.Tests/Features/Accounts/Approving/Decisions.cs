@@ -50,6 +50,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         ["date cash back"] = new(ApprovalRule.BackdatingCash, true, one => one.OldDepositAsync()),
         ["receive an admin's cash"] = new(ApprovalRule.ReceivingCash, true, one => one.HandoverAsync()),
         ["approve a sheet"] = new(ApprovalRule.ApprovingSheet, true, one => one.SheetAsync()),
+        ["cancel a sheet"] = new(ApprovalRule.CancellingSheet, true, one => one.CancellationAsync()),
         ["record a repayment"] = new(ApprovalRule.RecordingRepayment, true, one => one.RepaymentAsync()),
         ["reverse a payment"] = new(ApprovalRule.ReversingPayment, true, one => one.ReversalAsync()),
         ["change a loan"] = new(ApprovalRule.ChangingLoan, true, one => one.ChangeAsync()),
@@ -154,7 +155,13 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         return By(new ReceiveCash(first.User, Office.Of(900)), cash => cash.Held.IsZero);
     }
 
-    private async Task<Confirm> SheetAsync()
+    private async Task<Confirm> SheetAsync() =>
+        By(new ApproveSheet(await WaitingSheetAsync()), now => now.Status != SheetStatus.Waiting);
+
+    private async Task<Confirm> CancellationAsync() => await TwiceAsync(
+        new CancelSheet(await WaitingSheetAsync(), "It rained."), now => now.Status == SheetStatus.Cancelled);
+
+    private async Task<string> WaitingSheetAsync()
     {
         var (lender, member, paid) = (Office.Lender, await Office.Lender.BorrowerAsync(), Lender.Kes("900"));
         var loan = await lender.LendAsync(member, await lender.ProjectAsync("Market women"));
@@ -162,7 +169,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         var group = await new Meeting(lender).GroupAsync("Tuesday", member);
         var sheet = await DoAsync(new OpenSheet(group.Id, await Office.TodayAsync()));
         await DoAsync(new SubmitSheet(sheet.Id, [new(loan, paid)], paid));
-        return By(new ApproveSheet(sheet.Id), now => now.Status != SheetStatus.Waiting);
+        return sheet.Id;
     }
 
     private async Task<Confirm> PauseAsync()
