@@ -25,7 +25,7 @@ public sealed record SecretLock(int Tries, int Locks, DateTimeOffset? Until)
 
     /// <summary>What is said while the door is shut; null when a try may be made.</summary>
     public Refusal? RefusalAt(LockPolicy policy, DateTimeOffset now) => IsShut(now)
-        ? new Refusal(policy.LockedCode, TooOften(policy, Minutes(Until!.Value - now))) { Retryable = true }
+        ? new Refusal(policy.LockedCode, TooOften(policy, InWords(Until!.Value - now))) { Retryable = true }
         : null;
 
     /// <summary>What is said of a try that was charged and was wrong.</summary>
@@ -36,13 +36,20 @@ public sealed record SecretLock(int Tries, int Locks, DateTimeOffset? Until)
     // A policy that only counts requests has no wrong tries.
     private static Phrase TooOften(LockPolicy policy, Phrase wait) => policy.WrongCode == Codes.RateLimited
         ? (Phrase)$"This was requested too often. Try again in {wait}."
-        : (Phrase)$"There were too many wrong tries. Try again in {wait}.";
+        // The lock of an invitation outlasts its code.
+        : policy.FirstWait == Invitation.Lifetime
+            ? (Phrase)"There were too many wrong tries. Ask the person who invited you for a new code."
+            : (Phrase)$"There were too many wrong tries. Try again in {wait}.";
 
     private TimeSpan WaitOf(LockPolicy policy) =>
         TimeSpan.FromTicks(Math.Min(policy.WaitMax.Ticks, policy.FirstWait.Ticks << Math.Min(Locks, DoublingsMax)));
 
-    private static Phrase Minutes(TimeSpan wait) =>
-        (int)Math.Ceiling(wait.TotalMinutes) is var minutes and not 1 ? (Phrase)$"{minutes} minutes" : "1 minute";
+    private static Phrase InWords(TimeSpan wait) => (int)Math.Ceiling(wait.TotalMinutes) switch
+    {
+        1 => (Phrase)"1 minute",
+        <= 120 and var minutes => (Phrase)$"{minutes} minutes",
+        _ => (Phrase)$"{(int)Math.Ceiling(wait.TotalHours)} hours",
+    };
 
     // 15 minutes doubled 16 times are years, and still far from overflow.
     private const int DoublingsMax = 16;

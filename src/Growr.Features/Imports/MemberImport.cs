@@ -140,7 +140,10 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, 
                             Codes.Duplicate,
                             field,
                             row[field],
-                            $"Line " + $"{seen[value]} has the same {what}. Each member needs one of their own."
+                            hasNoPhone
+                                ? $"Line {seen[value]} has the same phone number. A member who shares a phone needs a "
+                                    + $"card instead."
+                                : $"Line {seen[value]} has the same {what}. Each member needs one of their own."
                         ),
                         hasNoPhone
                     );

@@ -45,7 +45,16 @@ public sealed class SecretLockTests
     {
         var door = Enumerable.Range(0, 3).Aggregate(SecretLock.Open, (door, _) => door.Charge(LockPolicy.Invitation, Now));
         Assert.Equal(Codes.OtpLocked, door.RefusalAt(LockPolicy.Invitation, Now + Invitation.Lifetime - TimeSpan.FromTicks(1))?.Code);
+        Assert.EndsWith("for a new code.", $"{door.RefusalAt(LockPolicy.Invitation, Now)!.Message}");
     }
+
+    [Theory]
+    [InlineData(1, "1 minute")]
+    [InlineData(120, "120 minutes")]
+    [InlineData(121, "3 hours")]
+    [InlineData(1440, "24 hours")]
+    public void A_long_wait_is_said_in_hours(int minutes, string said) => Assert.EndsWith(
+        $"in {said}.", $"{new SecretLock(0, 1, Now.AddMinutes(minutes)).RefusalAt(LockPolicy.Pin, Now)!.Message}");
 
     [Fact]
     public void A_try_that_could_not_be_made_is_given_back_even_if_it_shut_the_door()

@@ -34,7 +34,8 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
                     : new Refusal(Codes.Conflict, "This command id was used for something else.");
             var row = users.Row(id, type, tenant, name, contact, locale, UserStatus.Invited);
             var known = await users.TakenInAsync(db, row, contact);
-            if (known.Exists(other => mayKnowAll || other == tenant.Value || other == from.Value)) return Known;
+            if (known.Exists(other => mayKnowAll || other == tenant.Value || other == from.Value))
+                return type == UserType.Borrower ? SharedPhone : Known;
             users.Bind(row, contact, isTaken: known.Count > 0);
             // Wrong codes of an earlier invitation may have locked it.
             db.Locks.RemoveRange(await AttemptLimits.LocksOf(db, users.Door("otp", contact, row)).ToListAsync());
@@ -120,6 +121,9 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
 
     private static readonly Refusal Known = new(Codes.Duplicate,
         "There is already an account with this phone number or e-mail address.");
+
+    private static readonly Refusal SharedPhone = new(Codes.Duplicate, "There is already an account with this phone "
+        + "number. If two members share a phone, an admin adds the second as a member without a phone, with a card.");
 }
 
 /// <summary>A person who was invited and can now register.</summary>

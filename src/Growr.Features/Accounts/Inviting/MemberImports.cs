@@ -135,7 +135,7 @@ internal sealed class MemberImports(
                 $"{phone} belongs to somebody who works for the organization. Give the member's own phone number.");
         if (MembershipOf(row).Number is { } other && number is not null && row.MemberNumberHash != number)
             return Fault("number",
-                $"{phone} belongs to member {other}. Each member needs a phone number of their own.");
+                $"{phone} belongs to member {other}. A member who shares a phone needs a card instead.");
         // A couple shares the family name too.
         var isRelative = member.Namesakes is not null && (number is null || row.MemberNumberHash != number)
             && Words(owner).Except(Words(member.Name)).Any() && Words(member.Name).Except(Words(owner)).Any();

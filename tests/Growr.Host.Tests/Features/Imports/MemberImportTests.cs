@@ -53,7 +53,7 @@ public abstract class MemberImportStories(ApiNode node)
             Rows(dry, "REFUSED").Select(row => $"{row.GetProperty("line").GetInt32() - 4} {Reason(row, "field")}")
         );
         Assert.Contains(
-            "Line 5 has the same phone number",
+            "Line 5 has the same phone number. A member who shares a phone needs a card",
             Reason(Rows(dry, "REFUSED").ElementAt(2), "message"),
             StringComparison.Ordinal
         );

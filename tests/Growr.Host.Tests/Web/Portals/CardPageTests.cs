@@ -44,6 +44,16 @@ public sealed class CardPageTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task The_refusal_of_a_shared_phone_names_the_card()
+    {
+        var pages = (await NewOffice.OpenAsync(house, "Sharing")).Pages;
+        string[] fields = ["type=Borrower", "phone=0722555009", "locale=en"];
+        await pages.PostAsync("office/people", "invite", [.. fields, "name=John Otieno"]);
+        (await pages.PostAsync("office/people", "invite", [.. fields, "name=Rose Otieno"]))
+            .Says("an admin adds the second as a member without a phone, with a card.");
+    }
+
+    [Fact]
     public async Task An_admin_makes_a_card_and_prints_it_in_the_language_of_its_member()
     {
         var pages = (await NewOffice.OpenAsync(house, "Printers")).Pages;
