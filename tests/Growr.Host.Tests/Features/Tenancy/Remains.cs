@@ -55,7 +55,7 @@ internal sealed class Remains(string folder, string? database)
             .FindAll(table => connection.Rows($"SELECT * FROM \"{table}\"", TextOf).Any(row => Has(row, texts)));
     }
 
-    private static string TextOf(object value) => value switch
+    public static string TextOf(object value) => value switch
     {
         IDataRecord row => TextOf(Enumerable.Range(0, row.FieldCount).Select(row.GetValue).ToArray()),
         byte[] bytes => $"{Encoding.Latin1.GetString(bytes)} {Convert.ToHexStringLower(bytes)}",
