@@ -26,7 +26,7 @@ async function start () {
 }
 
 async function setUp (admin, code) {
-  save('start-setup', await admin.top(520, 640))
+  save('start-setup', await admin.top(570, 640))
   await admin.page.setViewportSize({ width: admin.width, height: 700 })
   await admin.press(/We lend/)
   await admin.fill({
@@ -110,6 +110,7 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
     ['people', 620, 'People'],
     ['application', 735, 'Today', /Tabitha Oloo asks/],
     ['collection-sheet', 640, 'Collection sheet'],
+    ['group', 800, 'Groups', 'Tumaini'],
     ['reverse', 620, 'People', 'Halima Njeri', 'Halima Njeri', 'Reverse'],
     ['capital', 750, 'Projects', /Dairy goats/, 'Capital'],
     ['investors', 670, 'Investors'],
@@ -122,6 +123,7 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
   save('month-end', await admin.top(860))
   await sendFiles(admin)
   await lookAround(address)
+  await holdMeeting(await signIn(address, /Wanjiru/, PHONE))
 
   const investor = await signIn(address, /Lakeside/)
   await investor.press('Portfolio')
@@ -129,6 +131,26 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
   await investor.press('Discover')
   save('discover', await investor.top(760))
 })
+
+async function holdMeeting (agent) {
+  await agent.press('Collection sheet')
+  await agent.page.getByText('These sheets now open on this phone').waitFor()
+  await agent.press('Tumaini')
+  const empty = await agent.top(760)
+  await agent.page.emulateMedia({ media: 'print' })
+  const pad = padding => agent.page.evaluate(value => { document.body.style.padding = value }, padding)
+  await pad('24px')
+  await saveRow('sheet', empty, await agent.top(760, 680))
+  await agent.page.emulateMedia({ media: null })
+  await pad('')
+  await agent.page.setViewportSize({ width: PHONE, height: 760 })
+  for (const line of [0, 1, 3]) await agent.page.locator('[data-fill]').nth(line).click()
+  await agent.page.getByText('Saved only on this phone. Send the sheet').waitFor()
+  const typed = await agent.top(760)
+  await agent.page.goto(new URL('/office/sheets/', agent.page.url()).href)
+  await agent.page.locator('[data-state=typed]:visible').waitFor()
+  await saveRow('offline', await agent.top(760), typed)
+}
 
 async function lookAround (address) {
   const guest = await Visitor.at(address, PHONE)

@@ -4,13 +4,15 @@ using Growr.Features.Core;
 using Growr.Features.Help;
 using Growr.Features.Loans;
 using Growr.Features.Reports;
+using Growr.Features.Sheets;
+using Growr.Features.Tenancy;
 
 namespace Growr.Host.Demo;
 
 /// <summary>
 /// Brings the demo to a morning on which each visitor has something to do: one borrower's payment is due, another can
-/// apply, the agent has cash to bank, and applications, a call and a waiver wait for the office. The past months are
-/// closed.
+/// apply, the agent has cash to bank and a group's sheet to fill in, and applications, a call and a waiver wait for the
+/// office. The past months are closed.
 /// </summary>
 internal sealed class Morning(
     Stage stage, Routine routine, SeedProject seeds, Caller treasurer, Caller borrower, Caller newcomer)
@@ -31,6 +33,16 @@ internal sealed class Morning(
         // The first closing includes all earlier months.
         var closing = await stage.DoAsync(treasurer, new ProposeMonthClosing(stage.Today.AddMonths(-1)));
         await stage.DoAsync(stage.Admin, new ConfirmMonthClosing(closing.Id));
+        await OpenSheetAsync();
+    }
+
+    private async Task OpenSheetAsync()
+    {
+        await stage.DoAsync(stage.Admin, new UpdateOrganization(
+            new() { AgentCashMax = Shillings.Of(50_000) }, (int)stage.Node.FindOrganization(stage.Tenant)!.Version));
+        var members = routine.DueToday.Select(loan => loan.Borrower.User).TakeLast(6);
+        var group = await stage.DoAsync(stage.Admin, new SaveGroup(new("Tumaini", stage.Agent.User, [.. members])));
+        await stage.DoAsync(stage.Agent, new OpenSheet(group.Id, stage.Today));
     }
 
     private async Task<Caller> ApplyAsync(string name, int amount, int duration) =>

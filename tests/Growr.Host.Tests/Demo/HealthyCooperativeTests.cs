@@ -220,6 +220,14 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
         (await (await AsAsync("Halima")).GetAsync("my")).Says("Due today");
 
     [Fact]
+    public async Task The_agent_has_the_sheet_of_a_group_to_fill_in()
+    {
+        var agent = await AsAsync("Wanjiru");
+        (await agent.GetAsync((await agent.GetAsync("office/groups")).LinkTo("office/sheets/")))
+            .Reads("Tumaini", "Not sent yet", "Cash counted");
+    }
+
+    [Fact]
     public async Task The_operator_finds_nothing_wrong() =>
         (await (await AsAsync("Kofi")).GetAsync("node")).Says("Nothing is wrong.");
 
