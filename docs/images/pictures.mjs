@@ -180,7 +180,7 @@ async function sendFiles (admin) {
 }
 
 const network = () => withGrowr('demo --network --serve', async printed => {
-  const investor = await signIn(await printed(/Heron Fund\W+fund\W+(http:\/\/[\d.:]+)/), /Heron/)
+  const investor = await signIn(await printed(/Heron Fund\W+fund\W+(http:\/\/[\d.:]+)/), /Ines/)
   save('marketplace', await investor.top(800))
   await investor.page.setViewportSize({ width: 460, height: 800 })
   const marketplace = await investor.page.locator('.cards').last().screenshot()

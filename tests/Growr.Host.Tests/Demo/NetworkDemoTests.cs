@@ -25,6 +25,7 @@ public sealed class NetworkDemoTests
         var pages = new PageClient(fund);
         await pages.PostAsync("sign-in", "as:");
         (await pages.GetAsync("invest/portfolio")).Says("Dairy goats in Nyando");
+        (await pages.GetAsync("fund/people")).Says("Tom de Vries");
 
         await demo.SignalAsync("INT");
         Assert.Equal(0, (await demo.EndAsync()).ExitCode);

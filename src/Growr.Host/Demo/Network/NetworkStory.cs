@@ -11,6 +11,7 @@ using Growr.Features.Network.Following;
 using Growr.Features.Network.Remote;
 using Growr.Features.Network.Watching;
 using Growr.Features.Network.Witnessing;
+using Growr.Features.Tenancy;
 using Growr.Host.Cli;
 
 namespace Growr.Host.Demo.Network;
@@ -29,7 +30,7 @@ internal sealed class NetworkStory(
     private NetworkSettings _ofLenders = Usual;
     private DemoLender _lender = null!, _cheat = null!;
     private BorrowerStory _borrower = null!;
-    private Caller _investor = null!;
+    private Caller _investor = null!, _colleague = null!;
 
     /// <summary>As the fund's node last showed it.</summary>
     public RemoteIntentView Investment { get; private set; } = null!;
@@ -79,7 +80,18 @@ internal sealed class NetworkStory(
         Say($"{honest.Name} and {cheating.Name} each publish two projects. A mirror keeps their books.");
 
         await fund.StartAsync(_clock, joined with { Trusted = [mirror.Did] });
-        _investor = await fund.InviteAsync(UserType.Investor, fund.Name);
+        var founded = await fund.DoAsync(await fund.OperatorAsync(), new CreateOrganization(new()
+        {
+            Name = fund.Name,
+            LegalName = "Heron Capital B.V.",
+            Kind = OrganizationKind.Investor,
+            Country = "NL",
+            TimeZone = "UTC",
+            Currency = Shillings.Of(0).Currency,
+            ApprovalPolicy = ApprovalPolicy.Strict,
+        }));
+        _colleague = await fund.InviteAsync(UserType.OriginatorAdmin, "Tom de Vries", founded.Id);
+        _investor = await fund.InviteAsync(UserType.OriginatorAdmin, "Ines Weber", founded.Id);
         await UntilAsync(new ListNetworkProjects(), found => found.Edges.Length == 4, mirror, honest, cheating);
         Say($"{fund.Name} starts a node, names only the mirror, and finds their projects.");
     }
@@ -98,8 +110,10 @@ internal sealed class NetworkStory(
         Say($"The fund offers {honest.Name} {amount}, is invited, and gets the contract.");
 
         await honest.StopAsync();
-        await StepAsync(new SignRemoteContract(Investment.Id, Investment.ContractHash!, fund.Password));
-        Say("The lender is offline. The fund signs with its own key, and its node keeps the step.");
+        var signing = new SignRemoteContract(Investment.Id, Investment.ContractHash!, fund.Password);
+        await fund.DoAsync(_colleague, signing);
+        await StepAsync(signing);
+        Say("The lender is offline. Two admins sign with the fund's own key, and its node keeps the step.");
         await _lender.StartAgainAsync(_clock, _ofLenders);
         await ReachAsync(IntentStatus.Signed);
         Say("The lender is back, at another address. The signature arrives.");
