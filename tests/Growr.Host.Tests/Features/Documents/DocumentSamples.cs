@@ -53,13 +53,15 @@ internal static partial class DocumentSamples
     /// <param name="version">Of the text; null for the first two.</param>
     /// <param name="to">The organization.</param>
     /// <param name="project">Its name.</param>
+    /// <param name="creditor">The company that invests.</param>
     public static SignableDocument Contract(FundingSource? source = null, int? version = null, Organization? to = null,
-        string project = "Irrigation")
+        string project = "Irrigation", Creditor? creditor = null)
     {
         var view = Project();
         return new InvestorContract("intent-7", Investor.Did(), Shillings(250_000_00), new DateOnly(2026, 2, 1))
         {
             TextVersion = version,
+            Creditor = creditor,
             Terms = version is not (8 or 9) ? null : new SeniorTerms(
                 [new(new(2026, 8, 1), RateE4.FromPercent(25)), new(new(2027, 2, 1), RateE4.FromPercent(75))], 30,
                 RateE4.FromPercent(15), RateE4.FromPercent(110)),

@@ -44,6 +44,27 @@ public sealed partial class PlainContractTests
         Assert.Equal("4b442197e7090be9979765df9161ca95", Contract(Senior, version: 3, project: "تعاونية, किसान समूह").Hash[..32]);
 
     [Theory]
+    [InlineData(5, "d56a86d14e30bea272e46fb964007c91")]
+    [InlineData(6, "a979918bc11c109e00e050ebd85fc6d7")]
+    [InlineData(7, "2d5693b21f2a2fa0c60fa941cfab8263")]
+    [InlineData(8, "94240dc3f6ca2d3f46f13b756259ce5b")]
+    [InlineData(9, "877814438847a5e9a277c5f00b77d978")]
+    [InlineData(10, "d26764a54149c1ab50f06fe32f053fcc")]
+    [InlineData(11, "50fdabdad2e1b49aaf0d0d39407f15a9")]
+    public void Later_versions_keep_theirs(int version, string hash)
+    {
+        var source = version % 2 == 1 ? Chain : Senior;
+        if (PlainInvestorContract.SharesByTime(version))
+            source = source with { Tranche = Tranche.Junior, InterestRate = RateE4.Zero, LeverageFactor = null };
+        var company = version < 8 ? null : new Creditor("Heron Capital B.V.", "KvK 3344", "NL", "NL00 7788 0012");
+
+        var contract = Contract(source, version, creditor: company);
+
+        Assert.Equal(company is not null, TextOf(contract).Contains("Heron Capital B.V.", StringComparison.Ordinal));
+        Assert.Equal(hash, contract.Hash[..32]);
+    }
+
+    [Theory]
     [InlineData(8)]
     [InlineData(9)]
     public void A_contract_with_senior_terms_has_their_days_limits_and_audit(int version)
