@@ -21,7 +21,8 @@ internal sealed record AcceptNewBooks(string OrganizationDid, string Reason) : C
             throw RefusedError.NotFound("No such organization.");
         if (lender is { IsInConflict: false, HasFormerConflict: false })
             throw new RefusedError(Codes.IllegalState, "This node knows of no conflict of this lender.");
-        if (!await call.Get<Conflicts>().TryAcceptAsync(lender.Did, reason))
+        var box = call.Get<AccountKeys>().SealReason(MembershipRules.Node, reason);
+        if (!await call.Get<Conflicts>().TryAcceptAsync(lender.Did, box))
             throw new RefusedError(
                 Codes.IllegalState, "The lender still writes a book that has two versions. It must begin new books.");
         if (lender.Node.IsWatched) call.Get<RoundJob>().VisitSoon(lender.Node.Did);

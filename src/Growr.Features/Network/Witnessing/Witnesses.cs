@@ -1,4 +1,5 @@
 using Growr.Actors.Marketplace;
+using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
@@ -7,7 +8,7 @@ namespace Growr.Features.Network.Witnessing;
 /// <summary>Gathers what the operator's page and the metrics show of mirrors and witnesses.</summary>
 internal sealed class Witnesses(
     OwnNetwork network, OwnOrganizations organizations, KnownNodes nodes, Keeping keeping, Cosignatures cosignatures,
-    MirrorSpace space, AccountsStore store, TimeProvider clock)
+    MirrorSpace space, AccountsStore store, AccountKeys keys, TimeProvider clock)
 {
     public async Task<WitnessingStatus> StatusAsync() => !network.IsOn ? new(null, [], []) : new(
         network.Settings.IsMirror ? await space.UseAsync() : null,
@@ -29,7 +30,7 @@ internal sealed class Witnesses(
         return witnesses;
     }
 
-    private static async Task<List<KnownConflict>> ConflictsAsync(AccountsDb db) => (await (
+    private async Task<List<KnownConflict>> ConflictsAsync(AccountsDb db) => (await (
         from conflict in db.Conflicts
         join lender in db.KnownOrganizations on conflict.Organization equals lender.Did
         join node in db.Nodes on lender.NodeDid equals node.Did
@@ -39,7 +40,7 @@ internal sealed class Witnesses(
         .Take(ConflictsMax).AsNoTracking().ToListAsync())
         .ConvertAll(one => Shown(one.conflict, one.lender, one.Domain));
 
-    private static KnownConflict Shown(ConflictRow proof, KnownOrganizationRow lender, string? domain)
+    private KnownConflict Shown(ConflictRow proof, KnownOrganizationRow lender, string? domain)
     {
         var said = OrganizationManifest.ReadStored(lender.Manifest);
         return new(lender.Did, said.Name, lender.NodeDid, domain, proof.Book, proof.FoundAt)
@@ -48,7 +49,7 @@ internal sealed class Witnesses(
             IsOpen = said.IsOpen(proof.Book),
             RestartReason = said.RestartReason,
             AcceptedAt = proof.AcceptedAt,
-            AcceptedReason = proof.AcceptedReason,
+            AcceptedReason = proof.AcceptedReason is { } box ? keys.OpenReason(MembershipRules.Node, box) : null,
         };
     }
 

@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Watching;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Features.Network;
 using Growr.Features.Network.Watching;
 using Growr.Features.Network.Witnessing;
@@ -11,6 +12,7 @@ using Growr.Host.Tests.Features.Network.Watching;
 using Growr.Host.Tests.Features.Network.Witnessing;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
+using Microsoft.EntityFrameworkCore;
 using DemoClock = Growr.Host.Demo.DemoClock;
 
 namespace Growr.Host.Tests.Features.Network.Recovery;
@@ -83,6 +85,9 @@ public sealed class OldCopyTests : IAsyncDisposable
         await PageClient.Of(await _operator.ClientAsync())
             .DoAsync("node/network", $"accept:{_deal.Lender}", "reason=We saw their bank statements.");
         Assert.Matches("(?s)New books accepted on.*We saw their bank statements", await PageAsync());
+        var stored = await _fund.Gate.Get<AccountsStore>()
+            .DoAsync(db => db.Conflicts.Select(row => row.AcceptedReason).FirstAsync(reason => reason != null));
+        Assert.DoesNotContain("bank statements", stored);
 
         await _deal.GoAsync(Move.Request, Move.Fund);
         var loans = (await KnownAsync()).Manifest.Book("loans")!.Key.ToId();
