@@ -7,13 +7,16 @@ namespace Growr.Actors.Books;
 /// <summary>Where investment intents stand, by project and by investor; what was agreed their entities say.</summary>
 public static class IntentRows
 {
-    private const string Name = "investor";
+    private const string Name = "investor", Noted = "noted", Asked = "account";
 
     internal static IEnumerable<BookRow> Of(JournalEntry entry, IntentId id)
     {
         var intent = ((ProjectInvestor)entry.State).Intents.First(one => one.Id == id);
         yield return new BookRow(BookKeys.Intent(intent.ProjectKey, id), Record());
         yield return new BookRow(BookKeys.Index(Name, intent.Investor.Value, id.Value), Record());
+        if (entry.Event is IntentEvents.LineNoted or IntentEvents.AccountAsked)
+            yield return new BookRow(
+                BookKeys.Index(entry.Event is IntentEvents.LineNoted ? Noted : Asked, "all", id.Value), Record());
 
         JsonObject Record() => new()
         {
@@ -30,6 +33,14 @@ public static class IntentRows
 
     /// <summary>The intents of all projects.</summary>
     public static IEnumerable<(IntentId Id, ProjectKey Project, IntentStatus Status)> All(BookReader book) => Read(book, BookKeys.AllIntents);
+
+    /// <summary>The intents about which an investor has written a line.</summary>
+    public static IEnumerable<(IntentId Id, ProjectKey Project)> WithLines(BookReader book) =>
+        Read(book, BookKeys.Index(Noted, "all", "")).Select(one => (one.Id, one.Project));
+
+    /// <summary>The intents whose investor has ever asked for a new account.</summary>
+    public static IEnumerable<IntentId> WithAskedAccount(BookReader book) =>
+        Read(book, BookKeys.Index(Asked, "all", "")).Select(one => one.Id);
 
     /// <summary>The investors who have money in a project, or are on their way to it.</summary>
     public static IEnumerable<ActorId> Investors(BookReader book) => Investors(book, project: null);

@@ -12,11 +12,11 @@ internal sealed record ListNewAccounts : ListQuery<Page<IntentView>>
     {
         if (call.Scope != Scope.OwnProjects || !call.Node.Has(call.Tenant))
             return this.EmptyPage<IntentView>();
-        var running = await Task.WhenAll(call.Books.ReadIfSound("funding", IntentRows.All)
-            .Where(one => one.Status is IntentStatus.Signed or IntentStatus.Funded)
-            .Select(one => call.Node.Intents.Find(call.Tenant, one.Id)));
+        var asked = await Task.WhenAll(call.Books.ReadIfSound("funding", IntentRows.WithAskedAccount)
+            .Select(id => call.Node.Intents.Find(call.Tenant, id)));
         return await this.PageOfAsync(
-            running.OfType<Intent>().Where(one => one.NewAccount is not null), "account/", one => one.Id.Value,
-            one => call.Get<IntentDesk>().ShownAsync(call, call.Tenant, one));
+            asked.OfType<Intent>()
+                .Where(one => one is { NewAccount: not null, Status: IntentStatus.Signed or IntentStatus.Funded }),
+            "account/", one => one.Id.Value, one => call.Get<IntentDesk>().ShownAsync(call, call.Tenant, one));
     }
 }

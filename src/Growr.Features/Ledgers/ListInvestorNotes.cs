@@ -15,7 +15,7 @@ internal sealed record ListInvestorNotes(ProjectKey? ProjectKey = null) : ListQu
         if (call.Scope != Scope.OwnProjects || !call.Node.Has(call.Tenant))
             return this.EmptyPage<InvestorLedger>();
         var noted = new List<Intent>();
-        foreach (var place in IntentRows.All(call.Books.Read("funding"))
+        foreach (var place in IntentRows.WithLines(call.Books.Read("funding"))
             .Where(one => one.Project == (ProjectKey ?? one.Project))
             .Select(one => IntentGateway.IdOf(call.Tenant, one.Id)).Distinct().ToList())
             if (await call.Node.Intents.Find(place) is { Lines: not null } view)
