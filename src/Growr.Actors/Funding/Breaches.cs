@@ -20,6 +20,10 @@ public static class Breaches
         ? (int)Math.Clamp(Math.Floor(100m * (cash + sound).MinorUnits / seniorPrincipal.MinorUnits), 0, PercentMax)
         : null;
 
+    /// <summary>The least cash and sound principal whose cover, rounded down, keeps a limit.</summary>
+    public static Money CoverNeeded(RateE4 coverMin, Money seniorPrincipal) => seniorPrincipal.Share(
+        RateE4.FromPercent((int)Math.Ceiling(100m * coverMin.Value / RateE4.OneHundredPercent.Value)), RoundingMode.Up);
+
     /// <summary>Without senior principal there is no cover, and the limits protect nobody.</summary>
     public static ImmutableArray<BreachReason> Reasons(
         SeniorTerms terms, bool isOverdue, int atRiskPercent, int? coverPercent)

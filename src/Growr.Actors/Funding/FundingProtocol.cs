@@ -62,6 +62,10 @@ public sealed record CollectedParts(Money Principal, Money Interest, Money Fee, 
 /// <param name="DepositsUsed">Risk deposits that cover what is lost.</param>
 public sealed record LoanSums(DateOnly On, Money Lent, Money Lost, Money CashBack, Money DepositsUsed)
 {
+    /// <summary>Running principal that is not at risk; null unless senior terms limit the cover.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? Sound { get; init; }
+
     /// <summary>True for an entry of junior capital in a project that shares profit and loss by time.</summary>
     [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool SharesByTime { get; init; }

@@ -167,8 +167,11 @@ internal static class FundingRowRules
         var back = target.Row.PaymentType == FundingDirection.Incoming ? FundingDirection.Outgoing : FundingDirection.Incoming;
         var row = target.Row with { Key = revert.FundingKey, PaymentType = back, Proof = null, ValueDate = revert.ValueDate, Reverts = revert.Reverts };
         if (revert.Proposal is { } note) return ProposedEntries.Propose(account, row, note, meta);
+        // The node itself reverts a refund only when its provider has taken the money back.
+        var hasBounced = revert.HasBounced || (revert.By == ActorId.System && account.Senior is not null
+            && target.Row is { PaymentType: FundingDirection.Outgoing, Tranche: Tranche.Senior });
         return Accept<IFundingEvent>(
-            new FundingReverted(meta, account.Key, row, revert.Reason) { HasBounced = revert.HasBounced });
+            new FundingReverted(meta, account.Key, row, revert.Reason) { HasBounced = hasBounced });
     }
 
     private static Decision<IFundingEvent> Attach(FundingAccount account, AttachReceipt attach, EventMeta meta) => account.Rows.Find(attach.FundingKey) switch

@@ -23,7 +23,8 @@ internal static class RefundRules
         var plan = RepaymentPlan.Of(view, day, loans);
         if (OwnerFault(account, plan, row) is { } fault) return fault;
         if (row.Tranche == Tranche.Junior && account.Senior is { } terms
-            && SeniorRules.JuniorFault(terms, row.Amount) is { } kept)
+            && (SeniorRules.JuniorFault(terms, row.Amount) ?? SeniorRules.CoverFault(view, loans, row.Amount))
+                is { } kept)
             return kept;
         var max = row.Kind == FundingKind.Yield && IsAllOwn(plan)
             ? Money.Min(plan.Cash, Max(RepaymentPlan.AtBookValue(view, day, loans), row))

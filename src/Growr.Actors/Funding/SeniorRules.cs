@@ -46,7 +46,7 @@ public static class SeniorRules
             SetSeniorTerms set => Set(account, set, meta),
             _ when account.Senior is null => NoTerms,
             EndDay day when day.Loans!.Sums.On <= account.Senior.Today => AlreadyDone<IFundingEvent>(),
-            EndDay day => Accept<IFundingEvent>(Judged(account, account.Senior, day.Loans!, meta)),
+            EndDay day => Accept<IFundingEvent>(Judged(AsRead(account, day.Loans!), day.Loans!, meta)),
             WaiveBreach waive => Waive(account, account.Senior, waive, meta),
             _ => throw new UnreachableException(command.GetType().Name),
         };
@@ -67,6 +67,15 @@ public static class SeniorRules
                 + $"at most {Money.Max(room, Money.Zero(room.Currency))}.")
         : null;
 
+    /// <summary>Why the cover does not allow paying an amount to junior capital; null if it does.</summary>
+    public static Refusal? CoverFault(FundingView account, LoanSums loans, Money amount) =>
+        account is { Senior.Terms.CoverMin: { } min, SeniorInPlace: { IsPositive: true } senior }
+        && CashOf(account, loans) + (loans.Sound ?? loans.Lent) - Breaches.CoverNeeded(min, senior) is var spare
+        && amount > spare
+            ? Refuse(Codes.InsufficientFunds, $"This would lower the cover of senior capital below its limit. Give "
+                + $"at most {Money.Max(spare, Money.Zero(spare.Currency))}.")
+            : null;
+
     /// <summary>Why senior money that counts from a day has to wait as unmatched; null if it need not.</summary>
     internal static Refusal? Misfit(SeniorStanding standing, DateOnly on) => on > standing.Terms.FirstPrincipalOn()
         ? new(Codes.UnmatchedPayment, "This money came after senior capital began to fall due. Send it back.")
@@ -82,13 +91,34 @@ public static class SeniorRules
         if ((account.Capital!.Senior + account.Plan(today).SeniorYield).IsPositive || account.Rows.Pending
             .Exists(one => account.Rows.Find(one.Key)!.Row.Tranche == Tranche.Senior))
             return Fixed;
-        return Accept<IFundingEvent>(
-            new SeniorTermsSet(meta, account.Key, set.Terms, today, MeansOf(account, set.Terms, set.Loans)));
+        return Accept<IFundingEvent>(new SeniorTermsSet(
+            meta, account.Key, set.Terms, today, MeansOf(AsRead(account, set.Loans), set.Terms, set.Loans)));
     }
 
-    private static DayJudged Judged(FundingAccount account, SeniorStanding standing, LoanOutlook loans, EventMeta meta)
+    /// <summary>
+    /// The account with exactly the payments that its loans had when they were read. One that has reached only the
+    /// loan or only the account would count twice or not at all, and so hide a breach or invent one.
+    /// </summary>
+    private static FundingAccount AsRead(FundingAccount account, LoanOutlook loans)
     {
-        var (view, on) = (account.View(), loans.Sums.On.AddDays(-1));
+        if (loans.Moved is not var (paidOut, collected))
+            return account;
+        var now = account.Balance;
+        var cashBack = account.Loans.CashBackOwed.Aggregate(now.CashBackOut, (sum, owed) => sum + owed.Value);
+        return account with
+        {
+            Balance = now with
+            {
+                Disbursed = paidOut,
+                Reserved = now.Reserved + now.Disbursed - paidOut,
+                Collected = collected + cashBack - now.RepaidPrincipal,
+            },
+        };
+    }
+
+    private static DayJudged Judged(FundingAccount account, LoanOutlook loans, EventMeta meta)
+    {
+        var (view, standing, on) = (account.View(), account.Senior!, loans.Sums.On.AddDays(-1));
         var cover = Breaches.CoverPercent(CashOf(view, loans.Sums), loans.Sound, view.SeniorInPlace);
         var reasons = Breaches.Reasons(standing.Terms, IsOverdue(view, loans.Sums), loans.AtRiskPercent, cover);
         return new(meta, account.Key, on, Breaches.After(standing.Breach, on, reasons, standing.Holdings),

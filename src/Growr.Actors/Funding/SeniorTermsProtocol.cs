@@ -118,7 +118,16 @@ public sealed record PlannedPrincipal(DateOnly On, Money Amount);
 /// <param name="Sound">Running principal that is not at risk.</param>
 /// <param name="Planned">Future instalments of approved and running loans that are not at risk.</param>
 public sealed record LoanOutlook(
-    LoanSums Sums, int AtRiskPercent, Money Sound, ImmutableArray<PlannedPrincipal> Planned);
+    LoanSums Sums, int AtRiskPercent, Money Sound, ImmutableArray<PlannedPrincipal> Planned)
+{
+    /// <summary>What the loans had moved at the same point of the journal; null for what the account has.</summary>
+    public LoanCash? Moved { get; init; }
+}
+
+/// <summary>All money that has moved between a project and its loans.</summary>
+/// <param name="PaidOut">Payouts.</param>
+/// <param name="Collected">Principal, interest, fees and penalties, less cash-back that was paid.</param>
+public sealed record LoanCash(Money PaidOut, Money Collected);
 
 /// <summary>A project's senior terms, and how it keeps them. Lists of amounts have one for each due day.</summary>
 /// <param name="Terms">The terms.</param>
@@ -151,10 +160,7 @@ public static class SeniorCommands
     /// <summary>The day before that of the loans is over. A day that was judged before changes nothing.</summary>
     public sealed record EndDay(EntityId EntityId, CommandId CommandId, ActorId By, LoanOutlook? Loans) : ISeniorCommand
     {
-        /// <summary>That of the account before the loans were read.</summary>
-        public long? ExpectedVersion { get; init; }
-
-        IEntityCommand IEntityCommand.AsMeant => this with { Loans = null, ExpectedVersion = null };
+        IEntityCommand IEntityCommand.AsMeant => this with { Loans = null };
     }
 
     /// <summary>An investor lets lending go on. ILLEGAL_STATE without a breach, or without a vote in it.</summary>

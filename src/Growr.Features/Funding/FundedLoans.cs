@@ -26,7 +26,13 @@ internal sealed class FundedLoans(GrowrNode node, Months months, SharingHistory 
     {
         var loans = await ProjectCapital.OfAsync(node, tenant, account.ProjectKey);
         var past = await history.OfAsync(tenant, account, loans, today);
-        return loans.SumsIn(account.Currency, today) with { Past = past };
+        return loans.SumsIn(account.Currency, today) with
+        {
+            Past = past,
+            Sound = account.Senior?.Terms.CoverMin is null
+                ? null
+                : PortfolioRisk.Of(account.Currency, loans.Exposures, today).Sound(),
+        };
     }
 
     public async Task<FundedRisk> RiskAsync(TenantId tenant, FundingView account)

@@ -2,6 +2,7 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 
 namespace Growr.Node.Lists;
 
@@ -77,8 +78,8 @@ public sealed record LoanEntry(
         return entry with
         {
             Check = CapitalCheck.Of(entry),
-            Flows = LoanFlows.Of(
-                loan, state.Account?.UnearnedPrincipal(on) ?? default, Exposure.Of(state.Account), entry.IsMarkedLate),
+            Flows = LoanFlows.Of(loan, state.Account?.UnearnedPrincipal(on) ?? default, MovedBy(state, entry),
+                Exposure.Of(state.Account), entry.IsMarkedLate),
         };
     }
 
@@ -104,8 +105,10 @@ public sealed record LoanEntry(
     public LoanRisk RiskOn(DateOnly on) =>
         LoanRisk.Of(ContractAmount.Currency, [.. Exposures().Select(ExposureSums.Read)], on);
 
-    internal IEnumerable<RowSum> Exposures() => LoanFlows.SharesOf(Flows, LoanSum.ShareOf(this).Key)
-        .Where(share => share.Key.Kind == SumKind.Exposure).Select(RowSum.Of);
+    internal IEnumerable<RowSum> Exposures() => FlowsOf(SumKind.Exposure);
+
+    internal IEnumerable<RowSum> FlowsOf(SumKind kind) => LoanFlows.SharesOf(Flows, LoanSum.ShareOf(this).Key)
+        .Where(share => share.Key.Kind == kind).Select(RowSum.Of);
 
     internal IEnumerable<Share> CapitalShares()
     {
@@ -115,6 +118,17 @@ public sealed record LoanEntry(
             Position.SharesDeposit ? Position.Deposit.MinorUnits : 0);
         yield return new(
             key with { Kind = SumKind.Check }, Position.Deposit.MinorUnits, Position.DepositReturned.MinorUnits, Check);
+    }
+
+    private static LoanCash MovedBy(Loan state, LoanEntry entry)
+    {
+        var none = Money.Zero(entry.ContractAmount.Currency);
+        var collected = state.Receipts.Where(one => !one.Value.Payment.IsReversed)
+            .SelectMany(one => state.Account!.Allocations[one.Key].Lines)
+            .Aggregate(none, (sum, line) => sum + line.Principal + line.Interest + line.Fee + line.Penalty);
+        return new(entry.IsPaidOut ? entry.Position.Payout : none, state.Returns.Values
+            .Where(one => one is { Direction: PaymentDirection.CashBack, IsReversed: false })
+            .Aggregate(collected, (sum, one) => sum - one.Amount));
     }
 
     private static DateOnly? NextDueOf(LoanView loan) => loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 
 namespace Growr.Node.Lists;
@@ -9,11 +10,14 @@ namespace Growr.Node.Lists;
 /// </summary>
 internal static class LoanFlows
 {
-    public static string Of(LoanView loan, Money unearned, IEnumerable<Exposure> exposures, bool isMarkedLate)
+    public static string Of(
+        LoanView loan, Money unearned, LoanCash moved, IEnumerable<Exposure> exposures, bool isMarkedLate)
     {
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes);
-        var flows = All(loan).Prepend((Kind: SumKind.Unearned, Slot: 0, Amount: unearned));
+        var flows = All(loan).Prepend((Kind: SumKind.Unearned, Slot: 0, Amount: unearned))
+            .Append((Kind: SumKind.Moved, Slot: 0, Amount: moved.PaidOut))
+            .Append((Kind: SumKind.Moved, Slot: 1, Amount: moved.Collected));
         foreach (var (kind, slot, amount) in flows.Where(flow => !flow.Amount.IsZero))
             Write(kind, slot, amount);
         foreach (var one in exposures)

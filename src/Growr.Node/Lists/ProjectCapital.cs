@@ -14,7 +14,7 @@ public sealed class ProjectCapital
     private readonly ListReader _lists;
     private readonly ProjectKey _project;
     private readonly Dictionary<LoanKey, LoanEntry> _newer = [];
-    private readonly Int128[] _sums = new Int128[4];
+    private readonly Int128[] _sums = new Int128[4], _moved = new Int128[2];
     private readonly List<RowSum> _exposures = [];
     private bool _hasRows;
 
@@ -92,7 +92,10 @@ public sealed class ProjectCapital
             .SelectMany(loan => PlanOf(loan, today)).Where(one => one.On >= today)
             .AggregateBy(one => one.On, Money.Zero(currency), (sum, one) => sum + one.Amount);
         return new(SumsIn(currency, today), risk.AtRiskPercent, risk.Sound(),
-            [.. planned.OrderBy(day => day.Key).Select(day => new PlannedPrincipal(day.Key, day.Value))]);
+            [.. planned.OrderBy(day => day.Key).Select(day => new PlannedPrincipal(day.Key, day.Value))])
+        {
+            Moved = new(new(checked((long)_moved[0]), currency), new(checked((long)_moved[1]), currency)),
+        };
     }
 
     private IEnumerable<LoanView> ViewsOf(JournalReader journal, LoanEntry[] loans)
@@ -120,16 +123,18 @@ public sealed class ProjectCapital
     private long ReadSums()
     {
         var first = new LoanFilter { Project = _project }.Query(LoanOrder.AppliedOn) with { Limit = 1 };
-        var (mark, sums, exposures, some) = _lists.Read(sql => sql.AtOneMoment(() => (
+        var (mark, sums, exposures, moved, some) = _lists.Read(sql => sql.AtOneMoment(() => (
             ListTables.MarkIn(sql).Mark,
             SumsOf(sql, SumKind.Capital).Concat(SumsOf(sql, SumKind.Check)).ToList(),
             Tables.Loans.Sums.Read(sql, new(SumKind.Exposure, Part: _project.Value) { IsBySlot = true }),
+            Tables.Loans.Sums.Read(sql, new(SumKind.Moved, Part: _project.Value) { IsBySlot = true }),
             Tables.Loans.Rows(sql, first))));
         if (mark is not { Offset: > 0 })
             return 0;
         if (sums is not [] || some is not [])
             Add(CapitalCheck.Holds(sums) ? sums[0] : throw _lists.Discard(), 1);
         _exposures.AddRange(exposures);
+        AddMoved(moved, 1);
         _hasRows = true;
         return mark.Offset;
     }
@@ -154,6 +159,13 @@ public sealed class ProjectCapital
     {
         Add(RowSum.Of(loan.CapitalShares().First(share => share.Key.Kind == SumKind.Capital)), sign);
         _exposures.AddRange(loan.Exposures().Select(one => one with { Amounts = [sign * one.Amounts[0]] }));
+        AddMoved(loan.FlowsOf(SumKind.Moved), sign);
+    }
+
+    private void AddMoved(IEnumerable<RowSum> sums, int sign)
+    {
+        foreach (var sum in sums)
+            _moved[sum.Key.Slot] += sign * sum.Amounts[0];
     }
 
     private void Add(RowSum sum, int sign)

@@ -46,6 +46,9 @@ public enum SumKind
 
     /// <summary>What late loans must pay today, with the traits of their loans.</summary>
     Overdue,
+
+    /// <summary>As in <see cref="Growr.Actors.Funding.LoanCash"/>: payouts in slot 0, and what came back in slot 1.</summary>
+    Moved,
 }
 
 /// <summary>Names one sum.</summary>

@@ -170,6 +170,64 @@ public sealed class BreachTests
     }
 
     [Fact]
+    public void A_refund_that_its_provider_takes_back_has_bounced()
+    {
+        var project = Single();
+        project.GoTo(10);
+        foreach (var (kind, amount) in Owed)
+            project.Do(project.Refund("fund", amount, kind));
+        project.Do(FundingExamples.Revert("back", project.View.Rows[^1].Row.Key.Value) with { By = ActorId.System });
+        project.GoTo(15);
+
+        Assert.Equal((Good, 5), (project.Standing.State, project.Dues()[0].DaysLate));
+    }
+
+    [Theory]
+    [InlineData(0, 67_000)]
+    [InlineData(10_000, 57_000)]
+    public void Junior_capital_is_paid_only_what_keeps_the_cover(long atRisk, long most)
+    {
+        var project = Example(coverMin: new RateE4(RateE4.FromPercent(110).Value + 1));
+        project.Lend(10_000, backOn: 100);
+        project.Sound -= Kes(atRisk);
+
+        Assert.Contains("lower the cover", $"{Decisions.RefusalOf(project.Decide(Paying(most + 1))).Message}");
+        Assert.Null(SeniorRules.CoverFault(project.View, Paying(most).Loans!, Kes(most)));
+
+        FundingCommands.Refund Paying(long amount) => project.Refund(null, Kes(amount)) with
+        {
+            Loans = new(On(0), Kes(10_000), Kes(0), Kes(0), Kes(0)) { Sound = project.Sound },
+        };
+    }
+
+    // The cover is at its limit: 300,000 of cash and 100,000 of loans. Then 40,000 move.
+    [Theory]
+    [InlineData(60_000, 100_000, 40_000, 0, 0, Good)]
+    [InlineData(100_000, 100_000, 0, 40_000, 0, Good)]
+    [InlineData(60_000, 100_000, 0, 0, 40_000, Curing)]
+    [InlineData(100_000, 140_000, 0, 0, 0, Curing)]
+    public void A_payment_that_has_reached_only_the_loan_or_only_the_account_counts_once(
+        long sound, long paidOut, long collected, long paidOutSince, long collectedSince, HealthState state)
+    {
+        var project = Example(coverMin: RateE4.FromPercent(133));
+        project.Lend(100_000, backOn: 100);
+        if (paidOutSince > 0)
+            project.Lend(paidOutSince, backOn: 100);
+        if (collectedSince > 0)
+            project.Collect(Kes(collectedSince), Kes(0));
+
+        project.Do(project.DayEnd() with
+        {
+            Loans = new(new(On(1), Kes(sound), Kes(0), Kes(0), Kes(0)), 0, Kes(sound), [])
+            {
+                Moved = new(Kes(paidOut), Kes(collected)),
+            },
+        });
+
+        Assert.Equal(state, project.Standing.State);
+    }
+
+    [Fact]
     public void Dues_stay_when_two_admins_pay_junior_capital_and_close_the_project()
     {
         var project = Single();

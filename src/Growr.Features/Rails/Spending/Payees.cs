@@ -13,7 +13,7 @@ namespace Growr.Features.Rails.Spending;
 /// <summary>What differs between a borrower and an investor: where their money goes, and what stops it.</summary>
 internal sealed class Payees(
     GrowrNode node, AccountKeys keys, BorrowerTexts texts, PayoutTargets targets, PayoutObstacles obstacles,
-    LoanLookup lookup, IntentDesk intents, Approvals approvals)
+    LoanLookup lookup, IntentDesk intents, Approvals approvals, FundedLoans loans)
 {
     /// <summary>Null once the borrower is erased.</summary>
     public async Task<string?> TargetAsync(EntityId payout, WalletOrder order) => order.Refund is { } refund
@@ -56,6 +56,7 @@ internal sealed class Payees(
         await node.Funding.Find(tenant, order.ProjectKey) is { Senior: { } terms } account
         && !account.IsSenior(order.Refund!.SourceId)
             ? SeniorRules.JuniorFault(terms, Money.Zero(account.Currency))
+                ?? SeniorRules.CoverFault(account, await loans.SumsAsync(tenant, account), order.Amount)
             : null;
 
     private const string Field = "refund";

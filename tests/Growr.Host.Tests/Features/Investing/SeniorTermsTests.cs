@@ -56,26 +56,24 @@ public sealed class SeniorTermsTests
         var agreement = await Lender.AskAsync(new GetLoanAgreement(loan.Key), borrower.Caller);
         await Lender.DoAsync(new SignLoan(loan.Key, agreement!.Hash, Pin), borrower.Caller);
         var payout = await Lender.DoAsync(new AddDisbursement(loan.Key));
-        // Without these 6,000, the cover would be 138 %.
-        var readings = await ReadingsAsync(day: 1, reading => reading > 1
-            ? Task.CompletedTask
-            : Lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: "PAID"), Lender.SecondAdmin));
-        Assert.Equal((HealthState.Good, 2), ((await HealthAsync()).State, readings));
-        Assert.Equal(SeniorDays.ReadingsMax, await ReadingsAsync(day: 2, reading => Lender.DoAsync(new Fund(
-            _key, new() { SourceId = "own", Amount = Kes("100"), Proof = $"IN{reading}", ValueDate = _scene.Today }))));
+        var before = await ReadAsync(day: 1);
+        await Lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: "PAID"), Lender.SecondAdmin);
+        var after = await ReadAsync(day: 2);
+        Assert.Equal((Kes("0"), Kes("6000")), (before.Moved!.PaidOut, after.Moved!.PaidOut));
 
-        async Task<int> ReadingsAsync(int day, Func<int, Task> meanwhile)
+        // Without these 6,000, the cover would be 138 %.
+        foreach (var loans in (LoanOutlook[])[before, after])
         {
-            var (funds, count) = (FundingGateway.IdOf(Lender.Tenant, _key), 0);
-            Assert.IsType<Replies.Done>(await SeniorDays.JudgeAsync(node.Node, funds, new($"day{day}"), async () =>
-            {
-                var loans = (await ProjectCapital.OfAsync(node.Node, Lender.Tenant, _key))
-                    .OutlookOn(node.Node.Journal, Kes("0").Currency, _scene.Today.AddDays(day));
-                await meanwhile(++count);
-                return loans;
-            }));
-            return count;
+            Assert.IsType<Replies.Done>(await node.Node.Funding.Send(new SeniorCommands.EndDay(
+                FundingGateway.IdOf(Lender.Tenant, _key), new(Ids.NewRandom()), ActorId.System, loans)));
+            Assert.Equal(HealthState.Good, (await HealthAsync()).State);
         }
+        var junior = await RefusalAsync(Lender.DoAsync(
+            new Refund(_key, new() { SourceId = "own", Amount = Kes("2001"), ValueDate = _scene.Today })));
+        Assert.EndsWith("below its limit. Give at most 2000.00 KES.", $"{junior.Message}", StringComparison.Ordinal);
+
+        async Task<LoanOutlook> ReadAsync(int day) => (await ProjectCapital.OfAsync(node.Node, Lender.Tenant, _key))
+            .OutlookOn(node.Node.Journal, Kes("0").Currency, _scene.Today.AddDays(day));
     }
 
     internal async Task PlayAsync(FormWalk walk)
