@@ -31,11 +31,14 @@ public static class Rights
     };
 
     /// <summary>What somebody without a right is told; null for who has it.</summary>
-    public static Refusal? RefusalOf(Role role, Act act) => RefusalOf(role, Of(role, act));
+    public static Refusal? RefusalOf(Role role, Act act) => RefusalOf(role, act, Of(role, act));
 
     /// <inheritdoc cref="RefusalOf(Role, Act)"/>
-    public static Refusal? RefusalOf(Role role, Scope scope) => scope != None ? null
+    public static Refusal? RefusalOf(Role role, Act act, Scope scope) => scope != None ? null
         : role == Role.Public ? new Refusal(Codes.Unauthenticated, "Sign in first.")
+        : act == Act.ManageNode
+            ? new Refusal(Codes.Forbidden, "Your role does not allow this. Ask an operator of this node.")
+        : role == Role.OriginatorAdmin ? new Refusal(Codes.Forbidden, "Your role does not allow this.")
         : new Refusal(Codes.Forbidden, "Your role does not allow this. Ask an admin of your organization.");
 
     // Settings are left out, because they show addresses and keys with which money can be reported or moved.

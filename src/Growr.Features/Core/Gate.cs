@@ -110,7 +110,7 @@ internal sealed class Gate(IServiceProvider services, GrowrNode node, AuditLog l
             throw new RefusedError(Codes.Forbidden, "Set up a second factor first, with `beginSecondFactor`.");
         if (access.Act is not { } act)
             return Scope.Self;
-        if (Rights.RefusalOf(caller.Role, caller.RightTo(act)) is { } refusal)
+        if (Rights.RefusalOf(caller.Role, act, caller.RightTo(act)) is { } refusal)
             throw new RefusedError(refusal);
         return caller.IsSuspended && !access.StaysOpen
             ? throw new RefusedError(Suspension.Refusal)

@@ -42,21 +42,24 @@ internal sealed class LocalLedgers(
         call.Needs(Scope.Own);
         var (place, intent) = await desk.IntentAsync(call, intentId);
         var facts = await FactsAsync(place.Tenant, call.User, intent.ProjectKey);
-        if (signed?.Line.FaultIn(facts.Currency) is { } fault)
+        // A guest's node allows its tomorrow, and its clock can be ahead of ours.
+        if (signed?.Line.FaultIn(facts.Currency, DateOnly.FromDateTime(node.Now.UtcDateTime).AddDays(2)) is { } fault)
             throw new RefusedError(fault);
         if ((signed?.Line ?? TypedLines.Checked(facts, typed(facts))) is { } line)
         {
             var box = desk.Sealed(place, JsonSerializer.Serialize(signed ?? new(line), PeerJson.WithoutNulls), Field);
-            await desk.DoAsync(call, new IntentCommands.NoteLine(
-                place, call.Command, call.User, intentId, new(line.Id, line.Replaces, box)));
+            var note = new IntentCommands.NoteLine(
+                place, call.Command, call.User, intentId, new(line.Id, line.Replaces, box));
+            // The letter comes first, so that a crash repeats it and does not lose it.
+            if (Disputes(facts with { Lines = [.. facts.Lines, line] }).Except(Disputes(facts)).Any()
+                && await WouldTakeAsync(note))
+                await outbox.TellAsync(Notice.EntryDisputed, null, place.Tenant, call.Command);
+            await desk.DoAsync(call, note);
         }
-        var after = await OfAsync(place.Tenant, call.User, intent.ProjectKey);
-        if (Disputes(after.Ledger).Except(Disputes(Ledger.Of(facts))).Any())
-            await outbox.TellAsync(Notice.EntryDisputed, null, place.Tenant, call.Command);
-        return after;
+        return await OfAsync(place.Tenant, call.User, intent.ProjectKey);
 
-        static IEnumerable<LedgerWarning> Disputes(Ledger ledger) =>
-            ledger.Warnings.Where(one => one.Code == LedgerWarnings.Disputed);
+        static IEnumerable<LedgerWarning> Disputes(LedgerFacts facts) =>
+            Ledger.Of(facts).Warnings.Where(one => one.Code == LedgerWarnings.Disputed);
     }
 
     /// <summary>What an investor has written about the intents in one place, oldest first.</summary>
@@ -96,6 +99,12 @@ internal sealed class LocalLedgers(
            },
     ];
 
+    // A guest sends a refused line again every hour, which must not send a letter each time.
+    private async Task<bool> WouldTakeAsync(IntentCommands.NoteLine note) =>
+        await node.Intents.Find(note.EntityId) is { } view
+        && new ProjectInvestor(note.EntityId, view.Intents, view.Version) { Lines = view.Lines ?? [] }
+            .Decide(note, EventMeta.OfStep(note.EntityId, 0, node.Now)) is not Decision<IIntentEvent>.Refused;
+
     private async Task<LedgerFacts> FactsAsync(TenantId tenant, ActorId investor, ProjectKey project)
     {
         var place = desk.Between(investor, tenant, project);
@@ -108,6 +117,9 @@ internal sealed class LocalLedgers(
             NotesOf(place, view).ConvertAll(note => note.Line), account is null ? [] : EntriesOf(account, investor),
             await node.TodayAsync(tenant))
         {
+            SignedOn = intents.SelectMany(one => one.Contracts).Min(one => one.Investor?.At) is { } first
+                ? DateOnly.FromDateTime(first.UtcDateTime)
+                : null,
             IsFunded = isFunded,
             Promises =
             [

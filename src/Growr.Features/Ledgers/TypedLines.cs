@@ -38,7 +38,7 @@ internal static class TypedLines
                 throw new RefusedError(Codes.Conflict, "This command id was used for something else.");
         var ledger = Ledger.Of(facts);
         // The investor's own day can be ahead of ours.
-        return ledger.RefusalOf(line, facts.Today.AddDays(1)) is { } refusal
+        return ledger.RefusalOf(line, facts.Today.AddDays(1), facts.SignedOn) is { } refusal
             ? throw new RefusedError(refusal)
             : ledger.Completed(line);
     }

@@ -53,6 +53,8 @@ public sealed class RightsTests
         Assert.Equal(Words[cell], Rights.Of(role, act));
         var expected = Words[cell] != Scope.None ? null : role == Role.Public ? Codes.Unauthenticated : Codes.Forbidden;
         Assert.Equal(expected, Rights.RefusalOf(role, act)?.Code);
+        if (role == Role.OriginatorAdmin || act == Act.ManageNode)
+            Assert.DoesNotContain("Ask an admin", $"{Rights.RefusalOf(role, act)?.Message}");
     }
 
     [Fact]

@@ -97,6 +97,15 @@ public sealed record Ledger
         orderby move.On
         select move;
 
+    /// <summary>
+    /// For a note without an entry, an entry without a note that may be the same transfer. Only the investor can tell.
+    /// </summary>
+    public LedgerItem? TwinOf(LedgerItem note) => note.FundingKey is not null ? null : Items
+        .Where(entry => entry.FundingKey is not null && entry.PaymentType == note.PaymentType
+            && (entry.Stated().IsPositive || (entry.Payment is null && entry.Paid() > entry.Confirmed()))
+            && Math.Abs((entry.Amount - note.Amount).MinorUnits) <= entry.Amount.MinorUnits / 10)
+        .MinBy(entry => Math.Abs(entry.On.DayNumber - note.On.DayNumber));
+
     public Money? OwnValueOn(DateOnly day) =>
         Lines.Where(line => line.Kind == LineKind.Valued && line.On <= day).OrderBy(line => line.On).LastOrDefault()
             is { } valued

@@ -45,12 +45,14 @@ internal sealed record LedgerDues(ImmutableArray<CapitalDue> Dues, Money Princip
     private static CapitalDues.Entry? PaymentOf(LedgerItem item, EntryHistory one) =>
         (one.Counts || item.State is ItemState.Changed or ItemState.Disputed)
         && one.Versions.LastOrDefault(version => version.Status == FundingRowStatus.Confirmed) is { } counted
-            ? new(FundingDirection.Incoming, counted.Kind, counted.Amount, counted.EarnsFrom ?? counted.ValueDate)
+            ? new(FundingDirection.Incoming, counted.Kind, counted.Amount,
+                counted.EarnsFrom ?? (item.HasOtherDay ? item.Payment!.On : counted.ValueDate))
             : null;
 
-    // A stated refund counts as paid unless it is disputed. If the amounts differ, what has arrived counts.
+    // A stated refund counts as paid unless it is disputed. If amounts or days differ, the investor's count.
     private static CapitalDues.Entry? RefundOf(LedgerItem item, bool countsAnyway) => item.Dispute is not null
         ? null
         : new(FundingDirection.Outgoing, item.Kind,
-            countsAnyway ? item.Amount : Money.Min(item.Amount, item.Stated() + item.Confirmed()), item.On);
+            countsAnyway ? item.Amount : Money.Min(item.Amount, item.Stated() + item.Confirmed()),
+            item.HasOtherDay ? item.Arrival!.On : item.On);
 }

@@ -17,6 +17,9 @@ public sealed record LedgerFacts(
     /// <summary>Each version of each entry in earlier statements, oldest first.</summary>
     public IReadOnlyList<StatedEntry> Earlier { get; init; } = [];
 
+    /// <summary>The day of the investor's first signature, or an earlier one; null if it is not known.</summary>
+    public DateOnly? SignedOn { get; init; }
+
     /// <summary>The time since the last statement; zero for a lender of this node.</summary>
     public TimeSpan Silence { get; init; }
 

@@ -26,7 +26,7 @@ public enum ItemState
     /// <summary>Money has reached the investor, and the lender has no entry for it.</summary>
     NotStated,
 
-    /// <summary>The investor disputes the entry, or has noted another amount.</summary>
+    /// <summary>The investor disputes the entry, or has noted another amount or day.</summary>
     Disputed,
 
     /// <summary>The entry is missing, altered or reverted, and the investor has not accepted that.</summary>
@@ -74,6 +74,9 @@ public sealed record LedgerItem
 
     /// <summary>The investor's dispute, while it is open.</summary>
     public LedgerLine? Dispute { get; init; }
+
+    /// <summary>Whether the investor's day and the lender's are further apart than a bank's delay explains.</summary>
+    public bool HasOtherDay { get; init; }
 
     /// <summary>A digest of the entry, which changes with it; null without an entry.</summary>
     public string? Digest { get; init; }

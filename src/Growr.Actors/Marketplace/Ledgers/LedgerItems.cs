@@ -8,6 +8,9 @@ internal static class LedgerItems
     /// <summary>Without a common reference, a line fits an entry of its amount that is at most this far off.</summary>
     public const int DaysApartMax = 14;
 
+    /// <summary>A transfer abroad can take this long, with a weekend and a holiday.</summary>
+    public const int BankDaysMax = 5;
+
     /// <param name="lines">Those that count, oldest first.</param>
     /// <param name="entries">All that the lender has stated.</param>
     public static IEnumerable<LedgerItem> Of(List<LedgerLine> lines, List<EntryHistory> entries)
@@ -83,11 +86,17 @@ internal static class LedgerItems
             Digest = one.Digest,
         };
         var isSeen = item.Arrival?.Seen == one.Digest;
+        item = item with { HasOtherDay = !one.IsGone && DaysUnderWay(item, isSeen) is < -1 or > BankDaysMax };
         return item.Dispute is not null ? item : item with
         {
             State = one.IsPayment ? OfPayment(item, one, isSeen) : OfRefund(item, one, isSeen, isAnswered),
         };
     }
+
+    // Null without a day of the investor's, and for a payment whose entry the investor has accepted.
+    private static int? DaysUnderWay(LedgerItem item, bool isSeen) => item.PaymentType == FundingDirection.Incoming
+        ? isSeen ? null : item.On.DayNumber - item.Payment?.On.DayNumber
+        : item.Confirmed().IsPositive ? item.Arrival!.On.DayNumber - item.On.DayNumber : null;
 
     private static ItemState OfPayment(LedgerItem item, EntryHistory one, bool isSeen)
     {
@@ -98,7 +107,9 @@ internal static class LedgerItems
             return !isSeen ? ItemState.Changed : item.Payment is null ? ItemState.Void : ItemState.Disputed;
         if (!isSeen && (one.IsAltered || (one.HasOtherAmount && item.Payment?.Amount != item.Amount)))
             return ItemState.Changed;
-        return item.Paid() != item.Amount ? ItemState.Disputed : one.Counts ? ItemState.Booked : ItemState.OwedBack;
+        return item.Paid() != item.Amount || item.HasOtherDay ? ItemState.Disputed
+            : one.Counts ? ItemState.Booked
+            : ItemState.OwedBack;
     }
 
     private static ItemState OfRefund(LedgerItem item, EntryHistory one, bool isSeen, bool isAnswered)
@@ -110,7 +121,7 @@ internal static class LedgerItems
         if (!isSeen && (one.IsAltered || (one.HasOtherAmount && item.Confirmed() != item.Amount)))
             return ItemState.Changed;
         return item.Arrival is null ? ItemState.Stated
-            : item.Confirmed() == item.Amount ? ItemState.Confirmed
+            : item.Confirmed() == item.Amount && !item.HasOtherDay ? ItemState.Confirmed
             : ItemState.Disputed;
     }
 }

@@ -15,7 +15,8 @@ public static class LedgerWarnings
 {
     public const string TakenBack = "TAKEN_BACK", EntryChanged = "ENTRY_CHANGED", Disputed = "DISPUTED",
         NotBooked = "NOT_BOOKED", Unconfirmed = "UNCONFIRMED", NotHeard = "NOT_HEARD", Overdue = "OVERDUE",
-        Breach = "BREACH", LendsInBreach = "LENDS_IN_BREACH", AtRisk = "AT_RISK", NotStated = "NOT_STATED";
+        Breach = "BREACH", LendsInBreach = "LENDS_IN_BREACH", AtRisk = "AT_RISK", NotStated = "NOT_STATED",
+        MaybeTwice = "MAYBE_TWICE";
 
     public const int PatienceDays = 7;
 
@@ -35,6 +36,7 @@ public static class LedgerWarnings
                 item is { IsReverted: true, State: not ItemState.Confirmed } && item.Paid().IsPositive),
             .. Each(EntryChanged, item => item.State == ItemState.Changed),
             .. Each(Disputed, item => item.State == ItemState.Disputed),
+            .. Each(MaybeTwice, item => ledger.TwinOf(item) is not null),
             .. Each(NotBooked, item =>
                 item.State == ItemState.OnItsWay && facts.Today >= item.On.AddDays(PatienceDays)),
             .. Each(NotStated, item =>

@@ -22,7 +22,8 @@ public sealed record Earned(Money Yield, Money Lost)
 /// <param name="Moves">Its payments and refunds.</param>
 /// <param name="Yield">The yield that has accrued, paid or not.</param>
 /// <param name="Losses">Below zero for a recovery.</param>
-/// <param name="Valuation">The change that the investor's own values make.</param>
+/// <param name="Valuation">The change that the investor's own values make, and what came back beyond the value.
+/// </param>
 /// <param name="Closing">The value at its end, or today.</param>
 public sealed record LedgerYear(
     Money Opening, ImmutableArray<LedgerMove> Moves, Money Yield, Money Losses, Money Valuation, Money Closing)
@@ -63,7 +64,8 @@ public sealed record LedgerYear(
                 .Aggregate(none, (sum, item) => sum + item.Amount), none);
             var book = ledger.Moves().Where(move => move.On <= day)
                 .Aggregate(yield - lost, (sum, move) => sum + move.Change);
-            return (yield, lost, book, Money.Min(book, ledger.OwnValueOn(day) ?? book));
+            // The investor can have noted more than the lender owed. Nothing is worth less than nothing.
+            return (yield, lost, book, Money.Max(none, Money.Min(book, ledger.OwnValueOn(day) ?? book)));
         }
     }
 

@@ -6,6 +6,8 @@ namespace Growr.Actors.Marketplace.Ledgers;
 /// <summary>Which lines an investor can write.</summary>
 public static class LineRules
 {
+    public const int EarlyDaysMax = 7;
+
     /// <summary>
     /// The line as it is stored. It says how its entry stood, and a second confirmation corrects the first.
     /// </summary>
@@ -29,12 +31,18 @@ public static class LineRules
     /// <param name="ledger">As it is before the line.</param>
     /// <param name="line">What the investor has typed.</param>
     /// <param name="lastDay">The latest day that is not in the future.</param>
-    public static Refusal? RefusalOf(this Ledger ledger, LedgerLine line, DateOnly lastDay)
+    /// <param name="signedOn">As in <see cref="LedgerFacts.SignedOn"/>.</param>
+    public static Refusal? RefusalOf(this Ledger ledger, LedgerLine line, DateOnly lastDay, DateOnly? signedOn)
     {
-        if (line.FaultIn(ledger.Currency) is { } fault)
+        if (line.FaultIn(ledger.Currency, lastDay) is { } fault)
             return fault;
-        if (line.On > lastDay)
-            return new Refusal(Codes.Validation, "This day is in the future.") { Field = "on" };
+        // Some investors pay before the signatures, and a lender can book money from before the contract.
+        if (signedOn is not null && (line.Gross().IsPositive || line.Kind == LineKind.Valued)
+            && ledger.Items.Where(item => item.FundingKey is not null).Select(item => item.On).Append(signedOn.Value)
+                .Min().AddDays(-EarlyDaysMax) is var first && line.On < first)
+            return new Refusal(Codes.Validation,
+                $"This day is before your investment began. Give {first:O} or a later day.")
+            { Field = "on" };
         // The lender never sees a value, so it could not follow a correction between the two kinds.
         if (line.Replaces is { } id
             && !ledger.Lines.Any(old => old.Id == id && old.Kind == LineKind.Valued == (line.Kind == LineKind.Valued)))
@@ -53,6 +61,10 @@ public static class LineRules
             : null;
     }
 
+    /// <summary>What a lender also checks of a line from another node.</summary>
+    public static Refusal? FaultIn(this LedgerLine line, Currency currency, DateOnly lastDay) => line.FaultIn(currency)
+        ?? (line.On > lastDay ? new Refusal(Codes.Validation, "This day is in the future.") { Field = "on" } : null);
+
     private static Refusal? EntryFault(LedgerItem? item, LedgerLine line) => item switch
     {
         null => new Refusal(Codes.NotFound, "The lender has not stated this entry.") { Field = "fundingKey" },
@@ -60,6 +72,13 @@ public static class LineRules
             new Refusal(Codes.IllegalState, "This entry is your own payment, and it still counts.")
             {
                 Field = "fundingKey",
+            },
+        _ when Money.Max(item.Amount, Money.Max(item.Paid(), item.Confirmed())) is var most
+            && (line.Gross() - most).MinorUnits > most.MinorUnits / 10 =>
+            new Refusal(Codes.Validation, $"With tax and charges, this is far more than the entry of {item.Amount}. "
+                + $"If so much has arrived, confirm the entry, and note the rest as money that is not listed.")
+            {
+                Field = "amount",
             },
         _ => null,
     };

@@ -20,6 +20,8 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
         Currency.Parse(deal.Row.Currency), LinesOf(deal), latest?.Entries ?? [], Today)
     {
         Earlier = [.. VersionsOf(deal), .. kept?.Entries ?? []],
+        // A restored node that has forgotten the contract has also made its row again, later.
+        SignedOn = deal.State.Agreed is null ? null : DateOnly.FromDateTime(deal.Row.CreatedAt.UtcDateTime),
         Silence = node.Now - (deal.Row.HeardAt ?? node.Now),
         IsFunded = deal.State.Kept?.IsFunded == true,
         Promises = [.. (deal.State.Promised ?? []).Select(one => (one.Id, one.Promise!))],

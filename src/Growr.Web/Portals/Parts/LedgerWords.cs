@@ -81,6 +81,12 @@ internal static class LedgerWords
             words["You and the lender disagree about an entry."],
             words["This ends when the lender takes it back, or when you confirm it."],
         ],
+        LedgerWarnings.MaybeTwice when ledger.Items.First(item => ledger.TwinOf(item) is not null) is var note =>
+        [
+            words["{0} may count twice: as your note of {1}, and as the lender's entry of {2}.",
+                note.Amount, note.On, ledger.TwinOf(note)!.On],
+            words["If it is one transfer, give your note the entry's reference. If not, note or confirm the other."],
+        ],
         LedgerWarnings.NotBooked =>
         [
             words["The lender has not booked a payment that you sent a week ago or more."],

@@ -90,6 +90,7 @@ public sealed class LedgerPropertyTests
         Assert.Equal((Kes(0), years[0].Closing), (years[0].Opening, years[1].Opening));
         Assert.All(years, year => Assert.Equal(year.Closing, year.Opening + year.PaidIn - year.Received - year.Tax
             - year.Charges - year.Stated + year.Yield - year.Losses + year.Valuation));
+        Assert.DoesNotContain(years, year => year.Closing.IsNegative);
     });
 
     private static StatedEntry Made(string key, long amount, bool isPayment) =>

@@ -61,7 +61,7 @@ internal static class LedgerSteps
     }
 
     public static Refusal? RefusalOf(this LedgerFacts facts, LedgerLine line) =>
-        Ledger.Of(facts).RefusalOf(line with { Id = "new" }, LedgerSamples.Day.AddYears(3));
+        Ledger.Of(facts).RefusalOf(line with { Id = "new" }, LedgerSamples.Day.AddYears(3), facts.SignedOn);
 
     public static string Warns(this LedgerFacts facts) =>
         string.Join(' ', Ledger.Of(facts).Warnings.Select(one => $"{one.Code}:{one.About}"));

@@ -48,9 +48,30 @@ public sealed class LedgerTermsTests
 
         Assert.Equal("UNCONFIRMED:capital UNCONFIRMED:yield", paid.Warns());
         Assert.Equal(Kes(4_500), Ledger.Of(paid.Writes(Dispute("yield"))).Overdue);
-        Assert.Equal(Kes(500), Ledger.Of(paid.Writes(Received("yield", 4_000))).Overdue);
-        Assert.Equal("", paid.Writes(Received("capital", 25_000))
-            .Writes(Received("yield", 4_000) with { Tax = Kes(500) }).Warns());
+        Assert.Equal(Kes(500), Ledger.Of(paid.Writes(Came("yield", 4_000, 181))).Overdue);
+        Assert.Equal("", paid.Writes(Came("capital", 25_000, 181))
+            .Writes(Came("yield", 4_000, 181) with { Tax = Kes(500) }).Warns());
+    }
+
+    [Theory]
+    [InlineData(185, 337_500, "")]
+    [InlineData(190, 343_750, "DISPUTED:capital")]
+    public void A_backdated_refund_counts_from_the_day_on_which_it_arrived(int day, long yield, string told)
+    {
+        var facts = At(190).States(In, Capital(180), Yield(180))
+            .Writes(Came("yield", 4_500, 180)).Writes(Came("capital", 25_000, day));
+
+        Assert.Equal((yield, told), (Ledger.Of(facts).Dues[1].Yield.MinorUnits, facts.Warns()));
+    }
+
+    [Fact]
+    public void A_payment_that_the_lender_dates_late_earns_from_its_own_day_until_the_investor_accepts_that()
+    {
+        var facts = (At(30) with { Entries = [In with { ValueDate = On(20) }] }).Writes(Paid(100_000, "REF in"));
+        var accepted = facts.Writes(Received("in", 0));
+
+        Assert.Equal((Kes(4_500), "DISPUTED:in"), (Ledger.Of(facts).Dues[0].Yield, facts.Warns()));
+        Assert.Equal((Kes(4_000), ""), (Ledger.Of(accepted).Dues[0].Yield, accepted.Warns()));
     }
 
     [Fact]
@@ -155,6 +176,8 @@ public sealed class LedgerTermsTests
         Health = Good,
         AtRiskPercent = 0,
     };
+
+    private static LedgerLine Came(string key, long amount, int day) => Received(key, amount) with { On = On(day) };
 
     private static HealthState StateOf(LedgerFacts facts) => Ledger.Of(facts).Health!.State;
 

@@ -42,7 +42,8 @@ public sealed class LedgerTests
     }
 
     [Theory]
-    [InlineData("ft-1", 50_000, 40, "Booked")]
+    [InlineData("ft-1", 50_000, 5, "Booked")]
+    [InlineData("ft-1", 50_000, 40, "Disputed")]
     [InlineData("the bank's own", 50_000, 3, "Booked")]
     [InlineData("FT 1", 49_950, 3, "Disputed")]
     [InlineData("an earlier one", 50_000, -2, "Booked OnItsWay")]
@@ -53,6 +54,66 @@ public sealed class LedgerTests
         var booked = Nothing.Writes(Paid(50_000, "FT 1"))
             .States(Payment("p", amount) with { Proof = proof, ValueDate = Day.AddDays(days) });
         Assert.Equal(states, string.Join(' ', Ledger.Of(booked).Items.Select(item => item.State)));
+    }
+
+    [Theory]
+    [InlineData(-2, "DISPUTED:p DISPUTED:r")]
+    [InlineData(-1, "")]
+    [InlineData(5, "")]
+    [InlineData(6, "DISPUTED:p DISPUTED:r")]
+    public void Days_that_no_bank_explains_are_a_difference(int daysUnderWay, string told) => Assert.Equal(told, Nothing
+        .States(Payment("p", 9_000), Refund("r", 4_000))
+        .Writes(Paid(9_000, "REF p") with { On = Day.AddDays(-daysUnderWay) })
+        .Writes(Received("r", 4_000) with { On = Day.AddDays(daysUnderWay) }).Warns());
+
+    [Theory]
+    [InlineData(-30, 50_000)]
+    [InlineData(30, 50_000)]
+    [InlineData(3, 49_950)]
+    public void A_note_that_may_be_an_entry_under_another_reference_is_named_at_once(int days, long amount)
+    {
+        var (payment, refund) = (Payment("p", amount), Refund("r", amount));
+        var (sent, came) = (Paid(50_000, "FT 1"), Received("", 50_000) with { FundingKey = null, Reference = "FT 2" });
+        var facts = Nothing.Writes(sent).Writes(came)
+            .States(payment with { ValueDate = Day.AddDays(days) }, refund with { ValueDate = Day.AddDays(days) });
+        Assert.Equal("MAYBE_TWICE:1 MAYBE_TWICE:2 UNCONFIRMED:r", facts.Warns());
+
+        var one = Ledger.Of(facts.Writes(sent with { Reference = payment.Proof, Replaces = "1" })
+            .Writes(came with { Reference = refund.Proof, Replaces = "2" }));
+        var two = facts.Writes(Paid(amount, "REF p") with { On = Day.AddDays(days) })
+            .Writes(Received("r", amount) with { On = Day.AddDays(days) });
+
+        Assert.Equal([Kes(50_000), Kes(-50_000)], one.Moves().Select(move => move.Change));
+        Assert.Equal(("", 4), (two.Warns(), Ledger.Of(two).Moves().Count()));
+    }
+
+    [Fact]
+    public void A_line_is_at_most_a_week_before_the_contract_or_the_first_entry()
+    {
+        var (signed, early) = (Nothing with { SignedOn = Day }, Paid(1, "FT 1") with { On = Day.AddDays(-8) });
+        Assert.Equal("on", signed.RefusalOf(early)?.Field);
+        Assert.Equal("on", signed.RefusalOf(early with { Kind = LineKind.Valued })?.Field);
+        Assert.Null(signed.RefusalOf(early with { On = Day.AddDays(-7) }));
+        Assert.Null(signed.States(Payment("p", 1) with { ValueDate = Day.AddDays(-1) }).RefusalOf(early));
+    }
+
+    [Fact]
+    public void A_confirmation_is_at_most_a_tenth_above_its_entry_or_what_was_confirmed_before()
+    {
+        Assert.Equal("amount", Refunded.RefusalOf(Received("r", 4_000) with { Tax = Kes(401) })?.Field);
+        Assert.Equal("DISPUTED:r", Refunded.Writes(Received("r", 4_400)).Warns());
+        Assert.Null(Refunded.Writes(Received("r", 4_000)).States(Refund("r", 400)).RefusalOf(Received("r", 4_000)));
+    }
+
+    [Fact]
+    public void A_year_in_which_more_was_noted_than_was_owed_closes_at_zero_and_adds_up()
+    {
+        var facts = Nothing.States(Payment("p", 5_000)).Writes(Received("", 40_000) with { FundingKey = null });
+
+        var year = LedgerYear.Of(Ledger.Of(facts), 2026, null, null);
+
+        Assert.Equal((Kes(5_000), Kes(40_000), Kes(35_000), Kes(0)),
+            (year.PaidIn, year.Received, year.Valuation, year.Closing));
     }
 
     [Fact]

@@ -84,7 +84,7 @@ public sealed class GateTests(ApiNode node)
         Assert.True(refused > 50 && let > 30, $"{refused} refused, {let} asked further");
     }
 
-    private static readonly string Refusal = Rights.RefusalOf(Role.Borrower, Act.ManageNode)!.Message;
+    private const string Refusal = "Your role does not allow this.";
 
     private static string Ask(string kind, FieldType field)
     {

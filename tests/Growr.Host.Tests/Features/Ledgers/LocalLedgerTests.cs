@@ -1,9 +1,11 @@
 using System.Text;
+using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Ledgers;
@@ -49,12 +51,12 @@ public sealed class LocalLedgerTests(LendingHouse house)
     public async Task A_noted_payment_fills_the_offices_form_and_a_dispute_waits_there_until_it_is_confirmed()
     {
         await SignAsync("notes");
-        await _investor.DoAsync(Own, "paid", "amount=5000", "on=2026-01-02", "reference=FT 78");
+        await _investor.DoAsync(Own, "paid", "amount=5000", "on=2026-01-05", "reference=FT 78");
         (await _investor.GetAsync("invest/portfolio")).Says("The lender has not booked a payment");
         (await _office.GetAsync("office")).Says("Fund notes has sent");
         var card = await _office.GetAsync(Investors);
-        Assert.All((string[])["FT 78", "2026-01-02"], value => Assert.Contains($"value=\"{value}\"", card.Html));
-        await _office.DoAsync(Investors, "noted:", "amount=5000", "proof=FT 78", "valueDate=2026-01-02");
+        Assert.All((string[])["FT 78", "2026-01-05"], value => Assert.Contains($"value=\"{value}\"", card.Html));
+        await _office.DoAsync(Investors, "noted:", "amount=5000", "proof=FT 78", "valueDate=2026-01-05");
         await house.PayBackAsync(_project, _intent, "2000");
         (await _investor.GetAsync("invest/portfolio")).Says("that you have not confirmed");
 
@@ -71,6 +73,32 @@ public sealed class LocalLedgerTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task A_note_that_may_count_twice_is_named_and_only_intents_with_notes_are_read_for_the_office()
+    {
+        await SignAsync("twice");
+        var (lender, key) = (new Lender(house.Gate, new(house.Organization)), new ProjectKey(_project));
+        await lender.DoAsync(new Fund(key, new()
+        {
+            SourceId = "own",
+            Amount = Lender.Kes("5000"),
+            IntentId = _intent,
+            Proof = "FT 84",
+            ValueDate = new(2026, 1, 5),
+        }));
+        Assert.DoesNotContain((new IntentId(_intent), key), Noted());
+
+        await _investor.DoAsync(Own, "paid", "amount=5000", "on=2026-01-12", "reference=OURS 1");
+
+        (await _investor.GetAsync("invest/portfolio")).Says("may count twice");
+        Assert.Contains((new IntentId(_intent), key), Noted());
+        (await _investor.DoAsync(Own, "paid:", "amount=5000", "on=2026-01-12", "reference=FT 84"))
+            .Says("The two days are further apart");
+
+        IEnumerable<(IntentId, ProjectKey)> Noted() =>
+            IntentRows.WithLines(house.Node.BooksOf(lender.Tenant).Read("funding"));
+    }
+
+    [Fact]
     public async Task Only_the_investor_writes_a_line_and_a_repeated_command_writes_no_second()
     {
         var investor = await SignAsync("repeats");
@@ -79,6 +107,8 @@ public sealed class LocalLedgerTests(LendingHouse house)
 
         Assert.Equal(Codes.Conflict, await investor.CodeAsync(Noting("once", 200)));
         Assert.Equal(Codes.Duplicate, await investor.CodeAsync(Noting("twice", 100)));
+        foreach (var day in (string[])["2026-01-04", "2026-01-14"])
+            Assert.Equal(Codes.Validation, await investor.CodeAsync(Noting("dated", 300).Replace("2026-01-12", day)));
         Assert.Equal(Codes.NotFound, await house.Investor.CodeAsync(Noting("other", 100)));
         Assert.Equal(Codes.Forbidden, await house.Admin.CodeAsync(Noting("office", 100)));
         var asked = $$"""
@@ -111,7 +141,7 @@ public sealed class LocalLedgerTests(LendingHouse house)
         var contract = await lender.DoAsync(new AcceptInvitation(
             id, new() { Amount = Lender.Kes("5000"), SourceId = "senior", InvestorAddress = "0110 2233" }), investor);
         await lender.DoAsync(new SignContract(id, contract.Hash, ApiClient.Password), investor);
-        await lender.DoAsync(new Fund(key, new()
+        var entry = await lender.DoAsync(new Fund(key, new()
         {
             SourceId = "senior",
             Amount = Lender.Kes("5000"),
@@ -137,6 +167,16 @@ public sealed class LocalLedgerTests(LendingHouse house)
                 letters.Add(letter);
         Assert.Single(letters, one => one.Contains("Subject: A project of"));
         Assert.DoesNotContain(letters, one => one.Contains("needs your attention"));
+
+        // A dispute that is cut short before its letter is stored sends it when it is repeated.
+        var (store, dispute) = (own.Gate.Get<AccountsStore>(), new DisputeEntry(id, entry.Row.Key, "We paid more."));
+        await store.WriteAsync(
+            new Sql("CREATE TRIGGER full BEFORE INSERT ON dispatches BEGIN SELECT RAISE(ABORT, 'full'); END"));
+        await Assert.ThrowsAnyAsync<Exception>(() => own.Gate.DoAsync(investor, "dispute", dispute));
+        await store.WriteAsync(new Sql("DROP TRIGGER full"));
+        await own.Gate.DoAsync(investor, "dispute", dispute);
+        while (!letters[^1].Contains("An investor disputes an entry"))
+            letters.Add(await mail.NextAsync());
     }
 
     [Fact, Slow]

@@ -55,7 +55,7 @@ public sealed class RemoteLedgerTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await Wait.UntilAsync(async () => (await PageAsync()).Text.Contains("Send the money"));
 
         var sent = await PageClient.Of(await _deal.Investor.ClientAsync())
-            .DoAsync($"invest/remote/{_deal.Id}", "paid", "amount=5000", $"on={Day:O}", "reference=FT 91");
+            .DoAsync($"invest/remote/{_deal.Id}", "paid", "amount=5000", $"on={WeekAgo:O}", "reference=FT 91");
 
         Assert.DoesNotContain("Send the money", sent.Text, StringComparison.Ordinal);
         await EchoedAsync(1);
@@ -112,11 +112,12 @@ public sealed class RemoteLedgerTests(TwoNodes nodes) : IClassFixture<TwoNodes>
     public async Task Lines_stay_here_until_the_lender_takes_their_action_and_are_the_investors_alone()
     {
         _deal = await _nodes.UpToAsync(Move.Accept);
-        var note = new NoteRemotePayment(_deal.Id, Kes("5000"), Day, "FT 94");
+        var note = new NoteRemotePayment(_deal.Id, Kes("5000"), WeekAgo, "FT 94");
         Assert.Equal(Codes.IllegalState, await CodeAsync(DoAsync(note)));
         await _deal.GoAsync(Move.Sign, Move.Sign);
         var stranger = Investor with { User = new((await _nodes.OfferAsync()).Investor.Id) };
         Assert.Equal(Codes.NotFound, await CodeAsync(_nodes.Fund.Gate.DoAsync(stranger, "other", note)));
+        Assert.Equal(Codes.Validation, await CodeAsync(DoAsync(note with { On = Day })));
         _nodes.Lie(_deal, said => said with { Actions = null });
         var (old, actions) = (_nodes.Instead!, new ConcurrentBag<InvestAction>());
         _nodes.Instead = (call, honest) =>
@@ -217,6 +218,8 @@ public sealed class RemoteLedgerTests(TwoNodes nodes) : IClassFixture<TwoNodes>
             (one.Type, one.Data.Text("warning"), one.Data.Text("remoteIntentId"))));
         Assert.NotEqual(heard[0].Data.Text("about"), heard[1].Data.Text("about"));
     }
+
+    private DateOnly WeekAgo => DateOnly.FromDateTime(_nodes.Clock.GetUtcNow().UtcDateTime).AddDays(-7);
 
     private Caller Investor => new(Role.Investor, new(_deal.Investor.Id), MembershipRules.Node, "test");
 

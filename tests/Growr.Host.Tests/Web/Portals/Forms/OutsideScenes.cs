@@ -87,7 +87,7 @@ internal static class OutsideScenes
     private static async Task DisagreeAsync(FormWalk walk, Investment deal, PageClient investor, PageClient admin)
     {
         var (own, office) = ($"invest/remote/{deal.Id}", $"office/projects/{deal.Project}/investors");
-        await investor.DoAsync(own, "paid", "amount=70", "on=2026-01-02", "reference=FT 1");
+        await investor.DoAsync(own, "paid", "amount=70", "on=2026-01-05", "reference=FT 1");
         var payment = (await deal.Investor.ListAsync("cashFlows(network: true)", "key"))[0].GetProperty("key");
         await investor.DoAsync(own, $"dispute:{payment}", "reason=Another day");
         await walk.AtAsync(investor, own);
