@@ -7,18 +7,20 @@ internal static class Clerk
     /// <param name="slip">What has really happened.</param>
     /// <param name="enter">Enters a slip, and gives the key of the entry.</param>
     /// <param name="reverse">Takes a wrong entry back.</param>
+    /// <param name="lie">What the careless office enters instead; by default the dice decide.</param>
     /// <returns>The keys of the right entries. The careless office's may come only with its correction.</returns>
     public static async Task<Dictionary<Office, TKey>> EnterAsync<TKey>(
-        this Play play, Slip slip, Func<Office, Slip, Task<TKey>> enter, Func<Office, TKey, Task> reverse)
+        this Play play, Slip slip, Func<Office, Slip, Task<TKey>> enter, Func<Office, TKey, Task> reverse,
+        (string, Slip?)? lie = null)
     {
         var (keys, careless) = (new Dictionary<Office, TKey>(), play.Careless);
         await RightlyAsync(play.Careful);
-        if (play.Dice.Next(2) == 0)
+        if (lie is null && play.Dice.Next(2) == 0)
         {
             await RightlyAsync(careless);
             return keys;
         }
-        var ((mistake, typed), wrong) = (Mistake(play.Dice, slip), default(TKey));
+        var ((mistake, typed), wrong) = (lie ?? Mistake(play.Dice, slip), default(TKey));
         var isEntered = typed is not null
             && await Office.IsAcceptedAsync(async () => wrong = await enter(careless, typed));
         play.Err(isEntered ? mistake : "forgets it", async () =>

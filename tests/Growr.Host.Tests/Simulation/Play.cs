@@ -1,3 +1,4 @@
+using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 
 namespace Growr.Host.Tests.Simulation;
@@ -18,6 +19,11 @@ internal sealed class Play(Story story, Office careful, Office careless)
 
     /// <summary>The investor on another node; null in most stories.</summary>
     public SimulatedFund? Fund { get; set; }
+
+    public bool HasFund => story.HasFund;
+
+    /// <summary>The senior terms of both offices; null in most stories.</summary>
+    public SeniorTerms? Terms { get; set; }
 
     /// <summary>The exports of each closed month, as they were when it was closed.</summary>
     public SortedDictionary<DateOnly, string> Closed { get; } = [];
@@ -107,6 +113,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
         WorldCheck.Accounts(this, reports[careless], Today);
         await TwinCheck.RunAsync(this, reports);
         await WorldCheck.AgentAsync(this);
+        await BothAsync(office => LoanCashCheck.RunAsync(office, Today));
         await OneFigureCheck.TodayAsync(this, reports[careless]);
     }
 

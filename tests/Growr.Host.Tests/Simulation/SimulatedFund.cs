@@ -55,8 +55,11 @@ internal sealed record Transfer(
     /// <summary>The part of a refund that was withheld on its way.</summary>
     public decimal Tax { get; init; }
 
-    /// <summary>Whether an entry has its amount. A mistyped reference or day does not make it another transfer.
-    /// </summary>
+    public FundingKind Kind { get; init; }
+
+    /// <summary>Whether an entry has its amount and day. A mistyped reference does not make it another transfer, nor
+    /// does the one day by which two calendars can differ.</summary>
     public bool IsIn(StatedEntry entry) => (entry.PaymentType, entry.Amount.Units()) == (Direction, Slip.Amount)
+        && Math.Abs(entry.ValueDate.DayNumber - Slip.On.DayNumber) <= 1
         && entry.Proof!.EndsWith(Slip.Reference, StringComparison.Ordinal);
 }

@@ -29,6 +29,17 @@ public sealed class SimulationTests(PostgresServer server)
         Assert.NotEmpty(play.Fund!.Transfers);
     }
 
+    [Fact, Slow]
+    public async Task A_fund_is_warned_of_a_missed_day_waives_it_and_finds_a_backdated_refund()
+    {
+        await using var node = new SimulatedNode();
+        var play = (await node.PlayAsync(Story.OfBreach(Depth.Seed)))[0];
+        Say($"seed {Depth.Seed}\n{play}");
+        await AssertPassedAsync(play);
+        Assert.NotNull((await play.Fund!.HearAsync(play.Careful)).Latest!.Health!.WaivedUntil);
+        Assert.Contains("days back", $"{play}", StringComparison.Ordinal);
+    }
+
     [Fact, Requires(Need.Deep)]
     public async Task Many_stories_pass_all_checks_and_carry_out_every_command_that_a_move_names() =>
         Assert.Empty(MoneyCommandTests.Simulated().Except(await PlayAsync(2_000)));

@@ -33,6 +33,19 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
     public static Story OfFund(int seed) => Of(seed, new(seed), months: 2, loans: 1,
         [.. Move.All.Where(one => one.NeedsFund).SelectMany(one => Enumerable.Repeat(one, one.Weight))]);
 
+    /// <summary>A due day is missed. The fund waives that, and then gets a refund that one office backdates.</summary>
+    public static Story OfBreach(int seed)
+    {
+        var story = Of(seed, new(seed), months: 1, loans: 1, [Move.Of(FundMoves.ValueAsync)]);
+        Step[] steps =
+        [
+            new(Day(0, 15), Move.Of(TermsMoves.PromiseAsync), seed),
+            new(Day(1, 15), Move.Of(FundMoves.WaiveAsync), seed),
+            new(Day(1, 16), Move.Of(FundMoves.BackdateAsync), seed),
+        ];
+        return story with { Steps = [.. steps.Concat(story.Steps).OrderBy(step => step.On)] };
+    }
+
     public bool HasFund => Steps.Exists(step => step.Move.BringsFund);
 
     /// <summary>Twelve closed months, with moves of all kinds, but without a fund.</summary>

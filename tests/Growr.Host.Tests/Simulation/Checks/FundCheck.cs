@@ -1,5 +1,7 @@
+using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Marketplace.Ledgers;
+using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Network.Remote;
 
@@ -57,6 +59,29 @@ internal static class FundCheck
             yield return $"nothing was heard since {told.At:d}, without a warning";
     }
 
+    // The due is worked out from the world alone: 10 % a year on what has really moved, by ACT/360.
+    private static IEnumerable<(string Code, string Cause)> Needed(Play play, ProjectHealth health)
+    {
+        if (play.Terms is not { Days: [{ On: var day }, ..] } terms)
+            yield break;
+        var real = play.Fund!.Transfers.ToLookup(one => one.Kind);
+        var capital = real[FundingKind.Principal].Select(one => (one.Slip.On,
+            Amount: one.Direction == FundingDirection.Incoming ? one.Slip.Amount : -one.Slip.Amount)).ToList();
+        var unpaid = capital.Sum(one => one.Amount * Math.Max(0, day.DayNumber - one.On.DayNumber)) / 3600
+            - real[FundingKind.Yield].Sum(one => one.Slip.Amount);
+        if (play.Today > day && unpaid >= 0.02m)
+        {
+            yield return ("OVERDUE", $"{unpaid:N2} were due on {day:O}");
+            yield return ("BREACH", $"{unpaid:N2} were due on {day:O}");
+        }
+        if (capital.Sum(one => one.Amount) <= 0)
+            yield break;
+        if (RateE4.FromPercent(health.AtRiskPercent) > terms.AtRiskMax)
+            yield return ("BREACH", $"{health.AtRiskPercent} % are at risk");
+        if (!TermsMoves.KeepsCover(health))
+            yield return ("BREACH", $"the cover is {health.CoverPercent} %");
+    }
+
     private static async Task AgreesAsync(Play play, Office office, RemoteIntentView view)
     {
         var (ledger, real) = (view.Ledger, play.Fund!.Transfers.ToLookup(one => one.Direction, one => one.Slip.Amount));
@@ -68,7 +93,9 @@ internal static class FundCheck
             $"paid, confirmed and open are {shown} instead of {(paid, back, 0)}: {items}");
 
         var health = (await office.AskAsync(new GetProjectHealth(office.Project)))!;
-        var isHealthy = health is { State: HealthState.Good, AtRiskPercent: <= 5 }
+        FailedCheckException.ThrowIfAny(Name, Needed(play, health).Where(one => !view.Warnings.Contains(one.Code))
+            .Select(one => $"{one.Cause}, without the warning {one.Code}"));
+        var isHealthy = health is { State: HealthState.Good, AtRiskPercent: <= 5 } && TermsMoves.KeepsCover(health)
             && health.Dues.All(due => due.Unpaid.IsZero || due.On >= play.Today);
         FailedCheckException.ThrowIfAny(Name, view.Warnings.Except(isHealthy ? [] : OfHealth)
             .Select(code => $"it warns of {code} without a cause: {items}"));

@@ -79,11 +79,12 @@ internal static class CapitalMoves
     }
 
     /// <summary>Pays an investor some of what is due; null if nothing is.</summary>
-    public static async Task<Transfer?> RefundAsync(Play play, Investor investor)
+    public static async Task<Transfer?> RefundAsync(Play play, Investor investor, int backdated = 0)
     {
         if (await investor.ClaimAsync(play.Careful) is not { } claim)
             return null;
-        var (kind, amount) = claim.YieldNow.IsPositive && play.Dice.Next(2) == 0
+        // The office's own node refuses yield that was not earned by the day of its entry.
+        var (kind, amount) = backdated == 0 && claim.YieldNow.IsPositive && play.Dice.Next(2) == 0
             ? (FundingKind.Yield, claim.YieldNow.Units())
             : (FundingKind.Principal, Math.Floor(claim.PrincipalNow.Units() / play.Dice.Pick(1, 2, 20)));
         if (amount == 0 || (claim.Tranche == Tranche.Junior && !await TermsMoves.AllowAsync(play, amount)))
@@ -91,7 +92,9 @@ internal static class CapitalMoves
         play.Tell($"{investor.Name} is paid {amount:N2} of {kind}.");
         (investor.WasPaid, var step) = (true, play.Step);
         var slip = play.World.Pay(Purse.Bank, amount, play.Today);
-        return new(FundingDirection.Outgoing, slip, EnterAsync, await play.EnterAsync(slip, EnterAsync, ReverseAsync));
+        var keys = await play.EnterAsync(slip, EnterAsync, ReverseAsync,
+            backdated == 0 ? null : ($"dates it {backdated} days back", slip with { On = slip.On.AddDays(-backdated) }));
+        return new(FundingDirection.Outgoing, slip, EnterAsync, keys) { Kind = kind };
 
         // Less may be due by the time of a correction. The refusal then tells the office to give a reason.
         async Task<FundingKey> EnterAsync(Office office, Slip typed)

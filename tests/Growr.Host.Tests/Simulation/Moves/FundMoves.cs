@@ -53,11 +53,17 @@ internal static class FundMoves
 
     /// <summary>The fund's bank can be faster than the lender's statement.</summary>
     [Move(5)]
-    public static async Task RepayAsync(Play play)
+    public static Task RepayAsync(Play play) => RefundAsync(play, backdated: 0);
+
+    [Move(2)]
+    public static Task BackdateAsync(Play play) =>
+        play.Today.Day < 15 ? Task.CompletedTask : RefundAsync(play, play.Dice.Next(6, 10));
+
+    private static async Task RefundAsync(Play play, int backdated)
     {
         var fund = play.Fund!;
         await BackUpAsync(play);
-        if (await CapitalMoves.RefundAsync(play, fund.Investor) is not { Slip: var slip } refund)
+        if (await CapitalMoves.RefundAsync(play, fund.Investor, backdated) is not { Slip: var slip } refund)
             return;
         fund.Transfers.Add(refund = refund with { Tax = play.Dice.Pick(0, Math.Floor(slip.Amount * 0.15m)) });
         var hasHeard = play.Dice.Next(2) == 0;
@@ -119,7 +125,7 @@ internal static class FundMoves
         FundCheck.Require(after.Values.All(one => one.Ledger.OwnValue == value), "its own value is not shown");
     }
 
-    [Move]
+    [Move(3)]
     public static async Task WaiveAsync(Play play)
     {
         var (fund, until) = (play.Fund!, play.Today.AddDays(60));
