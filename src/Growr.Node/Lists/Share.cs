@@ -47,7 +47,7 @@ public enum SumKind
     /// <summary>What late loans must pay today, with the traits of their loans.</summary>
     Overdue,
 
-    /// <summary>As in <see cref="Growr.Actors.Funding.LoanCash"/>: payouts in slot 0, and what came back in slot 1.</summary>
+    /// <summary>Payouts in slot 0; what the project has collected, less cash-back, in slot 1.</summary>
     Moved,
 }
 

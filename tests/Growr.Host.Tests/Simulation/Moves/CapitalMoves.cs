@@ -92,8 +92,9 @@ internal static class CapitalMoves
         play.Tell($"{investor.Name} is paid {amount:N2} of {kind}.");
         (investor.WasPaid, var step) = (true, play.Step);
         var slip = play.World.Pay(Purse.Bank, amount, play.Today);
-        var keys = await play.EnterAsync(slip, EnterAsync, ReverseAsync,
-            backdated == 0 ? null : ($"dates it {backdated} days back", slip with { On = slip.On.AddDays(-backdated) }));
+        var keys = await play.EnterAsync(slip, EnterAsync, ReverseAsync, backdated == 0
+            ? null
+            : ($"dates it {backdated} days back", slip with { On = slip.On.AddDays(-backdated) }));
         return new(FundingDirection.Outgoing, slip, EnterAsync, keys) { Kind = kind };
 
         // Less may be due by the time of a correction. The refusal then tells the office to give a reason.
