@@ -42,19 +42,27 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
     public SealedLine Seal(RemoteDeal deal, LedgerLine line) =>
         new(line.Id, line.Replaces, intents.Seal(deal.Id, line));
 
-    /// <summary>Remembers the entries of a new statement, and takes back the lines that a restore has lost.</summary>
+    /// <summary>
+    /// Remembers the entries of the statements that a new one replaces, and takes back the lines that a restore has
+    /// lost. The new one's own entries would seem to be missing until it counts.
+    /// </summary>
     /// <returns>False if the lender has changed its entries too often.</returns>
     public async Task<bool> LearnAsync(RemoteDeal deal, Statement statement)
     {
         var known = VersionsOf(deal);
-        var stated = known is [] ? await EarlierAsync(deal).SelectMany(one => one.Entries).ToListAsync() : [];
-        var news = EntryHistory.VersionsIn([.. stated, .. statement.Entries]).Except(known).ToList();
+        var digest = statement.Facts().Digest;
+        List<Statement?> replaced =
+        [
+            .. known is [] ? await EarlierAsync(deal).Where(one => one.Facts().Digest != digest).ToListAsync() : [],
+            await papers.StatementAsync(deal, deal.State.Kept), await papers.StatementAsync(deal, deal.State.Latest),
+        ];
+        var news = EntryHistory.VersionsIn(replaced.SelectMany(one => one?.Entries ?? [])).Except(known).ToList();
         ImmutableArray<SealedLine> lost =
         [
             .. statement.Echoed().ExceptBy((deal.State.Lines ?? []).Select(line => line.Id), line => line.Id)
                 .Select(line => Seal(deal, line)),
         ];
-        if (known.Count + news.Count > VersionsMax)
+        if (known.Union(news).Union(EntryHistory.VersionsIn(statement.Entries)).Count() > VersionsMax)
             return false;
         if ((news is not [] || !lost.IsEmpty) && node.Release.TryRequire(Releases.Fourth))
             await intents.SendAsync(new RemoteIntentCommands.Learn(deal.Entity, new(Ids.NewRandom()), ActorId.System,

@@ -69,6 +69,19 @@ public sealed class RemoteLedgerTests(TwoNodes nodes) : IClassFixture<TwoNodes>
     }
 
     [Fact]
+    public async Task An_entry_is_not_missed_while_its_statement_is_being_stored()
+    {
+        _deal = await _nodes.UpToAsync(Move.Fund);
+        var (gate, kept) = (_nodes.Fund.Gate, (await ViewAsync()).Kept!);
+        var deal = (await gate.Get<RemoteIntents>().FundedAsync()).Single(one => one.Id == _deal.Id);
+        var later = kept.Entries[0] with { Key = new("later"), Proof = "FT 99" };
+
+        await gate.Get<RemoteLines>().LearnAsync(deal, kept with { Entries = [.. kept.Entries, later] });
+
+        Assert.Empty((await ViewAsync()).Warnings);
+    }
+
+    [Fact]
     public async Task A_payment_beyond_the_contract_is_owed_back_until_its_return_is_confirmed()
     {
         _deal = await _nodes.UpToAsync(Move.Countersign);
