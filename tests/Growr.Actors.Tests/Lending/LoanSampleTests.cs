@@ -13,6 +13,11 @@ public sealed class LoanSampleTests
             Enumerable.Range(1, 4).Select(draws => string.Concat(Draw(loans, draws, "audit 813"))));
     }
 
+    /// <summary>The draws are those of Python's hashlib. A total of 6 can hide the order of the bytes.</summary>
+    [Fact]
+    public void The_hash_is_read_with_its_highest_byte_first() => Assert.Equal(
+        ["49", "29", "11", "24"], Draw([.. Enumerable.Range(0, 97).Select(at => ($"{at:D2}", 1L))], 4, "audit 813"));
+
     [Fact]
     public void Nothing_is_drawn_without_principal_and_the_largest_amounts_do_not_overflow()
     {
