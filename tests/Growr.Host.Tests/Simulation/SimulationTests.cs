@@ -17,6 +17,7 @@ public sealed class SimulationTests(PostgresServer server)
         var plays = await node.PlayAsync(Story.OfMeetings(seed: 1), Story.OfMeetings(seed: 2));
         Assert.True(plays.TrueForAll(play => play.Failure is null) && node.Accepted.Contains(typeof(CorrectSheet)),
             string.Join("\n\n", plays));
+        Assert.Contains(SheetMoves.Listed, string.Concat(plays));
     }
 
     [Fact, Slow]

@@ -55,7 +55,8 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
         return Of(seed, dice, months: 12, loans: 5, Draw(dice, Move.All.Where(one => !one.NeedsFund), 60));
     }
 
-    /// <summary>Two months in which most money comes at meetings.</summary>
+    /// <summary>Two months in which most money comes at meetings. Nobody pays before the first instalment is due,
+    /// so that the agent keeps something that was due.</summary>
     public static Story OfMeetings(int seed)
     {
         var dice = new Random(seed);
@@ -64,7 +65,10 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
             SheetMoves.MeetAsync, SheetMoves.MeetAsync, SheetMoves.HandOverAsync, SheetMoves.BankOwnCashAsync,
             CashMoves.CollectAsync, CashMoves.EmptyCashBoxAsync,
         ];
-        return Of(seed, dice, months: 2, loans: 3, Draw(dice, moves.Select(Move.Of), 20));
+        var steps = Of(seed, dice, months: 2, loans: 3, Draw(dice, moves.Select(Move.Of), 20)).Steps;
+        var first = new Step(Day(1, 16), new(SheetMoves.SkimAsync, 1), dice.Next());
+        var others = steps.Where(step => step.On >= first.On || !moves.Contains(step.Move.PlayAsync));
+        return new(seed, [.. others.Prepend(first).OrderBy(step => step.On)]);
     }
 
     private static Move[] Draw(Random dice, IEnumerable<Move> moves, int count) =>

@@ -9,10 +9,16 @@ namespace Growr.Host.Tests.Simulation;
 /// <summary>Borrowers pay at meetings. The careless office's agent keeps some, or sends no sheet.</summary>
 internal static class SheetMoves
 {
+    public const string Listed = "is listed for a visit";
     private const string Check = "kept cash";
 
     [Move(5)]
-    public static async Task MeetAsync(Play play)
+    public static Task MeetAsync(Play play) => HoldAsync(play, isKept: false);
+
+    /// <summary>A meeting at which the agent is sure to write less than was paid.</summary>
+    public static Task SkimAsync(Play play) => HoldAsync(play, isKept: true);
+
+    private static async Task HoldAsync(Play play, bool isKept)
     {
         var paid = new Dictionary<Borrower, decimal>();
         foreach (var borrower in play.Borrowers)
@@ -26,7 +32,7 @@ internal static class SheetMoves
         var sheets = await play.BothAsync(office => OpenAsync(play, office, paid.Keys));
         await SendAsync(play.Careful, sheets[play.Careful], paid);
         var (careless, sheet) = (play.Careless, sheets[play.Careless]);
-        switch (play.Dice.Next(5))
+        switch (isKept ? 4 : play.Dice.Next(5))
         {
             case 0:
                 await SendAsync(careless, sheet, paid);
@@ -85,10 +91,12 @@ internal static class SheetMoves
         await office.Host.IdleAsync();
         var listed = (await office.AskAsync(new ListMembersToVisit())).Edges
             .Where(edge => edge.Node.IsShort).Select(edge => edge.Node.MemberId);
+        var shortOfDue = cheated.FindAll(one => DueOf(office, sheet, one) > 0);
         FailedCheckException.ThrowIfAny(Check,
-            from borrower in cheated
-            where DueOf(office, sheet, borrower) > 0 && !listed.Contains(borrower.Person[office].Id)
+            from borrower in shortOfDue
+            where !listed.Contains(borrower.Person[office].Id)
             select $"nobody is to visit {borrower.Name}");
+        shortOfDue.ForEach(one => play.Tell($"{one.Name} {Listed}."));
         play.Err($"has an agent who keeps {paid.Values.Sum() - written.Values.Sum():N2}", async () =>
         {
             var before = await Figures.OfAgentAsync(office);
