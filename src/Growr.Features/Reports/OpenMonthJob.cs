@@ -37,7 +37,7 @@ internal sealed class OpenMonthJob(
     {
         try
         {
-            if (node.FindOrganization(key) is not { } organization || !IsLarge(key))
+            if (node.FindOrganization(key) is not { } organization || !await IsLargeAsync(key))
                 return Next.Done;
             foreach (var month in await OpenMonthsAsync(key))
                 await counts.FinishAsync(organization, month, BookingCalendar.EndOfMonth(month)).WaitAsync(stop);
@@ -54,8 +54,8 @@ internal sealed class OpenMonthJob(
 
     protected override void Forget(TenantId key) => kept.Forget(key);
 
-    private bool IsLarge(TenantId tenant) =>
-        new LoanFilter().SumsIn(new(node.Checkpoints, tenant)).Sum(sum => sum.Count) >= settings.PreparedFromLoans;
+    private async Task<bool> IsLargeAsync(TenantId tenant) =>
+        new LoanFilter().SumsIn(await node.ListsAsync(tenant)).Sum(sum => sum.Count) >= settings.PreparedFromLoans;
 
     private async Task<DateOnly[]> OpenMonthsAsync(TenantId tenant)
     {
