@@ -20,6 +20,10 @@ internal sealed class RemotePapers(AccountsStore store, RemoteIntents intents, T
     public Task<bool> KeepAsync(RemoteDeal deal, string hash, RemoteContract contract) =>
         KeepAsync(deal, isContract: true, hash, intents.Seal(deal.Id, contract));
 
+    /// <summary>Whether the lender has used half of what it may send in a day.</summary>
+    public async Task<bool> IsHalfFullAsync(RemoteDeal deal) =>
+        await store.DoAsync(db => CharsOfDayAsync(db, deal)) > CharsPerDayMax / 2;
+
     public Task<string?> TextAsync(RemoteDeal deal, string? digest) =>
         FindAsync<string>(deal, isContract: false, digest);
 
@@ -63,19 +67,24 @@ internal sealed class RemotePapers(AccountsStore store, RemoteIntents intents, T
             return true;
         }
         var (now, chars) = (clock.GetUtcNow(), Math.Max(box.Length, CharsMin));
-        var since = now.AddDays(-1);
+        if (await CharsOfDayAsync(db, deal) + chars > CharsPerDayMax)
+            return false;
+        db.RemotePapers.Add(
+            new() { IntentId = deal.Id, IsContract = isContract, Hash = hash, At = now, Chars = chars, Box = box });
+        return true;
+    });
+
+    private Task<long> CharsOfDayAsync(AccountsDb db, RemoteDeal deal)
+    {
+        var since = clock.GetUtcNow().AddDays(-1);
         var today =
             from intent in db.RemoteIntents
             where intent.HolderId == deal.Row.HolderId && intent.OrganizationDid == deal.OrganizationDid
             join paper in db.RemotePapers on intent.Id equals paper.IntentId
             where paper.At > since
             select paper.Chars;
-        if (await today.SumAsync() + chars > CharsPerDayMax)
-            return false;
-        db.RemotePapers.Add(
-            new() { IntentId = deal.Id, IsContract = isContract, Hash = hash, At = now, Chars = chars, Box = box });
-        return true;
-    });
+        return today.SumAsync();
+    }
 
     // Each statement also costs an event, so small ones are limited to a thousand a day.
     private const int CharsMin = 16 << 10;

@@ -50,6 +50,10 @@ internal sealed class StatementIntake(
         if (facts.Intent.Promise is not null && !node.Release.TryRequire(Releases.Fourth))
             facts = facts with { Intent = facts.Intent with { Promise = null } };
         var isNew = facts != deal.State.Latest;
+        // A busy lender's statement changes with every payment, and the room for its papers must last the day.
+        if (isNew && deal.State.Step is null && deal.Row.HeardAt > clock.GetUtcNow() - SlowStep
+            && await papers.IsHalfFullAsync(deal))
+            return Intake.None;
         // One in another currency is not believed, but it is signed, and so it is evidence too.
         if ((isNew && !await papers.KeepAsync(deal, facts, text)) || statement.Currency.Code != deal.Row.Currency)
             return Refused();
@@ -93,6 +97,8 @@ internal sealed class StatementIntake(
 
     // Visits for an open page follow each other closely, and need not each write to the disk.
     private static readonly TimeSpan HeardStep = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan SlowStep = TimeSpan.FromHours(1);
 }
 
 /// <summary>What the answers of a lender have brought.</summary>

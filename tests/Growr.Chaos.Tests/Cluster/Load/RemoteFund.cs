@@ -16,7 +16,7 @@ internal sealed class RemoteFund : IAsyncDisposable
             hub.OpenSocket(), FirstPort + index, stop => load.Balancer.IsPaused
                 ? throw new IOException("Nobody may ask the cluster now.")
                 : Relay.ConnectAsync(hub.OpenSocket(), member.Machine.Address, Member.PeerPort, stop)))];
-        // Each visit brings a new statement of a busy lender, and a fund keeps only 16 MiB of them a day.
+        // Each visit brings a new statement of a busy lender, and after some hundred a fund takes only one an hour.
         var visitEvery = Math.Clamp(schedule.Count, 10, 300);
         string[] options =
         [

@@ -3,8 +3,11 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Marketplace.Investing;
+using Growr.Features.Core.Store;
 using Growr.Features.Network;
+using Growr.Features.Network.Remote;
 using Growr.Host.Tests.Web.Portals;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Tests.Features.Network.Remote;
 
@@ -35,6 +38,25 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
             nodes.Instead = null;
             await deal.WarnsAsync();
         }
+    }
+
+    [Fact]
+    public async Task A_busy_lender_is_heard_once_an_hour_before_its_papers_fill_the_day()
+    {
+        var (deal, store) = (await nodes.UpToAsync(Move.Fund), nodes.Fund.Gate.Get<AccountsStore>());
+        var (id, hourAgo) = (deal.Id, nodes.Clock.GetUtcNow().AddHours(-1));
+        await store.ChangeAsync(db => db.RemotePapers.Where(row => row.IntentId == id && row.IsContract)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.Chars, RemotePapers.CharsPerDayMax / 2)));
+
+        await deal.TakeAsync(Move.RepayPart);
+        await nodes.VisitAsync();
+        await deal.LookAsync();
+        Assert.Equal(["-5000.00"], await deal.FlowsAsync());
+        Assert.Empty(deal.Warnings);
+
+        await store.ChangeAsync(db => db.RemoteIntents.Where(row => row.Id == id)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.HeardAt, hourAgo)));
+        await deal.ArrivesAsync(Move.RepayPart);
     }
 
     [Fact]
