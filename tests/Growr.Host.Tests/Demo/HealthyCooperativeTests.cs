@@ -223,7 +223,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     public async Task The_agent_has_the_sheet_of_a_group_to_fill_in()
     {
         var agent = await AsAsync("Wanjiru");
-        (await agent.GetAsync((await agent.GetAsync("office/groups")).LinkTo("office/sheets/")))
+        (await agent.GetAsync(ShownTable.LinkOf(await agent.GetAsync("office/groups"), "Tumaini")!))
             .Reads("Tumaini", "Not sent yet", "Cash counted");
     }
 
