@@ -70,8 +70,7 @@ internal sealed partial class SheetJob(
             return;
         if (news.Kind == SheetNewsKind.Short)
         {
-            if (!texts.Reaches(to))
-                await visits.AddShortAsync(sheet, to, news.Turn);
+            await visits.AddShortAsync(sheet, to, news.Turn, texts.Reaches(to));
             return;
         }
         // A borrower who has paid in another way that day has its receipt, and would be misled.

@@ -47,6 +47,6 @@ internal enum SheetNewsKind
     /// <summary>A payment was recorded, but is not booked yet.</summary>
     Noted,
 
-    /// <summary>Less than was due was recorded. It leads to a visit if the borrower gets no messages.</summary>
+    /// <summary>Less than was due was recorded. It leads to a visit unless a message reaches the borrower.</summary>
     Short,
 }

@@ -49,6 +49,7 @@ internal sealed class SheetsMigration : Migration
             SheetId = table.Column<string>(),
             Day = table.Column<int>(),
             IsShort = table.Column<bool>(),
+            TextedFrom = table.Column<long>(nullable: true),
             At = table.Column<long>(),
         }, constraints: table => table.PrimaryKey("PK_member_visits", row => row.Id));
         migrationBuilder.CreateIndex("IX_member_visits_TenantId", "member_visits", "TenantId");

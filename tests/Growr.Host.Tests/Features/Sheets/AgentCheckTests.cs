@@ -39,6 +39,29 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
     }
 
     [Fact]
+    public async Task A_member_whose_line_is_short_is_listed_for_a_visit_until_the_message_gets_through()
+    {
+        await GatherAsync();
+        House.Inbox.IsAway = true;
+        try
+        {
+            await Meeting.SendAsync(await Meeting.OpenAsync(), 550, 300, 0);
+            await House.IdleAsync();
+            Assert.Equal(Meeting.Members.Skip(1).Select(one => one.Id).ToHashSet(), await ToVisitAsync());
+        }
+        finally
+        {
+            House.Inbox.IsAway = false;
+        }
+        House.Portal.Clock.Advance(TimeSpan.FromMinutes(30));
+        await House.IdleAsync();
+        Assert.Empty(await ToVisitAsync());
+
+        async Task<HashSet<ActorId>> ToVisitAsync() =>
+            [.. (await Lender.AskAsync(new ListMembersToVisit())).Edges.Select(edge => edge.Node.MemberId)];
+    }
+
+    [Fact]
     public async Task A_sheet_that_never_comes_stops_new_ones_and_its_members_are_told_after_seven_quiet_days()
     {
         await GatherAsync(members: 2);
