@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Growr.Actors.Projects;
 using Growr.Benchmarks.Fills;
-using Growr.Benchmarks.Workloads.Clustering;
 
 namespace Growr.Benchmarks.Floors;
 

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Node.Lists;
 
