@@ -123,8 +123,7 @@ public sealed record LoanEntry(
     private static LoanCash MovedBy(Loan state, LoanEntry entry)
     {
         var none = Money.Zero(entry.ContractAmount.Currency);
-        var collected = state.Receipts.Where(one => !one.Value.Payment.IsReversed)
-            .SelectMany(one => state.Account!.Allocations[one.Key].Lines)
+        var collected = (state.Account?.Allocations.Values ?? []).SelectMany(one => one.Lines)
             .Aggregate(none, (sum, line) => sum + line.Principal + line.Interest + line.Fee + line.Penalty);
         return new(entry.IsPaidOut ? entry.Position.Payout : none, state.Returns.Values
             .Where(one => one is { Direction: PaymentDirection.CashBack, IsReversed: false })

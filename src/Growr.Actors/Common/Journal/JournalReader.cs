@@ -96,7 +96,7 @@ public sealed class JournalReader
         return [.. events.OrderBy(one => one.Offset)];
     }
 
-    /// <summary>Which of some entities have stored nothing since an event of one type, except those of another.</summary>
+    /// <summary>Those entities that end with an event of one type, apart from later ones of another type.</summary>
     /// <exception cref="StorageException">The database cannot be read.</exception>
     public List<EntityId> EndingWith<TLast, TIgnored>(IReadOnlyCollection<EntityId> entities)
         where TLast : IDomainEvent
