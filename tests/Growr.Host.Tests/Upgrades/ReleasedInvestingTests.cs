@@ -74,6 +74,7 @@ public sealed class ReleasedInvestingTests : IAsyncLifetime
         await (deal with { Investor = colleague }).TakeAsync(Move.Sign);
         await deal.GoAsync(Move.Sign, Move.Countersign);
         Assert.Equal("Heron Capital B.V.", Assert.Single(await deal.AtLenderAsync()).Text("investor"));
+        deal = deal with { ValueDate = DateOnly.FromDateTime(Clock.GetUtcNow().UtcDateTime).AddDays(-7) };
         await fund.DoAsync("noteRemotePayment",
             $"id: \"{deal.Id}\", amount: {Office.Kes(5000)}, on: \"{deal.ValueDate:O}\", reference: \"FT 91\"");
         await deal.WarnsAsync("NOT_BOOKED");

@@ -44,8 +44,7 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
     public async Task A_busy_lender_is_heard_once_an_hour_before_its_papers_fill_the_day()
     {
         var (deal, store) = (await nodes.UpToAsync(Move.Fund), nodes.Fund.Gate.Get<AccountsStore>());
-        var (id, hourAgo) = (deal.Id, nodes.Clock.GetUtcNow().AddHours(-1));
-        await store.ChangeAsync(db => db.RemotePapers.Where(row => row.IntentId == id && row.IsContract)
+        await store.ChangeAsync(db => db.RemotePapers.Where(row => row.IntentId == deal.Id && row.IsContract)
             .ExecuteUpdateAsync(set => set.SetProperty(row => row.Chars, RemotePapers.CharsPerDayMax / 2)));
 
         await deal.TakeAsync(Move.RepayPart);
@@ -54,8 +53,7 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         Assert.Equal(["-5000.00"], await deal.FlowsAsync());
         Assert.Empty(deal.Warnings);
 
-        await store.ChangeAsync(db => db.RemoteIntents.Where(row => row.Id == id)
-            .ExecuteUpdateAsync(set => set.SetProperty(row => row.HeardAt, hourAgo)));
+        await PassAnHourAsync(deal);
         await deal.ArrivesAsync(Move.RepayPart);
     }
 
@@ -143,11 +141,23 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         var (deal, sent) = (await nodes.UpToAsync(Move.Request), 0);
         nodes.Lie(deal, said => Invitation(said, deal.Project, "KES", $"{++sent}".PadRight(700_000)));
 
-        await deal.WarnsAsync("BAD_ANSWER");
+        await deal.UntilAsync(async () =>
+        {
+            await PassAnHourAsync(deal);
+            return deal.Warnings.SequenceEqual(["BAD_ANSWER"]);
+        });
 
         nodes.Instead = null;
         var kept = await deal.Investor.ListAsync($"remoteStatements(id: \"{deal.Id}\")", "heardAt");
         Assert.InRange(kept.Count, 10, 16);
+    }
+
+    /// <summary>Makes the last statement an hour old. The clock is shared with the other tests.</summary>
+    private Task PassAnHourAsync(Investment deal)
+    {
+        var (id, hourAgo) = (deal.Id, nodes.Clock.GetUtcNow().AddHours(-1));
+        return nodes.Fund.Gate.Get<AccountsStore>().ChangeAsync(db => db.RemoteIntents.Where(row => row.Id == id)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.HeardAt, hourAgo)));
     }
 
     private static async Task<List<string>> AccountsAsync(Investment deal) =>
