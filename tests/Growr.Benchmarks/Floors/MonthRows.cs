@@ -18,11 +18,13 @@ internal static class MonthRows
         ];
         await Task.WhenAll(sides.Select(async lender =>
         {
-            for (var round = 0; round < bench.Pick(60, 2); round++)
+            for (var round = 0; round < bench.Pick(300, 2); round++)
             {
                 await lender.EnterRepaymentAsync();
                 await lender.Office.ChangedMonthAsync();
             }
+            // The runtime goes on compiling, which would count as the cost of a report.
+            await Costs.QuietAsync(() => lender.Processor, bench.Stop, secondsMax: 120);
         }));
         var costs = await Costs.InTurnsAsync(sides, bench.Pick(5, 1), async lender =>
         {
