@@ -96,8 +96,13 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
     {
         var document = one.Posting.Document;
         if (one.Posting.ProjectKey is not null)
-            return Capital.Where(row => row.Text("key") == document || row.TextOrNull("reverts") == document)
+        {
+            var day = Capital.Where(row => row.Text("key") == document || row.TextOrNull("reverts") == document)
                 .Select(row => dayOf(row["at"]!.GetValue<DateTimeOffset>())).DefaultIfEmpty().Max();
+            // Capital stays in the first open month: its export lists it there, and it may correct a reversal there.
+            var last = BookingCalendar.EndOfMonth(loans.Calendar.FirstOpenOn);
+            return day < last ? day : last;
+        }
         var holder = Cash.Find(entry => entry.Key == document)?.AgentId ?? CashFloat.Office;
         var events = one.Place == Waits
             ? loans.EventsOf(new(loans.Tenant, EntityKinds.Arrivals, document))

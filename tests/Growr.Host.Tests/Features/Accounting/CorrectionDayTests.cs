@@ -69,6 +69,21 @@ public sealed class CorrectionDayTests(LedgerHouse house)
     }
 
     [Fact]
+    public async Task Capital_for_a_closed_month_is_posted_in_the_first_open_one_where_its_export_lists_it()
+    {
+        var (lender, paidOn) = (await house.FoundAsync(), house.Today);
+        await house.PassMonthEndAsync();
+        await house.CloseMonthAsync();
+        var firstOpen = house.MonthEnd.AddDays(1);
+        await house.PassMonthEndAsync();
+        var before = await house.BalanceAsync(Bank, house.MonthEnd);
+        await lender.DoAsync(new Fund(
+            lender.Project, new() { SourceId = "own", Amount = Kes("900"), Proof = "C1", ValueDate = paidOn }));
+        Assert.Single(await house.ExportAsync("funding", firstOpen, house.MonthEnd, default));
+        Assert.Equal(before + 900, await house.BalanceAsync(Bank, house.MonthEnd));
+    }
+
+    [Fact]
     public async Task Exports_can_list_each_row_once_and_leave_accruals_out()
     {
         var (lender, began) = (await house.FoundAsync(), house.Today);

@@ -29,7 +29,7 @@ public sealed class LedgerHouse : IAsyncLifetime
 
     internal Lender Lender { get; private set; } = null!;
 
-    /// <summary>The last day of the lender's first month.</summary>
+    /// <summary>The last day of the lender's first month, or of the month whose end it has passed last.</summary>
     public DateOnly MonthEnd { get; private set; }
 
     public DateOnly Today => _clock.Today;
@@ -52,7 +52,7 @@ public sealed class LedgerHouse : IAsyncLifetime
     /// <summary>Goes to the second day of the next month.</summary>
     public async Task PassMonthEndAsync()
     {
-        _clock.GoTo(MonthEnd.AddDays(2));
+        _clock.GoTo((MonthEnd = BookingCalendar.EndOfMonth(Today)).AddDays(2));
         await new EndOfDay(_node, Lender.Tenant).CloseAsync(MonthEnd.AddDays(1));
     }
 
