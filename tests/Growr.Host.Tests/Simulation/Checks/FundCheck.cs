@@ -93,6 +93,12 @@ internal static class FundCheck
             $"paid, confirmed and open are {shown} instead of {(paid, back, 0)}: {items}");
 
         var health = (await office.AskAsync(new GetProjectHealth(office.Project)))!;
+        // The fund judges the cover once its regular visit has copied the loans that belong to the statement.
+        if (!TermsMoves.KeepsCover(health) && !view.Warnings.Contains("BREACH"))
+        {
+            await play.Fund.Node.VisitAsync();
+            view = await play.Fund.HearAsync(office);
+        }
         FailedCheckException.ThrowIfAny(Name, Needed(play, health).Where(one => !view.Warnings.Contains(one.Code))
             .Select(one => $"{one.Cause}, without the warning {one.Code}"));
         var isHealthy = health is { State: HealthState.Good, AtRiskPercent: <= 5 } && TermsMoves.KeepsCover(health)

@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Investing;
 using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
@@ -155,6 +156,8 @@ internal static class FundMoves
     {
         var (fund, account) = (play.Fund!, $"NL00 {play.Dice.Next()}");
         await play.Careless.CorrectAsync();
+        if ((await fund.HearAsync(play.Careful)).Status is not (IntentStatus.Signed or IntentStatus.Funded))
+            return;
         play.Tell($"The fund changes its account to {account}.");
         await play.BothAsync(async office =>
         {
