@@ -82,17 +82,20 @@ public sealed class SimulationTests(PostgresServer server)
     private static async Task<HashSet<Type>> PlayAsync(int count)
     {
         var (accepted, failures) = (new HashSet<Type>(), new List<Play>());
-        foreach (var seeds in Enumerable.Range(Depth.Seed, count).GroupBy(seed => seed / Story.PerNode))
+        var played = 0;
+        await Parallel.ForEachAsync(Story.ByNode(Enumerable.Range(Depth.Seed, count)), async (stories, _) =>
         {
             await using var node = new SimulatedNode();
-            var plays = await node.PlayAsync([.. seeds.Select(Story.Of)]);
-            var failed = plays.FindAll(play => play.Failure is not null);
-            accepted.UnionWith(node.Accepted);
-            failures.AddRange(failed);
-            failed.ForEach(play => Say($"seed {play.Played.Seed} has failed\n{play}"));
-            Say($"seeds {seeds.First()} to {seeds.Last()} had {plays.Sum(play => play.Played.Steps.Count)} steps; "
-                + $"{failures.Count} failures and {accepted.Count} kinds of commands so far");
-        }
+            var failed = (await node.PlayAsync(stories)).FindAll(play => play.Failure is not null);
+            lock (failures)
+            {
+                accepted.UnionWith(node.Accepted);
+                failures.AddRange(failed);
+                failed.ForEach(play => Say($"seed {play.Played.Seed} has failed\n{play}"));
+                Say($"{played += stories.Length} stories had {failures.Count} failures "
+                    + $"and {accepted.Count} kinds of commands");
+            }
+        });
         await AssertPassedAsync(failures);
         return accepted;
     }

@@ -8,8 +8,7 @@ internal sealed record Step(DateOnly On, Move Move, int Dice);
 /// <summary>What happens to one cooperative. The seed also decides the terms of its loans.</summary>
 internal sealed record Story(int Seed, ImmutableList<Step> Steps)
 {
-    /// <summary>Stories that share a node are equally long, because the jobs of an ended one would go on.</summary>
-    public const int PerNode = 10;
+    private const int PerNode = 10;
 
     public static readonly DateOnly Start = new(2027, 1, 1);
 
@@ -28,6 +27,13 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
         return Of(seed, dice, months, loans,
             [.. Draw(dice, usual, 20 - ofFund), .. Draw(dice, Move.All.Where(one => one.NeedsFund), ofFund)]);
     }
+
+    /// <summary>The stories of some seeds, divided among nodes. Those of a node are equally long, because the jobs of
+    /// an ended one would go on. All of them have a fund, or none, because funds copy the books of every office.
+    /// </summary>
+    public static IEnumerable<Story[]> ByNode(IEnumerable<int> seeds) => seeds.Select(Of)
+        .GroupBy(story => (story.Steps[^1].On, story.HasFund)).SelectMany(alike => alike.Chunk(PerNode))
+        .OrderBy(stories => stories[0].Seed);
 
     /// <summary>Three months in which each move of a fund is drawn, and no other.</summary>
     public static Story OfFund(int seed) => Of(seed, new(seed), months: 2, loans: 1,
