@@ -47,7 +47,7 @@ internal static class Clerk
     /// <summary>Notes a mistake of the careless office, with the work that will correct it.</summary>
     public static void Err(this Play play, string mistake, Func<Task> correct)
     {
-        var day = play.Today;
+        var day = play.LastMistakeOn = play.Today;
         play.Tell($"  The careless office {mistake}.");
         play.Careless.Corrections.Add(() =>
         {

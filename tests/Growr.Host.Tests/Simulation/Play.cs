@@ -30,6 +30,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
 
     public DateOnly FirstOpenDay => Story.Start.AddMonths(Closed.Count);
     public DateOnly Today { get; private set; } = Story.Start;
+    public DateOnly LastMistakeOn { get; set; }
     public Step? Step { get; private set; }
     public Random Dice { get; private set; } = new(story.Seed);
 

@@ -72,9 +72,13 @@ internal static class ChangeMoves
     [Move(2)]
     public static async Task WriteOffAsync(Play play)
     {
-        if (await play.AnyLoanAsync(loan => loan.IsRunning()) is var (borrower, _))
-            await ChangeAsync(play, borrower, $"write off {borrower.Name}'s loan",
-                key => new WriteOffLoan(key, "Gone", IsEarly: true));
+        if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, _))
+            return;
+        // Entries have no time of day, so a payment of this day would be a recovery if it were entered afterwards.
+        if (play.LastMistakeOn == play.Today)
+            await play.Careless.CorrectAsync();
+        await ChangeAsync(play, borrower, $"write off {borrower.Name}'s loan",
+            key => new WriteOffLoan(key, "Gone", IsEarly: true));
     }
 
     [Move]
