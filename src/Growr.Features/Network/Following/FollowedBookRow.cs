@@ -21,6 +21,9 @@ internal sealed class FollowedBookRow
     /// <summary>When the lender last had nothing newer.</summary>
     public DateTimeOffset? HeardAt { get; set; }
 
+    /// <summary>When its loans last changed.</summary>
+    public DateTimeOffset? GrewAt { get; set; }
+
     public bool IsUnreadable { get; set; }
 
     public bool IsForked { get; set; }

@@ -11,7 +11,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Network.Following;
 
 /// <summary>The loans that our investors have funded on other nodes. The caller checks who may see them.</summary>
-internal sealed class FollowedBooks(AccountsStore store)
+internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
 {
     /// <summary>A lender begins a new book after each restore. Without a limit it could fill our disk.</summary>
     public const int BooksOfProjectMax = 16;
@@ -142,7 +142,7 @@ internal sealed class FollowedBooks(AccountsStore store)
                     ?? db.Add(new FollowedLoanRow { Place = place, LoanRef = loan.LoanRef }).Entity;
                 stored.Loan = JsonSerializer.Serialize(loan, PeerJson.Options);
             }
-            (row.LengthBlocks, row.TreeHash) = (lengthBlocks, treeHash);
+            (row.LengthBlocks, row.TreeHash, row.GrewAt) = (lengthBlocks, treeHash, clock.GetUtcNow());
             return row;
         });
 

@@ -80,7 +80,8 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
 
     private DateOnly Today => DateOnly.FromDateTime(node.Now.UtcDateTime);
 
-    // A payout lowers the stated cash before its row has come. A lender cannot keep the rows back for over a day.
+    // A payout lowers the stated cash before its row has come, and a repayment lowers the loans before its cash is
+    // stated. A lender cannot keep either back for over a day.
     private async Task<CopiedLoans?> LoansAsync(RemoteDeal deal, Statement kept) =>
         await books.ShownAsync(deal.OrganizationDid, deal.ProjectKey) is { HeardAt: { } copied } book
         && (await books.SumsAsync(book, kept.Currency, Today)) is { Risk: { } loans } sums
@@ -88,7 +89,9 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
         && (sums.Owed is not null || kept.Terms is not null)
             ? loans with
             {
-                IsAwaited = copied < kept.IssuedAt && copied < deal.Row.HeardAt && node.Now < copied.AddDays(1),
+                IsAwaited = deal.Row.HeardAt is { } heard
+                    && ((copied < kept.IssuedAt && copied < heard && node.Now < copied.AddDays(1))
+                        || (heard < book.GrewAt && node.Now < heard.AddDays(1))),
             }
             : null;
 

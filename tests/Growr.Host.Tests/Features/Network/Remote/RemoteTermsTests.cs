@@ -108,11 +108,17 @@ public sealed class RemoteTermsTests
     private async Task GoSilentAsync()
     {
         var (books, key) = (_nodes.Fund.Gate.Get<FollowedBooks>(), new ProjectKey(_deal.Project));
-        await _deal.UntilAsync(async () => await books.ShownAsync(_deal.Lender, key) is not null);
+        _nodes.Lie(_deal, said => said with { Health = said.Health! with { Cash = Kes("4000") } });
+        await _deal.UntilAsync(IsCoverBrokenAsync);
         await _nodes.Lender.StopAsync();
+        var book = (await books.ShownAsync(_deal.Lender, key))!;
+        // Rows that are newer than the statement may have turned a loan into cash that is not stated yet.
+        _nodes.Clock.Advance(TimeSpan.FromMinutes(1));
+        await books.StoreAsync(book, [Loan("a", "1000", false)], book.LengthBlocks + 1, "00");
+        Assert.False(await IsCoverBrokenAsync());
         _nodes.Clock.Advance(TimeSpan.FromDays(120));
+        Assert.True(await IsCoverBrokenAsync());
         // The lender's last rows have a late loan, and one that was paid out in this month.
-        var (book, month) = ((await books.ShownAsync(_deal.Lender, key))!, $"{_nodes.Clock.Today:yyyy-MM}");
         await books.StoreAsync(book, [Loan("a", "3000", false), Loan("b", "1000", true)], book.LengthBlocks + 2, "00");
 
         await _nodes.Fund.Gate.Get<WarningJob>().RunNowAsync(MembershipRules.Node);
@@ -124,21 +130,24 @@ public sealed class RemoteTermsTests
             new("OVERDUE", $"{_deal.ValueDate.AddDays(160):O}"), new("BREACH", "STOPPED"), new("LENDS_IN_BREACH"),
         }, told);
         var health = await HealthAsync();
-        Assert.Equal((25, 200), (health.Whole("atRiskPercent"), health.Whole("coverPercent")));
+        Assert.Equal((25, 140), (health.Whole("atRiskPercent"), health.Whole("coverPercent")));
         Assert.Equal(25,
             (await _deal.Investor.AskAsync($"fundedLoanSums({Project}) {{ atRiskPercent }}")).Whole("atRiskPercent"));
         Assert.Matches("(?s)Overdue.*Disputed.*Lenders gone quiet.*been overdue since.*Last heard.*what is due",
             (await PageAsync("invest/portfolio")).Text);
 
+        async Task<bool> IsCoverBrokenAsync() =>
+            (await HealthAsync()).GetProperty("reasons").EnumerateArray().Any(one => one.ValueEquals("COVER"));
+
         FollowedLoan Loan(string reference, string owed, bool isAtRisk) =>
-            new(reference, "DISBURSED", Kes(owed), 6, month, Kes("0"), Kes(owed), "CURRENT")
+            new(reference, "DISBURSED", Kes(owed), 6, $"{_nodes.Clock.Today:yyyy-MM}", Kes("0"), Kes(owed), "CURRENT")
             {
                 Risk = new(Kes(owed), isAtRisk, Kes("0"), null),
             };
     }
 
     private string Health =>
-        $"projectHealth({Project}) {{ state waivedUntil atRiskPercent coverPercent terms {{ cureDays }} }}";
+        $"projectHealth({Project}) {{ state reasons waivedUntil atRiskPercent coverPercent terms {{ cureDays }} }}";
 
     private Task<JsonElement> HealthAsync() => _deal.Investor.AskAsync(Health);
 
