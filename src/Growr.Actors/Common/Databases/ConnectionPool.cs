@@ -11,31 +11,40 @@ internal sealed class ConnectionPool : IDisposable
 
     public T Use<T>(Database database, Func<DbConnection, T> work)
     {
-        DbConnection? connection;
-        int generation;
-        lock (_idle) (connection, generation) = (_idle.TryPop(out var idle) ? idle : null, _generation);
-        if (connection is not null)
-            try { return Run(connection); }
+        if (TakeIdle() is { } idle)
+            try { return Run(idle); }
             // Whatever has cut one idle connection has usually cut all of them.
             catch (DbException) when (!database.IsFile) { Clear(); }
-        connection = database.OpenForWriting();
-        connection.KeepStatements();
-        return Run(connection);
+        return Run(Open(database));
 
-        T Run(DbConnection lent)
+        T Run(Lease lease)
         {
-            var isKept = false;
+            var isSound = false;
             try
             {
-                var done = work(lent);
-                isKept = TryKeep(lent, generation, database.Options.IdleMax);
+                var done = work(lease.Connection);
+                isSound = true;
                 return done;
             }
             finally
             {
-                if (!isKept) lent.Dispose();
+                GiveBack(database, lease, isSound);
             }
         }
+    }
+
+    public Lease Take(Database database) => TakeIdle() ?? Open(database);
+
+    /// <summary>Closes the connection unless it is sound, and there is room for it.</summary>
+    public void GiveBack(Database database, Lease lease, bool isSound)
+    {
+        lock (_idle)
+            if (isSound && !_isDisposed && lease.Generation == _generation && _idle.Count < database.Options.IdleMax)
+            {
+                _idle.Push(lease.Connection);
+                return;
+            }
+        lease.Connection.Dispose();
     }
 
     /// <summary>Closes the idle connections now, and the others when they come back.</summary>
@@ -54,13 +63,19 @@ internal sealed class ConnectionPool : IDisposable
         Clear();
     }
 
-    private bool TryKeep(DbConnection connection, int generation, int idleMax)
+    private Lease? TakeIdle()
     {
-        lock (_idle)
-        {
-            if (_isDisposed || generation != _generation || _idle.Count >= idleMax) return false;
-            _idle.Push(connection);
-            return true;
-        }
+        lock (_idle) return _idle.TryPop(out var idle) ? new(idle, _generation) : null;
     }
+
+    private Lease Open(Database database)
+    {
+        var generation = Volatile.Read(ref _generation);
+        var connection = database.OpenForWriting();
+        connection.KeepStatements();
+        return new(connection, generation);
+    }
+
+    /// <summary>A connection that is in use, and how often the pool had been cleared when it was taken.</summary>
+    public readonly record struct Lease(DbConnection Connection, int Generation);
 }

@@ -17,7 +17,7 @@ public abstract class Database(DatabaseOptions options) : IDisposable
 
     public bool IsFile => this is SqliteDatabase;
 
-    /// <summary>The connection string for EF Core and Akka.Persistence, which connect by themselves.</summary>
+    /// <summary>The connection string for EF Core and Akka.Persistence, where they connect by themselves.</summary>
     public abstract string ConnectionString { get; }
 
     /// <summary>The statements that each new connection runs first.</summary>

@@ -82,15 +82,32 @@ public static class PlainSql
         return command;
     }
 
+    /// <summary>Takes the compiled command for a text away from its connection; null if it keeps none.</summary>
+    internal static DbCommand? TakeKept(DbConnection connection, string text) =>
+        Kept.TryGetValue(connection, out var kept) && kept.Remove(text, out var known) ? known : null;
+
+    /// <summary>Gives a used command to its connection, or disposes it if that keeps none.</summary>
+    internal static void Keep(DbCommand command)
+    {
+        if (command.Connection is not { } connection || !Kept.TryGetValue(connection, out var kept)
+            || !kept.TryAdd(command.CommandText, command))
+            command.Dispose();
+        // Those that are used often come back at once, and the others make room.
+        else if (kept.Count > KeptMax)
+        {
+            foreach (var one in kept.Values) one.Dispose();
+            kept.Clear();
+        }
+    }
+
+    private const int KeptMax = 400;
+
     /// <summary>A command for one use. It goes back to its connection if that keeps them.</summary>
     private readonly struct Statement : IDisposable
     {
-        private const int KeptMax = 200;
-        private readonly Dictionary<string, DbCommand>? _kept;
-
         public Statement(DbConnection connection, string text, ReadOnlySpan<object> values)
         {
-            if (!Kept.TryGetValue(connection, out _kept) || !_kept.Remove(text, out var known))
+            if (TakeKept(connection, text) is not { } known)
             {
                 Command = PlainSql.Command(connection, text, values);
                 return;
@@ -104,9 +121,6 @@ public static class PlainSql
 
         public DbCommand Command { get; }
 
-        public void Dispose()
-        {
-            if (_kept is not { Count: < KeptMax } || !_kept.TryAdd(Command.CommandText, Command)) Command.Dispose();
-        }
+        public void Dispose() => Keep(Command);
     }
 }

@@ -48,6 +48,9 @@ public class SqliteDatabase(string path, DatabaseOptions? options = null) : Data
         }
     }
 
+    /// <summary>A closed connection for EF Core, which uses one of the pool for as long as it is open.</summary>
+    public DbConnection NewPooledConnection() => new PooledConnection(this, Pool);
+
     public override T UseNow<T>(Func<DbConnection, T> work)
     {
         var generation = _generation;

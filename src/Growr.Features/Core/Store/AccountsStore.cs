@@ -4,6 +4,7 @@ using System.Data.Common;
 using System.Security.Cryptography;
 using Growr.Node.Hosting;
 using Growr.Node.Tenancy;
+using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 
@@ -18,6 +19,7 @@ internal sealed class AccountsStore : IDisposable
 {
     private readonly Database _database;
     private readonly SealingFence? _fence;
+    private readonly DbContextOptions<AccountsDb> _options;
     private readonly PooledDbContextFactory<AccountsDb> _contexts;
     private readonly AccountsWriter _writer;
     private readonly SemaphoreSlim _losers = new(1);
@@ -26,9 +28,9 @@ internal sealed class AccountsStore : IDisposable
 
     internal AccountsStore(Database database, DbContextOptions<AccountsDb> options, SealingFence? fence = null)
     {
-        (_database, _fence) = (database, fence);
+        (_database, _options, _fence) = (database, options, fence);
         _contexts = new PooledDbContextFactory<AccountsDb>(options);
-        _writer = new AccountsWriter(new AccountsDb(options), database);
+        _writer = new AccountsWriter(Pooled(new AccountsDb(options)), database);
     }
 
     /// <summary>Whether other processes change the same tables.</summary>
@@ -54,7 +56,8 @@ internal sealed class AccountsStore : IDisposable
     /// <summary>Makes the tables, or brings them to the form of this version.</summary>
     public async Task MigrateAsync()
     {
-        await using var db = Db();
+        // These statements run once and change the settings of their connection, so they keep away from the pool.
+        await using var db = new AccountsDb(_options);
         if (!(await db.Database.GetPendingMigrationsAsync()).Any()) return;
         // EF Core locks a file by a row in this table, waits for it without a limit, and leaves it behind when the
         // process is killed. The data folder has one process, so a lock that is there now belongs to a dead one.
@@ -196,6 +199,13 @@ internal sealed class AccountsStore : IDisposable
     {
         var db = _contexts.CreateDbContext();
         db.Drop();      // contexts are used again, also after a unit that failed
+        return Pooled(db);
+    }
+
+    private AccountsDb Pooled(AccountsDb db)
+    {
+        if (_database is SqliteDatabase file && db.Database.GetDbConnection() is SqliteConnection)
+            db.Database.SetDbConnection(file.NewPooledConnection(), contextOwnsConnection: true);
         return db;
     }
 
