@@ -2,18 +2,21 @@ using System.Collections.Immutable;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
+using Growr.Features.Core.Store;
 
 namespace Growr.Features.Payments;
 
 /// <summary>Reads and changes the floats of an organization, and makes each of their references count once.</summary>
 internal static class CashBook
 {
+    private const string Staff =
+        """SELECT "Id" FROM users WHERE "TenantId" = @p1 AND "Type" IN ('ORIGINATOR_AGENT', 'ORIGINATOR_ADMIN')""";
+
     /// <summary>The entries of all agents and admins, and those of the office.</summary>
     public static async Task<List<CashEntry>> AllAsync(GrowrNode node, TenantId tenant)
     {
-        var people = node.Tenancy.Tables.Accounts.Use(connection => connection.Rows(
-            """SELECT "Id" FROM users WHERE "TenantId" = @p1 AND "Type" IN ('ORIGINATOR_AGENT', 'ORIGINATOR_ADMIN')""",
-            row => new ActorId(row.GetString(0)), tenant.Value));
+        var people = await node.Get<AccountsStore>()
+            .ReadAsync(new(Staff, tenant.Value), row => new ActorId(row.GetString(0)));
         var floats = await Task.WhenAll(
             people.Append(CashFloat.Office).Select(person => OfAsync(node, CashFloat.IdOf(tenant, person))));
         return [.. floats.SelectMany(entries => entries)];

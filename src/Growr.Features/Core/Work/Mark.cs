@@ -12,13 +12,19 @@ namespace Growr.Features.Core.Work;
 /// </summary>
 internal sealed class Mark<T>(string name, Func<long, T> read, Func<T, long> write) where T : struct
 {
+    private const string Find = """SELECT "Offset" FROM followers WHERE "TenantId" = @p1 AND "Name" = @p2""";
+
     public string Name => name;
 
     /// <returns>Null if it is not set.</returns>
     public async Task<T?> ReadAsync(AccountsDb db, TenantId tenant) =>
         await RowAsync(db, tenant) is { Offset: not 0 } row ? read(row.Offset) : null;
 
-    public Task<T?> ReadAsync(AccountsStore store, TenantId tenant) => store.DoAsync(db => ReadAsync(db, tenant));
+    /// <summary>Each follower of the journal asks this after every event, so it is a plain statement.</summary>
+    public async Task<T?> ReadAsync(AccountsStore store, TenantId tenant) =>
+        await store.ReadAsync(new(Find, tenant.Value, name), row => row.GetInt64(0)) is [not 0 and var number]
+            ? read(number)
+            : null;
 
     /// <summary>The marks whose names begin with this one's, by the rest of their names.</summary>
     public async Task<Dictionary<string, T>> ReadBelowAsync(AccountsDb db, TenantId tenant) =>
