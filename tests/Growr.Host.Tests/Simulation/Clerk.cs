@@ -44,6 +44,11 @@ internal static class Clerk
             play.Err("forgets it", () => work(play.Careless));
     }
 
+    /// <summary>Entries of one day count in their order. So the careless office enters the payments of today before
+    /// it decides what they would change.</summary>
+    public static Task CorrectTodayAsync(this Play play) =>
+        play.LastMistakeOn == play.Today ? play.Careless.CorrectAsync() : Task.CompletedTask;
+
     /// <summary>Notes a mistake of the careless office, with the work that will correct it.</summary>
     public static void Err(this Play play, string mistake, Func<Task> correct)
     {

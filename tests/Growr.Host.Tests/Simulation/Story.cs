@@ -17,13 +17,13 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
     // Instalments fall due on the day of the payout, so these give payments that are early, punctual and a day late.
     private static readonly int[] OfficeDays = [2, 15, 16, 25];
 
-    /// <summary>Each story leaves out half the moves, so that the others meet more often. A third have a fund.
-    /// </summary>
+    /// <summary>Each story leaves out half the moves, so that the others meet more often. Every twelfth has a
+    /// fund, which makes it three times as dear.</summary>
     public static Story Of(int seed)
     {
         var dice = new Random(seed);
         var (months, loans) = (Months[seed / PerNode % Months.Length], dice.Pick(1, 2, 2, 5));
-        var (usual, ofFund) = (Move.All.Where(one => !one.NeedsFund && dice.Next(2) == 0), seed % 3 == 0 ? 8 : 0);
+        var (usual, ofFund) = (Move.All.Where(one => !one.NeedsFund && dice.Next(2) == 0), seed % 12 == 0 ? 8 : 0);
         return Of(seed, dice, months, loans,
             [.. Draw(dice, usual, 20 - ofFund), .. Draw(dice, Move.All.Where(one => one.NeedsFund), ofFund)]);
     }

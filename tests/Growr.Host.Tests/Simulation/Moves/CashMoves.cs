@@ -11,7 +11,7 @@ internal static class CashMoves
     {
         if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, loan))
             return;
-        var slip = play.World.Receive(Purse.AgentsBag, RepaymentMoves.AnyAmount(play, loan), play.Today);
+        var slip = play.World.Receive(Purse.AgentsBag, await RepaymentMoves.AskedAmountAsync(play, loan), play.Today);
         play.Tell($"{borrower.Name} gives the agent {slip.Amount:N2}.");
         await play.BothAsync(async office =>
         {

@@ -16,6 +16,7 @@ internal static class ChangeMoves
         if (await play.AnyLoanAsync(loan => loan.IsRunning() && Unpaid(loan) > 0) is not var (borrower, loan))
             return;
         var amount = Math.Min(Unpaid(loan), 100);
+        await play.CorrectTodayAsync();
         await ChangeAsync(play, borrower, $"waive {amount:N2} of {borrower.Name}'s {charge}",
             key => new WaiveCharges(key, charge, amount.Kes(), "Illness"));
 
@@ -74,9 +75,7 @@ internal static class ChangeMoves
     {
         if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, _))
             return;
-        // Entries have no time of day, so a payment of this day would be a recovery if it were entered afterwards.
-        if (play.LastMistakeOn == play.Today)
-            await play.Careless.CorrectAsync();
+        await play.CorrectTodayAsync();
         await ChangeAsync(play, borrower, $"write off {borrower.Name}'s loan",
             key => new WriteOffLoan(key, "Gone", IsEarly: true));
     }

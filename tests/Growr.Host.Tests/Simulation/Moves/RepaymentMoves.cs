@@ -95,6 +95,13 @@ internal static class RepaymentMoves
         return Math.Max(1, Math.Ceiling(Math.Min(amount, loan.OutstandingAmount.Units())));
     }
 
+    /// <summary>The same for a payment that is asked for, which can be at most a tenth above the payoff.</summary>
+    public static async Task<decimal> AskedAmountAsync(Play play, LoanView loan)
+    {
+        var payoff = (await play.Careful.AskAsync(new GetPayoff(loan.Key)))!.Amount.Units();
+        return AnyAmount(play, loan) is var amount && amount <= payoff * 1.1m ? amount : Math.Ceiling(payoff);
+    }
+
     public static async Task<PaymentKey> EnterAsync(Office office, Borrower from, Slip slip) =>
         (await office.DoAsync(new AddRepayment(
             from.Loan[office], slip.Amount.Kes(), PaymentRail.Bank, slip.Reference, slip.On, IsSeparate: true))).Key;
