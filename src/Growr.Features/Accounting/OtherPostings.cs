@@ -26,8 +26,7 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
 
     public required List<CashEntry> Cash { get; init; }
 
-    /// <summary>Money that waits for an admin, with the day on which it came.</summary>
-    public OrderedDictionary<EntityId, (ArrivalView Arrival, DateOnly On)> Waiting { get; } = [];
+    public OrderedDictionary<EntityId, WaitingMoney> Waiting { get; } = [];
 
     /// <summary>What networks have charged for payouts.</summary>
     public List<Posting> Fees { get; } = [];
@@ -49,7 +48,7 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
     {
         foreach (var (id, on) in takenBack)
             if (Waiting.TryGetValue(id, out var money) && money.On < on)
-                Waiting[id] = (money.Arrival, on);
+                Waiting[id] = money with { On = on };
     }
 
     /// <summary>Those of open days, after all loans were noted.</summary>
@@ -89,7 +88,7 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
                 .SelectMany(project =>
                     CapitalPostings.Of(new ProjectKey(project.Key), [.. project], loans.Calendar.PresentRulesFrom)))
             .Concat(Fees).Select(PlacedPosting.Of),
-        .. Waiting.Values.Select(one => new PlacedPosting(OfficePostings.Of(one.Arrival, one.On), Waits)),
+        .. Waiting.Values.SelectMany(one => one.Postings()).Select(posting => new PlacedPosting(posting, Waits)),
     ];
 
     private DateOnly ChangedOn(PlacedPosting one)
@@ -116,4 +115,15 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
 
     // Places within a day. Cash is drawn before it is paid out.
     private const string Drawn = "1", Waits = "3";
+}
+
+/// <summary>Money that waits for an admin, with the day on which it came.</summary>
+internal sealed record WaitingMoney(ArrivalView Arrival, DateOnly On)
+{
+    /// <summary>The day on which it went back to its payer; null while it waits.</summary>
+    public DateOnly? LeftOn { get; init; }
+
+    public IEnumerable<Posting> Postings() => OfficePostings.Of(Arrival, On) is var came && LeftOn is { } left
+        ? [came, came.Reversed(left > On ? left : On, $"Given back: {came.Text}")]
+        : [came];
 }

@@ -34,6 +34,7 @@ internal sealed class RailsFeature : IFeature
             item.HasKey(row => new { row.TenantId, row.Kind, row.Key });
             item.HasIndex(row => new { row.TenantId, row.DueAt });
             item.HasIndex(row => new { row.TenantId, row.IsListed });
+            item.HasIndex(row => new { row.TenantId, row.Moved, row.Provider });
             item.Property(row => row.Version).IsConcurrencyToken();
         })
         // Every admin can learn the address, by having it registered with a server of their own.

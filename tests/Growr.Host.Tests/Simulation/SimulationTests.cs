@@ -41,6 +41,16 @@ public sealed class SimulationTests(PostgresServer server)
         Assert.Contains("days back", $"{play}", StringComparison.Ordinal);
     }
 
+    [Fact, Slow]
+    public async Task Money_that_goes_back_to_a_stranger_stays_in_the_accounts_until_that_day()
+    {
+        await using var node = new SimulatedNode();
+        var play = (await node.PlayAsync(Story.OfReturn(Depth.Seed)))[0];
+        await AssertPassedAsync(play);
+        Assert.Contains("Given back: Mobile money without a loan",
+            await play.Careful.CsvAsync("journal", play.FirstOpenDay, play.Today), StringComparison.Ordinal);
+    }
+
     [Fact, Requires(Need.Deep)]
     public async Task Many_stories_pass_all_checks_and_carry_out_every_command_that_a_move_names() =>
         Assert.Empty(MoneyCommandTests.Simulated().Except(await PlayAsync(2_000)));

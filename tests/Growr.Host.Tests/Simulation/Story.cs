@@ -52,6 +52,14 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
         return story with { Steps = [.. steps.Concat(story.Steps).OrderBy(step => step.On)] };
     }
 
+    /// <summary>A stranger's money comes in January, and goes back in February before January is closed.</summary>
+    public static Story OfReturn(int seed) => new(seed,
+    [
+        new(Day(0, 16), Move.Of(MobileMoves.PayByMistakeAsync), seed),
+        new(Day(1, 2), Move.Of(MobileMoves.ReturnAsync), seed),
+        new(Day(1, 2), Move.Of(OfficeMoves.CloseMonthAsync), seed),
+    ]);
+
     public bool HasFund => Steps.Exists(step => step.Move.BringsFund);
 
     /// <summary>Twelve closed months, with moves of all kinds, but without a fund.</summary>
