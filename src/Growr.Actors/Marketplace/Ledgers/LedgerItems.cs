@@ -25,11 +25,18 @@ internal static class LedgerItems
             else if (line.Kind != LineKind.Disputed && line.Gross().IsPositive)
                 open.Add(line);
         Match((line, one) => one.HasReference(line.Reference) && line.Gross() == one.Entry.Amount);
-        Match((line, one) => line.Gross() == one.Entry.Amount && IsNear(line, one));
+        Match((line, one) => line.Gross() == one.Entry.Amount && IsNear(line, one) && !IsMistyped(line, one));
         Match((line, one) => one.HasReference(line.Reference));
         var order = lines.Index().ToDictionary(one => one.Item.Id, one => one.Index);
         return entries.Select(one => ItemOf(one, [.. said[one.Entry.Key].OrderBy(line => order[line.Id])]))
             .Concat(open.Select(ItemOf)).OrderBy(item => (item.On, item.PaymentType));
+
+        // An investor who notes payments has not made one that is gone and has no note, so it cannot have come back.
+        bool IsMistyped(LedgerLine line, EntryHistory one) => line.Kind != LineKind.Paid
+            && one is { IsPayment: true, IsGone: true }
+            && lines.Exists(IsPaid) && !said[one.Entry.Key].Exists(IsPaid);
+
+        static bool IsPaid(LedgerLine line) => line.Kind == LineKind.Paid;
 
         void Match(Func<LedgerLine, EntryHistory, bool> fits) => open.RemoveAll(line =>
         {

@@ -172,6 +172,16 @@ public sealed class LedgerTests
     }
 
     [Fact]
+    public void A_refund_without_an_entry_is_not_taken_for_the_return_of_a_payment_that_was_only_mistyped()
+    {
+        var corrected = Nothing.States(Reverted(Payment("typo", 13_000)), Payment("a", 13_000));
+        var came = Received("", 13_000) with { FundingKey = null };
+        Assert.Equal("TAKEN_BACK:typo ENTRY_CHANGED:typo NOT_STATED:2",
+            (corrected.Writes(Paid(13_000, "REF a")).Writes(came) with { Today = Day.AddDays(7) }).Warns());
+        Assert.Equal("", corrected.Writes(came).Warns());
+    }
+
+    [Fact]
     public void Money_that_came_before_its_entry_is_counted_once_also_when_it_is_confirmed_again()
     {
         var early = Nothing.Writes(Received("", 4_000) with { FundingKey = null });
