@@ -31,6 +31,7 @@ internal static class ChangeMoves
         if (await play.AnyLoanAsync(loan => loan.IsRunning() && loan.OutstandingPrincipal.Units() > 2_000)
             is not var (borrower, _))
             return;
+        await play.CorrectTodayAsync();
         play.Tell($"Two admins waive 200.00 of {borrower.Name}'s principal.");
         await play.EnterAsync(new(200, play.Today, "Fire"), async (office, typed) =>
         {
