@@ -81,12 +81,12 @@ internal sealed class Office(SimulatedNode node, TenantId tenant)
     /// <summary>The first admin's second account.</summary>
     public async Task<Caller> PuppetAsync() => _puppet ??= await new Lender(node.Gate, tenant).AdminAsync(Admin);
 
+    /// <summary>Oldest first. If a later mistake is in the way, the refusal brings its correction forward.</summary>
     public async Task CorrectAsync()
     {
-        var due = Corrections.ToList();
-        Corrections.Clear();
-        foreach (var correct in due)
+        while (Corrections is [var correct, ..])
         {
+            Corrections.RemoveAt(0);
             await correct();
             await KeptMonthCheck.RunAsync(this);
         }

@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
-using Growr.Actors.Marketplace.Ledgers;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Network.Remote;
@@ -22,7 +21,7 @@ internal static class FundCheck
         foreach (var office in (Office[])[play.Careful, play.Careless])
         {
             var view = await fund.HearAsync(office);
-            FailedCheckException.ThrowIfAny(Name, Unwarned(play, fund.Node.Desk.Last[office.Did], view.Ledger));
+            FailedCheckException.ThrowIfAny(Name, Unwarned(play, fund.Node.Desk.Last[office.Did], view));
             if (office.Corrections.Count > 0)
                 continue;
             if (office == play.Careless && !view.Ledger.Warnings.IsEmpty)
@@ -40,18 +39,21 @@ internal static class FundCheck
             throw new FailedCheckException(Name, finding);
     }
 
-    private static IEnumerable<string> Unwarned(Play play, LendersDesk.Told told, Ledger ledger)
+    private static IEnumerable<string> Unwarned(Play play, LendersDesk.Told told, RemoteIntentView view)
     {
+        var (ledger, isBehind) = (view.Ledger, view.Warnings.Contains("BEHIND"));
         var (real, warned) = (play.Fund!.Transfers, ledger.Warnings.Select(one => one.About).OfType<string>().ToList());
         var stated = told.Statement.Entries
             .Where(entry => entry.Status is FundingRowStatus.Confirmed or FundingRowStatus.Unmatched).ToList();
         foreach (var entry in stated.Where(entry => !real.Exists(one => one.IsIn(entry))))
             if (!warned.Contains(entry.Key.Value))
                 yield return $"{entry.Amount} is stated as {entry.Proof} and never moved, without a warning";
+        // In an old statement, a line can find another entry of its amount. The warning BEHIND then stands for it.
         foreach (var (_, slip, _, _) in real.Where(one => !stated.Exists(one.IsIn)))
             if (play.Today >= slip.On.AddDays(PatienceDays) && !ledger.Items.Any(item =>
-                (item.Payment ?? item.Arrival) is { } line && line.Reference == slip.Reference
-                && warned.Contains(item.FundingKey?.Value ?? line.Id)))
+                new[] { item.Payment, item.Arrival }.Any(line => line?.Reference == slip.Reference
+                    && (warned.Contains(item.FundingKey?.Value ?? line.Id)
+                        || (isBehind && item.Reference != slip.Reference)))))
                 yield return $"{slip.Amount:N2} has moved as {slip.Reference} and is not stated, without a warning";
         if ((play.Careful.Host.Clock.GetUtcNow() - told.At).TotalDays >= PatienceDays
             && real.Sum(one => one.Direction == FundingDirection.Incoming ? one.Slip.Amount : -one.Slip.Amount) > 0
