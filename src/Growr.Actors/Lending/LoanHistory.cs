@@ -242,7 +242,8 @@ internal static class LoanHistory
             Receipts = loan.Receipts.ToImmutableDictionary(
                 one => one.Key, one => one.Value with { Payment = one.Value.Payment with { IsRecovery = false } }),
         }).Tell(NoticeKind.Disbursed);
-        return loan.IsWrittenOffBeforeDefault
+        // The accounts leave out a write-off that is undone within its month, so there the loan is still running.
+        return (loan.WrittenOffOn is null ? loan.Status != LoanStatus.Defaulted : loan.IsWrittenOffBeforeDefault)
             ? running
             : (running with { Status = LoanStatus.Defaulted }).Tell(NoticeKind.Defaulted);
     }
