@@ -67,6 +67,27 @@ public sealed class BookingDayTests
     }
 
     [Fact]
+    public void An_early_write_off_that_is_undone_within_its_month_leaves_no_default()
+    {
+        var loan = ThreeMonths().On(Day(2, 2));
+        Assert.True(loan.Try(new LoanCommands.ProposeWriteOff(
+            loan.Loan.Id, loan.Story.NextId, Admin, loan.Today, "gone")
+        { IsEarly = true }));
+        Assert.True(loan.Try(loan.Story.Correct(new(CorrectionKind.UndoWriteOff), loan.Today)));
+        Assert.Equal(LoanStatus.Disbursed, loan.Past().GoTo(loan.Today).State.Status);
+    }
+
+    [Fact]
+    public void A_bounce_that_is_entered_late_frees_the_cash_back_on_the_day_of_the_default()
+    {
+        var loan = BookedLoan.Lent(Terms with { CashBackRate = RateE4.FromPercent(1) }, "12000", 12, Day(1, 15));
+        loan.On(Day(2, 15)).Pay("first", "5000");
+        Assert.True(loan.On(Day(6, 2)).Try(loan.Reversal("first") with { On = Day(5, 25) }));
+        Assert.Equal([12_000, 0],
+            LoanFunds.On([Day(5, 24), Day(5, 31)], loan.Past(), loan.Calendar).Select(funds => funds.SetAside));
+    }
+
+    [Fact]
     public void A_bounce_takes_the_day_of_the_bank_and_holds_no_other_payment_back()
     {
         var loan = ThreeMonths();
