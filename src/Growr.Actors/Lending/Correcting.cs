@@ -76,7 +76,7 @@ internal static class Correcting
         var undone = new WaiverUndone(
             meta, loan.Key, proposal.By, waiver.On, waiver.Number, waiver.Applied, proposal.Reason, after.Outstanding);
         return loan.Status == LoanStatus.Repaid && !after.IsRepaid
-            ? [undone, new LoanReopened(meta, loan.Key)]
+            ? [undone, .. Curing.Reopen(loan, after, meta)]
             : [undone, .. Repaying.Consequences(loan, after, after.AsOf, meta)];
     }
 

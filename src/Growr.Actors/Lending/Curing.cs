@@ -1,3 +1,6 @@
+using Growr.Actors.Common;
+using static Growr.Actors.Lending.LoanEvents;
+
 namespace Growr.Actors.Lending;
 
 /// <summary>When a default ends, and when a rescheduled loan no longer counts as late.</summary>
@@ -17,6 +20,18 @@ public static class Curing
         loan.Status == LoanStatus.Defaulted && !after.IsRepaid
         && !after.Instalments.Any(one => one.IsCovered && !one.IsSettled && one.PayBy < after.AsOf)
         && after.ArrearsOn(after.AsOf).DaysPastDue == 0 && (!IsReplanned(loan, after) || HasKeptPlan(loan, after));
+
+    /// <summary>
+    /// A repaid loan owes money again. The end of the day would bring back a default by its arrears, but not one that
+    /// lasts until a new plan is kept.
+    /// </summary>
+    internal static IEnumerable<ILoanEvent> Reopen(Loan loan, LoanAccount after, EventMeta meta)
+    {
+        yield return new LoanReopened(meta, loan.Key);
+        if (loan.IsRepaidInDefault && IsReplanned(loan, after) && !HasKeptPlan(loan, after))
+            yield return new LoanDefaulted(meta, loan.Key, loan.DefaultedOn!.Value,
+                after.ArrearsOn(after.AsOf).DaysPastDue, after.OutstandingPrincipal);
+    }
 
     internal static bool IsReplanned(Loan loan, LoanAccount account) => loan.DefaultedOn <= account.NewPlan?.On;
 }

@@ -58,6 +58,7 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     public DateOnly? DefaultedOn { get; init; }
     public DateOnly? WrittenOffOn { get; init; }
     public bool IsWrittenOffBeforeDefault { get; init; }
+    public bool IsRepaidInDefault { get; init; }
     public int UnnumberedWaivers { get; init; }
     public ImmutableList<ServiceRequest> Services { get; init; } = [];
     public int RescheduledCount { get; init; }

@@ -57,8 +57,11 @@ internal static class LoanHistory
         RecoveryReceived e => Repay(loan, e.PaymentKey, e.Amount, e.On, e.Allocation, e.OutstandingAfter, isRecovery: true),
         RepaymentReversed e => Reverse(loan, e),
         LoanRepaid e =>
-            (loan with { Status = LoanStatus.Repaid, CashBack = e.CashBack, Proposal = null, Offer = null })
-            .Tell(NoticeKind.Ended),
+            (loan with
+            {
+                Status = LoanStatus.Repaid, CashBack = e.CashBack, Proposal = null, Offer = null,
+                IsRepaidInDefault = loan.Status == LoanStatus.Defaulted,
+            }).Tell(NoticeKind.Ended),
         CashBackRecounted e => loan with { CashBack = e.CashBack },
         LoanRecounted e => With(loan,
             e.EndsPyramiding ? loan.Account!.WithoutPyramiding() : loan.Account!.Recounted(), e.OutstandingAfter) with

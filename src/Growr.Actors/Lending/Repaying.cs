@@ -90,6 +90,6 @@ internal static class Repaying
         if (loan.Status != LoanStatus.Repaid) return Accept<ILoanEvent>(reversed);
         return after.IsRepaid
             ? Accept<ILoanEvent>([reversed, .. Consequences(loan, after, after.AsOf, meta)])
-            : Accept<ILoanEvent>(reversed, new LoanReopened(meta, loan.Key));
+            : Accept<ILoanEvent>([reversed, .. Curing.Reopen(loan, after, meta)]);
     }
 }

@@ -87,6 +87,22 @@ public sealed class BookingDayTests
             LoanFunds.On([Day(5, 24), Day(5, 31)], loan.Past(), loan.Calendar).Select(funds => funds.SetAside));
     }
 
+    [Theory]
+    [InlineData(3, LoanStatus.Disbursed)]
+    [InlineData(6, LoanStatus.Defaulted)]
+    public void A_mistyped_payoff_that_is_reversed_does_not_end_the_default_before_a_new_plan(
+        int month, LoanStatus status)
+    {
+        var loan = ThreeMonths().On(Day(month, 1));
+        loan.Loan = loan.Story.Replanned(loan.Loan, Terms, 6, loan.Today);
+        loan.On(Day(month, 9));
+        Assert.True(loan.Try(loan.Story.Repay("wrong", "99000", loan.Today) with { AllowCredit = true }));
+        Assert.True(loan.Try(loan.Reversal("wrong") with { On = loan.Today }));
+        loan.Pay("right", "990");
+        Assert.Equal(status, loan.On(Day(month, 10)).Loan.Status);
+        Agrees(loan);
+    }
+
     [Fact]
     public void A_bounce_takes_the_day_of_the_bank_and_holds_no_other_payment_back()
     {
