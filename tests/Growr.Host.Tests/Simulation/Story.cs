@@ -18,7 +18,7 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
     private static readonly int[] OfficeDays = [2, 15, 16, 25];
 
     /// <summary>Each story leaves out half the moves, so that the others meet more often. Every twelfth has a
-    /// fund, which makes it three times as dear.</summary>
+    /// fund, which makes it twice as dear.</summary>
     public static Story Of(int seed)
     {
         var dice = new Random(seed);
