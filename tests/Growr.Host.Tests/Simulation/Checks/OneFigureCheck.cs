@@ -1,6 +1,7 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
+using Growr.Actors.Lending;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Impact;
@@ -27,7 +28,7 @@ internal static class OneFigureCheck
         Same("the office's PAR 90", figures.AtRisk90, report.AtRisk90);
         Same("the principal of the classes", report.Classes.Sum(one => one.Principal.Units()), principal);
         Same("the provision of the classes", report.Classes.Sum(one => one.Provision.Units()), provision);
-        Same("the borrowers' credit", loans.Sum(one => one.CreditBalance.Units()),
+        Same("the borrowers' credit", loans.Sum(one => one.CreditBalance.Units() - OwedAgain(office, one)),
             -report.Balance(LedgerAccount.Credit));
         var deposits = (await Task.WhenAll(play.Borrowers.Select(one => one.DepositAsync(office)))).Sum();
         Same("what is left of the deposits", deposits, -report.Balance(LedgerAccount.Deposits));
@@ -75,6 +76,15 @@ internal static class OneFigureCheck
         Within("the public risk", published.AtRisk(), report.Risk!.AtRisk.Units(),
             principal + report.Risk.WrittenOff.Units());
         Within("the public loss", published.Lost(), report.Vintages.Sum(one => one.WrittenOff.Units()), lent);
+    }
+
+    // Cash-back or credit that was paid out of a payment which has bounced since. No view shows it by itself.
+    private static decimal OwedAgain(Office office, LoanView view)
+    {
+        var id = LendingGateway.IdOf(office.Tenant, view.Key);
+        return !view.Returns.Any() ? 0 : office.Host.Gate.Node.Journal.ReadOf([id], long.MaxValue)
+            .Aggregate(Loan.Empty(id), (loan, stored) => loan.Apply((ILoanEvent)stored.Event))
+            .Account!.Overdrawn.Units();
     }
 
     private static void Same<T>(string what, T shown, T booked)
