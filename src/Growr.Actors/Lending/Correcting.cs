@@ -67,7 +67,7 @@ internal static class Correcting
         var after = loan.Account!.Add(new AccountFact.Waived(on, charge, amount, proposal.Number));
         var waived =
             new ChargeWaived(meta, loan.Key, proposal.By, on, charge, amount, proposal.Reason, after.Outstanding);
-        return [waived with { Number = proposal.Number }, .. Repaying.Consequences(loan, after, on, meta)];
+        return [waived with { Number = proposal.Number }, .. Consequences(loan, after, on, meta)];
     }
 
     private static ILoanEvent[] UndoWaiver(Loan loan, LoanProposal proposal, LoanWaiver waiver, EventMeta meta)
@@ -75,10 +75,13 @@ internal static class Correcting
         var after = loan.Account!.UndoWaiver(waiver.Number);
         var undone = new WaiverUndone(
             meta, loan.Key, proposal.By, waiver.On, waiver.Number, waiver.Applied, proposal.Reason, after.Outstanding);
-        return loan.Status == LoanStatus.Repaid && !after.IsRepaid
-            ? [undone, .. Curing.Reopen(loan, after, meta)]
-            : [undone, .. Repaying.Consequences(loan, after, after.AsOf, meta)];
+        return [undone, .. Consequences(loan, after, after.AsOf, meta)];
     }
+
+    private static IEnumerable<ILoanEvent> Consequences(Loan loan, LoanAccount after, DateOnly on, EventMeta meta) =>
+        loan.Status == LoanStatus.Repaid && !after.IsRepaid
+            ? Curing.Reopen(loan, after, meta)
+            : Repaying.Consequences(loan, after, on, meta);
 
     private static Refusal? ImportFault(Loan loan)
     {
@@ -96,7 +99,9 @@ internal static class Correcting
 
     private static Refusal? WaiverFault(Loan loan, WaivedCharge charge, Money amount, DateOnly on, DateOnly today)
     {
-        if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted or LoanStatus.WrittenOff))
+        // A waiver that was forgotten or mistyped can still be entered for a day before the loan was paid off.
+        if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted or LoanStatus.WrittenOff)
+            && !(loan.Status == LoanStatus.Repaid && loan.Account!.Instalments.Any(one => one.SettledOn > on)))
             return loan.IllegalIn("have charges waived");
         var account = charge == WaivedCharge.Principal ? loan.Account!.Recounted() : loan.Account!;
         if (on > today)

@@ -104,6 +104,18 @@ public sealed class BookingDayTests
     }
 
     [Fact]
+    public void A_forgotten_waiver_of_a_loan_that_is_repaid_since_becomes_credit()
+    {
+        var loan = ThreeMonths().On(Day(2, 15));
+        loan.Pay("all", "12360");
+        var waiver = new LoanCorrection(CorrectionKind.Waive) { Charge = WaivedCharge.Principal, Amount = Kesh("200") };
+        Assert.False(loan.On(Day(2, 20)).Try(loan.Story.Correct(waiver, loan.Today)));
+        Assert.True(loan.Try(loan.Story.Correct(waiver with { ValueDate = Day(2, 10) }, loan.Today)));
+        Assert.Equal((LoanStatus.Repaid, -200, 200), (loan.Loan.Status, loan.Of(Credit), loan.Of(Losses)));
+        Agrees(loan);
+    }
+
+    [Fact]
     public void A_bounce_takes_the_day_of_the_bank_and_holds_no_other_payment_back()
     {
         var loan = ThreeMonths();
