@@ -44,8 +44,8 @@ internal static class Clerk
             play.Err("forgets it", () => work(play.Careless));
     }
 
-    /// <summary>Entries of one day count in their order. So the careless office enters the payments of today before
-    /// it decides what they would change.</summary>
+    /// <summary>Entries of one day count in their order. So the careless office corrects today's mistakes between
+    /// a payment and a waiver or write-off.</summary>
     public static Task CorrectTodayAsync(this Play play) =>
         play.LastMistakeOn == play.Today ? play.Careless.CorrectAsync() : Task.CompletedTask;
 

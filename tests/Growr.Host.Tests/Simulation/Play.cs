@@ -22,6 +22,8 @@ internal sealed class Play(Story story, Office careful, Office careless)
 
     public bool HasFund => story.HasFund;
 
+    public bool HasMoreStepsToday => story.Steps.FindLast(one => one.On == Today) != Step;
+
     /// <summary>The senior terms of both offices; null in most stories.</summary>
     public SeniorTerms? Terms { get; set; }
 

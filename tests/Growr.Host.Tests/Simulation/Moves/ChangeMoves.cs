@@ -39,6 +39,8 @@ internal static class ChangeMoves
                 borrower.Loan[office], WaivedCharge.Principal, typed.Amount.Kes(), typed.Reference, typed.On));
             return (await office.LoanAsync(borrower)).Waivers!.Value.Max(one => one.Number);
         }, (office, number) => DecideAsync(office, new UndoWaiver(borrower.Loan[office], number, "Mistyped")));
+        if (play.HasMoreStepsToday)
+            await play.CorrectTodayAsync();
     }
 
     [Move(2)]
