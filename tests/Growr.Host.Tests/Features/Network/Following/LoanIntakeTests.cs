@@ -27,7 +27,7 @@ public sealed class LoanIntakeTests(PostgresServer server) : IAsyncLifetime
     private LonePeer _lender = null!, _fund = null!;
     private AccountsStore _store = null!;
 
-    private FollowedBooks Books => new(_store);
+    private FollowedBooks Books => new(_store, TimeProvider.System);
 
     public async ValueTask InitializeAsync() => (_lender, _fund, _store) = (
         await LonePeer.StartAsync(new(IPAddress.Loopback, 0)), await LonePeer.StartAsync(),
