@@ -14,10 +14,11 @@ public sealed class ConnectionTests
         called.Name is "OpenConnection" or "OpenConnectionAsync"
         || called.Name is "Open" or "OpenAsync" && IsConnection(called.DeclaringType)));
 
-    // EF Core and Akka.Persistence connect by themselves. The first two give them a database's connection string.
+    // EF Core and Akka.Persistence connect by themselves. The first two give them a database's connection string,
+    // and the third lends EF Core the connections of a file's pool.
     [Fact]
-    public void Only_the_two_dialects_and_two_adapters_make_connections() => Assert.Equal(
-        ["AccountsDb", "JournalConnection", "PostgresDatabase", "SqliteDatabase"],
+    public void Only_the_two_dialects_and_three_adapters_make_connections() => Assert.Equal(
+        ["AccountsDb", "JournalConnection", "PooledConnection", "PostgresDatabase", "SqliteDatabase"],
         CallersOf(called => called.Name is "UseSqlite" or "UseNpgsql" or "CreateConnection"
             || called.Name is ".ctor" && IsConnection(called.DeclaringType)
             || called.DeclaringType is "NpgsqlDataSource" or "DbDataSource"));
