@@ -21,14 +21,12 @@ public static class Curing
         && !after.Instalments.Any(one => one.IsCovered && !one.IsSettled && one.PayBy < after.AsOf)
         && after.ArrearsOn(after.AsOf).DaysPastDue == 0 && (!IsReplanned(loan, after) || HasKeptPlan(loan, after));
 
-    /// <summary>
-    /// A repaid loan owes money again. The end of the day would bring back a default by its arrears, but not one that
-    /// lasts until a new plan is kept.
+    /// <summary>A repaid loan owes money again. A default that the payoff has ended is back, unless it is cured.
     /// </summary>
     internal static IEnumerable<ILoanEvent> Reopen(Loan loan, LoanAccount after, EventMeta meta)
     {
         yield return new LoanReopened(meta, loan.Key);
-        if (loan.IsRepaidInDefault && IsReplanned(loan, after) && !HasKeptPlan(loan, after))
+        if (loan.IsRepaidInDefault && !EndsDefault(loan with { Status = LoanStatus.Defaulted }, after))
             yield return new LoanDefaulted(meta, loan.Key, loan.DefaultedOn!.Value,
                 after.ArrearsOn(after.AsOf).DaysPastDue, after.OutstandingPrincipal);
     }

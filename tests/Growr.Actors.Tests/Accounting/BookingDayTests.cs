@@ -104,6 +104,17 @@ public sealed class BookingDayTests
     }
 
     [Fact]
+    public void A_mistyped_payoff_that_is_reversed_does_not_end_a_default_while_something_is_overdue()
+    {
+        var loan = ThreeMonths().On(Day(6, 1));
+        Assert.True(loan.Try(loan.Story.Repay("wrong", "42000", loan.Today) with { AllowCredit = true }));
+        Assert.True(loan.Try(loan.Reversal("wrong") with { On = loan.Today }));
+        loan.Pay("right", "4200");
+        Assert.Equal(LoanStatus.Defaulted, loan.On(Day(6, 2)).Loan.Status);
+        Agrees(loan);
+    }
+
+    [Fact]
     public void A_forgotten_waiver_of_a_loan_that_is_repaid_since_becomes_credit()
     {
         var loan = ThreeMonths().On(Day(2, 15));

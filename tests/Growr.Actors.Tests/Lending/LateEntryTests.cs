@@ -9,10 +9,10 @@ public sealed class LateEntryTests
     private readonly LoanStories _stories = new();
 
     [Fact]
-    public void A_loan_in_default_whose_payoff_was_mistyped_is_in_default_again_when_the_day_ends()
+    public void A_late_loan_whose_payoff_was_mistyped_still_defaults_when_the_day_ends()
     {
         var day = new DateOnly(2026, 5, 20);
-        var loan = _stories.Do(_stories.Defaulted, _stories.Repay("wrong", "1000.00", day));
+        var loan = _stories.Do(_stories.Disbursed, _stories.Repay("wrong", "1000.00", day));
         loan = _stories.Do(loan, new LoanCommands.ReverseRepayment(Id, _stories.NextId, Admin, new("wrong"), "typo"));
         loan = _stories.Do(loan, _stories.Repay("right", "10.00", day));
         Assert.Equal(LoanStatus.Defaulted, _stories.Do(loan, _stories.End(day)).Status);

@@ -110,7 +110,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
 
     private async Task CheckAsync()
     {
-        // A loan that a reversal has reopened falls back into default only when the day ends.
+        // A loan that a reversal has reopened may fall into default only when the day ends.
         await TurnToAsync(Today.AddDays(1));
         var reports = await BothAsync(office => office.ReportAsync(Today));
         WorldCheck.Accounts(this, reports[careless], Today);
