@@ -26,11 +26,7 @@ public readonly record struct LoanFunds(
         if (!hasInvestors && state.Status != LoanStatus.WrittenOff
             && account is { RiskDeposit.IsZero: true, WaivedPrincipal.IsZero: true })
             return new(accrued);
-        var position = LoanPosition.Of(LoanViews.Of(state));
-        // A default ends the cash-back on its own day, also when a bounce that caused it was entered later.
-        if (position is { Status: LoanStatus.Disbursed, CashBackPromised.IsPositive: true }
-            && Arrears.Of(account, loan.On).DaysPastDue > account.Terms.DefaultAfterDays)
-            position = position with { Status = LoanStatus.Defaulted };
+        var position = LoanPosition.Of(LoanViews.Of(state with { Account = account.AdvanceTo(loan.On) }));
         var moved = postings.SelectMany(posting => posting.Lines)
             .Where(line => line.Account.Number < LedgerAccount.Loans.Number).Sum(line => line.Amount.MinorUnits);
         var imported = (account.Contract.Opening?.Principal - account.OutstandingPrincipal)?.MinorUnits ?? 0;

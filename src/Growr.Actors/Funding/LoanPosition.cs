@@ -9,7 +9,7 @@ namespace Growr.Actors.Funding;
 /// <param name="Status">As it stands.</param>
 /// <param name="Payout">What it took from the project's capital; zero for an imported loan.</param>
 /// <param name="OutstandingPrincipal">Still owed of it.</param>
-/// <param name="CashBackPromised">What it earns if every instalment is paid on time.</param>
+/// <param name="CashBackPromised">What it earns if every instalment is paid on time; zero once that is over.</param>
 /// <param name="CashBackDue">Earned and not paid.</param>
 /// <param name="Deposit">Its deposit that has not gone back.</param>
 /// <param name="DepositReturned">Its deposit that has.</param>
@@ -36,7 +36,7 @@ public sealed record LoanPosition(LoanKey Key, LoanStatus Status, Money Payout, 
         var returned = loan.Returns.Where(one =>
             one is { Direction: PaymentDirection.DepositReturn, IsReversed: false });
         return new(loan.Key, loan.Status, loan.Opening is null ? loan.PayoutAmount : none, loan.OutstandingPrincipal,
-            loan.ContractAmount.Share(loan.Terms.CashBackRate, RoundingMode.Down), loan.CashBackDue, loan.RiskDeposit,
+            PromisedBy(loan), loan.CashBackDue, loan.RiskDeposit,
             returned.Aggregate(none, (sum, one) => sum + one.Amount), SharesDeposit: loan.AgreementVersion is not null)
         {
             WaivedMinorUnits = loan.WaivedPrincipal().MinorUnits,
@@ -54,4 +54,12 @@ public sealed record LoanPosition(LoanKey Key, LoanStatus Status, Money Payout, 
         Money Total(Func<LoanPosition, Money> part) =>
             loans.Aggregate(Money.Zero(currency), (sum, loan) => sum + part(loan));
     }
+
+    /// <summary>
+    /// The instalments say whether a default has ended it. The status also depends on when mistakes were corrected.
+    /// </summary>
+    private static Money PromisedBy(LoanView loan) =>
+        loan.ScheduleVersion > 1 || loan.Schedule.Any(line => line.DaysPastDue > loan.Terms.DefaultAfterDays)
+            ? Money.Zero(loan.ContractAmount.Currency)
+            : loan.ContractAmount.Share(loan.Terms.CashBackRate, RoundingMode.Down);
 }

@@ -1,5 +1,6 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using static Growr.Actors.Accounting.LedgerAccount;
 using static Growr.Actors.Tests.Accounting.AccrualTests;
@@ -124,6 +125,19 @@ public sealed class BookingDayTests
         Assert.True(loan.Try(loan.Story.Correct(waiver with { ValueDate = Day(2, 10) }, loan.Today)));
         Assert.Equal((LoanStatus.Repaid, -200, 200), (loan.Loan.Status, loan.Of(Credit), loan.Of(Losses)));
         Agrees(loan);
+    }
+
+    [Fact]
+    public void A_default_that_a_mistyped_payment_hid_frees_the_cash_back_after_the_correction()
+    {
+        var loan = BookedLoan.Lent(Terms with { CashBackRate = RateE4.FromPercent(1) }, "12000", 12, Day(1, 15));
+        loan.On(Day(5, 2)).Pay("mistyped", "5000");
+        loan.On(Day(5, 20)).Pay("next", "2500");
+        Assert.True(loan.On(Day(5, 21)).Try(loan.Reversal("mistyped")));
+        var position = LoanPosition.Of(LoanViews.Of(loan.On(Day(5, 22)).Loan));
+        Assert.Equal((LoanStatus.Disbursed, 0), (position.Status, position.CashBack.MinorUnits));
+        Assert.Equal([12_000, 0],
+            LoanFunds.On([Day(5, 1), Day(5, 31)], loan.Past(), loan.Calendar).Select(funds => funds.SetAside));
     }
 
     [Fact]
