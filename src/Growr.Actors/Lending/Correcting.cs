@@ -100,8 +100,11 @@ internal static class Correcting
     private static Refusal? WaiverFault(Loan loan, WaivedCharge charge, Money amount, DateOnly on, DateOnly today)
     {
         // A waiver that was forgotten or mistyped can still be entered for a day before the loan was paid off.
-        if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted or LoanStatus.WrittenOff)
-            && !(loan.Status == LoanStatus.Repaid && loan.Account!.Instalments.Any(one => one.SettledOn > on)))
+        if (loan.Status == LoanStatus.Repaid && !loan.Account!.Instalments.Any(one => one.SettledOn > on))
+            return Refuse(Codes.IllegalState,
+                $"This loan is repaid, so a waiver must count from a day before its last payment.");
+        if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted or LoanStatus.WrittenOff
+            or LoanStatus.Repaid))
             return loan.IllegalIn("have charges waived");
         var account = charge == WaivedCharge.Principal ? loan.Account!.Recounted() : loan.Account!;
         if (on > today)

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Tenancy;
@@ -78,6 +79,20 @@ public sealed class BookingTests(LendingHouse house)
             await desk.Admin.DoAsync(desk.Loan, "waive", "charge=Principal", $"amount={amount}", "reason=Ill");
             await desk.Admin.DoAsync(PaymentOf(receipt), "reverse", $"reason={reason}");
         }
+    }
+
+    [Fact]
+    public async Task A_waiver_that_was_forgotten_until_the_loan_was_repaid_is_owed_to_the_borrower()
+    {
+        var desk = await OpenAsync(house);
+        await desk.Sandbox.MoveAsync(new(2026, 1, 20));
+        var payoff = Regex.Match((await desk.Admin.GetAsync(desk.Loan)).Text, @"everything today\s*KES ([\d,.]+\d)");
+        await desk.Admin.DoAsync(desk.Loan, "transfer", Transfer(payoff.Groups[1].Value, "ALL-1", "2026-01-20"));
+        string[] waiver = ["charge=Principal", "amount=200", "reason=Agreed in the flood"];
+        (await desk.Admin.PostAsync(desk.Loan, "waive", [.. waiver, "valueDate=2026-01-20"]))
+            .Says("a waiver must count from a day before its last payment.");
+        await desk.Admin.DoAsync(desk.Loan, "waive", [.. waiver, "valueDate=2026-01-19"]);
+        (await desk.Second.DoAsync(desk.Loan, "accept")).Says("more than was owed.");
     }
 
     [Fact]
