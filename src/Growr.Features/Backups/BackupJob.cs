@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace Growr.Features.Backups;
 
 /// <summary>
-/// Looks every minute whether a backup is due. In a cluster the oldest member makes it, and all report the same state.
+/// Makes a backup when one is due. In a cluster the oldest member makes it, and all report the same state.
 /// </summary>
 internal sealed class BackupJob : Job<WholeNode>
 {
@@ -45,7 +45,8 @@ internal sealed class BackupJob : Job<WholeNode>
         if (RecipientOf(row) is null && !Interlocked.Exchange(ref _hasAskedForKey, true))
             _log.LogInformation("No backup is made until an operator has printed the recovery key under Backups, or "
                 + "--backup-recipient names one.");
-        if (_node.Gossip?.IsOldest == false || Due(row, before) is not { } wish) return Next.Done;
+        if (_node.Gossip?.IsOldest == false || RecipientOf(row) is null) return Next.Done;
+        if (Due(row, before) is not { } wish) return Next.At(before.TriedAt + before.Pause(Settings!.Every));
         var begun = before with { Wish = wish, TriedAt = _toldAt = _node.Now, Stage = BackupStage.Begun };
         await SaveAsync(begun);
         var run = new BackupRun(_node, Settings!, begun, Tell, stop);
@@ -53,7 +54,7 @@ internal sealed class BackupJob : Job<WholeNode>
         _progress = null;
         Report(after, (run.Unthinned ?? after.Kept).Except(before.Kept));
         await SaveAsync(after);
-        return Next.Done;
+        return Next.At(after.TriedAt + after.Pause(Settings!.Every));
     }
 
     /// <summary>Asks for a backup outside the schedule, and does not wait for it.</summary>

@@ -36,7 +36,10 @@ internal sealed record BackupState
 
     /// <summary>A try that never ended counts as failed, so a backup that kills the node cannot keep it down.</summary>
     public bool IsDue(BackupWish wish, TimeSpan every, DateTimeOffset now) => wish != Wish
-        || (now - TriedAt).Duration() >= (Stage == BackupStage.Stored || every < RetryAfter ? every : RetryAfter);
+        || (now - TriedAt).Duration() >= Pause(every);
+
+    /// <summary>The time from the last try to the next.</summary>
+    public TimeSpan Pause(TimeSpan every) => Stage == BackupStage.Stored || every < RetryAfter ? every : RetryAfter;
 
     /// <summary>A backup has an hour for its retries and its upload.</summary>
     public bool IsOverdue(TimeSpan every, DateTimeOffset now) =>

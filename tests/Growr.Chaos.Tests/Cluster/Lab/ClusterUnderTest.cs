@@ -76,7 +76,7 @@ internal sealed class ClusterUnderTest : IAsyncDisposable
         "--ask-loopback", "--http-proxy", Room.Hub.Address, "--http-rate", "0",
         "--cluster-certificate", $"{Room.Folder}/tls/{name}.pem", "--cluster-key", $"{Room.Folder}/tls/{name}.key",
         "--cluster-authority", $"{Room.Folder}/tls/members-ca.pem",
-        "--network", Network, "--visit-every", "5", "--backup-to", BackupFolder, "--backup-every", "1m",
+        "--network", Network, "--visit-every", "5", "--backup-to", BackupFolder, "--backup-every", "2m",
     ];
 
     private static readonly string[] Names = ["kisumu", "busia", "siaya", "homa-bay", "kakamega"];

@@ -45,6 +45,18 @@ public sealed class BackupJobTests(PostgresServer server)
     }
 
     [Fact]
+    public async Task A_backup_that_falls_due_between_two_looks_of_the_job_is_made_on_time()
+    {
+        await using var office = await BackedUpOffice.OpenAsync();
+        await office.Node.AdvanceAsync(TimeSpan.FromSeconds(20));
+        var first = Assert.Single((await office.UseKeyAsync()).Kept);
+        await office.Node.AdvanceAsync(TimeSpan.FromMinutes(59.75));
+        await office.Node.AdvanceAsync(TimeSpan.FromSeconds(15));
+        var kept = (await office.AfterAsync(minutes: 0)).Kept;
+        Assert.Equal([first.At.AddHours(1), first.At], kept.Select(one => one.At));
+    }
+
+    [Fact]
     public async Task Lending_goes_on_and_the_good_backup_stays_while_the_disk_is_away_or_the_data_is_damaged()
     {
         await using var office = await BackedUpOffice.OpenAsync();
