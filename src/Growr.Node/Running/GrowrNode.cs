@@ -162,10 +162,10 @@ public sealed class GrowrNode : IAsyncDisposable
     internal IEnumerable<Organization> OrganizationsHere => Organizations.Where(one => Homes?.IsHome(one.Id) != false);
 
     /// <inheritdoc cref="MemberHomes.NextArrival"/>
-    internal Task NextArrival => Homes?.NextArrival ?? NodeFolder.Never.Task;
+    internal Task NextArrival => Homes?.NextArrival ?? NodeFolder.Never;
 
     /// <inheritdoc cref="MemberHomes.Ended"/>
-    internal Task MembershipEnded => Homes?.Ended ?? NodeFolder.Never.Task;
+    internal Task MembershipEnded => Homes?.Ended ?? NodeFolder.Never;
 
     /// <summary>Where organizations live; null without a cluster.</summary>
     internal MemberHomes? Homes => _folder.Homes;

@@ -186,7 +186,7 @@ public sealed class NodeFolder : IDisposable
     }
 
     /// <summary>Ends when another process has taken the database; never for files.</summary>
-    internal Task DatabaseLost => _claim?.Lost ?? Never.Task;
+    internal Task DatabaseLost => _claim?.Lost ?? Never;
 
     /// <summary>Books know how far they have come. From an older journal they would leave out what comes next, as if it were written.</summary>
     /// <param name="newest">The offset of the journal's newest event, before anybody wrote another one.</param>
@@ -244,7 +244,8 @@ public sealed class NodeFolder : IDisposable
                 + "another folder with --data.");
     }
 
-    internal static readonly TaskCompletionSource Never = new();
+    /// <summary>Each is new, because a shared one would keep all that ever waited for it, and so every node.</summary>
+    internal static Task Never => new TaskCompletionSource().Task;
 
     private string File(string name) => System.IO.Path.Combine(Path, name);
 }

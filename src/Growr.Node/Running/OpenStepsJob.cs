@@ -24,7 +24,7 @@ internal sealed class OpenStepsJob(GrowrNode node) : Job<WholeNode>("open-steps"
             ProcessResumer.NoteOpen(node.Folder.Journal, stop);
             return Next.Done;
         }
-        var next = node.Homes?.NextInterruption ?? NodeFolder.Never.Task;
+        var next = node.Homes?.NextInterruption ?? NodeFolder.Never;
         _ = next.ContinueWith(_ => Wake(key), stop, TaskContinuationOptions.None, TaskScheduler.Default);
         await ProcessResumer.ResumeAsync(
             node.Actors, node.Folder.Journal, tenant => node.Homes?.HasSlotOf(tenant) != false, stop);

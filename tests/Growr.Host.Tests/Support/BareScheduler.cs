@@ -17,7 +17,7 @@ internal static class BareScheduler
 
     public static Scheduler On(TimeProvider clock, ILogger? log = null, Meter? meter = null, JobPlace? place = null) =>
         new(Actors, clock, log ?? NullLogger.Instance, meter ?? Unread,
-            place ?? new(_ => true, () => NodeFolder.Never.Task));
+            place ?? new(_ => true, () => NodeFolder.Never));
 
     /// <summary>Tries every letter of a channel that is due once, one after the other.</summary>
     /// <returns>When the next one is due; null when none waits.</returns>

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Growr.Features.Core.Store;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
@@ -17,4 +18,15 @@ public sealed class StoppedNodeTests
         foreach (var file in tables.All) Assert.Throws<ObjectDisposedException>(() => file.Has("users"));
         await Assert.ThrowsAsync<ObjectDisposedException>(() => accounts.DoAsync(_ => Task.FromResult(true)));
     }
+
+    [Fact]
+    public void Waiting_for_what_never_happens_to_a_single_node_does_not_keep_it_in_memory()
+    {
+        var waiting = Waiting();
+        GC.Collect();
+        Assert.False(waiting.IsAlive);
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static WeakReference Waiting() => new(NodeFolder.Never.ContinueWith(_ => { }, TaskScheduler.Default));
 }
