@@ -26,7 +26,9 @@ public readonly record struct LoanFunds(
         if (!hasInvestors && state.Status != LoanStatus.WrittenOff
             && account is { RiskDeposit.IsZero: true, WaivedPrincipal.IsZero: true })
             return new(accrued);
-        var position = LoanPosition.Of(LoanViews.Of(state with { Account = account.AdvanceTo(loan.On) }));
+        // Cash-back follows the money. The event that states it comes later if the loan was in default meanwhile.
+        var position = LoanPosition.Of(
+            LoanViews.Of(state with { Account = account.AdvanceTo(loan.On), CashBack = account.CashBack }));
         var moved = postings.SelectMany(posting => posting.Lines)
             .Where(line => line.Account.Number < LedgerAccount.Loans.Number).Sum(line => line.Amount.MinorUnits);
         var imported = (account.Contract.Opening?.Principal - account.OutstandingPrincipal)?.MinorUnits ?? 0;

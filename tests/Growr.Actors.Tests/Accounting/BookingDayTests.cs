@@ -141,6 +141,18 @@ public sealed class BookingDayTests
     }
 
     [Fact]
+    public void Payments_that_are_entered_after_a_false_default_earn_the_cash_back_on_the_day_of_the_last()
+    {
+        var loan = BookedLoan.Lent(Flat with { CashBackRate = RateE4.FromPercent(1) }, "12000", 3, Day(1, 15));
+        loan.On(Day(5, 25));
+        foreach (var month in (int[])[2, 3, 4])
+            loan.Pay($"in-{month}", "4120", Day(month, 15));
+        Assert.Equal((LoanStatus.Repaid, 12_000), (loan.Loan.Status, loan.Loan.CashBack?.MinorUnits));
+        Assert.Equal([12_000, 12_000, 12_000],
+            LoanFunds.On([Day(4, 14), Day(4, 20), Day(5, 25)], loan.Past(), loan.Calendar).Select(one => one.SetAside));
+    }
+
+    [Fact]
     public void A_bounce_takes_the_day_of_the_bank_and_holds_no_other_payment_back()
     {
         var loan = ThreeMonths();
