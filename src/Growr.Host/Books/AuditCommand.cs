@@ -39,7 +39,8 @@ internal static class AuditCommand
         var damaged = audits.Count(audit => !audit.IsIntact);
         using var journal = nameOrKey is null ? JournalOf(folder, database) : null;
         var (incomplete, money) = journal is null ? ([], null) : CheckEvents(journal, books, print, stop);
-        var intact = damaged + incomplete.Count == 0;
+        var (newest, written) = journal is null ? (0, 0) : (journal.NewestOffset(), WrittenTo(books, audits));
+        var intact = damaged + incomplete.Count == 0 && newest >= written;
         if (print.IsJson)
             print.Json(new
             {
@@ -61,12 +62,20 @@ internal static class AuditCommand
             throw new UserError($"The loans, payments and funding accounts of {differing.Organization.Label} do not "
                 + "agree. Do not enter this money again, because a part of it is booked. Keep a copy of the data, and "
                 + "restore a backup from before the difference.");
+        if (newest < written)
+            throw new UserError($"The journal ends with event {newest}, but the books with {written}, so the node will "
+                + "not start. Keep a copy of the data, and restore the newest backup.");
         if (intact) return 0;
         throw new UserError(
             $"{damaged} of {audits.Count} books in {folder} {(damaged == 1 ? "is" : "are")} not intact. Keep a copy of "
                 + "the folder. growr book rebuild KEY empties a damaged book of this node, and the next start writes "
                 + "it again from the journal. For a book in conflict, restore the newest copy of the folder.");
     }
+
+    /// <summary>The newest event in the books that a start opens. A cluster's books are compared one by one.</summary>
+    private static long WrittenTo(StoredBooks books, List<BookAudit> audits) => audits
+        .Where(audit => audit is { IsIntact: true, Cluster: null, Book.Kind.CoreName: null })
+        .Select(audit => BookWriter.OffsetOf(books.Cores.Open(audit.Book.Key))).DefaultIfEmpty().Max();
 
     /// <summary>Null for events in PostgreSQL, if the database is not named.</summary>
     private static Database? JournalOf(string folder, string? database)

@@ -106,9 +106,23 @@ public sealed class MoneyAuditTests : IDisposable
             Change($"DELETE FROM journal WHERE ordering > {last}");
             Assert.Empty(Compare(_folder).Differences);
         }
+        // A kill leaves no books that are ahead of the journal.
+        var cores = Path.Combine(_folder.Path, NodeFolder.CoresName);
+        Directory.Delete(cores, recursive: true);
+        Directory.CreateDirectory(cores);
         var audit = await AuditAsync();
         Assert.Equal(0, audit.ExitCode);
         Assert.Contains($"  Payment {Payout} {OfLoan} has the open step \"tell the loan\".", audit.Output);
+    }
+
+    [Fact]
+    public async Task A_journal_that_ends_before_its_books_fails_although_its_money_agrees()
+    {
+        Change($"DELETE FROM journal WHERE ordering > {PaidOutInLoan}");
+        var audit = await AuditAsync("--json");
+        Assert.Equal(UserError.Failure, audit.ExitCode);
+        Assert.False(JsonElement.Parse(Assert.Single(audit.Output)).GetProperty("intact").GetBoolean());
+        Assert.Contains($"ends with event {PaidOutInLoan}, but the books", audit.Errors[^1], StringComparison.Ordinal);
     }
 
     [Fact]
