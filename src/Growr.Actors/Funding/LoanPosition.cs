@@ -36,7 +36,7 @@ public sealed record LoanPosition(LoanKey Key, LoanStatus Status, Money Payout, 
         var returned = loan.Returns.Where(one =>
             one is { Direction: PaymentDirection.DepositReturn, IsReversed: false });
         return new(loan.Key, loan.Status, loan.Opening is null ? loan.PayoutAmount : none, loan.OutstandingPrincipal,
-            PromisedBy(loan), loan.CashBackDue, loan.RiskDeposit,
+            loan.PromisedCashBack(), loan.CashBackDue, loan.RiskDeposit,
             returned.Aggregate(none, (sum, one) => sum + one.Amount), SharesDeposit: loan.AgreementVersion is not null)
         {
             WaivedMinorUnits = loan.WaivedPrincipal().MinorUnits,
@@ -54,12 +54,4 @@ public sealed record LoanPosition(LoanKey Key, LoanStatus Status, Money Payout, 
         Money Total(Func<LoanPosition, Money> part) =>
             loans.Aggregate(Money.Zero(currency), (sum, loan) => sum + part(loan));
     }
-
-    /// <summary>
-    /// The instalments say whether a default has ended it. The status also depends on when mistakes were corrected.
-    /// </summary>
-    private static Money PromisedBy(LoanView loan) =>
-        loan.ScheduleVersion > 1 || loan.Schedule.Any(line => line.DaysPastDue > loan.Terms.DefaultAfterDays)
-            ? Money.Zero(loan.ContractAmount.Currency)
-            : loan.ContractAmount.Share(loan.Terms.CashBackRate, RoundingMode.Down);
 }

@@ -251,6 +251,14 @@ public sealed record LoanView : IWire
 
     public Money WaivedPrincipal() => (Waivers ?? []).Where(one => one.Charge == WaivedCharge.Principal)
         .Aggregate(Money.Zero(ContractAmount.Currency), (sum, one) => sum + one.Applied);
+
+    /// <summary>
+    /// The instalments say whether a default has ended it. The status also depends on when mistakes were corrected.
+    /// </summary>
+    public Money PromisedCashBack() =>
+        ScheduleVersion > 1 || Schedule.Any(line => line.DaysPastDue > Terms.DefaultAfterDays)
+            ? Money.Zero(ContractAmount.Currency)
+            : ContractAmount.Share(Terms.CashBackRate, RoundingMode.Down);
 }
 
 /// <summary>
