@@ -127,8 +127,9 @@ public sealed class LongEscrowTests(PostgresServer postgres) : IAsyncLifetime
         await using (var before = await StartAsync("data", hours: 0))
         {
             deal = await MakeAsync(_chain, before.Api.Gate);
-            Assert.Contains("QR code", await PageAsync(before));
+            Assert.DoesNotContain("QR code", await PageAsync(before));
             await deal.CountersignAsync();
+            Assert.Contains("QR code", await PageAsync(before));
             descriptor = (await deal.DepositAsync(110_000)).Descriptor;
             Assert.DoesNotMatch("QR code|not yet seen", await PageAsync(before));
             await deal.SignAsync(await deal.ClaimAsync(feeRate: 9), Investor, Organization);
