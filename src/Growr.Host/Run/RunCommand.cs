@@ -228,7 +228,8 @@ public static class RunCommand
         foreach (var gateway in node.Settings.Find<UssdSettings>()!.Doors.Select(door => door.Gateway).Distinct())
             print.Say($"USSD at {api!.Pages}ussd/{gateway}/SECRET.");
         if (metrics is not null) print.Say($"Metrics at {metrics.Endpoint}.");
-        if (books.Count == 0) print.Say("There are no books yet. The first organization starts them.");
+        if (opened.Count == 0) print.Say("There are no books yet. The first organization starts them.");
+        else if (books.Count == 0) print.Say("There are no public books.");
         else print.Table("Public books", ["organization", "book", ">blocks", "key"], books.Select(book => (string[])
             [Printable.Text(book.organization), book.name, book.length.ToString(System.Globalization.CultureInfo.InvariantCulture), book.key]));
         if (full.Count > 0) print.Table("Full books, encrypted", ["organization", "book", ">blocks", "key"], full.Select(book => (string[])

@@ -149,6 +149,20 @@ public sealed class SandboxDaysTests
         );
     }
 
+    [Fact, Slow]
+    public async Task A_node_with_only_a_sandbox_does_not_say_that_it_has_no_books()
+    {
+        using var folder = new TestFolder();
+        await using (var node = await StartAsync(folder, TimeProvider.System))
+            await OpenAsync(node, "Africa/Nairobi");
+        await using var growr = GrowrProcess.Start(
+            "run", "--data", folder.Path, "--listen", "127.0.0.1:0", "--http", "127.0.0.1:0");
+        var line = "";
+        while (!line.Contains("books", StringComparison.Ordinal))
+            line = await growr.LineAsync();
+        Assert.Equal("There are no public books.", line);
+    }
+
     private static Task<GrowrNode> StartAsync(TestFolder folder, TimeProvider clock) =>
         OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
 
