@@ -225,8 +225,14 @@ public sealed class BookingDayTests
         var (account, past) = (loan.Loan.Account!.AdvanceTo(loan.Today), loan.Past().GoTo(loan.Today).State);
         Assert.Equal(account.Instalments.ToArray(), past.Account!.AdvanceTo(loan.Today).Instalments.ToArray());
         Assert.Equal(loan.Loan.Status, past.Status);
-        var lines = loan.Postings(default, loan.Today).SelectMany(one => one.Lines).ToList();
-        Assert.Equal(LoanViews.Of(loan.Loan).WrittenOffPrincipal ?? account.Zero, Sum(Losses));
+        var postings = loan.Postings(default, loan.Today);
+        var lines = postings.SelectMany(one => one.Lines).ToList();
+        // The borrower owed capitalised interest as principal, but the lender gives it up as income.
+        var unearned = postings
+            .Where(one => one.Text.EndsWith("Capitalised interest written off", StringComparison.Ordinal))
+            .Aggregate(account.Zero, (sum, one) => sum + one.Lines.Single(line => line.Account == Interest).Amount);
+        Assert.InRange(unearned.MinorUnits, 0, account.IsStopped ? account.Capitalised.MinorUnits : 0);
+        Assert.Equal(LoanViews.Of(loan.Loan).WrittenOffPrincipal ?? account.Zero, Sum(Losses) + unearned);
         Assert.Equal(account.IsStopped ? account.Zero : account.PrincipalOn(loan.Today), Sum(Loans));
         var worth = Sum(Loans) + Sum(Accrued) + Sum(Ahead);
         var charges = account.Sum(one => one.UnpaidFee + one.UnpaidPenalty);
