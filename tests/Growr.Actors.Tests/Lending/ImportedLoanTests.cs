@@ -312,7 +312,7 @@ public sealed class ImportedLoanTests
                                     new Money(one.Item2, Kes)
                                 )
                         )
-                        .Aggregate(Opened(import).Recounted(), (one, fact) => one.Add(fact));
+                        .Aggregate(Opened(import).Recounted().WithoutPyramiding(), (one, fact) => one.Add(fact));
                     var paid = payments.Aggregate(Money.Zero(Kes), (sum, one) => sum + new Money(one.Item2, Kes));
                     var before = import.Application.Amount - import.Opening.Principal;
                     Assert.Equal(paid, account.Repaid - before + account.CreditBalance);
