@@ -31,14 +31,14 @@ public sealed class BorrowerCheckTests(LendingHouse house)
         var (tenant, project) = (new TenantId(house.Organization), await house.ProjectAsync("Repaid and reopened"));
         var loan = new LoanKey(await AppliedAsync(borrower, person, project));
         await house.PaidOutAsync(borrower, loan.Value);
-        var (id, lookup) = (LendingGateway.IdOf(tenant, loan), house.Gate.Get<LoanLookup>());
-        var owed = (await house.Node.Lending.Find(tenant, loan))!.OutstandingAmount;
-        Assert.IsType<LoanReplies.RepaymentTaken>(await house.Node.Lending.Send(
-            new LoanCommands.RegisterRepayment(id, Next(), ActorId.System, new("all"), owed, house.Clock.Today)));
-        Assert.Empty(lookup.Unrepaid(tenant, [loan]));
+        var payment = await house.PaidOffAsync(loan.Value, house.Clock.Today);
+        Assert.Empty(house.Gate.Get<LoanLookup>().Unrepaid(tenant, [loan]));
 
-        Assert.IsNotType<Replies.Refused>(await house.Node.Lending.Send(
-            new LoanCommands.ReverseRepayment(id, Next(), ActorId.System, new("all"), "Bounced.")));
+        foreach (var admin in (ApiClient[])[house.Admin, house.SecondAdmin])
+            await admin.DataAsync($$"""
+                mutation { reversePayment(commandId: "{{house.NewCommand()}}", key: "{{payment}}", reason: "Bounced.")
+                  { waitsForSecondPerson } }
+                """);
         Assert.Equal(
             ["NOT_ELIGIBLE: the borrower has running loans up to the limit, 1."],
             await ReasonsAsync(borrower, person, project));

@@ -52,9 +52,7 @@ public sealed class ErasureReachTests(LendingHouse house) : IClassFixture<Lendin
         Assert.Contains("Money is still owed", $"{await borrower.AskAsync(EraseMe())}", StringComparison.Ordinal);
         Assert.Equal("ILLEGAL_STATE", await house.Admin.CodeAsync(await EraseAsync(borrower)));
 
-        var owed = (await house.Node.Lending.Find(id.Tenant, new LoanKey(loan)))!.OutstandingAmount;
-        Assert.Null((await house.Node.Lending.Send(new LoanCommands.RegisterRepayment(
-            id, new(house.NewCommand()), ActorId.System, new("late"), owed, later)) as Replies.Refused)?.Refusal);
+        await house.PaidOffAsync(loan, later);
         await borrower.DataAsync(EraseMe());
     }
 

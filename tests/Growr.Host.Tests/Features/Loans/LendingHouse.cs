@@ -1,9 +1,12 @@
 using System.Net;
 using System.Text.Json;
+using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Eligibility;
+using Growr.Actors.Payments;
 using Growr.Actors.Projects;
+using Growr.Features.Accounting;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
 using Growr.Host.Demo;
@@ -28,6 +31,7 @@ public sealed class LendingHouse : IAsyncLifetime
     private ApiServer _api = null!;
     private Cast _cast = null!;
     private int _commands;
+    private bool _isForAllClasses;
 
     public LendingHouse() => _shared = new OnDemand(StartAsync);
 
@@ -59,7 +63,11 @@ public sealed class LendingHouse : IAsyncLifetime
     /// <summary>Changes the settings of its node.</summary>
     internal Func<NodeSettings, NodeSettings> Changed { get; init; } = usual => usual;
 
-    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
+    public ValueTask InitializeAsync()
+    {
+        _isForAllClasses = TestContext.Current.PipelineStage == TestPipelineStage.TestAssemblyExecution;
+        return ValueTask.CompletedTask;
+    }
 
     private async Task StartAsync()
     {
@@ -82,14 +90,36 @@ public sealed class LendingHouse : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         foreach (var person in _people) person.Dispose();
-        if (_shared.IsStarted)
+        using var folder = _folder;
+        if (!_shared.IsStarted) return;
+        _shared.Wait();
+        try
         {
-            _shared.Wait();
+            // A test that leaves a state which no request can make would break only the tests that happen to follow it.
+            if (_isForAllClasses) Assert.NotEmpty(await JournalAsync());
+        }
+        finally
+        {
             _cast.Dispose();
             await _api.DisposeAsync();
             await _node.DisposeAsync();
         }
-        _folder.Dispose();
+    }
+
+    private ValueTask<List<Posting>> JournalAsync() => Gate.Get<Ledger>()
+        .ReadAsync(Node.FindOrganization(new TenantId(Organization))!, default, DateOnly.MaxValue, default)
+        .ToListAsync();
+
+    /// <summary>Repays all that is owed, on any day that the loan has reached.</summary>
+    /// <returns>The key of the payment.</returns>
+    internal async Task<string> PaidOffAsync(string key, DateOnly on)
+    {
+        var (tenant, payment) = (new TenantId(Organization), NewCommand());
+        var loan = (await Node.Lending.Find(tenant, new LoanKey(key)))!;
+        Assert.Null((await Node.Payments.Send(new PaymentCommands.AddRepayment(
+            PaymentGateway.IdOf(tenant, new(payment)), new(payment), ActorId.System, loan.Key, loan.ProjectKey,
+            PaymentRail.Bank, loan.OutstandingAmount, on, payment)) as Replies.Refused)?.Refusal);
+        return payment;
     }
 
     /// <summary>Ends the node, and starts it again at the same address.</summary>
