@@ -19,7 +19,9 @@ internal sealed class Backups(ClusterUnderTest cluster, Person @operator, Schedu
     public async Task<List<Backup>> ReadAsync()
     {
         var (place, copy) = (cluster.BackupFolder, $"{cluster.BackupFolder}.copy");
-        await Wait.UntilAsync("a backup is finished", () => Directory.EnumerateFiles(place, "*.keys.age").Any());
+        // Faults can break one backup after another, so a long run needs a new one once they have ended.
+        string[] earlier = schedule.IsShort ? [] : Finished(place);
+        await Wait.UntilAsync("a backup is finished", () => Finished(place).Except(earlier).Any());
         // The cluster goes on, and thins its backups out. Files may go away while they are linked.
         await Shell.ScriptAsync("""cp -al "$1" "$2" || [ -d "$2" ]""", place, copy);
         var backups = new List<Backup>();
@@ -28,6 +30,8 @@ internal sealed class Backups(ClusterUnderTest cluster, Person @operator, Schedu
             backups.Add(await VerifyAsync(copy, backup.Text("name")));
         return backups;
     }
+
+    private static string[] Finished(string place) => Directory.GetFiles(place, "*.keys.age");
 
     private async Task<Backup> VerifyAsync(string folder, string name)
     {
