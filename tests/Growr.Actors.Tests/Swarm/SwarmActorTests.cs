@@ -102,7 +102,7 @@ public sealed class SwarmActorTests
     [Fact]
     public async Task A_peer_that_stalls_in_the_handshake_is_dropped_while_another_goes_on()
     {
-        var time = new FakeTimeProvider();
+        var time = new WatchedTime();
         await using var server = await SwarmNode.StartAsync("server", settings => settings with { Time = time });
         await using var reader = await SwarmNode.StartAsync("reader", settings => settings with { Time = time });
         var written = await server.Write("book", isShared: true, "one");
@@ -110,14 +110,11 @@ public sealed class SwarmActorTests
         reader.Dial(server.Endpoint);
         await reader.HearDownloaded(1);
 
-        using var silent = await ConnectTo(server);
-        using var halting = await ConnectTo(server);
+        // The deadline counts from the moment at which the node takes a connection up.
+        using var silent = await time.WithNewTimerAsync(() => ConnectTo(server));
+        using var halting = await time.WithNewTimerAsync(() => ConnectTo(server));
         await halting.SendAsync(new byte[] { 32, 0, 0, 1, 2, 3 });
-        Task<SwarmEvents.PeerGone> Gone(Socket socket) =>
-            server.Hear<SwarmEvents.PeerGone>(gone => gone.Peer.Equals(socket.LocalEndPoint));
-        var firstGone = Gone(silent);
-        // Until it is gone: the node may take the connection up only after some of the time has passed.
-        for (var i = 0; i < 12 || !firstGone.IsCompleted; i++)
+        for (var i = 0; i < 12; i++)
         {
             // The half frame comes byte by byte; that does not buy time.
             if (i < 9) await halting.SendAsync(new byte[] { 4 });
@@ -125,7 +122,9 @@ public sealed class SwarmActorTests
             await server.Append(written, $"block {i}");
             await reader.HearDownloaded((ulong)i + 2);
         }
-        Assert.Equal(new PeerEnding.Violated(Violation.HandshakeTimeout), (await firstGone).Ending);
+        SwarmEvents.PeerGone[] gone =
+            [await server.Hear<SwarmEvents.PeerGone>(), await server.Hear<SwarmEvents.PeerGone>()];
+        Assert.All(gone, one => Assert.Equal(new PeerEnding.Violated(Violation.HandshakeTimeout), one.Ending));
         await AssertClosed(silent);
         await AssertClosed(halting);
     }
