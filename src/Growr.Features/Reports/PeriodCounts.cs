@@ -7,12 +7,16 @@ namespace Growr.Features.Reports;
 
 /// <summary>
 /// Gives the figures of periods: of a closed month as they are stored, of others from a running count that all users
-/// share. An organization's counts run one after the other, so a caller builds on the one that is under way.
+/// share. An organization's counts run one after the other, so a caller builds on the one that is under way. The
+/// present month has a queue of its own, so that nobody who reads it waits for the replay of another period.
 /// </summary>
 internal sealed class PeriodCounts(GrowrNode node, Ledger ledger, Months months, KeptCounts kept)
     : IHostedService, IDisposable
 {
-    private readonly LongWork<PeriodCount> _counts = new(node.Settings.Clock, TimeSpan.FromSeconds(15));
+    private readonly LongWork<PeriodCount> _present = new(node.Settings.Clock, Patience);
+
+    /// <summary>The counts of all other periods, and of closings.</summary>
+    public LongWork<PeriodCount> Others { get; } = new(node.Settings.Clock, Patience);
 
     /// <summary>A period that is not over ends today.</summary>
     public async Task<PeriodReport> ReportAsync(Call call, DateOnly from, DateOnly until) =>
@@ -31,7 +35,7 @@ internal sealed class PeriodCounts(GrowrNode node, Ledger ledger, Months months,
             call.User, isToClose, from, last, today, await months.TableAsync(organization.Id),
             (await months.AllAsync(organization.Id)).LastOrDefault()?.Id,
         ]);
-        return await _counts.AwaitAsync(
+        return await (isToClose ? Others : QueueOf(from, last, today)).AwaitAsync(
             organization.Id, name, stop => RunAsync(organization, from, last, isToClose, stop));
     }
 
@@ -40,15 +44,23 @@ internal sealed class PeriodCounts(GrowrNode node, Ledger ledger, Months months,
     public async Task<PeriodCount> FinishAsync(Organization organization, DateOnly from, DateOnly until)
     {
         var today = await node.TodayAsync(organization.Id);
-        return await _counts.FinishAsync(organization.Id,
-            stop => RunAsync(organization, from, until < today ? until : today, isToClose: false, stop));
+        var last = until < today ? until : today;
+        return await QueueOf(from, last, today).FinishAsync(
+            organization.Id, stop => RunAsync(organization, from, last, isToClose: false, stop));
     }
 
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public Task StopAsync(CancellationToken cancellationToken) => _counts.StopAsync();
+    public Task StopAsync(CancellationToken cancellationToken) => Task.WhenAll(_present.StopAsync(), Others.StopAsync());
 
-    public void Dispose() => _counts.Dispose();
+    public void Dispose()
+    {
+        _present.Dispose();
+        Others.Dispose();
+    }
+
+    private LongWork<PeriodCount> QueueOf(DateOnly from, DateOnly last, DateOnly today) =>
+        last == today && from == today.AddDays(1 - today.Day) ? _present : Others;
 
     private async Task<PeriodCount> RunAsync(
         Organization organization, DateOnly from, DateOnly until, bool isToClose, CancellationToken stop)
@@ -61,4 +73,6 @@ internal sealed class PeriodCounts(GrowrNode node, Ledger ledger, Months months,
 
         PeriodCount Next(RunningCount count) => count.Next(reading, organization, until, stop);
     }
+
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 }

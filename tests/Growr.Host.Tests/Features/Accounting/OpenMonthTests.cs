@@ -106,6 +106,26 @@ public sealed class OpenMonthTests(LedgerHouse house)
     }
 
     [Fact]
+    public async Task The_present_month_does_not_wait_for_the_replay_of_another_period()
+    {
+        await house.FoundAsync();
+        var loan = await LendAsync();
+        await LoansReadAsync();
+        var replay = new TaskCompletionSource<PeriodCount>();
+        var replaying = Lender.Gate.Get<PeriodCounts>().Others.FinishAsync(Lender.Tenant, _ => replay.Task);
+        try
+        {
+            await PayAsync(loan);
+            Assert.Equal(1, await LoansReadAsync());
+        }
+        finally
+        {
+            replay.SetResult(null!);
+            await replaying;
+        }
+    }
+
+    [Fact]
     public async Task The_counts_of_an_organization_that_is_not_served_here_are_dropped()
     {
         var (gate, gone) = ((await house.FoundAsync()).Gate, new TenantId("gone"));
