@@ -51,7 +51,8 @@ internal sealed class PeriodCounts(GrowrNode node, Ledger ledger, Months months,
 
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public Task StopAsync(CancellationToken cancellationToken) => Task.WhenAll(_present.StopAsync(), Others.StopAsync());
+    public Task StopAsync(CancellationToken cancellationToken) =>
+        Task.WhenAll(_present.StopAsync(), Others.StopAsync());
 
     public void Dispose()
     {
