@@ -25,7 +25,7 @@ public sealed class RowFormTests
         var loan = coop.View(coop.Lend(1, Coop.Shillings(10_000_00)));
         var to = new PayoutTo(PaymentRail.Cash, "sealed") { Receiver = DisbursementTarget.ThirdParty };
         var row = LoanRows.Record(loan with { Disbursement = loan.Disbursement! with { To = to } }).Value!;
-        Assert.All(Rows.Options.GetTypeInfo(typeof(PayoutTo)).Properties,
+        Assert.All(new RowForm(_ => { }).Options.GetTypeInfo(typeof(PayoutTo)).Properties,
             member => Assert.NotNull(row["disbursement"]![member.Name]));
     }
 
