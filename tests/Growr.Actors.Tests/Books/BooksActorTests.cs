@@ -217,9 +217,11 @@ public sealed class BooksActorTests : IDisposable
         var (books, handle) = await WriterAsync(node, () => Interlocked.Increment(ref folds));
         await books.Ask<BooksReplies.Kept>(new BooksQueries.AwaitEarlier(), Answers.Within);
         // Asked while it still read, it looks once more before it rests.
-        using var late = new CancellationTokenSource(Answers.Within);
-        for (; Volatile.Read(ref folds) < 2; await Task.Delay(50, late.Token))
+        await Wait.UntilAsync("the books have made their state again", async () =>
+        {
             await books.Ask<BooksReplies.CaughtUp>(new BooksQueries.AwaitEntry(A, 2), Answers.Within);
+            return Volatile.Read(ref folds) >= 2;
+        });
         await node.Ask<Replies.Done>(Add("c2", 1));
         await books.Ask<BooksReplies.CaughtUp>(new BooksQueries.AwaitEntry(A, 3), Answers.Within);
         Assert.Equal(["e/a/0001", "e/a/0002", "e/a/0003"], handle.Read().Rows("e/").Select(row => row.Key));
