@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Growr.Host.Tests.Support;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -15,7 +16,12 @@ internal sealed record SourceMessage(string File, string Template, bool IsMessag
 /// <summary>Finds what clients may be told: every sentence in the rooms that refuse, unless it is a fault.</summary>
 internal static partial class SourceMessages
 {
-    public static IEnumerable<SourceMessage> Under(string sources) =>
+    private static readonly Lazy<List<SourceMessage>> Parsed =
+        new(() => [.. Under(Path.Combine(Sources.Root, "src"))]);
+
+    public static IReadOnlyList<SourceMessage> All => Parsed.Value;
+
+    private static IEnumerable<SourceMessage> Under(string sources) =>
         from path in Rooms.SelectMany(room =>
                 Directory.EnumerateFiles(Path.Combine(sources, room), "*.cs", SearchOption.AllDirectories).Order())
             .Append(Path.Combine(sources, "Growr.Node/Running/RefusedError.cs"))

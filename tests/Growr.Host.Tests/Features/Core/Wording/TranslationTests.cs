@@ -1,14 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Features.Core.Wording;
-using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Features.Core.Wording;
 
 public sealed class TranslationTests
 {
-    private static readonly Lazy<List<SourceMessage>> Written =
-        new(() => [.. SourceMessages.Under(Path.Combine(Sources.Root, "src"))]);
-
     public static TheoryData<string> Languages => [.. Translation.All.Skip(1).Select(language => language.Code)];
 
     [Theory]
@@ -16,8 +12,8 @@ public sealed class TranslationTests
     public void Every_message_of_the_sources_is_translated(string code)
     {
         var known = Translation.Catalog.In(code).Texts;
-        Assert.True(Written.Value.Count(text => text.IsMessage) > 800, "The sources were not found.");
-        var missing = Written.Value.Where(text => text.IsMessage && !known.ContainsKey(text.Template))
+        Assert.True(SourceMessages.All.Count(text => text.IsMessage) > 800, "The sources were not found.");
+        var missing = SourceMessages.All.Where(text => text.IsMessage && !known.ContainsKey(text.Template))
             .Select(text => $"{text.File}: {text.Template}").ToList();
         Assert.True(missing.Count == 0, $"Add to Wording/{code}.json:\n{string.Join('\n', missing)}");
     }
@@ -25,7 +21,7 @@ public sealed class TranslationTests
     [Theory]
     [MemberData(nameof(Languages))]
     public void Nothing_is_translated_that_the_sources_no_longer_say(string code) =>
-        Assert.Empty(Translation.Catalog.In(code).Texts.Keys.Except(Written.Value.Select(text => text.Template)));
+        Assert.Empty(Translation.Catalog.In(code).Texts.Keys.Except(SourceMessages.All.Select(text => text.Template)));
 
     [Theory]
     [MemberData(nameof(Languages))]

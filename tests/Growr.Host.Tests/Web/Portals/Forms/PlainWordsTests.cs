@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Growr.Features.Core.Wording;
 using Growr.Host.Tests.Features.Core.Wording;
-using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Web.Portals.Forms;
 
@@ -25,7 +24,7 @@ public sealed partial class PlainWordsTests
     [Fact]
     public void No_message_names_anything_of_the_API_on_a_page()
     {
-        var messages = SourceMessages.Under(Path.Combine(Sources.Root, "src"))
+        var messages = SourceMessages.All
             .Where(one => Known.ContainsKey(one.Template) && !ForPrograms.Any(one.File.Contains)).ToList();
         var wrong = (
             from message in messages
