@@ -8,7 +8,13 @@ public sealed class TestRun : IDisposable
 {
     private static int _nodes, _processes;
 
-    public TestRun() => Depth.TakeVariables();
+    public TestRun()
+    {
+        Depth.TakeVariables();
+        // The programs that tests start rarely live long enough to gain from optimizing. They begin with it only after
+        // two seconds without a new method, which saves a tenth of their processor time. The number is hexadecimal.
+        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", "800");
+    }
 
     public static void CountNode() => Interlocked.Increment(ref _nodes);
 
