@@ -24,7 +24,7 @@ services:
       - certificates:/data
 
   node:
-    image: growr:1.3.0
+    image: growr:1.4.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile
