@@ -30,6 +30,7 @@ internal sealed class WalletReader(INwcClient client, string mark, TimeProvider 
     /// <exception cref="RailTroubleException">The list cannot be had.</exception>
     public async Task<Sighted> ReadAsync(Watch watch, CancellationToken stop)
     {
+        // Notifications are optional in NWC, so the node reads the wallet's list instead of waiting for them.
         var (now, balanceMsat) = (clock.GetUtcNow(), Volatile.Read(ref _balanceMsat));
         var cursor = WalletCursor.Begin(watch, isSweepDue: balanceMsat != _sweptMsat, now);
         var listed = new List<(WalletEntry Entry, Sighting Seen)>();
