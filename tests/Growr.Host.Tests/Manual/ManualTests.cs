@@ -11,11 +11,18 @@ namespace Growr.Host.Tests.Manual;
 public sealed partial class ManualTests(ApiNode node)
 {
     [Theory, Requires(Need.Tools)]
-    [InlineData("README.md", "accessToken")]
-    [InlineData("docs/reference/api.md", "The loan is repaid.")]
+    [InlineData("README.md", "until Ctrl-C")]
     [InlineData("docs/concepts/books.md", "signed by its writer")]
     public async Task The_commands_of_a_page_run_as_printed(string page, string said) =>
         Assert.Contains(said, await ManualShell.RunAsync(new ManualPage(page).Runnable("sh")), StringComparison.Ordinal);
+
+    // Both examples register the first operator, so they cannot share a node.
+    [Fact, Requires(Need.Tools)]
+    public Task Each_example_of_the_API_runs_on_a_new_node() =>
+        Assert.CollectionAsync(
+            new ManualPage("docs/reference/api.md").Runnable("sh"),
+            registration => AssertPrintsAsync(registration, "\"accessToken\":\""),
+            story => AssertPrintsAsync(story, "The loan is repaid."));
 
     [Fact]
     public void Every_page_with_commands_to_run_is_run() =>
@@ -60,6 +67,9 @@ public sealed partial class ManualTests(ApiNode node)
             from text in Source()
             from name in Names(Instrument(), text)
             select name.StartsWith("growr.", StringComparison.Ordinal) ? name : Names(Prefix(), text).First() + name);
+
+    private static async Task AssertPrintsAsync(string block, string expected) =>
+        Assert.Contains(expected, await ManualShell.RunAsync([block]), StringComparison.Ordinal);
 
     /// <summary>Compares names with those in the first column of a page's tables that have the prefix.</summary>
     private static void AssertListed(string page, string prefix, IEnumerable<string> names) =>
