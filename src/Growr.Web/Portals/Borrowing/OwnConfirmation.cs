@@ -26,9 +26,9 @@ internal static class OwnConfirmation
         var facts = payment.Facts;
         var after = (await visit.AskAsync(new GetLoan(facts.LoanKey)))!;
         visit.Done($"my/loans/{after.Key}",
-            payment.AwaitsDate() ? T["The payment is stored, and will be booked once today's date is confirmed."]
+            payment.AwaitsDate() ? T["The payment is stored, and will be posted once today's date is confirmed."]
             : direction == PaymentDirection.Repayment
-                ? $"{T["Your payment of {0} is booked.", facts.Amount]} {DebtWords.Left(T, after)}"
+                ? $"{T["Your payment of {0} is posted.", facts.Amount]} {DebtWords.Left(T, after)}"
             : T["You have confirmed that you got {0}.", facts.Amount]);
     }
 }

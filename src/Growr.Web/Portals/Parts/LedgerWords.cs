@@ -10,7 +10,7 @@ internal static class LedgerWords
     public static string StateOf(this Words words, LedgerItem item) => item.State switch
     {
         ItemState.OnItsWay => words["On its way"],
-        ItemState.Booked => words["Booked"],
+        ItemState.Booked => words["Posted"],
         ItemState.OwedBack => words["Owed back"],
         ItemState.Stated => words["Stated by the lender"],
         ItemState.Confirmed when item.PaymentType == FundingDirection.Incoming => words["Sent back"],
@@ -40,8 +40,8 @@ internal static class LedgerWords
     public static string ReasonOf(this Words words, BreachReason reason) => reason switch
     {
         BreachReason.Overdue => words["A payment is overdue."],
-        BreachReason.AtRisk => words["The share at risk is above its limit."],
-        _ => words["The cover is below its limit."],
+        BreachReason.AtRisk => words["The share at risk is above its covenant."],
+        _ => words["The cover of senior capital is below its covenant."],
     };
 
     /// <summary>What is wrong and what to do; null for a code that is not about the ledger.</summary>
@@ -89,7 +89,7 @@ internal static class LedgerWords
         ],
         LedgerWarnings.NotBooked =>
         [
-            words["The lender has not booked a payment that you sent a week ago or more."],
+            words["The lender has not posted a payment that you sent a week ago or more."],
             words["Send it the proof of your transfer, and do not pay twice."],
         ],
         LedgerWarnings.NotStated =>

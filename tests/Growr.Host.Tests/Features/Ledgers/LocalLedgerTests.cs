@@ -52,7 +52,7 @@ public sealed class LocalLedgerTests(LendingHouse house)
     {
         await SignAsync("notes");
         await _investor.DoAsync(Own, "paid", "amount=5000", "on=2026-01-05", "reference=FT 78");
-        (await _investor.GetAsync("invest/portfolio")).Says("The lender has not booked a payment");
+        (await _investor.GetAsync("invest/portfolio")).Says("The lender has not posted a payment");
         (await _office.GetAsync("office")).Says("Fund notes has sent");
         var card = await _office.GetAsync(Investors);
         Assert.All((string[])["FT 78", "2026-01-05"], value => Assert.Contains($"value=\"{value}\"", card.Html));

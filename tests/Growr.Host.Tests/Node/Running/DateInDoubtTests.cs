@@ -88,7 +88,7 @@ public sealed class DateInDoubtTests
         var browser = await scene.BrowserAsync();
         (await browser.GetAsync("office")).Says("Changes wait until today's date is confirmed");
         (await browser.DoAsync($"office/loans/{loan}", "transfer", "rail=Bank", "amount=200", "proof=SLIP77",
-            $"valueDate={paidOn:O}")).Says("The payment is stored, and will be booked");
+            $"valueDate={paidOn:O}")).Says("The payment is stored, and will be posted");
         Assert.Empty((await lender.LoanAsync(loan)).Payments);
         (await browser.DoAsync("date", "date", $"today={_machine.Today:O}")).Says("The date is confirmed. Sign in");
 

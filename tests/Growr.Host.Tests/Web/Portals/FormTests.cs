@@ -167,7 +167,7 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
             .Says("1 entry is settled.");
         (await admin.GetAsync(loan)).Says("Paid KES 900.00 of");
         (await admin.UploadAsync(page, "upload", "Date,Amount,Reference\n2026-01-02,900.00,BANK-0001\n"))
-            .Says("The same reference is booked for 12 Jan 2026");
+            .Says("The same reference is posted for 12 Jan 2026");
     }
 
     [Fact]

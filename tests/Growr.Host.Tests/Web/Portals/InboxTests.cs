@@ -61,7 +61,7 @@ public sealed class InboxTests(LendingHouse house)
         await office.DoAsync(
             $"{project}/capital", "refund", "kind=Principal", "amount=4000", "proof=OUT 1", "reason=Roof");
         await SeesAsync("Waits for you 2", "Drought", "→ KES 2,000.00", "Roof", "KES 30,000.00 → KES 26,000.00");
-        (await pages.GetAsync("office")).Says("A refund of KES 4,000.00 from Goats is proposed");
+        (await pages.GetAsync("office")).Says("An investor repayment of KES 4,000.00 from Goats is proposed");
         var own = await office.Pages.GetAsync(Inbox);
         own.Says("Nothing waits for you.");
         Lacks(own, Alone);

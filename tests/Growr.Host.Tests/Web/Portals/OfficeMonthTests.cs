@@ -165,7 +165,7 @@ public sealed class OfficeMonthTests(Chromium chromium) : IAsyncLifetime
         await _agent.LeaveByAsync(_agent.Page.Locator($".round a[href='{_loan}']"), "collecting");
         await _agent.SendAsync("cash");
         await ConfirmByCodeAsync();
-        await _agent.SeesAsync("Booked {0} for {1}.", Kes("2106"), "Halima Njeri");
+        await _agent.SeesAsync("Posted {0} for {1}.", Kes("2106"), "Halima Njeri");
         await _agent.FollowAsync("Print the receipt");
         await _agent.GoAsync("office/round");
         Assert.DoesNotContain("Halima", await _agent.TextAsync());

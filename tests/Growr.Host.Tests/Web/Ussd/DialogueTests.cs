@@ -154,7 +154,7 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         Assert.StartsWith("CON Ask Halima N to dial now", await agent.TypeAsync("300", "1"));
         var shown = (await plain.DialAsync(member)).Screen;
         Assert.Contains("Say this code if you have paid KES 300.00.", shown);
-        Assert.StartsWith("END Booked KES 300.00", await agent.TypeAsync(TextInbox.CodeIn(shown)));
+        Assert.StartsWith("END Posted KES 300.00", await agent.TypeAsync(TextInbox.CodeIn(shown)));
     }
 
     [Fact]

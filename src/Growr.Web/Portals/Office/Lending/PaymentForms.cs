@@ -42,7 +42,7 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
         "paid" or "unpaid" or "seen" => SettleAsync(),
         "reverse" => ReverseAsync(),
         "keep" => DoAsync(
-            new RejectReversal(new(form.Key), form.Optional("requestId")), T["The payment stays booked."]),
+            new RejectReversal(new(form.Key), form.Optional("requestId")), T["The payment stays posted."]),
         _ => null,
     };
 
@@ -71,7 +71,7 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
             "{0} is more than the {1} that settle this loan. Correct the amount, or tick the box.",
             Amount, unusual.Compared],
         AmountDoubt.Repeated => T[
-            "{0} is already booked for this day. If this is another payment, tick the box.", Amount],
+            "{0} is already posted for this day. If this is another payment, tick the box.", Amount],
         _ => T[
             "{0} is much more than the {1} that we expect. Correct the amount, or tick the box.",
             Amount, unusual.Compared],
@@ -122,17 +122,17 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
         Visit.Done(said: payment.Status switch
         {
             _ when payment.AwaitsDate() =>
-                T["The payment is stored, and will be booked once today's date is confirmed."],
+                T["The payment is stored, and will be posted once today's date is confirmed."],
             PaymentStatus.Pending when facts.NeedsChecker && Visit.DecidesAlone => facts.Rail == PaymentRail.Cash
                 ? T["The borrower confirms it on their phone, or tells you the code."]
                 : Visit.Proposed,
             PaymentStatus.Pending when facts.NeedsChecker => T["{0} now waits for a second person.", facts.Amount],
             PaymentStatus.Pending => T["Now ask the borrower for the code."],
             PaymentStatus.Confirmed when facts.Direction == PaymentDirection.Repayment =>
-                $"{T["Booked {0} for {1}.", facts.Amount, row.Borrower]} {DebtWords.Left(T, loan)}",
+                $"{T["Posted {0} for {1}.", facts.Amount, row.Borrower]} {DebtWords.Left(T, loan)}",
             PaymentStatus.Confirmed => T["{0} was paid to {1}.", facts.Amount, row.Borrower],
             PaymentStatus.Reversed => T["The payment of {0} is reversed.", facts.Amount],
-            _ => T["The payment of {0} is stopped, and nothing is booked.", facts.Amount],
+            _ => T["The payment of {0} is stopped, and nothing is posted.", facts.Amount],
         });
     }
 }

@@ -37,7 +37,7 @@ internal sealed class PeriodTables(Words T, PeriodReport period, PeriodFigures f
             ]),
         ])
     {
-        Note = T["A rescheduled loan keeps its class until three payments in a row were on time."],
+        Note = T["A rescheduled loan's days late keep growing until three instalments in a row are paid on time."],
     };
 
     private string DaysOf(int at) => period.Provisions.Classes[at..] switch

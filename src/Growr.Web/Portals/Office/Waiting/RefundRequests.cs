@@ -23,7 +23,8 @@ internal sealed class RefundRequests : IFeature
                 T["This is more than was due. Confirm it only if the money has left."], refund.Reason,
                 refund.Row.Kind == FundingKind.Principal ? [AmountChange.Less(T["Free to lend"], free, amount)] : []);
             await inbox.AddAsync(ApprovalRule.RefundingOutOfOrder, refund.ProposedBy,
-                T["A refund of {0} from {1} is proposed", amount, project], $"office/projects/{key}/capital", details);
+                T["An investor repayment of {0} from {1} is proposed", amount, project],
+                $"office/projects/{key}/capital", details);
         }
     }
 }

@@ -38,7 +38,7 @@ internal sealed class SheetRequests : IFeature
                 _ when sheet.Conflicts.Any(one => !one.IsSettled) =>
                     (T["The sheet of {0} for {1} came twice, with other amounts", name, on],
                         T["Compare both with the paper, and correct what is wrong."]),
-                _ => (T["A line on the sheet of {0} for {1} is not booked", name, on],
+                _ => (T["A line on the sheet of {0} for {1} is not posted", name, on],
                     T.Say(sheet.Lines.First(line => line.Problem is not null).Problem!)),
             };
             var details = new InboxDetails(what, sheet.Lines.LastOrDefault(line => line.Reason is not null)?.Reason);

@@ -48,7 +48,7 @@ internal sealed class WalletRequests : IFeature
                     new InboxDetails(PayoutTasks.Said(T, said), null));
             else if (sent.Status == PayoutStatus.ToApprove)
                 await inbox.AddAsync(ApprovalRule.SendingPayout, sent.FromWallet.OrderedBy,
-                    T["A refund of {0} is to be sent", sent.Amount], PayoutTasks.PathOf(sent),
+                    T["An investor repayment of {0} is to be sent", sent.Amount], PayoutTasks.PathOf(sent),
                     new InboxDetails(PayoutTasks.StateOf(T, sent), null));
         var claim = T["One admin says that nothing is missing from our accounts. A second one must say the same."];
         foreach (var spend in (await visit.AskAsync(new ListUnknownSpends { First = 100 })).Items())

@@ -49,7 +49,7 @@ public sealed class RemoteTermsTests
     private async Task SignAsync(Account second)
     {
         await _deal.GoAsync(Move.Request, Move.Accept);
-        Assert.Matches("(?s)Due days of senior capital.*Yield a year.*Sign the contract", (await PageAsync()).Text);
+        Assert.Matches("(?s)Due dates of senior capital.*Yield a year.*Sign the contract", (await PageAsync()).Text);
         _nodes.Lie(_deal, said => said with { Terms = said.Terms! with { CureDays = 90 } });
         await _deal.WarnsAsync("OTHER_TERMS");
         Assert.Equal(Codes.Conflict, await second.RefusalAsync("signRemoteContract", _deal.Signing()));

@@ -31,7 +31,7 @@ public sealed class BookingTests(LendingHouse house)
         again.Says("Paid KES 0.00 of");
         Assert.Equal(303, (await desk.Admin.PostAsync(desk.Loan, again.Form("transfer", changed))).Status);
         await desk.CollectAsync("500");
-        (await desk.Agent.PostAsync(desk.Loan, "cash", "amount=500")).Says("is already booked for this day.");
+        (await desk.Agent.PostAsync(desk.Loan, "cash", "amount=500")).Says("is already posted for this day.");
 
         string[] drawn = ["amount=2,000,000", "reference=ODD-2", "valueDate=2026-01-12", "unusual=yes"];
         var doubted = await desk.Admin.PostAsync("office/money", "withdraw", drawn);
@@ -45,7 +45,7 @@ public sealed class BookingTests(LendingHouse house)
         var desk = await OpenAsync(house);
         await desk.Sandbox.MoveAsync(new(2026, 2, 12));
         var booked = await desk.CollectAsync("1500");
-        booked.Reads("Booked KES 1,500.00 for Chebet Koech. KES 2,011.00 is still due now.", "Print the receipt");
+        booked.Reads("Posted KES 1,500.00 for Chebet Koech. KES 2,011.00 is still due now.", "Print the receipt");
         var receipt = booked.LinkTo("receipts/");
         Assert.Equal(receipt, (await desk.Borrower.GetAsync("my")).LinkTo("receipts/"));
         foreach (var reader in (PageClient[])[desk.Agent, desk.Borrower])
@@ -58,7 +58,7 @@ public sealed class BookingTests(LendingHouse house)
 
         var waiting = (await desk.Agent.DoAsync(desk.Loan, "cash", "amount=70")).Form("withdraw:")["form"];
         Assert.Equal(404, (await desk.Agent.GetAsync($"receipts/{waiting.Split(':')[1]}")).Status);
-        (await desk.Agent.DoAsync(desk.Loan, waiting)).Says("is stopped, and nothing is booked.");
+        (await desk.Agent.DoAsync(desk.Loan, waiting)).Says("is stopped, and nothing is posted.");
         (await desk.Borrower.GetAsync("my")).Omits("data-code");
     }
 
@@ -181,7 +181,7 @@ public sealed class BookingTests(LendingHouse house)
         await desk.Sandbox.MoveAsync(new(2026, 2, 12));
         await desk.Agent.DoAsync(desk.Loan, "cash", "amount=20300");
         (await desk.Borrower.DoAsync("my", "confirm:")).Reads(
-            "Your payment of KES 20,300.00 is booked. Nothing is owed any more.", "a cash-back of KES 200.00");
+            "Your payment of KES 20,300.00 is posted. Nothing is owed any more.", "a cash-back of KES 200.00");
         await desk.Admin.DoAsync(desk.Loan, "cashBack");
         var told = await desk.Borrower.GetAsync("my");
         // Confirmed by her, it would still count as the agent's cash.

@@ -19,7 +19,7 @@ public sealed class LateLoanTests(LendingHouse house)
             "18 % interest a year", desk.Phone, "Agent: Some One", late, "Next payment KES 3,511.00 due on 12 Apr 2026",
             "To pay off everything today KES 20,", "Principal Interest Fees", "3,211.00 300.00 100.00 3,611.00");
         (await desk.CollectAsync("3611")).Reads(
-            "Booked KES 3,611.00 for Chebet Koech. KES 3,611.00 is still due now.",
+            "Posted KES 3,611.00 for Chebet Koech. KES 3,611.00 is still due now.",
             "Late since 12 Mar 2026: 1 payment and KES 100.00 in fees.");
     }
 
