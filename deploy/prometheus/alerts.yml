@@ -1,4 +1,4 @@
-# Alarms for Prometheus: name this file under rule_files, and call the job that reads the nodes "growr".
+# Alerts for Prometheus: name this file under rule_files, and call the job that reads the nodes "growr".
 groups:
   - name: growr
     rules:
@@ -9,7 +9,7 @@ groups:
           severity: critical
         annotations:
           summary: "A process does not answer Prometheus."
-          runbook: docs/operating/alerts/down.md
+          runbook: docs/operating/troubleshooting.md#the-node-is-down
 
       - alert: GrowrNotReady
         expr: growr_ready == 0
@@ -18,7 +18,7 @@ groups:
           severity: critical
         annotations:
           summary: "A process runs, but cannot do its work."
-          runbook: docs/operating/alerts/not-ready.md
+          runbook: docs/operating/troubleshooting.md#the-node-runs-but-is-not-ready
 
       - alert: GrowrFaults
         # The counter of a code appears with its first error, which increase() does not see.
@@ -30,7 +30,7 @@ groups:
           severity: warning
         annotations:
           summary: "Requests have failed with INTERNAL."
-          runbook: docs/operating/alerts/faults.md
+          runbook: docs/operating/troubleshooting.md#requests-fail-with-internal
 
       - alert: GrowrTimeouts
         expr: >-
@@ -41,7 +41,7 @@ groups:
           severity: critical
         annotations:
           summary: "More than 5 % of requests time out."
-          runbook: docs/operating/alerts/timeouts.md
+          runbook: docs/operating/troubleshooting.md#requests-time-out
 
       - alert: GrowrBooksBehind
         expr: growr_books_lag_seconds > 60
@@ -50,7 +50,7 @@ groups:
           severity: warning
         annotations:
           summary: "Books have not reached the end of the journal for minutes."
-          runbook: docs/operating/alerts/books-behind.md
+          runbook: docs/operating/troubleshooting.md#lists-time-out-or-are-out-of-date
 
       - alert: GrowrBookOutOfService
         expr: growr_books_out_of_service > 0
@@ -58,7 +58,7 @@ groups:
           severity: critical
         annotations:
           summary: "A book is damaged, or signed in two ways."
-          runbook: docs/operating/alerts/book-out-of-service.md
+          runbook: docs/operating/troubleshooting.md#a-book-is-out-of-service
 
       - alert: GrowrDiskFull
         expr: growr_disk_free_bytes < 1e9 or predict_linear(growr_disk_free_bytes[6h], 86400) < 0
@@ -67,7 +67,7 @@ groups:
           severity: warning
         annotations:
           summary: "The disk of the data folder is nearly full."
-          runbook: docs/operating/alerts/disk-full.md
+          runbook: docs/operating/troubleshooting.md#the-disk-is-filling-up
 
       - alert: GrowrCertificateExpires
         expr: growr_certificate_expiry_seconds - time() < 14 * 86400
@@ -75,7 +75,7 @@ groups:
           severity: warning
         annotations:
           summary: "A certificate in use expires within 14 days."
-          runbook: docs/operating/alerts/certificate-expires.md
+          runbook: docs/operating/troubleshooting.md#a-certificate-expires-soon
 
       - alert: GrowrProviderRefuses
         expr: growr_rails_refusals > 0
@@ -84,7 +84,7 @@ groups:
           severity: warning
         annotations:
           summary: "A provider of mobile money refuses requests."
-          runbook: docs/operating/alerts/provider-refuses.md
+          runbook: docs/operating/troubleshooting.md#a-mobile-money-provider-refuses-requests
 
       - alert: GrowrPayoutNeedsAdmin
         expr: growr_rails_payouts_doubted + growr_rails_payouts_failed + growr_rails_payouts_waiting + growr_rails_paused > 0 or growr_spending_troubled + growr_spending_waiting + growr_spending_unknown > 0
@@ -93,7 +93,7 @@ groups:
           severity: warning
         annotations:
           summary: "A payout is late, has failed, needs review, or is held after a restore."
-          runbook: docs/operating/alerts/payout-needs-admin.md
+          runbook: docs/operating/troubleshooting.md#a-payout-has-not-arrived
 
       - alert: GrowrNostrWaits
         expr: growr_nostr_waiting > 0
@@ -102,7 +102,7 @@ groups:
           severity: warning
         annotations:
           summary: "No Nostr relay takes a profile or post."
-          runbook: docs/operating/alerts/nostr-waits.md
+          runbook: docs/operating/troubleshooting.md#nostr-posts-do-not-appear
 
       - alert: GrowrEscrowWaits
         expr: growr_escrows_ending + growr_escrows_silent > 0
@@ -111,7 +111,7 @@ groups:
           severity: warning
         annotations:
           summary: "An escrow must be claimed soon, or is not being read."
-          runbook: docs/operating/alerts/escrow-waits.md
+          runbook: docs/operating/troubleshooting.md#an-escrow-is-unclaimed-or-cannot-be-read
 
       - alert: GrowrBusinessDateWrong
         expr: growr_days_behind + growr_days_ahead + growr_date_in_doubt > 0
@@ -120,7 +120,7 @@ groups:
           severity: critical
         annotations:
           summary: "An organization's business date differs from the clock."
-          runbook: docs/operating/alerts/business-date-wrong.md
+          runbook: docs/operating/troubleshooting.md#the-date-is-wrong-or-in-doubt
 
       - alert: GrowrWalletSilent
         expr: growr_wallets_silent + growr_wallets_delayed > 0
@@ -129,7 +129,7 @@ groups:
           severity: warning
         annotations:
           summary: "A chain or wallet is not being read, or its money cannot be processed."
-          runbook: docs/operating/alerts/wallet-silent.md
+          runbook: docs/operating/troubleshooting.md#payments-into-a-wallet-do-not-appear
 
       - alert: GrowrWalletDiffers
         expr: growr_wallets_differing > 0
@@ -138,7 +138,7 @@ groups:
           severity: warning
         annotations:
           summary: "A wallet's balance has changed without a listed transaction."
-          runbook: docs/operating/alerts/wallet-differs.md
+          runbook: docs/operating/troubleshooting.md#a-balance-has-changed-without-a-transaction
 
       - alert: GrowrWalletMoneyWaits
         expr: growr_wallets_unmatched > 0
@@ -147,7 +147,7 @@ groups:
           severity: warning
         annotations:
           summary: "Money in a wallet has needed review for a day."
-          runbook: docs/operating/alerts/wallet-money-waits.md
+          runbook: docs/operating/troubleshooting.md#a-payment-into-a-wallet-is-not-posted
 
       - alert: GrowrBackupOverdue
         expr: growr_backup_overdue > 0
@@ -156,7 +156,7 @@ groups:
           severity: warning
         annotations:
           summary: "The node has no recent good backup."
-          runbook: docs/operating/alerts/backup-overdue.md
+          runbook: docs/operating/troubleshooting.md#a-backup-is-overdue
 
       - alert: GrowrJobFails
         expr: growr_jobs_failing > 0
@@ -165,7 +165,7 @@ groups:
           severity: warning
         annotations:
           summary: "A background job fails again and again."
-          runbook: docs/operating/alerts/job-fails.md
+          runbook: docs/operating/troubleshooting.md#a-background-job-keeps-failing
 
       - alert: GrowrWebhookStopped
         expr: growr_webhooks_stopped > 0
@@ -174,7 +174,7 @@ groups:
           severity: warning
         annotations:
           summary: "A webhook has stopped sending."
-          runbook: docs/operating/alerts/webhook-stopped.md
+          runbook: docs/operating/troubleshooting.md#a-webhook-has-stopped
 
       - alert: GrowrTextsFail
         expr: >-
@@ -185,7 +185,7 @@ groups:
           severity: warning
         annotations:
           summary: "Many text messages are not sent."
-          runbook: docs/operating/alerts/texts-fail.md
+          runbook: docs/operating/troubleshooting.md#people-get-no-text-messages
 
       - alert: GrowrNoMajority
         expr: growr_cluster_majority == 0
@@ -194,7 +194,7 @@ groups:
           severity: critical
         annotations:
           summary: "A member does not reach the majority."
-          runbook: docs/operating/alerts/no-majority.md
+          runbook: docs/operating/troubleshooting.md#a-member-has-no-majority
 
       - alert: GrowrMemberUnreachable
         expr: avg_over_time(growr_cluster_unreachable[5m]) > 0.25
@@ -203,7 +203,7 @@ groups:
           severity: warning
         annotations:
           summary: "Members often cannot reach each other."
-          runbook: docs/operating/alerts/member-unreachable.md
+          runbook: docs/operating/troubleshooting.md#members-keep-losing-each-other
 
       - alert: GrowrTooFewMembers
         expr: max by (job) (growr_cluster_members) < 3
@@ -212,7 +212,7 @@ groups:
           severity: warning
         annotations:
           summary: "The cluster has fewer than three members."
-          runbook: docs/operating/alerts/too-few-members.md
+          runbook: docs/operating/troubleshooting.md#a-member-is-missing
 
       - alert: GrowrFrequentTakeovers
         expr: sum by (job) (increase(growr_cluster_takeovers_total[10m])) > 0
@@ -221,7 +221,7 @@ groups:
           severity: warning
         annotations:
           summary: "Failovers keep moving organizations between members."
-          runbook: docs/operating/alerts/frequent-takeovers.md
+          runbook: docs/operating/troubleshooting.md#failovers-keep-recurring
 
       - alert: GrowrWriteFenced
         expr: increase(growr_cluster_fences_total[15m]) > 0
@@ -229,7 +229,7 @@ groups:
           severity: warning
         annotations:
           summary: "A member was replaced while it was running."
-          runbook: docs/operating/alerts/write-fenced.md
+          runbook: docs/operating/troubleshooting.md#a-running-member-was-replaced
 
       - alert: GrowrDatabaseOlderThanBooks
         expr: growr_cluster_organizations_stopped > 0
@@ -237,7 +237,7 @@ groups:
           severity: critical
         annotations:
           summary: "Organizations are stopped: the database is older than their books."
-          runbook: docs/operating/alerts/database-older-than-books.md
+          runbook: docs/operating/troubleshooting.md#organizations-are-stopped
 
       - alert: GrowrNoNeighbours
         expr: growr_network_neighbours == 0
@@ -246,7 +246,7 @@ groups:
           severity: warning
         annotations:
           summary: "The node reaches no other node of its network."
-          runbook: docs/operating/alerts/no-neighbours.md
+          runbook: docs/operating/troubleshooting.md#the-node-finds-no-other-nodes
 
       - alert: GrowrMirrorFull
         expr: growr_network_mirror_stopped > 0
@@ -255,7 +255,7 @@ groups:
           severity: warning
         annotations:
           summary: "The mirror has no room for some books."
-          runbook: docs/operating/alerts/mirror-full.md
+          runbook: docs/operating/troubleshooting.md#the-mirror-is-full
 
       - alert: GrowrLenderInConflict
         expr: growr_network_conflicts_recent > 0
@@ -263,7 +263,7 @@ groups:
           severity: warning
         annotations:
           summary: "A watched lender has signed two versions of a book."
-          runbook: docs/operating/alerts/lender-in-conflict.md
+          runbook: docs/operating/troubleshooting.md#a-lender-is-in-conflict
 
       - alert: GrowrWitnessOverdue
         expr: growr_network_witnesses_overdue > 0
@@ -272,4 +272,4 @@ groups:
           severity: warning
         annotations:
           summary: "A witness has not signed our books for two days."
-          runbook: docs/operating/alerts/witness-overdue.md
+          runbook: docs/operating/troubleshooting.md#a-witness-does-not-sign

@@ -16,9 +16,8 @@ public sealed partial class LinkTests
     }
 
     [Fact]
-    public void Every_page_is_in_the_index_or_is_the_runbook_of_an_alert() =>
+    public void Every_page_is_in_the_index() =>
         Assert.Empty(ManualPage.Paths
-            .Where(page => !page.StartsWith("docs/operating/alerts/", StringComparison.Ordinal))
             .Except(["README.md", "docs/README.md"])
             .Select(FullPath)
             .Except(LinksOf("docs/README.md").Select(link => link.Target)));
@@ -43,10 +42,9 @@ public sealed partial class LinkTests
         let path = link.Groups[1].Value
         select (page, FullPath(path.Length == 0 ? page : Path.Combine(page, "..", path)), link.Groups[2].Value);
 
-    /// <summary>An anchor is its heading without punctuation, and with hyphens for spaces.</summary>
     private static bool Exists(string target, string anchor) =>
         Path.Exists(target) && (anchor.Length == 0 || Heading().Matches(Prose(target))
-            .Select(heading => Punctuation().Replace(heading.Groups[1].Value, "").Replace(' ', '-'))
+            .Select(heading => ManualPage.AnchorOf(heading.Groups[1].Value))
             .Contains(anchor, StringComparer.OrdinalIgnoreCase));
 
     private static string Prose(string page) => CodeBlock().Replace(new ManualPage(page).Text, "");
@@ -58,9 +56,6 @@ public sealed partial class LinkTests
 
     [GeneratedRegex("^#+ (.+)", RegexOptions.Multiline)]
     private static partial Regex Heading();
-
-    [GeneratedRegex(@"[^\w -]")]
-    private static partial Regex Punctuation();
 
     [GeneratedRegex("```.*?```", RegexOptions.Singleline)]
     private static partial Regex CodeBlock();

@@ -16,6 +16,12 @@ internal sealed class ManualPage(string path)
 
     public string Text => string.Join('\n', _lines);
 
+    /// <summary>An anchor is its heading in lower case, without punctuation, and with hyphens for spaces.</summary>
+    public static string AnchorOf(string heading) =>
+        string.Concat(heading.Replace(' ', '-')
+            .Where(character => char.IsLetterOrDigit(character) || character is '-' or '_')
+            .Select(char.ToLowerInvariant));
+
     /// <summary>The blocks whose fence names a language and says that they can be run, in their order.</summary>
     public IEnumerable<string> Runnable(string language)
     {
