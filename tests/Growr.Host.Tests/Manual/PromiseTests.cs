@@ -11,7 +11,7 @@ public sealed partial class PromiseTests
         var files = Directory.GetDirectories(Path.Combine(Sources.Root, "tests"), "*.Tests")
             .SelectMany(project => Directory.GetFiles(project, "*Tests.cs", SearchOption.AllDirectories))
             .ToLookup(Path.GetFileNameWithoutExtension);
-        var named = Test().Matches(new ManualPage("docs/internals/promises.md").Text);
+        var named = Test().Matches(new ManualPage("tests/Growr.Host.Tests/Manual/promises.md").Text);
         Assert.NotEmpty(named);
         Assert.All(named, test => Assert.Contains(files[test.Groups[1].Value], file =>
             File.ReadAllText(file).Contains($" {test.Groups[2].Value}(", StringComparison.Ordinal)));
