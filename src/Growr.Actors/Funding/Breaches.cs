@@ -6,6 +6,12 @@ namespace Growr.Actors.Funding;
 /// <summary>When a project breaks its senior terms, when that stops its lending, and who can waive it.</summary>
 public static class Breaches
 {
+    // The share at risk alone stops no lending: it rises when good loans are repaid, so a stopped lender could never
+    // recover.
+    //
+    // A payment reaches its loan and the funding account in two commits, and a busy project always has one under way.
+    // So the end of the day does not wait, and judges the cash by what the loans have paid out and collected.
+
     public const int WaiverDaysMax = 90;
 
     /// <summary>The days of a breach are counted from zero only after this many days without one.</summary>

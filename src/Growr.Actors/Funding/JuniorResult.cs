@@ -9,6 +9,10 @@ namespace Growr.Actors.Funding;
 /// <param name="ImportedBack">Principal of imported loans that had come back.</param>
 internal sealed record JuniorResult(Money Profit, Money Lost, Money ImportedBack)
 {
+    // The result is calculated from the loans' events, and a refund's command carries it to the funding account. A
+    // result that was stored with each capital entry would keep every mistake that was uncorrected on that day. One
+    // pool cannot follow two rules, so one junior contract of an older text keeps its project on the older rule.
+
     public static JuniorResult Of(FundingView account, LoanSums loans)
     {
         var (none, day) = (Money.Zero(account.Currency), RepaymentPlan.LastDay(account, loans.On));

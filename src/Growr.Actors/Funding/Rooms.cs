@@ -9,6 +9,11 @@ namespace Growr.Actors.Funding;
 /// </summary>
 public static class Rooms
 {
+    // All senior investors share one calendar: cash is shared within a tranche, so investors with different due dates
+    // could not each be paid in full. Saving evenly for a date would miss it with harvest loans, and would idle more
+    // capital than counting the loans' plans does. The account stores each date's headroom at the end of the day, so an
+    // application reads no other loan.
+
     /// <summary>Principal counts for a due day only if it is planned to be back this many days before.</summary>
     public const int MarginDays = 30;
 

@@ -9,6 +9,9 @@ namespace Growr.Actors.Lending;
 /// </summary>
 public sealed record Exposure(DateOnly From, ExposureKind Kind, Lateness Lateness, Money Amount)
 {
+    // Risk goes by the calendar, and ignores the pauses, tolerance and new schedules that decide a borrower's charges.
+    // A lender can therefore be lenient without improving its figures, and a long tolerance need not be refused.
+
     /// <summary>Whether it belongs to an imported loan, which no investor has funded.</summary>
     public bool IsImported { get; init; }
 

@@ -8,6 +8,9 @@ namespace Growr.Actors.Lending;
 /// </summary>
 internal static class Pyramiding
 {
+    // Paying late charges last would also keep one fee from causing the next, but would change the split of nearly
+    // every late payment. With the order kept, only loans that were charged such a fee are recalculated.
+
     /// <summary>Marks the instalments that would be paid, had no money gone to the charges of earlier ones.</summary>
     public static LoanAccount Prevent(LoanAccount account, DateOnly on)
     {

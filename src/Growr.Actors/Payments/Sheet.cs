@@ -13,6 +13,12 @@ namespace Growr.Actors.Payments;
 /// <param name="View">Null until it is opened.</param>
 public sealed record Sheet(EntityId Id, SheetView? View) : IAggregate<Sheet, ISheetCommand, ISheetEvent>
 {
+    // A borrower who has paid the lender's agent has paid, so lines need no codes, and the agent owes any shortage. A
+    // message to the borrower reveals an omitted payment, which a signature on the agent's phone would not. A payment's
+    // key derives from the sheet, the loan and the number of the correction, never from the sender, so the agent and an
+    // admin with the paper copy cannot both post it. The group itself owes nothing, because joint liability would be a
+    // second kind of debt.
+
     public const string Kind = "sheets";
 
     public static EntityId IdOf(TenantId tenant, string id) => EntityId.Of(tenant, Kind, id);

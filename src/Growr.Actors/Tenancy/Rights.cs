@@ -41,6 +41,8 @@ public static class Rights
         : role == Role.OriginatorAdmin ? new Refusal(Codes.Forbidden, "Your role does not allow this.")
         : new Refusal(Codes.Forbidden, "Your role does not allow this. Ask an admin of your organization.");
 
+    // An auditor has an admin's scopes and no separate queries, and the gate refuses commands that need these rights.
+    // So a new report is open to auditors by default, and a new command is closed.
     // Settings are left out, because they show addresses and keys with which money can be reported or moved.
     private static Scope OfAuditor(Act act) => act switch
     {

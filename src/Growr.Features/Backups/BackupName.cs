@@ -13,6 +13,9 @@ namespace Growr.Features.Backups;
 /// <param name="IsDamaged">Whether the node's data failed the check.</param>
 internal sealed partial record BackupName(string Node, long Number, DateTimeOffset At, string Series, bool IsDamaged)
 {
+    // Backups have no index, because it could be lost or disagree with the files. Nor does an archive have a readable
+    // part, which would reveal the organizations that the node hosts.
+
     public const string ArchiveSuffix = ".tar.gz.age", KeysSuffix = ".keys.age";
     public const int IdChars = 8;
 

@@ -10,6 +10,9 @@ namespace Growr.Features.Backups;
 [Needs(Act.ManageNode)]
 internal sealed record NewRecoveryKey : Query<RecoveryKeyPair>
 {
+    // The node uses the key only after the operator has confirmed it, so a page that never arrived cannot lead to
+    // backups that nobody can open.
+
     protected override Task<RecoveryKeyPair> RunAsync(Call call)
     {
         var key = RecoveryKey.New();

@@ -7,6 +7,10 @@ namespace Growr.Features.Core;
 /// </summary>
 internal static class CardNumber
 {
+    // A card number is stored and locked like a phone number, but gets no messages. Its member has an account and a
+    // PIN, so applications, signatures and codes need no weaker procedure on paper. No phone proves that the member
+    // exists, so only admins make cards, and an admin confirms each payout.
+
     public const char Letter = 'G';
 
     /// <param name="random">At least eight bytes that look random.</param>

@@ -19,6 +19,10 @@ namespace Growr.Features.Credentials;
 [Needs(Act.ReadCreditRecord)]
 internal sealed record CopyRecordToWallet(string Proof, string Pin, bool GivesUp = false) : Command<CopiedRecord>
 {
+    // The wallet is linked only after the transfer completes, so a browser that fails to store its copy can try again
+    // without an admin. From then on wallet.js checks requests for credentials itself, because a lender that
+    // checked them would learn where the borrower applies.
+
     protected override async Task<CopiedRecord> RunAsync(Call call)
     {
         call.Node.Release.Require(Releases.Fourth);

@@ -30,6 +30,7 @@ internal sealed record ListInvestmentOffers(InvestmentOrder? OrderBy = null) : L
     {
         InvestmentOrder.Yield => LoanTerms.InterestRateMax.Value - offer.Yield?.Value,
         InvestmentOrder.Term => offer.EndDate?.DayNumber,
+        // Watching nodes do not copy the book of capital, so progress is the share of the limit that is lent out.
         InvestmentOrder.Progress => 100 - offer.LentPercent,
         InvestmentOrder.Risk => offer.Risk?.To,
         _ => 100 - offer.Score,

@@ -10,6 +10,9 @@ namespace Growr.Features.Payments;
 /// </summary>
 internal sealed class UndatedRepayments(GrowrNode node, AccountsStore store) : Job<TenantId>("undated-repayments")
 {
+    // The repayment is an ordinary payment that stops before it reaches its loan, and not a stored request. So a wrong
+    // code or a used reference is refused while the payer is still there.
+
     private readonly KeyedLock _turns = new();
 
     /// <param name="call">Of the person who enters a repayment.</param>

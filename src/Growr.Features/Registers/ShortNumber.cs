@@ -10,6 +10,9 @@ namespace Growr.Features.Registers;
 /// So nothing books money by this number: a person chooses among what the search finds.</remarks>
 internal static class ShortNumber
 {
+    // A counter would be shorter and ordered. But after a restore it would repeat numbers that are on printed receipts,
+    // and a cluster would have to agree on it.
+
     public static string Of(string key) => (key.Length < 8 ? key : $"{key[..4]}-{key[4..8]}").ToUpperInvariant();
 
     /// <summary>The number that the organization has given a member, or else this one.</summary>

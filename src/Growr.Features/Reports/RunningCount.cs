@@ -12,6 +12,10 @@ namespace Growr.Features.Reports;
 /// <remarks>LIMIT: the postings that belong to no loan, such as the cash book, are added up at each call.</remarks>
 internal sealed class RunningCount(DateOnly from)
 {
+    // The sums stay in memory, so they need no stored format, migration or repair. They cannot start from a closed
+    // month, whose report lacks each project's funds and the dates of losses, so a job does the first count. Closing a
+    // month counts everything again, because those figures are final.
+
     // What a loan that ended before the period adds to it is the same on all days of a month.
     private PeriodSums _ended = new(from), _active = new(from);
     private HashSet<LoanKey> _activeKeys = [];

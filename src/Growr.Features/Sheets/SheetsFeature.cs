@@ -11,6 +11,10 @@ namespace Growr.Features.Sheets;
 /// <summary>Groups, the collection sheets of their meetings, and the checks on the agents who take the cash.</summary>
 internal sealed class SheetsFeature : IFeature
 {
+    // Only sheets work offline, because payouts and applications need the node's checks. sheets.js stores and sends an
+    // ordinary form, which needs no app and no second calculation of loans. It keeps amounts in IndexedDB, because a
+    // killed browser loses its last writes to localStorage. Clear-Site-Data would delete them, so no page sends it.
+
     public void AddTo(NodeBuilder node) => node
         .Entity<Sheet, ISheetCommand, ISheetEvent>(Sheet.Kind).Messages(SheetWire.Types)
         .Service<Groups>().Service<SheetIndex>().Service<MemberVisits>()

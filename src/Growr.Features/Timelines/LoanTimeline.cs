@@ -11,6 +11,8 @@ namespace Growr.Features.Timelines;
 /// </summary>
 internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateTimeOffset, DateOnly> dayOf)
 {
+    // The timeline reads events, because adding proposals and approvers to the books would change their bytes.
+
     private readonly ILookup<PaymentKey, IPaymentEvent> _payments =
         events.Select(one => one.Event).OfType<IPaymentEvent>().ToLookup(one => one.PaymentKey);
 

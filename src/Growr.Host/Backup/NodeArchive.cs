@@ -13,6 +13,11 @@ namespace Growr.Host.Backup;
 /// <summary>Writes the checked archive of a node, running or not, with either store.</summary>
 internal static class NodeArchive
 {
+    // The archive holds rows, and a restore makes the tables from the migrations, so one writer serves both stores. The
+    // check reads each part once, as a stream. Only the writer replays the books, because it can drop loans from memory
+    // and read them again from the journal; its signature vouches for the result. Each backup derives the lists of
+    // erasures and moved credit records from the data, so they include those of earlier releases.
+
     /// <param name="node">Where its data is.</param>
     /// <param name="create">Gives an empty stream, which is disposed here. It is called once for each try.</param>
     /// <param name="scratch">A folder that is made and removed here. It gets no readable personal data.</param>

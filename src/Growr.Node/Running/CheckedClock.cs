@@ -7,6 +7,9 @@ namespace Growr.Node.Running;
 /// </summary>
 internal sealed class CheckedClock(TimeProvider machine) : TimeProvider
 {
+    // The check is in the clock, because checks wherever code expires, deletes or signs would miss the next such place.
+    // One wrong PIN could then lock an account until next year.
+
     public const int GapDaysMax = 31;
 
     private Reading _accepted = new(machine.GetUtcNow(), machine.GetTimestamp());

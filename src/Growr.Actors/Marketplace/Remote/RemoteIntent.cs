@@ -171,6 +171,7 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
                 }));
     }
 
+    // The node cannot read due dates from a PDF, so it keeps the terms of the first statement that names the contract.
     // Only a new contract that the investor has asked for replaces the terms, so those that were read are signed.
     private ImmutableArray<IntentFacts>? PromisedAfter(IntentFacts now)
     {

@@ -7,6 +7,9 @@ namespace Growr.Features.Accounts;
 /// <summary>How people who run the node come in besides being invited by one another: the first by the setup code, and whoever has the data folder by a recovery code.</summary>
 internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccounts users, AttemptLimits doors, IRecoveryCode recovery, TimeProvider clock)
 {
+    // The admin who set up the node is an operator on the pages below /node, and an admin elsewhere. No request has
+    // both roles, so the rules that tell them apart still hold, such as the notice before approvals are relaxed.
+
     /// <summary>Every start asks this, and should not wait until EF Core has compiled a query.</summary>
     public async Task<bool> AnyAsync() => await store.ReadAsync(
         new Sql("""

@@ -12,6 +12,8 @@ namespace Growr.Features.Accounts;
 /// </summary>
 internal sealed class StoredSessions(AccountsStore store) : IStoredSessions
 {
+    // An access token's hash shares the row of its refresh token, which saves a commit.
+
     public async Task<IdentitySession.Live?> FindAsync(EntityId id) =>
         (await store.ReadAsync(new Sql(Find, id.Key, id.Tenant.Value), row => SessionOf(id, row))).SingleOrDefault();
 

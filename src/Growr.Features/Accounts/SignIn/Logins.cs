@@ -11,6 +11,11 @@ namespace Growr.Features.Accounts;
 /// </summary>
 internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts users, SecondFactors factors, PhoneCodes phones, SecretHasher hasher, AttemptLimits doors, SessionGateway sessions, Func<TenantId, bool> isSuspended, TimeProvider clock)
 {
+    // Each account of a phone number has its own lock. With a shared lock, the owner of one account could reset it
+    // after every two guesses at another. The first account keeps the hash and the locks that earlier releases use. A
+    // national number is read in one fixed country: if it were looked up in several, the remaining tries would show
+    // which numbers have accounts.
+
     public static readonly TimeSpan RefreshLifetime = TimeSpan.FromDays(30);
 
     /// <summary>

@@ -12,6 +12,8 @@ namespace Growr.Features.Network.Remote;
 /// </summary>
 internal sealed class Holders(GrowrNode node, AccountsStore store, UserAccounts users, Outbox outbox)
 {
+    // Keys for lenders derive from the holder ID, so a hand-over changes no key and needs no call to a lender.
+
     /// <summary>The IDs whose investments the caller sees. A person who has handed over has none.</summary>
     public Task<List<ActorId>> OfAsync(Caller caller) =>
         caller.IsOfFund ? OfFundAsync(caller.Tenant) : OfPersonAsync(caller.User);

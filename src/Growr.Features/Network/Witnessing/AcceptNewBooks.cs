@@ -11,6 +11,10 @@ namespace Growr.Features.Network.Witnessing;
 [Needs(Act.ManageNode)]
 internal sealed record AcceptNewBooks(string OrganizationDid, string Reason) : Command<WitnessingStatus>
 {
+    // No signature can tell an accident from fraud, so each operator decides alone. The decision covers all books that
+    // are closed by then, because one accident forks several, and their proofs arrive at different times. Those books
+    // are no longer compared, so a manifest that reopens one brings the conflict back.
+
     protected override async Task<WitnessingStatus> RunAsync(Call call)
     {
         call.Get<OwnNetwork>().Require();
