@@ -270,7 +270,7 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
         _cluster.End(new UserError("This member cannot reach the database while others can, so it leaves its "
             + "organizations to them. Check its connection to the database, then start it again."));
 
-    // Akka.Cluster.Sharding 1.5.73 can lose its region for good while a cluster forms.
+    // Akka.Cluster.Sharding 1.5.73 to 1.5.75 can lose its region for good while a cluster forms.
     private void RegionEnded()
     {
         if (CoordinatedShutdown.Get(_system).ShutdownReason is null)
