@@ -25,6 +25,15 @@ public sealed class JournalConnectionTests
         writing.Commit();
     }
 
+    [Fact]
+    public void The_plugin_flushes_the_cache_of_the_drive()
+    {
+        using var folder = new TempFolder();
+        using var connection = new JournalConnection($"Data Source={folder.Path}/journal.db;Pooling=False");
+        connection.Open();
+        Assert.Equal(1L, Execute(connection, "PRAGMA fullfsync"));
+    }
+
     private static object? Execute(DbConnection connection, string sql, DbTransaction? within = null)
     {
         using var command = connection.CreateCommand();

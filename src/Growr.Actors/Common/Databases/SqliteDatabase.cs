@@ -31,6 +31,15 @@ public class SqliteDatabase(string path, DatabaseOptions? options = null) : Data
         return database;
     }
 
+    /// <summary>
+    /// Makes a connection flush the drive's own cache when it syncs. On macOS a plain fsync leaves a commit in that
+    /// cache, where a power cut loses it. Other systems ignore the setting. Call this before the connection opens.
+    /// </summary>
+    public static void UseFullSync(DbConnection connection) => connection.StateChange += (_, change) =>
+    {
+        if (change.CurrentState == ConnectionState.Open) connection.Run("PRAGMA fullfsync = ON");
+    };
+
     public override SqliteDatabase With(DatabaseOptions others) => new(path, others);
 
     /// <summary>Another file in the same folder.</summary>
@@ -97,6 +106,7 @@ public class SqliteDatabase(string path, DatabaseOptions? options = null) : Data
         // The driver's pool would pass our settings on to the next user of the file.
         var isShared = Options.Pooling == Pooling.Driver && Setup == "";
         var connection = new SqliteConnection(isShared ? ConnectionString : Join(ConnectionString, "Pooling=false"));
+        UseFullSync(connection);
         _inUse.Add(connection);
         return connection;
     }

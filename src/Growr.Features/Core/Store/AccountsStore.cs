@@ -58,6 +58,7 @@ internal sealed class AccountsStore : IDisposable
     {
         // These statements run once and change the settings of their connection, so they keep away from the pool.
         await using var db = new AccountsDb(_options);
+        if (_database.IsFile) SqliteDatabase.UseFullSync(db.Database.GetDbConnection());
         if (!(await db.Database.GetPendingMigrationsAsync()).Any()) return;
         // EF Core locks a file by a row in this table, waits for it without a limit, and leaves it behind when the
         // process is killed. The data folder has one process, so a lock that is there now belongs to a dead one.
