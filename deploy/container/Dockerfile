@@ -5,7 +5,9 @@ ARG TARGETARCH
 # Compiling ahead of time takes two minutes here, and shortens every start.
 ARG READY_TO_RUN=true
 WORKDIR /source
-COPY .editorconfig BannedSymbols.txt Directory.Build.props Directory.Packages.props README.md global.json ./
+COPY .editorconfig BannedSymbols.txt Directory.Build.props Directory.Build.targets Directory.Packages.props ./
+COPY LICENSE README.md THIRD-PARTY-NOTICES.txt global.json ./
+COPY build build
 COPY src src
 RUN dotnet publish src/Growr.Host -c Release -a $TARGETARCH --self-contained false -p:PublishReadyToRun=$READY_TO_RUN -o /program
 

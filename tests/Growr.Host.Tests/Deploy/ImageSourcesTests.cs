@@ -25,7 +25,7 @@ public sealed class ImageSourcesTests
     {
         var inputs = (await Bash.RunAsync(ListInputs, Sources.Root)).Split('\n', StringSplitOptions.RemoveEmptyEntries);
         Assert.All(
-            [".cs", ".razor", ".ttf", ".csproj", "Directory.Packages.props", ".editorconfig"],
+            [".cs", ".razor", ".ttf", ".csproj", "Directory.Packages.props", ".editorconfig", "LICENSE", "NOTICES.txt"],
             ending => Assert.Contains(inputs, file => file.EndsWith(ending, StringComparison.Ordinal)));
         Assert.All(inputs, file => Assert.True(IsInImage(file)));
         Assert.All(Copied, source => Assert.Contains(inputs, file => Covers(source, file)));

@@ -13,6 +13,8 @@ public sealed class InstallTests
             dotnet pack "$root/src/Growr.Host" -c "$configuration" --no-build -p:PublishReadyToRun=false -o packages
             export NUGET_PACKAGES=$PWD/restored      # a package of an earlier run would be taken for this one
             dotnet tool install growr --tool-path tools --source packages
+            program=$(dirname "$(find tools -name growr.dll)")
+            for file in LICENSE THIRD-PARTY-NOTICES.txt; do cmp "$root/$file" "$program/$file"; done
             tools/growr demo --json
             """,
             "\"books\""
@@ -30,6 +32,7 @@ public sealed class InstallTests
             # The first two samples of the library's page are one program.
             awk '/^```csharp$/ { on = ++blocks <= 2; next } /^```$/ { on = 0 } on' "$root/src/Growr.Hypercore/README.md" >Program.cs
             dotnet add package Growr.Hypercore
+            cmp "$root/LICENSE" "$NUGET_PACKAGES"/growr.hypercore/*/LICENSE
             dotnet run
             """,
             "has 2 blocks, intact"
@@ -40,10 +43,10 @@ public sealed class InstallTests
         RunAsync(
             """
             git clone --quiet --depth 1 "file://$root" source
-            . source/tests/compiler.env
             runtime=$(dotnet msbuild source/src/Growr.Host -getProperty:NETCoreSdkPortableRuntimeIdentifier)
             CI= dotnet publish source/src/Growr.Host -c Release -r "$runtime" --self-contained -o alone \
                 -p:PublishReadyToRun=false
+            for file in LICENSE THIRD-PARTY-NOTICES.txt; do cmp "source/$file" "alone/$file"; done
             DOTNET_ROOT=/nowhere alone/growr demo --json
             """,
             "\"books\""
