@@ -35,6 +35,7 @@ public static class CommandLine
                 log.LogError("{Mistake} See {Command} --help.", Misunderstood(parsed), Path(parsed));
                 return UserError.Usage;
             }
+            PlatformCheck.Require(parsed, OperatingSystem.IsWindows());
             // Ctrl-C and SIGTERM cancel the token; a command drains and ends by itself.
             return await parsed.InvokeAsync(new InvocationConfiguration
             {
@@ -48,6 +49,11 @@ public static class CommandLine
         {
             log.LogError("{Reason}", error.Message);
             return error.ExitCode;
+        }
+        catch (Exception fault) when (PlatformCheck.Explain(fault) is { } reason)
+        {
+            log.LogError("{Reason}", reason);
+            return UserError.Failure;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or CoreDamagedException)
         {

@@ -157,6 +157,7 @@ public static class RunCommand
         using var traces = TraceExport.Start(settings.Member?.Name, settings.Log);
         await using var metrics = metricsAt is null ? null : await MetricsServer.StartAsync(metricsAt);     // before what is measured
         await using var node = await GrowrNode.StartAsync(settings, Composition.Features);
+        PlatformCheck.RequireTimeZones(node.Organizations, settings.Log);
         await using var days = DayJob.StartAll(node);
         await using var api = settings.Http is { } at ? await ApiServer.StartAsync(node, at, await MemberHttp.OfAsync(node)) : null;
         // A mirror needs no HTTP, but it needs the services that visit other nodes and make backups.
