@@ -3,7 +3,7 @@ using Xunit.v3;
 namespace Growr.Testing;
 
 /// <summary>
-/// Leaves tests to <c>tests/run full</c> that need nothing but time, or whose course depends on real time.
+/// Keeps tests out of the quick run, even if <c>tests/plan.txt</c> lists their class or project for it.
 /// </summary>
 [AttributeUsage(AttributeTargets.Assembly | AttributeTargets.Class | AttributeTargets.Method)]
 public sealed class SlowAttribute : Attribute, ITraitAttribute

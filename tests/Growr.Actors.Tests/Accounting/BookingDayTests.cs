@@ -194,7 +194,7 @@ public sealed class BookingDayTests
         Assert.Equal(inFebruary, loan.Of(Bank, Day(2, 28), Day(2, 1)));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Any_loan_agrees_with_its_accounts_and_leaves_closed_months_alone()
     {
         var random = new Random((int)Depth.SeedOfThisTest);

@@ -5,6 +5,7 @@ using Mono.Cecil;
 namespace Growr.Actors.Tests.Architecture;
 
 /// <summary>Everybody reaches a database through <see cref="Database"/>, whose options say how.</summary>
+[Slow]
 public sealed class ConnectionTests
 {
     private static readonly Lazy<HashSet<Call>> Calls = new(ReadCalls);

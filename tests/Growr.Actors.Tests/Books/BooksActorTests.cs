@@ -50,7 +50,7 @@ public sealed class BooksActorTests : IDisposable
         Assert.False(_shared.TryFind(DiscoveryKey.Of(full.Key), out _));
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_book_that_starts_again_goes_on_where_its_core_stands(bool isPublic)
@@ -227,7 +227,7 @@ public sealed class BooksActorTests : IDisposable
         Assert.Equal(["e/a/0001", "e/a/0002", "e/a/0003"], handle.Read().Rows("e/").Select(row => row.Key));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_new_writer_can_be_waited_for_until_it_has_written_all_that_its_predecessor_left()
     {
         await using var node = await StartAsync();

@@ -7,6 +7,7 @@ using static Growr.Actors.Tests.Books.Coop;
 namespace Growr.Actors.Tests.Books;
 
 /// <summary>Every figure can be computed again from the rows below it, and they from what the entities say.</summary>
+[Slow]
 public sealed class ExactBookTests
 {
     [Fact]

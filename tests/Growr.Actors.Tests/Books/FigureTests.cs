@@ -122,7 +122,7 @@ public sealed class FigureTests
         else Assert.Equal(par30, (int?)march["par30Percent"]);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Few_losses_are_not_told()
     {
         Lend(12);

@@ -91,7 +91,7 @@ public sealed class FullBookTests
             && (text.Contains("cccc", StringComparison.Ordinal) || text.Contains("Seed", StringComparison.Ordinal)));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void The_status_index_moves_with_the_loan()
     {
         var (loan, _) = _coop.Apply(1, Shillings(12_347_00));
@@ -220,7 +220,7 @@ public sealed class FullBookTests
         Assert.Equal(inner.Length, seen.Count);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void No_event_writes_a_row_twice()
     {
         var entries = History.Example().Ledger.Entries;

@@ -14,7 +14,7 @@ public sealed partial class LeakTests
 {
     private static readonly string[] Names = ["projects", "loans", "funding", "payments"];
 
-    [Fact]
+    [Fact, Slow]
     public void Public_rows_of_any_history_say_only_what_is_allowed_and_name_nobody() =>
         History.Steps.ForAll(steps => Check(History.Of(steps)), count: 25);
 

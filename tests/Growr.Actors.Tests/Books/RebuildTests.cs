@@ -7,6 +7,7 @@ using Growr.Hypercore.Log;
 namespace Growr.Actors.Tests.Books;
 
 /// <summary>The same journal always gives the same blocks under the same signature, whatever befell the writers of its books.</summary>
+[Slow]
 public sealed class RebuildTests
 {
     private static readonly FeedWriter Writer = new(KeyPair.FromSeed(new byte[32]));

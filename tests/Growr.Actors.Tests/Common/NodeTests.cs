@@ -49,7 +49,7 @@ public sealed class NodeTests : IDisposable
         while ((await again.Ask<TallyQueries.Counted>(new TallyQueries.Get(elsewhere))).Count < 3);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Only_who_has_a_step_open_now_is_woken_whoever_had_one_before()
     {
         var (elsewhere, b) = (EntityId.Parse("t/others/b"), EntityId.Parse("t/tallies/b"));
@@ -70,7 +70,7 @@ public sealed class NodeTests : IDisposable
         Assert.Equal(0, await ProcessResumer.ResumeAsync(last.System, last.Journal));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Events_are_found_by_tenant_and_by_kind()
     {
         await using var node = await StartAsync();

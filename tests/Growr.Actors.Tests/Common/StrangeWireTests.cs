@@ -31,7 +31,7 @@ public sealed class StrangeWireTests
             ReadOrRefuse(written.Type, bytes);
         }, count: 5_000);
 
-    [Fact]
+    [Fact, Slow]
     public void An_event_with_any_value_changed_is_read_or_refused() =>
         Gen.Select(Gen.OneOf(Written), Gen.Int[0, 100_000], AnyValue).ForAll((written, at, value) =>
         {
@@ -57,7 +57,7 @@ public sealed class StrangeWireTests
         }
     }
 
-    [Fact]
+    [Fact, Slow]
     public void No_command_query_or_answer_lets_an_unknown_field_through()
     {
         foreach (var type in Types)

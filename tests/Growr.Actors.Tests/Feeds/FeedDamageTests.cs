@@ -24,7 +24,7 @@ public sealed class FeedDamageTests : FeedTestKit
         AssertInService(other);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(2UL)]
     [InlineData(1UL)]
     [InlineData(3UL)]

@@ -33,7 +33,7 @@ public sealed class FeedPatrolTests() : FeedTestKit(
         Assert.Equal([0UL, 1, 2, 3, 4, 5], Storage.Read.Distinct());
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_book_that_stands_idle_is_read_again_later_than_one_that_grows()
     {
         var core = Book(5, sizeBytes: 1);
@@ -48,7 +48,7 @@ public sealed class FeedPatrolTests() : FeedTestKit(
         Assert.Equal(6, Storage.Read.Distinct().Count());
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_pass_begins_anew_after_its_time_and_finds_what_was_damaged_since()
     {
         var core = Book(5, sizeBytes: 1);

@@ -43,7 +43,7 @@ public sealed class RecentBlocksTests
         Assert.Null(recent.Find(owner - 1, 7 + (1UL << 36)));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void What_is_found_is_what_was_kept_last() =>
         Gen.Select(Gen.UInt[1, 3], Gen.ULong[0, 5000], Gen.Int[0, 20_000]).Array[1, 3000].ForAll(blocks =>
         {

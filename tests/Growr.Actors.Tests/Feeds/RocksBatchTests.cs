@@ -3,6 +3,7 @@ using RocksDbSharp;
 
 namespace Growr.Actors.Tests.Feeds;
 
+[Slow]
 public sealed class RocksBatchTests
 {
     [Theory]

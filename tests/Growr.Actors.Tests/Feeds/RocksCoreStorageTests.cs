@@ -106,7 +106,7 @@ public sealed class RocksCoreStorageTests : CoreStorageContract, IDisposable
         Assert.Contains(Key("a").ToId(), refused.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_damaged_page_of_one_core_keeps_no_other_from_being_found_copied_or_written()
     {
         using var source = new TempFolder();

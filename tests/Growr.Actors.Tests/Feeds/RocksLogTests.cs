@@ -25,7 +25,7 @@ public sealed class RocksLogTests : IDisposable
     [Fact]
     public void A_log_as_it_was_written_is_whole() => Assert.Equal(RocksLog.Finding.Whole, RocksLog.Inspect(_log));
 
-    [Fact]
+    [Fact, Slow]
     public void Any_changed_byte_is_damage() => Gen.Int[0, _log.Length - 1].ForAll(at =>
     {
         var log = _log.ToArray();

@@ -43,7 +43,7 @@ public sealed class RoomsTests
         Assert.Equal(Kes(0), project.Standing.LeastRoom());
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(6, false, 25)]
     [InlineData(12, false, 0)]
     [InlineData(8, true, 25)]

@@ -50,7 +50,7 @@ public sealed class PresentationGatewayTests : IAsyncDisposable
         Assert.Equal(first.Result.Signature, (await Verified(submission with { ResultId = "result-other" })).Result.Signature);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_second_submit_is_refused_even_after_a_restart()
     {
         var submission = await Answer("c2");
@@ -128,7 +128,7 @@ public sealed class PresentationGatewayTests : IAsyncDisposable
         Assert.All(personal, value => Assert.DoesNotContain(said, text => text.Contains(value, StringComparison.Ordinal)));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_used_request_stays_used_in_the_journal_of_a_real_node()
     {
         using var folder = new TempFolder();

@@ -49,7 +49,7 @@ public sealed class LoanDaysTests
         Assert.Equal(0, SkippedDaysOf(loan with { Account = account }));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void No_skipped_day_would_have_changed_any_loan()
     {
         var skipped = 0;

@@ -26,7 +26,7 @@ public sealed class PeriodicRateTests
         Assert.Null(Rate(1, long.MaxValue));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void It_is_the_rate_that_is_shown() => Gen.Select(Gen.Long[1_000, 1_000_000_000], Gen.Long[0, 1_000_000].Array[1, 120]).ForAll((principal, interest) =>
     {
         long[] payments = [.. interest.Select(one => one + principal / interest.Length + 1)];

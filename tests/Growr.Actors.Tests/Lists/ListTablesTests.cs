@@ -15,7 +15,7 @@ public sealed class ListTablesTests : IDisposable
 
     public void Dispose() => _file.Dispose();
 
-    [Fact]
+    [Fact, Slow]
     public void Tables_that_were_stored_at_any_cuts_answer_as_a_scan_of_the_states() =>
         Worlds.Play(Depth.Pick(6, 12, 200), seed => Play(_file.Database, seed));
 
@@ -37,7 +37,7 @@ public sealed class ListTablesTests : IDisposable
         Assert.Equal(new(7, "later"), former.Open());
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("UPDATE checkpoint_lists SET form = 0")]
     [InlineData("DROP TABLE checkpoint_loans_sums")]
     [InlineData("DROP TABLE checkpoint_payments")]

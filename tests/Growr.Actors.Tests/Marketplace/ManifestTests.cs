@@ -89,7 +89,7 @@ public sealed class ManifestTests : IDisposable
         Assert.False(OrganizationManifest.TryRead(claimed.Sign(Signer("did/lakeside")).Text, out _));
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("node", "node-did")]
     [InlineData("organization", "did/lakeside")]
     public void Any_value_in_any_signed_field_is_refused_or_safe_to_use(string form, string key)

@@ -37,7 +37,7 @@ public sealed class NetworkLoopTests
         await Assert.ThrowsAsync<StreamOverException>(() => ReceiveAsync(pair.A.Input));
     }
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(BothKinds))]
     public async Task A_reader_that_does_not_read_holds_up_the_writer(bool isFast)
     {

@@ -5,6 +5,7 @@ using Growr.Actors.Payments;
 namespace Growr.Actors.Tests.Simulation;
 
 /// <summary>Answers: does any order of commands, losses, repeats and crashes lose, invent or lock up money?</summary>
+[Slow]
 public sealed class LostMessageTests
 {
     private static readonly string[] Ends =

@@ -13,7 +13,7 @@ public sealed class FileLimitTests
 
     private static readonly StatementHints Ten = Hints with { EntriesMax = 10 };
 
-    [Fact]
+    [Fact, Slow]
     public void A_shared_text_counts_for_each_cell_that_has_it()
     {
         using var book = StatementFileTests.Workbook(
@@ -72,7 +72,7 @@ public sealed class FileLimitTests
         Says("500000 lines", () => Read(Times(500_001, ",\n")));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_workbook_is_measured_before_it_is_opened()
     {
         Sheets("64 levels", Times(100, "<a>") + Times(100, "</a>"));

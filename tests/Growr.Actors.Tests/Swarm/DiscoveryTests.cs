@@ -42,7 +42,7 @@ public sealed class DiscoveryTests
         Assert.Equal("two", copy.Block(1));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_writer_that_crashed_and_is_back_is_found_again()
     {
         using var dht = await LoopbackDht.StartAsync();
@@ -65,7 +65,7 @@ public sealed class DiscoveryTests
         Assert.Equal("three", copy.Block(2));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_node_stops_although_nobody_of_the_DHT_answers()
     {
         var dht = await LoopbackDht.StartAsync();
@@ -98,7 +98,7 @@ public sealed class DiscoveryTests
         await reader.HearDownloaded(1);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_machine_that_is_in_another_network_announces_anew()
     {
         using var dht = await LoopbackDht.StartAsync();
@@ -113,7 +113,7 @@ public sealed class DiscoveryTests
         await networks.Unwatched.WaitAsync(SwarmNode.Within, TestContext.Current.CancellationToken);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_banned_peer_loses_its_connection_and_is_not_let_in_again()
     {
         using var dht = await LoopbackDht.StartAsync();
@@ -168,7 +168,7 @@ public sealed class DiscoveryTests
         Assert.Equal(new SwarmEvents.SearchFinished(key, 3, IsDone: true), finished);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task What_is_suspended_is_not_announced_and_has_no_connections_until_it_is_resumed()
     {
         using var dht = await LoopbackDht.StartAsync();
@@ -215,7 +215,7 @@ public sealed class DiscoveryTests
         Assert.Empty(await probe.LookupAsync(topic));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Discovery_that_failed_starts_again_and_knows_what_is_wanted()
     {
         var nonces = new FaultyNonces();

@@ -5,6 +5,7 @@ using Growr.Hypercore;
 namespace Growr.Actors.Tests.Swarm;
 
 /// <summary>Peers met in the DHT that do what no honest one does: they lose their own connection, and others go on.</summary>
+[Slow]
 public sealed class HostilePeerTests
 {
     [Fact]

@@ -10,6 +10,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Growr.Actors.Tests.Swarm;
 
+[Slow]
 public sealed class SlowPeerTests
 {
     [Fact]

@@ -32,7 +32,7 @@ public sealed class SwarmActorTests
         Assert.Equal("four", copy.Block(3));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_large_core_and_a_small_one_arrive_over_one_connection()
     {
         await using var server = await SwarmNode.StartAsync("server");

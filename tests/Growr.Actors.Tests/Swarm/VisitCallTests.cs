@@ -38,7 +38,7 @@ public sealed class VisitCallTests : Visiting
             Assert.IsType<CallAnswer.Refused>(await line.CallAsync(method, new byte[bytes], Stop)).Refusal;
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task The_largest_calls_and_answers_pass_each_other()
     {
         CallAnswer largest = new CallAnswer.Value(new byte[ProtocolLimits.CallAnswerBytesMax]);

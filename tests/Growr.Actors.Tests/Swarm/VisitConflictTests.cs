@@ -6,7 +6,7 @@ namespace Growr.Actors.Tests.Swarm;
 
 public sealed class VisitConflictTests : Visiting
 {
-    [Theory]
+    [Theory, Slow]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Another_history_of_any_length_is_proven_and_the_same_one_passes(bool isSparse)

@@ -28,7 +28,7 @@ public sealed class BeeBlockCacheTests
         Assert.Equal(reads, core.Reads);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_tree_larger_than_the_cache_is_read_right()
     {
         var core = new MemoryBlocks();

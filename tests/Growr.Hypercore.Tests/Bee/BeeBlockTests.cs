@@ -34,7 +34,7 @@ public sealed class BeeBlockTests
         BeeHeader.TryDecode(bytes, out _);
     }, count: 20_000);
 
-    [Fact]
+    [Fact, Slow]
     public void A_damaged_block_never_throws() =>
         Gen.Select(Blocks, Gen.Int[0, 1000], Gen.Byte, Gen.Int[0, 400]).ForAll((block, place, value, length) =>
         {

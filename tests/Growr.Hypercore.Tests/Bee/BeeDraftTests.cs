@@ -4,6 +4,7 @@ using Growr.Hypercore.Bee;
 namespace Growr.Hypercore.Tests.Bee;
 
 /// <summary>What a writer keeps from one batch to the next must never show in the blocks.</summary>
+[Slow]
 public sealed class BeeDraftTests
 {
     private enum Kind { Put, PutNull, RefusedPut, Delete }

@@ -18,7 +18,7 @@ public sealed class PublicKeyTests
         Assert.Equal(pair.PublicKey, PublicKey.FromSeed(seed));
     }, count: 200);
 
-    [Fact]
+    [Fact, Slow]
     public void Bytes_are_a_point_exactly_when_their_first_coordinate_has_a_root() => Gen.Byte.Array[32].ForAll(
         bytes => Assert.Equal(HasRoot(bytes), new PublicKey(bytes).IsPoint), count: 2_000);
 

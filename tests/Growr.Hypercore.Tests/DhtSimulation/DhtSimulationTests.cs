@@ -2,6 +2,7 @@ using Growr.Hypercore.Tests.Simulation;
 
 namespace Growr.Hypercore.Tests.DhtSimulation;
 
+[Slow]
 public sealed class DhtSimulationTests
 {
     [Fact]

@@ -1,5 +1,6 @@
 namespace Growr.Hypercore.Tests.Fuzz;
 
+[Slow]
 public sealed class DecoderFuzzTests
 {
     public static TheoryData<string> Names => [.. DecoderTargets.All.Select(target => target.Name)];

@@ -1,5 +1,6 @@
 namespace Growr.Hypercore.Tests.Fuzz;
 
+[Slow]
 public sealed class SessionFuzzTests
 {
     [Fact]

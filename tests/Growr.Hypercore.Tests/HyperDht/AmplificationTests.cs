@@ -10,6 +10,7 @@ namespace Growr.Hypercore.Tests.HyperDht;
 /// What the shortest request of each kind makes a full node send, when its table and its store have all they can have. The first answers are what
 /// the protocol makes them; whoever speaks in the name of others soon gets no more back than he sends.
 /// </summary>
+[Slow]
 public sealed class AmplificationTests
 {
     private static readonly UdpAddress Victim = new(0x0707_0707, 7777);

@@ -77,7 +77,7 @@ public sealed class BlindRelayTests
         _network.RunUntil("hearing", () => client.Talks[0].Heard.Contains("soon"), TimeSpan.FromSeconds(2));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Whichever_way_is_found_first_by_either_side_both_go_on_directly()
     {
         for (var seed = 1ul; seed <= 200; seed++) MeetBothWays(seed);
@@ -231,7 +231,7 @@ public sealed class BlindRelayTests
         Assert.Equal((0, 0), (_relayServer.Relay!.Meetings, _relay.Streams.Count));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void One_host_has_a_part_of_the_connections_only_however_many_keys_it_has()
     {
         var stranger = _network.Add(RpcNodeMode.Persistent);

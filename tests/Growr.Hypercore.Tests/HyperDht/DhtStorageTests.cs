@@ -100,7 +100,7 @@ public sealed class DhtStorageTests
         Assert.NotEmpty(Lookup(asker));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_host_that_announces_without_end_is_heard_no_more_and_others_are()
     {
         var node = _network.AddFullNodes(3)[1];

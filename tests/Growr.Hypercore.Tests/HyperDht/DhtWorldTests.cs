@@ -6,6 +6,7 @@ using Growr.Hypercore.HyperDht;
 namespace Growr.Hypercore.Tests.HyperDht;
 
 /// <summary>Whole networks with loss, NATs, nodes that die and come, and servers that close. A seed is a world.</summary>
+[Slow]
 public sealed class DhtWorldTests
 {
     private const int StepsPerWorld = 25;

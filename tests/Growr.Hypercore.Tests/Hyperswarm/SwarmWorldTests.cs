@@ -1,6 +1,7 @@
 namespace Growr.Hypercore.Tests.Hyperswarm;
 
 /// <summary>Swarms whose owners do anything in any order, on networks that lose. A seed is a world.</summary>
+[Slow]
 public sealed class SwarmWorldTests
 {
     [Fact]

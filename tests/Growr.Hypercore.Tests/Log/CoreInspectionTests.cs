@@ -25,7 +25,7 @@ public sealed class CoreInspectionTests : IDisposable
             foreach (var i in Enumerable.Range(0, length)) Assert.Null(BlockCheck.WithNodes(whole, (ulong)i));
         }, count: 60);
 
-    [Fact]
+    [Fact, Slow]
     public void A_single_damage_is_found_and_named() =>
         Gen.Select(Gen.Int[1, 130], Gen.Int[0, 6], Gen.Int[0, 1_000_000]).ForAll((length, kind, seed) =>
         {
@@ -70,7 +70,7 @@ public sealed class CoreInspectionTests : IDisposable
         Assert.Contains(AuditFault.ManifestOfAnotherCore, CoreInspection.Run(core).Findings.Select(f => f.Fault));
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData((1UL << 52) + 12345)]
     [InlineData((1UL << 21) - 1)]
     public void A_length_that_was_damaged_does_not_make_an_inspection_endless(ulong length)

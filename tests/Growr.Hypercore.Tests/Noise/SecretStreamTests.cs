@@ -103,7 +103,7 @@ public sealed class SecretStreamTests
         Assert.Throws<ArgumentOutOfRangeException>(() => pair.Initiator.Send(new byte[SecretStream.MessageBytesMax + 1], Start));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void An_altered_byte_in_any_frame_ends_in_a_violation() =>
         Gen.Select(Gen.Int[0, 400], Gen.Int[1, 255]).ForAll((place, change) =>
         {
@@ -136,7 +136,7 @@ public sealed class SecretStreamTests
             Assert.IsType<SecretStreamState.Closed>(pair.Initiator.State);
         }, count: 100);
 
-    [Fact]
+    [Fact, Slow]
     public void Arbitrary_bytes_never_throw() =>
         Gen.Select(Gen.Bool, Gen.Bool, Gen.Byte.Array[0, 300]).ForAll((isInitiator, open, bytes) =>
         {

@@ -16,7 +16,7 @@ public sealed class HostileConnectionTests : IDisposable
 
     public void Dispose() => _writer.Dispose();
 
-    [Fact]
+    [Fact, Slow]
     public void A_million_channels_for_cores_that_are_not_here_are_turned_away_one_by_one()
     {
         using var server = new PeerNode(isInitiator: false);
@@ -31,7 +31,7 @@ public sealed class HostileConnectionTests : IDisposable
         Assert.Equal(ProtocolLimits.CoresAskedMax, server.News.Count(news => news.StartsWith("asked", StringComparison.Ordinal)));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_frame_full_of_tiny_messages_keeps_no_more_memory_busy_than_itself_and_loses_none()
     {
         using var server = new PeerNode(isInitiator: false, PeerNode.Serving with { Extensions = new HashSet<string> { "hyperbee" } });

@@ -174,7 +174,7 @@ public sealed class PeerSessionTests : IDisposable
                 if (copy.TryGetBlock(i, out var block)) Assert.Equal(TestCores.Block((int)i), block.ToArray());
         }, count: 150);
 
-    [Fact]
+    [Fact, Slow]
     public void Arbitrary_messages_on_an_open_channel_never_throw() =>
         Gen.Select(Gen.Bool, Gen.Select(Gen.Int[0, 10], Gen.Byte.Array[0, 40]).Array[1, 20]).ForAll((isFollowing, messages) =>
         {
@@ -200,7 +200,7 @@ public sealed class PeerSessionTests : IDisposable
         Assert.Equal("violated MalformedMessage", _server.News[^1]);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_peer_that_sends_opens_and_reads_nothing_is_not_read_for_ever()
     {
         using var peer = new HandPeer(_server);

@@ -8,6 +8,7 @@ using Growr.Hypercore.Tests.Log;
 namespace Growr.Hypercore.Tests.Replication;
 
 /// <summary>What damage does to a core that is served.</summary>
+[Slow]
 public sealed class ProofCheckTests : IDisposable
 {
     private readonly KeyPair _writer = TestCores.VectorWriter();

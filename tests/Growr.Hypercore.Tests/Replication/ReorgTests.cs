@@ -69,7 +69,7 @@ public sealed class ReorgTests : IDisposable
         Assert.Equal(core.Manifest.ToArray(), reader.Core.Manifest.ToArray());
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Whatever_was_written_cut_and_fetched_readers_end_with_the_writers_log() =>
         Gen.Select(Gen.Int[1, 70], Gen.Int[0, 70], Gen.Int[1, 70], Gen.Int[0, 70], Gen.Int[0, 1000]).ForAll((length, kept, appended, keptAgain, sparse) =>
         {

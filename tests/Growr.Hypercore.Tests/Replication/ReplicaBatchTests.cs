@@ -216,7 +216,7 @@ public sealed class ReplicaBatchTests : IDisposable
         Assert.Empty(batch.ToCommit().Nodes);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void No_changed_byte_of_an_answer_can_change_what_is_stored() =>
         Gen.Select(Gen.Int[0, 10_000], Gen.Byte[1, 255]).ForAll((place, change) =>
         {

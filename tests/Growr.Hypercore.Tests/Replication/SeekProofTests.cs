@@ -59,7 +59,7 @@ public sealed class SeekProofTests : IDisposable
             AssertLocated(replica, bytes, padding);
         }, count: 300);
 
-    [Fact]
+    [Fact, Slow]
     public void Any_request_is_proven_for_a_reader_of_every_node_or_refused_and_never_fails() =>
         Gen.Select(Gen.Int[0, 40], Gen.Int[0, 40], Numbers.Array[9], Gen.Int[0, 31]).ForAll((held, more, numbers, parts) =>
         {

@@ -12,7 +12,7 @@ public sealed class SeekTests : IDisposable
 
     public void Dispose() => _writer.Dispose();
 
-    [Fact]
+    [Fact, Slow]
     public void A_position_anywhere_in_any_log_is_found_without_a_block() =>
         Gen.Select(Gen.Int[1, 200], Gen.ULong[0, 4000], Gen.ULong[0, 9], Gen.Bool, Gen.Bool).ForAll((length, bytes, padding, isKnown, isSeekable) =>
         {

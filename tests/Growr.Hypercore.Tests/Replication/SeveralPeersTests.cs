@@ -194,7 +194,7 @@ public sealed class SeveralPeersTests : IDisposable
         Assert.All(odd.Client.Asked, block => Assert.Equal(1UL, block % 2));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Whatever_peers_lose_lack_and_leave_every_block_arrives_in_the_end() =>
         Gen.Select(Gen.Int[1, 250], Gen.Int[1, 4], Gen.Int[0, 1_000_000], Gen.Int[2, 20]).ForAll((length, peers, seed, losing) =>
         {

@@ -162,7 +162,7 @@ public sealed class SparseDownloadTests : IDisposable
         Assert.Null(link.Client.Session.NextTimeout);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Whatever_is_wanted_and_cancelled_the_rest_is_held_in_the_end() =>
         Gen.Select(Gen.Int[1, 300], Gen.Select(Gen.Int[0, 300], Gen.Int[0, 80], Gen.Bool, Gen.Bool, Gen.Int[0, 20]).Array[1, 10]).ForAll((length, wants) =>
         {

@@ -70,7 +70,7 @@ public sealed class CallVectorTests
         Assert.Null(wire.Violation);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(true)]
     [InlineData(false)]
     public void Changed_frames_end_the_connection_or_leave_it_working(bool isCaller)

@@ -1,5 +1,6 @@
 namespace Growr.Hypercore.Tests.Simulation;
 
+[Slow]
 public sealed class SimulationTests
 {
     [Fact]

@@ -2,6 +2,7 @@ using Growr.Hypercore.Udx;
 
 namespace Growr.Hypercore.Tests.Udx;
 
+[Slow]
 public sealed class OutOfOrderPacketsTests
 {
     [Theory]

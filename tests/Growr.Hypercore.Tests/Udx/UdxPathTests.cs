@@ -31,7 +31,7 @@ public sealed class UdxPathTests
         Assert.Equal((200_000, 0L, 0L), (pair.B.Got.WrittenCount, pair.A.Stream.Statistics.Recoveries, pair.A.Stream.Statistics.Timeouts));
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(0, 95)]
     [InlineData(2, 90)]
     [InlineData(10, 75)]

@@ -21,7 +21,7 @@ public sealed class CutJournalTests
     private static readonly BookKind[] Kinds =
         [.. AllBooks.Kinds, InvestorsBook.KindOf(InvestorsBook.CoreNameOf(Ledger.Tenant, Coop.Public, "1"))!];
 
-    [Fact]
+    [Fact, Slow]
     public void Books_have_the_same_bytes() => Gen.Select(History.Steps, Gen.Int).ForAll((steps, seed) =>
     {
         var (entries, random) = (History.Of(steps).Ledger.Entries, new Random(seed));
@@ -62,7 +62,7 @@ public sealed class CutJournalTests
             new(BooksMemory.Plain.OwnerIn(Ledger.Tenant), shelf.Handles, AllBooks.Fold(), data.NewStore());
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Projects_and_funds_answer_the_same() => Gen.Select(History.Steps, Gen.Int).ForAll((steps, seed) =>
     {
         var (ledger, project, funds) = (History.Of(steps).Ledger, Coop.Id(Coop.Public), Coop.AccountOf(Coop.Public));

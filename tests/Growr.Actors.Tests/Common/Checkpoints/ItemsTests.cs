@@ -9,7 +9,7 @@ public sealed class ItemsTests : IDisposable
     private static readonly EntityId Owner = EntityId.Parse("coop/things/a");
     private readonly CheckpointFolder _data = new(new Coop().Ledger.Entries);
 
-    [Fact]
+    [Fact, Slow]
     public void Items_answer_as_a_map_in_memory_does_and_leave_no_page_behind() => Worlds.Play(3, seed =>
     {
         var (random, plain) = (new Random(seed), new SortedDictionary<string, string>(StringComparer.Ordinal));

@@ -11,6 +11,7 @@ using Growr.Hypercore.Log;
 namespace Growr.Actors.Tests.Common.Checkpoints;
 
 /// <summary>A funding account and the books, as actors, in two starts with a checkpoint between them.</summary>
+[Slow]
 public sealed class LongEntityTests : IDisposable
 {
     private static readonly EntityId Funds = Coop.AccountOf(Coop.Public);
@@ -44,7 +45,7 @@ public sealed class LongEntityTests : IDisposable
         await SecondStartAsync();
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData(0)]
     [InlineData(5 * 4096)]
     public async Task Callers_do_not_notice_a_damaged_file(int from)

@@ -4,6 +4,7 @@ using Growr.Actors.Identity.Record;
 
 namespace Growr.Actors.Tests.Identity.Record;
 
+[Slow]
 public sealed class WalletFileTests
 {
     private const string Composed = "nueve cabras de José";

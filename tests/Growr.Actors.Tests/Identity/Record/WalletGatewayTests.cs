@@ -153,7 +153,7 @@ public sealed class WalletGatewayTests : IAsyncDisposable
         Assert.False(Opens(backup));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_wallet_leaves_and_comes_back_with_every_credential_usable()
     {
         await StoreAsync("kyc", "credit-history");
@@ -170,7 +170,7 @@ public sealed class WalletGatewayTests : IAsyncDisposable
         Assert.Equal(pairwise, await NameAsync());
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Who_shows_a_file_that_lacks_a_credential_does_not_leave()
     {
         await StoreAsync("kyc");
@@ -181,7 +181,7 @@ public sealed class WalletGatewayTests : IAsyncDisposable
         Assert.IsType<PresentOutcome.Shown>(await PresentAsync());
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_wallet_of_another_key_does_not_replace_credentials()
     {
         await StoreAsync("kyc");

@@ -48,7 +48,7 @@ public sealed class WalletRaceTests : IAsyncDisposable
         await AssertWholeAsync(1);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Who_leaves_and_comes_back_at_once_has_everything()
     {
         await StoreAsync("kyc", "credit-history");

@@ -9,6 +9,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Growr.Actors.Tests.Identity.Sessions;
 
+[Slow]
 public sealed class SessionGatewayTests
 {
     private static readonly SessionGrant Amina = new(new ActorId("amina"), new TenantId("coop"), UserType.OriginatorAdmin);

@@ -1,6 +1,7 @@
 namespace Growr.Actors.Tests.Marketplace.Gossip;
 
 /// <summary>With -showLiveOutput it prints the table of docs/reference/performance.md.</summary>
+[Slow]
 public sealed class GossipSimulationTests
 {
     [Theory]

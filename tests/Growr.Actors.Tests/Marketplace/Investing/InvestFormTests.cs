@@ -56,7 +56,7 @@ public sealed class InvestFormTests
         Assert.False(Statement.TryRead(SignedForm.Sign(Statement.Type, changed, Signer), out _));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Whatever_a_signed_statement_holds_it_is_refused_or_can_be_added_up() =>
         Assert.All(OddValues.In(Payload("statement")), payload =>
         {

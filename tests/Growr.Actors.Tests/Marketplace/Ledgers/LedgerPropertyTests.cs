@@ -7,6 +7,7 @@ using static Growr.Actors.Tests.Marketplace.Ledgers.LedgerSamples;
 
 namespace Growr.Actors.Tests.Marketplace.Ledgers;
 
+[Slow]
 public sealed class LedgerPropertyTests
 {
     private static readonly Gen<(int Step, int Choice)[]> Stories = Gen.Select(Gen.Int[0, 9], Gen.Int[0, 999])

@@ -63,7 +63,7 @@ public sealed class ForeignRowsTests
         Assert.False(ForeignRows.Restates(fewer, Changed("p/", row => row["name"] = "Hens")));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Any_value_at_any_place_is_refused_or_can_be_used()
     {
         var lender = Listing(Lender, Writer);

@@ -33,7 +33,7 @@ public sealed class LoanImportTests(LendingHouse house)
         "Checked by the treasurer"
     );
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("xlsx")]
     [InlineData("semicolons")]
     [InlineData("utf16")]

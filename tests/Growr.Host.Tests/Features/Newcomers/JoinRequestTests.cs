@@ -15,7 +15,6 @@ using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 
 namespace Growr.Host.Tests.Features.Newcomers;
 
-[Slow]
 public sealed class JoinRequestTests(LendingHouse house) : IClassFixture<LendingHouse>
 {
     private NewOffice _office = null!;

@@ -15,7 +15,6 @@ using static Growr.Host.Tests.Support.Lender;
 namespace Growr.Host.Tests.Features.Sheets;
 
 /// <summary>How sheets are opened and booked, and how that ends badly.</summary>
-[Slow]
 public sealed class SheetBookingTests(CashPhoneHouse house) : SheetStory(house), IClassFixture<CashPhoneHouse>
 {
     [Fact]

@@ -94,7 +94,7 @@ public sealed class StatementUploadTests(LendingHouse house)
         Assert.Contains("FORBIDDEN", await house.Admin.ColumnAsync("auditLog", "outcome", "action: \"reconcile\""));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_file_far_larger_than_a_query_is_read_and_one_with_too_many_entries_refused()
     {
         string Many(int count) =>

@@ -78,7 +78,7 @@ public sealed class OrganizationExportTests(LendingHouse shared, PostgresServer 
         AssertSigned(PathOf("books/projects"));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task An_export_that_a_deletion_cuts_short_cannot_be_opened()
     {
         var (id, _) = await shared.OrganizationAsync("Cut");

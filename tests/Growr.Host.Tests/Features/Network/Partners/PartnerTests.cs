@@ -26,7 +26,7 @@ namespace Growr.Host.Tests.Features.Network.Partners;
 public sealed class SharesPartnerNodes : ICollectionFixture<PartnerNodes>;
 
 /// <summary>A borrower brings a record to an honest partner.</summary>
-[Slow, Collection(nameof(PartnerNodes))]
+[Collection(nameof(PartnerNodes))]
 public sealed class PartnerTests(PartnerNodes nodes, ITestOutputHelper output)
 {
     private Lender Keeper => nodes.Keeper;

@@ -13,7 +13,6 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Host.Tests.Features.Network.Remote;
 
 /// <summary>An investor on a node of their own, and an honest lender.</summary>
-[Slow]
 public sealed class RemoteInvestingTests(TwoNodes nodes) : IClassFixture<TwoNodes>
 {
     [Fact]

@@ -11,7 +11,6 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Tests.Features.Network.Witnessing;
 
-[Slow]
 public sealed class CaughtLenderTests : WitnessedNetwork
 {
     // The books differ in the mirror's last loan. After 90 more, the reader's copy lacks the tree there.

@@ -13,7 +13,7 @@ using static Growr.Host.Tests.Features.Rails.Watching.MemoryRail;
 
 namespace Growr.Host.Tests.Features.Rails.Watching;
 
-[Slow, Collection(nameof(WalletHouse))]
+[Collection(nameof(WalletHouse))]
 public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
 {
     [Fact]
