@@ -1,4 +1,9 @@
 using Growr.Actors.Common;
+using Growr.Features.Network;
+using Growr.Features.Network.Watching;
+using Growr.Host.Cli;
+using Growr.Host.Demo;
+using Growr.Host.Demo.Network;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
@@ -8,7 +13,7 @@ namespace Growr.Host.Tests.Demo;
 
 public sealed class NetworkDemoTests
 {
-    [Fact, Requires(Need.Deep)]
+    [Fact, Slow]
     public async Task The_fund_is_repaid_and_the_second_lender_is_caught_and_nothing_is_left_behind()
     {
         using var temp = new TestFolder();
@@ -32,7 +37,7 @@ public sealed class NetworkDemoTests
         Assert.Empty(Directory.GetDirectories(temp.Path));
     }
 
-    [Fact, Requires(Need.Deep)]
+    [Fact, Slow]
     public async Task It_prints_the_lines_that_the_README_quotes()
     {
         var readme = await File.ReadAllLinesAsync(Path.Combine(Sources.Root, "README.md"));
@@ -42,8 +47,33 @@ public sealed class NetworkDemoTests
 
         Assert.Equal(0, told.ExitCode);
         Assert.Contains(quoted, line => line.Contains("credit record", StringComparison.Ordinal));
-        Assert.Contains(quoted, line => line.Contains("The stop is lifted", StringComparison.Ordinal));
+        Assert.Contains(quoted, line => line.Contains("two histories", StringComparison.Ordinal));
         Assert.Equal(quoted, told.Errors.Intersect(quoted));
+    }
+
+    [Fact, Slow]
+    public async Task Rounds_in_real_time_begin_only_after_the_story_and_then_carry_a_visitors_change()
+    {
+        using var folder = new TestFolder();
+        await using var mirror = Node("mirror");
+        await using var honest = Node("honest");
+        await using var cheating = Node("cheating");
+        await using var fund = Node("fund");
+        var silent = new Output(TextWriter.Null, TextWriter.Null, json: false);
+        var story = new NetworkStory(honest, cheating, fund, mirror, silent, CancellationToken.None);
+
+        await story.TellAsync();
+        Assert.All([mirror, honest, cheating, fund], node => Assert.Equal(1, node.Gate.Get<RoundJob>().Count));
+
+        await story.BeginRoundsAsync();
+        await Wait.UntilAsync(() => fund.Gate.Get<RoundJob>().Count > 1);
+        var office = story.Lenders[0].Stage;
+        await Story.OpenProjectAsync(office, Story.Offer(office.Today) with { Name = "A fifth project" });
+        var visitor = await fund.OperatorAsync();
+        await Wait.UntilAsync(
+            async () => (await fund.Gate.AskAsync(visitor, new ListNetworkProjects())).Edges.Length == 5);
+
+        DemoNode Node(string name) => new("node", name, Path.Combine(folder.Path, name), hasPages: false);
     }
 
     [Fact]

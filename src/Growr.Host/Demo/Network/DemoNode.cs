@@ -6,6 +6,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Network;
 using Growr.Features.Network.Partners;
+using Growr.Features.Network.Witnessing;
 using Growr.Host.Commands;
 using Growr.Host.Run;
 using Growr.Node.Running;
@@ -63,6 +64,18 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
 
     /// <summary>Makes the visit that would come in a later round, because months pass in seconds here.</summary>
     public Task VisitAsync(DemoNode other) => Gate.Get<RoundJob>().VisitNowAsync(other.Did);
+
+    /// <summary>Renews the node's manifest, which expires as the story's months pass.</summary>
+    public Task RenewManifestAsync() => Gate.Get<RoundJob>().RunNowAsync(new RoundKey.Plan());
+
+    /// <summary>Learns which nodes another node knows.</summary>
+    public Task ReadDirectoryAsync(DemoNode other) =>
+        Gate.Get<RoundJob>().RunNowAsync(new RoundKey.Directory(other.Did));
+
+    /// <summary>Fetches what a witness has signed for some organizations.</summary>
+    public Task AskWitnessAsync(DemoNode witness, IEnumerable<string> organizations, CancellationToken stop) =>
+        Gate.Get<Features.Network.Visits>().RunAsync(
+            witness.Did, visit => Gate.Get<Heads>().ReadAsync(visit, organizations, hasHistory: true), stop);
 
     /// <summary>The operator invites somebody, who registers.</summary>
     public async Task<Caller> InviteAsync(UserType type, string person, TenantId? organization = null)

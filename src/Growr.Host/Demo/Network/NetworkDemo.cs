@@ -12,7 +12,7 @@ internal static class NetworkDemo
     public static async Task TellAsync(string folder, bool isServed, Output print, CancellationToken stop)
     {
         print.Progress("This demo starts four nodes on this machine: two invented lenders, a fund and a mirror. It "
-            + "takes about half a minute.");
+            + "takes about a minute.");
         await using var mirror = Node("mirror", "Lakeside Mirror");
         await using var honest = Node("lender", "Ahero Growers");
         await using var cheating = Node("lender", "Bondo Traders");
@@ -22,6 +22,7 @@ internal static class NetworkDemo
         await story.TellAsync();
         if (isServed)
         {
+            await story.BeginRoundsAsync();
             foreach (var lender in story.Lenders)
                 await lender.Node.InviteAsync(UserType.OriginatorAdmin, "Grace Atieno", lender.Stage.Tenant);
             foreach (var node in nodes) await node.WelcomeAsync();

@@ -10,9 +10,9 @@ using Growr.Features.Investing;
 using Growr.Features.Network.Following;
 using Growr.Features.Network.Remote;
 using Growr.Features.Network.Watching;
-using Growr.Features.Network.Witnessing;
 using Growr.Features.Tenancy;
 using Growr.Host.Cli;
+using Growr.Node.Jobs;
 
 namespace Growr.Host.Demo.Network;
 
@@ -24,10 +24,14 @@ namespace Growr.Host.Demo.Network;
 internal sealed class NetworkStory(
     DemoNode honest, DemoNode cheating, DemoNode fund, DemoNode mirror, Output print, CancellationToken stop)
 {
-    private static readonly NetworkSettings Usual = new("demo") { VisitEvery = TimeSpan.FromSeconds(1) };
+    private const int TriesMax = 10;
+
+    // The story makes every visit that it needs. Rounds in real time would give a slower machine more work.
+    private static readonly NetworkSettings Usual = new("demo") { VisitEvery = TimeSpan.FromDays(1) };
 
     private readonly DemoClock _clock = new(DemoCommand.FirstMorning);
     private NetworkSettings _ofLenders = Usual;
+    private NetworkSettings _ofFund = Usual;
     private DemoLender _lender = null!, _cheat = null!;
     private BorrowerStory _borrower = null!;
     private Caller _investor = null!, _colleague = null!;
@@ -42,6 +46,8 @@ internal sealed class NetworkStory(
         [new(DueDays().First().AddDays(1), RateE4.Zero), new(DueDays().Last().AddMonths(1), RateE4.OneHundredPercent)],
         CureDays: 10, AtRiskMax: RateE4.FromPercent(10), CoverMin: RateE4.FromPercent(110));
 
+    private DemoNode[] Nodes => [fund, honest, cheating, mirror];
+
     private string SecretCopy => cheating.Folder + "-copy";
 
     public async Task TellAsync()
@@ -49,15 +55,32 @@ internal sealed class NetworkStory(
         await MeetAsync();
         await InvestAsync();
         await RepayAsync();
+        // The lenders are strangers so far, and a node forgets a stranger whose manifest has expired.
+        foreach (var lender in Lenders) await lender.Node.ReadDirectoryAsync(mirror);
         await _borrower.MoveAsync(await UntilAsync(BorrowerStory.Search, found => found.Length == 2, honest, cheating));
         await CatchAsync();
     }
 
+    /// <summary>Starts the nodes again with short rounds, so that a visitor's changes soon reach the others.</summary>
+    public async Task BeginRoundsAsync()
+    {
+        foreach (var node in Nodes) await node.StopAsync();
+        await StartMirrorAsync(Usual with { VisitEvery = TimeSpan.FromSeconds(1) });
+        foreach (var lender in Lenders) await lender.StartAgainAsync(_clock, _ofLenders);
+        await fund.StartAsync(_clock, _ofFund);
+    }
+
+    private async Task StartMirrorAsync(NetworkSettings network)
+    {
+        await mirror.StartAsync(_clock, network with { IsMirror = true, Trusted = [honest.Did, cheating.Did] });
+        var joined = network with { Join = [new("127.0.0.1", mirror.Gate.Node.Endpoint.Port)] };
+        _ofLenders = joined with { Witnesses = [mirror.Did] };
+        _ofFund = joined with { Trusted = [mirror.Did] };
+    }
+
     private async Task MeetAsync()
     {
-        await mirror.StartAsync(_clock, Usual with { IsMirror = true, Trusted = [honest.Did, cheating.Did] });
-        var joined = Usual with { Join = [new("127.0.0.1", mirror.Gate.Node.Endpoint.Port)] };
-        _ofLenders = joined with { Witnesses = [mirror.Did] };
+        await StartMirrorAsync(Usual);
         await honest.StartAsync(_clock, _ofLenders);
         var goats = Story.Offer(_clock.Today) with { IsOpenToNewcomers = false };
         _lender = await DemoLender.OpenAsync(honest, _clock, goats, capital: 50_000);
@@ -79,7 +102,7 @@ internal sealed class NetworkStory(
         await _cheat.StartAgainAsync(_clock, _ofLenders);
         Say($"{honest.Name} and {cheating.Name} each publish two projects. A mirror keeps their books.");
 
-        await fund.StartAsync(_clock, joined with { Trusted = [mirror.Did] });
+        await fund.StartAsync(_clock, _ofFund);
         var founded = await fund.DoAsync(await fund.OperatorAsync(), new CreateOrganization(new()
         {
             Name = fund.Name,
@@ -152,9 +175,9 @@ internal sealed class NetworkStory(
     private async Task MissAsync(DateOnly dueOn)
     {
         await TurnAsync(dueOn.AddDays(1), HealthState.Curing);
-        Say($"The lender has missed a due day. The fund's node warns that {Investment.Ledger.Overdue} is overdue.");
+        Say($"The lender has missed a due date. The fund's node warns that {Investment.Ledger.Overdue} is overdue.");
         await TurnAsync(dueOn.AddDays(Terms.CureDays + 1), HealthState.Stopped);
-        Say($"{Terms.CureDays} days to recover are over. The lender's node approves no more loans.");
+        Say($"The cure period of {Terms.CureDays} days is over. The lender's node approves no more loans.");
         await _lender.PayBackAsync(Investment.IntentId!.Value, FundingKind.Yield);
         await TurnAsync(_clock.Today.AddDays(1), HealthState.Good);
         await ConfirmAsync();
@@ -176,6 +199,7 @@ internal sealed class NetworkStory(
 
     private async Task CatchAsync()
     {
+        await fund.AskWitnessAsync(mirror, Lenders.Select(lender => lender.Did), stop);
         await cheating.StopAsync();
         Directory.Delete(cheating.Folder, recursive: true);
         Copy(new DirectoryInfo(SecretCopy), cheating.Folder);
@@ -192,17 +216,19 @@ internal sealed class NetworkStory(
         // Its own node notices too, and would tell the reader of the demo to restore a backup.
         cheating.IsSilent = true;
         await _cheat.StartAgainAsync(_clock, _ofLenders);
-        await UntilAsync(new GetReputation(_cheat.Did), record => record!.Warnings.Contains(LenderWarning.Conflict));
+        await UntilAsync(
+            new GetReputation(_cheat.Did), record => record!.Warnings.Contains(LenderWarning.Conflict), cheating);
         Say("Its own signatures prove the two histories. The fund's node marks it, and leaves it out of all sums.");
-        var signed = await mirror.Gate.Get<Cosignatures>().TrustedAsync(_lender.Did);
-        var months = signed.DistinctBy(one => one.Month).Count();
-        await UntilAsync(new GetReputation(_lender.Did), record => record!.Cosignatures.Length >= months, honest);
     }
 
+    /// <summary>Does the work of a round: news goes from the lenders to the mirror, and on to the fund.</summary>
     private async Task WitnessAsync()
     {
-        foreach (var lender in Lenders)
-            await Task.WhenAll(mirror.VisitAsync(lender.Node), fund.VisitAsync(lender.Node));
+        foreach (var node in Nodes) await node.RenewManifestAsync();
+        await IdleAsync();
+        foreach (var lender in Lenders) await mirror.VisitAsync(lender.Node);
+        await fund.VisitAsync(mirror);
+        foreach (var lender in Lenders) await fund.VisitAsync(lender.Node);
     }
 
     private async Task StepAsync(Command<RemoteIntentView> step) => Investment = await fund.DoAsync(_investor, step);
@@ -213,13 +239,20 @@ internal sealed class NetworkStory(
     /// <summary>Asks the fund's node until it has heard something.</summary>
     private async Task<T> UntilAsync<T>(Query<T> query, Func<T, bool> isSo, params DemoNode[] visited)
     {
-        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-        for (; !late.IsCancellationRequested; await Task.Delay(100, stop))
+        // Tries are counted and not timed, so a slow machine gets as many as a fast one.
+        for (var tries = 0; tries < TriesMax; tries++)
         {
-            await Task.WhenAll(visited.Select(fund.VisitAsync));
+            await IdleAsync();
+            foreach (var node in visited) await fund.VisitAsync(node);
             if (await fund.Gate.AskAsync(_investor, query, stop) is var answer && isSo(answer)) return answer;
+            await WitnessAsync();
         }
         throw new InvalidOperationException($"The story went wrong: {query} did not give what was expected.");
+    }
+
+    private async Task IdleAsync()
+    {
+        foreach (var node in Nodes) await node.Gate.Node.IdleAsync().WaitAsync(stop);
     }
 
     private static IEnumerable<DateOnly> DueDays() => Enumerable.Range(1, DemoLender.Months)
