@@ -103,7 +103,8 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
   const address = await printed(ADDRESS)
   const admin = await signIn(address, /Grace/)
   const borrower = await signIn(address, /Halima/, PHONE)
-  await saveRow('overview', marketplace, await admin.top(750, 1120), await borrower.top(680))
+  const cardHeight = marketplace.readUInt32BE(20)   // from the header of the PNG
+  await saveRow('overview', marketplace, await admin.top(cardHeight), await borrower.top(cardHeight))
   for (const [name, height, ...labels] of [
     ['inbox', 640, /Inbox/],
     ['late-loan', 785, 'Check and decide'],
@@ -183,7 +184,7 @@ const network = () => withGrowr('demo --network --serve', async printed => {
   const investor = await signIn(await printed(/Heron Fund\W+fund\W+(http:\/\/[\d.:]+)/), /Ines/)
   save('marketplace', await investor.top(800))
   await investor.page.setViewportSize({ width: 460, height: 800 })
-  const marketplace = await investor.page.locator('.cards').last().screenshot()
+  const marketplace = await investor.page.locator('.cards').last().locator('.card').first().screenshot()
   await investor.press('Other nodes', /Dairy goats/)
   save('remote-investment', await investor.top(760))
   return marketplace
