@@ -1,0 +1,81 @@
+using System.Text.Json;
+using Growr.Actors.Feeds;
+using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Rails.Providers.Lightning;
+using Growr.Host.Tests.Features.Rails;
+using Growr.Host.Tests.Node.Running;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Microsoft.Data.Sqlite;
+
+namespace Growr.Host.Tests.Upgrades;
+
+/// <summary>The files that <c>Golden/record.mjs</c> has made with one release.</summary>
+internal sealed class RecordedOffice(string format)
+{
+    public DateTimeOffset At => Json("office.json").GetProperty("at").GetDateTimeOffset();
+
+    public string PathOf(string file) => Path.Combine(Sources.Root, "tests/Growr.Host.Tests/Golden", format, file);
+
+    public JsonElement Json(string file) => JsonElement.Parse(File.ReadAllText(PathOf(file)));
+
+    public string Fact(string name) => Json("office.json").GetProperty(name).GetString()!;
+
+    public TestFolder Unpack(string node = "office") => ReleasedDataTests.Unpacked($"{format}/{node}");
+
+    public NodeSettings SettingsIn(TestFolder folder) =>
+        (KilledTests.SettingsIn(folder) with { Clock = new TestClock(At) }).With(new LightningSettings("regtest"));
+
+    public Task<ApiClient> SignInAsync(Uri endpoint, string name, DateTimeOffset now)
+    {
+        var secret = Totp.Secret($"{Json("office.json").GetProperty("secrets").GetProperty(name)}");
+        return new ApiClient(endpoint).SignedInAsync("loginByEmail", $"""
+            email: "{name}@ahero.example", password: "{ApiClient.Password}",
+            secondFactor: "{Totp.Code(secret, Totp.StepAt(now))}"
+            """);
+    }
+
+    /// <summary>
+    /// Replaces the ports of the recording, which are stored encrypted, by those of this test. Nobody listens on the
+    /// ports of wallets, or of an address that is left out.
+    /// </summary>
+    public void Redirect(TestFolder folder, Uri? receiver = null, Uri? provider = null)
+    {
+        var nobody = new Uri($"http://127.0.0.1:{FreePort.Find()}/");
+        provider ??= nobody;
+        var moves = new Dictionary<string, string>
+        {
+            [Fact("away")] = $"{receiver ?? nobody}",
+            [Fact("provider")] = $"{provider}",
+        };
+        if (Json("office.json").TryGetProperty("wallets", out var wallets))
+            moves[Uri.EscapeDataString(new Uri($"{wallets}").Authority)] = Uri.EscapeDataString(nobody.Authority);
+
+        using var secret = KeyStore.Open(folder.Path, mayCreate: false);
+        var keys = new AccountKeys(secret, null!);
+        using var tables = new SqliteConnection($"Data Source={folder.Path}/accounts.db;Pooling=False");
+        tables.CreateFunction("moved", (string place, string field, string? box) =>
+            box is null ? null : keys.SealAlike(place, field, Moved(keys.OpenAlike(place, field, box))));
+        tables.Open();
+        using var update = new SqliteCommand($"""
+            UPDATE webhooks SET SealedUrl = moved(Id, 'webhook-url', SealedUrl);
+            UPDATE rails SET Setup = moved('rail|' || TenantId, Provider, Setup);
+            UPDATE wallets SET Setup = moved('wallet|' || TenantId, Provider, Setup);
+            UPDATE wallet_proposals
+            SET Setup = moved(iif(Provider = 'LIGHTNING', 'wallet|', 'rail proposal|') || TenantId, Provider, Setup);
+            ATTACH '{folder.Path}/journal.db' AS events;
+            UPDATE journal
+            SET message = CAST(replace(message, '{AccountAt(Fact("provider"))}', '{AccountAt($"{provider}")}') AS BLOB)
+            WHERE manifest = 'payouts.ordered'
+            """, tables);
+        update.ExecuteNonQuery();
+
+        string Moved(string setup) =>
+            moves.Aggregate(setup, (text, move) => text.Replace(move.Key, move.Value, StringComparison.Ordinal));
+
+        // A payout is bound to the provider's address and short code.
+        string AccountAt(string url) => keys.Lookup("rail account", url + "\0" + "600999")[..16];
+    }
+}

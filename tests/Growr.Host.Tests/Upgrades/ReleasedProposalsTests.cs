@@ -1,0 +1,85 @@
+using System.Text.Json;
+using Growr.Actors.Marketplace;
+using Growr.Host.Tests.Features.Rails;
+using Growr.Host.Tests.Support;
+
+namespace Growr.Host.Tests.Upgrades;
+
+/// <summary>
+/// Release 1.3.0 left a proposal of each workflow that keeps them in a table, at most 15 minutes before the recording's
+/// time. <c>proposals.json</c> has its answers while each was waiting, to the approval, and when it had ended.
+/// </summary>
+[Slow]
+public sealed class ReleasedProposalsTests
+{
+    private static readonly RecordedOffice Office = new("format-4");
+
+    // A leap of over 31 days would make the node doubt its clock.
+    private static readonly TimeSpan BeyondEveryLifetime = TimeSpan.FromDays(30);
+
+    [Fact, Requires(Need.Node)]
+    public async Task A_second_admin_can_approve_each_proposal_until_the_end_of_its_lifetime()
+    {
+        using var folder = Office.Unpack();
+        await using var sim = await MomoSim.StartAsync();
+        Office.Redirect(folder, provider: sim.Url);
+        await using var node = await ReplayNode.StartAsync(Office, Office.SettingsIn(folder));
+
+        await node.AgeAsync(TimeSpan.FromDays(1) - TimeSpan.FromMinutes(16));
+        await ApprovesAsync(node, "reversal", "rate");
+        await node.AgeAsync(TimeSpan.FromDays(14) - TimeSpan.FromMinutes(16));
+        await ApprovesAsync(node, "import");
+        await node.AgeAsync(BeyondEveryLifetime);
+        await ApprovesAsync(node, "spend", "wallet", "provisions", "provider");
+    }
+
+    [Fact]
+    public async Task A_reversal_and_a_rate_expire_after_a_day_and_an_import_after_two_weeks()
+    {
+        using var folder = Office.Unpack();
+        Office.Redirect(folder);
+        await using var node = await ReplayNode.StartAsync(Office, Office.SettingsIn(folder));
+
+        await node.AgeAsync(TimeSpan.FromDays(1));
+        await HaveExpiredAsync(node, "reversal", "rate");
+        await node.AgeAsync(TimeSpan.FromDays(14));
+        await HaveExpiredAsync(node, "import");
+    }
+
+    [Fact]
+    public async Task The_second_admin_of_a_fund_can_still_sign_after_a_month()
+    {
+        using var folder = Office.Unpack("fund");
+        // The lender's signed manifest names a port of the recording, which the fund must not dial.
+        var settings = Office.SettingsIn(folder).With(new NetworkSettings("test")) with { AsksLoopback = false };
+        await using var node = await ReplayNode.StartAsync(Office, settings);
+
+        await node.AgeAsync(BeyondEveryLifetime);
+        await ApprovesAsync(node, "fund");
+    }
+
+    private static async Task ApprovesAsync(ReplayNode node, params string[] workflows)
+    {
+        foreach (var workflow in workflows)
+            foreach (var step in (string[])["waiting", "approval", "ended"])
+                await AnswersAsRecordedAsync(node, workflow, step);
+    }
+
+    private static async Task HaveExpiredAsync(ReplayNode node, params string[] workflows)
+    {
+        foreach (var workflow in workflows)
+        {
+            await AnswersAsRecordedAsync(node, workflow, "ended");
+            // The second admin's request decides nothing, and waits as a new proposal.
+            Assert.NotEmpty(await node.DifferencesAsync(Call(workflow, "approval")));
+            Assert.NotEmpty(await node.DifferencesAsync(Call(workflow, "ended")));
+        }
+    }
+
+    private static async Task AnswersAsRecordedAsync(ReplayNode node, string workflow, string step) => Assert.All(
+        await node.DifferencesAsync(Call(workflow, step)),
+        difference => Assert.Fail($"{workflow}.{step} {difference}"));
+
+    private static JsonElement Call(string workflow, string step) =>
+        Office.Json("proposals.json").GetProperty(workflow).GetProperty(step);
+}
