@@ -2,13 +2,16 @@ using System.Diagnostics;
 
 namespace Growr.Host.Tests.Support;
 
-/// <summary>The program of the last release, built from the history when it is first needed.</summary>
+/// <summary>The program of a release, built from the history when it is first needed.</summary>
 internal static class ReleasedProgram
 {
     public const string Commit = "7ac249b";
 
     /// <summary>Release 1.2.0, the first that invests across nodes.</summary>
     public const string NetworkCommit = "75d4fdbc";
+
+    /// <summary>Release 1.3.0.</summary>
+    public const string NewestCommit = "9c5c07b9";
 
     /// <returns>The path of the executable.</returns>
     public static async Task<string> FindAsync(string commit = Commit)

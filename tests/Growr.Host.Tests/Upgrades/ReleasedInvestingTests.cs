@@ -15,19 +15,28 @@ using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Upgrades;
 
-/// <summary>An investment from request to repayment, with the program of release 1.2.0 on the other side.</summary>
+/// <summary>An investment from request to repayment, with a released program on the other side.</summary>
 [Slow, Requires(Need.Build)]
-public sealed class ReleasedInvestingTests : IAsyncLifetime
+public sealed class ReleasedInvestingTests : IAsyncDisposable
 {
     private static readonly TimeProvider Clock = TimeProvider.System;
 
     private readonly TestFolder _folder = new();
     private readonly TestNode _present = new(Clock);
-    private NodeProcess _released = null!;
+    private readonly NodeProcess _released;
+    private string _program = "";
 
-    [Fact]
-    public async Task The_released_fund_signs_senior_terms_follows_the_loans_and_sees_its_refunds()
+    public ReleasedInvestingTests() =>
+        _released = new(Path.Combine(_folder.Path, "data"), arguments => GrowrProcess.StartOf(_program, arguments));
+
+    [Theory]
+    [InlineData(ReleasedProgram.NetworkCommit)]
+    [InlineData(ReleasedProgram.NewestCommit)]
+    public async Task The_released_fund_signs_senior_terms_follows_the_loans_and_sees_its_refunds(string commit)
     {
+        _program = await ReleasedProgram.FindAsync(commit);
+        // Release 1.2.0 does not ask its investors to confirm refunds.
+        string[] warnings = commit == ReleasedProgram.NetworkCommit ? [] : ["UNCONFIRMED"];
         await _present.StartAsync();
         await _released.StartAsync("--join", $"127.0.0.1:{_present.Address.Port}", "--trust", _present.Did);
         var office = await Office.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
@@ -51,17 +60,18 @@ public sealed class ReleasedInvestingTests : IAsyncLifetime
             new(Role.Investor, guest, lender.Tenant, "test") { IsGuest = true })).Edges).Node;
         Assert.Equal((own.LoanRef, false), (followed[0].Text("loanRef"), own.IsAtRisk));
         await deal.GoAsync(Move.RepayPart, Move.RepayPart);
-        Assert.Empty(deal.Warnings);
+        Assert.Equal(warnings, deal.Warnings);
 
         await deal.GoAsync(Move.RepayRest, Move.RepayRest);
         Assert.Equal(["-5000.00", "2000.00", "3000.00"], await deal.FlowsAsync());
-        Assert.Empty(deal.Warnings);
+        Assert.Equal(warnings, deal.Warnings);
         Assert.Empty(_present.Log.Faults);
     }
 
     [Fact]
     public async Task The_released_lender_shows_a_funds_legal_name_and_is_sent_none_of_its_lines()
     {
+        _program = await ReleasedProgram.FindAsync(ReleasedProgram.NetworkCommit);
         var metrics = $"127.0.0.1:{FreePort.Find()}";
         await _released.StartAsync("--metrics", metrics);
         await _present.StartAsync(
@@ -98,10 +108,25 @@ public sealed class ReleasedInvestingTests : IAsyncLifetime
         Assert.Empty(_present.Log.Faults);
     }
 
-    public async ValueTask InitializeAsync()
+    [Fact]
+    public async Task The_newest_released_lender_takes_an_investment_and_the_lines_of_its_ledger()
     {
-        var program = await ReleasedProgram.FindAsync(ReleasedProgram.NetworkCommit);
-        _released = new(Path.Combine(_folder.Path, "data"), arguments => GrowrProcess.StartOf(program, arguments));
+        _program = await ReleasedProgram.FindAsync(ReleasedProgram.NewestCommit);
+        await _released.StartAsync();
+        await _present.StartAsync(
+            TestNetwork.Usual with { Join = [new("127.0.0.1", _released.Port)], Trusted = [_released.Did] });
+        var office = await Office.OpenAsync(await _released.OperatorAsync(), () => _released.Public, Clock);
+        var investor = await Office.InvestorAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
+
+        var deal = await (await office.OfferAsync(investor)).GoAsync(Move.Request, Move.Countersign);
+        deal = deal with { ValueDate = DateOnly.FromDateTime(Clock.GetUtcNow().UtcDateTime).AddDays(-7) };
+        await investor.DoAsync("noteRemotePayment",
+            $"id: \"{deal.Id}\", amount: {Office.Kes(5000)}, on: \"{deal.ValueDate:O}\", reference: \"FT 91\"");
+        await Wait.ForAsync(() => office.Admin.ListAsync("investorNotes", "__typename"), notes => notes.Count == 1);
+
+        await deal.GoAsync(Move.Fund, Move.RepayRest);
+        await deal.IsSettledOnceAsync();
+        Assert.Empty(_present.Log.Faults);
     }
 
     public async ValueTask DisposeAsync()

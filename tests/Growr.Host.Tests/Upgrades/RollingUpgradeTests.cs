@@ -8,7 +8,7 @@ using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Upgrades;
 
-/// <summary>Members with two release numbers. No earlier release can be a member, so both run this code.</summary>
+/// <summary>Members with two release numbers that both run this code, so that a test can look inside.</summary>
 [Collection<LastRelease>]
 public sealed class RollingUpgradeTests(PostgresServer server, ITestOutputHelper output)
 {
