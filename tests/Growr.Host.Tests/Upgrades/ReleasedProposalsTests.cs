@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Growr.Actors.Marketplace;
 using Growr.Host.Tests.Features.Rails;
-using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Upgrades;
 
