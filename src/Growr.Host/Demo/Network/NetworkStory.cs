@@ -81,11 +81,13 @@ internal sealed class NetworkStory(
     private async Task MeetAsync()
     {
         await StartMirrorAsync(Usual);
+        stop.ThrowIfCancellationRequested();
         await honest.StartAsync(_clock, _ofLenders);
         var goats = Story.Offer(_clock.Today) with { IsOpenToNewcomers = false };
         _lender = await DemoLender.OpenAsync(honest, _clock, goats, capital: 50_000);
         await _lender.Stage.DoAsync(_lender.Stage.Admin, new SetSeniorTerms(_lender.Project, Terms));
 
+        stop.ThrowIfCancellationRequested();
         await cheating.StartAsync(_clock, network: null);
         var stalls = goats with
         {
@@ -94,7 +96,9 @@ internal sealed class NetworkStory(
             Impact = goats.Impact! with { Sector = "Trade" },
         };
         _cheat = await DemoLender.OpenAsync(cheating, _clock, stalls, capital: 150_000);
+        stop.ThrowIfCancellationRequested();
         await _cheat.LendAsync();
+        stop.ThrowIfCancellationRequested();
         _borrower = new(_cheat, _lender, Say);
         await _borrower.BeginAsync();
         await cheating.StopAsync();
