@@ -8,6 +8,8 @@ internal sealed class AccountingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<Ledger>().Service<Months>().Job<MonthHashes>().Exported<MonthsFile>()
+        .Travels("closed_months", "provision_tables", "provision_proposals")
+        .OffsetColumn("closed_months", "Offset")
         .Table<MonthRow>("closed_months", TableOwner.Organization, months =>
         {
             months.HasKey(row => new { row.TenantId, row.Number });

@@ -29,6 +29,8 @@ internal sealed class AccountsFeature : IFeature
         .Service<Borrowers>().Service<PeopleChanges>()
         .BeforeServing(on => on.Release.AllowsFirst ? on.Get<Subjects>().ClearAsync() : Task.CompletedTask)
         .StoredByName<UserType>().StoredByName<UserStatus>().StoredByName<SessionEnd>()
+        .Travels("users", "recovery_codes", "identities", "subjects")
+        .StaysBehind("sessions", "refresh_tokens")
         .Table<UserRow>("users", TableOwner.Organization, user =>
         {
             user.HasIndex(row => row.ContactHash).IsUnique();

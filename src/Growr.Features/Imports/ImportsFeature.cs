@@ -10,6 +10,7 @@ internal sealed class ImportsFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Service<MemberImport>().Service<LoanImport>()
         .DeletedAfter(ImportProposalRow.Kept, (db, day) => db.Set<ImportProposalRow>().Where(row => row.At <= day))
+        .Travels("import_proposals")
         .Table<ImportProposalRow>("import_proposals", TableOwner.Organization,
             table => table.HasKey(row => new { row.TenantId, row.ProjectKey }));
 }

@@ -11,6 +11,7 @@ internal sealed class IntegrationsFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Service<ApiKeys>()
         .Service<Webhooks>().Job<WebhookCourier>()
+        .StaysBehind("api_keys", "webhooks", "webhook_messages")
         .Table<ApiKeyRow>("api_keys", TableOwner.Organization, key => key.HasIndex(row => row.TenantId))
         .Table<WebhookRow>("webhooks", TableOwner.Organization, webhook =>
         {

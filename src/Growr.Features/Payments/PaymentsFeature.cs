@@ -11,6 +11,7 @@ internal sealed class PaymentsFeature : IFeature
         .Service<CashCodes>().Service<PayoutObstacles>()
         .Service<HandEntries>().Service<IErasureGuard, HeldCashGuard>()
         .Service<UndividedTransfers>().Service<IEntryGuard, SettlementGuard>()
+        .Travels("undivided_transfers", "undated_repayments", "reversal_requests")
         .Table<UndividedRow>("undivided_transfers", TableOwner.Organization, table => table.HasKey(row => row.Id))
         .Job<UndatedRepayments>()
         .Table<UndatedRow>("undated_repayments", TableOwner.Organization, table => table.HasKey(row => row.Id))

@@ -77,7 +77,7 @@ public sealed class JournalReader
         ReadFrom(connection, entities, upTo, row => EventOf(row, types));
 
     /// <summary>The events that meet an SQL condition, without a running node.</summary>
-    internal static List<StoredEvent> ReadWhere(
+    public static List<StoredEvent> ReadWhere(
         DbConnection connection, WireTypes types, string where, ReadOnlySpan<object> values) =>
         connection.Rows($"SELECT {Columns} FROM journal WHERE {where}", row => EventOf(row, types), values);
 

@@ -9,6 +9,8 @@ internal sealed class ApprovingFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Service<Approvals>().Service<SoleDecisions>().Service<PolicyChanges>()
         .Service<Proposals>().Service<InboxProposals>()
+        .Travels("proposal_agreements", "sole_decisions")
+        .StaysBehind("proposals")
         .Table<InboxProposalRow>("proposals", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.Decision, row.Subject });

@@ -13,6 +13,8 @@ internal sealed class DeliveryFeature : IFeature
         .Service<Outbox>(OutboxOf).Scheduled<Outbox>().BeforeServing(on => on.Get<Outbox>().ResumeAsync())
         .Service<TextMessages>().Service<SmsMetrics>()
         .StoredByName<Notice>().StoredByName<Channel>()
+        .Travels("sent_messages")
+        .StaysBehind("dispatches")
         .Table<DispatchRow>("dispatches", OfLetters, dispatch =>
         {
             dispatch.HasKey(row => row.UserId);

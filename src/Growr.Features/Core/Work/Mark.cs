@@ -78,7 +78,8 @@ internal static class Mark
     public static NodeBuilder Cursor(this NodeBuilder node, Mark<long> cursor, bool skipsRestored = false) =>
         node.AfterRestore(Table, (tables, events) => tables.Run(
             """UPDATE followers SET "Offset" = @p1 WHERE "Name" = @p2 AND "Offset" > @p3""",
-            events, cursor.Name, skipsRestored ? -1 : events));
+            events, cursor.Name, skipsRestored ? -1 : events))
+        .OffsetColumn(Table, "Offset", $"\"Name\" = '{cursor.Name}'");
 
     /// <summary>
     /// Sets a mark in restored tables to each organization's last entry in the audit log. Whatever is lost came later.

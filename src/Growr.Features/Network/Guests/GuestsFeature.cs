@@ -10,6 +10,8 @@ internal sealed class GuestsFeature : IFeature
         .Messages(GuestWire.Types).Service<GuestRelay>().Hosted<GuestRelay>()
         .Service<GuestDesk>().Service<GuestSteps>().Service<GuestLimits>().Service<GuestStatements>()
         .Service<InvestorsBooks>().Service<BookGrants>()
+        .Travels("guest_requests")
+        .StaysBehind("investors_books")
         .Table<GuestRequestRow>("guest_requests", TableOwner.Organization,
             table => table.HasKey(row => new { row.TenantId, row.Place, row.CommandId }))
         .Table<InvestorsBookRow>("investors_books", TableOwner.Organization,

@@ -23,6 +23,7 @@ internal sealed class RemoteFeature : IFeature
         .Job<RemoteJob>()
         .Service<FundProposals>().Exported<FundInvestments>()
         .Service<IFundInvestments, FundInvestments>().Service<IDeletionGuard, FundInvestments>()
+        .StaysBehind("remote_papers", "remote_lenders", "remote_intents", "remote_proposals", "remote_hand_overs")
         .Table<RemotePaperRow>("remote_papers", FundInvestments.OfIntents,
             table => table.HasKey(row => new { row.IntentId, row.IsContract, row.Hash }))
         .Table<MetLenderRow>("remote_lenders", FundInvestments.OfHolders,

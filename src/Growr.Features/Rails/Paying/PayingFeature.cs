@@ -10,6 +10,7 @@ internal sealed class PayingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<PayLinks>().Service<FundingProgresses>()
+        .Travels("pay_links")
         .Table<PayLinkRow>("pay_links", TableOwner.Organization, table =>
         {
             table.HasKey(row => row.Code);

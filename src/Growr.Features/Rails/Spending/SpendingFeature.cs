@@ -21,6 +21,7 @@ internal sealed class SpendingFeature : IFeature
         .Service<IEntryGuard, SpendGuard>().Service<IPayoutMethod, WalletPayoutMethod>()
         .SightingListener<SpendListener>()
         .Job<PayoutJob>().Exported<SpendsFile>()
+        .Travels("wallet_payouts", "wallet_spends")
         .Table<PayoutRow>("wallet_payouts", TableOwner.Organization,
             table => table.HasKey(row => new { row.TenantId, row.Key }))
         .Table<SpendRow>("wallet_spends", TableOwner.Organization, table =>
