@@ -40,7 +40,7 @@ public enum OrganizationKind
     Other,
 }
 
-/// <summary>Whether an organization can work or is suspended.</summary>
+/// <summary>Whether an organization can work, is suspended or has moved.</summary>
 [JsonConverter(typeof(CodeEnumConverter<OrganizationStatus>))]
 public enum OrganizationStatus
 {
@@ -49,6 +49,10 @@ public enum OrganizationStatus
 
     /// <summary>It is suspended, and only repayments are possible.</summary>
     Suspended,
+
+    /// <summary>It goes on at another node, and this one refuses its requests.</summary>
+    [Since(Releases.Fifth)]
+    Moved,
 }
 
 /// <summary>Who runs lending on this node: one tenant.</summary>
@@ -72,6 +76,16 @@ public sealed record Organization
 
     /// <summary>Why it is suspended, or was let go on; null when it never was.</summary>
     public string? StatusReason { get; init; }
+
+    /// <summary>Null unless its status is <see cref="OrganizationStatus.Moved"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Fifth)]
+    public OrganizationMove? Move { get; init; }
+
+    /// <summary>When it came to this node from a copy; null if it was founded here.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Fifth)]
+    public DateTimeOffset? ArrivedAt { get; init; }
 
     /// <summary>
     /// Whether it is there to try things out: without real money or public books, and on a day that its admin moves.
@@ -183,6 +197,9 @@ public sealed record Organization
     /// </summary>
     [JsonIgnore]
     public string Label => TypedText.OneLine(Name) + (IsSandbox ? " (sandbox)" : "");
+
+    public Organization Arrived(DateTimeOffset now) =>
+        this with { Status = OrganizationStatus.Active, StatusReason = null, Move = null, ArrivedAt = now };
 }
 
 /// <summary>A command that was carried out.</summary>

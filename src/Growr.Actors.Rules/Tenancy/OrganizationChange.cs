@@ -84,7 +84,16 @@ public abstract record OrganizationChange
     /// <summary>It lends no more and its people do nothing but repay.</summary>
     public sealed record Suspend(string Reason) : OrganizationChange;
 
-    public sealed record Resume(string Reason) : OrganizationChange;
+    public sealed record Resume(string Reason) : OrganizationChange
+    {
+        /// <summary>The move that it undoes, as the caller has read it. The digest leaves it out.</summary>
+        [JsonIgnore] public OrganizationMove? Undone { get; init; }
+    }
+
+    /// <summary>It goes on at the node with this address.</summary>
+    public sealed record Move(string To) : OrganizationChange;
+
+    public sealed record NoteLastCopy(OrganizationMove Of, string Name) : OrganizationChange;
 
     /// <summary>Its books hold events that are lost, so new books are written under new keys.</summary>
     /// <param name="Edition">Random: after another restore, a count would name the same keys again.</param>

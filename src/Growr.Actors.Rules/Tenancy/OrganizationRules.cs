@@ -98,7 +98,11 @@ public static class OrganizationRules
         OrganizationChange.RemoveStatementLayout remove => before with { StatementLayouts = Others(before, remove.Name) },
         OrganizationChange.SetQuota set => before with { Quota = set.Quota == Quota.None ? null : set.Quota },
         OrganizationChange.Suspend suspend => before with { Status = OrganizationStatus.Suspended, StatusReason = suspend.Reason },
-        OrganizationChange.Resume resume => before with { Status = OrganizationStatus.Active, StatusReason = resume.Reason },
+        OrganizationChange.Resume resume =>
+            before with { Status = OrganizationStatus.Active, StatusReason = resume.Reason, Move = null },
+        OrganizationChange.Move move =>
+            before with { Status = OrganizationStatus.Moved, StatusReason = null, Move = new(move.To, now) },
+        OrganizationChange.NoteLastCopy copy => before with { Move = copy.Of with { LastCopy = copy.Name } },
         OrganizationChange.AcceptLoss loss => before with
         {
             BookEditions = [.. before.BookEditions ?? [], loss.Edition],

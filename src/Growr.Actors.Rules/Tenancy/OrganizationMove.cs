@@ -1,0 +1,10 @@
+namespace Growr.Actors.Tenancy;
+
+/// <summary>An organization's move to another node.</summary>
+/// <param name="To">The web address of that node.</param>
+/// <param name="At">When this node stopped serving the organization.</param>
+public sealed record OrganizationMove(string To, DateTimeOffset At)
+{
+    /// <summary>The name of the copy that has all its work; null until that copy is stored.</summary>
+    public string? LastCopy { get; init; }
+}
