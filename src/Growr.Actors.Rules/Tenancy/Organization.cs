@@ -121,6 +121,11 @@ public sealed record Organization
     [Since(Releases.Second)]
     public string? HelpContact { get; init; }
 
+    /// <summary>What it publishes about itself; null until an admin has entered something.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Fifth)]
+    public PublicProfile? PublicProfile { get; init; }
+
     /// <summary>The highest effective yearly rate of a new loan; null for no cap.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [Since(Releases.Fourth)]

@@ -34,6 +34,9 @@ public abstract record OrganizationChange
         /// <summary>Empty to remove it.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? RegistrationNumber { get; init; }
 
+        /// <summary>One without texts removes it.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public PublicProfile? PublicProfile { get; init; }
+
         /// <summary>Zero to remove it.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public RateE4? YearlyRateMax { get; init; }
 

@@ -82,6 +82,7 @@ public static class OrganizationRules
             Country = update.Country ?? before.Country, TimeZone = update.TimeZone ?? before.TimeZone, Locale = update.Locale ?? before.Locale, ProfileForm = update.ProfileForm ?? before.ProfileForm,
             WorkingDays = update.WorkingDays ?? before.WorkingDays,
             HelpContact = update.HelpContact is "" ? null : update.HelpContact ?? before.HelpContact,
+            PublicProfile = (update.PublicProfile ?? before.PublicProfile)?.Cleaned(),
             RegistrationNumber =
                 update.RegistrationNumber is "" ? null : update.RegistrationNumber ?? before.RegistrationNumber,
             YearlyRateMax = update.YearlyRateMax == RateE4.Zero ? null : update.YearlyRateMax ?? before.YearlyRateMax,

@@ -39,6 +39,10 @@ internal static class TypedPhone
     public static bool IsMobile(string number) => Numbers.GetNumberType(Numbers.Parse(number, null))
         is PhoneNumberType.MOBILE or PhoneNumberType.FIXED_LINE_OR_MOBILE;
 
+    /// <summary>A number from <see cref="Read"/> as people write it, such as +254 711 100003.</summary>
+    public static string Spaced(string number) =>
+        Numbers.Format(Numbers.Parse(number, null), PhoneNumberFormat.INTERNATIONAL);
+
     /// <summary>The refusal of a number that is not <see cref="IsMobile"/>.</summary>
     public static string NotMobile(string typed, string? country) =>
         $"{TypedText.Quoted(typed)} is not a mobile number. Check whether a digit is missing, wrong or too many. "

@@ -48,6 +48,9 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     /// <summary>Its number in a register of companies; null if none was given.</summary>
     public string? RegistrationNumber { get; init; }
 
+    /// <summary>What it publishes about itself; null until an admin has entered something.</summary>
+    public PublicProfile? PublicProfile { get; init; }
+
     public static OrganizationView Of(Organization one, DateOnly? businessDate, string did) =>
         new(one.Id, one.Name, one.LegalName, one.Kind, one.Country, one.TimeZone, one.Locale, one.Currency, one.Status, one.StatusReason, businessDate, did, one.ProfileForm, one.SupportUntil, one.Version, one.WorkingDays,
             one.HelpContact, one.IsSandbox, one.ApprovalPolicy, one.PolicyRequests ?? [], one.YearlyRateMax,
@@ -56,6 +59,7 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
             AgentCashMax = one.AgentCashMax,
             IsFund = one.IsFund,
             RegistrationNumber = one.RegistrationNumber,
+            PublicProfile = one.PublicProfile,
         };
 }
 
@@ -105,6 +109,12 @@ internal sealed record OrganizationTexts
     /// in Ahero"; at most 200 characters. Loan agreements and investor contracts contain it. Empty to remove
     /// it.</summary>
     public string? HelpContact { get; init; }
+
+    /// <summary>
+    /// What everybody can read about you, also on other nodes. It replaces the whole previous profile, so an empty one
+    /// removes it.
+    /// </summary>
+    public PublicProfile? PublicProfile { get; init; }
 
     /// <summary>
     /// A stricter policy counts at once. A weaker one waits under `policyRequests` for `confirmPolicyRequest`.

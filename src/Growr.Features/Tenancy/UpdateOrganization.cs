@@ -13,10 +13,34 @@ internal sealed record UpdateOrganization(OrganizationTexts Changes, int Expecte
             Policy = Changes.ApprovalPolicy is { } policy
                 ? new(call.NewId("policy request"), call.User, policy, null)
                 : null,
+            PublicProfile = Changes.PublicProfile is { } profile
+                ? Checked(profile, Changes.Country ?? call.Node.FindOrganization(call.Tenant)?.Country)
+                : null,
         }));
         // A repeat that comes after another change must not speak for the present calendar.
         if (Changes.WorkingDays is { } calendar && changed.Version == ExpectedVersion + 1)
             await HolidayProposal.SubmitAsync(call, calendar);
         return changed;
+    }
+
+    private static PublicProfile Checked(PublicProfile typed, string? country)
+    {
+        const string Argument = "changes.publicProfile";
+        var phone = Line(typed.Phone, "phone");
+        var email = Line(typed.Email, "email");
+        return new(
+            Line(typed.Town, "town"),
+            phone is null ? null : TypedPhone.Spaced(Input.Phone(phone, country, $"{Argument}.phone").Value),
+            email is null ? null : Input.Email(email, $"{Argument}.email").Value,
+            Line(typed.Purpose?.ReplaceLineEndings(" "), "purpose", PublicProfile.PurposeLengthMax));
+
+        static string? Line(string? text, string field, int lengthMax = PublicProfile.ContactLengthMax)
+        {
+            if (string.IsNullOrWhiteSpace(text)) return null;
+            Input.Plain(text, $"{Argument}.{field}");
+            return text.Trim().Length <= lengthMax
+                ? text.Trim()
+                : throw RefusedError.Invalid($"{Argument}.{field}", $"Shorten this to {lengthMax} characters.");
+        }
     }
 }
