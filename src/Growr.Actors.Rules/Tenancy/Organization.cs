@@ -103,6 +103,11 @@ public sealed record Organization
     [Since(Releases.Fourth)]
     public bool IsFund { get; init; }
 
+    /// <summary>False if it shares the node's keys, as one from before release 1.4.0 does until it moves.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [Since(Releases.Fifth)]
+    public bool HasOwnKeys { get; init; }
+
     /// <summary>Its number in a register of companies; null if none was given.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [Since(Releases.Fourth)]

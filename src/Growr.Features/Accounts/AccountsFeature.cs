@@ -24,7 +24,7 @@ internal sealed class AccountsFeature : IFeature
         .Service<Identities>().Service<Subjects>().Service<DataKeys>(on => [on.PersonKeys])
         .Service<Operators>().Made(RecoveryOf)
         .Made(SetupCodeOf)
-        .Service<SecondFactors>().Service<DialIns>()
+        .Service<SecondFactors>().Service<DialIns>().Service<SharedSecrets>()
         .Service<Logins>(on => [(TenantId id) => on.Gossip?.IsSuspendedNow(id) ?? on.IsSuspended(id)])
         .Service<Borrowers>().Service<PeopleChanges>()
         .BeforeServing(on => on.Release.AllowsFirst ? on.Get<Subjects>().ClearAsync() : Task.CompletedTask)

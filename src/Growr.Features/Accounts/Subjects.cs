@@ -21,12 +21,12 @@ internal sealed class Subjects(AccountsStore store, AccountKeys keys)
             "UserId" = CASE WHEN NOT subjects."IsOwnerless" THEN COALESCE(subjects."UserId", @p3) END
         """,
         HashOf(tenant, subjectDid), tenant.Value, person.Value,
-        application is { } key ? keys.SealAlike(tenant.Value, ApplicationField, key.Value) : "");
+        application is { } key ? keys.Of(tenant).SealAlike(tenant.Value, ApplicationField, key.Value) : "");
 
     /// <summary>A person's last application in each project, even if that project has not heard of it yet.</summary>
     public async Task<IReadOnlyList<LoanKey>> LastApplicationsAsync(TenantId tenant, ActorId person) =>
         await store.ReadAsync(new(ApplicationsOfPerson, person.Value),
-            row => new LoanKey(keys.OpenAlike(tenant.Value, ApplicationField, row.GetString(0))));
+            row => new LoanKey(keys.Of(tenant).OpenAlike(tenant.Value, ApplicationField, row.GetString(0))));
 
     /// <summary>Whether an agent visits the borrower behind a name; null if the name was never noted.</summary>
     public async Task<bool?> IsVisitedByAsync(TenantId tenant, string subjectDid, ActorId agent) =>
@@ -94,7 +94,10 @@ internal sealed class Subjects(AccountsStore store, AccountKeys keys)
         (await store.ReadAsync(new($"""SELECT "UserId" {OfNotedName}""", HashOf(tenant, name)),
             row => row.TextOrNull(0) is { } person ? new ActorId(person) : (ActorId?)null)).ToDictionary(_ => name);
 
-    private string HashOf(TenantId tenant, string subjectDid) => keys.Lookup("subject", $"{tenant}\0{subjectDid}");
+    private string HashOf(TenantId tenant, string subjectDid) => HashOf(keys.Of(tenant), tenant, subjectDid);
+
+    private static string HashOf(OrganizationKeys keys, TenantId tenant, string subjectDid) =>
+        keys.Lookup("subject", $"{tenant}\0{subjectDid}");
 
     private const string OfNotedName =
         """FROM subjects WHERE "Hash" = @p1 AND ("UserId" IS NOT NULL OR "IsOwnerless")""";

@@ -35,7 +35,7 @@ internal sealed class UserAccounts(
         if (proven is Answer<UserRow>.Refused wrong) return await DoneByAsync(contact, attempt, wrong.Refusal);
         var invited = ((Answer<UserRow>.Granted)proven).Value;
         if (isSuspended(new TenantId(invited.TenantId))) return Suspension.Refusal;
-        var secretHash = await HashAsync(invited.Id, secret);
+        var secretHash = await HashAsync(new(invited.TenantId), invited.Id, secret);
         var used = await store.DoAsync<Answer<User>>(async db => await UseCodeAsync(db, invited, UserStep.Register, secretHash, attempt) switch
         {
             Answer<UserRow>.Refused no => no.Refusal,
@@ -246,7 +246,16 @@ internal sealed class UserAccounts(
     internal Membership? MembershipOf(UserRow row) =>
         row.Membership is { } box ? JsonSerializer.Deserialize<Membership>(keys.Open(row, "membership", box)) : null;
 
-    internal Task<string> HashAsync(string user, string secret) => hasher.HashAsync(user, secret);
+    internal Task<string> HashAsync(TenantId tenant, string user, string secret) =>
+        hasher.HashAsync(tenant, user, secret);
+
+    /// <summary>Lets a secret that was just proven survive a move; see <see cref="SharedSecrets"/>.</summary>
+    internal async Task RehashAsync(UserRow seen, string secret)
+    {
+        if (await hasher.RehashAsync(new(seen.TenantId), seen.Id, secret, seen.SecretHash!) is { } hash)
+            await store.ChangeAsync(db => db.Users.Where(row => row.Id == seen.Id && row.SecretHash == seen.SecretHash)
+                .ExecuteUpdateAsync(set => set.SetProperty(row => row.SecretHash, hash)));
+    }
 
     /// <summary>
     /// Another code for who asked for one by his contact, as part of a unit of work: to register for who has not, for a new password for who has one. Null when that is

@@ -147,7 +147,9 @@ internal sealed class AuditLog : IAsyncDisposable
         .SingleOrDefault(new End(tenant, 0, ""));
 
     private string Hash(string tenant, long seq, DateTimeOffset at, string actor, string action, string? target, string outcome, string prev, string? reason) =>
-        _keys.Lookup("audit", string.Join('\n', tenant, seq.ToString(CultureInfo.InvariantCulture), at.ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture), actor, action, target ?? "", outcome, reason is null ? prev : $"{prev}\n{reason}"));
+        _keys.Of(tenant).Lookup("audit", string.Join('\n', tenant, seq.ToString(CultureInfo.InvariantCulture),
+            at.ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture), actor, action, target ?? "", outcome,
+            reason is null ? prev : $"{prev}\n{reason}"));
 
     /// <summary>Of one person in one minute: more than anybody gets who looks at the answers.</summary>
     internal const int RefusedMax = 32;

@@ -30,6 +30,9 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
     /// <inheritdoc cref="OwnTenant"/>
     public TenantBooks Books => Node.BooksOf(OwnTenant);
 
+    /// <summary>The keys of the caller's organization.</summary>
+    public OrganizationKeys Keys => Get<AccountKeys>().Of(Tenant);
+
     public DateTimeOffset Now => Node.Now;
 
     /// <summary>Ends when nobody waits for the answer any more.</summary>
@@ -79,7 +82,10 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
         Caller.From);
 
     /// <summary>An ID for something that this command makes; a repeat gets the same one.</summary>
-    public string NewId(string kind) => Get<AccountKeys>().MadeBy(kind, User, Command);
+    public string NewId(string kind) => Keys.MadeBy(kind, User, Command);
+
+    /// <summary>The same for a new entity that moves money. A repeat also gets it at the next host.</summary>
+    public string NewKey(string kind) => Keys.CarriedId(kind, User, Command);
 
     /// <summary>The business date of the caller's organization.</summary>
     /// <exception cref="RefusedError">NOT_FOUND, or ILLEGAL_STATE before its first day.</exception>

@@ -15,7 +15,7 @@ internal sealed class CoreFeature : IFeature
         .Made(_ => new FileTurns(readWithin: TimeSpan.FromSeconds(60)))
         .Service<KeptFiles>(on => [new Func<TenantId, bool>(on.Has)])
         .Service<ApiMetrics>()
-        .Service<AccountKeys>(on => [on.Keys, on.PersonKeys.Ring])
+        .Service<AccountKeys>(on => [on.Keys, on.PersonKeys.Ring, KeyOwners.Of(on)])
         .Service<AuditLog>()
         .Service<OwnAddress>()
         // The feature of HTTP adds its own rates in place of these.
@@ -24,6 +24,8 @@ internal sealed class CoreFeature : IFeature
         .Table<AuditRow>("audit", Entries, entry => entry.HasKey(row => new { row.TenantId, row.Seq }))
         .Table<CommandReceipt>(CommandReceipts.Table, TableOwner.Nobody, receipt => receipt.HasKey(row => row.Id))
         .AfterRestore(CommandReceipts.Table, (tables, _) => CommandReceipts.ForgetNewest(tables))
+        .Table<CarriedRow>(CarriedAnswers.Table, TableOwner.Organization,
+            answer => answer.HasKey(row => new { row.TenantId, row.Id }))
         .Table<MarkRow>(Mark.Table, TableOwner.Organization, follower =>
         {
             follower.HasKey(row => new { row.TenantId, row.Name });

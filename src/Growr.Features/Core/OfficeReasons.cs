@@ -9,11 +9,11 @@ internal static class OfficeReasons
 
     /// <summary>The same box for the same text, as a repeated command needs.</summary>
     public static string SealReason(this AccountKeys keys, TenantId tenant, string text) =>
-        Mark + keys.SealAlike(tenant.Value, Field, text);
+        Mark + keys.Of(tenant).SealAlike(tenant.Value, Field, text);
 
     /// <summary>A text that is not sealed stays as it is.</summary>
     public static string OpenReason(this AccountKeys keys, TenantId tenant, string text) =>
-        IsSealed(text) ? keys.OpenAlike(tenant.Value, Field, text[Mark.Length..]) : text;
+        IsSealed(text) ? keys.Of(tenant).OpenAlike(tenant.Value, Field, text[Mark.Length..]) : text;
 
     public static bool IsSealed(string text) => text.StartsWith(Mark, StringComparison.Ordinal);
 }

@@ -24,7 +24,7 @@ internal static class DocumentNumbers
             throw RefusedError.Invalid(Field, "Write the number as the document has it.");
         var claims = credential.Claims.DeepClone().AsObject();
         claims[claim] = Base64Url.EncodeToString(
-            Convert.FromHexString(call.Get<AccountKeys>().Lookup(claim, $"{call.Tenant}\0{number}")));
+            Convert.FromHexString(call.Keys.Lookup(claim, $"{call.Tenant}\0{number}")));
         return claims;
     }
 

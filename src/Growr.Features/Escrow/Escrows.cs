@@ -113,11 +113,13 @@ internal sealed class Escrows(
     }
 
     private EscrowState Read(EscrowRow row) =>
-        JsonSerializer.Deserialize<EscrowState>(keys.OpenAlike($"escrow|{row.TenantId}", row.IntentId, row.Box))!;
+        JsonSerializer.Deserialize<EscrowState>(
+            keys.Of(row.TenantId).OpenAlike($"escrow|{row.TenantId}", row.IntentId, row.Box))!;
 
     private EscrowRow Write(EscrowRow row, EscrowState escrow)
     {
-        row.Box = keys.SealAlike($"escrow|{row.TenantId}", row.IntentId, JsonSerializer.Serialize(escrow));
+        row.Box = keys.Of(row.TenantId)
+            .SealAlike($"escrow|{row.TenantId}", row.IntentId, JsonSerializer.Serialize(escrow));
         (row.HeldSince, row.HasUnsent, row.Version) = (escrow.HeldSince(), escrow.Unsent().Any(), row.Version + 1);
         return row;
     }

@@ -293,7 +293,7 @@ internal sealed class LoanImport(
 
     private LoanCommands.Import ImportOf(Run run, LoanKey key, ListedLoan loan, string subject)
     {
-        var reference = keys.MadeBy(
+        var reference = keys.Of(run.Caller.Tenant).MadeBy(
             "imported loan ref",
             new ActorId(run.Caller.Tenant.Value),
             new CommandId(key.Value)

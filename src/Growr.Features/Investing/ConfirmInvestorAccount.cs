@@ -18,7 +18,11 @@ internal sealed record ConfirmInvestorAccount(IntentId IntentId, string Investor
         call.Needs(Scope.OwnProjects);
         var (desk, approvals, rule) = (call.Get<IntentDesk>(), call.Get<Approvals>(), ApprovalRule.ConfirmingAccount);
         var (id, intent) = await desk.IntentAsync(call, IntentId);
-        var account = desk.Sealed(id, InvestorAddress.Trim(), "address");
+        var typed = InvestorAddress.Trim();
+        // An account that has waited since before a move was sealed with other keys.
+        var account = intent.NewAccount?.Address is { } box && call.Keys.OpenAlike(id.Key, "address", box) == typed
+            ? box
+            : desk.Sealed(id, typed, "address");
         var isApproved = intent.NewAccount?.Address == account && !await call.Node.Intents.HasDone(id, call.Command)
             && await approvals.AgreeAsync(call, rule, intent.NewAccount.CheckedBy) != Approved.NotYet;
         var check = new IntentCommands.CheckAccount(id, call.Command, call.User, IntentId, account);

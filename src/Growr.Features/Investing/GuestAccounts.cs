@@ -12,7 +12,7 @@ namespace Growr.Features.Investing;
 internal sealed class GuestAccounts(GrowrNode node, AccountsStore store, AccountKeys keys)
 {
     public ActorId IdOf(TenantId tenant, string did) =>
-        GuestId.Of(keys.Lookup("guest", $"{tenant}/{did}")[..KeyChars]);
+        GuestId.Of(keys.Of(tenant).CarriedLookup("guest", $"{tenant}/{did}")[..KeyChars]);
 
     /// <returns>Null for an investor of this node.</returns>
     public async Task<Guest?> FindAsync(ActorId id)
@@ -27,7 +27,8 @@ internal sealed class GuestAccounts(GrowrNode node, AccountsStore store, Account
                 : null,
         };
 
-        string? Opened(string field, string? box) => box is null ? null : keys.OpenAlike(row.Id, field, box);
+        string? Opened(string field, string? box) =>
+            box is null ? null : keys.Of(row.TenantId).OpenAlike(row.Id, field, box);
     }
 
     /// <summary>
@@ -54,11 +55,15 @@ internal sealed class GuestAccounts(GrowrNode node, AccountsStore store, Account
             return id;
         });
 
-        string? Sealed(string field, string? text) => text is null ? null : keys.SealAlike(id.Value, field, text);
+        string? Sealed(string field, string? text) =>
+            text is null ? null : keys.Of(tenant).SealAlike(id.Value, field, text);
     }
 
     public Task SetContactAsync(ActorId id, string contact) => store.DoAsync(async db =>
-        (await db.Set<GuestRow>().FindAsync(id.Value))!.Contact = keys.SealAlike(id.Value, "contact", contact));
+    {
+        var row = (await db.Set<GuestRow>().FindAsync(id.Value))!;
+        return row.Contact = keys.Of(row.TenantId).SealAlike(id.Value, "contact", contact);
+    });
 
     /// <summary>The DIDs stay: contracts name the one, and a block must still find the other.</summary>
     public Task EraseAsync(ActorId id) => store.DoAsync(async db =>

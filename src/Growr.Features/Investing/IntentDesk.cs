@@ -17,7 +17,10 @@ internal sealed class IntentDesk(
     public GrowrNode Node => node;
     /// <summary>Where everything between an investor and a project is.</summary>
     public EntityId Between(ActorId investor, TenantId tenant, ProjectKey project) =>
-        IntentGateway.IdOf(tenant, keys.MadeBy("investor in a project", investor, new CommandId(project.Value)));
+        IntentGateway.IdOf(tenant, KeyBetween(keys.Of(tenant), investor, project));
+
+    public static string KeyBetween(OrganizationKeys keys, ActorId investor, ProjectKey project) =>
+        keys.CarriedId("investor in a project", investor, new CommandId(project.Value));
 
     /// <summary>An intent by its id: an investor's own, or one in a project of the organization.</summary>
     /// <exception cref="RefusedError">NOT_FOUND.</exception>
@@ -118,12 +121,12 @@ internal sealed class IntentDesk(
             InvitedAs = name is null && !isKnown ? await invitees.FindAsync(tenant, intent.Investor) : null,
         };
 
-        string? Opened(string field, string? box) => box is null ? null : keys.OpenAlike(place, field, box);
+        string? Opened(string field, string? box) => box is null ? null : keys.Of(tenant).OpenAlike(place, field, box);
     }
 
     /// <inheritdoc cref="Intent.AccountAfter"/>
     public string? AccountOf(TenantId tenant, Intent intent, int changes) => intent.AccountAfter(changes) is { } box
-        ? keys.OpenAlike(Between(intent.Investor, tenant, intent.ProjectKey).Key, "address", box)
+        ? keys.Of(tenant).OpenAlike(Between(intent.Investor, tenant, intent.ProjectKey).Key, "address", box)
         : null;
 
     /// <summary>The company that an investor says they are; null for a person.</summary>
@@ -134,7 +137,7 @@ internal sealed class IntentDesk(
 
     /// <summary>Seals what somebody wrote, for a place that <see cref="Between"/> names.</summary>
     public string Sealed(EntityId between, string text, string field = Said) =>
-        keys.SealAlike(between.Key, field, text);
+        keys.Of(between.Tenant).SealAlike(between.Key, field, text);
 
     /// <summary>The key the node keeps for an investor who signs with none of his own: one for each intent, so that contracts do not lead to each other.</summary>
     public ISigner KeptKeyOf(IntentId intent) => new Ed25519Signer(Node.Keys.Writer($"investor/{intent}").KeyPair);

@@ -16,14 +16,14 @@ internal sealed class Invitees(GrowrNode node, AccountsStore store, AccountKeys 
         {
             var row = await db.Set<InviteeRow>().FindAsync(investor.Value, tenant.Value)
                 ?? db.Add(new InviteeRow { UserId = investor.Value, TenantId = tenant.Value }).Entity;
-            return row.Name = keys.SealAlike($"{tenant}/{investor}", Field, name);
+            return row.Name = keys.Of(tenant).SealAlike($"{tenant}/{investor}", Field, name);
         });
     }
 
     /// <summary>Null if none was typed, and once the investor has left or was erased.</summary>
     public async Task<string?> FindAsync(TenantId tenant, ActorId investor) =>
         await store.DoAsync(db => db.Set<InviteeRow>().FindAsync(investor.Value, tenant.Value).AsTask()) is { } row
-            ? keys.OpenAlike($"{tenant}/{investor}", Field, row.Name)
+            ? keys.Of(tenant).OpenAlike($"{tenant}/{investor}", Field, row.Name)
             : null;
 
     private const string Field = "invitee";

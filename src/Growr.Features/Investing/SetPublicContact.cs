@@ -37,9 +37,10 @@ internal sealed class PublicContactRow
 
     public string Text { get; set; } = "";
 
-    public void Seal(AccountKeys keys, string text) => Text = text is "" ? "" : keys.SealAlike(TenantId, Field, text);
+    public void Seal(AccountKeys keys, string text) =>
+        Text = text is "" ? "" : keys.Of(TenantId).SealAlike(TenantId, Field, text);
 
-    public string? Open(AccountKeys keys) => Text is "" ? null : keys.OpenAlike(TenantId, Field, Text);
+    public string? Open(AccountKeys keys) => Text is "" ? null : keys.Of(TenantId).OpenAlike(TenantId, Field, Text);
 
     private const string Field = "public contact";
 }

@@ -65,8 +65,8 @@ internal sealed class LocalLedgers(
     /// <summary>What an investor has written about the intents in one place, oldest first.</summary>
     public List<StoredNote> NotesOf(EntityId place, IntentsView? view) =>
     [
-        .. (view?.Lines ?? []).Select(line =>
-            JsonSerializer.Deserialize<StoredNote>(keys.OpenAlike(place.Key, Field, line.Box), PeerJson.Options)!),
+        .. (view?.Lines ?? []).Select(line => JsonSerializer.Deserialize<StoredNote>(
+            keys.Of(place.Tenant).OpenAlike(place.Key, Field, line.Box), PeerJson.Options)!),
     ];
 
     /// <returns>Null before the investor's first entry.</returns>

@@ -21,7 +21,7 @@ internal sealed partial class BorrowerTexts(GrowrNode node, AccountKeys keys, Lo
     {
         var place = PlaceOf(tenant, loan.Value);
         // Whose it is is sealed, too: the books must not show which loans are one person's.
-        var whose = keys.SealAlike(place, Borrower, borrower.Value);
+        var whose = keys.Of(tenant).SealAlike(place, Borrower, borrower.Value);
         return $"{Mark}{loan}:{whose}:{PersonalText.Seal(names, place, text)}";
     }
 
@@ -53,7 +53,7 @@ internal sealed partial class BorrowerTexts(GrowrNode node, AccountKeys keys, Lo
     /// <summary>Null for a text that is not sealed.</summary>
     public ActorId? OwnerOf(TenantId tenant, string text) =>
         Box().Match(text) is { Success: true, Groups: var parts }
-            ? new ActorId(keys.OpenAlike(PlaceOf(tenant, parts[1].Value), Borrower, parts[2].Value))
+            ? new ActorId(keys.Of(tenant).OpenAlike(PlaceOf(tenant, parts[1].Value), Borrower, parts[2].Value))
             : null;
 
     // Stored boxes are bound to this text.

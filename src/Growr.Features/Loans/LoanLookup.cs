@@ -111,7 +111,7 @@ internal sealed class LoanLookup(
     /// </summary>
     public LoanKey ImportedKeyFrom(TenantId tenant, string name)
     {
-        var key = new LoanKey(accountKeys.MadeBy("imported loan", new ActorId(tenant.Value), new CommandId(name)));
+        var key = new LoanKey(accountKeys.Of(tenant).CarriedId("imported loan", new(tenant.Value), new(name)));
         return node.Has(tenant) && LoanBook.Has(node.BooksOf(tenant).Read("loans"), key, LoanStatus.Cancelled)
             ? ImportedKeyFrom(tenant, $"after:{key}")
             : key;

@@ -59,9 +59,13 @@ internal sealed class JoinRequests(GrowrNode node, AccountsStore store, AccountK
 
     public Task<bool> DeclineAsync(Call call, string id) => _turns.RunAsync([id], () => CloseAsync(call, id, null));
 
+    private static string HashOf(OrganizationKeys keys, TenantId tenant, Newcomer person) =>
+        keys.Lookup($"join {tenant}", person.Phone ?? person.Email!);
+
     private async Task<Answer<bool>> AddAsync(AccountsDb db, TenantId tenant, ProjectKey project, Newcomer person)
     {
-        var (isInvestor, hash) = (person.Phone is null, keys.Lookup($"join {tenant}", person.Phone ?? person.Email!));
+        var isInvestor = person.Phone is null;
+        var hash = HashOf(keys.Of(tenant), tenant, person);
         if (await Current(db, tenant).CountAsync(row => row.DecidedBy == null && row.IsInvestor == isInvestor)
             >= OpenMax)
             return Closed;

@@ -6,8 +6,8 @@ using Growr.Features.Relays;
 namespace Growr.Features.Nostr;
 
 /// <summary>
-/// The keys and addresses by which projects are known. Keys are derived from <c>primary.key</c> and never stored, so
-/// neither a restore nor a new data key changes them.
+/// The keys and addresses by which projects are known. Keys are derived from the organization's, so no restore, move
+/// or new data key changes them.
 /// </summary>
 internal sealed class ProjectIdentities(GrowrNode node, AccountKeys keys, NostrSettings settings)
 {
@@ -48,7 +48,7 @@ internal sealed class ProjectIdentities(GrowrNode node, AccountKeys keys, NostrS
 
     // One hash in 2^127 is not a key.
     private NostrKey Derive(string purpose, TenantId tenant, ProjectKey project) =>
-        NostrKey.From(keys.TokenSecret(purpose, $"{tenant}/{project}"))!;
+        NostrKey.From(keys.Of(tenant).CarriedSecret(purpose, $"{tenant}/{project}"))!;
 
     private const int NameCharsMax = 24;
 }

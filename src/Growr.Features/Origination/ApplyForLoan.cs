@@ -27,8 +27,8 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
         var payoutTo = call.Get<PayoutTargets>().Checked(borrower, form.PayoutTo);
         // One answer of a wallet is good for one application: whoever applies with it again finds the key taken.
         var key = new LoanKey(form.Presentations.IsEmpty
-            ? call.Get<AccountKeys>().MadeBy("loan of answer", call.User, new CommandId(form.RequestId.Value))
-            : call.NewId("loan"));
+            ? call.Keys.MadeBy("loan of answer", call.User, new CommandId(form.RequestId.Value))
+            : call.NewKey("loan"));
         var (project, today) = (await call.OpenProjectAsync(form.ProjectKey, key), await call.TodayAsync());
         var planned = PlannedLoan.Dated(
             PlannedLoan.Nearest(project.Offer, form.Amount, form.Duration), call.Organization, form.FirstDueOn,

@@ -22,5 +22,5 @@ internal static class OnBehalf
 
     /// <summary>One agreement is good for one loan, whichever command applies with it.</summary>
     public static LoanKey LoanOf(Call call, string key) =>
-        new(call.Get<AccountKeys>().MadeBy("loan of behalf", call.User, new CommandId(key)));
+        new(call.Keys.MadeBy("loan of behalf", call.User, new CommandId(key)));
 }

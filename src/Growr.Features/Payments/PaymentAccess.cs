@@ -30,7 +30,7 @@ internal static class PaymentAccess
         payment is { Facts.Direction: PaymentDirection.Repayment, Stage: PaymentStage.LoanEntry };
 
     /// <summary>The key of the payment that a command makes.</summary>
-    public static PaymentKey NewPayment(this Call call) => new(call.NewId("payment"));
+    public static PaymentKey NewPayment(this Call call) => new(call.NewKey("payment"));
 
     /// <summary>The payments of a loan, as the book has them.</summary>
     public static IEnumerable<PaymentEntry> PaymentsOf(this Call call, LoanKey loan) =>

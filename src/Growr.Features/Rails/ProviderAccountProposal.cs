@@ -20,7 +20,7 @@ internal sealed class ProviderAccountProposal(ProviderKind kind)
     // The settings are not tried yet, because that would tell the proposed server where payments are reported.
     public async Task<ProposalOutcome> SubmitAsync(Call call, ProposedProviderAccount account)
     {
-        var keys = call.Get<AccountKeys>();
+        var keys = call.Keys;
         var json = JsonSerializer.Serialize(account);
         var id = keys.Lookup("provider proposal", $"{call.User} {call.Command} {json}")[..32];
         if ((await FindAsync(call))?.Id == id)
@@ -54,7 +54,7 @@ internal sealed class ProviderAccountProposal(ProviderKind kind)
 
     public ProposedProviderAccount Opened(Call call, ProposedRail change) =>
         JsonSerializer.Deserialize<ProposedProviderAccount>(
-            call.Get<AccountKeys>().OpenAlike(OwnerOf(call), kind.Name, change.Setup))!;
+            call.Keys.OpenAlike(OwnerOf(call), kind.Name, change.Setup))!;
 
     private Task<bool> IsConnectedAsync(Call call, RailSetup setup) =>
         call.Get<RailAccounts>().HasAccountsOfAsync(call.Tenant, kind, setup);

@@ -54,10 +54,10 @@ internal sealed class Rail(RailRow row, ProviderKind kind, RailSetup setup, IMon
     public bool IsAddressExposed => provider.Paybill is not null && row.ExposedAddressId == row.AddressId;
 
     /// <summary>See <see cref="PayoutOrder.Account"/>.</summary>
-    public string Account => keys.Lookup("rail account", $"{setup.Url}\0{provider.PayingAccount}")[..16];
+    public string Account => HashOf(provider.PayingAccount);
 
     /// <summary>The same for the account that repayments go to.</summary>
-    public string CollectingAccount => keys.Lookup("rail account", $"{setup.Url}\0{provider.CollectingAccount}")[..16];
+    public string CollectingAccount => HashOf(provider.CollectingAccount);
 
     public Uri AddressOf(string subject, string ending = "") =>
         new($"{NodeUrl}{Path}/{row.TenantId}/{TokenOf(subject, row.AddressId)}/{subject}/{ending}");
@@ -90,7 +90,11 @@ internal sealed class Rail(RailRow row, ProviderKind kind, RailSetup setup, IMon
         && (setup.Callers.Length == 0 || (from is not null && setup.Callers.Any(network =>
             IPNetwork.Parse(network).Contains(from.IsIPv4MappedToIPv6 ? from.MapToIPv4() : from))));
 
-    private Guid IdOf(string order) => Guid.Parse(keys.MadeBy("rail order", new(row.TenantId), new(order)));
+    private string HashOf(string? account) =>
+        keys.Of(Tenant).CarriedLookup("rail account", $"{setup.Url}\0{account}")[..16];
+
+    private Guid IdOf(string order) =>
+        Guid.Parse(keys.Of(Tenant).CarriedId("rail order", new(row.TenantId), new(order)));
 
     private string TokenOf(string subject, string address) => Convert.ToHexStringLower(keys.TokenSecret(
         "rail", $"{row.TenantId}\0{row.Provider}\0{subject}\0{(subject == Payments ? address : "")}")[..16]);

@@ -134,13 +134,13 @@ internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountK
     }
 
     private string Sealed(TenantId tenant, ProviderKind kind, RailSetup setup) =>
-        keys.SealAlike($"rail|{tenant}", kind.Name, JsonSerializer.Serialize(setup));
+        keys.Of(tenant).SealAlike($"rail|{tenant}", kind.Name, JsonSerializer.Serialize(setup));
 
     private Rail Open(RailRow row, bool isRegistered = false)
     {
         var kind = MoneyProviders.Named(row.Provider)!;
         var setup = JsonSerializer.Deserialize<RailSetup>(
-            keys.OpenAlike($"rail|{row.TenantId}", row.Provider, row.Setup ?? row.FormerSetup!))!;
+            keys.Of(row.TenantId).OpenAlike($"rail|{row.TenantId}", row.Provider, row.Setup ?? row.FormerSetup!))!;
         var provider = kind.Open(new(setup.Url, setup.Settings, _web, node.Settings.Clock)
         {
             IsRegistered = isRegistered,

@@ -37,7 +37,8 @@ internal sealed class RailReports(GrowrNode node, AccountsStore store, AccountKe
             if (await db.RailItems.FindAsync(id.Tenant.Value, id.Kind, id.Key) is not null)
                 return false;
             var row = db.RailItems.Add(RailItemRow.New(id, node.Now)).Entity;
-            (row.Payer, row.DueAt) = (accountKeys.SealAlike($"{id}", "payer", payer), node.Now.AddDays(1));
+            row.Payer = accountKeys.Of(id.Tenant).SealAlike($"{id}", "payer", payer);
+            row.DueAt = node.Now.AddDays(1);
             return true;
         });
         if (paid.HasOtherPayee)
@@ -68,7 +69,8 @@ internal sealed class RailReports(GrowrNode node, AccountsStore store, AccountKe
 
     public Payer? PayerOf(RailItemRow row) => row.Payer is null
         ? null
-        : JsonSerializer.Deserialize<Payer>(accountKeys.OpenAlike($"{row.Entity()}", "payer", row.Payer));
+        : JsonSerializer.Deserialize<Payer>(
+            accountKeys.Of(row.TenantId).OpenAlike($"{row.Entity()}", "payer", row.Payer));
 
     /// <param name="rail">Who has said it.</param>
     /// <param name="id">The entity that has given the order.</param>

@@ -24,7 +24,7 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
         await ShownSheet.OfAsync(call, await call.SheetAsync(SheetId(call)));
 
     private string SheetId(Call call) =>
-        call.Get<AccountKeys>().MadeBy("sheet", new(call.Tenant.Value), new($"{GroupId}/{On.DayNumber}"));
+        call.Keys.CarriedId("sheet", new(call.Tenant.Value), new($"{GroupId}/{On.DayNumber}"));
 
     private async Task<ShownSheet> OpenAsync(Call call)
     {

@@ -34,7 +34,7 @@ internal sealed record CreateOrganization(NewOrganization Organization, NewAdmin
     {
         if (call.Node.FindOrganization(wanted.Id) is { } earlier)
         {
-            if (earlier.Version == 1 && earlier with { Done = wanted.Done } != wanted)
+            if (earlier.Version == 1 && earlier with { Done = wanted.Done, HasOwnKeys = false } != wanted)
                 throw new RefusedError(Codes.Conflict, "This command id was used for something else.");
             await call.Node.OpenBooksAsync(wanted.Id);
         }

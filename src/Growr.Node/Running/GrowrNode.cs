@@ -304,7 +304,7 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <exception cref="UserError">The name is taken.</exception>
     public async Task AddOrganizationAsync(Organization organization)
     {
-        _folder.Organizations.Add(organization);
+        _folder.Organizations.Add(organization with { HasOwnKeys = Release.Needs(Releases.Fifth) });
         await OpenBooksAsync(organization.Id);
     }
 

@@ -24,7 +24,7 @@ internal abstract class InboxProposalKind<TChange>(ApprovalRule rule) : Proposal
     public sealed override async Task WriteAsync(AccountsDb db, Call call, Proposal<TChange> proposal)
     {
         var id = proposal.Id ?? $"{Rule.Name}-{call.NewId("proposal")}";
-        var box = call.Get<AccountKeys>().SealProposal(id, proposal.Change);
+        var box = call.Keys.SealProposal(id, proposal.Change);
         await RemoveAsync(db, call, proposal.Subject);
         db.Add(new InboxProposalRow(call.Tenant.Value, Rule.Name, proposal.Subject, id, box, proposal.By.Value,
             proposal.At, proposal.At + Lifetime));
@@ -60,7 +60,7 @@ internal abstract class InboxProposalKind<TChange>(ApprovalRule rule) : Proposal
         db.FindAsync<InboxProposalRow>(call.Tenant.Value, Rule.Name, subject);
 
     private static TChange ChangeIn(Call call, InboxProposalRow row) =>
-        call.Get<AccountKeys>().OpenProposal<TChange>(row.Id, row.Change);
+        call.Keys.OpenProposal<TChange>(row.Id, row.Change);
 }
 
 /// <param name="Title">What is proposed, and whom it is about.</param>

@@ -32,10 +32,10 @@ internal static class ProposalJson
 
     public static string Write<T>(T value) => JsonSerializer.Serialize(value, Options);
 
-    public static string SealProposal<T>(this AccountKeys keys, string id, T value) =>
+    public static string SealProposal<T>(this OrganizationKeys keys, string id, T value) =>
         keys.SealAlike(id, Field, Write(value));
 
-    public static T OpenProposal<T>(this AccountKeys keys, string id, string box) =>
+    public static T OpenProposal<T>(this OrganizationKeys keys, string id, string box) =>
         JsonSerializer.Deserialize<T>(keys.OpenAlike(id, Field, box), Options)!;
 
     private const string Field = "proposal";

@@ -18,8 +18,7 @@ namespace Growr.Features.Accounts.Approving;
 /// of that command finishes it.
 /// </para>
 /// </summary>
-internal sealed class Proposals(
-    AccountsStore store, AccountKeys keys, DoneCommands commands, Approvals approvals, Outbox outbox)
+internal sealed class Proposals(AccountsStore store, DoneCommands commands, Approvals approvals, Outbox outbox)
 {
     private readonly KeyedLock _subjects = new();
 
@@ -119,7 +118,7 @@ internal sealed class Proposals(
         if (await store.DoAsync(db => AgreementAsync(db, call)) is not { } agreement)
             return ProposalOutcome.Waits;
         if (agreement.Unfinished is { } box)
-            await FinishAsync(call, kind, subject, keys.OpenProposal<Agreed<T>>(agreement.Id, box));
+            await FinishAsync(call, kind, subject, call.Keys.OpenProposal<Agreed<T>>(agreement.Id, box));
         if (!isNew && call.Asked is not null)
             SoleDecisions.MarkDone(call);
         return ProposalOutcome.Done;
@@ -139,7 +138,7 @@ internal sealed class Proposals(
             await kind.RemoveAsync(db, call, ended.Subject);
         await kind.StoreAsync(db, call, agreed);
         var id = call.Command.Value;
-        db.Add(new AgreementRow(id, call.Tenant.Value, call.Now) { Unfinished = keys.SealProposal(id, agreed) });
+        db.Add(new AgreementRow(id, call.Tenant.Value, call.Now) { Unfinished = call.Keys.SealProposal(id, agreed) });
     }
 
     private async Task FinishAsync<T>(Call call, ProposalKind<T> kind, string subject, Agreed<T> agreed) where T : class

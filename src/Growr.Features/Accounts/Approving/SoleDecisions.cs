@@ -14,7 +14,7 @@ internal sealed class SoleDecisions(AccountsStore store, AccountKeys keys, ILoan
         if (call.Receipt is not null)
             return;
         var id = IdOf(call);
-        var box = keys.SealAlike(id, Field,
+        var box = call.Keys.SealAlike(id, Field,
             reason is not null && loan is { } key ? await reasons.SealAsync(call, key, reason) : reason ?? "");
         var row = new SoleDecisionRow(id, call.Tenant.Value, rule.Name, call.User.Value, call.Now, loan?.Value, box);
         await store.DoAsync(async db =>
@@ -49,7 +49,7 @@ internal sealed class SoleDecisions(AccountsStore store, AccountKeys keys, ILoan
 
     public async Task<SoleDecision> ShownAsync(SoleDecisionRow row)
     {
-        var text = keys.OpenAlike(row.Id, Field, row.Reason);
+        var text = keys.Of(row.TenantId).OpenAlike(row.Id, Field, row.Reason);
         LoanKey? loan = row.LoanKey is null ? null : new(row.LoanKey);
         var reason = text is "" ? null : loan is null ? text : await reasons.OpenedAsync(new(row.TenantId), text);
         return new(row.Decision, new(row.AdminId), row.At, loan, reason, row.IsDone);

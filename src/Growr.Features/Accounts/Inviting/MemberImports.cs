@@ -65,7 +65,9 @@ internal sealed class MemberImports(
     public bool CanInvite => outbox.Has(Channel.Sms);
 
     /// <summary>By what a member number is found, however it is written: a spreadsheet turns 0012 into 12.</summary>
-    public string? NumberHash(TenantId tenant, string? number) =>
+    public string? NumberHash(TenantId tenant, string? number) => NumberHash(keys.Of(tenant), tenant, number);
+
+    public static string? NumberHash(OrganizationKeys keys, TenantId tenant, string? number) =>
         number is null || Canonical(number) is not { Length: > 0 } text
             ? null
             : keys.Lookup("member number", $"{tenant}\0{text}");

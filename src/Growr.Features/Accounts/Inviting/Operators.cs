@@ -36,7 +36,7 @@ internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccou
     {
         if (SecretRules.PasswordFault(password, email.Value) is { } fault) return fault;
         var id = FirstId;
-        var hash = await users.HashAsync(id, password);
+        var hash = await users.HashAsync(organization ?? UserAccounts.NodeTenant, id, password);
         return await store.DoAsync<Answer<User>>(async db =>
         {
             if (await db.Commands.FindAsync(attempt.Id) is { } done && clock.GetUtcNow() < done.At + Attempt.RepeatedWithin && await db.Users.FindAsync(id) is { } same) return users.Shown(same);
@@ -67,7 +67,7 @@ internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccou
             return new Refusal(Codes.Duplicate,
                 "Another account already uses this e-mail address. Use a different one.") { Field = "email" };
         var id = known?.Id ?? keys.MadeBy("operator", ActorId.System, new CommandId(attempt.Id));
-        var hash = await users.HashAsync(id, password);
+        var hash = await users.HashAsync(known is null ? UserAccounts.NodeTenant : new(known.TenantId), id, password);
         if (!await recovery.TakeAsync(code)) return null;
         var answer = await store.DoAsync<Answer<(User, IReadOnlyList<EntityId>)>>(async db =>
         {

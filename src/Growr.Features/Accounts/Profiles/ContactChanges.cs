@@ -81,7 +81,8 @@ internal sealed class ContactChanges(AccountsStore store, AccountKeys keys, User
             (row.InvitationHash, row.InvitationExpiresAt, row.SignInExpiresAt) = (null, null, null);
             db.SocialAccounts.RemoveRange(await db.SocialAccounts.Where(one => one.UserId == row.Id).ToListAsync());
             // Only who has a password is sent a code for another one.
-            row.SecretHash ??= await users.HashAsync(row.Id, RandomNumberGenerator.GetHexString(SecretLength));
+            row.SecretHash ??=
+                await users.HashAsync(user.Tenant, row.Id, RandomNumberGenerator.GetHexString(SecretLength));
             await AdminAccounts.NoteAsync(db, row, admin);
             row.Version++;
             return new Answer<(User, IReadOnlyList<EntityId>)>.Granted((users.Shown(row), await Logins.EndAllAsync(db, row.Id, SessionEnd.ContactChanged, now)));

@@ -57,7 +57,7 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
         var proven = await users.ProveCodeAsync(contact, [.. Enum.GetValues<UserType>().Where(type => UserLifecycle.UsesPhone(type) == contact.IsPhone)], step, code, secret, attempt.From);
         if (proven is Answer<UserRow>.Refused wrong) return await UnlessRepeatedAsync(wrong.Refusal);
         var invited = ((Answer<UserRow>.Granted)proven).Value;
-        var secretHash = await users.HashAsync(invited.Id, secret);
+        var secretHash = await users.HashAsync(new(invited.TenantId), invited.Id, secret);
         var chosen = await store.DoAsync<Answer<(User, IReadOnlyList<EntityId>)>>(async db =>
         {
             if (await users.UseCodeAsync(db, invited, step, secretHash, attempt) is Answer<UserRow>.Refused no) return no.Refusal;

@@ -71,7 +71,7 @@ internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserA
             (row.TotpSecret, row.TotpPending, row.TotpStep) = (pending, null, step);
             row.Version++;
             db.RecoveryCodes.RemoveRange(await db.RecoveryCodes.Where(old => old.UserId == row.Id).ToListAsync());
-            db.RecoveryCodes.AddRange(recovery.Select(text => new RecoveryRow { Hash = Hash(row.Id, text), UserId = row.Id }));
+            db.RecoveryCodes.AddRange(recovery.Select(text => new RecoveryRow { Hash = Hash(row, text), UserId = row.Id }));
             return new Answer<(IReadOnlyList<string>, IReadOnlyList<EntityId>)>.Granted((recovery, await Logins.EndAllAsync(db, row.Id, SessionEnd.SecondFactorChanged, now)));
         });
     }
@@ -113,7 +113,7 @@ internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserA
             row.Version++;
             return true;
         }
-        if (await db.RecoveryCodes.FindAsync(Hash(row.Id, code)) is not { } recovery) return false;
+        if (await db.RecoveryCodes.FindAsync(Hash(row, code)) is not { } recovery) return false;
         db.RecoveryCodes.Remove(recovery);
         return true;
     }
@@ -122,7 +122,8 @@ internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserA
 
     private byte[] SecretIn(UserRow row, byte[] box) => Totp.Secret(keys.Open(row, "totp", box));
 
-    private string Hash(string user, string code) => keys.Lookup($"recovery {user}", new string([.. code.Where(char.IsAsciiLetterOrDigit)]).ToUpperInvariant());
+    private string Hash(UserRow user, string code) => keys.Of(user.TenantId).Lookup(
+        $"recovery {user.Id}", new string([.. code.Where(char.IsAsciiLetterOrDigit)]).ToUpperInvariant());
 
     /// <summary>60 bits: nobody guesses one, even if nobody counted his tries.</summary>
     private static string NewRecovery() => string.Join('-', Base32.Crockford.Encode(RandomNumberGenerator.GetBytes(RecoveryBytes))[..Input.RecoveryCodeLength].Chunk(4).Select(part => new string(part)));

@@ -10,6 +10,12 @@ namespace Growr.Features.Accounts;
 /// </summary>
 internal sealed class SecretHasher(AccountKeys keys, HashCost cost) : IDisposable
 {
+    /// <summary>How a hash with the node's pepper begins.</summary>
+    public const string SharedPrefix = $"{Name}$";
+
+    /// <summary>No secret fits this hash, and its owner gets a new one as after forgetting it.</summary>
+    public const string Lost = "lost$$";
+
     private readonly SemaphoreSlim _turns = new(Environment.ProcessorCount);
     private long _derived;
 
@@ -17,13 +23,22 @@ internal sealed class SecretHasher(AccountKeys keys, HashCost cost) : IDisposabl
     public long Derived => Interlocked.Read(ref _derived);
 
     /// <summary>Written <c>argon2id$KiB$passes$salt$hash</c>, so that what is stored can still be read when the figures grow.</summary>
-    public async Task<string> HashAsync(string user, string secret)
-    {
-        var salt = RandomNumberGenerator.GetBytes(SaltBytes);
-        var hash = await DeriveAsync(user, TypedText.Composed(secret), salt, cost.MemoryKiB, cost.Passes);
-        return string.Create(CultureInfo.InvariantCulture,
-            $"{Name}${cost.MemoryKiB}${cost.Passes}${Convert.ToBase64String(salt)}${Convert.ToBase64String(hash)}");
-    }
+    /// <remarks>With an organization's own pepper it begins <c>argon2id@ID$</c>.</remarks>
+    public Task<string> HashAsync(TenantId tenant, string user, string secret) =>
+        HashAsync(keys.PepperOwner(tenant), user, secret, RandomNumberGenerator.GetBytes(SaltBytes));
+
+    /// <summary>
+    /// Hashes a secret that was just proven again, with its organization's pepper. The salt stays, because a new salt
+    /// ends the dialogues and sign-ins that are under way.
+    /// </summary>
+    /// <returns>Null if the hash stays as it is.</returns>
+    public async Task<string?> RehashAsync(TenantId tenant, string user, string secret, string stored) =>
+        stored.StartsWith(SharedPrefix, StringComparison.Ordinal) && keys.PepperOwner(tenant) is { } owner
+            ? await HashAsync(owner, user, secret, Convert.FromBase64String(SaltOf(stored)!))
+            : null;
+
+    /// <summary>The salt changes whenever somebody chooses a secret.</summary>
+    public static string? SaltOf(string? stored) => stored?.Split('$')[^2];
 
     /// <param name="user">Whose it is; any text when there is no such user.</param>
     /// <param name="secret">What was typed.</param>
@@ -38,25 +53,36 @@ internal sealed class SecretHasher(AccountKeys keys, HashCost cost) : IDisposabl
 
     private async Task<bool> IsStoredAsync(string user, string secret, string? stored)
     {
-        if (stored?.Split('$') is not [Name, var memory, var passes, var salt, var hash])
+        if (stored?.Split('$') is not [var name, var memory, var passes, var salt, var hash])
         {
-            await DeriveAsync(user, secret, new byte[SaltBytes], cost.MemoryKiB, cost.Passes);
+            await DeriveAsync(owner: null, user, secret, new byte[SaltBytes], cost.MemoryKiB, cost.Passes);
             return false;
         }
-        var derived = await DeriveAsync(user, secret, Convert.FromBase64String(salt), Number(memory), Number(passes));
+        TenantId? owner = name == Name ? null : new TenantId(name[(Name.Length + 1)..]);
+        var derived = await DeriveAsync(
+            owner, user, secret, Convert.FromBase64String(salt), Number(memory), Number(passes));
         return CryptographicOperations.FixedTimeEquals(derived, Convert.FromBase64String(hash));
     }
 
     public void Dispose() => _turns.Dispose();
 
-    private async Task<byte[]> DeriveAsync(string user, string secret, byte[] salt, int memoryKiB, int passes)
+    private async Task<string> HashAsync(TenantId? owner, string user, string secret, byte[] salt)
+    {
+        var name = owner is null ? Name : $"{Name}@{owner}";
+        var hash = await DeriveAsync(owner, user, TypedText.Composed(secret), salt, cost.MemoryKiB, cost.Passes);
+        return string.Create(CultureInfo.InvariantCulture,
+            $"{name}${cost.MemoryKiB}${cost.Passes}${Convert.ToBase64String(salt)}${Convert.ToBase64String(hash)}");
+    }
+
+    private async Task<byte[]> DeriveAsync(
+        TenantId? owner, string user, string secret, byte[] salt, int memoryKiB, int passes)
     {
         Interlocked.Increment(ref _derived);
         await _turns.WaitAsync();
         try
         {
             var argon = new Argon2id(new Argon2Parameters { DegreeOfParallelism = 1, MemorySize = memoryKiB, NumberOfPasses = passes });
-            return await Task.Run(() => argon.DeriveBytes(keys.Peppered(user, secret), salt, HashBytes));
+            return await Task.Run(() => argon.DeriveBytes(keys.Peppered(owner, user, secret), salt, HashBytes));
         }
         finally { _turns.Release(); }
     }

@@ -51,6 +51,8 @@ internal sealed class DialIns(
                     right.Add(door);
             return right is [] ? null : new Answer<List<DialledIn>>.Granted(right.ConvertAll(door => In(rows[door])));
         }, _ => right);
+        foreach (var door in right)
+            await users.RehashAsync(rows[door], pin);
         // The PIN may be right for a locked account. The network has proven the number, so its owner may know that.
         return right is [] && locked is [var first, ..] && await doors.LookAsync(first, LockPolicy.Pin) is { } wait
             ? wait
@@ -86,6 +88,9 @@ internal sealed class DialIns(
 
         static UserStep StepOf(UserRow row) => row.Status == UserStatus.Invited ? UserStep.Register : UserStep.ResetPin;
     }
+
+    public async Task<string> HashAsync(ActorId id, string pin) =>
+        await hasher.HashAsync(new((await RowAsync(id)).TenantId), id.Value, pin);
 
     public Task<bool> IsSameAsync(ActorId id, string pin, string hash) => hasher.IsRightAsync(id.Value, pin, hash);
 
@@ -136,7 +141,7 @@ internal sealed record Dialler(string Id, string TenantId, UserStatus Status, st
 {
     /// <summary>Changes when they are blocked or get another PIN, which ends their dialogues. It is of the salt.
     /// </summary>
-    public string Stamp() => $"{Status}:{SecretHash?.Split('$')[^2]}";
+    public string Stamp() => $"{Status}:{SecretHasher.SaltOf(SecretHash)}";
 
     public override string ToString() => $"user {Id}";
 }

@@ -53,7 +53,7 @@ internal sealed record HashNewPin(ActorId Id, string Pin) : Query<string>
 {
     protected override Task<string> RunAsync(Call call) => SecretRules.PinFault(Input.NewPin(Pin)) is { } fault
         ? throw new RefusedError(fault)
-        : call.Get<UserAccounts>().HashAsync(Id.Value, Input.NewPin(Pin));
+        : call.Get<DialIns>().HashAsync(Id, Input.NewPin(Pin));
 }
 
 /// <summary>Whether a PIN is the one that <see cref="HashNewPin"/> was given.</summary>

@@ -10,7 +10,10 @@ namespace Growr.Features.Accounts;
 internal sealed class Identities(AccountsStore store, AccountKeys keys)
 {
     /// <summary>The hash of an identity, another one in each organization.</summary>
-    public string HashOf(TenantId tenant, string identity) => keys.Lookup("identity", $"{tenant}\0{identity}");
+    public string HashOf(TenantId tenant, string identity) => HashOf(keys.Of(tenant), tenant, identity);
+
+    public static string HashOf(OrganizationKeys keys, TenantId tenant, string identity) =>
+        keys.Lookup("identity", $"{tenant}\0{identity}");
 
     /// <summary>All identities that were noted of a user.</summary>
     public Task<List<string>> OfAsync(ActorId user) =>

@@ -42,6 +42,7 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
                 .Select(row => users.Door("login", contact, row)));
         if (known is not Answer<UserRow>.Granted { Value: var account })
             return ((Answer<UserRow>.Refused)known).Refusal;
+        foreach (var row in fits) await users.RehashAsync(row, secret);
         var needsCode = phones.AreAskedOf(contact) && !isRepeat;
         if (MustChoose())
         {
@@ -86,8 +87,11 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
     public async Task<Answer<User>> ProveAsync(ActorId id, string secret)
     {
         if (await store.DoAsync(async db => await db.Users.FindAsync(id.Value) is { } found ? (found, users.Shown(found)) : ((UserRow, User)?)null) is not var (row, user)) return NotSignedIn;
-        return await doors.GuessAsync<User>(users.ProofDoor(id), UserLifecycle.UsesPhone(user.Type) ? LockPolicy.Pin : LockPolicy.Password,
+        var policy = UserLifecycle.UsesPhone(user.Type) ? LockPolicy.Pin : LockPolicy.Password;
+        var proven = await doors.GuessAsync<User>(users.ProofDoor(id), policy,
             async () => await hasher.IsRightAsync(row.Id, secret, row.SecretHash) ? new Answer<User>.Granted(user) : null);
+        if (proven is Answer<User>.Granted) await users.RehashAsync(row, secret);
+        return proven;
     }
 
     /// <summary>
@@ -266,7 +270,8 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
     private bool IsYoung(SessionRow? row) => clock.GetUtcNow() < row?.CreatedAt + Attempt.RepeatedWithin;
 
     private static bool OpensAlike(UserRow one, UserRow other) =>
-        one.SecretHash == other.SecretHash && one.ContactHash == other.ContactHash && one.TotpSecret.AsSpan().SequenceEqual(other.TotpSecret);
+        SecretHasher.SaltOf(one.SecretHash) == SecretHasher.SaltOf(other.SecretHash)
+        && one.ContactHash == other.ContactHash && one.TotpSecret.AsSpan().SequenceEqual(other.TotpSecret);
 
     private static bool LacksSecondFactor(UserRow row) => row.TotpSecret is null && UserLifecycle.NeedsSecondFactor(row.Type);
 

@@ -82,6 +82,9 @@ internal sealed class AccountsStore : IDisposable
     public Task<List<T>> ReadAsync<T>(Sql query, Func<IDataRecord, T> read) =>
         RunAsync(_ => _database.ReadAsync(query, read));
 
+    /// <summary>Reads on the caller's thread, for what is read once and then kept in memory.</summary>
+    public T Read<T>(Func<DbConnection, T> read) => _database.Use(read);
+
     /// <summary>
     /// Stores prepared statements, all or none, in one commit with those of other callers. After a lost connection
     /// they are sent again, so running them twice must do no harm. They must not write what a data key has encrypted,

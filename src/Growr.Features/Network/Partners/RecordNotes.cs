@@ -52,5 +52,5 @@ internal sealed class RecordNotes(GrowrNode node, AccountsStore store, AccountKe
     }
 
     private string IdOf(EntityId record, string kind, string name) =>
-        keys.Lookup($"record note {kind}", $"{record}\0{name}");
+        keys.Of(record.Tenant).CarriedLookup($"record note {kind}", $"{record}\0{name}");
 }

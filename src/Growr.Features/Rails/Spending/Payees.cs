@@ -35,7 +35,7 @@ internal sealed class Payees(
     public async Task<string> SealAsync(TenantId tenant, WalletOrder order, string text)
     {
         if (order.LoanKey is not { } loan)
-            return keys.SealAlike(tenant.Value, Field, text);
+            return keys.Of(tenant).SealAlike(tenant.Value, Field, text);
         var borrower = await lookup.BorrowerOfAsync(tenant, (await node.Lending.Find(tenant, loan, null))!);
         using var names =
             borrower is null ? null : await node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, borrower.Id));
@@ -44,7 +44,9 @@ internal sealed class Payees(
 
     /// <summary>Null once the borrower is erased.</summary>
     public async Task<string?> OpenAsync(TenantId tenant, string box) =>
-        BorrowerTexts.IsSealed(box) ? await texts.OpenedAsync(tenant, box) : keys.OpenAlike(tenant.Value, Field, box);
+        BorrowerTexts.IsSealed(box)
+            ? await texts.OpenedAsync(tenant, box)
+            : keys.Of(tenant).OpenAlike(tenant.Value, Field, box);
 
     public static RefusedError NoTarget =>
         new(Codes.IllegalState, "The wallet cannot pay to this address. It may belong to another network.");

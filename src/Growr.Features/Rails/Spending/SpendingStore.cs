@@ -41,7 +41,7 @@ internal sealed record KnownPayout(PayoutRow Row, WalletPayoutView View)
 internal sealed class SpendingStore(GrowrNode node, AccountsStore store, AccountKeys keys)
 {
     public string HashOf(TenantId tenant, string target) =>
-        target is "" ? "" : keys.Lookup($"payout target {tenant}", target);
+        target is "" ? "" : keys.Of(tenant).Lookup($"payout target {tenant}", target);
 
     public Task<List<PayoutRow>> RowsAsync(SpendingRail rail, Expression<Func<PayoutRow, bool>> which)
     {

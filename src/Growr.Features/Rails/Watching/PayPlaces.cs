@@ -45,7 +45,7 @@ internal sealed class PayPlaces(
     }
 
     public string CodeOf(TenantId tenant, string orderId) =>
-        Convert.ToHexStringLower(keys.TokenSecret("place code", $"{tenant}\0{orderId}"))[..16];
+        Convert.ToHexStringLower(keys.Of(tenant).CarriedSecret("place code", $"{tenant}\0{orderId}"))[..16];
 
     public Task<GivenPlace?> FindAsync(TenantId tenant, string code) =>
         node.Entities.Query<GivenPlace>(new GetPlace(Expected.IdOf(tenant, code)));

@@ -104,10 +104,10 @@ internal sealed class Wallets(IEnumerable<IWatchedRail> rails, AccountsStore sto
     }
 
     public string Sealed(TenantId tenant, string provider, WalletSetup setup) =>
-        keys.SealAlike($"wallet|{tenant}", provider, JsonSerializer.Serialize(setup));
+        keys.Of(tenant).SealAlike($"wallet|{tenant}", provider, JsonSerializer.Serialize(setup));
 
     public WalletSetup Opened(string tenant, string provider, string box) =>
-        JsonSerializer.Deserialize<WalletSetup>(keys.OpenAlike($"wallet|{tenant}", provider, box))!;
+        JsonSerializer.Deserialize<WalletSetup>(keys.Of(tenant).OpenAlike($"wallet|{tenant}", provider, box))!;
 
     public static async Task CloseAsync(IWatched? adapter)
     {

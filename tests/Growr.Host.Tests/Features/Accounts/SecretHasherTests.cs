@@ -18,7 +18,8 @@ public sealed class SecretHasherTests(ToldFolder told)
     {
         await using var world = await PostedWorld.OpenAsync();
         using var hasher = new SecretHasher(world.Keys, new());
-        Assert.Equal(isRight, await hasher.IsRightAsync("amina", typed, await hasher.HashAsync("amina", chosen)));
+        var stored = await hasher.HashAsync(UserAccounts.NodeTenant, "amina", chosen);
+        Assert.Equal(isRight, await hasher.IsRightAsync("amina", typed, stored));
     }
 
     [Fact]
@@ -26,7 +27,8 @@ public sealed class SecretHasherTests(ToldFolder told)
     {
         using var folder = told.Copy();
         var stored = string.Concat(Directory.GetFiles(folder.Path, "accounts.db*").Select(File.ReadAllText));
-        var costs = Regex.Matches(stored, @"argon2id\$\d+\$\d+\$").Select(found => found.Value);
-        Assert.Equal(["argon2id$19456$2$"], costs.Distinct());
+        var costs = Regex.Matches(stored, @"argon2id(?:@[\w-]+)?(\$\d+\$\d+\$)")
+            .Select(found => found.Groups[1].Value);
+        Assert.Equal(["$19456$2$"], costs.Distinct());
     }
 }

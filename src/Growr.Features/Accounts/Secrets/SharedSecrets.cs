@@ -1,0 +1,28 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Accounts;
+
+/// <summary>
+/// The secrets that were hashed with the node's keys, and so cannot move with their organization. Once the data needs
+/// release 1.4.0, each PIN or password is hashed again when its owner next types it.
+/// </summary>
+internal sealed class SharedSecrets(GrowrNode node, AccountsStore store)
+{
+    public Task<LostSecrets> CountAsync(TenantId tenant) => store.DoAsync(async db =>
+    {
+        var types = await Of(db, tenant).Select(row => row.Type).ToListAsync();
+        var pins = types.Count(UserLifecycle.UsesPhone);
+        var codes = db.RecoveryCodes;
+        var withCodes = node.FindOrganization(tenant) is { HasOwnKeys: true } ? 0 : await db.Users
+            .CountAsync(row => row.TenantId == tenant.Value && codes.Any(code => code.UserId == row.Id));
+        return new LostSecrets(pins, types.Count - pins, withCodes);
+    });
+
+    private static IQueryable<UserRow> Of(AccountsDb db, TenantId tenant) =>
+        db.Users.Where(row => row.TenantId == tenant.Value && row.SecretHash!.StartsWith(SecretHasher.SharedPrefix));
+}
+
+/// <summary>How many people would lose each kind of secret in a move.</summary>
+internal sealed record LostSecrets(int Pins, int Passwords, int RecoveryCodes);
