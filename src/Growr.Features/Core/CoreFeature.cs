@@ -20,7 +20,7 @@ internal sealed class CoreFeature : IFeature
         .Service<OwnAddress>()
         // The feature of HTTP adds its own rates in place of these.
         .Made(_ => new RequestRates(0, 0))
-        .Travels("audit", Mark.Table)
+        .Travels(CarriedAnswers.Table, "audit", Mark.Table)
         .Table<AuditRow>("audit", Entries, entry => entry.HasKey(row => new { row.TenantId, row.Seq }))
         .Table<CommandReceipt>(CommandReceipts.Table, TableOwner.Nobody, receipt => receipt.HasKey(row => row.Id))
         .AfterRestore(CommandReceipts.Table, (tables, _) => CommandReceipts.ForgetNewest(tables))

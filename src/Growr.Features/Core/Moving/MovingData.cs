@@ -40,7 +40,8 @@ internal sealed class MovingData(NodeFeatures features, KeyStore secret, PersonK
     /// <summary>The host's data keys, with the keys of the organization and its people.</summary>
     public PersonKeyFiles Custody => custody;
 
-    public AccountKeys Keys => field ??= new(secret, custody.Ring);
+    public AccountKeys Keys => field ??= new(secret, custody.Ring, new KeyOwners(
+        tenant => tenant == Tenant ? Organization : null, tenant => CarriedAnswers.Read(Tables, tenant), () => true));
 
     public IReadOnlyList<string> Clashes => _clashes;
 
