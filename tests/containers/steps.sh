@@ -21,7 +21,7 @@ show() {
 
 # manual COMMAND: shows a command that the manual must contain.
 manual() {
-  [[ $(<"$root/docs/operating/deploy.md") == *"$1"* ]] || fail "The manual does not contain: $1"
+  [[ $(<"$root/docs/operating/${page:-deploy}.md") == *"$1"* ]] || fail "The manual does not contain: $1"
   show "${1/ node/ $node}"
 }
 
@@ -40,7 +40,7 @@ prepare() {
 # Makes the network internal, and turns mail off, so that codes are shown to the person who invites.
 isolate() {
   local service services
-  services=$(docker compose config --services)
+  services=$(docker compose --profile '*' config --services)
   {
     printf 'networks: {default: {internal: true}}\nservices:\n'
     for service in $services; do
@@ -50,8 +50,12 @@ isolate() {
   } >compose.override.yml
 }
 
+container_of() { podman ps -q --filter "label=com.docker.compose.service=$1"; }
+
+is_running() { [ -n "$(container_of "$1")" ]; }
+
 address_of() {
-  podman inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' "$(docker compose ps -q "$1")"
+  podman inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' "$(container_of "$1")"
 }
 
 # reach SERVICE PORT [CERTIFICATE]: lets curl find $url there, and waits until the node is ready.

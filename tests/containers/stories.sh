@@ -18,6 +18,31 @@ self_hosted() {
   destroy
 }
 
+drill() {
+  prepare self-hosted
+  manual 'docker compose up -d --build'
+  reach_proxy
+  set_up_and_lend
+  turn_backups_on
+  ls disk >backups.txt
+  page=restore manual 'docker compose run --rm --service-ports -e GROWR_RECOVERY_KEY drill' &
+  eventually is_running drill
+  (
+    url=http://127.0.0.1:8081
+    endpoint=$url/graphql
+    reach drill 8081
+    curl -sSf "$url/sign-in" | grep -oP 'This is a practice copy[^<]*' || fail 'The page does not name the drill.'
+    find_loan
+  )
+  show "docker kill --signal INT $(container_of drill)"
+  wait $!
+  [ -z "$(podman volume ls -q | grep -v ^growr_)" ] || fail 'The volume of the drill is left.'
+  ls disk | cmp backups.txt - || fail 'The drill has changed the backups.'
+  reach_proxy
+  find_loan
+  destroy
+}
+
 mirror() { lose_and_restore mirror; come_back; destroy; }
 
 cloud_investor() { lose_and_restore cloud-investor; come_back; destroy; }
@@ -35,15 +60,17 @@ cloud_originator() {
 upgrade() {
   url=http://$host
   git -C "$root" archive --prefix previous/ "$previous" deploy | tar -x -C "$work"
-  wrap_program 1.2.0 "$released" "$work/previous/deploy/container/Dockerfile"
+  wrap_program 1.3.0 "$released" "$work/previous/deploy/container/Dockerfile"
   prepare self-hosted "$work/previous/deploy"
-  start_release 1.2.0
+  start_release 1.3.0
   set_up_and_lend
+  turn_backups_on
   cp -r "$root"/deploy/compose/self-hosted/* .
-  show 'echo GROWR_BACKUP_TO=/backups >>.env'
   start_release "$version"
   find_loan
-  turn_backups_on
+  token=$operator
+  ask 'The operator asks for a backup' 'mutation { backUpNow(commandId: \"upgraded\") }' '{}'
+  eventually has_backup
   destroy
 }
 
