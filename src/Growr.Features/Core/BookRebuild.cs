@@ -8,10 +8,18 @@ namespace Growr.Features.Core;
 /// </summary>
 internal static class BookRebuild
 {
+    /// <summary>Waits for the books that a use case can read. The public's costly lists read those of all.</summary>
+    public static Task BooksRebuiltAsync(this GrowrNode node, Caller caller, UseCaseInfo info) =>
+        info is { Access.NeedsSession: false, IsCostly: true }
+            ? AllRebuiltAsync(node)
+            : node.BooksRebuiltAsync(caller, info.Access);
+
     /// <summary>Waits for the books that a caller can read. Operators and people's own accounts do not wait.</summary>
-    /// <remarks>LIMIT: the public does not wait, and nobody does after a restart in the middle of a rebuild.</remarks>
     public static Task BooksRebuiltAsync(this GrowrNode node, Caller caller, Access access) =>
         access.Act is null ? Task.CompletedTask
-        : caller.Role == Role.Investor ? Task.WhenAll(node.Books.Values.Select(books => books.RebuiltAsync()))
+        : caller.Role == Role.Investor || (!caller.IsSignedIn && !access.NeedsSession) ? AllRebuiltAsync(node)
         : node.Books.GetValueOrDefault(caller.Tenant)?.RebuiltAsync() ?? Task.CompletedTask;
+
+    private static Task AllRebuiltAsync(GrowrNode node) =>
+        Task.WhenAll(node.Books.Values.Select(books => books.RebuiltAsync()));
 }

@@ -130,7 +130,7 @@ internal sealed class Gate(
     {
         using var span = Tracing.Begin(info.Name);
         if (!(info.IsCommand && info.IsEssential))
-            await node.BooksRebuiltAsync(caller, info.Access);
+            await node.BooksRebuiltAsync(caller, info);
         if (caller.Session is not null && info.Type.IsAssignableTo(typeof(IAnonymous)))
             caller = Caller.Public with { From = caller.From, Language = caller.Language };
         var audited = info.IsCommand ? new Audited(log, info, caller, asked) : null;

@@ -21,6 +21,7 @@ internal sealed class UseCaseInfo
         (IsCommand, IsWayIn, IsSubscription) = (Is(typeof(Command<>)), Is(typeof(WayIn<>)), Is(typeof(Subscription<>)));
         TakesSecret = type.IsDefined(typeof(TakesSecretAttribute));
         IsEssential = type.IsDefined(typeof(EssentialAttribute));
+        IsCostly = type.IsDefined(typeof(CostlyAttribute), inherit: false);
         GetsReceipt = IsCommand && !IsWayIn && !type.IsDefined(typeof(WithoutReceiptAttribute));
         NeedsDate = IsCommand && !type.IsDefined(typeof(UndatedAttribute))
             && !(IsEssential && (IsWayIn || access == Access.OwnAccount));
@@ -59,6 +60,9 @@ internal sealed class UseCaseInfo
 
     /// <inheritdoc cref="EssentialAttribute"/>
     public bool IsEssential { get; }
+
+    /// <inheritdoc cref="CostlyAttribute"/>
+    public bool IsCostly { get; }
 
     /// <summary>Whether the gate recognizes its repeats, if its sender is signed in.</summary>
     public bool GetsReceipt { get; }

@@ -10,6 +10,9 @@ namespace Growr.Node.Running;
 /// <summary>The books of one organization, open and following its journal.</summary>
 public sealed class TenantBooks
 {
+    // After a crash, the books lack fewer events than this. After an interrupted rebuild, they lack more.
+    private const int BacklogEvents = 100;
+
     private readonly TenantId _tenant;
 
     // Nobody while another member of a cluster writes them.
@@ -21,6 +24,7 @@ public sealed class TenantBooks
     private readonly Lock _further = new();
     private readonly Signal _writerEnded = new();
     private volatile bool _isRebuilt;
+    private Func<bool> _hadBacklog = () => false;
     private Task _takingOver = Task.CompletedTask;
 
     private TenantBooks(TenantId tenant, OpenedBooks opened) =>
@@ -62,6 +66,7 @@ public sealed class TenantBooks
         _writer = place.ActorOf(
             BooksActor.Supervised(_tenant, Handles, AllBooks.Fold, feeds, journal, pause, memory), name);
         if (IsTakenOver) _takingOver = AskAsync(new BooksQueries.AwaitEarlier(), TakeOverTimeMax);
+        else _hadBacklog = () => journal.Read(_tenant, WrittenTo, BacklogEvents).Count == BacklogEvents;
         return this;
     }
 
@@ -121,12 +126,13 @@ public sealed class TenantBooks
     /// <inheritdoc cref="CaughtUpAsync"/>
     internal Task WholeAsync() => AwaitAsync(new BooksQueries.AwaitEarlier());
 
-    /// <summary>Waits while books that were opened empty are written again, unless they cannot be written.</summary>
+    /// <summary>Waits while books that were opened empty or far behind catch up, unless they cannot.</summary>
     /// <exception cref="AskTimeoutException">That takes longer; ask again.</exception>
     internal async Task RebuiltAsync()
     {
-        if (WrittenTo == 0 && !_isRebuilt)
-            _isRebuilt = await AskAsync(new BooksQueries.AwaitEarlier(), Deadline) is not BooksReplies.Failing;
+        if (_isRebuilt) return;
+        var isBehind = WrittenTo == 0 || _hadBacklog();
+        _isRebuilt = !isBehind || await AskAsync(new BooksQueries.AwaitEarlier(), Deadline) is not BooksReplies.Failing;
     }
 
     /// <summary>Has further books written for as long as these are, and waits until they have caught up.</summary>

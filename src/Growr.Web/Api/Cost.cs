@@ -47,7 +47,7 @@ internal static class Cost
     public static int Of(UseCaseInfo info) =>
         info.Access is { NeedsSession: false, Act: null } ? WayIn
         : info.IsCommand ? Change
-        : info.Type.IsDefined(typeof(CostlyAttribute), inherit: false) ? Search
+        : info.IsCostly ? Search
         : Field;
 
     public static ComplexityValidationRule Rule()

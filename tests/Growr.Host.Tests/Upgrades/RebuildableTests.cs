@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Growr.Features.Core;
 using Growr.Features.Credentials;
+using Growr.Features.Impact;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Node.Running;
@@ -68,15 +69,19 @@ public sealed partial class RebuildableTests
         await deal.IsSettledOnceAsync();
     }
 
-    [Fact, Slow]
-    public async Task A_query_waits_until_the_books_are_written_again()
+    [Theory, Slow]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_query_waits_until_the_books_are_written_again(bool isPublic)
     {
         using var folder = ReleasedDataTests.Unpacked("format-2/demo");
         var clock = new TestClock(new(2026, 8, 21, 9, 0, 0, TimeSpan.Zero));
         await using var node = await OwnNode.StartAsync(KilledTests.SettingsIn(folder) with { Clock = clock });
         var lender = new Lender(node.Get<Gate>(), node.Organizations.Single().Id);
 
-        await lender.AskAsync(new GetTrustedIssuers());
+        var stop = TestContext.Current.CancellationToken;
+        if (isPublic) await node.Get<Gate>().AskAsync(Caller.Public, new ListPublicFigures(), stop);
+        else await lender.AskAsync(new GetTrustedIssuers());
 
         var written = node.BooksOf(lender.Tenant).Handles.Sum(book => (long)book.Core.Head.LengthBlocks);
         var signed = new RecordedOffice("format-2").Json("demo-books.json").EnumerateArray();
