@@ -39,6 +39,10 @@ public sealed class WordsTests
     }
 
     [Fact]
+    public void The_pages_use_the_words_of_the_glossary() => Assert.All(PortalTexts.All, text =>
+        Assert.DoesNotMatch(@"(?i)\b(booked|due days?|alarms?|to recover|owed to us)\b", text));
+
+    [Fact]
     public void An_unknown_country_keeps_its_code() => Assert.Equal("QQ", In("sw").Country("QQ"));
 
     internal static Words In(string code) => Words.Of(Translation.Find(code)!);
