@@ -35,6 +35,11 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     public bool SendsSms => gate.Get<Features.Accounts.Delivery.TextMessages>().SendsSms;
 
+    public bool SendsMail =>
+        gate.Get<Features.Accounts.Delivery.Outbox>().Has(Features.Accounts.Delivery.Channel.Email);
+
+    public bool LacksHttps => PlainHttp.IsLikely(http, PublicUrl);
+
     /// <summary>Whether text messages reach a person.</summary>
     public bool Texts(User person) => SendsSms && person.Phone is not null;
 
@@ -143,8 +148,10 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     }
 
     /// <exception cref="RefusedError">The form was not made for this browser and person.</exception>
-    public string RequireOwnForm() => _command ?? throw new RefusedError(
-        Codes.Forbidden, Words["This form is out of date, and nothing was done. Send it again."]);
+    public string RequireOwnForm() => _command ?? throw new RefusedError(Codes.Forbidden,
+        FormTokens.KnownBrowser(http) is null
+            ? Words["Nothing was done, because your browser sent no cookie. Use HTTPS, allow cookies, and try again."]
+            : Words["This form is out of date, and nothing was done. Send it again."]);
 
     /// <summary>The first moment of a day where the organization is.</summary>
     public DateTimeOffset StartOf(DateOnly day) =>
