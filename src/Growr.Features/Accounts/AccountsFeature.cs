@@ -18,6 +18,7 @@ internal sealed class AccountsFeature : IFeature
         .Service<Members>().Service<AdminAccounts>().Service<Profiles>()
         .Service<Invitations>(on => [CodesOf(on, Invitation)])
         .Service<MemberImports>(on => [CodesOf(on, Invitation)])
+        .Service<PasswordCodes>(on => [CodesOf(on, Invitation)])
         .Service<ForgottenSecrets>(on => [CodesOf(on, Invitation)])
         .Service<ContactChanges>(on => [CodesOf(on, "contact")])
         .Service<PhoneCodes>(on => [CodesOf(on, "sign-in")])

@@ -9,6 +9,14 @@ namespace Growr.Features.Accounts;
 /// </summary>
 internal sealed class DoneCommands(AccountKeys keys, TimeProvider clock)
 {
+    /// <summary>Whether a command was carried out with this content. It notes nothing.</summary>
+    public async Task<bool> HasAsync(AccountsDb db, CommandId command, params string?[] content)
+    {
+        var taken = await TakeAsync(db, command, content);
+        db.Drop();
+        return taken is Answer<bool>.Granted { Value: true };
+    }
+
     /// <summary>Looks whether a command was carried out; if not, it is noted with the unit of work.</summary>
     /// <param name="db">The unit of work.</param>
     /// <param name="command">Its id.</param>

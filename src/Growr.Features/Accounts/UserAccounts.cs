@@ -368,6 +368,6 @@ internal sealed class UserAccounts(
 
     private static readonly string NoHash = new('-', OneTimeCodes.HashLength);
 
-    private static Refusal? SecretFault(Contact contact, string secret) =>
+    internal static Refusal? SecretFault(Contact contact, string secret) =>
         contact.IsPhone ? SecretRules.PinFault(secret) : SecretRules.PasswordFault(secret, contact.Value);
 }

@@ -105,4 +105,12 @@ internal sealed class UserRow : ISealedRow
 
     /// <summary>The round in which it saw that version.</summary>
     public long ChangeRound { get; init; }
+
+    /// <summary>Makes any code for a new password or PIN invalid, and raises the version.</summary>
+    public void EndCode()
+    {
+        InvitationHash = null;
+        InvitationExpiresAt = null;
+        Version++;
+    }
 }

@@ -82,6 +82,9 @@ internal sealed record Letter(string Subject, string Text)
         ? Sms("sms.paused", locale, organization)
         : Mail($"notice.{notice}", locale, organization);
 
+    /// <summary>The operator's test, which fits both channels.</summary>
+    public static Letter Test(string locale) => new("Growr", Catalog.In(locale).Say("test"));
+
     public override string ToString() => "letter";
 
     private static (string, string) Amount(string amount) => ("amount", Gsm.Plain(amount, AmountLengthMax));

@@ -71,4 +71,7 @@ internal enum Notice
 
     /// <summary>To an organization's admins: an investor disagrees with an entry.</summary>
     EntryDisputed,
+
+    /// <summary>To an organization's admins: somebody has made one of them a code for a new password.</summary>
+    AdminPasswordCode,
 }

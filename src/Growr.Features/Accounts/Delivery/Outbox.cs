@@ -276,7 +276,9 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         if (found is not { } user || !IsStillTrue(row.Notice, user.Status)) return null;
         if (row.Notice is { } notice) return (_users.ContactOf(user), Letter.Of(notice, user.Locale, _nameOf(new TenantId(row.FromTenant))), $"{user.Id}-{row.Command[^16..]}");
         var subject = EntityId.Of(new TenantId(user.TenantId), "users", user.Id);
-        var code = isAsked ? _users.AskedCode(user, new CommandId(row.Command)) : _codes.Make(subject, new CommandId(row.Command));
+        var code = isAsked || row.Channel == Channel.Email
+            ? _users.AskedCode(user, new CommandId(row.Command))
+            : _codes.Make(subject, new CommandId(row.Command));
         if (user.InvitationHash is not { } hash || !OneTimeCodes.IsSame(hash, _codes.Hash(subject, code)) || user.InvitationExpiresAt <= _clock.GetUtcNow()) return null;
         var shown = _users.Shown(user);
         var to = Contact.Stored(shown.SignsInWith!);

@@ -9,9 +9,11 @@ internal static class Departure
 {
     /// <param name="db">The unit of work.</param>
     /// <param name="users">Strips the accounts of those who were invited.</param>
-    /// <param name="row">Before its status changes. Nothing happens unless it is an active admin's.</param>
+    /// <param name="row">Before its status changes. Only active admins and operators leave anything.</param>
     public static async Task EndAsync(AccountsDb db, UserAccounts users, UserRow row)
     {
+        if (row is { Type: UserType.OriginatorAdmin or UserType.NodeOperator, Status: UserStatus.Active })
+            await EndCodesAsync(db, row);
         if (row is not { Type: UserType.OriginatorAdmin, Status: UserStatus.Active })
             return;
         // Not only the code: the admin chose the address, to which anybody can have a new one sent.
@@ -21,5 +23,15 @@ internal static class Departure
                 await users.LeaveAsync(db, invited);
         foreach (var end in users.DepartureSteps)
             await end(db, row);
+    }
+
+    // A code for a new secret does not name its maker, so all end that this person may have been shown.
+    private static async Task EndCodesAsync(AccountsDb db, UserRow leaver)
+    {
+        var isOperator = leaver.Type == UserType.NodeOperator || leaver.HasOperatorRights;
+        var withCodes = db.Users.Where(user => user.Status == UserStatus.Active && user.InvitationHash != null)
+            .Where(user => user.TenantId == leaver.TenantId || (isOperator && user.Type == UserType.OriginatorAdmin));
+        foreach (var user in await withCodes.ToListAsync())
+            user.EndCode();
     }
 }

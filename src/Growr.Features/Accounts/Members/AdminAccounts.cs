@@ -53,7 +53,9 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
             if (by is { } admin && !(await FindAsync(db, admin)).IsApartFrom(new(id, SetUpBy(row))))
                 return UserAccounts.Dropped(db, new Refusal(Codes.Forbidden, "One person may be behind this account "
                     + "and yours. Ask an admin who has set up neither of them, or an operator, to confirm it."));
-            (row.SetUpBy, row.Version) = ("", row.Version + 1);
+            row.SetUpBy = "";
+            // The maker of an unused code could otherwise take the account once it counts as a second person.
+            row.EndCode();
             return users.Shown(row);
         });
 

@@ -202,9 +202,11 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
 
     /// <summary>Ends the rows of all of a user's sessions, as part of a unit of work.</summary>
     /// <returns>The sessions, whose actors are to be ended when the work is stored.</returns>
-    internal static async Task<IReadOnlyList<EntityId>> EndAllAsync(AccountsDb db, string user, SessionEnd why, DateTimeOffset now)
+    internal static async Task<IReadOnlyList<EntityId>> EndAllAsync(
+        AccountsDb db, string user, SessionEnd why, DateTimeOffset now, string? kept = null)
     {
         var rows = await db.Sessions.Where(row => row.UserId == user && (row.EndedAt == null || row.EndedBy == why)).ToListAsync();
+        rows.RemoveAll(row => row.Id == kept);
         foreach (var row in rows.Where(row => row.EndedAt is null)) End(row, why, now);
         return [.. rows.Select(IdOf)];
     }

@@ -44,6 +44,16 @@ public sealed class ToldByMailTests : IAsyncLifetime
 
         await _house.Admin.DataAsync($$"""mutation { resetSecondFactor(commandId: "reset", userId: "{{id}}") { id } }""");
         await AllHearAsync("Subject: An admin's authenticator was reset", mails: 2);
+
+        var made = await _house.Admin.DataAsync(
+            $$"""mutation { resetPassword(commandId: "forgot", userId: "{{id}}") { otp } }""");
+        Assert.Null(made.GetProperty("resetPassword").GetProperty("otp").GetString());
+        string[] mails = [await _mail.NextAsync(), await _mail.NextAsync(), await _mail.NextAsync()];
+        Assert.Equal(2, mails.Count(mail => mail.Contains("An admin gets a new password", StringComparison.Ordinal)));
+        var mailed = string.Concat(mails).Split("with the code ")[1][..20];
+        await _house.Public.DataAsync($$"""
+            mutation { setPassword(email: "moved@kisumu.example", otp: "{{mailed}}", password: "hens in the house") }
+            """);
         await ApiNode.InviteAsync(_house.Admin, "ORIGINATOR_ADMIN", "third@kisumu.example", null);
         await AllHearAsync("Subject: A new admin was invited", mails: 3);
     }

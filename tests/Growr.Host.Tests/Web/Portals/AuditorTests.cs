@@ -19,7 +19,7 @@ public sealed class AuditorTests(LendingHouse house)
     private static readonly string[] OwnAccount =
     [
         "beginSecondFactor", "confirmSecondFactor", "eraseUser", "handOverInvestments", "logout", "revokeSession",
-        "setReminders", "updateUser", "withdrawErasure",
+        "setReminders", "updateUser", "withdrawErasure", "changeSecret",
     ];
 
     [Fact]

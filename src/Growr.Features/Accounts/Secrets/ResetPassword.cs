@@ -1,0 +1,44 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Delivery;
+
+namespace Growr.Features.Accounts;
+
+/// <summary>
+/// Makes a code for `setPassword` for a person who forgot their password. Admins can do this for people of their
+/// organization, operators for admins, investors and other operators. If this node sends no e-mail, you get the code
+/// and hand it over within ten minutes. The authenticator is still needed. As after `changeContact`, an admin's account
+/// counts as that of the admin who helped, until `confirmAdmin`.
+/// </summary>
+/// <param name="UserId">ID of the person's account.</param>
+[Needs(Act.ManageUsers), Essential]
+internal sealed record ResetPassword(ActorId UserId) : Command<PasswordReset>
+{
+    protected override async Task<PasswordReset> RunAsync(Call call)
+    {
+        var user = await call.OtherAsync(
+            UserId, "You cannot make a code for your own account. Ask another admin or an operator.");
+        call.RequireMayOpen(user);
+        if (UserLifecycle.UsesPhone(user.Type))
+            throw new RefusedError(Codes.IllegalState, "This person has a PIN. Make a code for a new PIN instead.");
+        // The admin who has set up the node also calls as an operator, and could then sign for its investors.
+        if (IsBeyondAdmins(user)
+            && await call.Get<UserAccounts>().FindAsync(call.User) is { Type: UserType.OriginatorAdmin })
+            throw new RefusedError(Codes.Forbidden, "Only an operator who is not an admin can make this code.");
+        // An older release would confirm the account, and leave the code valid.
+        call.Node.Release.Require(Releases.Fifth);
+        var reset = (await call.Get<PasswordCodes>().MakeAsync(user, call.Command, call.AsAdmin())).OrThrow();
+        await call.TellAdminsAsync(Notice.AdminPasswordCode, user);
+        return reset;
+    }
+
+    internal static bool IsBeyondAdmins(User user) => user.HasOperatorRights || !UserLifecycle.IsMember(user.Type);
+}
+
+/// <summary>A code for a new password was made.</summary>
+/// <param name="ExpiresAt">When the code expires.</param>
+/// <param name="Otp">The code, if this node cannot send it: hand it over yourself. Null otherwise.</param>
+/// <param name="SentBy">How the code was sent; null if this node cannot send it.</param>
+internal sealed record PasswordReset(DateTimeOffset ExpiresAt, string? Otp, Channel? SentBy)
+{
+    public override string ToString() => "code for a new password";
+}
