@@ -1,5 +1,6 @@
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 
 namespace Growr.Features.Payments;
 
@@ -14,9 +15,14 @@ internal sealed record AnswerHandover(string Id, bool IsCorrect) : Command<CashE
         call.Needs(Scope.Any);
         var own = call.FloatOf(call.User);
         // Only the proposal to post an entry has its key as ID, so an agent cannot decide a reversal.
-        if (!(await CashBook.OfAsync(call.Node, own))
-            .Any(entry => entry.Key == Id && entry.Facts.Kind == CashEntryKind.Handover))
-            throw new RefusedError(CashProposals.Gone);
+        var handover = (await CashBook.OfAsync(call.Node, own))
+            .FirstOrDefault(entry => entry.Key == Id && entry.Facts.Kind == CashEntryKind.Handover)
+            ?? throw new RefusedError(CashProposals.Gone);
+        // The admin who entered it can give the agent a new PIN or number, and answer in the agent's name.
+        if (IsCorrect && handover.Status == CashEntryStatus.Proposed
+            && (await call.SelfOrAsync(null)).PinResetAt + PayoutHold.Length > handover.At)
+            throw new RefusedError(
+                Codes.Forbidden, "Your PIN or number was reset recently, so another admin must confirm this handover.");
         var answer = new CashFloatCommands.DecideProposal(own, call.Command, call.User, Id, IsCorrect);
         (await call.Node.Entities.Send(answer)).OrThrow();
         return await CashBook.EntryAsync(call, own, Id);

@@ -55,6 +55,19 @@ public sealed class CashHolderTests
         await _meeting.DoAsync(_meeting.Filled(sheet, 90));
         Assert.Equal(Kes("90"), (await _meeting.CashAsync()).Held);
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new ReassignSheet(sheet.Id, _successor.User)));
+        await RefusesAnAnswerWithANewPinAsync();
+    }
+
+    private async Task RefusesAnAnswerWithANewPinAsync()
+    {
+        await _scene.Node.PassAsync(days: 1);
+        var sheet = await _meeting.OpenAsync(by: _successor);
+        await _meeting.DoAsync(_meeting.Filled(sheet, 40), _scene.Admin);
+        var waiting = await Lender.DoAsync(new ReceiveCash(_successor.User, Kes("40")), _scene.Admin);
+        var phone = (await Lender.AskAsync(new GetUser(_successor.User)))!.Phone!;
+        var reset = await Lender.DoAsync(new ResetPIN(phone), _scene.Admin);
+        await Lender.DoAsync(new SetPIN(phone, reset.Otp!, "739154"), Caller.Public);
+        await RefusesAsync(Codes.Forbidden, Lender.DoAsync(new AnswerHandover(waiting.ProposalId!, true), _successor));
     }
 
     private async Task RefusesAnotherOrganizationAsync(ShownSheet sheet)
