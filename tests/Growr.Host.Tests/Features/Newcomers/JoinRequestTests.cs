@@ -161,7 +161,12 @@ public sealed class JoinRequestTests(LendingHouse house) : IClassFixture<Lending
 
         (await guest.DoAsync(page, "ask", "name=Lake Fund", "email=desk@lake.example")).Says("has your request");
         (await _office.Pages.GetAsync("office/inbox")).Says("Lake Fund asks to become an investor");
-        var code = (await _office.Pages.PostAsync("office/newcomers", "investor:")).Code;
+        await guest.DoAsync($"borrow/{_key}", "join", "name=Amina Said", "phone=+254733000917");
+        Assert.Matches(@"Amina Said\s+\+254733000917\s*Give this code",
+            (await _office.Pages.PostAsync("office/newcomers", "member:")).Text);
+        var admitted = await _office.Pages.PostAsync("office/newcomers", "investor:");
+        Assert.Matches(@"Lake Fund\s+desk@lake.example\s*Give this code", admitted.Text);
+        var code = admitted.Code;
         var investor = await house.Public.SignedInAsync(
             "registerInvestor", $"""email: "desk@lake.example", otp: "{code}", password: "{ApiClient.Password}" """);
         (await PageClient.Of(investor).GetAsync("invest")).Says("Funded: Choose your amount");
