@@ -41,7 +41,7 @@ public sealed class MoneyCommandTests
         "RegisterBorrower", "RegisterInvestor", "RegisterOperator", "RegisterOriginator", "SetPIN", "SetPassword",
         "ResetPIN", "GetOTP", "LoginByEmail", "LoginByPhone", "LoginBySocial", "BeginSocialLogin", "RenewSession",
         "Logout", "RevokeSession", "BeginSecondFactor", "ConfirmSecondFactor", "ResetSecondFactor", "UnblockUser",
-        "ConfirmAdmin", "DeclareOperator",
+        "ConfirmAdmin", "DeclareOperator", "ResetPassword", "ChangeSecret",
         // These erase a person, and have guards of their own for money that is still owed.
         "EraseRecord", "EraseUser", "WithdrawErasure",
         // These change credentials, and the records and wallets that hold them.
@@ -51,7 +51,7 @@ public sealed class MoneyCommandTests
         "SuspendVC", "ValidateVC", "AskWallet", "OfferCredential",
         // These send or remove messages.
         "AnswerHelpRequest", "AskForHelp", "CreatePost", "CreateProfile", "RemoveNote", "SendAgain", "CreateWebhook",
-        "DeleteWebhook", "RetryWebhook", "TestWebhook",
+        "DeleteWebhook", "RetryWebhook", "TestWebhook", "SendTestMessage",
         // These look after the node's keys, backups and clock.
         "CreateApiKey", "RevokeApiKey", "RotateWebhookSecret", "RotateHolderKey", "RotateIssuerKey", "RotateRecordKey",
         "RotateDataKey", "RotateMasterKey", "BackUpNow", "ResolveBackupAlert", "SetBackupRecipient",

@@ -36,6 +36,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await new RemoteTermsTests().PlayAsync(walk);
         await TransferTests.PlayAsync(walk);
         await ApprovalScenes.PlayAsync(walk);
+        await OperatorPageTests.PlayAsync(walk);
         await RecoveryScenes.PlayAsync(walk);
 
         output.WriteLine($"forms: {PageSources.Forms.Count()} in the sources, {walk.Refusals.Count} refusals read");
