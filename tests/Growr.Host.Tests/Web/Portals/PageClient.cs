@@ -12,6 +12,8 @@ internal sealed partial class PageClient(Uri node)
 
     public Dictionary<string, string> Cookies { get; init; } = [];
 
+    public Uri Node => node;
+
     /// <summary>Without it, what is not a page is refused as for a program.</summary>
     public string? Accept { get; set; }
 

@@ -37,6 +37,17 @@ internal sealed class Visitor(IPage page, Words words, Inspector? inspector) : I
         return visitor;
     }
 
+    /// <summary>Opens a browser with the session of somebody who is signed in.</summary>
+    public static async Task<Visitor> AsAsync(Chromium chromium, PageClient person, Inspector inspector)
+    {
+        var browser = await chromium.Browser.NewContextAsync(new() { BaseURL = new Uri(person.Node, "/").AbsoluteUri });
+        var visitor = new Visitor(await browser.NewPageAsync(), WordsTests.In("en"), inspector);
+        await visitor.Page.GotoAsync("sign-in");
+        await visitor.Page.EvaluateAsync(
+            "token => { document.cookie = `__Host-growr=${token}; Secure; Path=/` }", person.Cookies["__Host-growr"]);
+        return visitor;
+    }
+
     public async Task<int> GoAsync(string place)
     {
         var answer = (await page.GotoAsync($"/{place}"))!;
