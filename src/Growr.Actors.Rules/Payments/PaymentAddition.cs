@@ -34,6 +34,8 @@ internal static class PaymentAddition
         if (Fault(payment, facts, codeHash) is { } fault) return fault;
         if (command is RequestPaymentCode { Replaces: { } reversed })
             facts = facts with { By = reversed.Collector, Reentry = new(reversed.Key, command.By) };
+        if (command is RequestPaymentCode { IsOfficeCash: true } or AddReturn { IsOfficeCash: true })
+            facts = facts with { IsOfficeCash = true };
         var isNewCash = command is RequestPaymentCode { Replaces: null };
         if (valueDate is { } on && ValueDates.Fault(on, facts.On, isNewCash) is { } wrong) return wrong;
         var expiresAt = codeHash is null ? (DateTimeOffset?)null : meta.At + Payment.CodeLifetime;

@@ -100,6 +100,10 @@ public sealed record PaymentFacts(PaymentDirection Direction, LoanKey LoanKey, P
     [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Settlement? Settles { get; init; }
 
+    /// <summary>True if `by` uses the cash box of the office for it, and not a personal one.</summary>
+    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOfficeCash { get; init; }
+
     /// <summary>The money that changes hands.</summary>
     public Money Net() => Amount - Settles?.Amount ?? Amount;
 
@@ -177,7 +181,10 @@ public static class PaymentCommands
         /// <summary>The day the money moved, if it is not <see cref="On"/>.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { On = default };
+        /// <inheritdoc cref="PaymentFacts.IsOfficeCash"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsOfficeCash { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { On = default, IsOfficeCash = false };
     }
 
     /// <summary>Cash is to come from the borrower. VALIDATION above the payoff plus 10 %; ILLEGAL_STATE without an open loan.</summary>
@@ -194,7 +201,11 @@ public static class PaymentCommands
         /// <inheritdoc cref="Payment.AwaitsDate"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool AwaitsDate { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { On = default, AwaitsDate = false, Replaces = null };
+        /// <inheritdoc cref="PaymentFacts.IsOfficeCash"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsOfficeCash { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant =>
+            this with { On = default, AwaitsDate = false, Replaces = null, IsOfficeCash = false };
     }
 
     /// <summary>

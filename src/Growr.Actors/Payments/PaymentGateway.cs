@@ -23,18 +23,22 @@ public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, TimeS
 
     /// <summary>Cash-back, deposit or credit in cash, waiting for its code.</summary>
     public Task<CodeSent> AddCashReturn(EntityId payment, CommandId command, ActorId by, PaymentDirection direction, LoanKey loan, ProjectKey project,
-        Money amount, DateOnly on, bool needsChecker, DateOnly? valueDate = null) => SendCode(payment, command, hash =>
-            new AddReturn(payment, command, by, direction, loan, project, PaymentRail.Cash, null, amount, on, needsChecker, hash) { ValueDate = valueDate });
+        Money amount, DateOnly on, bool needsChecker, DateOnly? valueDate = null, bool isOfficeCash = false) =>
+        SendCode(payment, command, hash =>
+            new AddReturn(payment, command, by, direction, loan, project, PaymentRail.Cash, null, amount, on,
+                needsChecker, hash) { ValueDate = valueDate, IsOfficeCash = isOfficeCash });
 
     /// <summary>A cash repayment, waiting for its code.</summary>
     public Task<CodeSent> RequestCashCode(EntityId payment, CommandId command, ActorId by, LoanKey loan, ProjectKey project, Money amount,
-        DateOnly on, DateOnly? valueDate = null, bool awaitsDate = false, ReversedCash? replaces = null) =>
+        DateOnly on, DateOnly? valueDate = null, bool awaitsDate = false, ReversedCash? replaces = null,
+        bool isOfficeCash = false) =>
         SendCode(payment, command, hash =>
             new RequestPaymentCode(payment, command, by, loan, project, PaymentRail.Cash, amount, on, hash)
             {
                 ValueDate = valueDate,
                 AwaitsDate = awaitsDate,
                 Replaces = replaces,
+                IsOfficeCash = isOfficeCash,
             });
 
     public Task<CommandReply> Confirm(EntityId payment, CommandId command, ActorId by, string code, ConfirmationMethod method,

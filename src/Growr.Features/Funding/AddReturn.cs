@@ -16,8 +16,11 @@ namespace Growr.Features.Funding;
 /// <param name="Amount">The amount, more than zero.</param>
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the business date of the
 /// confirmation. Not in the future, and not before the loan.</param>
+/// <param name="IsOfficeCash">For admins under the approval policy SOLE: true uses the cash box of the office instead
+/// of your own.</param>
 [Needs(Act.MoveLoans), Essential]
-internal sealed record AddReturn(LoanKey LoanKey, PaymentDirection Direction, Money Amount, DateOnly? ValueDate = null)
+internal sealed record AddReturn(
+    LoanKey LoanKey, PaymentDirection Direction, Money Amount, DateOnly? ValueDate = null, bool IsOfficeCash = false)
     : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
@@ -36,11 +39,13 @@ internal sealed record AddReturn(LoanKey LoanKey, PaymentDirection Direction, Mo
         var to = await payments.Find(call.Tenant, key) is { Facts: var known }
             ? new PayoutTo(known.Rail, known.Target)
             : await call.Get<PayoutTargets>().BackAsync(call.Tenant, loan);
+        var isOfficeCash = IsOfficeCash && to.Rail == PaymentRail.Cash
+            && await payments.Find(call.Tenant, key) is null && OfficeCash.Admits(call);
         await payments.Lapse(loan);
         if (to.Rail == PaymentRail.Cash)
             return await call.WaitingAsync(loan, key, await payments.AddCashReturn(
                 call.IdOf(key), call.Command, call.User, Direction, LoanKey, loan.ProjectKey, Amount, today,
-                PaymentAccess.NeedsChecker, ValueDate));
+                PaymentAccess.NeedsChecker, ValueDate, isOfficeCash));
         var order = new PaymentCommands.AddReturn(
             call.IdOf(key), call.Command, call.User, Direction, LoanKey, loan.ProjectKey, to.Rail, to.Target, Amount,
             today, PaymentAccess.NeedsChecker, null);

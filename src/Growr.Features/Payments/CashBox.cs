@@ -29,12 +29,16 @@ internal sealed record CashBox(Money Balance, IReadOnlyList<IEnumerable<CashBoxL
             .Where(direction => holder is null || direction != PaymentDirection.Disbursement);
         return new(
             paid.Concat(entries.Select(line => line.Amount)).Aggregate(Money.Zero(currency), (sum, one) => sum + one),
-            [entries, .. directions.Select(PaymentsOf)]);
+            [entries, .. directions.SelectMany(CollectorsOf, PaymentsOf)]);
 
-        IEnumerable<CashBoxLine> PaymentsOf(PaymentDirection direction)
+        // The repayments of the office include those that the node keeps back from top-ups.
+        IEnumerable<ActorId?> CollectorsOf(PaymentDirection direction) =>
+            direction != PaymentDirection.Repayment ? [null]
+            : holder is null ? [ActorId.System, CashFloat.Office]
+            : [holder];
+
+        IEnumerable<CashBoxLine> PaymentsOf(PaymentDirection direction, ActorId? collector)
         {
-            // The repayments of the office are those that the node keeps back from top-ups.
-            ActorId? collector = direction == PaymentDirection.Repayment ? holder ?? ActorId.System : null;
             var query = (cash with { Direction = direction, CollectedBy = collector }).Query(PaymentOrder.On);
             return
                 from payment in lists.All(Tables.Payments, query with { IsDown = true })

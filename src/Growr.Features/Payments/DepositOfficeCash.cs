@@ -3,7 +3,7 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Payments;
 
-/// <summary>Enters cash from `withdrawCash`, `receiveCash` or a manual entry that was brought to the bank.</summary>
+/// <summary>Enters cash of the office that was brought to the bank.</summary>
 /// <param name="Amount">The amount, more than zero and at most what the office has got and not brought back.</param>
 /// <param name="Reference">The bank's reference for the deposit. Each counts once.</param>
 /// <param name="ValueDate">The day of the deposit; by default the business date. Not in the future.</param>
@@ -20,6 +20,10 @@ internal sealed record DepositOfficeCash(Money Amount, string Reference, DateOnl
             .SelectMany(entry => entry.Facts.Changes().Where(one => entry.AgentId is null || one.Amount.IsPositive))
             .Where(one => one.Account == PaymentRail.Cash && one.Amount.Currency == Amount.Currency)
             .Aggregate(Money.Zero(Amount.Currency), (sum, one) => sum + one.Amount);
+        var collected = new PaymentFilter { CollectedBy = CashFloat.Office, Status = PaymentStatus.Confirmed };
+        foreach (var sum in collected.SumsIn(await call.Node.ListsAsync(call.OwnTenant)))
+            if (sum.Amount.Currency == Amount.Currency)
+                got += sum.Direction.Signed(sum.Amount);
         var proposal = await call.EnterDatedAsync(reference, ValueDate, (today, needsApproval) =>
             new CashFloatCommands.DepositCash(
                 call.FloatOf(null), call.Command, call.User, call.NewId("deposit"), Amount, reference, today, got)

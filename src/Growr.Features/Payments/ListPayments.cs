@@ -15,7 +15,8 @@ namespace Growr.Features.Payments;
 /// <param name="Direction">What a payment between an organization and a borrower is for.</param>
 /// <param name="Status">Whether a payment counts.</param>
 /// <param name="Rail">How money is sent between an organization and a borrower.</param>
-/// <param name="CollectedBy">Only payments that this person entered, such as cash they collected.</param>
+/// <param name="CollectedBy">Only payments that this person entered, such as cash they collected. Those with
+/// `isOfficeCash` are found by "office" instead.</param>
 /// <param name="Search">Words that must all fit: beginnings of the borrower's name, digits of the phone number, the
 /// amount, the reference, or the key.</param>
 /// <param name="OrderBy">What to sort by; by default KEY.</param>

@@ -20,9 +20,11 @@ namespace Growr.Features.Payments;
 /// within 7 days. Not in the future, and not before the loan. With the day of a reversed payment of this borrower, its
 /// cash is entered again: once, however old it is, and for the person who collected it. A larger amount
 /// is your own cash, unless another admin has just requested the same.</param>
+/// <param name="IsOfficeCash">For admins under the approval policy SOLE: true uses the cash box of the office instead
+/// of your own.</param>
 [ForRepaying, Essential, Undated, WithoutReceipt]
-internal sealed record RequestPaymentCode(LoanKey LoanKey, Money Amount, DateOnly? ValueDate = null)
-    : Command<PaymentView>
+internal sealed record RequestPaymentCode(
+    LoanKey LoanKey, Money Amount, DateOnly? ValueDate = null, bool IsOfficeCash = false) : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
@@ -31,6 +33,7 @@ internal sealed record RequestPaymentCode(LoanKey LoanKey, Money Amount, DateOnl
         var (loan, key) = (await call.LoanAsync(LoanKey), call.NewPayment());
         var (codes, made) = (call.Get<CashCodes>(), await call.Node.Payments.Find(call.Tenant, key));
         var replaces = made is null ? await FindReversedAsync(call, loan) : null;
+        var isOfficeCash = made is null && await GoesToOfficeAsync(call, replaces);
         var sent = await call.Get<UndatedRepayments>().EnterAsync(call, key, ValueDate, (today, isInDoubt) =>
             made is null
                 ? codes.MakeAsync(call, LoanKey, key, () => RequestAsync(today, isInDoubt))
@@ -41,7 +44,17 @@ internal sealed record RequestPaymentCode(LoanKey LoanKey, Money Amount, DateOnl
 
         Task<CodeSent> RequestAsync(DateOnly today, bool isInDoubt) => call.Node.Payments.RequestCashCode(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Amount, today, ValueDate, isInDoubt,
-            replaces);
+            replaces, isOfficeCash);
+    }
+
+    // Cash that is entered again stays in the box that has it.
+    private async Task<bool> GoesToOfficeAsync(Call call, ReversedCash? replaces)
+    {
+        var isAdmitted = IsOfficeCash && OfficeCash.Admits(call);
+        return replaces is null
+            ? isAdmitted
+            : await call.Node.Payments.Find(call.Tenant, replaces.Key) is { Facts: { IsOfficeCash: true } first }
+                && (isAdmitted || Amount.MinorUnits <= first.Amount.MinorUnits);
     }
 
     private async Task<ReversedCash?> FindReversedAsync(Call call, LoanView loan)

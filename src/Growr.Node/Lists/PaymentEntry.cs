@@ -24,6 +24,7 @@ public sealed record PaymentEntry(
     public ActorId? CashHolder => this switch
     {
         { Method: ConfirmationMethod.TopUp } => null,
+        _ when By == CashFloat.Office => null,
         { Direction: PaymentDirection.Repayment } => By,
         // Whoever entered the borrower's code has handed the money over.
         { Direction: not PaymentDirection.Disbursement, Method: ConfirmationMethod.AgentCode } => ConfirmedBy,
@@ -34,7 +35,7 @@ public sealed record PaymentEntry(
     public static PaymentEntry? Of(Payment state) =>
         state.Answer(new PaymentQueries.GetPayment(state.Id)) is not PaymentView { Facts: var facts } view ? null : new(
             view.Key, facts.LoanKey, facts.ProjectKey, facts.Direction, facts.Rail, view.Status, facts.Amount, facts.On,
-            facts.By, view.ConfirmedBy, view.Method, view.Proof)
+            CollectorOf(view), view.ConfirmedBy, view.Method, view.Proof)
         {
             NeedsChecker = facts.NeedsChecker,
             Version = view.Version,
@@ -50,6 +51,12 @@ public sealed record PaymentEntry(
 
     /// <summary>The scope of the sums of what a person has entered.</summary>
     internal static string ScopeOf(ActorId collector) => $"by {collector}";
+
+    // Another person who hands out a return takes it from their own cash.
+    private static ActorId CollectorOf(PaymentView payment) => payment.Facts.IsOfficeCash
+        && (payment.Facts.Direction == PaymentDirection.Repayment || payment.ConfirmedBy == payment.Facts.By)
+            ? CashFloat.Office
+            : payment.Facts.By;
 
     /// <summary>What somebody took, and gave back.</summary>
     private Share[] Cash() =>
