@@ -206,7 +206,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _borrower.IsRefusedAsync();
         await _borrower.SendAsync("sign", $"pin={Pin}");
         await _admin.GoAsync(_loan);
-        await _admin.SendAsync("payout");
+        await _admin.SendAsync("payout", "cashFrom=later");
         await _agent.GoAsync("office/money");
         await _agent.FollowAsync("Halima Njeri");
         await ConfirmByCodeAsync("confirm:", "code");

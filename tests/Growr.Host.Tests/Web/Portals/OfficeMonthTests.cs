@@ -110,7 +110,7 @@ public sealed class OfficeMonthTests(Chromium chromium) : IAsyncLifetime
         await _borrower.FollowAsync("Read and sign");
         await _borrower.SendAsync("sign", "read=yes", $"pin={ApiClient.Pin}");
         await _admin.GoAsync(_loan);
-        await _admin.SendAsync("payout");
+        await _admin.SendAsync("payout", "reference=CASH-1");
         await _borrower.GoAsync("my");
         await _borrower.SendAsync("confirm:");
         await _admin.GoAsync("office");

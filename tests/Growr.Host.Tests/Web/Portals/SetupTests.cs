@@ -20,7 +20,7 @@ public sealed class SetupTests(ITestOutputHelper output)
     private int _forms;
 
     [Fact]
-    public async Task The_first_loan_is_paid_out_after_at_most_ten_forms()
+    public async Task The_guide_pays_out_after_ten_forms_and_ends_with_one_cash_box_and_no_negative_balance()
     {
         await using var node = await PortalNode.StartAsync();
         var (admin, member) = (new PageClient(node.Pages), new PageClient(node.Pages));
@@ -36,7 +36,8 @@ public sealed class SetupTests(ITestOutputHelper output)
 
         var presets = await OpenAsync(admin, today.LinkTo("office/projects/new"));
         await SendAsync(admin, presets.LinkTo("office/projects/new?preset"), "project",
-            "open=yes", "capital=100000", "proof=CAPITAL-1");
+            "name=Dairy goats", "open=yes", $"capital={Typed("Our own capital that is in the bank")}",
+            $"proof={Typed("Reference of the transfer")}");
         var invited = await SendAsync(admin, "office/people", "invite", "name=Halima Njeri", "phone=0712 345678");
         await SendAsync(member, $"join/{invited.Code}", "join", "contact=0712 345678", "secret=739154", "again=739154");
         var person = Regex.Match((await admin.GetAsync("office/people")).Html,
@@ -49,12 +50,22 @@ public sealed class SetupTests(ITestOutputHelper output)
         var sign = (await SendAsync(member, largest, "apply", "consent=yes")).LinkTo("my/sign/");
         await SendAsync(member, sign, "sign", "read=yes", "pin=739154");
         (await admin.GetAsync("office")).Says("1 loan to pay out");
-        await SendAsync(admin, $"office/loans/{NewOffice.KeyOf(sign)}", "payout");
+        var loan = $"office/loans/{NewOffice.KeyOf(sign)}";
+        await SendAsync(admin, loan, "payout", $"reference={Typed("Reference of the bank")}");
         (await SendAsync(member, "my", "confirm:")).Reads("you got KES 12,000.00", "Next payment KES 4,161.00");
 
         output.WriteLine($"portals: {_forms} forms from /setup to the first paid-out loan");
         Assert.InRange(_forms, 1, 10);
         (await admin.GetAsync("office")).Omits("Steps to your first loan");
+
+        await SendAsync(admin, loan, "cash");
+        var paid = await SendAsync(admin, loan, "confirm:", $"code={(await member.GetAsync("my")).Code}");
+        (await admin.GetAsync(paid.LinkTo("receipts/"))).Reads("Ahero Growers Ltd", "KES 4,161.00");
+        var money = await admin.GetAsync("office/money");
+        Assert.Contains("KES 88,000 in the bank, and KES 4,161 as **Cash of the office**", Guide);
+        money.Reads("Bank KES 88,000.00", "Cash of the office KES 4,161.00", "Nobody holds cash.");
+        money.Omits("Below zero");
+        (await admin.GetAsync("office")).Omits("cash came from");
         Assert.Equal("", node.Log.Faults);
     }
 
@@ -99,6 +110,9 @@ public sealed class SetupTests(ITestOutputHelper output)
             new(Role.OriginatorAdmin, his.Id, his.Tenant, "test"), "move",
             new RequestContactChange(hers.Id, "own@ahero.example")));
         Assert.Contains("also operates the node", moved.Message);
+        var reset = await Assert.ThrowsAsync<RefusedError>(() => node.Api.Gate.DoAsync(
+            new(Role.OriginatorAdmin, his.Id, his.Tenant, "test"), "reset", new ResetPassword(hers.Id)));
+        Assert.Contains("also operates the node", reset.Message);
 
         await SendAsync(brian, $"office/people/{hers.Id}", "block", "reason=Quarrel");
         Assert.Equal(307, (await grace.GetAsync("node")).Status);
@@ -118,6 +132,13 @@ public sealed class SetupTests(ITestOutputHelper output)
         Assert.Equal(OrganizationKind.Investor, Assert.Single(node.Node.Organizations).Kind);
         Assert.Equal((200, 200), ((await OpenAsync(owner, "")).Status, (await owner.GetAsync("node/network")).Status));
     }
+
+    private static string Guide =>
+        Regex.Replace(File.ReadAllText(Path.Combine(Sources.Root, "docs", "start.md")), @"\s+", " ");
+
+    /// <summary>What the guide tells its reader to enter into a field.</summary>
+    private static string Typed(string label) =>
+        Assert.Single(Regex.Matches(Guide, $@"`([^`]+)` as (the )?\*\*{label}\*\*")).Groups[1].Value;
 
     private static string[] Founder(PortalNode node) =>
     [

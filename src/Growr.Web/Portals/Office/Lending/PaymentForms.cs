@@ -26,17 +26,16 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
     /// <returns>Null for a form of another kind.</returns>
     public Task? Take() => form.Kind switch
     {
-        "payout" or "topUp" =>
-            DoAsync(new AddDisbursement(Key, form.Has("valueDate") ? form.Day("valueDate") : null, Settles)),
-        "cash" => RepayAsync(new RequestPaymentCode(Key, Amount, ValueDate), proof: null),
+        "payout" or "topUp" => PayOutAsync(),
+        "cash" => RepayAsync(new RequestPaymentCode(Key, Amount, ValueDate, Visit.DecidesAlone), proof: null),
         "transfer" => RepayAsync(
             new AddRepayment(Key, Amount, form.Choice<PaymentRail>("rail"), form.Text("proof"), form.Day("valueDate"),
                 form["isSeparate"] == "yes"),
             form.Text("proof")),
         "link" => LinkAsync(),
-        "refund" => DoAsync(new AddReturn(Key, PaymentDirection.Refund, Amount)),
-        "cashBack" => DoAsync(new AddReturn(Key, PaymentDirection.CashBack, Amount)),
-        "returnDeposit" => DoAsync(new AddReturn(Key, PaymentDirection.DepositReturn, Amount)),
+        "refund" => ReturnAsync(PaymentDirection.Refund),
+        "cashBack" => ReturnAsync(PaymentDirection.CashBack),
+        "returnDeposit" => ReturnAsync(PaymentDirection.DepositReturn),
         "confirm" => ConfirmAsync(),
         "fail" => DoAsync(new FailPayment(new(form.Key), form.Text("reason"))),
         "withdraw" => DoAsync(new WithdrawPaymentCode(new(form.Key))),
@@ -62,6 +61,16 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
     private LoanKey? Settles => form.Optional("settles") is null ? null : new(form.Id("settles"));
 
     private DateOnly? ValueDate => form.Optional("valueDate") is null ? null : form.Day("valueDate");
+
+    private async Task PayOutAsync()
+    {
+        var payout = new AddDisbursement(Key, form.Has("valueDate") ? form.Day("valueDate") : null, Settles);
+        await CashSource.SendAsync(Visit, form, row.Loan.PayoutAmount);
+        await DoAsync(payout);
+    }
+
+    private Task ReturnAsync(PaymentDirection direction) =>
+        DoAsync(new AddReturn(Key, direction, Amount, IsOfficeCash: Visit.DecidesAlone));
 
     private async Task RepayAsync(Command<PaymentView> entry, string? proof)
     {

@@ -3,11 +3,20 @@ using Growr.Node.Hosting;
 
 namespace Growr.Web.Portals.Office.Waiting;
 
-/// <summary>Entries of the cash book that wait to be posted or reversed.</summary>
+/// <summary>Entries of the cash book that wait to be posted or reversed, or that are missing.</summary>
 internal sealed class CashRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Add(new InboxSource(FindAsync));
+        .Add(new InboxSource(FindAsync))
+        .Add(new InboxSource(FindMissingAsync));
+
+    private static async Task FindMissingAsync(InboxItems inbox)
+    {
+        var visit = inbox.Visit;
+        if (!visit.Caller.IsSuspended
+            && await CashBoxPage.OfficeBalanceAsync(visit, visit.Organization!.Currency) is { IsNegative: true } cash)
+            inbox.Add(visit.Words["Enter where {0} of the office's cash came from", -cash], "office/money");
+    }
 
     private static async Task FindAsync(InboxItems inbox)
     {

@@ -1,0 +1,107 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Payments;
+using Growr.Host.Tests.Features.Accounts.Approving;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Host.Tests.Web.Portals.Lending;
+using Growr.Node.Running;
+using static Growr.Host.Tests.Support.Lender;
+
+namespace Growr.Host.Tests.Features.Payments;
+
+[Slow]
+public sealed class OfficeCashTests : IAsyncLifetime
+{
+    private static readonly string[] Alone = ["approval.reason=Counted", $"password={ApiClient.Password}"];
+
+    private readonly WalletHouse _house = new();
+    private WalletOffice _office = null!;
+    private Scene _scene = null!;
+    private PageClient _admin = null!, _borrower = null!;
+    private LoanKey _loan;
+
+    private Lender Lender => _office.Lender;
+
+    private string Page => $"office/loans/{_loan}";
+
+    public async ValueTask InitializeAsync()
+    {
+        _office = await _house.OfficeAsync("KES");
+        _scene = await new Scene(new(), _house.Portal, Lender).OpenAsync();
+        (_loan, var member) = await _office.SignedAsync(6_000, new(PaymentRail.Cash, null));
+        _admin = await _scene.BrowserAsync();
+        _borrower = await _scene.BrowserAsync(member.Caller);
+    }
+
+    public ValueTask DisposeAsync() => _house.DisposeAsync();
+
+    [Fact]
+    public async Task A_payout_asks_for_the_cash_that_the_box_lacks_and_draws_it_once()
+    {
+        await Lender.DoAsync(new WithdrawCash(Kes("1000"), "CASH-0"));
+        var page = await _admin.GetAsync(Page);
+        page.Says("lacks KES 5,000.00");
+        Assert.Equal(422, (await _admin.PostAsync(Page, NewOffice.Whole(page, "payout"))).Status);
+        (await _admin.PostAsync(Page, NewOffice.Whole(page, "payout", "reference=CASH-1", "amount=50000")))
+            .Says("This is more than the payout.");
+        var form = NewOffice.Whole(page, "payout", "reference=CASH-1");
+        Assert.Equal(303, (await _admin.PostAsync(Page, form)).Status);
+        Assert.Equal(303, (await _admin.PostAsync(Page, form)).Status);
+        await HoldsAsync("6000");
+
+        // That cash is promised to the first borrower.
+        var (second, _) = await _office.SignedAsync(4_000, new(PaymentRail.Cash, null));
+        (await _admin.GetAsync($"office/loans/{second}")).Says("lacks KES 4,000.00");
+        await Lender.DoAsync(new WithdrawCash(Kes("4000"), "CASH-2"));
+        (await _admin.GetAsync($"office/loans/{second}")).Omits("Where does the cash come from?");
+    }
+
+    [Fact]
+    public async Task A_sole_admin_takes_returns_and_banks_cash_in_the_box_of_the_office()
+    {
+        await _admin.DoAsync(Page, "payout", "cashFrom=later");
+        await _borrower.DoAsync("my", "confirm:");
+        (await _admin.GetAsync("office")).Says("Enter where KES 6,000.00 of the office's cash came from");
+        await IsForbiddenAsync(_scene.Admin);
+        await Lender.ChooseAsync(ApprovalPolicy.Sole);
+        await IsForbiddenAsync(Lender.Agent.Caller);
+
+        var mistyped = LoanDesk.PaymentOf((await TakeAsync("amount=700")).LinkTo("receipts/"));
+        await HoldsAsync("-5300");
+        await _admin.DoAsync(mistyped, "reverse", "reason=Mistyped");
+        await _admin.DoAsync(Page, "reverse:", Alone);
+        await HoldsAsync("-6000");
+        await TakeAsync("amount=6400", "asked=6400", "aboveOwed=yes");
+        await _admin.DoAsync(Page, "refund", "amount=100");
+        await _admin.DoAsync(Page, "confirm:", [$"code={(await _borrower.GetAsync("my")).Code}", .. Alone]);
+        await HoldsAsync("300");
+        await Lender.DoAsync(new DepositOfficeCash(Kes("300"), "SLIP-1"));
+        await HoldsAsync("0");
+    }
+
+    private async Task<PageClient.Shown> TakeAsync(params string[] fields)
+    {
+        await _admin.DoAsync(Page, "cash", fields);
+        return await _admin.DoAsync(Page, "confirm:", $"code={(await _borrower.GetAsync("my")).Code}");
+    }
+
+    private async Task HoldsAsync(string amount)
+    {
+        var lines = (await Lender.AskAsync(new ListCashBoxLines())).Edges.Select(edge => edge.Node).ToList();
+        Assert.Equal($"{amount}.00", lines[0].Balance.ToDecimalString());
+        Assert.Equal(lines[0].Balance.MinorUnits, lines.Sum(line => line.Amount.MinorUnits));
+        Assert.Empty((await Lender.AskAsync(new ListCashFloats())).Edges);
+    }
+
+    private async Task IsForbiddenAsync(Caller collector)
+    {
+        var request = new RequestPaymentCode(_loan, Kes("100"), IsOfficeCash: true);
+        var refused = await Assert.ThrowsAsync<RefusedError>(() => Lender.DoAsync(request, collector));
+        Assert.StartsWith("Only an admin who works alone", refused.Message, StringComparison.Ordinal);
+    }
+}
