@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 using Growr.Actors.Lending;
 using Growr.Features.Accounting;
+using Growr.Features.Core.Wording;
 using Growr.Features.Documents;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
@@ -20,11 +21,12 @@ internal static class AccountStatements
         var (books, lender) = (call.Books, call.Organization);
         await books.CaughtUpAsync();
         var events = books.Read("loans").Rows(BookKeys.LoanEvents(loan.Key)).Select(row => row.Value).ToList();
-        var payments = books
-            .Read("payments")
-            .Rows(BookKeys.PaymentsOf(loan.Key))
-            .Select(row => AccountMovement.Of(LedgerRows.PaymentOf(row.Value)))
-            .OfType<AccountMovement>();
+        var payments =
+            from row in books.Read("payments").Rows(BookKeys.PaymentsOf(loan.Key))
+            let payment = LedgerRows.PaymentOf(row.Value)
+            let movement = AccountMovement.Of(payment)
+            where movement is not null
+            select movement with { Receipt = ShortNumber.Of(payment.Key.Value) };
         var movements = new List<AccountMovement>();
         // A payout that was taken back is followed by another one, or there is none.
         var paidOut = events.LastOrDefault(one => one.Text("type") == "DISBURSED")?["data"]!.AsObject();
@@ -34,7 +36,7 @@ internal static class AccountStatements
             movements.Add(
                 new AccountMovement(
                     opening.On,
-                    "You owed",
+                    MovementKind.Opening,
                     opening.Total,
                     owed.Amount("outstanding", opening.Total.Currency)
                 )
@@ -43,37 +45,41 @@ internal static class AccountStatements
         else if (loan.Disbursement is { } payout)
         {
             var agreed = paidOut!.Amount("commitmentAmount", payout.Amount.Currency);
-            movements.Add(new AccountMovement(payout.On, "You got", payout.Amount, agreed));
+            movements.Add(new(payout.On, MovementKind.Payout, payout.Amount, agreed)
+            {
+                Receipt = ShortNumber.Of(payout.PaymentKey.Value),
+            });
         }
         var today = await call.Node.TodayAsync(lender.Id);
         movements.AddRange([.. AccountMovement.LateCharges(loan, today), .. payments]);
         if (loan.Disbursement is not null)
             movements.AddRange(Reductions(loan, events));
         var project = await call.Node.Projects.Find(lender.Id, loan.ProjectKey);
-        return AccountStatement.Of(
-            lender,
-            (await call.Get<LoanLookup>().BorrowerOfAsync(lender.Id, loan))?.Name,
-            project!.Offer.Name,
-            await call.Get<FundedLoans>().WithDepositLeftAsync(loan),
-            [.. movements.OrderBy(one => one.On)],
-            call.Now,
-            today
-        );
+        var borrower = await call.Get<LoanLookup>().BorrowerOfAsync(lender.Id, loan);
+        var shown = await call.Get<FundedLoans>().WithDepositLeftAsync(loan);
+        return new AccountStatement(Words.Of(call.Caller.Language), lender, shown, today)
+        {
+            Borrower = borrower?.Name,
+            MemberNumber = borrower is null ? null : ShortNumber.Of(borrower),
+            LoanNumber = await call.Get<BorrowerTexts>().NumberAsync(loan),
+            Project = project!.Offer.Name,
+            Movements = [.. movements.OrderBy(movement => movement.On)],
+        }.Write(call.Now);
     }
 
     /// <summary>What was taken off the debt. A late charge that is gone has no other line, so it gets both.</summary>
     private static IEnumerable<AccountMovement> Reductions(LoanView loan, List<JsonObject> events)
     {
         var lowered = events.Where(one => one.Text("type") == "LOWERED").Select(one => one["data"]!.AsObject())
-            .Select(data => ("Lowered", data.Day("on"), data.Amount("lowered", loan.ContractAmount.Currency),
+            .Select(data => (MovementKind.Lowered, data.Day("on"), data.Amount("lowered", loan.ContractAmount.Currency),
                 data.ContainsKey("endsPyramiding")));
         var waived = (loan.Waivers ?? []).Where(one => one.Applied.IsPositive)
-            .Select(one => ("Waived", one.On, one.Applied, one.Charge == WaivedCharge.Penalty));
-        foreach (var (text, on, amount, isLateCharge) in lowered.Concat(waived))
+            .Select(one => (MovementKind.Waived, one.On, one.Applied, one.Charge == WaivedCharge.Penalty));
+        foreach (var (kind, on, amount, isLateCharge) in lowered.Concat(waived))
         {
             if (isLateCharge)
-                yield return new AccountMovement(on, "Late charge", amount, amount) { Charges = amount };
-            yield return new AccountMovement(on, text, amount, -amount);
+                yield return new AccountMovement(on, MovementKind.LateCharge, amount, amount) { Charges = amount };
+            yield return new AccountMovement(on, kind, amount, -amount);
         }
     }
 }

@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.RegularExpressions;
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
@@ -9,7 +8,7 @@ using static Growr.Host.Tests.Features.Documents.DocumentSamples;
 
 namespace Growr.Host.Tests.Features.Documents;
 
-public sealed partial class AccountStatementTests
+public sealed class AccountStatementTests
 {
     [Theory]
     [InlineData("Wanjirũ Ngũgĩ")]
@@ -19,7 +18,7 @@ public sealed partial class AccountStatementTests
     [InlineData("فاطمة حسن")]
     public void A_name_keeps_its_letters(string name)
     {
-        var statement = AccountStatement.Of(Organization, name, "Irrigation", Loan(12), [], SignedAt, new(2026, 4, 2));
+        var statement = Statement(Loan(12), [], name);
         var written = Encoding.Latin1.GetString(statement.Content);
         Assert.DoesNotContain("[U+", written, StringComparison.Ordinal);
         Assert.Contains("/FontFile2", written, StringComparison.Ordinal);
@@ -36,17 +35,14 @@ public sealed partial class AccountStatementTests
                 OutstandingAmount = Shillings(20_800_00),
             },
             [
-                new AccountMovement(new DateOnly(2026, 3, 2), "You got", Shillings(20_000_00), Shillings(22_000_00)),
+                new(new DateOnly(2026, 3, 2), MovementKind.Payout, Shillings(20_000_00), Shillings(22_000_00)),
                 AccountMovement.Of(Payment(PaymentStatus.Confirmed))!,
             ]
         );
-        Assert.Contains("Still to pay: 20800.00 KES", text);
-        Assert.Equal(["2026-03-02", "You got", "20000.00", "", "", "", "", "22000.00"], Row(text, "You got"));
-        Assert.Equal(
-            ["2026-04-01", "You paid", "1025.00", "800.00", "150.00", "50.00", "25.00", "21000.00"],
-            Row(text, "You paid")
-        );
-        Assert.Equal(["", "Recounted", "-200.00", "", "", "", "", "20800.00"], Row(text, "Recounted"));
+        Assert.Contains("Total to repay: KES 20,800.00", text);
+        Assert.Contains("2 Mar 2026 · Payout 20,000.00 22,000.00", text);
+        Assert.Contains("1 Apr 2026 · Repayment 1,025.00 800.00 150.00 50.00 25.00 21,000.00", text);
+        Assert.Contains("2 Apr 2026 · Recounted -200.00 20,800.00", text);
     }
 
     [Fact]
@@ -107,30 +103,6 @@ public sealed partial class AccountStatementTests
             )
         );
 
-    /// <summary>The texts of the document, in their order.</summary>
-    private static List<string> TextOf(LoanView loan, IReadOnlyList<AccountMovement> movements) =>
-        [
-            .. Shown()
-                .Matches(
-                    Encoding.Latin1.GetString(
-                        AccountStatement
-                            .Of(
-                                Organization,
-                                "Akinyi",
-                                "Irrigation",
-                                loan,
-                                movements,
-                                SignedAt,
-                                new DateOnly(2026, 4, 2)
-                            )
-                            .Content
-                    )
-                )
-                .Select(match => match.Groups[1].Value),
-        ];
-
-    private static List<string> Row(List<string> text, string what) => text.GetRange(text.IndexOf(what) - 1, 8);
-
-    [GeneratedRegex(@"Td \((.*?)\) Tj")]
-    private static partial Regex Shown();
+    private static string TextOf(LoanView loan, IReadOnlyList<AccountMovement> movements) =>
+        DocumentSamples.TextOf(Statement(loan, movements));
 }

@@ -6,6 +6,7 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core.Wording;
 using Growr.Features.Documents;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Documents;
@@ -73,6 +74,16 @@ internal static partial class DocumentSamples
     public static string TextOf(SignableDocument document) => string.Join(' ', Shown()
         .Matches(Encoding.Latin1.GetString(document.Content)).Select(one =>
             one.Groups[1].Value.Replace("\\", "", StringComparison.Ordinal)));
+
+    public static SignableDocument Statement(
+        LoanView loan, IReadOnlyList<AccountMovement> movements, string name = "Akinyi", Organization? lender = null) =>
+        new AccountStatement(Words.Of(Translation.English), lender ?? Organization, loan, new(2026, 4, 2))
+        {
+            Borrower = name,
+            LoanNumber = "030A-0CA7",
+            Project = "Irrigation",
+            Movements = movements,
+        }.Write(SignedAt);
 
     private static ProjectView Project() => new(new ProjectKey("irrigation"), ProjectStatus.Activated, new ActorId("admin"), new ProjectOffer
     {

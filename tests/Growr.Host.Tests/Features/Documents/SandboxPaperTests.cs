@@ -21,9 +21,7 @@ public sealed partial class SandboxPaperTests
             (Contract(to: sandbox), Contract()),
             (Contract(version: 3, to: sandbox), Contract(version: 3)),
             (LoanAgreement.Of(sandbox, Lender.Did(), "\u1218\u1235\u1296", Loan(12)), Agreement("\u1218\u1235\u1296")),
-            (AccountStatement.Of(sandbox, null, "Irrigation", Loan(12), [], SignedAt, new DateOnly(2026, 4, 2)),
-                AccountStatement.Of(Organization, null, "Irrigation", Loan(12), [], SignedAt,
-                    new DateOnly(2026, 4, 2))),
+            (Statement(Loan(12), [], lender: sandbox), Statement(Loan(12), [])),
         })
         {
             var (text, pages) = (Encoding.Latin1.GetString(made.Content),

@@ -37,6 +37,7 @@ internal static partial class PortalTexts
     private static IEnumerable<string> Written() =>
         from file in Directory.EnumerateFiles(Folder, "*", SearchOption.AllDirectories)
             .Append(Path.Combine(Sources.Root, "src/Growr.Features/Core/Wording/Words.cs"))
+            .Append(Path.Combine(Sources.Root, "src/Growr.Features/Documents/AccountStatement.cs"))
             .Concat(Directory.EnumerateFiles(
                 Path.Combine(Sources.Root, "src/Growr.Features"), "*Proposal.cs", SearchOption.AllDirectories))
         where Path.GetExtension(file) is ".cs" or ".razor"

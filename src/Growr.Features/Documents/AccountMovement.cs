@@ -1,0 +1,71 @@
+using Growr.Actors.Accounting;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+
+namespace Growr.Features.Documents;
+
+internal enum MovementKind
+{
+    Opening, Payout, Repayment, LateCharge, CashBack, DepositReturn, Refund, Lowered, Waived, Recounted,
+}
+
+/// <summary>Something that changed what a borrower owes or has.</summary>
+/// <param name="On">The day it counts from.</param>
+/// <param name="Kind">What it was.</param>
+/// <param name="Amount">Of it.</param>
+/// <param name="Change">Of what is to pay.</param>
+internal sealed record AccountMovement(DateOnly On, MovementKind Kind, Money Amount, Money Change)
+{
+    /// <summary>The number of its receipt; null if no money moved.</summary>
+    public string? Receipt { get; init; }
+
+    /// <summary>Of a payment, what went to the money that was borrowed.</summary>
+    public Money? Principal { get; init; }
+    public Money? Interest { get; init; }
+
+    /// <summary>Fees, and what being late cost.</summary>
+    public Money? Charges { get; init; }
+
+    /// <summary>Deposit and credit, which stay the borrower's.</summary>
+    public Money? Other { get; init; }
+
+    /// <summary>
+    /// What being late has cost as the loan counts it now, one line for each instalment, from its first late day on.
+    /// </summary>
+    public static IEnumerable<AccountMovement> LateCharges(LoanView loan, DateOnly today)
+    {
+        // Those from before an import are in its first line.
+        var known = loan.Opening?.Penalty ?? Money.Zero(loan.ContractAmount.Currency);
+        foreach (var line in loan.Schedule)
+        {
+            var before = Money.Min(known, line.Penalty);
+            known -= before;
+            DateOnly[] days = [line.Due.AddDays(1), line.SettledOn ?? today];
+            var on = days.Min() < loan.Opening?.On ? loan.Opening!.On : days.Min();
+            if (line.Penalty - before is { IsPositive: true } cost)
+                yield return new AccountMovement(on, MovementKind.LateCharge, cost, cost) { Charges = cost };
+        }
+    }
+
+    /// <summary>A payment; null for one that never counted.</summary>
+    public static AccountMovement? Of(LedgerPayment payment)
+    {
+        var (none, split) = (Money.Zero(payment.Amount.Currency), payment.Split);
+        if (payment.Status != PaymentStatus.Confirmed)
+            return null;
+        return payment.Direction switch
+        {
+            PaymentDirection.Repayment => new(payment.On, MovementKind.Repayment, payment.Amount, -split.Allocated)
+            {
+                Principal = split.Principal,
+                Interest = split.Interest,
+                Charges = split.Fee + split.Penalty,
+                Other = split.Deposited + split.Credited,
+            },
+            PaymentDirection.CashBack => new(payment.On, MovementKind.CashBack, payment.Amount, none),
+            PaymentDirection.DepositReturn => new(payment.On, MovementKind.DepositReturn, payment.Amount, none),
+            PaymentDirection.Refund => new(payment.On, MovementKind.Refund, payment.Amount, none),
+            _ => null,
+        };
+    }
+}
