@@ -81,7 +81,7 @@ internal sealed class BorrowerNews(
 
         async Task<string> ReceiptAsync(PaymentKey payment, Money amount, Money rest)
         {
-            var proof = (await node.Payments.Find(tenant, payment))?.Proof ?? payment.Value[..8];
+            var proof = (await node.Payments.Find(tenant, payment))?.Proof ?? Registers.ShortNumber.Of(payment.Value);
             var next = rest.IsPositive ? loan!.NextDue : null;
             return Say(next is null ? "sms.receipt.last" : "sms.receipt",
             [

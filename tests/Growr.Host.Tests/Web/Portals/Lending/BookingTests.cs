@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Growr.Features.Payments;
+using Growr.Features.Registers;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Support;
@@ -50,7 +51,7 @@ public sealed class BookingTests(LendingHouse house)
         Assert.Equal(receipt, (await desk.Borrower.GetAsync("my")).LinkTo("receipts/"));
         foreach (var reader in (PageClient[])[desk.Agent, desk.Borrower])
             (await reader.GetAsync(receipt)).Reads(
-                $"Receipt {receipt[9..17]} KES 1,500.00 Repayment 12 Feb 2026 Borrower Chebet Koech",
+                $"Receipt {ShortNumber.Of(receipt[9..])} KES 1,500.00 Repayment 12 Feb 2026 Borrower Chebet Koech",
                 "Entered by Some One", "Principal KES 1,200.00 Interest KES 300.00");
         var neighbour = await house.MemberAsync("BORROWER", NewPhone(), by: desk.Sandbox.Agent);
         foreach (var other in new[] { neighbour, house.Admin, house.Investor })
