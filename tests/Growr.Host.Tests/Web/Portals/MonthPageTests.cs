@@ -75,7 +75,8 @@ public sealed partial class MonthPageTests(LendingHouse house)
         var admin = PageClient.Of(sandbox.Admin);
         (await admin.GetAsync(place)).Says("Portfolio on 28 Feb 2026");
         var pdf = await AllShowTheSameAsync(sandbox.Admin, place);
-        Assert.All(["Reports from 1 Feb 2026 to 28 Feb 2026", "Owed to us 20,000.00", "5 % 1,000.00 20,000.00"],
+        Assert.All(
+            ["Reports from 1 Feb 2026 to 28 Feb 2026", "Principal outstanding 20,000.00", "5 % 1,000.00 20,000.00"],
             text => Assert.Contains(text, pdf));
         Assert.Matches($"{loan},.*,DISBURSED,.*,20000.00,16,", await CsvAsync(sandbox, $"loans.csv?{february}"));
         Assert.Matches(@"/F1 [^(]*\(Portfolio at risk \\\(PAR 90\\\)\)", (await admin.GetAsync($"{place}&as=pdf")).Html);

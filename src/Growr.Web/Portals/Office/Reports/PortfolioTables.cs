@@ -46,7 +46,7 @@ internal static class PortfolioTables
         Words T, DateOnly on, Money owed, PrincipalAtRisk late, PrincipalAtRisk later, PortfolioRisk? risk) =>
         new(T["Portfolio on {0}, {1}", on, owed.Currency], [T["Principal"], T["Share"], T["Amount"]],
         [
-            [T["Owed to us"], "", owed],
+            [T["Principal outstanding"], "", owed],
             [T["Portfolio at risk (PAR 30)"], late.Ratio, late.Amount],
             [T["Portfolio at risk (PAR 90)"], later.Ratio, later.Amount],
             .. risk is null ? [] : (object?[][])
@@ -57,7 +57,8 @@ internal static class PortfolioTables
         from months in all.GroupBy(month => month.Disbursed.Currency)
         select new ReportTable(
             T["Loans by the month of their payout, {0}", months.Key],
-            [T["Month"], T["Loans"], T["Lent"], T["Portfolio at risk (PAR 30)"], T["Written off"], T["Still owed"]],
+            [T["Month"], T["Loans"], T["Total disbursed"], T["Portfolio at risk (PAR 30)"], T["Written off"],
+                T["Principal outstanding"]],
             [
                 .. months.Select(object?[] (one) =>
                 [

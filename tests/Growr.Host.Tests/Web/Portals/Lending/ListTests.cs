@@ -48,7 +48,12 @@ public sealed class ListTests(LendingHouse house) : IClassFixture<LendingHouse>
         var sums = await TodaysRows.AddUpAsync(desk.Admin);
         Assert.Equal(6, sums.Count(sum => sum.Value > 0));
         // The second loan is late too, but not by more than 30 days.
-        Assert.Equal(20_000, sums["Owed to us"] - sums["Portfolio at risk (PAR 30)"]);
+        Assert.Equal(20_000, sums["Principal outstanding"] - sums["Portfolio at risk (PAR 30)"]);
+        var running = await ReadAsync(desk.Admin, "office/loans?show=running");
+        Assert.Equal(sums["Principal outstanding"], running.SumOf("Principal outstanding"));
+        var people = await ReadAsync(desk.Admin, "office/people");
+        Assert.Equal("Total to repay, KES", people.Head[^1]);
+        Assert.Equal(running.SumOf("Total to repay"), AmountIn(people.Total![^1]));
         Assert.Equal(5, (await TodaysRows.AddUpAsync(desk.Agent)).Count(sum => sum.Value > 0));
         Assert.Equal(7_222 - 700 + 3_611, (await ReadAsync(desk.Admin, "office/loans?show=late")).SumOf("Overdue"));
         Assert.Equal(7_222 - 700, (await ReadAsync(desk.Admin, "office/loans?search=Chebet")).SumOf("Overdue"));
