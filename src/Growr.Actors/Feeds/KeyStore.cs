@@ -19,6 +19,7 @@ public sealed class KeyStore : IDisposable
     private readonly ConcurrentDictionary<string, FeedWriter> _byName = new();
     private readonly ConcurrentDictionary<CoreKey, FeedWriter> _byCore = new();
     private readonly ConcurrentDictionary<string, BlockEncryption> _encryptions = new();
+    private readonly ConcurrentDictionary<string, Func<KeyPair>> _adopted = new();
 
     private KeyStore(ReadOnlySpan<byte> primaryKey) => _derivation = new Corestore(primaryKey);
 
@@ -75,6 +76,13 @@ public sealed class KeyStore : IDisposable
         return writer;
     }
 
+    /// <summary>Gives a name a key that comes from another node, instead of the derived one.</summary>
+    public void Adopt(string name, Func<KeyPair> open)
+    {
+        _adopted[name] = open;
+        _byName.TryRemove(name, out _);
+    }
+
     /// <summary>The writer of a core, once <see cref="Writer"/> was asked for its name.</summary>
     public bool TryGetWriter(CoreKey key, [NotNullWhen(true)] out FeedWriter? writer) => _byCore.TryGetValue(key, out writer);
 
@@ -105,7 +113,8 @@ public sealed class KeyStore : IDisposable
         using var first = Pair();
         return new FeedWriter(first.PublicKey, Pair) { Name = name };
 
-        KeyPair Pair() => _derivation.DeriveKeyPair(Corestore.RootNamespace, name);
+        KeyPair Pair() =>
+            _adopted.TryGetValue(name, out var open) ? open() : _derivation.DeriveKeyPair(Corestore.RootNamespace, name);
     }
 
     private BlockEncryption DeriveEncryption(string name)

@@ -54,14 +54,16 @@ internal sealed class CustodyRows(Database database) : ICustody
         }
     }
 
-    /// <summary>All keys, as files would have them.</summary>
-    public Dictionary<string, byte[]> All() =>
+    /// <summary>All keys, as files would have them. With a folder, the other folders are left out.</summary>
+    public Dictionary<string, byte[]> All(string? folder = null) =>
         database
             .Use(connection =>
                 connection.Rows(
-                    $"SELECT name, content FROM {TableName} WHERE name LIKE @p1",
+                    $"SELECT name, content FROM {TableName} WHERE name LIKE @p1 "
+                        + "AND (name NOT LIKE '%/%' OR name LIKE @p2)",
                     row => (row.GetString(0), (byte[])row.GetValue(1)),
-                    "%.json"
+                    "%.json",
+                    $"{folder}%"
                 )
             )
             .ToDictionary();

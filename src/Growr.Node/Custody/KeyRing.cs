@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
@@ -20,7 +21,7 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
 {
     private readonly Lock _turn = new();
     // Replaced whole, so each reader has keys that belong together.
-    private volatile Kept<Rings> _known = Newest(custody);
+    private volatile Kept<Rings> _known = WithSeedsIn(root, Newest(custody));
     // An opened key goes with its wrapped form, which the node's secret in the same memory would open anyway.
     private readonly ConditionalWeakTable<WrappedKey, byte[]> _opened = [];
 
@@ -76,7 +77,60 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
 
     /// <summary>Destroys all data keys of an organization. Its empty entry stays, and it never gets another.</summary>
     public void Destroy(TenantId tenant) => Change(rings =>
-        DestroyedIn(rings).Contains(tenant) ? rings : rings with { Tenants = rings.Tenants.SetItem(tenant.Value, []) });
+        DestroyedIn(rings).Contains(tenant) ? rings : Without(rings, tenant) with
+        {
+            Tenants = rings.Tenants.SetItem(tenant.Value, []),
+        });
+
+    /// <summary>Takes an organization's data keys and some <see cref="OrganizationSeeds"/> from another ring.</summary>
+    public void Adopt(KeyRing source, TenantId tenant, IEnumerable<string> seeds)
+    {
+        Change(known =>
+        {
+            var rings = Without(known.Masters.IsEmpty ? known with { Masters = [FirstMaster()] } : known, tenant);
+            var master = rings.Masters[^1].Id;
+            var keys = source.DataKeysOf(tenant).Select(id => new WrappedKey(id, source.With(tenant, id, key =>
+                WithMaster(rings, master, wrapping => Seal(wrapping, master, Place(master, tenant.Value, id), key)))));
+            var wrapped = seeds.Select(name => new WrappedKey(name, Using(source.SeedOf(name), seed =>
+                Using(Root(), secret => Seal(secret, RootId, Place(RootId, "seed", name), seed)))));
+            return rings with
+            {
+                // An empty entry would mean that it was deleted.
+                Tenants = source.DataKeysOf(tenant) is [] ? rings.Tenants : rings.Tenants.Add(tenant.Value, [.. keys]),
+                Seeds = (rings.Seeds ?? []).Add(tenant.Value, [.. wrapped]),
+            };
+        });
+        WithSeedsIn(root, _known);
+    }
+
+    /// <summary>Forgets the keys of an organization that may arrive again.</summary>
+    public void Remove(TenantId tenant) => Change(rings => Without(rings, tenant));
+
+    /// <summary>The names of the seeds that an organization has brought along.</summary>
+    public IEnumerable<string> SeedsOf(TenantId tenant) =>
+        (_known.Content.Seeds ?? []).GetValueOrDefault(tenant.Value, []).Select(seed => seed.Id);
+
+    /// <summary>All who have data keys or seeds.</summary>
+    public IEnumerable<TenantId> Owners =>
+        _known.Content.Tenants.Keys.Union((_known.Content.Seeds ?? []).Keys).Select(id => new TenantId(id));
+
+    private List<string> DataKeysOf(TenantId tenant) =>
+        [.. _known.Content.Tenants.GetValueOrDefault(tenant.Value, []).Select(key => key.Id).OrderBy(NumberOf)];
+
+    private static Rings Without(Rings rings, TenantId tenant) =>
+        rings with { Tenants = rings.Tenants.Remove(tenant.Value), Seeds = rings.Seeds?.Remove(tenant.Value) };
+
+    // Organizations arrive only while a node is stopped, so no other member adds seeds later.
+    private static Kept<Rings> WithSeedsIn(KeyStore keys, Kept<Rings> rings)
+    {
+        var seeds = (rings.Content.Seeds ?? []).Values.SelectMany(own => own);
+        // The key that opens the seeds cannot be one of them.
+        foreach (var wrapped in seeds.Where(seed => seed.Id != RootName))
+            keys.Adopt(wrapped.Id, () => Using(
+                Using(SeedOf(keys, RootName), secret => Open(secret, Place(RootId, "seed", wrapped.Id), wrapped)),
+                seed => KeyPair.FromSeed(seed)));
+        return rings;
+    }
 
     /// <summary>The number of the newest key of each ring; the master's has no owner.</summary>
     public IEnumerable<(TenantId? Owner, int Number)> Generations()
@@ -105,7 +159,10 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
         try
         {
             return new Rings([made], rings.Tenants.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Select(old =>
-                With(rings, new TenantId(pair.Key), old.Id, data => new WrappedKey(old.Id, Seal(key, id, Place(id, pair.Key, old.Id), data)))).ToImmutableArray()));
+                With(rings, new TenantId(pair.Key), old.Id, data => new WrappedKey(old.Id, Seal(key, id, Place(id, pair.Key, old.Id), data)))).ToImmutableArray()))
+            {
+                Seeds = rings.Seeds,
+            };
         }
         finally { CryptographicOperations.ZeroMemory(key); }
     });
@@ -172,10 +229,14 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
         return Using(Using(Root(), secret => Open(secret, Place(RootId, "node", id), wrapped)), use);
     }
 
-    private byte[] Root()
+    private byte[] Root() => SeedOf(RootName);
+
+    private byte[] SeedOf(string name) => SeedOf(root, name);
+
+    private static byte[] SeedOf(KeyStore keys, string name)
     {
         var secret = new byte[KeyPair.SeedBytes];
-        root.Writer("custody/root").KeyPair.CopySeed(secret);
+        keys.Writer(name).KeyPair.CopySeed(secret);
         return secret;
     }
 
@@ -197,8 +258,13 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
 
     private static string Place(params string[] parts) => Envelope.Place("wrap", parts);
 
-    private const string RootId = "root";
+    private const string RootId = "root", RootName = "custody/root";
     internal const string Name = "keyring.json";
 
-    private sealed record Rings(ImmutableArray<WrappedKey> Masters, ImmutableDictionary<string, ImmutableArray<WrappedKey>> Tenants);
+    private sealed record Rings(ImmutableArray<WrappedKey> Masters, ImmutableDictionary<string, ImmutableArray<WrappedKey>> Tenants)
+    {
+        /// <summary>By organization. They share the file with its data keys, so they cannot be lost unseen.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableDictionary<string, ImmutableArray<WrappedKey>>? Seeds { get; init; }
+    }
 }

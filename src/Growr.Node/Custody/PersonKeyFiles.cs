@@ -87,6 +87,34 @@ internal sealed class PersonKeyFiles(KeyStore root, ICustody custody) : IPersonK
     public void DestroyAll(TenantId tenant)
     {
         Ring.Destroy(tenant);
+        DestroyPeople(tenant);
+    }
+
+    /// <summary>The same for an organization that may arrive again.</summary>
+    public void Remove(TenantId tenant)
+    {
+        Ring.Remove(tenant);
+        DestroyPeople(tenant);
+    }
+
+    /// <summary>Takes the keys of an organization and its people from another custody, with some seeds.</summary>
+    public void Adopt(PersonKeyFiles source, TenantId tenant, IEnumerable<string> seeds)
+    {
+        Ring.Adopt(source.Ring, tenant, seeds);
+        var people = source.Custody.Change(keys => keys.NamesIn(FolderOf(tenant)))
+            .Select(name => source.Custody.Read<PersonKeyring>(name)?.Content).OfType<PersonKeyring>();
+        custody.Change(keys =>
+        {
+            foreach (var person in people) keys.Write(NameOf(tenant, new(person.Person)), person);
+            return true;
+        });
+    }
+
+    /// <summary>Where the keys of an organization's people are.</summary>
+    public static string FolderOf(TenantId tenant) => Named(tenant.Value);
+
+    private void DestroyPeople(TenantId tenant)
+    {
         // One at a time: people of other organizations wait for their keys meanwhile.
         foreach (var name in custody.Change(keys => keys.NamesIn(Named(tenant.Value))))
             custody.Change(keys =>
