@@ -88,7 +88,7 @@ public sealed record ListedBook(string Name, CoreKey Key, PublicKey Signer, stri
         name, Manifest.ForWriter(signer.PublicKey).DeriveKey(), signer.PublicKey,
         Base64UrlText.Encode(signer.Sign(Claim(organizationDid, name))));
 
-    internal bool IsOf(string organizationDid) =>
+    public bool IsOf(string organizationDid) =>
         Ids.IsValid(Name) && ClosedAt is not < 0 && Manifest.ForWriter(Signer).DeriveKey() == Key
         && Base64UrlText.TryDecode(Proof, ProofChars, out var signature)
         && KeyPair.Verify(Signer, Claim(organizationDid, Name), signature);

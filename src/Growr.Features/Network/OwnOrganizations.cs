@@ -67,10 +67,8 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
                     where kind.IsPublic
                     let writer = node.Keys.Writer(BookCores.NameOf(organization.Id, kind, organization.BookEdition))
                     select ListedBook.Of(signer.Did(), kind.Name, writer.KeyPair);
-        var closed = from book in (organization.ClosedBooks ?? []).TakeLast(ClosedMax)
-                     let writer = node.Keys.Writer(BookCores.NameOf(organization.Id, book))
-                     let listed = ListedBook.Of(signer.Did(), book.Name, writer.KeyPair)
-                     select listed with { ClosedAt = book.LengthBlocks };
+        var closed = (organization.ClosedBooks ?? []).TakeLast(ClosedMax)
+            .Select(book => node.Keys.ListingOf(organization.Id, book));
         return new OrganizationManifest
         {
             Did = signer.Did(),

@@ -1,4 +1,3 @@
-using Growr.Actors.Books;
 using Growr.Actors.Swarm;
 using Growr.Hypercore.Crypto;
 
@@ -38,7 +37,7 @@ internal sealed class ClosedBooks(GrowrNode node, OwnNetwork network, Visits vis
         foreach (var organization in Node.Organizations)
             foreach (var closed in (organization.ClosedBooks ?? []).Where(book => book.LengthBlocks > 0))
             {
-                var key = Node.Keys.Writer(BookCores.NameOf(organization.Id, closed)).CoreKey;
+                var key = Node.Keys.ListingOf(organization.Id, closed).Key;
                 using var copy = await Node.Copies.OpenAsync(key);
                 if (copy?.Core.ContiguousLengthBlocks >= (ulong)closed.LengthBlocks) await Node.Copies.ServeAsync(key);
                 else lacking.Add((key, (ulong)closed.LengthBlocks));
