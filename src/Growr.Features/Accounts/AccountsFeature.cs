@@ -30,6 +30,7 @@ internal sealed class AccountsFeature : IFeature
         .Service<Borrowers>().Service<PeopleChanges>()
         .BeforeServing(on => on.Release.AllowsFirst ? on.Get<Subjects>().ClearAsync() : Task.CompletedTask)
         .StoredByName<UserType>().StoredByName<UserStatus>().StoredByName<SessionEnd>()
+        .OnArrival(data => new ArrivingAccounts(data).Run())
         .Travels("users", "recovery_codes", "identities", "subjects")
         .StaysBehind("sessions", "refresh_tokens")
         .Table<UserRow>("users", TableOwner.Organization, user =>

@@ -20,6 +20,12 @@ internal sealed class UserAccounts(
     /// <summary>Where users stand who belong to no organization.</summary>
     public static readonly TenantId NodeTenant = MembershipRules.Node;
 
+    /// <summary>Stands for a contact whose key was lost. No message is sent to it, nor to a card number.</summary>
+    public const string LostEmail = "unknown@lost.invalid";
+
+    /// <inheritdoc cref="LostEmail"/>
+    public static readonly string LostPhone = $"{CardNumber.Letter}?????????";
+
     internal IEnumerable<DepartureStep> DepartureSteps => features.All<DepartureStep>();
 
     /// <summary>Turns an invitation into an account with a secret. Unknown contacts and wrong codes are told alike.</summary>
@@ -156,21 +162,32 @@ internal sealed class UserAccounts(
         }
     }
 
-    internal string ContactHash(Contact contact) => keys.Lookup(contact.ToString(), contact.Value);
+    internal string ContactHash(Contact contact) => ContactHash(keys, contact);
+
+    internal static string ContactHash(AccountKeys keys, Contact contact) =>
+        keys.Lookup(contact.ToString(), contact.Value);
 
     /// <summary>The unique hash of an account whose contact already had one in another organization.</summary>
-    internal string WaitingHash(TenantId tenant, Contact contact) => keys.Lookup($"waiting {tenant} {contact}", contact.Value);
+    internal string WaitingHash(TenantId tenant, Contact contact) => WaitingHash(keys, tenant, contact);
+
+    private static string WaitingHash(AccountKeys keys, TenantId tenant, Contact contact) =>
+        keys.Lookup($"waiting {tenant} {contact}", contact.Value);
 
     /// <summary>
     /// Lets a contact find an account. If it is taken in another organization, a phone number is shared. An e-mail
     /// address waits until it is free, and so does a number while a cluster has members of an older release.
     /// </summary>
     /// <returns>False if the account waits.</returns>
-    internal bool Bind(UserRow row, Contact contact, bool isTaken)
+    internal bool Bind(UserRow row, Contact contact, bool isTaken) =>
+        BindWith(keys, row, contact, isTaken, maySharePhones);
+
+    internal static bool BindWith(
+        AccountKeys keys, UserRow row, Contact contact, bool isTaken, Func<bool> maySharePhones)
     {
-        row.ContactHash = isTaken ? WaitingHash(new TenantId(row.TenantId), contact) : ContactHash(contact);
-        row.SharedHash = isTaken && contact.IsPhone && maySharePhones() ? ContactHash(contact) : null;
-        return !Waits(row, contact);
+        var hash = ContactHash(keys, contact);
+        row.ContactHash = isTaken ? WaitingHash(keys, new TenantId(row.TenantId), contact) : hash;
+        row.SharedHash = isTaken && contact.IsPhone && maySharePhones() ? hash : null;
+        return (row.SharedHash ?? row.ContactHash) == hash;
     }
 
     internal bool Waits(UserRow row, Contact contact) => (row.SharedHash ?? row.ContactHash) != ContactHash(contact);

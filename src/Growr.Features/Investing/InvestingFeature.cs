@@ -11,6 +11,7 @@ internal sealed class InvestingFeature : IFeature
         .Service<IntentDesk>().Service<GuestAccounts>().Service<Invitees>().Exported<IntentsFile>()
         .Service<IErasureGuard, InvestmentGuard>()
         .DeletedWithAccount((db, user) => db.Set<InviteeRow>().Where(row => row.UserId == user))
+        .OnLeaving(MovingInvestors.TakeAlong).OnArrival(MovingInvestors.RequireOwnIds)
         .Travels("invitees", "public_contacts", "guests")
         .Table<InviteeRow>("invitees", TableOwner.Organization,
             table => table.HasKey(row => new { row.UserId, row.TenantId }))

@@ -9,6 +9,8 @@ internal sealed class ApprovingFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Service<Approvals>().Service<SoleDecisions>().Service<PolicyChanges>()
         .Service<Proposals>().Service<InboxProposals>()
+        // A change that was agreed and cut short can contain secrets.
+        .OnLeaving(data => data.Tables.Run("""DELETE FROM proposal_agreements WHERE "Unfinished" IS NOT NULL"""))
         .Travels("proposal_agreements", "sole_decisions")
         .StaysBehind("proposals")
         .Table<InboxProposalRow>("proposals", TableOwner.Organization, table =>

@@ -1,0 +1,60 @@
+using System.Data;
+using Growr.Actors.Investing;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+
+namespace Growr.Features.Investing;
+
+/// <summary>What becomes of an organization's investors when it moves.</summary>
+internal static class MovingInvestors
+{
+    /// <summary>Local investors belong to the node. The copy takes along those who have signed a contract.</summary>
+    public static void TakeAlong(MovingData data) => data.Change(db => db.Users.AddRange(
+        from investor in data.Host.Has("users") ? SignersOf(data) : []
+        from row in data.Host.Rows("""
+            SELECT "Id", "TenantId", "Locale", "CreatedAt", "Name", "Contact" FROM users
+            WHERE "Id" = @p1 AND "Type" = 'INVESTOR' AND "Status" NOT IN ('ERASED', 'LEFT')
+            """, AccountOf, investor.Value)
+        select ArrivingAccounts.Invited(row, data.Tenant, data.Keys)));
+
+    /// <summary>An investor is found by an ID among both guests and users, so one must not pass for the other.
+    /// </summary>
+    public static void RequireOwnIds(MovingData data)
+    {
+        var guests = data.Tables.Rows("""SELECT "Id" FROM guests""", row => row.GetString(0));
+        var hostGuests = data.Host.Rows("""SELECT "Id" FROM guests""", row => row.GetString(0));
+        const string Find = """SELECT 1 FROM users WHERE "Id" = @p1""";
+        var taken = guests.Where(id => data.Host.Rows(Find, _ => true, id) is not [])
+            .Concat(hostGuests.Where(id => data.Tables.Rows(Find, _ => true, id) is not []));
+        foreach (var id in taken) data.Clash($"Somebody else has the ID {id} here.");
+    }
+
+    private static HashSet<ActorId> SignersOf(MovingData data)
+    {
+        var investors = new Dictionary<IntentId, ActorId>();
+        var signers = new HashSet<ActorId>();
+        foreach (var stored in data.Events(EntityKinds.Intents))
+            switch (stored.Event)
+            {
+                case IntentEvents.InvitationRequested asked: investors[asked.IntentId] = asked.Investor; break;
+                case IntentEvents.InvestorInvited invited: investors[invited.IntentId] = invited.Investor; break;
+                case IntentEvents.ContractSigned signed when investors.TryGetValue(signed.IntentId, out var investor):
+                    signers.Add(investor);
+                    break;
+            }
+        return signers;
+    }
+
+    private static UserRow AccountOf(IDataRecord row) => new()
+    {
+        Id = row.GetString(0),
+        TenantId = row.GetString(1),
+        Type = UserType.Investor,
+        Status = UserStatus.Invited,
+        Locale = row.GetString(2),
+        CreatedAt = DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(3)),
+        Name = (byte[])row.GetValue(4),
+        Contact = (byte[])row.GetValue(5),
+        ContactHash = "",
+    };
+}
