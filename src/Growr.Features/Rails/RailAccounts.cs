@@ -77,7 +77,8 @@ internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountK
         // A renewal whose answer was lost goes on with its address.
         var address = isRenewed && before?.Setup.FormerAddressId is null ? addressId : known.AddressId;
         var (wanted, isMoved) = (RowOf(setup, isPaused: false), address != known.AddressId);
-        var isRegistered = !isMoved && before?.Setup.Url == setup.Url
+        // With blank secrets it has come in a copy, and the provider still reports to the former host.
+        var isRegistered = !isMoved && before?.Setup.Url == setup.Url && !before.Setup.Settings.ContainsValue("")
             && before.Provider.Paybill == Open(wanted).Provider.Paybill;
         var rail = Open(wanted, isRegistered);
         if (setup.IsPayoutsOnly && !rail.Provider.Takes(OrderKind.Payout))
@@ -113,6 +114,22 @@ internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountK
         if (await db.Rails.FindAsync(tenant.Value, provider) is { Setup: not null } row)
             (row.FormerSetup, row.Setup, row.Version) = (WithoutSecrets(Open(row)), null, row.Version + 1);
         return _open.TryRemove((tenant.Value, provider), out _);
+    });
+
+    /// <summary>A copy keeps which accounts are connected. They stay paused until their secrets are entered again.
+    /// </summary>
+    public static void BlankSecrets(MovingData data) => data.Change(db =>
+    {
+        var own = data.Keys.Of(data.Tenant);
+        foreach (var row in db.Rails.Where(row => row.Setup != null).ToList())
+        {
+            var place = $"rail|{row.TenantId}";
+            var setup = JsonSerializer.Deserialize<RailSetup>(own.OpenAlike(place, row.Provider, row.Setup!))!;
+            foreach (var setting in MoneyProviders.Named(row.Provider)!.Settings)
+                if (setting.IsSecret && setup.Settings.ContainsKey(setting.Name))
+                    setup.Settings[setting.Name] = "";
+            row.Setup = own.SealAlike(place, row.Provider, JsonSerializer.Serialize(setup));
+        }
     });
 
     public void Dispose() => _web.Dispose();

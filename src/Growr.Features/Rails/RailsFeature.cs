@@ -27,6 +27,7 @@ internal sealed class RailsFeature : IFeature
         .Service<RailRefusals>().Service<RefusedPrompts>().Service<ProviderConnections>()
         .Job<MobileMoney>().Cursor(MobileMoney.Cursor).Job<RailMetrics>()
         .Service<IEntryGuard, MobileMoneyGuard>().Service<IPayoutMethod, MobilePayoutMethod>()
+        .OnLeaving(RailAccounts.BlankSecrets)
         .Travels("rails", "rail_items")
         .Table<RailRow>("rails", TableOwner.Organization, rail =>
         {

@@ -32,6 +32,8 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
     {
         if (await FindAsync(call, RailAccess.KindOf(provider)) is not { Since: var since })
             return true;
+        if (await call.Get<RestoreHolds>().OfFormerHostAsync(call.OwnTenant) is { } refusal)
+            throw new RefusedError(refusal);
         var today = (await call.Node.Dates.DaysOfAsync(call.Organization))(call.Now);
         // Programs of release 1.2.0 cannot confirm what a statement does not show.
         var mustProve = !(isComplete ?? call.Organization.ApprovalPolicy == ApprovalPolicy.Basic);

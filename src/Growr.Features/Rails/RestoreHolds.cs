@@ -13,5 +13,12 @@ internal sealed class RestoreHolds(AccountsStore store)
 
     public async Task<bool> AreOnAsync(Rail rail) => await SinceAsync(rail.Tenant, rail.Kind.Name) is not null;
 
+    /// <summary>After a move, only new secrets keep another node from paying too; null once they are replaced.
+    /// </summary>
+    public async Task<Refusal?> OfFormerHostAsync(TenantId tenant) =>
+        await RestoreChecklist.MarkOf(RestoreTask.Host).ReadAsync(store, tenant) is null ? null : new Refusal(
+            Codes.RailUnavailable, "The former host could still pay out. Replace the secrets at your providers and "
+            + "wallets, and mark that task as finished on Today.");
+
     public Task LiftAsync(TenantId tenant, string provider) => store.DoAsync(db => Of(provider).ClearAsync(db, tenant));
 }

@@ -10,12 +10,22 @@ internal sealed record RestoreChecklist(DateTimeOffset Since, ImmutableArray<Res
     /// <summary>Each open task has a mark below this one.</summary>
     public static readonly Mark<DateTimeOffset> Marks = Mark.Instant("checklist:");
 
+    /// <summary>The tasks that every restore opens. An arrival from a copy also opens the task about the host.
+    /// </summary>
+    public static IEnumerable<RestoreTask> Usual => Enum.GetValues<RestoreTask>().Except([RestoreTask.Host]);
+
     public static Mark<DateTimeOffset> MarkOf(RestoreTask task) => Marks.Below($"{task}");
 }
 
 /// <summary>A kind of change that a restore can lose.</summary>
 internal enum RestoreTask
 {
+    /// <summary>
+    /// After a move: replace the providers' secrets, set up copies and delete the former host's, and tell members,
+    /// partners, witnesses and funds. Payouts wait for it.
+    /// </summary>
+    Host,
+
     /// <summary>Block or remove people again, and reset the PINs and passwords that were changed.</summary>
     Access,
 

@@ -66,6 +66,8 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
             return HasShortfall;
         if (await wallets.RestoredFromAsync(rail.Tenant) is null)
             return null;
+        if (rail.Kind.HasInvoices && await node.Get<RestoreHolds>().OfFormerHostAsync(rail.Tenant) is { } shared)
+            return shared;
         var read = await IsReadAgainAsync(rail) ? null : await ReadAt(rail).ReadAsync(store, rail.Tenant);
         var until = (read ?? node.Now) + Stragglers;
         var open = (await rows.SpendsAsync(

@@ -6,7 +6,8 @@ namespace Growr.Features.Rails.Providers.Lightning;
 /// <summary>Invoices and payouts on Lightning. It has no table or job of its own.</summary>
 internal sealed class LightningFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Settings(new LightningSettings()).WatchedRail<LightningRail>();
+    public void AddTo(NodeBuilder node) => node.Settings(new LightningSettings()).WatchedRail<LightningRail>()
+        .OnLeaving(WalletLeftBehind.RemoveConnections);
 }
 
 /// <summary>What the operator says about Lightning.</summary>

@@ -68,6 +68,7 @@ internal sealed class LightningRail(GrowrNode node, LightningSettings options) :
 
     public IWatched Open(Wallet wallet)
     {
+        if (!wallet.Settings.ContainsKey(Connection)) return new WalletLeftBehind();
         var (settings, mark) = (wallet.Settings, InvoiceChecks.MarkOf(wallet.Tenant));
         return new LightningWallet(ClientOf(settings), options.Network!, mark, _web.Value, node.Settings.Clock)
         {

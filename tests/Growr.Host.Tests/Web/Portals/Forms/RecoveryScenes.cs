@@ -31,7 +31,7 @@ internal static class RecoveryScenes
         foreach (var task in (await scene.Lender.AskAsync(new GetRestoreChecklist()))!.Open)
             await scene.Lender.DoAsync(new FinishRestoreTask(task));
         NewOffice.Lacks(await browser.GetAsync("office"), Title);
-        Assert.Equal(Enum.GetValues<RestoreTask>(), (await other.AskAsync(new GetRestoreChecklist()))!.Open);
+        Assert.Equal(RestoreChecklist.Usual, (await other.AskAsync(new GetRestoreChecklist()))!.Open);
 
         await portal.Node.Get<BackupStore>().ChangeStateAsync(state => state with
         {
