@@ -32,6 +32,9 @@ internal sealed class DocumentRows(Database database) : IDocuments
         database.Change(connection => Write(connection, tenant.Value, document.Hash, signed));
     }
 
+    public void Restore(TenantId tenant, string hash, SignedDocument document) =>
+        database.Change(connection => Write(connection, tenant.Value, hash, document));
+
     public void Add(TenantId tenant, string hash, string signature)
     {
         if (Find(tenant, hash) is null)

@@ -21,6 +21,8 @@ internal sealed class DocumentStore(string folder) : IDocuments
         }
     }
 
+    public void Restore(TenantId tenant, string hash, SignedDocument document) => Write(PathOf(tenant, hash), document);
+
     public void Add(TenantId tenant, string hash, string signature)
     {
         lock (_turn)

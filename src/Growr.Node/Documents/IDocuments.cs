@@ -10,6 +10,9 @@ namespace Growr.Node.Documents;
 /// </summary>
 internal interface IDocuments
 {
+    /// <summary>Stores one from a copy, with the signatures that it has.</summary>
+    void Restore(TenantId tenant, string hash, SignedDocument document);
+
     /// <summary>
     /// Keeps a document, which is stored when this returns. One that is kept already stays as it is, with its
     /// signatures.

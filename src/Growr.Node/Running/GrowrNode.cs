@@ -220,6 +220,7 @@ public sealed class GrowrNode : IAsyncDisposable
     {
         var folder = new NodeFolder(settings.DataFolder, settings.Database, settings.Member, settings.KeysDatabase);
         folder.Release.Log = settings.Log;
+        UnfinishedArrival.Clear(folder, features);
         var newest = folder.Journal.NewestOffset();
         var homes = folder.Homes;
         var node = new GrowrNode(folder, settings, features);

@@ -49,9 +49,12 @@ public sealed class NodeFolder : IDisposable
     /// <param name="database">Connection string of the PostgreSQL that has the events; null for a file in the folder.</param>
     /// <param name="member">What the process is in a cluster; null for a node of one process.</param>
     /// <param name="keysDatabase">Connection string of the PostgreSQL with the keys of a cluster; null where they are in the same.</param>
+    /// <param name="keyFile">The secret, for a command that opens the folder of a stopped member.</param>
     /// <exception cref="UserError">The folder or the database cannot be made or used.</exception>
     /// <exception cref="IOException">Another process uses the folder, or a file in it cannot be read or written.</exception>
-    public NodeFolder(string path, string? database = null, MemberSettings? member = null, string? keysDatabase = null)
+    public NodeFolder(
+        string path, string? database = null, MemberSettings? member = null, string? keysDatabase = null,
+        string? keyFile = null)
     {
         Path = System.IO.Path.GetFullPath(path);
         try { Directory.CreateDirectory(Path); }
@@ -68,7 +71,9 @@ public sealed class NodeFolder : IDisposable
         var disk = member is null ? null : new MemberDisk(Path, Quarantine);
         Cores = disk?.Cores ?? RocksCoreStorage.Open(File(CoresName));
         if (disk is null) MemberDisk.Unmark(Path);
-        Keys = member is null ? KeyStore.Open(Path, mayCreate: Cores.Keys.Count == 0) : KeyStore.OpenFile(member.KeyFile);
+        Keys = (member?.KeyFile ?? keyFile) is { } named
+            ? KeyStore.OpenFile(named)
+            : KeyStore.Open(Path, mayCreate: Cores.Keys.Count == 0);
         Pause = StoredPause(RestoredName);
         Journal = database is null ? SqliteDatabase.Create(File(JournalName)) : new PostgresDatabase(database);
         Checkpoints = new CheckpointTables(Journal);

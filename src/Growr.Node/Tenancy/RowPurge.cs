@@ -11,20 +11,37 @@ internal sealed class RowPurge(TenantTables tables)
     /// <summary>Can be cut short anywhere and run again, also by several members at once.</summary>
     public async Task RunAsync(TenantId tenant, IEnumerable<CoreKey> books, CancellationToken stop)
     {
-        // Rows that are found through others go before them.
-        foreach (var table in tables.OfFeatures.OrderBy(table => table.Owner.Where is null))
-            if (table.Owner.Condition is { } condition)
-                await DeleteAsync(tables.Accounts, table.Name, condition, tenant.Value, stop);
-        foreach (var table in (string[])["journal", "open_steps"])
-            await DeleteAsync(tables.Events, table, $"{tables.OwnerOf()} = @p1", tenant.Value, stop);
-        foreach (var table in (string[])["growr_document", "growr_sealing"])
-            await DeleteAsync(tables.Events, table, "tenant = @p1", tenant.Value, stop);
+        foreach (var database in tables.All.OrderBy(database => database != tables.Accounts))
+            foreach (var (table, condition) in database.Use(connection => OwnedIn(database, connection).ToList()))
+                await DeleteAsync(database, table, condition, tenant.Value, stop);
         foreach (var book in books)
             await DeleteAsync(tables.Events, "book_commit", "core = @p1", book.Span.ToArray(), stop);
-        foreach (var table in tables.Checkpoints.Use(CheckpointTables.TablesIn))
-            await DeleteAsync(tables.Checkpoints, table, "tenant = @p1", tenant.Value, stop);
         foreach (var file in tables.All.Where(database => database.IsFile))
             await CleanAsync(file, stop);
+    }
+
+    /// <summary>For a stopped node: deletes them from one database in the caller's transaction. Books stay.</summary>
+    public void RunAtOnce(Database database, DbConnection connection, TenantId tenant)
+    {
+        foreach (var (table, condition) in OwnedIn(database, connection).Where(owned => connection.Has(owned.Table)))
+            connection.Run($"DELETE FROM {table} WHERE {condition}", tenant.Value);
+    }
+
+    private IEnumerable<(string Table, string Condition)> OwnedIn(Database database, DbConnection connection)
+    {
+        // Rows that are found through others go before them.
+        foreach (var table in tables.OfFeatures.OrderBy(table => table.Owner.Where is null))
+            if (database == tables.Accounts && table.Owner.Condition is { } condition)
+                yield return (table.Name, condition);
+        if (database == tables.Events)
+        {
+            foreach (var table in (string[])["journal", "open_steps"])
+                yield return (table, $"{tables.OwnerOf()} = @p1");
+            foreach (var table in (string[])["growr_document", "growr_sealing"])
+                yield return (table, "tenant = @p1");
+        }
+        foreach (var table in CheckpointTables.TablesIn(connection))
+            yield return (table, "tenant = @p1");
     }
 
     private static async Task DeleteAsync(

@@ -27,6 +27,11 @@ public static class JournalTable
             CREATE INDEX journal_sequence_number_idx ON journal (sequence_number)
             """);
 
+    /// <summary>The highest offset that was given out. After a deletion it is above that of the newest event.</summary>
+    public static long OffsetsUsed(DbConnection connection) => connection.Scalar(connection is SqliteConnection
+        ? "SELECT seq FROM sqlite_sequence WHERE name = 'journal'"
+        : $"SELECT pg_sequence_last_value({Sequence})") as long? ?? 0;
+
     /// <summary>Lets new events follow all that are in the table, and all offsets that were given out before.</summary>
     public static void Finish(DbConnection connection, long offsetsUsed)
     {

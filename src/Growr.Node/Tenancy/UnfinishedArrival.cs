@@ -1,0 +1,61 @@
+using Growr.Actors.Common;
+using Growr.Node.Custody;
+using Growr.Node.Hosting;
+using Growr.Node.Running;
+
+namespace Growr.Node.Tenancy;
+
+/// <summary>
+/// The note that an organization is being added to a stopped node. Its data goes to several files or databases, and it
+/// is listed last. If the note is left and the organization is not listed, the next start removes what was stored. The
+/// note lies among the keys, which the members of a cluster share.
+/// </summary>
+/// <param name="Tenant">The organization.</param>
+/// <param name="Investors">The accounts that come with it, and belong to the node.</param>
+internal sealed record UnfinishedArrival(TenantId Tenant, string[] Investors)
+{
+    /// <summary>The folder in which a copy is checked.</summary>
+    public const string ScratchName = "arrival.unfinished";
+
+    private const string Name = "arriving.json";
+
+    public void Begin(ICustody custody) => custody.Change(keys => keys.Write(Name, this));
+
+    public static void End(ICustody custody) => custody.Change(keys =>
+    {
+        keys.Destroy(Name);
+        return true;
+    });
+
+    /// <summary>Removes what an interrupted arrival has left. It can be repeated.</summary>
+    public static void Clear(NodeFolder folder, NodeFeatures features)
+    {
+        var scratch = Path.Combine(folder.Path, ScratchName);
+        if (Directory.Exists(scratch)) Directory.Delete(scratch, recursive: true);
+        if (folder.PersonKeys.Custody.Read<UnfinishedArrival>(Name)?.Content is not { } left) return;
+        if (folder.Organizations.Find(left.Tenant) is null) left.Undo(folder, features);
+        End(folder.PersonKeys.Custody);
+    }
+
+    /// <summary>Removes the documents and keys of an organization that is not listed.</summary>
+    public void RemoveFiles(NodeFolder folder)
+    {
+        var documents = Path.Combine(folder.Path, NodeFolder.DocumentsName, Tenant.Value);
+        if (Directory.Exists(documents)) Directory.Delete(documents, recursive: true);
+        folder.PersonKeys.Remove(Tenant);
+    }
+
+    private void Undo(NodeFolder folder, NodeFeatures features)
+    {
+        var tables = new TenantTables(folder.Journal, folder.Path, features.All<FeatureTable>());
+        foreach (var database in tables.All)
+            database.Change(Locks.Deletions, connection =>
+            {
+                if (!database.IsFile) connection.Run(PostgresDatabase.NoTimeLimits);
+                new RowPurge(tables).RunAtOnce(database, connection, Tenant);
+            });
+        foreach (var investor in Investors)
+            tables.Accounts.Change(connection => connection.Run("""DELETE FROM users WHERE "Id" = @p1""", investor));
+        RemoveFiles(folder);
+    }
+}
