@@ -1,10 +1,12 @@
 using System.CommandLine;
 using System.Globalization;
+using Growr.Actors.Common;
 using Growr.Features.Backups;
 using Growr.Features.Backups.Archives;
 using Growr.Host.Backup.Scheduled;
 using Growr.Host.Cli;
 using Growr.Host.Run;
+using Growr.Node.Running;
 
 namespace Growr.Host.Backup;
 
@@ -23,11 +25,16 @@ internal static class BackupCommand
             HelpName = "FILE_OR_DIR",
             Required = true,
         };
+        var organization = new Option<string?>("--organization")
+        {
+            Description = "Write a copy of this organization only, with which it can go on at another node.",
+            HelpName = "ID",
+        };
         var json = Json();
         var (database, keys, passphrase) = (new DatabaseOption(), new KeysDatabaseOption(), new PassphraseOption());
         var command = new Command("backup", "Back up a node's data, with its keys in a separate file.")
         {
-            data, to, json, Verify(output, errors), ListCommand.Build(output, errors),
+            data, to, organization, json, Verify(output, errors), ListCommand.Build(output, errors),
         };
         database.AddTo(command);
         keys.AddTo(command);
@@ -39,13 +46,20 @@ internal static class BackupCommand
             var print = new Output(output, errors, arguments.GetValue(json));
             var (folder, secret) = (Path.GetFullPath(arguments.GetValue(data)!), passphrase.Read(arguments));
             var node = new NodePlace(folder, database.Read(arguments), keys.Read(arguments), keyFile.Read(arguments));
-            return Task.FromResult(Run(node, arguments.GetValue(to)!, secret, print, stop));
+            TenantId? only = arguments.GetValue(organization) is not { } id ? null
+                : Ids.IsValid(id) ? new(id)
+                : throw new UserError($"--organization takes an ID, not a name. {Ids.Form}", UserError.Usage);
+            return Task.FromResult(Run(node, only, arguments.GetValue(to)!, secret, print, stop));
         });
         return command;
     }
 
     internal static string Count(BackupNote note) =>
         note.Events == 1 ? "1 event" : string.Create(CultureInfo.InvariantCulture, $"{note.Events} events");
+
+    internal static string Content(BackupNote note, string node) => note.Organization is { } id
+        ? $"the organization {id} as it was at {note.Moment}"
+        : $"{node} as it was at {note.Moment}, with {Count(note)}";
 
     internal static Option<bool> Json() => new("--json") { Description = "Print one JSON object." };
 
@@ -71,7 +85,7 @@ internal static class BackupCommand
     {
         if (print.IsJson)
             print.Json(new { file = path, note.At, note.Events, verified = true, keysVerified, warnings });
-        print.Say($"{path} is complete: a node as it was at {note.Moment}, with {Count(note)}.");
+        print.Say($"{path} is complete: {Content(note, "a node")}.");
         if (note.IsFirstFormat) print.Say("An earlier release has made it, so only a restore checks its content.");
         print.Say(keysVerified
             ? $"Its keys can be opened with this {(PlaceArgument.IsMeant(path) ? "recovery key" : "passphrase")}."
@@ -80,7 +94,8 @@ internal static class BackupCommand
         return 0;
     }
 
-    private static int Run(NodePlace node, string to, string passphrase, Output print, CancellationToken stop)
+    private static int Run(
+        NodePlace node, TenantId? only, string to, string passphrase, Output print, CancellationToken stop)
     {
         var clock = TimeProvider.System;
         var progress = new Progress(print.Progress, stop);
@@ -89,13 +104,13 @@ internal static class BackupCommand
         if (isFolder)
         {
             ManualBackupFolder.DropDrafts(target, clock.GetUtcNow(), progress);
-            target = Path.Combine(target, ManualBackupFolder.NameAt(clock.GetUtcNow()));
+            target = Path.Combine(target, ManualBackupFolder.NameAt(clock.GetUtcNow(), only));
         }
-        var note = NodeBackup.Make(Composition.Features, node, target, passphrase, clock, progress);
+        var note = NodeBackup.Make(Composition.Features, node, target, passphrase, clock, progress, only);
         var keys = target + KeysFile.Suffix;
         var bytes = new FileInfo(target).Length;
         if (print.IsJson) print.Json(new { file = target, keys, note.At, note.Events, bytes, progress.Warnings });
-        print.Say($"{target}: the node as it was at {note.Moment}, with {Count(note)}.");
+        print.Say($"{target}: {Content(note, "the node")}.");
         print.Say($"{keys}: its keys, encrypted. Delete every copy of them by {Day(note.At + KeysFile.Lifetime)}.");
         if (isFolder) ManualBackupFolder.DropOldKeys(Path.GetDirectoryName(target)!, node, note, progress);
         return 0;

@@ -8,14 +8,15 @@ using Growr.Node.Running;
 namespace Growr.Host.Backup;
 
 /// <summary>
-/// <c>growr restore</c>: an empty folder, with or without an empty database, becomes the node of a backup.
+/// <c>growr restore</c>: an empty folder, with or without an empty database, becomes the node of a backup. The
+/// copy of one organization can also be added to a stopped node.
 /// </summary>
 internal static class RestoreCommand
 {
     public static Command Build(TextWriter output, TextWriter errors)
     {
         var file = new BackupArgument();
-        var data = DataOption.Of("An empty or new folder for the node.");
+        var data = DataOption.Of("An empty or new folder for the node; with --add, that of a stopped node.");
         var keys = new Option<string?>("--keys")
         {
             Description = "The keys of the backup, or newer ones; by default the file beside it.",
@@ -29,11 +30,20 @@ internal static class RestoreCommand
         {
             Description = "Make a copy for practice, in files. It never sends anything, whatever its options.",
         };
+        var add = new Option<bool>("--add")
+        {
+            Description = "Add the organization of a copy to a stopped node, or replace one that has moved.",
+        };
+        var keysDatabase = new KeysDatabaseOption();
+        var keyFile = new KeyFileOption();
         var json = BackupCommand.Json();
         var database = new DatabaseOption();
         var command = new Command("restore", "Restore a backup into an empty folder.") { data, keys, damage, json };
         command.Options.Add(drill);
+        command.Options.Add(add);
         database.AddTo(command);
+        keysDatabase.AddTo(command);
+        keyFile.AddTo(command);
         file.AddTo(command);
         command.SetAction(async (arguments, stop) =>
         {
@@ -41,8 +51,15 @@ internal static class RestoreCommand
             var isDrill = arguments.GetValue(drill);
             if (isDrill && database.IsTyped(arguments))
                 throw new UserError("A drill keeps everything in files. Leave out --database.", UserError.Usage);
+            var adds = arguments.GetValue(add);
+            if (isDrill && adds)
+                throw new UserError("A drill needs an empty folder. Leave out --add.", UserError.Usage);
+            if (!adds && (arguments.GetResult("--key-file") ?? arguments.GetResult("--keys-database")) is not null)
+                throw new UserError("--key-file and --keys-database are only for --add.", UserError.Usage);
             var folder = Path.GetFullPath(arguments.GetValue(data)!);
             var into = new NodePlace(folder, isDrill ? null : database.Read(arguments));
+            if (adds)
+                into = into with { KeysDatabase = keysDatabase.Read(arguments), KeyFile = keyFile.Read(arguments) };
             var print = new Output(output, errors, arguments.GetValue(json));
             var progress = new Progress(print.Progress, stop);
             var newerDamage = arguments.GetValue(damage) ? NewerDamage.Take : NewerDamage.Refuse;
@@ -50,8 +67,10 @@ internal static class RestoreCommand
                 await file.OpenAsync(arguments, arguments.GetValue(keys), needsKeys: true, newerDamage, progress, stop);
             if (isDrill)
                 opened!.MarkAsDrill();
-            var note =
-                NodeRestore.Run(Composition.Features, backup, opened!, into, progress, arguments.GetValue(damage));
+            var acceptsDamage = arguments.GetValue(damage);
+            var note = adds
+                ? OrganizationRestore.Add(Composition.Features, backup, opened!, into, progress, acceptsDamage)
+                : NodeRestore.Run(Composition.Features, backup, opened!, into, progress, acceptsDamage);
             Tell(note, into, progress.Warnings, print);
             if (backup.Origin is { Listed: [var newest, ..] } origin && newest != origin.Backup)
                 print.Say($"The place also has files of the newer {newest.Archive}. See growr backup list.");
@@ -65,12 +84,20 @@ internal static class RestoreCommand
         var folder = into.Folder;
         if (print.IsJson) print.Json(new { data = folder, at = note.At, events = note.Events, warnings });
         var database = into.Database is not null ? $" --database ... (or {DatabaseOption.Variable})" : "";
-        print.Say($"{folder} is the node as it was at {note.Moment}, with {BackupCommand.Count(note)}. Later changes "
-            + "are not in it.");
+        print.Say($"{folder} {(note.Organization is null ? "is" : "has")} {BackupCommand.Content(note, "the node")}. "
+            + "Later changes are not in it.");
         if (DrillMark.IsIn(folder))
         {
             print.Say("It is a drill, which sends nothing, so the real node can keep running. Start it on a free port, "
                 + $"and delete it afterwards: growr run --data {folder} --http 127.0.0.1:8081");
+            return;
+        }
+        if (note.Organization is not null)
+        {
+            print.Say("Its admins find a checklist on Today. Payouts wait until they have replaced their providers' "
+                + "secrets and reconciled a statement.");
+            print.Say("Start the node with its usual options. It then writes new books for the organization: "
+                + $"growr run --data {folder}{database}");
             return;
         }
         print.Say("Each organization's admins find a checklist on Today: months, erasures, blocked people, API keys "

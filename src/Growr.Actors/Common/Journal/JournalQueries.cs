@@ -16,11 +16,11 @@ public static class JournalQueries
 
     /// <summary>Entities that lack an event before their newest one. It reads the whole index.</summary>
     public static List<string> Incomplete(this Database journal) => journal.UseNow(connection =>
-        !connection.Has("journal") ? [] : connection.Rows(IncompleteQuery, row => row.GetString(0)));
+        !connection.Has("journal") ? [] : connection.Rows(IncompleteQuery("true"), row => row.GetString(0)));
 
     /// <inheritdoc cref="Incomplete"/>
-    public const string IncompleteQuery =
-        "SELECT persistence_id FROM journal GROUP BY 1 HAVING count(*) <> max(sequence_number) ORDER BY 1";
+    public static string IncompleteQuery(string where) => $"SELECT persistence_id FROM journal WHERE {where} "
+        + "GROUP BY 1 HAVING count(*) <> max(sequence_number) ORDER BY 1";
 
     /// <summary>The organization in a persistence ID, written as the journal's index has it.</summary>
     public static string OwnerOf(this Database journal, string column = "persistence_id") =>

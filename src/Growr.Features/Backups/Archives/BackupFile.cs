@@ -14,10 +14,14 @@ namespace Growr.Features.Backups.Archives;
 /// </summary>
 internal sealed class BackupFile : IDisposable
 {
+    /// <summary>The limits of a copy, unpacked. An entry is held in memory, and all of them go to a disk.</summary>
+    public const long CopyPartBytesMax = 32_000_000, CopyBytesMax = 100_000_000_000;
+
     private readonly string _name;
     private readonly TarReader _tar;
     private readonly IncrementalHash _sums = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
     private BackupNote? _note;
+    private long _bytes;
 
     public BackupFile(BackupSource backup) =>
         (_name, _tar) = (backup.Name, new TarReader(new GZipStream(backup.Open(), CompressionMode.Decompress)));
@@ -77,7 +81,7 @@ internal sealed class BackupFile : IDisposable
         TarEntry entry;
         while ((entry = Next() ?? throw Damaged()).Name != SumsName)
             if (entry.Name == DamageName)
-                _note = note with { Damage = Reading(() => JsonSerializer.Deserialize<string[]>(Whole(entry)))! };
+                _note = note with { Damage = DamageIn(entry) ?? throw Damaged() };
             else if (!note.IsFirstFormat) yield return new(entry.Name, Whole(entry));
             else foreach (var piece in Pieces(entry)) yield return new(entry.Name, piece);
         var sums = Reading(() => SHA256.HashData(entry.DataStream ?? Stream.Null));
@@ -96,8 +100,18 @@ internal sealed class BackupFile : IDisposable
     private bool IsSigned(byte[] sums) => Next() is { Name: SignatureName } last && Reading(() =>
         KeyPair.Verify(new PublicKey(Convert.FromHexString(Note.Node)), Signed(sums), Whole(last)));
 
-    private TarEntry? Next() => Reading(() => _tar.GetNextEntry()) is not { } entry ? null
-        : ArchivePart.IsInside(entry.Name) ? entry : throw Damaged();
+    private string[]? DamageIn(TarEntry entry) => Reading(() => JsonSerializer.Deserialize<string[]>(Whole(entry)));
+
+    private TarEntry? Next()
+    {
+        if (Reading(() => _tar.GetNextEntry()) is not { } entry) return null;
+        if (!ArchivePart.IsInside(entry.Name) || (_note is null && entry.Length > CopyPartBytesMax)) throw Damaged();
+        _bytes += Math.Clamp(entry.Length, EntryBytesMin, CopyBytesMax);
+        var isTooLarge = _bytes > CopyBytesMax || (entry.Length > CopyPartBytesMax && entry.Name != SumsName);
+        return _note?.Organization is null || !isTooLarge ? entry : throw new UserError(
+            $"{_name} is larger than a copy may be: {CopyBytesMax / 1_000_000_000} GB unpacked, and "
+            + $"{CopyPartBytesMax / 1_000_000} MB for one entry.");
+    }
 
     private byte[] Whole(TarEntry entry) =>
         entry.Length <= PartBytesMax ? Pieces(entry, PartBytesMax).Single() : throw Damaged();
@@ -138,6 +152,6 @@ internal sealed class BackupFile : IDisposable
     private static byte[] Signed(byte[] sums) => [.. "growr/backup/v2\0"u8, .. sums];
 
     private const string DamageName = "damage.json", SumsName = "SHA256SUMS", SignatureName = "SHA256SUMS.sig";
-    private const int PartBytesMax = 1 << 29, PieceBytes = 1 << 16;
+    private const int PartBytesMax = 1 << 29, PieceBytes = 1 << 16, EntryBytesMin = 1 << 12;
     private static readonly ZLibCompressionOptions Compression = new() { CompressionLevel = 2 };
 }

@@ -19,6 +19,9 @@ internal sealed record BackupNote
     /// <summary>The filter of a differential archive. Its value is the <see cref="Hash"/> of the full one.</summary>
     public const string AfterFilter = "after";
 
+    /// <summary>The filter of a copy. Its value is the ID of its one organization.</summary>
+    public const string OrganizationFilter = "organization";
+
     /// <summary>The form of this note and of the files of keys.</summary>
     public static readonly JsonSerializerOptions JsonOptions = new(JsonSerializerDefaults.Web)
     {
@@ -34,7 +37,7 @@ internal sealed record BackupNote
     /// <summary>The moment that a restore leads back to.</summary>
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>Public key of the node.</summary>
+    /// <summary>Public key of the node, or of the organization of a copy.</summary>
     public required string Node { get; init; }
 
     /// <summary>Whether events and accounts were tables of a PostgreSQL.</summary>
@@ -57,9 +60,15 @@ internal sealed record BackupNote
 
     /// <summary>
     /// The conditions that select a part of the node, by name; null for all of it. A reader refuses a name that it
-    /// does not know, so another selection, such as one organization, needs no new format.
+    /// does not know, so another selection needs no new format.
     /// </summary>
     public IReadOnlyDictionary<string, string>? Filter { get; init; }
+
+    [JsonIgnore] public bool IsDifferential => Filter?.ContainsKey(AfterFilter) == true;
+
+    /// <summary>The organization of a copy; null for the backup of a node.</summary>
+    [JsonIgnore]
+    public TenantId? Organization => Filter?.GetValueOrDefault(OrganizationFilter) is { } id ? new(id) : null;
 
     /// <summary>The SHA-256 of the archive's list of sums. It is known once all parts were read.</summary>
     [JsonIgnore] public string Hash { get; init; } = "";
@@ -93,9 +102,14 @@ internal sealed record BackupNote
         {
             var version = JsonSerializer.Deserialize<Head>(bytes, Options);
             if (version is not { Format: > 0, Growr: { } release }) return null;
-            if (version.Format > FilteredFormat || version.Filter?.Keys.Any(name => name != AfterFilter) == true)
+            if (version.Format > FilteredFormat
+                || version.Filter?.Keys.ToList() is not (null or [AfterFilter or OrganizationFilter]))
                 throw new UserError($"{path} was made by a newer growr ({Printable.Text(release)}). Use that one.");
-            return JsonSerializer.Deserialize<BackupNote>(bytes, Options);
+            var note = JsonSerializer.Deserialize<BackupNote>(bytes, Options)!;
+            // The first format has no signature.
+            return note.Filter is null || (note.Format == FilteredFormat && note.Filter.Values.All(Ids.IsValid))
+                ? note
+                : null;
         }
         catch (JsonException) { return null; }
     }

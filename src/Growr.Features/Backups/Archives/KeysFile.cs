@@ -47,7 +47,7 @@ internal static class KeysFile
     {
         if (!File.Exists(path))
             throw new UserError($"The keys of the backup are not in {path}. Name their file with --keys.");
-        var bytes = GivenFile.Bytes(path, int.MaxValue);
+        var bytes = GivenFile.Bytes(path, NodeKeys.BytesMax);
         if (HeadOf(bytes) is not var (head, end) || bytes.Length < end + 1 + Envelope.NonceBytes + Envelope.TagBytes)
             throw new UserError($"{path} does not contain the keys of a node, or is damaged. Name the file that growr "
                 + "backup has written beside the backup.");

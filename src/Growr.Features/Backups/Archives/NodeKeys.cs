@@ -15,6 +15,11 @@ namespace Growr.Features.Backups.Archives;
 internal sealed class NodeKeys(DateTimeOffset at, string node, Dictionary<string, byte[]> files)
     : ICustody, ICustodyChange
 {
+    /// <summary>The limit of a file of keys, which is read into memory.</summary>
+    public const int BytesMax = 1_000_000_000;
+
+    private long _version = 1;
+
     public DateTimeOffset At => at;
 
     public string Node => node;
@@ -53,10 +58,15 @@ internal sealed class NodeKeys(DateTimeOffset at, string node, Dictionary<string
     /// <param name="place">Its folder and its secret.</param>
     /// <param name="shared">The keys of a cluster. Those in the folder of a member are from before.</param>
     /// <param name="note">Of their archive.</param>
-    public static NodeKeys Collect(NodePlace place, CustodyRows? shared, BackupNote note)
+    /// <param name="only">Leaves out the people of all other organizations.</param>
+    public static NodeKeys Collect(NodePlace place, CustodyRows? shared, BackupNote note, TenantId? only = null)
     {
-        var files = shared?.All().ToDictionary(key => PathOf(key.Key), key => key.Value) ?? [];
-        var paths = PrivateFile.Below(place.In(NodeFolder.CustodyName), "*.json");
+        var folder = only is { } tenant ? PersonKeyFiles.FolderOf(tenant) : null;
+        var files = shared?.All(folder).ToDictionary(key => PathOf(key.Key), key => key.Value) ?? [];
+        var custody = place.In(NodeFolder.CustodyName);
+        var paths = PrivateFile.Below(Path.Combine(custody, folder ?? ""), "*.json");
+        if (folder is not null && Directory.Exists(custody))
+            paths = paths.Concat(Directory.GetFiles(custody, "*.json"));
         // The ring is read again at the end, so that it has the data keys that wrap all the others.
         foreach (var path in shared is null ? paths.Append(place.In(PathOf(KeyRing.Name))) : [])
             if (PrivateFile.Steady(path) is { } bytes)
@@ -148,7 +158,7 @@ internal sealed class NodeKeys(DateTimeOffset at, string node, Dictionary<string
     Kept<T> ICustodyChange.Write<T>(string name, T content)
     {
         files[PathOf(name)] = CustodyFile.BytesOf(content);
-        return new(content, Version: 2);
+        return new(content, ++_version);
     }
 
     void ICustodyChange.Destroy(string name) => files.Remove(PathOf(name));
@@ -157,7 +167,7 @@ internal sealed class NodeKeys(DateTimeOffset at, string node, Dictionary<string
 
     private static string PathOf(string name) => $"{NodeFolder.CustodyName}/{name}";
 
-    private const string ErasuresName = "erasures.json", AcceptedName = "accepted-damage.json";
+    public const string ErasuresName = "erasures.json", AcceptedName = "accepted-damage.json";
 
     private sealed record Stored(DateTimeOffset At, string? Node, Dictionary<string, byte[]>? Files);
 }

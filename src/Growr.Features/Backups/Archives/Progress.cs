@@ -18,13 +18,21 @@ internal sealed class Progress(Action<string> tell, CancellationToken stop)
         tell(line);
     }
 
+    public IEnumerable<T> UntilStopped<T>(IEnumerable<T> items)
+    {
+        foreach (var item in items)
+        {
+            stop.ThrowIfCancellationRequested();
+            yield return item;
+        }
+    }
+
     /// <summary>Passes the parts on, and reports their size from time to time.</summary>
     public IEnumerable<ArchivePart> Over(IEnumerable<ArchivePart> parts, string step)
     {
         var bytes = 0L;
-        foreach (var part in parts)
+        foreach (var part in UntilStopped(parts))
         {
-            stop.ThrowIfCancellationRequested();
             yield return part;
             var lines = bytes / BytesPerLine;
             bytes += part.Content.Length;

@@ -4,6 +4,7 @@ using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
@@ -33,6 +34,13 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
             ? Sqlite(features, connection.ConnectionString) : PostgreSql(features, connection.ConnectionString));
         connection.Run(
             db.GetService<IMigrator>().GenerateScript(options: MigrationsSqlGenerationOptions.NoTransactions));
+    }
+
+    /// <summary>The columns, keys and indexes of all tables.</summary>
+    public static IEnumerable<ITable> TablesOf(NodeFeatures features)
+    {
+        using var db = new AccountsDb(Sqlite(features, "Data Source=:memory:"));
+        return db.Model.GetRelationalModel().Tables;
     }
 
     private static DbContextOptions<AccountsDb> Options(

@@ -39,13 +39,13 @@ internal sealed class BookReplay(WireTypes types, NodePlace node, NodeKeys keys,
         .Select(path => new FileInfo(path)).Where(file => file.Exists).Sum(file => file.Length);
 
     /// <param name="organization">Only those of its books are written that show an event.</param>
-    /// <param name="heads">By the keys of the books, in hex.</param>
+    /// <param name="heads">By the keys of the books in hex, or by their names in a copy.</param>
     public void Open(Organization organization, IReadOnlyDictionary<string, SignedHead> heads) =>
         _open[organization.Id] = (AllBooks.Fold().Forgetting(HistoryOf),
         [
             .. from kind in AllBooks.Kinds
                let name = BookCores.NameOf(organization.Id, kind, organization.BookEditions?.LastOrDefault())
-               let head = heads.GetValueOrDefault(_secret.Writer(name).CoreKey.ToHex())
+               let head = heads.GetValueOrDefault(_secret.Writer(name).CoreKey.ToHex(), heads.GetValueOrDefault(name))
                where head.Offset > 0
                let core = (_cores ??= RocksCoreStorage.Open(folder)).Open(_throwaway.Writer(name).CoreKey)
                let rows = new BookWriter(kind, core, kind.IsPublic ? null : _secret.Encryption(name))

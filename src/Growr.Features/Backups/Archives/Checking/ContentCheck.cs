@@ -15,7 +15,8 @@ namespace Growr.Features.Backups.Archives;
 /// Checks that the events, accounts, organizations, documents, books and keys in an archive fit together. It sees each
 /// part once, while the archive is written or read, and remembers only the names of what must still come.
 /// </summary>
-internal sealed class ContentCheck(WireTypes types, KeyCheck keys, Findings findings, BookReplay? replay = null)
+internal sealed class ContentCheck(
+    WireTypes types, KeyCheck keys, Findings findings, BookReplay? replay = null, CopyGuard? guard = null)
 {
     private readonly HashSet<(string Owner, string What, string Name)> _awaited = [];
     private readonly Dictionary<IntentId, string> _contracts = [];
@@ -87,6 +88,7 @@ internal sealed class ContentCheck(WireTypes types, KeyCheck keys, Findings find
             || types.Named($"{batch[row, "manifest"]}").Read(message) is not IDomainEvent happened)
             throw new InvalidDataException();
         var stored = new StoredEvent(offset, EntityId.Parse(batch[row, "persistence_id"] as string), seq, happened);
+        guard?.Require(stored);
         _newest[batch.Owner] = offset;
         if (stored.Entity.Kind is EntityKinds.Days or EntityKinds.Projects) _lenders.Add(batch.Owner);
         if (happened.Meta.CommandId.Value == $"begin:{stored.Entity.Key}")
@@ -139,7 +141,9 @@ internal sealed class ContentCheck(WireTypes types, KeyCheck keys, Findings find
 
     private void Finish()
     {
-        if (_hasRequests && !_hasUsers) findings.Add(RowBatch.Node, "All accounts are missing", "there are no users");
+        // An operator can make an organization without any people.
+        if (_hasRequests && !_hasUsers && guard is null)
+            findings.Add(RowBatch.Node, "All accounts are missing", "there are no users");
         foreach (var (owner, what, name) in _awaited)
             if (what != NoDocument || !_documents.ContainsKey($"{owner}/{name}")) findings.Add(owner, what, name);
         foreach (var lender in _lenders.Where(id => !Has(id)))

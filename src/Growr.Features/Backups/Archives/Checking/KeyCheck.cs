@@ -55,9 +55,10 @@ internal sealed class KeyCheck : IDisposable
     public IReadOnlyList<Erasure> Lost =>
         [.. _locked.Except(_undone).Except(_moves.Keys).Where(one => IsKept(one) && !_listed[one].Contains(0))];
 
-    /// <summary>The keys of the books that an organization writes now, in hex.</summary>
-    public IEnumerable<string> BooksOf(Organization organization) => AllBooks.Kinds.Select(kind => _secret
-        .Writer(BookCores.NameOf(organization.Id, kind, organization.BookEditions?.LastOrDefault())).CoreKey.ToHex());
+    /// <summary>The names of the books that an organization writes now, and their keys in hex.</summary>
+    public IEnumerable<string> BooksOf(Organization organization) => AllBooks.Kinds
+        .Select(kind => BookCores.NameOf(organization.Id, kind, organization.BookEditions?.LastOrDefault()))
+        .SelectMany(name => (string[])[name, _secret.Writer(name).CoreKey.ToHex()]);
 
     public void Take(StoredEvent stored)
     {

@@ -79,6 +79,7 @@ internal sealed class EncryptedBackup(
 
     private MemoryStream Download(string file)
     {
+        if (LengthOf(file) > NodeKeys.BytesMax) throw new UserError($"{PathOf(file)} is too large to contain keys.");
         var bytes = new MemoryStream();
         using (var stored = place.Open(file, LengthOf(file), stop)) stored.CopyTo(bytes);
         bytes.Position = 0;

@@ -25,16 +25,23 @@ internal sealed class NodeLoader(NodeFeatures features, NodePlace node, BackupNo
     // In files, what was a cluster becomes a single node.
     private bool IsCluster => note.IsCluster && node.Database is not null;
 
-    public void Load(IEnumerable<ArchivePart> parts)
+    public void Begin()
     {
         JournalTable.Make(Events.Connection);
         AccountsDb.MakeTables(features, Tables);
         if (node.Database is not null) Claim();
-        foreach (var part in parts)
-            if (RowBatch.In(part) is { } batch) Add(batch);
-            else if (IsCluster && part.Name == OrganizationFile.FileName)
-                OrganizationRows.MakeTable(Tables, OrganizationFile.Parse(part.Content));
-            else PrivateFile.Write(node, part);
+    }
+
+    public void Add(ArchivePart part)
+    {
+        if (RowBatch.In(part) is { } batch) Add(batch);
+        else if (IsCluster && part.Name == OrganizationFile.FileName)
+            OrganizationRows.MakeTable(Tables, OrganizationFile.Parse(part.Content));
+        else PrivateFile.Write(node, part);
+    }
+
+    public void Finish()
+    {
         JournalTable.Finish(Events.Connection, note.OffsetsUsed);
         using var cores = RocksCoreStorage.Open(node.In(NodeFolder.CoresName));
         if (note.OldestRelease is { } oldest) cores.RequireRelease(oldest);
@@ -63,7 +70,7 @@ internal sealed class NodeLoader(NodeFeatures features, NodePlace node, BackupNo
         PrivateFile.Write(node, new(NodeFolder.ClusterMark, []));
     }
 
-    private void Add(RowBatch batch)
+    public void Add(RowBatch batch)
     {
         switch (batch.Table)
         {

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Growr.Features.Accounts;
 using Growr.Features.Operating;
 using Growr.Node.Custody;
 
@@ -10,10 +11,7 @@ namespace Growr.Features.Backups.Archives;
 /// </summary>
 internal sealed class RetiredKeys(NodeKeys keys, BackupNote note, Progress progress)
 {
-    private const string NoName = "?", NoEmail = "unknown@lost.invalid";
-
-    // No message is sent to a card number.
-    private static readonly string NoPhone = $"{CardNumber.Letter}?????????";
+    private const string NoName = "?";
 
     private readonly HashSet<string> _retired = [.. keys.RetiredOf(note)];
 
@@ -44,7 +42,9 @@ internal sealed class RetiredKeys(NodeKeys keys, BackupNote note, Progress progr
     private object?[] WithPlaceholders(RowBatch users, object?[] row, AccountKeys accounts)
     {
         var account = new SealedName(users.Owner, $"{users[row, "Id"]}", []);
-        var contact = users[row, "Type"] is "BORROWER" or "ORIGINATOR_AGENT" ? NoPhone : NoEmail;
+        var contact = users[row, "Type"] is "BORROWER" or "ORIGINATOR_AGENT"
+            ? UserAccounts.LostPhone
+            : UserAccounts.LostEmail;
         return [.. row.Zip(users.Columns, (value, column) => !IsLost(users, value) ? value : column switch
         {
             "Name" => Sealed("name", NoName),

@@ -4,13 +4,14 @@ using Npgsql;
 
 namespace Growr.Features.Backups.Archives;
 
-/// <summary>Fills an empty database in one transaction. Without <see cref="Commit"/> it stays empty.</summary>
+/// <summary>Fills a database in one transaction. Without <see cref="Commit"/> it stays as it was.</summary>
 internal sealed class TableLoader(Database database) : IDisposable
 {
     private readonly Dictionary<string, Dictionary<string, Type>> _types = [];
 
     public DbConnection Connection { get; } = database.With(TableSnapshot.Patient with
     {
+        DeletesSecurely = database.Options.DeletesSecurely,
         Setup = database.IsFile ? "PRAGMA cache_size = -16000; BEGIN"
             : $"{PostgresDatabase.DurableCommits}; {PostgresDatabase.NoTimeLimits}; BEGIN",
     }).Open();

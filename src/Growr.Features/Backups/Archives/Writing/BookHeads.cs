@@ -9,6 +9,9 @@ namespace Growr.Features.Backups.Archives;
 /// <param name="Parts">The folder of the books without their blocks, and a table of their heads.</param>
 internal sealed record BookHeads(Version? OldestRelease, IEnumerable<ArchivePart> Parts)
 {
+    /// <summary>In a copy the key is the name of the book, because its host's secret stays behind.</summary>
+    public static readonly string[] Columns = ["key", "length", "hash", "offset"];
+
     /// <summary>Call it before the events are read, so that no book is ahead of them.</summary>
     public static BookHeads Read(NodePlace node, string scratch, Findings findings)
     {
@@ -25,7 +28,7 @@ internal sealed record BookHeads(Version? OldestRelease, IEnumerable<ArchivePart
             var files = Directory.GetFiles(emptied).Select(path =>
                 new ArchivePart($"{NodeFolder.CoresName}/{Path.GetFileName(path)}", File.ReadAllBytes(path)));
             return new(oldest,
-                files.Concat(RowBatch.Parts(RowBatch.Books, ["key", "length", "hash", "offset"], heads)));
+                files.Concat(RowBatch.Parts(RowBatch.Books, Columns, heads)));
         }
         catch (CorruptCoreException damage) { return Lost(damage.Found); }
 

@@ -3,7 +3,7 @@ using Growr.Node.Documents;
 namespace Growr.Features.Backups.Archives;
 
 /// <summary>Reads the signed documents from a node's folder, or from the database of a cluster.</summary>
-internal sealed class DocumentSnapshot(string folder, TableSnapshot? cluster)
+internal sealed class DocumentSnapshot(string folder, TableSnapshot? cluster, TenantId? only)
 {
     public SortedDictionary<string, long> Sizes => field ??= new(ReadSizes().ToDictionary(), StringComparer.Ordinal);
 
@@ -18,11 +18,12 @@ internal sealed class DocumentSnapshot(string folder, TableSnapshot? cluster)
         select (owner, new object?[] { hash, file }));
 
     private IEnumerable<(string, long)> ReadSizes() => cluster is null
-        ? from path in PrivateFile.Below(folder, "*.json")
+        ? from path in PrivateFile.Below(Path.Combine(folder, only?.Value ?? ""), "*.json")
           let file = new FileInfo(path)
           where file.Exists
           select (Path.ChangeExtension(Path.GetRelativePath(folder, path), null), file.Length)
-        : cluster.Rows("SELECT tenant || '/' || hash, cardinality(signatures)::bigint FROM growr_document")
+        : cluster.Rows("SELECT tenant || '/' || hash, cardinality(signatures)::bigint FROM growr_document"
+                + (only is { } tenant ? $" WHERE tenant = {TableSnapshot.Literal(tenant.Value)}" : ""))
             .Select(row => ((string)row[0]!, (long)row[1]!));
 
     private byte[] ReadRow(string owner, string hash)

@@ -6,8 +6,9 @@ namespace Growr.Features.Backups.Archives;
 /// <summary>Names the backups by hand in a folder, and removes what must not stay there.</summary>
 internal static class ManualBackupFolder
 {
-    public static string NameAt(DateTimeOffset at) =>
-        string.Create(CultureInfo.InvariantCulture, $"growr-{at:yyyyMMdd-HHmmss}{DataSuffix}");
+    public static string NameAt(DateTimeOffset at, TenantId? organization) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"growr-{at:yyyyMMdd-HHmmss}{(organization is null ? "" : $"-{organization}")}{DataSuffix}");
 
     /// <summary>A backup that was killed leaves a copy of the node. A young one may still be written.</summary>
     public static void DropDrafts(string folder, DateTimeOffset now, Progress progress)
@@ -48,7 +49,9 @@ internal static class ManualBackupFolder
     {
         using var journal = node.OpenJournal();
         if (journal.NewestInstant() is not { } last || !CheckedClock.IsTooFar(last, note.At)) return note.At;
-        OrganizationList all = note.IsCluster ? new OrganizationRows(journal) : new OrganizationFile(node.Folder);
+        OrganizationList all = NodeFolder.IsOfCluster(node.Folder)
+            ? new OrganizationRows(journal)
+            : new OrganizationFile(node.Folder);
         return all.Read().All(one => one.IsSandbox) ? note.At : last;
     }
 

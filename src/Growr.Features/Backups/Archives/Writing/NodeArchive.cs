@@ -25,6 +25,9 @@ internal sealed class NodeArchive(
     /// <summary>The room on the disk of the scratch folder.</summary>
     public DiskRoom Room { get; init; } = DiskRoom.In(Path.GetDirectoryName(scratch)!, node.Folder);
 
+    /// <summary>The organization whose copy is written; null for the whole node.</summary>
+    public TenantId? Organization { get; init; }
+
     /// <summary>Writes a full archive.</summary>
     /// <param name="create">Gives an empty stream, which is disposed here. It is called once for each try.</param>
     /// <returns>A damaged node is saved too, and the note says what is wrong.</returns>
@@ -49,7 +52,9 @@ internal sealed class NodeArchive(
     /// <summary>Writes an archive without the history that a full one contains.</summary>
     /// <returns>Null if a full archive is needed: after a deletion, a new key or an upgrade, or for damage.</returns>
     public WrittenArchive? WriteAfter(ArchiveIndex full, Func<Stream> create) =>
-        Try(create, full, replaysBooks: false) is { Note.IsDamaged: false } written ? written : null;
+        Organization is null && Try(create, full, replaysBooks: false) is { Note.IsDamaged: false } written
+            ? written
+            : null;
 
     /// <exception cref="UserError">There is no node, or its events are somewhere else.</exception>
     public static KeyStore SecretOf(NodePlace node)
@@ -85,7 +90,10 @@ internal sealed class NodeArchive(
             PrivateFile.RemoveFolder(scratch);
             Room.Require(bytes: 0);
             PrivateFile.CreateFolder(scratch);
-            return WriteOnce(secret.Writer("identity").KeyPair, create, full, replaysBooks);
+            var identity = secret.Writer("identity").KeyPair;
+            if (Organization is not { } tenant) return WriteOnce(identity, create, full, replaysBooks);
+            return new CopyWriter(features, node, tenant, scratch, Room, progress)
+                .Write(NoteOf(identity, full: null), create, replaysBooks);
         }
         catch (SqliteException fault) when (full is not null && SqliteDatabase.IsDamage(fault)) { return null; }
         catch (SqliteException fault) { throw new IOException(fault.Message, fault); }

@@ -16,7 +16,8 @@ internal static class NodeBackup
     /// <returns>What is in it.</returns>
     /// <exception cref="UserError">There is no good backup, and nothing that looks like one.</exception>
     public static BackupNote Make(
-        NodeFeatures features, NodePlace node, string target, string passphrase, TimeProvider clock, Progress progress)
+        NodeFeatures features, NodePlace node, string target, string passphrase, TimeProvider clock, Progress progress,
+        TenantId? organization = null)
     {
         using var secret = NodeArchive.SecretOf(node);
         RequireFree(target);
@@ -27,8 +28,9 @@ internal static class NodeBackup
         {
             PrivateFile.RemoveFolder(draft);
             PrivateFile.CreateFolder(draft);
-            var (note, keys, _, _) = new NodeArchive(features, node, Path.Combine(draft, "scratch"), clock, progress)
-                .Write(() => PrivateFile.Create(data, FileMode.Create));
+            var scratch = Path.Combine(draft, "scratch");
+            var writer = new NodeArchive(features, node, scratch, clock, progress) { Organization = organization };
+            var (note, keys, _, _) = writer.Write(() => PrivateFile.Create(data, FileMode.Create));
             KeysFile.Write(sealedKeys, note, keys, passphrase);
             if (note.IsDamaged) RequireFree(target += DamagedSuffix);
             // The keys first: where there is a backup, there are its keys.

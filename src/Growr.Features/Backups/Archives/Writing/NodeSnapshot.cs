@@ -1,7 +1,9 @@
 using System.Data.Common;
 using System.Globalization;
 using System.Text;
+using System.Text.Json;
 using Growr.Actors.Common.Checkpoints;
+using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Node.Clustering;
@@ -20,6 +22,7 @@ internal sealed class NodeSnapshot : IDisposable
     private readonly NodePlace _node;
     private readonly Findings _findings;
     private readonly TableSnapshot _events;
+    private readonly TenantId? _only;
     private TableSnapshot? _accounts;
 
     /// <param name="node">Where its data is.</param>
@@ -27,15 +30,19 @@ internal sealed class NodeSnapshot : IDisposable
     /// <param name="server">
     /// A transaction of PostgreSQL that is read in place of a new one. It is disposed here.
     /// </param>
-    public NodeSnapshot(NodePlace node, Findings findings, DbConnection? server = null)
+    /// <param name="only">The organization whose events and documents are read; null for all.</param>
+    public NodeSnapshot(NodePlace node, Findings findings, DbConnection? server = null, TenantId? only = null)
     {
+        _only = only;
         (_node, _findings) = (node, findings);
         _events = node.Database is null
             ? TableSnapshot.OfFile(node.In(NodeFolder.JournalName), findings)
             : _accounts = server is null ? TableSnapshot.OfServer(node.Database, findings) : new(server, findings);
     }
 
-    private TableSnapshot Accounts =>
+    public TableSnapshot Journal => _events;
+
+    public TableSnapshot Accounts =>
         _accounts ??= TableSnapshot.OfFile(_node.In(TenantTables.AccountsFile), _findings);
 
     private bool IsCluster => _events.Tables.Contains("growr_organization");
@@ -43,13 +50,18 @@ internal sealed class NodeSnapshot : IDisposable
     private Dictionary<string, GrowingTable> Growing => field ??= GrowingTable.Names.ToDictionary(
         name => name, name => new GrowingTable(name, name == GrowingTable.Audit ? Accounts : _events));
 
-    private DocumentSnapshot Documents => field ??= new(_node.In(NodeFolder.DocumentsName), IsCluster ? _events : null);
+    public DocumentSnapshot Documents =>
+        field ??= new(_node.In(NodeFolder.DocumentsName), IsCluster ? _events : null, _only);
+
+    private string IsOwn => _only is { } tenant
+        ? $"{JournalQueries.OwnerOf(_events.IsFile)} = {TableSnapshot.Literal(tenant.Value)}"
+        : "true";
 
     /// <summary>Takes the snapshot, and completes a note with what the databases say.</summary>
     /// <exception cref="UserError">The database is not this node's.</exception>
     public BackupNote Take(BackupNote note)
     {
-        var events = Number(RowBatch.Events, "SELECT COALESCE(MAX(ordering), 0) FROM journal");
+        var events = Number(RowBatch.Events, $"SELECT COALESCE(MAX(ordering), 0) FROM journal WHERE {IsOwn}");
         if (!_events.IsFile) RequireOwnDatabase(note.Node);
         _ = Accounts.Tables;
         return note with
@@ -81,9 +93,7 @@ internal sealed class NodeSnapshot : IDisposable
             _events.CheckFile(progress);
             Accounts.CheckFile(progress);
         }
-        // The database counts the events of each entity, because their number has no limit.
-        foreach (var entity in _events.Texts(RowBatch.Events, JournalQueries.IncompleteQuery))
-            _findings.Add(entity.Split('/')[0], "Events are missing from a history", entity);
+        FindGaps();
         return files
             .Concat(NodeTables.SelectMany(table => PartsOf(_events, table, "NULL")))
             .Concat(PartsOf(_events, RowBatch.Events, "persistence_id"))
@@ -92,6 +102,23 @@ internal sealed class NodeSnapshot : IDisposable
 
         IEnumerable<ArchivePart> PartsOf(TableSnapshot database, string table, string ownerOf) =>
             database.Parts(table, ownerOf, full is null ? null : Growing.GetValueOrDefault(table)?.AddedSince(full));
+    }
+
+    public IEnumerable<ArchivePart> OwnEvents() => _events.Parts(RowBatch.Events, "persistence_id", [IsOwn]);
+
+    /// <exception cref="InvalidDataException">The list cannot be read.</exception>
+    public IReadOnlyList<Organization> Organizations()
+    {
+        var list = Files().FirstOrDefault(file => file.Name == OrganizationFile.FileName);
+        try { return list is null ? [] : OrganizationFile.Parse(list.Content); }
+        catch (JsonException fault) { throw new InvalidDataException($"{list!.Name} cannot be read.", fault); }
+    }
+
+    public void FindGaps()
+    {
+        // The database counts the events of each entity, because their number has no limit.
+        foreach (var entity in _events.Texts(RowBatch.Events, JournalQueries.IncompleteQuery(IsOwn)))
+            _findings.Add(entity.Split('/')[0], "Events are missing from a history", entity);
     }
 
     public void Dispose()
@@ -103,7 +130,7 @@ internal sealed class NodeSnapshot : IDisposable
     private Version? ReleaseOfJournal() =>
         _events.IsFile ? JournalRelease.Of((int)Number(RowBatch.Events, JournalRelease.Query)) : null;
 
-    private IEnumerable<ArchivePart> Files()
+    public IEnumerable<ArchivePart> Files()
     {
         var shared = new Dictionary<string, string>();
         if (IsCluster)

@@ -11,6 +11,8 @@ internal sealed class TableSnapshot(DbConnection connection, Findings findings) 
     /// <summary>Reading or writing a table may take any time.</summary>
     public static readonly DatabaseOptions Patient = DatabaseOptions.Unpooled with { TimeoutSeconds = 0 };
 
+    public DbConnection Connection => connection;
+
     public bool IsFile => connection is SqliteConnection;
 
     /// <summary>All tables. Its first use is the moment of the snapshot.</summary>
