@@ -1,10 +1,12 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Backups.Archives;
 using Growr.Features.Core;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Host.Demo;
 using Growr.Host.Run;
+using Growr.Host.Tests.Backup.Moving;
 using Growr.Host.Tests.Features.Rails.Lightning;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
@@ -28,6 +30,7 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
     private readonly OutsideWeb _web = new(isLoopbackAllowed: true);
     private GrowrNode _node = null!;
     private FundNode? _funds;
+    private NodePlace? _movedTo;
     private int _phones;
 
     public Gate Gate => _node.Get<Gate>();
@@ -118,6 +121,18 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
         await StartAsync();
     }
 
+    /// <summary>Copies each organization to an empty place, and goes on with the node there.</summary>
+    public async Task RelocateAsync(NodePlace to)
+    {
+        await IdleAsync();
+        foreach (var organization in _node.Organizations)
+            TestMove.Copy(NodePlace.Of(_node.Settings), organization.Id, _clock, WithRails).ArriveAt(to);
+        await _node.DisposeAsync();
+        _movedTo = to;
+        await StartAsync();
+        await _node.IdleAsync();
+    }
+
     public async ValueTask DisposeAsync()
     {
         await (_funds?.DisposeAsync() ?? ValueTask.CompletedTask);
@@ -138,8 +153,8 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
     {
         var settings = new NodeSettings
         {
-            DataFolder = _folder.Path,
-            Database = database,
+            DataFolder = _movedTo?.Folder ?? _folder.Path,
+            Database = _movedTo is null ? database : _movedTo.Database,
             Clock = _clock,
             Log = Log,
             Http = new(System.Net.IPAddress.Loopback, 0),

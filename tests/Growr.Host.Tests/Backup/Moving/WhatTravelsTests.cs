@@ -1,0 +1,71 @@
+using System.Text.RegularExpressions;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Host.Run;
+using Growr.Host.Tests.Support;
+using Growr.Node.Custody;
+using Growr.Node.Hosting;
+
+namespace Growr.Host.Tests.Backup.Moving;
+
+/// <summary>Each table, offset and key says what becomes of it when an organization moves.</summary>
+public sealed class WhatTravelsTests
+{
+    private static readonly string[] StayingKeys =
+    [
+        "identity", "identity/*", "node-did", "relay", "setup code", "recovery code", "lists/owners",
+        "accounts/*", "accounts/persons", "investor/*", "investor/*/*",
+    ];
+
+    // A file that computes the names of its keys stands for them. Books begin again with the keys of each host.
+    private static readonly string[] ComputedNames =
+    [
+        "BookRecovery", "BookReplay", "ClosedListings", "FeedCatalogActor", "GrowrNode", "KeyCheck", "KeyCommand",
+        "NewEditions", "OldDatabase", "OwnOrganizations", "StoredBooks", "TenantPurge",
+        // The node's identity and the root of its custody stay.
+        "NodeSwarm", "KeyRing",
+        // These use the seeds that travel.
+        "CopyKeys", "CopyWriter", "IssuerIdentities", "accounts/*/*",
+    ];
+
+    private static NodeFeatures Features => Composition.Features;
+
+    [Fact]
+    public void Every_table_with_an_owner_says_once_whether_it_travels()
+    {
+        var owned = Features.All<FeatureTable>().Where(table => table.Owner != TableOwner.Nobody)
+            .Select(table => table.Name).ToList();
+        var declared = Features.All<TableTravel>().SelectMany(said => said.Tables).ToList();
+        Assert.All(owned, table => Assert.True(declared.Contains(table), $"Say Travels or StaysBehind for {table}."));
+        Assert.Equal(owned.Order(), declared.Order());
+    }
+
+    [Fact]
+    public void Every_offset_that_travels_is_declared() => Assert.Equal(
+        Features.All<OffsetColumn>().Select(column => (column.Table, column.Column)).Distinct().Order(),
+        (from table in AccountsDb.TablesOf(Features)
+         where Features.TravellingTables().Any(travelling => travelling.Name == table.Name)
+         from column in table.Columns
+         where column.Name.Contains("Offset", StringComparison.Ordinal)
+         select (table.Name, column.Name)).Order());
+
+    [Fact]
+    public void Every_key_travels_or_is_known_to_stay()
+    {
+        var sources = Path.Combine(Sources.Root, "src");
+        var used = from path in Directory.GetFiles(sources, "*.cs", SearchOption.AllDirectories)
+                   from use in Regex.Matches(File.ReadAllText(path), """\.Writer\(\s*(?:\$?"([^"]*)")?""")
+                   select use.Groups[1].Success
+                       ? Regex.Replace(use.Groups[1].Value, "{.*?}", "*")
+                       : Path.GetFileNameWithoutExtension(path);
+        var ofAccounts = from use in Regex.Matches(
+                             File.ReadAllText($"{sources}/Growr.Features/Core/Keys/KeySet.cs"), """owner, "(.+)"[)]""")
+                         select $"accounts/*/{use.Groups[1]}";
+        Assert.NotEmpty(ofAccounts);
+        var staying = used.Concat(ofAccounts)
+            .Except(OrganizationSeeds.NamesOf(new("*"), issuerKeys: 0)).ToList();
+        Assert.All(staying, key => Assert.True(StayingKeys.Concat(ComputedNames).Contains(key),
+            $"Add the key of {key} to {nameof(OrganizationSeeds)}, or say here that it stays behind."));
+        Assert.Empty(StayingKeys.Except(staying));
+    }
+}
