@@ -3,7 +3,7 @@ using Growr.Features.Registers;
 namespace Growr.Features.Exports;
 
 /// <summary>The loans and people of the part of an export that is being written.</summary>
-internal sealed class ExportNames(GrowrNode node, ListReader lists, People people)
+internal sealed class ExportNames(GrowrNode node, ListReader lists, People people, bool showsPeople)
 {
     private Dictionary<LoanKey, LoanEntry> _loans = [];
     private IReadOnlyDictionary<string, PersonEntry> _borrowers = new Dictionary<string, PersonEntry>();
@@ -19,9 +19,8 @@ internal sealed class ExportNames(GrowrNode node, ListReader lists, People peopl
             // The books are ahead of the lists by loans that have just been made.
             if ((_loans = lists.LoansOf(keys)).Count < keys.Count)
                 _loans = (await node.ListsAsync(lists.Tenant)).LoansOf(keys);
-            _borrowers = await people.BorrowersAsync(lists.Tenant, _loans.Values.Select(loan => loan.UserDid));
-            _people = await people.FindAsync(lists.Tenant, part.SelectMany(row => peopleOf?.Invoke(row) ?? [])
-                .Concat(_borrowers.Values.Select(borrower => borrower.AgentId)).OfType<ActorId>());
+            if (showsPeople)
+                await ReadPeopleAsync(part.SelectMany(row => peopleOf?.Invoke(row) ?? []));
             foreach (var row in part)
                 yield return row;
         }
@@ -38,6 +37,16 @@ internal sealed class ExportNames(GrowrNode node, ListReader lists, People peopl
     public string? NameOf(ActorId? person) => person is not { } id
         ? null
         : (_people.GetValueOrDefault(id) ?? _borrowers.GetValueOrDefault(id.Value))?.Name ?? id.Value;
+
+    /// <summary>The office's own reference for an investor is often a name.</summary>
+    public string? InvestorOf(string? reference) => showsPeople ? reference : null;
+
+    private async Task ReadPeopleAsync(IEnumerable<ActorId?> actors)
+    {
+        _borrowers = await people.BorrowersAsync(lists.Tenant, _loans.Values.Select(loan => loan.UserDid));
+        _people = await people.FindAsync(
+            lists.Tenant, actors.Concat(_borrowers.Values.Select(borrower => borrower.AgentId)).OfType<ActorId>());
+    }
 
     private const int PartMax = 250;
 }

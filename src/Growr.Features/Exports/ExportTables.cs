@@ -29,7 +29,8 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
         Call call, string name, DateOnly from, DateOnly until, CancellationToken stop, ExportForm form = default)
     {
         var lists = await (await call.Node.ListsAsync(call.Tenant)).AgedAsync();
-        var tables = new ExportTables(call.Node, call.Organization, new(call.Node, lists, call.Get<People>()));
+        var names = new ExportNames(call.Node, lists, call.Get<People>(), call.Caller.KnowsPeople);
+        var tables = new ExportTables(call.Node, call.Organization, names);
         var ledger = call.Get<Ledger>();
         return name switch
         {
@@ -193,7 +194,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     row.Text("currency"),
                     row.Text("fundingNetwork"),
                     row.TextOrNull("fundingId"),
-                    row.TextOrNull("investorRef"),
+                    names.InvestorOf(row.TextOrNull("investorRef")),
                     row.TextOrNull("proof"),
                     row.TextOrNull("reverts"),
                 ]

@@ -61,9 +61,10 @@ internal sealed class LinkedFields(RecordTypes types)
                 ? await context.Gate.Get<BorrowerTexts>().ShownAsync(loan, number)
                 : null);
         types.Object<LoanProposal>().Fields.Find("reason")!.Resolver = new FuncFieldResolver<string?>(async context =>
-            await context.Gate.Get<BorrowerTexts>().OpenedAsync(
-                context.Request.Caller.Tenant,
-                ((LoanProposal)context.Source!).Reason) ?? "");
+            context.Request.Caller.KnowsPeople
+                ? await context.Gate.Get<BorrowerTexts>().OpenedAsync(
+                    context.Request.Caller.Tenant, ((LoanProposal)context.Source!).Reason) ?? ""
+                : "");
     }
 
     /// <summary>Where money is sent is encrypted in the record, and decrypted only for those who ask for it.</summary>
