@@ -8,7 +8,7 @@ namespace Growr.Features.Accounting;
 /// What your organization's accounts of money hold now by its ledger: cash, mobile money, the bank and wallets. It
 /// replays no loans. Accounts that were never used are left out.
 /// </summary>
-[Named("moneyBalances"), Needs(Act.MoveLoans), Costly]
+[Named("moneyBalances"), Needs(Act.MoveLoans), ForKeys(ApiRight.ReadAccounts), Costly]
 internal sealed record ListMoneyBalances : Query<IReadOnlyList<MoneyBalance>>
 {
     protected override async Task<IReadOnlyList<MoneyBalance>> RunAsync(Call call)

@@ -9,7 +9,7 @@ namespace Growr.Features.Accounts;
 /// <param name="Tenant">The organization; the node itself for who belongs to none.</param>
 /// <param name="Type">Kind of account.</param>
 /// <param name="Status">Whether the person has registered, and whether the account can be used.</param>
-/// <param name="Name">Name of the person, 1 to 120 characters.</param>
+/// <param name="Name">Name of the person, 1 to 120 characters; empty for an API key without READ_PEOPLE.</param>
 /// <param name="Email">E-mail address of an admin, investor or operator; null for others.</param>
 /// <param name="Phone">Phone number of an agent or borrower, with + and the country code; null for others, and for a
 /// member who has a `cardNumber`.</param>
@@ -19,7 +19,7 @@ namespace Growr.Features.Accounts;
 /// <param name="Version">Version of the profile, to send as `expectedVersion` with `updateUser`.</param>
 public sealed record User(
     ActorId Id, [property: JsonIgnore] TenantId Tenant, UserType Type, UserStatus Status, string Name, string? Email, string? Phone, string Locale, ActorId? AgentId, bool IsRestricted, long Version)
-    : IAuditedPerson
+    : IAuditedPerson, IPersonalAnswer
 {
     /// <summary>The organization the person belongs to; null for operators and investors.</summary>
     public TenantId? OrganizationId => Tenant == UserAccounts.NodeTenant ? null : Tenant;
@@ -89,6 +89,15 @@ public sealed record User(
     /// <summary>True for the admin who has set up the node (`setUpNode`), and can open the operator's pages.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasOperatorRights { get; init; }
+
+    // It names what stays, so that a new field is hidden by default.
+    IPersonalAnswer IPersonalAnswer.WithoutPersonalData() =>
+        new User(Id, Tenant, Type, Status, Name: "", Email: null, Phone: null, Locale, AgentId, IsRestricted, Version)
+        {
+            CreatedAt = CreatedAt,
+            InvitationEndsAt = InvitationEndsAt,
+            WantsReminders = WantsReminders,
+        };
 
     public override string ToString() => $"user {Id}";
 }

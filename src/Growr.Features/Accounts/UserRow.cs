@@ -97,6 +97,9 @@ internal sealed class UserRow : ISealedRow
     /// <summary>True for the admin who has set up the node. Unlike a declaration, it gives rights.</summary>
     public bool HasOperatorRights { get; set; }
 
+    /// <summary>True for a borrower whom an API key has invited.</summary>
+    public bool IsAddedByKey { get; set; }
+
     /// <summary>Counts changes; a change of a row that has changed meanwhile is not stored.</summary>
     public long Version { get; set; }
 

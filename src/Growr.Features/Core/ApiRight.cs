@@ -2,8 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Growr.Features.Core;
 
-/// <summary>Something that an API key may do. No key can pay money out, decide about loans, or change accounts.
-/// </summary>
+/// <summary>Something that an API key may do. No key gives a second approval, or changes staff or settings.</summary>
 [JsonConverter(typeof(CodeEnumConverter<ApiRight>))]
 internal enum ApiRight
 {
@@ -23,8 +22,8 @@ internal enum ApiRight
     ReadFunding,
 
     /// <summary>
-    /// `members` and `user`; and in loans and payments the borrower, where money is sent, and searching and sorting by
-    /// borrowers.
+    /// `members` and `user`; names and phone numbers in all other answers and exports; where money is sent, the reasons
+    /// that were typed about a loan, and searching and sorting by borrowers.
     /// </summary>
     ReadPeople,
 
@@ -42,4 +41,28 @@ internal enum ApiRight
     /// `fundedLoanSums`, `portfolio`, `returns`, `cashFlows`, `ledgers`, `ledgerYears` and `investorStatement`.
     /// </summary>
     ReadInvestments,
+
+    /// <summary>
+    /// For borrowers only: `addMember`, `updateUser`, `assignBorrower`, `blockUser` and `unblockUser`. For those whom a
+    /// key has added, also `resendInvitation` and `correctInvitation`, so the key's holder could act as them.
+    /// </summary>
+    ManageMembers,
+
+    /// <summary>
+    /// `issueVC`, `suspendVC`, `resumeVC`, `revokeVC`, `listIssued`, `getOffer`, `vcOffers`, `vcRequests` and
+    /// `declineVCRequest`.
+    /// </summary>
+    IssueCredentials,
+
+    /// <summary>`approveLoan` and `declineLoan`.</summary>
+    DecideLoans,
+
+    /// <summary>`addDisbursement`. Neither a key nor the admin who made it is the payout's second person.</summary>
+    RecordPayouts,
+
+    /// <summary>
+    /// `periodReport`, `income`, `vintages`, `moneyBalances`, `monthClosings` and `reconcile`; /statements, and the
+    /// tables under /export.
+    /// </summary>
+    ReadAccounts,
 }

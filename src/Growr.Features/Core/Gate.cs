@@ -148,7 +148,7 @@ internal sealed class Gate(
             : repeats.InTurnAsync(receiptId, () => audited.RunAsync(AnswerAsync), stop));
         if (Observer is { } observer)
             await observer(caller, commandId!, asked!);
-        return outcome;
+        return outcome is IPersonalAnswer personal && !caller.KnowsPeople ? personal.WithoutPersonalData() : outcome;
 
         Task<object?> AnswerAsync()
         {

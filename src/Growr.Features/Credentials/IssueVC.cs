@@ -13,7 +13,7 @@ namespace Growr.Features.Credentials;
 /// Issues a credential to a borrower in your organization's name, and puts it into their record. Only the borrower can
 /// read it again.
 /// </summary>
-[Needs(Act.IssueCredentials)]
+[Needs(Act.IssueCredentials), ForKeys(ApiRight.IssueCredentials)]
 internal sealed record IssueVC(NewCredential Credential) : Command<IssuedCredential>
 {
     protected override async Task<IssuedCredential> RunAsync(Call call)

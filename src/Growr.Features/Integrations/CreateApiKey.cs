@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 
 namespace Growr.Features.Integrations;
 
@@ -8,7 +9,7 @@ namespace Growr.Features.Integrations;
 /// expires, is revoked, or you are no longer an active admin.
 /// </summary>
 /// <param name="Name">What the key is for, such as "Accounting system".</param>
-/// <param name="Rights">All that it may do; at least one.</param>
+/// <param name="Rights">All that it may do; at least one. RECORD_PAYOUTS needs your `setUpBy` to be empty.</param>
 /// <param name="ExpiresAt">When it stops working; at most two years from now.</param>
 [Needs(Act.ManageOrganization)]
 internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights, DateTimeOffset ExpiresAt)
@@ -45,6 +46,15 @@ internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights
             call.Node.Release.Require(Releases.Fourth);
         if (ExpiresAt <= call.Now || ExpiresAt > call.Now.AddYears(2))
             throw RefusedError.Invalid("expiresAt", "Give a time in the future, at most two years from now.");
+        // Another admin could make the key in this account, keep it until the account is confirmed, and then be the
+        // second person for its payouts.
+        if (Rights.Contains(ApiRight.RecordPayouts)
+            && await call.Get<UserAccounts>().FindAsync(call.User) is { SetUpBy.IsEmpty: false })
+            throw RefusedError.Invalid("rights", "A key that orders payouts needs a confirmed account. Ask a third "
+                + "admin or an operator to confirm yours.");
+        // Earlier releases ignore these rights, so the key would work only on some members of a cluster.
+        if (Rights.Any(right => right >= ApiRight.ManageMembers))
+            call.Node.Release.Require(Releases.Fifth);
         if (!await call.Get<ApiKeys>().AddAsync(key))
             throw new RefusedError(
                 Codes.LimitExceeded, $"An organization can have at most {ApiKeys.LiveMax} API keys. Revoke one first.");

@@ -14,7 +14,7 @@ namespace Growr.Features.Payments;
 /// <param name="Settles">For a top-up: a running loan of the same borrower. Its payoff is kept back and repays it, and
 /// only the difference is sent. If it is late or at risk, the new loan counts as rescheduled. For a loan with
 /// `isTopUp`, the default is the only running loan.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), ForKeys(ApiRight.RecordPayouts)]
 internal sealed record AddDisbursement(LoanKey LoanKey, DateOnly? ValueDate = null, LoanKey? Settles = null)
     : Command<PaymentView>
 {

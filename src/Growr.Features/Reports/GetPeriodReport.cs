@@ -9,7 +9,7 @@ namespace Growr.Features.Reports;
 /// </summary>
 /// <param name="From">The first day; not after the business date.</param>
 /// <param name="Until">The last day. One that is still to come counts as the business date.</param>
-[Named("periodReport"), Needs(Act.MoveLoans), Costly]
+[Named("periodReport"), Needs(Act.MoveLoans), ForKeys(ApiRight.ReadAccounts), Costly]
 internal sealed record GetPeriodReport(DateOnly From, DateOnly Until) : Query<PeriodReport>
 {
     protected override async Task<PeriodReport> RunAsync(Call call)

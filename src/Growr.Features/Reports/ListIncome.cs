@@ -8,7 +8,7 @@ namespace Growr.Features.Reports;
 /// </summary>
 /// <param name="From">The first day.</param>
 /// <param name="Until">The last day.</param>
-[Named("income"), Needs(Act.HandleFunding), Costly]
+[Named("income"), Needs(Act.HandleFunding), ForKeys(ApiRight.ReadAccounts), Costly]
 internal sealed record ListIncome(DateOnly From, DateOnly Until) : ListQuery<Page<IncomeLine>>
 {
     protected override async Task<Page<IncomeLine>> RunAsync(Call call)

@@ -8,7 +8,7 @@ namespace Growr.Features.Reports;
 /// whole organization, for agents of the borrowers they visit.
 /// </summary>
 /// <param name="ProjectKey">Only this project.</param>
-[Named("vintages"), Needs(Act.ReadLoans), Costly]
+[Named("vintages"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadAccounts), Costly]
 internal sealed record ListVintages(ProjectKey? ProjectKey = null) : ListQuery<Page<Vintage>>
 {
     protected override async Task<Page<Vintage>> RunAsync(Call call)

@@ -6,8 +6,8 @@ namespace Growr.Features.Statements;
 /// <summary>
 /// Compares a statement with the books: which of its entries the books have or wait for, which not, and what the
 /// statement lacks. Nothing is posted, and nothing of the statement is kept. With `agentCashMax`, agents' deposits in
-/// it are confirmed as by `confirmDeposit`. Reads camt.052, camt.053, camt.054, MT940, OFX, and tables with a line of
-/// headings. Larger files and workbooks: POST them to /statements.
+/// it are confirmed as by `confirmDeposit`, except for an API key. Reads camt.052, camt.053, camt.054, MT940, OFX, and
+/// tables with a line of headings. Larger files and workbooks: POST them to /statements.
 /// </summary>
 /// <param name="Statement">The statement, at most 200000 characters and 1000 entries.</param>
 /// <param name="Format">You can leave this out: the node recognizes the format.</param>
@@ -16,7 +16,7 @@ namespace Growr.Features.Statements;
 /// <param name="Currency">Currency of amounts that name none; by default the organization's.</param>
 /// <param name="Account">The account that the statement is of. With it, `balances` are compared, and `missing` has only
 /// the movements of that account.</param>
-[Needs(Act.MoveLoans), Costly]
+[Needs(Act.MoveLoans), ForKeys(ApiRight.ReadAccounts), Costly]
 internal sealed record Reconcile(
     string Statement, StatementFormat? Format = null, DateOrder? DateOrder = null,
     DecimalSeparator? DecimalSeparator = null, Currency? Currency = null, PaymentRail? Account = null)

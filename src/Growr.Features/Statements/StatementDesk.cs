@@ -54,7 +54,8 @@ internal sealed class StatementDesk(GrowrNode node)
             if (wishes.Account is not null)
                 booked = [.. booked, .. Bounce.MovementsOf(await BouncesAsync(organization), booked, statement)];
             var found = Reconciliation.Of(statement with { Skipped = [.. skipped] }, booked, wishes.Account);
-            if (organization.AgentCashMax is not null && !Rights.OnlyReads(caller.Role, Act.MoveLoans))
+            var mayConfirm = caller.Key is null && !Rights.OnlyReads(caller.Role, Act.MoveLoans);
+            if (organization.AgentCashMax is not null && mayConfirm)
                 await ConfirmDepositsAsync(caller, found);
             return found with
             {

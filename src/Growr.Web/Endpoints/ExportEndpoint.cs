@@ -9,7 +9,7 @@ namespace Growr.Web.Endpoints;
 
 /// <summary>
 /// Files for the accountant: <c>/export/payments.csv?from=2026-01-01&amp;until=2026-01-31</c>, by GET or POST, with the
-/// session of the API. For admins of an organization; each is in the audit log before its first byte leaves.
+/// session of the API. For admins, auditors and API keys; each is in the audit log before its first byte leaves.
 /// </summary>
 internal sealed class ExportEndpoint(CallerReader callers, Gate gate, OrganizationDownload download) : IEndpoint
 {
@@ -49,10 +49,10 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
         var hasTurn = false;
         try
         {
-            var use = new FileUse("export", Access.To(Act.ReadLoans)) { Target = name };
+            var use = new FileUse("export", ToRead(Act.ReadLoans)) { Target = name };
             var table = await gate.HandleFileAsync(caller, use, async call =>
             {
-                RequireAdmin(call);
+                RequireWholeOrganization(call);
                 var (from, until) = Period(http.Request.Query);
                 var form = FormOf(http.Request.Query);
                 if (!(hasTurn = await _atOnce.WaitAsync(0, http.RequestAborted)))
@@ -103,12 +103,14 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
     }
 
     /// <summary>Loans, payments and capital of the whole organization: for who may read all of them.</summary>
-    private static void RequireAdmin(Call call)
+    private static void RequireWholeOrganization(Call call)
     {
         if (call.Scope != Scope.OwnOrganization || !call.Node.Has(call.Tenant)
-            || Gate.ScopeOf(call.Caller, Access.To(Act.HandleFunding)) != Scope.OwnOrganization)
-            throw new RefusedError(Codes.Forbidden, "Exports are for admins of an organization.");
+            || Gate.ScopeOf(call.Caller, ToRead(Act.HandleFunding)) != Scope.OwnOrganization)
+            throw new RefusedError(Codes.Forbidden, "Exports are for admins and auditors of a lender.");
     }
+
+    private static Access ToRead(Act act) => Access.To(act) with { ForKeys = ApiRight.ReadAccounts };
 
     private static (DateOnly From, DateOnly Until) Period(IQueryCollection query)
     {

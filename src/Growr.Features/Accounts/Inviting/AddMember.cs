@@ -8,11 +8,12 @@ namespace Growr.Features.Accounts;
 /// The node sends the code to that person. If it cannot, the code is in the answer, and you hand it over. All admins of
 /// an organization are told of a new one; see `confirmAdmin`.
 /// </summary>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), ForKeys(ApiRight.ManageMembers)]
 internal sealed record AddMember(NewMember Member) : Command<Invited>
 {
     protected override async Task<Invited> RunAsync(Call call)
     {
+        call.RequireBorrowerIfKey(Member.Type);
         var tenant = Member.OrganizationId ?? (Member.Type == UserType.Investor ? MembershipRules.Node : call.Tenant);
         if (!MembershipRules.MayInvite(call.Scope, call.Tenant, Member.Type, tenant))
             throw new RefusedError(Codes.Forbidden, "You cannot invite this kind of user to this organization.");
@@ -29,7 +30,7 @@ internal sealed record AddMember(NewMember Member) : Command<Invited>
         var invited = (await call.Get<Invitations>().InviteAsync(
             Member.Type, tenant, Member.CheckedName, contact, NewMember.CheckedLocale(Member.Locale), call.User,
             call.InviterTo(tenant), call.Command, call.Scope == Scope.BorrowersToInvite ? call.User : null,
-            mayKnowAll: call.Scope == Scope.AdminsOfAnyOrganization)).OrThrow();
+            mayKnowAll: call.Scope == Scope.AdminsOfAnyOrganization, isByKey: call.Caller.Key is not null)).OrThrow();
         await call.TellAdminsAsync(Notice.AdminInvited, invited.User);
         return invited;
     }

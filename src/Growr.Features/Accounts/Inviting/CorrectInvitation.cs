@@ -9,13 +9,14 @@ namespace Growr.Features.Accounts;
 /// <param name="UserId">ID of the person's account.</param>
 /// <param name="Phone">The right number: with + and the country code, or as it is dialled in the organization's
 /// country.</param>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), ForKeys(ApiRight.ManageMembers)]
 internal sealed record CorrectInvitation(ActorId UserId, string Phone) : Command<Invited>
 {
     protected override async Task<Invited> RunAsync(Call call)
     {
         if (await call.Get<UserAccounts>().FindAsync(UserId) is not { } found || !call.MayBlock(found))
             throw MemberAccess.NoSuchUser;
+        await call.RequireKeysInvitationAsync(found);
         if (!UserLifecycle.UsesPhone(found.Type))
             throw RefusedError.Invalid("userId", "This person is invited by e-mail address. Withdraw the invitation, "
                 + "and invite the right address.");

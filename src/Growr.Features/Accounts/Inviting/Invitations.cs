@@ -16,7 +16,9 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
     /// others can tell; see <see cref="UserAccounts.Bind"/>.
     /// </summary>
     /// <returns>The same for a repeated command. DUPLICATE when the contact is taken by somebody the inviter may know of.</returns>
-    public async Task<Answer<Invited>> InviteAsync(UserType type, TenantId tenant, string name, Contact contact, string locale, ActorId by, TenantId from, CommandId command, ActorId? agent = null, bool mayKnowAll = false)
+    public async Task<Answer<Invited>> InviteAsync(
+        UserType type, TenantId tenant, string name, Contact contact, string locale, ActorId by, TenantId from,
+        CommandId command, ActorId? agent = null, bool mayKnowAll = false, bool isByKey = false)
     {
         var id = keys.MadeBy("user", by, command);
         var channel = outbox.ChannelTo(contact);
@@ -28,8 +30,10 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
         if (door is not null && await doors.LookAsync(door, LockPolicy.KnownContacts) is { } often) return often;
         var answer = await store.DoAsync<Answer<Invited>>(async db =>
         {
+            // A key shares its owner's command IDs, and must not get a code by repeating the owner's command.
             if (await db.Users.FindAsync(id) is { } same)
                 return (same.ContactHash == hash || same.ContactHash == waiting) && same.Type == type && same.TenantId == tenant.Value
+                    && (same.IsAddedByKey || !isByKey)
                     ? new Invited(users.Shown(same), channel is null ? code : null, channel)
                     : new Refusal(Codes.Conflict, "This command id was used for something else.");
             var row = users.Row(id, type, tenant, name, contact, locale, UserStatus.Invited);
@@ -41,6 +45,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
             db.Locks.RemoveRange(await AttemptLimits.LocksOf(db, users.Door("otp", contact, row)).ToListAsync());
             (row.InvitationHash, row.InvitationExpiresAt) = (codes.Hash(subject, code), clock.GetUtcNow() + Invitation.Lifetime);
             row.AgentId = agent?.Value;
+            row.IsAddedByKey = isByKey;
             await AdminAccounts.NoteAsync(db, row, mayKnowAll ? null : by);
             db.Users.Add(row);
             if (channel is { } way) await outbox.AddAsync(db, row, way, from, command);
@@ -50,6 +55,10 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
         if (answer is Answer<Invited>.Granted) outbox.Wake();
         return answer;
     }
+
+    /// <inheritdoc cref="UserRow.IsAddedByKey"/>
+    public Task<bool> IsAddedByKeyAsync(ActorId user) =>
+        store.DoAsync(db => db.Users.AnyAsync(row => row.Id == user.Value && row.IsAddedByKey));
 
     /// <summary>The card number of the member whom a command invites.</summary>
     public Task<Contact> CardAsync(ActorId by, CommandId command) =>
@@ -131,10 +140,13 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
 /// <param name="Otp">The code to register with, if this node cannot send it: hand it over yourself. Null
 /// otherwise.</param>
 /// <param name="SentBy">How the code was sent; null if this node cannot send it.</param>
-internal sealed record Invited(User User, string? Otp, Channel? SentBy)
+internal sealed record Invited(User User, string? Otp, Channel? SentBy) : IPersonalAnswer
 {
     /// <summary>What a member without a phone gives as `phone`; null for others.</summary>
     public string? CardNumber => User.CardNumber;
+
+    IPersonalAnswer IPersonalAnswer.WithoutPersonalData() =>
+        this with { User = (User)((IPersonalAnswer)User).WithoutPersonalData() };
 
     public override string ToString() => $"invitation of {User}";
 }

@@ -5,13 +5,14 @@ namespace Growr.Features.Accounts;
 /// <summary>
 /// Makes a new code for a person who has not registered yet, at most three times a day. The old code stops working.
 /// </summary>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), ForKeys(ApiRight.ManageMembers)]
 internal sealed record ResendInvitation(ActorId UserId) : Command<Invited>
 {
     protected override async Task<Invited> RunAsync(Call call)
     {
         if (await call.Get<UserAccounts>().FindAsync(UserId) is not { } found || !MayResend(call, found))
             throw MemberAccess.NoSuchUser;
+        await call.RequireKeysInvitationAsync(found);
         if (found.CardNumber is not null)
             call.RequireCardMaker();
         call.RequireReleaseFor(found.Type);

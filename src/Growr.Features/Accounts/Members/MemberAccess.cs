@@ -26,9 +26,32 @@ internal static class MemberAccess
     /// <exception cref="RefusedError">FORBIDDEN.</exception>
     public static void RequireCardMaker(this Call call)
     {
-        if (call.Scope != Scope.UsersOfOwnOrganization)
+        if (call.Scope != Scope.UsersOfOwnOrganization || call.Caller.Key is not null)
             throw new RefusedError(
                 Codes.Forbidden, "Only admins can add a member without a phone, or make a code for one.");
+    }
+
+    /// <exception cref="RefusedError">FORBIDDEN.</exception>
+    public static void RequireBorrowerIfKey(this Call call, UserType type)
+    {
+        if (call.Caller.Key is not null && type != UserType.Borrower)
+            throw new RefusedError(Codes.Forbidden, "An API key can manage only borrowers. Sign in as a person.");
+    }
+
+    /// <summary>
+    /// Whoever gets or redirects a code can act as its member, so a key handles only open invitations that a key has
+    /// made. After registration, repeating an admin's command ID could reveal the code for a new PIN.
+    /// </summary>
+    /// <exception cref="RefusedError">FORBIDDEN, or ILLEGAL_STATE once the member has registered.</exception>
+    public static async Task RequireKeysInvitationAsync(this Call call, User user)
+    {
+        if (call.Caller.Key is null)
+            return;
+        if (!await call.Get<Invitations>().IsAddedByKeyAsync(user.Id))
+            throw new RefusedError(
+                Codes.Forbidden, "An API key can change only invitations that a key has made. Sign in as a person.");
+        if (user.Status != UserStatus.Invited)
+            throw new RefusedError(UserLifecycle.Impossible(user.Status, UserStep.Invite));
     }
 
     /// <summary>Somebody else whom the caller may block.</summary>
@@ -37,6 +60,7 @@ internal static class MemberAccess
     {
         if (await call.Get<UserAccounts>().FindAsync(id) is not { } found || !call.MayBlock(found))
             throw NoSuchUser;
+        call.RequireBorrowerIfKey(found.Type);
         return id == call.User ? throw new RefusedError(Codes.IllegalState, notOneself) : found;
     }
 

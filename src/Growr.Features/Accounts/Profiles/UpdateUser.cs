@@ -10,12 +10,13 @@ namespace Growr.Features.Accounts;
 /// <param name="Changes">Changes to a person's profile. What you leave out stays as it is.</param>
 /// <param name="ExpectedVersion">`version` of the record when you read it. CONFLICT if it has changed since.</param>
 /// <param name="UserId">The person; by default yourself.</param>
-[Needs(Act.ChangeUsers)]
+[Needs(Act.ChangeUsers), ForKeys(ApiRight.ManageMembers)]
 internal sealed record UpdateUser(UserTexts Changes, int ExpectedVersion, ActorId? UserId = null) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)
     {
         var found = await call.SelfOrAsync(UserId);
+        call.RequireBorrowerIfKey(found.Type);
         var form = found.Type == UserType.Borrower ? call.Node.FindOrganization(found.Tenant)?.ProfileForm : null;
         var isOwn = found.Id == call.User;
         var updated = (await call.Get<Profiles>().UpdateAsync(

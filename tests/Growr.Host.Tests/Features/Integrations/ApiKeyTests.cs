@@ -1,4 +1,3 @@
-using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
@@ -44,18 +43,16 @@ public sealed class ApiKeyTests(LendingHouse house) : IClassFixture<LendingHouse
         }
     }
 
-    [Theory]
-    [InlineData("/export/payments.csv")]
-    [InlineData("/export/organization.zip")]
-    [InlineData("/imports/members")]
-    [InlineData("/imports/loans")]
-    [InlineData("/statements")]
-    public async Task No_key_gets_or_sends_files(string path)
+    [Fact]
+    public async Task Only_a_confirmed_admin_makes_a_key_that_orders_payouts()
     {
-        var (_, program) = await house.KeyAsync(
-            [.. Enum.GetNames<ApiRight>().Select(System.Text.Json.JsonNamingPolicy.SnakeCaseUpper.ConvertName)]);
-        using var answer = await program.SendAsync(new StringContent("a,b"), to: new Uri(program.Endpoint, path));
-        Assert.Equal(HttpStatusCode.Forbidden, answer.StatusCode);
+        var invited = await house.MemberAsync("ORIGINATOR_ADMIN", "invited@kisumu.example");
+        string[] rights = ["RECORD_PAYOUTS"];
+        var wanted = new { id = house.NewCommand(), name = "Pays", rights, end = house.Clock.GetUtcNow() + Month };
+        Assert.Contains("needs a confirmed account", $"{await invited.AskAsync(CreateKey, wanted)}");
+        var id = TextOf(await invited.DataAsync("{ me { id } }"), "me", "id");
+        await house.Operator.DataAsync($$"""mutation { confirmAdmin(commandId: "c", userId: "{{id}}") { id } }""");
+        await invited.DataAsync(CreateKey, wanted);
     }
 
     [Fact]
