@@ -50,6 +50,9 @@ internal sealed class Branch
     public Task InviteAuditorAsync() => _admin.DataAsync(
         Mutation("addMember", """member: { type: AUDITOR, name: "Ida", email: "ida@audit.example" }""", "otp"));
 
+    public Task<JsonElement> AskForKeyAsync(string right) => _admin.AskAsync(Mutation("createApiKey",
+        $"name: \"App\", rights: [{right}], expiresAt: \"{TimeProvider.System.GetUtcNow().AddDays(1):O}\"", "token"));
+
     /// <summary>A new borrower applies.</summary>
     /// <returns>The key of the loan.</returns>
     public async Task<string> ApplyAsync()

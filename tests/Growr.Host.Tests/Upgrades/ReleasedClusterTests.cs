@@ -28,12 +28,15 @@ public sealed class ReleasedClusterTests(PostgresServer server) : IAsyncLifetime
         await StartAsync("busia", Present);
         await RepayAtEachMemberAsync(branch, loan, releases: 2);
         await StopAsync("kisumu");
+        await branch.ReturnAsync(_members["busia"].Endpoint);
+        Assert.Contains("once the upgrade", $"{await branch.AskForKeyAsync("DECIDE_LOANS")}");
         await StartAsync("kisumu", released);
         await RepayAtEachMemberAsync(branch, loan, releases: 2);
         await StopAsync("kisumu");
         await StartAsync("kisumu", Present);
         await RepayAtEachMemberAsync(branch, loan, releases: 1);
 
+        Assert.Contains("growr_key-", $"{await branch.AskForKeyAsync("DECIDE_LOANS")}");
         await branch.RefusesProofAsync("BANK1");
         await StopAsync("busia");
         await StopAsync("kisumu");

@@ -1,3 +1,5 @@
+using System.Text.Json;
+using Growr.Features.Core;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Web.Api;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
@@ -7,6 +9,9 @@ namespace Growr.Host.Tests.Features.Integrations;
 /// <summary>What an admin sends to make keys and webhooks.</summary>
 internal static class IntegrationCalls
 {
+    public static readonly string[] AllRights =
+        [.. Enum.GetNames<ApiRight>().Select(JsonNamingPolicy.SnakeCaseUpper.ConvertName)];
+
     public const string CreateKey = """
         mutation($id: ID!, $name: String!, $rights: [ApiRight!]!, $end: Instant!) {
           createApiKey(commandId: $id, name: $name, rights: $rights, expiresAt: $end) { id token } }

@@ -144,6 +144,7 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
 
         var statement = new Reconcile($"Date,Amount,Reference\n{await Meeting.TodayAsync():O},900.00,REAL-1");
         await Lender.AskAsync(statement, Lender.Admin with { Role = Actors.Tenancy.Role.Auditor });
+        await Lender.AskAsync(statement, Lender.Admin.WithKey());
         Assert.Equal(2, (await Meeting.CashAsync()).Unconfirmed.Length);
         await Lender.AskAsync(statement);
         Assert.Equal("INVENTED", Assert.Single((await Meeting.CashAsync()).Unconfirmed).Reference);

@@ -23,6 +23,7 @@ public sealed class SettingsPageTests(LendingHouse house) : IClassFixture<Lendin
         Assert.Equal("FORBIDDEN", await program.CodeAsync("{ payments { totalCount } }"));
         var listed = await admin.GetAsync(page);
         listed.Says("30 Jun 2026");
+        listed.Says("could act as the members whom a key has added");
         Assert.DoesNotContain(program.Token, listed.Html);
         Assert.Equal(403, (await PageClient.Of(house.Agent).GetAsync(page)).Status);
         (await admin.DoAsync(page, "revoke:")).Says("The key Accounting no longer works.");
