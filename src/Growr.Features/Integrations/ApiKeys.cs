@@ -14,6 +14,9 @@ internal sealed class ApiKeys(AccountsStore store, AccountKeys keys, TimeProvide
     /// <summary>Of one organization, neither revoked nor expired.</summary>
     public const int LiveMax = 50;
 
+    /// <summary>Runs before each request whose key works.</summary>
+    public Func<Task>? BeforeUse { get; set; }
+
     /// <summary>Null unless the token is right, and its key works.</summary>
     public async Task<KeyGrant?> UseAsync(ApiKeyToken shown)
     {
@@ -22,6 +25,8 @@ internal sealed class ApiKeys(AccountsStore store, AccountKeys keys, TimeProvide
         if (!CryptographicOperations.FixedTimeEquals(right, Encoding.UTF8.GetBytes(shown.Secret))
             || await FindAsync(shown.Tenant, shown.Id) is not { Status: ApiKeyStatus.Active } key)
             return null;
+        if (BeforeUse is { } prepare)
+            await prepare();
         var now = clock.GetUtcNow();
         if (!(now - key.LastUsedAt < UseNotedEvery))
             await store.ChangeAsync(db => db.ApiKeys.Where(row => row.Id == shown.Id)

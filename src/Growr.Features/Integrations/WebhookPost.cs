@@ -12,6 +12,9 @@ internal sealed class WebhookPost(OutsideWeb web, AccountKeys keys, TimeProvider
 {
     public static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(10);
 
+    /// <summary>Dates the signatures, which receivers compare with their own clocks.</summary>
+    public TimeProvider SigningClock { get; set; } = clock;
+
     public string SecretOf(string secretId) => $"whsec_{Convert.ToBase64String(KeyOf(secretId))}";
 
     public string Sealed(string webhook, string url) => keys.SealAlike(webhook, UrlField, url);
@@ -23,7 +26,7 @@ internal sealed class WebhookPost(OutsideWeb web, AccountKeys keys, TimeProvider
     /// <summary>Each try is signed with its own time, because receivers refuse old signatures.</summary>
     public async Task<WebhookAnswer> SendAsync(WebhookRow webhook, string id, string body, CancellationToken stop)
     {
-        var now = clock.GetUtcNow();
+        var now = SigningClock.GetUtcNow();
         var time = now.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
         string?[] secrets = [webhook.SecretId, now < webhook.FormerSecretEndsAt ? webhook.FormerSecretId : null];
         var signatures = secrets.OfType<string>().Select(secret => "v1," + Convert.ToBase64String(

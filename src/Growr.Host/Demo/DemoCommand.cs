@@ -123,7 +123,7 @@ public static class DemoCommand
         var clock = new DemoClock(FirstMorning);
         print.Progress("Starting a node ...");
         await using var node = await GrowrNode.StartAsync(
-            settings with { Clock = clock, HasSessions = true }, Composition.Features);
+            settings with { Clock = clock, HasSessions = true, AsksLoopback = true }, Composition.Features);
         var tenant = new TenantId(Ids.NewOrdered());
         await node.AddOrganizationAsync(Cooperative(tenant, node.Organizations.Count));
         using var cast = new Cast(node.Verifiers.SignerOf(tenant), clock.GetUtcNow());
@@ -143,6 +143,7 @@ public static class DemoCommand
         var report = DemoReport.Read(node, stage.Books, story, elapsed.ElapsedMilliseconds) with
         {
             Pages = api?.Pages,
+            Api = api is null ? null : await DemoApi.OpenAsync(stage, api.Endpoint, guests.StopCalendarAsync),
         };
         if (print.IsJson) print.Json(report);
         else report.Print(print, story.DeclineReasons, isKept ? settings.DataFolder : null, api is not null);

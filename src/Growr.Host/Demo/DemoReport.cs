@@ -15,6 +15,9 @@ internal sealed record DemoReport(
     /// <summary>Where the portals are; null unless the demo is served.</summary>
     public Uri? Pages { get; init; }
 
+    /// <summary>Null unless the demo is served.</summary>
+    public DemoApi? Api { get; init; }
+
     public static DemoReport Read(GrowrNode node, TenantBooks books, Story story, long elapsedMs) => new(
         books.Read("projects").Row($"p/{story.Project}")
             ?? throw new InvalidOperationException("The project is not in its book."),
@@ -60,6 +63,7 @@ internal sealed record DemoReport(
             print.Say(what);
             print.Say($"  {ProgramName.Typed} {command}");
         }
+        Api?.Print(print);
     }
 
     /// <summary>What somebody can do after the demo, each with its command.</summary>

@@ -49,6 +49,13 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
     /// <returns>False once somebody has signed in.</returns>
     public Task<bool> GoOnAsync() => UnlessVisitedAsync(_routine.MeetAsync);
 
+    /// <summary>Goes to the morning that visitors see, and stays there.</summary>
+    public Task StopCalendarAsync() => UnlessVisitedAsync(() =>
+    {
+        _hasVisitor = true;
+        return _morning.PlayAsync();
+    });
+
     public void Dispose() => _turn.Dispose();
 
     private async Task PlayYearAsync(Caller treasurer, Caller investor, Caller borrower, Caller newcomer)
@@ -82,11 +89,7 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
 
     private async Task<SignedInView> SignInAsync(User person)
     {
-        await UnlessVisitedAsync(() =>
-        {
-            _hasVisitor = true;
-            return _morning.PlayAsync();
-        });
+        await StopCalendarAsync();
         // As right after registering, when no authenticator is asked for yet.
         return (await stage.Get<Logins>().BeginAsync(person.Id, Proof.Registration, Attempt.New())).Shown();
     }

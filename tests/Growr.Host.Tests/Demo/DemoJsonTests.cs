@@ -19,7 +19,7 @@ public sealed partial class DemoJsonTests(ServedStory story, ToldFolder told)
     [Fact]
     public void The_object_has_these_names()
     {
-        Assert.Equal(["project", "loans", "declined", "funding", "books", "tcp", "elapsedMs", "swarm", "pages"],
+        Assert.Equal(["project", "loans", "declined", "funding", "books", "tcp", "elapsedMs", "swarm", "pages", "api"],
             Names(story.Report));
         Assert.Equal(["nodeKey", "udp", "bootstrap"], Names(story.Report.GetProperty("swarm")));
         Assert.Equal(["name", "key", "keyHex", "length", "public"], Names(story.Report.GetProperty("books")[0]));
