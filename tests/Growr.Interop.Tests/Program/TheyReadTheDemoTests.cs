@@ -11,11 +11,12 @@ public sealed class TheyReadTheDemoTests(ServedDemo demo) : IClassFixture<Served
     private readonly string[] _tcp = demo.Tcp;
 
     [Fact]
-    public Task The_script_in_the_manual_prints_the_loan_book_and_the_next_new_loan() => PrintsAndFollowsAsync("read.mjs", 1, [Key, .. _tcp]);
+    public Task The_example_prints_the_loan_book_and_the_next_new_loan() =>
+        PrintsAndFollowsAsync("read-book.mjs", [Key, .. _tcp]);
 
     [Fact]
-    public Task The_swarm_script_in_the_manual_finds_the_loan_book_by_its_key_and_follows_it() =>
-        PrintsAndFollowsAsync("follow.mjs", 2, [Key, demo.Bootstrap]);
+    public Task The_swarm_example_finds_the_loan_book_by_its_key_and_follows_it() =>
+        PrintsAndFollowsAsync("follow-book.mjs", [Key, demo.Bootstrap]);
 
     [Fact]
     public async Task The_peer_of_the_tests_reads_it_and_hears_of_the_next_row()
@@ -32,9 +33,9 @@ public sealed class TheyReadTheDemoTests(ServedDemo demo) : IClassFixture<Served
 
     private string Key => _book.GetProperty("key").GetString()!;
 
-    private async Task PrintsAndFollowsAsync(string script, int place, string[] arguments)
+    private async Task PrintsAndFollowsAsync(string script, string[] arguments)
     {
-        File.WriteAllText(Path.Combine(_folder.FullName, script), ManualScript(place));
+        File.WriteAllText(Path.Combine(_folder.FullName, script), Example(script));
         Directory.CreateSymbolicLink(Path.Combine(_folder.FullName, "node_modules"), Path.Combine(Repository.Peers, "node_modules"));
         await using var reader = JsProcess.StartIn(_folder.FullName, script, arguments);
         var known = new HashSet<string>();
@@ -48,22 +49,11 @@ public sealed class TheyReadTheDemoTests(ServedDemo demo) : IClassFixture<Served
             line.StartsWith("written l/", StringComparison.Ordinal) && !known.Contains(line.Split(' ')[1]));
     }
 
-    /// <summary>
-    /// What stands between the fences of the first script, or the second, as a reader of docs/reference/books.md would copy it. It may use no more
-    /// than the page says to install.
-    /// </summary>
-    private static string ManualScript(int place)
+    /// <summary>An example may use only the packages that its first lines say to install.</summary>
+    private static string Example(string name)
     {
-        var lines = File.ReadAllLines(Path.Combine(Repository.Root, "docs/reference/books.md"));
-        var start = 0;
-        for (; place > 0; place--)
-        {
-            start = Array.IndexOf(lines, "```js", start) + 1;
-            Assert.True(start > 0, "The page has no such script.");
-        }
-        string[] script = [.. lines.Skip(start).TakeWhile(line => line != "```")];
-        const string Install = "npm install ";
-        var installed = lines.Take(start).Last(line => line.Contains(Install, StringComparison.Ordinal)).Split(Install)[1].Split('`')[0].Split(' ');
+        var script = File.ReadAllLines(Path.Combine(Repository.Root, "examples", name));
+        var installed = script[1].Split("npm install ")[1].Split(' ');
         var used = script.Where(line => line.StartsWith("import ", StringComparison.Ordinal)).Select(line => line.Split('\'')[1]);
         Assert.Empty(used.Except([.. installed, "net"]));
         return string.Join('\n', script);
