@@ -18,8 +18,7 @@ internal sealed record CheckPayment(PaymentKey Key) : Query<PaymentCheck>
             : null;
         var isOwn = await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is { } borrower
             && call.Get<PayoutTargets>().IsNumberOf(borrower, phone);
-        var obstacle = await call.Get<PayoutObstacles>().OfPaymentAsync(payment, loan)
-            ?? await call.Get<PayoutObstacles>().WarningAsync(loan);
+        var obstacle = await call.Get<PayoutObstacles>().OfPaymentAsync(payment, loan);
         return new(
             phone ?? (facts.Target is { } box ? await call.Get<PayoutTargets>().OpenedAsync(call.Tenant, box) : null),
             phone is not null && !isOwn,

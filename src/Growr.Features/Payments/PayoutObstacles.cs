@@ -27,8 +27,7 @@ internal sealed class PayoutObstacles(
         {
             { Direction: PaymentDirection.Repayment } => null,
             _ when !await approvals.CountsAsync(payment.Facts.By) => ApprovalRule.OrdererIsGone,
-            { Direction: PaymentDirection.Disbursement } when await IsEnteredAgainAsync(payment, loan) =>
-                new Refusal(Codes.IllegalState, "The borrower already has this money. Only confirm the payout."),
+            { Direction: PaymentDirection.Disbursement } when await OfReentryAsync(payment, loan) is { } twice => twice,
             { Direction: PaymentDirection.Disbursement } =>
                 await OfLoanAsync(loan) ?? await OfSettlementAsync(loan.OrganizationId, payment.Facts),
             { Rail: PaymentRail.Cash } => null,
@@ -36,31 +35,24 @@ internal sealed class PayoutObstacles(
         };
 
     /// <summary>
-    /// A wrongly entered payout may have been another loan's. Until its reference is entered there, only people know.
+    /// The borrower has the money of a wrongly entered payout, unless its reference shows that it was another loan's.
     /// </summary>
-    public async Task<Refusal?> WarningAsync(LoanView loan)
+    private async Task<Refusal?> OfReentryAsync(PaymentView payout, LoanView loan)
     {
-        if (await MisenteredAsync(loan) is not { } wrong)
+        var tenant = loan.OrganizationId;
+        if (loan.MisenteredPayout is not { PaymentKey: var key })
             return null;
+        var wrong = (await node.Payments.Find(tenant, key))!;
+        var dayOf = await node.Dates.DaysOfAsync(node.FindOrganization(tenant)!);
+        // What the node has sent did go to this borrower, and an order for an earlier day records money that has left.
+        if (wrong.Method == ConfirmationMethod.Provider || payout.Facts.On < dayOf(payout.AddedAt))
+            return new(Codes.IllegalState, "The borrower already has this money. Only confirm the payout.");
         var isElsewhere = wrong.Proof is { } proof
-            && await node.Entities.Query<ProofView>(
-                    new GetProof(ProofIds.Of(loan.OrganizationId, wrong.Facts.Rail.ToString(), proof)))
-                is { Transfer: null or { Rest.IsZero: true } };
+            && await node.ProofHolders.CountingAsync(tenant, proof) is not []
+            && await node.ProofHolders.TransferAsync(tenant, wrong.Facts.Rail, proof) is null or { Rest.IsZero: true };
         return isElsewhere ? null : new(Codes.IllegalState, "The borrower may already have this money. If the reversed "
             + "payout was for another loan, enter it there first.");
     }
-
-    // What the node has sent did go to this borrower, and an order for an earlier day records money that has left.
-    private async Task<bool> IsEnteredAgainAsync(PaymentView payout, LoanView loan)
-    {
-        if (await MisenteredAsync(loan) is not { } wrong)
-            return false;
-        var dayOf = await node.Dates.DaysOfAsync(node.FindOrganization(loan.OrganizationId)!);
-        return wrong.Method == ConfirmationMethod.Provider || payout.Facts.On < dayOf(payout.AddedAt);
-    }
-
-    private async Task<PaymentView?> MisenteredAsync(LoanView loan) =>
-        loan.MisenteredPayout is { } wrong ? await node.Payments.Find(loan.OrganizationId, wrong.PaymentKey) : null;
 
     private async Task<Refusal?> OfSettlementAsync(TenantId tenant, PaymentFacts payout) => payout.Settles is { } kept
         && (await node.Lending.PayoffOn(tenant, kept.LoanKey, await node.TodayAsync(tenant)) is not { } owed

@@ -74,6 +74,8 @@ public sealed class PayoutTests
         await lender.ReverseAsync((await RecordAsync(loan)).Key);
         var own = await lender.DoAsync(new AddDisbursement(loan));
         Assert.Contains("may already have", (await lender.AskAsync(new CheckPayment(own.Key))).Obstacle);
+        var early = await lender.RefusalAsync(new SendPayout(own.Key), lender.SecondAdmin);
+        Assert.Contains("may already have", early.Message);
         await RecordAsync(await lender.SignedAsync());
         Assert.Null((await lender.AskAsync(new CheckPayment(own.Key))).Obstacle);
 
