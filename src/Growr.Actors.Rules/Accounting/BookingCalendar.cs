@@ -27,9 +27,21 @@ public sealed record BookingCalendar(
     public DateOnly EnteredOn(long offset) =>
         Days[Math.Max(0, ~Days.BinarySearch((offset, DateOnly.MaxValue)) - 1)].On;
 
-    /// <summary>The value date, unless that was closed when the event came: then the day of the entry.</summary>
+    /// <summary>The value date, unless that was closed when the event came: then <see cref="LateOn"/>.</summary>
     public DateOnly BookedOn(DateOnly valueDate, long offset) =>
-        WasClosed(valueDate, offset) ? EnteredOn(offset) : valueDate;
+        WasClosed(valueDate, offset) ? LateOn(offset) : valueDate;
+
+    /// <summary>
+    /// The day of an entry for a closed day. It stays in the first open month, which may have the reversal that it
+    /// corrects. Months that a release before 1.4.0 has closed took no entry of a later month.
+    /// </summary>
+    public DateOnly LateOn(long offset)
+    {
+        var enteredOn = EnteredOn(offset);
+        var closed = Closings.LastOrDefault(closing => closing.Offset < offset || !closing.RetainsEarnings);
+        var lastOn = closed is null ? enteredOn : EndOfMonth(closed.Until.AddDays(1));
+        return enteredOn < lastOn ? enteredOn : lastOn;
+    }
 
     public bool WasClosed(DateOnly day, long offset) => ClosingOf(day)?.Offset < offset;
 

@@ -7,7 +7,7 @@ namespace Growr.Actors.Accounting;
 
 /// <summary>
 /// Gives the events of one loan their days in the accounts. An entry or a reversal counts from its value date while
-/// that is open, and otherwise from the day on which it is made.
+/// that is open, and otherwise from the day on which it is made, or the end of the first open month.
 /// </summary>
 internal sealed class BookingDays(BookingCalendar calendar)
 {
@@ -82,9 +82,10 @@ internal sealed class BookingDays(BookingCalendar calendar)
     {
         var entry = Booked.First(one => PaymentOf(one.Event) == PaymentOf(reversal));
         var day = Later(entry.On, ValueDateOf(reversal) ?? Today(offset));
-        return calendar.WasClosed(day, offset)
-            ? _earliest = Today(offset)
-            : _countedUntil[ValueDateOf(entry.Event)!.Value] = day;
+        if (!calendar.WasClosed(day, offset))
+            return _countedUntil[ValueDateOf(entry.Event)!.Value] = day;
+        var lateOn = calendar.LateOn(offset);
+        return _earliest = lateOn < calendar.EnteredOn(offset) ? Later(_earliest, lateOn) : Today(offset);
     }
 
     /// <summary>A mistake leaves no trace while its day is open, and otherwise ends on the first open day.</summary>

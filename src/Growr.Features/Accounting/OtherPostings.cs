@@ -107,7 +107,7 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
             ? loans.EventsOf(new(loans.Tenant, EntityKinds.Arrivals, document))
             : loans.EventsOf(CashFloat.IdOf(loans.Tenant, holder))
                 .Where(stored => CashFloatEvents.PostedBy(stored.Event) == document);
-        return loans.Calendar.EnteredOn(events.LastOrDefault()?.Offset ?? 0);
+        return loans.Calendar.LateOn(events.LastOrDefault()?.Offset ?? 0);
     }
 
     private IEnumerable<(string Key, JsonObject Value)> Rows(string prefix) =>

@@ -50,8 +50,10 @@ internal sealed class BookedLoan(DateOnly first)
         return this;
     }
 
-    public void Close(DateOnly until) =>
-        Calendar = Calendar with { Closings = Calendar.Closings.Add(new(until, Offset, 0, Calendar.Table)) };
+    public void Close(DateOnly until, bool isEarlierRelease = false) => Calendar = Calendar with
+    {
+        Closings = Calendar.Closings.Add(new(until, Offset, 0, Calendar.Table) { RetainsEarnings = !isEarlierRelease }),
+    };
 
     public void Pay(string key, string amount, DateOnly? on = null) =>
         Loan = Story.Do(Loan, Story.Repay(key, amount, on ?? Today));

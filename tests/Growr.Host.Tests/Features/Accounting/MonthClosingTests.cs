@@ -76,7 +76,7 @@ public sealed class MonthClosingTests(LendingHouse house)
         var old = await lender.DoAsync(new ProposeMonthClosing(October));
         Assert.False(await (await LenderAsync()).DoAsync(new RejectMonthClosing(old.Id)));
         await lender.DoAsync(new WithdrawCash(Lender.Kes("700"), "CHQ-1", October));
-        Assert.Equal(house.Clock.Today, Assert.Single(await lender.JournalAsync()).On);
+        Assert.Equal(new DateOnly(2025, 11, 30), Assert.Single(await lender.JournalAsync()).On);
         Assert.True(await lender.DoAsync(new RejectMonthClosing(old.Id), lender.SecondAdmin));
         await lender.DoAsync(new ProposeMonthClosing(October));
         Assert.Equal(October, Assert.Single(await lender.JournalAsync()).On);
