@@ -1,4 +1,5 @@
 using Growr.Features.Core.Store;
+using Growr.Features.Payments;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Accounting;
@@ -10,6 +11,7 @@ internal sealed class AccountingFeature : IFeature
         .Service<Ledger>().Service<Months>().Job<MonthHashes>().Exported<MonthsFile>()
         .Travels("closed_months", "provision_tables", "provision_proposals")
         .OffsetColumn("closed_months", "Offset")
+        .Service<IMoneyAccounts, MoneyAccounts>()
         .Table<MonthRow>("closed_months", TableOwner.Organization, months =>
         {
             months.HasKey(row => new { row.TenantId, row.Number });

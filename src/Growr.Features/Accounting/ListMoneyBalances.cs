@@ -1,5 +1,4 @@
 using Growr.Actors.Accounting;
-using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Accounting;
@@ -13,14 +12,10 @@ internal sealed record ListMoneyBalances : Query<IReadOnlyList<MoneyBalance>>
 {
     protected override async Task<IReadOnlyList<MoneyBalance>> RunAsync(Call call)
     {
-        var ofLoans =
-            from sum in new PaymentFilter { Status = PaymentStatus.Confirmed }
-                .SumsIn(await call.Node.ListsAsync(call.OwnTenant))
-            select new PostingLine(LedgerAccount.Of(sum.Rail), sum.Direction.Signed(sum.Amount));
-        var others = await call.Get<Ledger>().OthersAsync(call.Organization);
+        var lines = await MoneyAccounts.LinesAsync(call, until: null);
         return
         [
-            .. from line in ofLoans.Concat(others.Present().SelectMany(one => one.Posting.Lines))
+            .. from line in lines
                where line.Account.Number < LedgerAccount.Loans.Number
                group line.Amount by (line.Account, line.Amount.Currency) into same
                orderby same.Key.Account.Number, same.Key.Currency.Code

@@ -52,6 +52,10 @@ internal sealed record CashBox(Money Balance, IReadOnlyList<IEnumerable<CashBoxL
         }
     }
 
+    /// <summary>What it held at the end of a day.</summary>
+    public Money BalanceOn(DateOnly day) => Sources.SelectMany(source => source.TakeWhile(line => line.On > day))
+        .Aggregate(Balance, (balance, line) => balance - line.Amount);
+
     /// <summary>Whether it was empty at the end of a day, or of a later one.</summary>
     public bool WasEmptySince(DateOnly day)
     {

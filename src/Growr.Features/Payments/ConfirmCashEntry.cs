@@ -13,6 +13,8 @@ internal sealed record ConfirmCashEntry(string Id) : ApprovingCommand<CashEntry>
     {
         var entry = await CashBook.ProposedAsync(call, Id);
         var rule = entry.Rule();
+        if (entry.Status == CashEntryStatus.Proposed)
+            await Shortages.RequireHeldAsync(call, entry.Facts, entry.AgentId);
         if (entry.Proposal is { DecidedBy: null, By: var first })
             await call.Get<Approvals>().RequireAsync(call, rule, first);
         var decided = await CashBook.DecideAsync(call, entry, isConfirmed: true);

@@ -30,9 +30,8 @@ internal sealed record ProposeManualEntry(
         {
             Collected = HolderId is { } holder ? await CollectedAsync(call, holder) : null,
         };
-        if (this is { Kind: CashEntryKind.Shortage, Account: PaymentRail.Cash, HolderId: null }
-            && !await call.Node.Entities.HasDone(propose.EntityId, call.Command))
-            await RequireInOfficeAsync(call);
+        if (!await call.Node.Entities.HasDone(propose.EntityId, call.Command))
+            await Shortages.RequireHeldAsync(call, facts, HolderId);
         if (Kind == CashEntryKind.TaxPayment && !await call.Node.Entities.HasDone(propose.EntityId, call.Command))
             await WithheldTax.RequireOwedAsync(call, Amount);
         if (Kind == CashEntryKind.Transfer)
@@ -48,13 +47,5 @@ internal sealed record ProposeManualEntry(
         return moved.People.Contains(holder) || await CashBook.OfAsync(call.Node, call.FloatOf(holder)) is not []
             ? moved.NetOf(holder, Amount.Currency)
             : throw new RefusedError(Codes.NotFound, "This person has never held cash.", "holderId");
-    }
-
-    private async Task RequireInOfficeAsync(Call call)
-    {
-        var held = (await CashBox.OpenAsync(call, holder: null, Amount.Currency)).Balance;
-        if (Amount > held)
-            throw RefusedError.Invalid("amount", $"The cash box of the office has only {held}. Name the person who "
-                + $"held the cash, or first enter how it came to the office.");
     }
 }

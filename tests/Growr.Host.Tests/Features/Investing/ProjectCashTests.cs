@@ -50,6 +50,12 @@ public sealed class ProjectCashTests : IAsyncLifetime
         var theft = new ProposeManualEntry(CashEntryKind.Shortage, PaymentRail.Cash, Kes("5"), "OB 1", _scene.Today);
         await RefusesAsync(Codes.Validation, Lender.DoAsync(theft));
         await RefusesAsync(Codes.NotFound, Lender.DoAsync(theft with { HolderId = member.Id }));
+        var tooEarly = theft with { HolderId = Lender.Agent.Id, ValueDate = _scene.Today.AddDays(-1) };
+        await RefusesAsync(Codes.Validation, Lender.DoAsync(tooEarly));
+        var atBank = theft with { Account = PaymentRail.Bank, Amount = await Lender.BalanceAsync(LedgerAccount.Bank) };
+        await RefusesAsync(Codes.Validation, Lender.DoAsync(atBank with { Amount = atBank.Amount + Kes("1") }));
+        await RefusesAsync(Codes.Validation, Lender.DoAsync(atBank with { ValueDate = _scene.Today.AddYears(-1) }));
+        var waiting = await Lender.DoAsync(atBank);
         await _scene.SendAsync(_scene.Admin, "office/money/book", "difference",
             $"holderId={Lender.Agent.Id}", "amount=41200", "reference=OB 17");
         var entry = (await Lender.AskAsync(new ListCashEntries("OB 17"))).Edges.Single().Node.Key;
@@ -60,6 +66,7 @@ public sealed class ProjectCashTests : IAsyncLifetime
         Assert.Empty((await Lender.AskAsync(new ListCashBoxLines())).Edges);
         await LendAsync(await Lender.BorrowerAsync(), "45000", months: 3);
         await ShowsAsync(cash: "0", cover: 85);
+        await RefusesAsync(Codes.Validation, Lender.DoAsync(new ConfirmCashEntry(waiting.Key), Lender.SecondAdmin));
 
         var monthEnd = BookingCalendar.EndOfMonth(_scene.Today);
         await PassMonthAsync();
