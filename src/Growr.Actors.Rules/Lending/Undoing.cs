@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Common;
 using static Growr.Actors.Common.Decision;
 using static Growr.Actors.Lending.LoanEvents;
@@ -16,6 +17,8 @@ internal static class Undoing
         if (loan.PlanSignature is not null && loan.SignedScheduleVersion == loan.Account.ScheduleVersion)
             return Refuse(Codes.IllegalState, "The borrower has signed this schedule, so it cannot be undone. "
                 + "Agree on another one with the borrower.");
+        if (IsPaidOffSince(loan.Account, plan) && !loan.Account.UndoPlan().IsRepaid)
+            return Refuse(Codes.IllegalState, "The borrower has paid this schedule off, so it cannot be undone.");
         return today > plan.On.AddDays(PlanDaysMax)
             ? Refuse(Codes.IllegalState, $"A new schedule can be undone for {PlanDaysMax} days, and this one began "
                 + $"on {ValueDate.Text(plan.On)}. Agree on another one with the borrower.")
@@ -53,6 +56,9 @@ internal static class Undoing
             .. Correcting.Consequences(loan, after, after.AsOf, meta),
         ];
     }
+
+    private static bool IsPaidOffSince(LoanAccount account, AccountFact plan) =>
+        account.IsRepaid && account.Facts.Skip(account.Facts.LastIndexOf(plan)).Any(fact => fact is AccountFact.Repaid);
 
     /// <summary>
     /// A borrower who has kept the wrong plan is not late for the due dates that it hid. Risk ignores the pause.

@@ -68,14 +68,17 @@ public sealed class UndoingTests
     }
 
     [Fact]
-    public void A_plan_can_be_undone_for_30_days_and_a_payoff_under_it_reopens()
+    public void A_plan_can_be_undone_for_30_days_unless_it_is_paid_off()
     {
         Replan(rate: 0);
-        _books.On(On.AddDays(30)).Pay("all", "55000");
+        _books.On(On.AddDays(20)).Pay("all", "55000");
+        Assert.Contains("paid this schedule off", RefusalOf(new(CorrectionKind.UndoPlan)));
+
+        Assert.True(_books.On(On.AddDays(30)).Try(_books.Reversal("all")));
+
         var late = Proposal(new(CorrectionKind.UndoPlan)) with { On = On.AddDays(31) };
         Assert.Contains("for 30 days", _books.Story.Refused(_books.Loan, late).Message);
         Assert.True(_books.Try(Proposal(new(CorrectionKind.UndoPlan))));
-        Assert.Equal(LoanStatus.Disbursed, _books.Loan.Status);
     }
 
     [Fact]
