@@ -103,7 +103,7 @@ internal static class PaymentProcess
             return ValueDate.TooEarly(facts.On, payoff.DisbursedOn,
                 payoff.IsImported ? "the loan was imported with its balance" : "the loan was paid out");
         // What has arrived already is taken, however much it is.
-        if (facts.Proof is not null)
+        if (facts.Proof is not null || facts.Reentry is not null)
             return null;
         if (!payoff.Payoff.IsPositive)
             return Refuse(Codes.IllegalState, "This loan is repaid: nothing is owed any more.");

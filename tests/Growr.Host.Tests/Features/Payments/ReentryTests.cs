@@ -103,6 +103,8 @@ public sealed class ReentryTests(CashPhoneHouse house) : IClassFixture<CashPhone
         await Lender.ConfirmCashAsync(member, wrong, Lender.Agent.Caller);
         await house.PassDaysAsync(15);
         await Lender.ReverseAsync(wrong.Key);
+        var payoff = (await Lender.AskAsync(new GetPayoff(second)))!.Amount;
+        await Lender.DoAsync(new AddRepayment(second, payoff, PaymentRail.Bank, "PAIDOFF1"));
         var request = new RequestPaymentCode(second, Kes("2120"), wrong.Facts.On);
         Assert.Equal("valueDate", (await Lender.RefusalAsync(request with { LoanKey = strangers })).Field);
         Assert.Equal(
