@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
 namespace Growr.Actors.Lending;
@@ -17,4 +18,9 @@ public readonly partial record struct Lateness(DateOnly DueOn, int Unpaid, int P
 /// <param name="LoanKey">The new loan.</param>
 /// <param name="Payout">Its payout.</param>
 /// <param name="Refinanced">The risk that it was last told of; null for none.</param>
-public sealed record TopUpLink(LoanKey LoanKey, PaymentKey Payout, Lateness? Refinanced);
+public sealed record TopUpLink(LoanKey LoanKey, PaymentKey Payout, Lateness? Refinanced)
+{
+    /// <summary>The day from which the settlement counts for the debt; null for the day of the payout.</summary>
+    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? QuotedOn { get; init; }
+}

@@ -59,7 +59,7 @@ internal static class LoanHistory
             MisenteredPayout = e.EnteredWrongly ? loan.Disbursement : null,
         }).Tell(NoticeKind.Reserved),
         RepaymentRegistered e => Repay(e.IsCorrected ? Corrected(loan) : loan, e.PaymentKey, e.Amount, e.On,
-            e.Allocation, e.OutstandingAfter, isRecovery: false, e.IsInDayOrder),
+            e.Allocation, e.OutstandingAfter, isRecovery: false, e.IsInDayOrder, e.TopUp?.QuotedOn),
         RecoveryReceived e => Repay(loan, e.PaymentKey, e.Amount, e.On, e.Allocation, e.OutstandingAfter, isRecovery: true),
         RepaymentReversed e => Reverse(loan, e),
         LoanRepaid e =>
@@ -196,9 +196,10 @@ internal static class LoanHistory
     }
 
     private static Loan Repay(Loan loan, PaymentKey payment, Money amount, DateOnly on, RepaymentAllocation allocation, Money outstandingAfter,
-        bool isRecovery, bool isInDayOrder = false)
+        bool isRecovery, bool isInDayOrder = false, DateOnly? quotedOn = null)
     {
-        var account = loan.Account!.Add(new AccountFact.Repaid(on, payment, amount) { IsInDayOrder = isInDayOrder });
+        var paid = new AccountFact.Repaid(quotedOn ?? on, payment, amount) { IsInDayOrder = isInDayOrder };
+        var account = loan.Account!.Add(paid);
         MustBe(loan, account.Allocations[payment].IsSame(allocation) && account.Outstanding == outstandingAfter,
             payment);
         var receipt = new LoanReceipt(new LoanPayment(payment, amount, on, IsReversed: false, isRecovery), allocation, outstandingAfter);

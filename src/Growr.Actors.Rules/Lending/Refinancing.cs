@@ -8,6 +8,13 @@ namespace Growr.Actors.Lending;
 /// <summary>A top-up has the risk that the earlier loan had on its day, also if that is only learned later.</summary>
 internal static class Refinancing
 {
+    /// <summary>The borrower pays nothing for the days between the order of a top-up and its payout.</summary>
+    public static TopUpLink? LinkOf(LoanAccount earlier, RegisterRepayment settlement) =>
+        settlement.TopUp is { QuotedOn: { } day } link
+        && (day >= settlement.On || day < earlier.BeganOn || earlier.IsStopped)
+            ? link with { QuotedOn = null }
+            : settlement.TopUp;
+
     /// <summary>The earlier loan tells each of its top-ups whose risk an event has changed.</summary>
     public static Loan TellTopUps(Loan before, Loan loan, ILoanEvent @event)
     {

@@ -53,7 +53,8 @@ internal static class Repaying
             return Refuse(Codes.Validation, $"{register.Amount} cannot be a repayment. Give an amount above zero "
                 + $"in {account.Currency}.") with { Field = "amount" };
         if (register.On < account.BeganOn) return TooEarly(register.On, account.BeganOn, account.IsImported);
-        var paid = new AccountFact.Repaid(register.On, register.PaymentKey, register.Amount)
+        var topUp = Refinancing.LinkOf(account, register);
+        var paid = new AccountFact.Repaid(topUp?.QuotedOn ?? register.On, register.PaymentKey, register.Amount)
         {
             IsInDayOrder = register.On == loan.WrittenOffOn && !loan.AwaitsUpgrade,
         };
@@ -74,7 +75,7 @@ internal static class Repaying
             ? new RecoveryReceived(meta, loan.Key, register.PaymentKey, register.Amount, register.On, allocation, after.Outstanding)
             : new RepaymentRegistered(meta, loan.Key, register.PaymentKey, register.Amount, register.On, allocation, after.Outstanding,
                 Reallocated(account, after))
-            { IsCorrected = account.IsAsReleased, IsInDayOrder = paid.IsInDayOrder, TopUp = register.TopUp };
+            { IsCorrected = account.IsAsReleased, IsInDayOrder = paid.IsInDayOrder, TopUp = topUp };
         // A loan that was paid before its write-off was never lost.
         if (after.IsStopped && !isRecovery && after.Resumed().IsRepaid)
             return Accept<ILoanEvent>(

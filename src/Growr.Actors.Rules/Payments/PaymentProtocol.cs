@@ -117,6 +117,10 @@ public sealed record PaymentFacts(PaymentDirection Direction, LoanKey LoanKey, P
 /// <param name="Amount">Its payoff when the payout was ordered, in whole coins for cash and mobile money.</param>
 public sealed record Settlement(LoanKey LoanKey, ProjectKey ProjectKey, Money Amount)
 {
+    /// <summary>The day of that payoff. A later payout adds no interest or late charges to the earlier loan.</summary>
+    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? QuotedOn { get; init; }
+
     /// <summary>Cash and mobile money move in whole coins. What that adds is the borrower's credit.</summary>
     public static Money AmountOf(Money payoff, PaymentRail rail) => rail is PaymentRail.Cash or PaymentRail.MobileMoney
         ? payoff.Exact().RoundTo(payoff.Currency, RoundingMode.Up, CashUnit.Of(payoff.Currency))

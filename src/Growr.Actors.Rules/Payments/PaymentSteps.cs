@@ -106,7 +106,7 @@ internal sealed record PaymentSteps(
             PaymentDirection.Repayment, p.Facts.Settles!.LoanKey, p.Facts.Settles.ProjectKey, p.Facts.Rail,
             p.Facts.Settles.Amount, p.Facts.On, Node, Target: null, p.Payment.Proof, NeedsChecker: false))
         {
-            TopUp = new(p.Facts.LoanKey, p.Key, p.Payment.Refinanced),
+            TopUp = new(p.Facts.LoanKey, p.Key, p.Payment.Refinanced) { QuotedOn = p.Facts.Settles.QuotedOn },
         });
 
     private static PaymentStep UndoSettle => new(SettlementReversal, "reopen the earlier loan", p =>

@@ -76,7 +76,7 @@ internal sealed record AddDisbursement(LoanKey LoanKey, DateOnly? ValueDate = nu
             return kept;
         return await call.Node.Entities.Query<TopUpRisk>(new LoanQueries.GetTopUpRisk(call.IdOf(earlier.Key), on))
             is { Payoff: { IsPositive: true } payoff }
-            ? new(earlier.Key, earlier.ProjectKey, Settlement.AmountOf(payoff, loan.PayoutTo.Rail))
+            ? new(earlier.Key, earlier.ProjectKey, Settlement.AmountOf(payoff, loan.PayoutTo.Rail)) { QuotedOn = on }
             : throw RefusedError.Invalid("settles", "The loan that this payout settles was not running on that day.");
     }
 }

@@ -128,6 +128,7 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
         {
             PaymentKey = key,
             Amount = facts?.Amount,
+            Settled = facts?.Settles?.Amount,
             Rail = facts?.Rail,
             First = facts?.By,
             Second = Last<PaymentEvents.HandedToRail>(key)?.Meta.By

@@ -20,6 +20,9 @@ internal sealed record TimelineEntry(TimelineKind Kind, DateOnly On, DateTimeOff
     /// <summary>How much; null where there is no amount.</summary>
     public Money? Amount { get; init; }
 
+    /// <summary>The part of a top-up's amount that settled the earlier loan; otherwise null.</summary>
+    public Money? Settled { get; init; }
+
     /// <summary>The first day of a pause, or of late charges over several days; otherwise null.</summary>
     public DateOnly? FromOn { get; init; }
 

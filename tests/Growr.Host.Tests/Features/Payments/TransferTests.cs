@@ -3,7 +3,9 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
+using Growr.Features.Credentials;
 using Growr.Features.Loans;
+using Growr.Features.Origination;
 using Growr.Features.Payments;
 using Growr.Features.Reports;
 using Growr.Features.Sheets;
@@ -19,7 +21,7 @@ namespace Growr.Host.Tests.Features.Payments;
 public sealed class TransferTests
 {
     [Fact]
-    public async Task The_office_is_told_what_a_delayed_top_up_leaves_on_the_earlier_loan()
+    public async Task The_office_is_told_what_a_bounce_before_a_top_up_leaves_on_the_earlier_loan()
     {
         await using var node = await PortalNode.StartAsync(clock: new TestClock());
         var scene = await new Scene(new(), node, await FoundAsync(node.Api.Gate)).OpenAsync();
@@ -38,6 +40,42 @@ public sealed class TransferTests
             "proof=TOPUP1", $"valueDate={scene.Today:O}");
 
         page.Says("The earlier loan still owes");
+    }
+
+    [Fact]
+    public async Task A_top_up_must_exceed_the_payoff_and_settles_it_also_days_after_its_order()
+    {
+        await using var node = await PortalNode.StartAsync(clock: new TestClock());
+        var scene = await new Scene(new(), node, await FoundAsync(node.Api.Gate)).OpenAsync();
+        var lender = scene.Lender;
+        var member = await lender.BorrowerAsync();
+        var earlier = await scene.LendAsync(member);
+        var request = await lender.DoAsync(new CreatePresentationRequest(lender.Project), member.Caller);
+        var shown = await lender.DoAsync(new CreateVCPresentation(request.Id), member.Caller);
+        var tooSmall = new ApplyForLoan(new()
+        {
+            ProjectKey = lender.Project,
+            Amount = Kes("5000"),
+            Duration = 3,
+            RequestId = new(request.Id),
+            Presentations = shown.Presentations,
+            PayoutTo = new(PaymentRail.Cash, null),
+            IsTopUp = true,
+        });
+        var refusal = await lender.RefusalAsync(tooSmall, member.Caller);
+        Assert.Contains("must pay out more", refusal.Message + string.Concat(refusal.Reasons));
+        await lender.DoAsync(new AddRepayment(earlier, Kes("1000"), PaymentRail.Bank, "CHEQUE1"));
+        var whole = await lender.WaitingPayoutAsync(member);
+        await lender.DoAsync(new FailPayment(whole.Key, "It is a top-up"));
+        var payout = await lender.DoAsync(new AddDisbursement(whole.Facts.LoanKey, Settles: earlier));
+        await node.PassAsync(days: 35);
+
+        await lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: "TOPUP1"), lender.SecondAdmin);
+
+        Assert.NotEqual(payout.Facts.On, (await lender.LoanAsync(whole.Facts.LoanKey)).StartDate);
+        Assert.Equal(LoanStatus.Repaid, (await lender.LoanAsync(earlier)).Status);
+        var page = await (await scene.BrowserAsync()).GetAsync($"office/loans/{whole.Facts.LoanKey}");
+        page.Says("settle an earlier loan, and");
     }
 
     [Fact]

@@ -22,6 +22,8 @@ internal static class TimelineWords
         Expired => T["Ended, because it had waited too long"],
         Signed => T["Agreement signed"],
         Renewed => T["The agreement got a new schedule to sign"],
+        PaidOut when entry.Settled is { } kept =>
+            T["Of {0}, {1} settle an earlier loan, and {2} are paid out.", entry.Amount, kept, entry.Amount - kept],
         PaidOut => T["{0} paid out", entry.Amount],
         Delivered => T["Delivery confirmed"],
         Repayment => T["{0} received", entry.Amount],
