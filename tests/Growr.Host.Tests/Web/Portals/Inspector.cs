@@ -62,6 +62,8 @@ internal sealed partial class Inspector(string typed)
         if (bytes > (name.Split('/') is [_, "my" or "pay" or "wallet" or "" or "borrow", ..] ? 30_000 : 150_000))
             _faults.Add($"{place}: {bytes} bytes");
         await page.EvaluateAsync($"() => {{ {Axe} }}");
+        if (await HasBrokenDateAsync(page))
+            _faults.Add($"{place}: the date of a payment takes two lines");
         foreach (var width in (int[])[1280, 360])
         {
             await page.SetViewportSizeAsync(width, 740);
@@ -89,6 +91,17 @@ internal sealed partial class Inspector(string typed)
             TestContext.Current.TestOutputHelper!.WriteLine($"portals: {title} {name,-44} {one.States,2} states, "
                 + $"{one.Findings} findings of axe, {one.Bytes / 1000.0,4:0.0} kB, {one.Ms,3:0} ms");
         Assert.True(_faults.Count == 0, string.Join('\n', _faults.Distinct()));
+    }
+
+    // The column of a loan's payments is narrowest on a small laptop.
+    private static async Task<bool> HasBrokenDateAsync(IPage page)
+    {
+        var dates = page.Locator(".rows.payments span > a");
+        if (await dates.CountAsync() == 0)
+            return false;
+        await page.SetViewportSizeAsync(1000, 740);
+        return await dates.EvaluateAllAsync<bool>(
+            "links => links.some(link => link.offsetHeight > 2.8 * parseFloat(getComputedStyle(link).fontSize))");
     }
 
     private static async Task PictureAsync(IPage page, string name)
