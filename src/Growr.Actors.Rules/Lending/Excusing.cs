@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using static Growr.Actors.Common.Decision;
 using static Growr.Actors.Lending.LoanCommands;
@@ -47,9 +48,8 @@ internal static class Excusing
         var last = account.Instalments.Where(later => later.Number >= row.Number)
             .TakeWhile(later => IsHoliday(account, later.Period.MovedFrom ?? later.PayBy)).LastOrDefault() ?? row;
         var dueOn = last.Period.MovedFrom is { } planned && planned > last.PayBy ? planned : last.PayBy;
-        var periodEndsOn = Calendar.Step(dueOn, account.Terms.PeriodUnit, account.Terms.PeriodEvery, 1);
         return account.Meetings
-            .Where(meeting => meeting.IsFirstAfter(row.PayBy) && meeting.On <= periodEndsOn)
+            .Where(meeting => meeting.IsFirstAfter(row.PayBy) && meeting.IsWithinPeriodOf(dueOn, account.Terms))
             .Where(meeting => !account.CancelledMeetings.Contains(meeting.On))
             .Max(meeting => (DateOnly?)meeting.On);
     }
@@ -71,8 +71,32 @@ internal static class Excusing
 /// <param name="PreviousOn">The day of the meeting before it; null for the group's first.</param>
 public sealed record GroupMeeting(DateOnly On, DateOnly? PreviousOn)
 {
+    /// <summary>The meetings since the previous one that fell on holidays; null if none did.</summary>
+    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SkippedMeetings? Skipped { get; init; }
+
+    /// <summary>A group has no fixed day, so the weekdays of this meeting and of the previous one count.</summary>
+    public GroupMeeting In(WorkingDays? calendar)
+    {
+        var holidays = Enumerable.Range(-DaysMax, DaysMax).Select(On.AddDays)
+            .Where(day => day.DayOfWeek == On.DayOfWeek || day.DayOfWeek == PreviousOn?.DayOfWeek)
+            .Where(day => !(day <= PreviousOn) && calendar?.IsHoliday(day) == true).ToList();
+        return this with { Skipped = holidays is [] ? null : new(holidays[0], holidays[^1]) };
+    }
+
+    /// <summary>Whether it is at most a period after a due date, or would have been without holidays.</summary>
+    public bool IsWithinPeriodOf(DateOnly dueOn, LoanTerms terms)
+    {
+        return On <= PeriodAfter(dueOn)
+            || (Skipped is { } days && days.FirstOn <= PeriodAfter(dueOn) && On <= PeriodAfter(days.LastOn));
+
+        DateOnly PeriodAfter(DateOnly day) => Calendar.Step(day, terms.PeriodUnit, terms.PeriodEvery, 1);
+    }
+
     public bool IsFirstAfter(DateOnly dueOn) => dueOn < On && On <= dueOn.AddDays(DaysMax) && !(PreviousOn >= dueOn);
 
     // A period can be as long as a season.
     public const int DaysMax = 31;
 }
+
+public sealed record SkippedMeetings(DateOnly FirstOn, DateOnly LastOn);

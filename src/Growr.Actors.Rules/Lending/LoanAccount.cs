@@ -70,6 +70,10 @@ public sealed record LoanAccount
     /// <summary>The account just before its newest plan; null while the loan has its first.</summary>
     internal LoanAccount? Replaced { get; init; }
 
+    /// <summary>The due dates with which the plan in force began. Money ahead of time removes its last instalments.
+    /// </summary>
+    internal ImmutableArray<DateOnly> PlannedDueDates { get; private init; } = [];
+
     /// <summary>Written off: nothing accrues any more.</summary>
     public bool IsStopped { get; init; }
 
@@ -149,7 +153,7 @@ public sealed record LoanAccount
 
     public static LoanAccount Open(LoanContract contract, DateOnly disbursedOn, DateOnly? anchorOn = null)
     {
-        if (contract.Opening is { } opening) return ImportedAccount.Of(contract, disbursedOn, opening);
+        if (contract.Opening is { } opening) return ImportedAccount.Of(contract, disbursedOn, opening).Planned();
         var schedule = RepaymentSchedule.Of(contract, disbursedOn, anchorOn);
         var none = Money.Zero(contract.Amount.Currency);
         return new LoanAccount
@@ -157,7 +161,7 @@ public sealed record LoanAccount
             Contract = contract, IsAsReleased = contract.IsAsReleased, Terms = contract.Terms, DisbursedOn = disbursedOn, AnchorOn = anchorOn ?? disbursedOn, AsOf = disbursedOn,
             Instalments = [.. schedule.Rows.Select(row => Instalment.Of(row))], PlannedCount = schedule.Rows.Length,
             Level = schedule.Level, Held = HeldBalance.Of(disbursedOn, contract.Principal, none, contract.InterestMax), Credited = none, CreditReturned = none, Deposited = none, DepositReturned = none,
-        };
+        }.Planned();
     }
 
     /// <summary>Moves to the morning of a later day and posts what being late cost until then; earlier days change nothing.</summary>
@@ -352,6 +356,11 @@ public sealed record LoanAccount
 
     internal Money Sum(Func<Instalment, Money> part) => Instalments.Aggregate(Zero, (sum, one) => sum + part(one));
 
+    private LoanAccount Planned() => this with
+    {
+        PlannedDueDates = [.. Instalments.Where(row => row.Total.IsPositive).Select(row => row.PayBy)],
+    };
+
     private LoanAccount Replay(ImmutableList<AccountFact> facts, ImmutableList<DelinquencyPause> pauses)
     {
         var account = Open(Contract, DisbursedOn, AnchorOn) with
@@ -370,7 +379,7 @@ public sealed record LoanAccount
         AccountFact.Repaid repaid => Pyramiding.Prevent(PaymentAllocation.Apply(this, repaid), fact.On),
         AccountFact.Returned { IsDeposit: true } returned => this with { DepositReturned = DepositReturned + returned.Amount },
         AccountFact.Returned returned => this with { CreditReturned = CreditReturned + returned.Amount },
-        AccountFact.Rescheduled rescheduled => Rescheduling.Apply(this, rescheduled) with
+        AccountFact.Rescheduled rescheduled => Rescheduling.Apply(this, rescheduled).Planned() with
         {
             PenaltiesCaughtUpMinorUnits = Sum(one => one.PaidPenalty).MinorUnits,
             Replaced = this,

@@ -26,13 +26,13 @@ public static class LoanDays
     {
         if (loan.Account is not { } account)
             return [];
-        var lastOn = account.IsRepaid ? account.LastPaidOn.AddDays(CorrectionDays) : DateOnly.MaxValue;
         var replaced = account.Replaced is { } before
             ? before.Instalments.Where(row => row.PayBy <= before.AsOf.AddDays(Undoing.PlanDaysMax))
             : [];
-        return account.Instalments.Concat(replaced)
-            .Where(row => row.Total.IsPositive && row.PayBy >= account.BeganOn && row.PayBy <= lastOn)
-            .Select(row => row.PayBy).Except(account.Facts.OfType<AccountFact.DayOff>().Select(off => off.On));
+        var daysOff = account.Facts.OfType<AccountFact.DayOff>().ToList();
+        return account.Instalments.Concat(replaced).Where(row => row.Total.IsPositive).Select(row => row.PayBy)
+            .Concat(account.PlannedDueDates).Concat(daysOff.Select(off => off.NextOn))
+            .Where(day => day >= account.BeganOn).Except(daysOff.Select(off => off.On));
     }
 
     private static DateOnly OfRunning(Loan loan, LoanAccount account) =>
@@ -45,9 +45,6 @@ public static class LoanDays
         Curing.DueOn(loan) is { } day && (day > account.AsOf || loan.Status == LoanStatus.Defaulted)
             ? day
             : DateOnly.MaxValue;
-
-    // LIMIT: a payoff that is reversed later than this misses the holidays that were declared since.
-    private const int CorrectionDays = 62;
 
     private static readonly DateOnly AnyDay = DateOnly.MinValue;
 }

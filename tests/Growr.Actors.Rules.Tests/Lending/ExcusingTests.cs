@@ -163,6 +163,54 @@ public sealed class ExcusingTests
         Assert.Equal((Kesh("1040"), 0), (View.AmountDue, View.DaysPastDue));
     }
 
+    [Theory]
+    [InlineData(16, 0, new[] { 9 })]
+    [InlineData(15, 0, new[] { 9 })]
+    [InlineData(23, 0, new[] { 9, 16 })]
+    [InlineData(16, 9, new[] { 10 })]
+    [InlineData(23, 16, new[] { 9 })]
+    [InlineData(23, 16, new[] { 16 })]
+    public void A_holiday_on_the_day_of_a_moved_meeting_excuses_one_more_period(int day, int daysLate, int[] holidays)
+    {
+        var calendar = new WorkingDays { Holidays = [.. holidays.Select(off => new Holiday("Break", Day(off)))] };
+        var meeting = new GroupMeeting(Day(day), Day(2)).In(calendar);
+
+        Assert.True(_books.On(Day(day)).Try(new NoteMeeting(Id, _books.Story.NextId, Agent, meeting)));
+
+        Assert.Equal(daysLate, View.DaysPastDue);
+    }
+
+    [Theory]
+    [InlineData(LoanType.Flat)]
+    [InlineData(LoanType.Declining)]
+    public void A_payoff_that_is_reversed_after_months_keeps_the_holidays_since(LoanType type)
+    {
+        var books = BookedLoan.Lent(Weekly with { Type = type }, "4000", 20, Tuesday);
+        books.On(Day(2)).Pay("wrong", "5000");
+        Assert.True(books.Try(books.Story.End(Day(98)) with { NextWorkingOn = Day(99) }));
+        Assert.True(books.Try(books.Story.End(Day(99)) with { NextWorkingOn = Day(100) }));
+
+        Assert.True(books.On(Day(100)).Try(books.Reversal("wrong")));
+
+        Assert.Equal(Day(100), LoanViews.Of(books.Loan).Schedule[13].Due);
+    }
+
+    [Theory]
+    [InlineData(LoanType.Flat)]
+    [InlineData(LoanType.Declining)]
+    public void A_delayed_top_up_settles_the_loan_and_is_posted_on_the_day_of_its_payout(LoanType type)
+    {
+        var books = BookedLoan.Lent(Weekly with { Type = type }, "4000", 4, Tuesday);
+        var payoff = books.Loan.Account!.PayoffOn(Day(6)).ToDecimalString();
+        var topUp = new TopUpLink(new("next"), new("payout"), null) { QuotedOn = Day(6) };
+
+        Assert.True(books.On(Day(10)).Try(books.Story.Repay("settlement", payoff, Day(10)) with { TopUp = topUp }));
+
+        Assert.Equal(LoanStatus.Repaid, books.Loan.Status);
+        Assert.Equal(-4000, books.Of(LedgerAccount.Bank, Day(9)));
+        Assert.Equal(0, books.Of(LedgerAccount.Loans));
+    }
+
     private bool SetStatus(int day, bool isCancelled) =>
         _books.Try(new SetMeetingStatus(Id, _books.Story.NextId, Admin, Day(day), isCancelled));
 
