@@ -1,5 +1,8 @@
 using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Loans;
+using Growr.Features.Tenancy;
 
 namespace Growr.Features.Payments;
 
@@ -10,19 +13,26 @@ internal static class LatePayouts
     {
         var today = await call.TodayAsync();
         var loan = await call.ShownAsync(key);
-        if (!(loan.StartDate < today))
+        if (!(loan.StartDate < today) || call.Receipt is not null)
             return;
-        foreach (var day in loan.Schedule.Select(line => line.Due).Where(due => due < today).Distinct())
-            if (call.Organization.WorkingDays?.NextAfterDayOff(day) is { } nextOn
-                && call.Node.Release.TryRequire(Releases.Fifth))
-                loan = await call.ChangeAsync(new LoanCommands.MoveDueDate(
-                    call.IdOf(key), new(call.NewId($"holiday {day.DayNumber}")), call.User, day, nextOn));
-        await call.Get<IMeetingCalendar>().CatchUpAsync(call, loan);
+        if (call.Organization.WorkingDays is { } calendar)
+            await MoveDueDatesAsync(call, loan, calendar, today);
+        await call.Get<IMeetingCalendar>().CatchUpAsync(call, await call.ShownAsync(key));
     }
-}
 
-internal interface IMeetingCalendar
-{
-    /// <summary>Tells a loan of the meetings of its borrower's group since the day of its payout.</summary>
-    Task CatchUpAsync(Call call, LoanView loan);
+    private static async Task MoveDueDatesAsync(Call call, LoanView loan, WorkingDays calendar, DateOnly today)
+    {
+        var daysOff = loan.Schedule.Select(line => line.Due).Distinct()
+            .Where(due => due < today && calendar.NextAfterDayOff(due) is not null).ToList();
+        if (daysOff is [] || !call.Node.Release.TryRequire(Releases.Fifth))
+            return;
+        var backdated = await CalendarChange.LastBackdatedAsync(call);
+        var doubted = new PastHolidays(calendar, [.. daysOff.Where(day => day <= backdated)], call.May(Act.MoveLoans));
+        foreach (var day in daysOff.Except(doubted.Days))
+            await call.ChangeAsync(new LoanCommands.MoveDueDate(call.IdOf(loan.Key),
+                new(call.NewId($"holiday {day.DayNumber}")), call.User, day, calendar.NextAfterDayOff(day)!.Value));
+        if (!doubted.Days.IsEmpty)
+            await call.Get<Proposals>().FollowUpAsync(
+                call, HolidayProposal.Kind, loan.Disbursement!.PaymentKey.Value, doubted with { Loan = loan.Key });
+    }
 }

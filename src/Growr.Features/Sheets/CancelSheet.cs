@@ -22,7 +22,10 @@ internal sealed record CancelSheet(string Id, string Reason) : ApprovingCommand<
             && !await call.Node.Entities.HasDone(call.SheetIdOf(Id), call.Command)
             && await call.Get<Approvals>().AgreeAsync(call, ApprovalRule.CancellingSheet, sheet.CancelProposedBy)
                 != Approved.NotYet;
-        return await call.ChangeAsync(new SheetCommands.CancelSheet(
+        var shown = await call.ChangeAsync(new SheetCommands.CancelSheet(
             call.SheetIdOf(Id), call.Command, call.User, reason, isApproved ? sheet.Version : null));
+        if (shown.Status == SheetStatus.Cancelled && call.Receipt is null)
+            await MeetingDays.PassOnAsync(call, sheet);
+        return shown;
     }
 }

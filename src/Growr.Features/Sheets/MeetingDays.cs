@@ -5,6 +5,7 @@ using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
+using Growr.Features.Tenancy;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Sheets;
@@ -22,35 +23,49 @@ internal sealed class MeetingDays : IMeetingCalendar
             .Join(db.Sheets, member => member.GroupId, row => row.GroupId, (_, row) => row)
             .Where(row => row.TenantId == tenant && row.Day > firstDay)
             .OrderBy(row => row.Day).Select(row => row.Id).ToListAsync());
-        foreach (var id in ids)
-            if (await call.Get<SheetIndex>().FindAsync(call.Tenant, id) is { Status: not SheetStatus.Cancelled } held)
-                await TellAsync(call, loan, new(held.On, await PreviousAsync(call, held.GroupId, held.On)));
+        await foreach (var held in HeldAsync(call, ids))
+            await TellLaterAsync(call, held, [loan], cause: loan.Disbursement!.PaymentKey.Value);
+    }
+
+    public async Task FollowAsync(Call call, CalendarChange change)
+    {
+        if (change.NearHolidays().ToList() is not [var first, ..] holidays)
+            return;
+        var rows = await call.Get<SheetIndex>().RowsFromAsync(call.Tenant, first.AddDays(1));
+        await foreach (var held in HeldAsync(call, rows.Select(row => row.Id)))
+            if (await MeetingAsync(call, held.GroupId, held.On) is { Skipped: { } skipped } meeting
+                && holidays.Exists(day => skipped.FirstOn <= day && day <= skipped.LastOn))
+                await TellLaterAsync(call, held,
+                    (await LoansOfAsync(call, held)).Where(loan => NeedsHolidays(loan, meeting)), cause: $"{first:O}");
+    }
+
+    /// <summary>The group's next sheet becomes the first meeting after the due dates of a cancelled one.</summary>
+    public static async Task PassOnAsync(Call call, SheetView cancelled)
+    {
+        var ids = (await call.Get<SheetIndex>().RowsFromAsync(call.Tenant, cancelled.On.AddDays(1)))
+            .Where(row => row.GroupId == cancelled.GroupId).OrderBy(row => row.Day).Select(row => row.Id);
+        if (await HeldAsync(call, ids).FirstOrDefaultAsync() is { } next)
+            await TellLaterAsync(call, next, await LoansOfAsync(call, next), cause: cancelled.Id);
     }
 
     /// <returns>The loans as they are afterwards, without the late charges that the meeting excuses.</returns>
-    public static async Task<LoanView[]> TellAsync(Call call, GroupView group, DateOnly on, LoanView[] loans)
+    public static async Task<LoanView[]> OpenAsync(Call call, string groupId, DateOnly on, LoanView[] loans)
     {
-        var meeting = new GroupMeeting(on, await PreviousAsync(call, group.Id, on));
-        await Task.WhenAll(loans.Where(loan => Excuses(call, loan, meeting))
-            .Select(loan => SetStatusAsync(call.Node, call.Tenant, loan, on, isCancelled: false)));
-        var isPast = on < await call.TodayAsync();
-        var waiting = loans.Where(loan => Excuses(call, loan, meeting) && (isPast || IsLongLate(loan, meeting)));
-        var late = new LateMeeting(group.Name, meeting, [.. waiting.Select(loan => loan.Key)], call.May(Act.MoveLoans));
-        if (!late.Loans.IsEmpty)
-            await ProposeAsync(call, $"{group.Id}/{on:O}", late);
-        return await Task.WhenAll(loans.Select(loan =>
-            late.Loans.Contains(loan.Key) ? call.ShownAsync(loan.Key) : TellAsync(call, loan, meeting)));
+        var meeting = await MeetingAsync(call, groupId, on);
+        var excused = Array.FindAll(loans, loan => Excuses(call, loan, meeting));
+        await Task.WhenAll(excused.Select(loan => SetStatusAsync(call.Node, call.Tenant, loan, on, false)));
+        await TellOrProposeAsync(call, groupId, meeting, await call.TodayAsync(), excused, cause: "opened");
+        return await Task.WhenAll(
+            loans.Select(loan => excused.Contains(loan) ? call.ShownAsync(loan.Key) : Task.FromResult(loan)));
     }
 
-    public static async Task<LoanView> TellAsync(Call call, LoanView loan, GroupMeeting meeting)
+    public static async Task TellAsync(Call call, LoanView loan, GroupMeeting meeting)
     {
         if (!Excuses(call, loan, meeting))
-            return loan;
+            return;
         // A loan forgets its meetings when its payout is reversed, but not its commands.
-        var command = new CommandId(
-            $"meeting:{meeting.On.DayNumber}:{meeting.PreviousOn?.DayNumber ?? 0}:{loan.Version}");
-        var note = new LoanCommands.NoteMeeting(call.IdOf(loan.Key), command, ActorId.System, meeting);
-        return await call.ChangeAsync(note);
+        var command = new CommandId(Ids.NewRandom());
+        await call.ChangeAsync(new LoanCommands.NoteMeeting(call.IdOf(loan.Key), command, ActorId.System, meeting));
     }
 
     /// <summary>A cancelled sheet excuses nothing, until it is opened again or its correction is booked.</summary>
@@ -61,8 +76,15 @@ internal sealed class MeetingDays : IMeetingCalendar
             and ({ Reopenings: > 0 } or { Reason: not null });
         if (!(isCancelled || mayBeRestored) || !node.Release.TryRequire(Releases.Fifth))
             return;
-        foreach (var line in sheet.Lines)
-            if (await node.Lending.Find(tenant, line.LoanKey) is { } loan)
+        // A loan that was entered late, or is in another currency, knows the meeting and has no line.
+        var keys = sheet.Lines.Select(line => line.LoanKey).ToHashSet();
+        var meeting = new GroupMeeting(sheet.On, PreviousOn: null);
+        var groups = await node.Get<Groups>().ReadAsync(tenant, sheet.GroupId, agent: null);
+        foreach (var member in groups.SelectMany(group => group.MemberIds))
+            keys.UnionWith((await node.Get<LoanLookup>().LoansOfAsync(tenant, member))
+                .Where(loan => loan.Schedule.Any(line => meeting.IsFirstAfter(line.Due))).Select(loan => loan.Key));
+        foreach (var key in keys)
+            if (await node.Lending.Find(tenant, key) is { } loan)
                 await SetStatusAsync(node, tenant, loan, sheet.On, isCancelled);
     }
 
@@ -74,30 +96,67 @@ internal sealed class MeetingDays : IMeetingCalendar
             new(tenant, EntityKinds.Loans, loan.Key.Value), command, ActorId.System, on, isCancelled))).OrThrow();
     }
 
-    private static Task ProposeAsync(Call call, string subject, LateMeeting late) => late.IsByAdmin
-        ? call.Get<Proposals>().SubmitAsync(call, MeetingProposal.Kind, subject, late)
-        : call.Get<Proposals>().RequestAsync(call, MeetingProposal.Kind, subject, late);
+    /// <summary>It needs the approval that it would have needed when the sheet was opened.</summary>
+    private static async Task TellLaterAsync(Call call, SheetView sheet, IEnumerable<LoanView> loans, string cause)
+    {
+        var dayOf = await call.Node.Dates.DaysOfAsync(call.Organization);
+        var meeting = await MeetingAsync(call, sheet.GroupId, sheet.On);
+        var excused = loans.Where(loan => Excuses(call, loan, meeting)).ToArray();
+        await TellOrProposeAsync(call, sheet.GroupId, meeting, dayOf(sheet.OpenedAt), excused, cause);
+    }
 
-    private static bool IsLongLate(LoanView loan, GroupMeeting meeting) => loan.Schedule.Any(line =>
-        line.DaysPastDue > UnapprovedDaysMax && meeting.IsFirstAfter(line.Due)
-        && (loan.PlanTerms ?? loan.Terms) is var terms
-        && meeting.On <= Calendar.Step(line.Due, terms.PeriodUnit, terms.PeriodEvery, 1));
+    private static async Task TellOrProposeAsync(
+        Call call, string groupId, GroupMeeting meeting, DateOnly openedOn, LoanView[] loans, string cause)
+    {
+        // Under BASIC one admin decides, and must not be able to excuse the lateness of a whole year.
+        if (meeting.On < openedOn.AddDays(-ExcusingDaysBackMax))
+            return;
+        var isDoubted = meeting.Skipped is { } days && days.FirstOn <= await CalendarChange.LastBackdatedAsync(call);
+        var certain = isDoubted ? meeting with { Skipped = null } : meeting;
+        var isLate = loans.ToLookup(loan => meeting.On < openedOn || IsLongLate(loan, certain, openedOn));
+        await Task.WhenAll(isLate[false].Select(loan => TellAsync(call, loan, certain)));
+        var waiting = isLate[true].Concat(isLate[false].Where(loan => isDoubted && NeedsHolidays(loan, meeting)))
+            .Select(loan => loan.Key).ToList();
+        if (waiting is [])
+            return;
+        var name = await call.Get<Groups>().NameAsync(call.Tenant, groupId);
+        var late = new LateMeeting(name, meeting, [.. waiting], call.May(Act.MoveLoans));
+        var subject = $"{groupId}/{meeting.On:O}/{cause}";
+        await call.Get<Proposals>().FollowUpAsync(call, MeetingProposal.Kind, subject, late);
+    }
+
+    private static bool IsLongLate(LoanView loan, GroupMeeting meeting, DateOnly openedOn) => ExcusedBy(meeting, loan)
+        .Any(line => line.DaysPastDue > UnapprovedDaysMax && line.Due.AddDays(UnapprovedDaysMax) < openedOn);
+
+    private static bool NeedsHolidays(LoanView loan, GroupMeeting meeting) =>
+        ExcusedBy(meeting, loan).Except(ExcusedBy(meeting with { Skipped = null }, loan)).Any();
+
+    private static IEnumerable<ScheduleLine> ExcusedBy(GroupMeeting meeting, LoanView loan) => loan.Schedule.Where(
+        line => meeting.IsFirstAfter(line.Due) && meeting.IsWithinPeriodOf(line.Due, loan.PlanTerms ?? loan.Terms));
 
     private static bool Excuses(Call call, LoanView loan, GroupMeeting meeting) =>
         loan.Schedule.Any(line => meeting.IsFirstAfter(line.Due)) && call.Node.Release.TryRequire(Releases.Fifth);
 
-    private static async Task<DateOnly?> PreviousAsync(Call call, string groupId, DateOnly on)
+    private static async Task<GroupMeeting> MeetingAsync(Call call, string groupId, DateOnly on)
     {
         var tenant = call.Tenant.Value;
         var day = on.DayNumber;
         var ids = await call.Get<AccountsStore>().DoAsync(db => db.Sheets
             .Where(row => row.TenantId == tenant && row.GroupId == groupId && row.Day < day)
             .OrderByDescending(row => row.Day).Select(row => row.Id).Take(GroupMeeting.DaysMax).ToListAsync());
-        foreach (var id in ids)
-            if (await call.Get<SheetIndex>().FindAsync(call.Tenant, id) is { Status: not SheetStatus.Cancelled } held)
-                return held.On;
-        return null;
+        var previous = await HeldAsync(call, ids).FirstOrDefaultAsync();
+        return new GroupMeeting(on, previous?.On).In(call.Organization.WorkingDays);
     }
 
-    private const int UnapprovedDaysMax = 14;
+    private static async IAsyncEnumerable<SheetView> HeldAsync(Call call, IEnumerable<string> ids)
+    {
+        foreach (var id in ids)
+            if (await call.Get<SheetIndex>().FindAsync(call.Tenant, id) is { Status: not SheetStatus.Cancelled } held)
+                yield return held;
+    }
+
+    private static Task<LoanView[]> LoansOfAsync(Call call, SheetView sheet) =>
+        Task.WhenAll(sheet.Lines.Select(line => call.ShownAsync(line.LoanKey)));
+
+    private const int UnapprovedDaysMax = 14, ExcusingDaysBackMax = 30;
 }

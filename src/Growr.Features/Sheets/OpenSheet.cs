@@ -42,11 +42,10 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
         var agent = await RequirePossibleAsync(call, group, today);
         var loans = await Task.WhenAll((await call.LoansOfAsync(group)).Where(loan => loan.IsPaidOut)
             .Select(loan => call.Node.Lending.Find(call.Tenant, loan.Key, today)));
-        // Under BASIC one admin decides, and must not be able to excuse the lateness of a whole year.
-        if (On >= today.AddDays(-ExcusingDaysBackMax))
-            loans = await MeetingDays.TellAsync(call, group, On, [.. loans.OfType<LoanView>().Where(HasRun)]);
+        // A loan that the meeting's excuse repays keeps its line, so that cancelling the sheet reaches it.
+        var running = await MeetingDays.OpenAsync(call, group.Id, On, [.. loans.OfType<LoanView>().Where(HasRun)]);
         var currency = call.Organization.Currency;
-        var lines = loans.OfType<LoanView>().Where(loan => loan.ContractAmount.Currency == currency && HasRun(loan))
+        var lines = running.Where(loan => loan.ContractAmount.Currency == currency)
             .Select(loan => LineOf(loan, today)).ToList();
         return lines is []
             ? throw new RefusedError(Codes.IllegalState, "No member of this group has a running loan on this day.")
@@ -104,5 +103,5 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
                 .Aggregate(Money.Zero(loan.ContractAmount.Currency), (sum, line) => sum + line.Unpaid()),
         loan.Payments.Where(paid => !paid.IsReversed && paid.On < On).OrderBy(paid => paid.On).LastOrDefault()?.Amount);
 
-    private const int DaysAheadMax = 7, DaysBackMax = 366, ExcusingDaysBackMax = 30;
+    private const int DaysAheadMax = 7, DaysBackMax = 366;
 }

@@ -3,6 +3,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Notifications;
 using Growr.Features.Payments;
+using Growr.Features.Tenancy;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 

@@ -15,12 +15,12 @@ internal sealed class HolidayProposal() : InboxProposalKind<PastHolidays>(Approv
 {
     public static readonly HolidayProposal Kind = new();
 
-    /// <summary>Proposes the past holidays of a calendar that was just saved, or agrees to them.</summary>
-    public static async Task SubmitAsync(Call call, WorkingDays calendar)
+    /// <summary>Proposes the past holidays that a calendar has just gained, or agrees to them.</summary>
+    public static async Task SubmitAsync(Call call, CalendarChange calendar)
     {
         var proposals = call.Get<Proposals>();
         var open = await proposals.FindAsync(call, Kind, Subject);
-        var change = new PastHolidays(calendar, await UnmovedAsync(call, calendar, open?.Change.Days ?? []));
+        var change = new PastHolidays(calendar.After, await UnmovedAsync(call, calendar, open?.Change.Days ?? []));
         if (change.Days.IsEmpty && open is not null)
             await proposals.RejectAsync(call, Kind, Subject);
         else if (!change.Days.IsEmpty && !await MustLeaveAsync(call, open, change)
@@ -41,20 +41,24 @@ internal sealed class HolidayProposal() : InboxProposalKind<PastHolidays>(Approv
             var nextOn = agreed.Change.Calendar.NextAfterDayOff(day)!.Value;
             var command = new CommandId(call.NewId($"holiday {day.DayNumber}"));
             await Parallel.ForEachAsync(
-                lists.LoansDueOn(day).Select(loan => call.IdOf(loan.Key)).ToList(),
+                lists.LoansDueOn(day).Where(loan => (agreed.Change.Loan ?? loan.Key) == loan.Key)
+                    .Select(loan => call.IdOf(loan.Key)).ToList(),
                 new ParallelOptions { MaxDegreeOfParallelism = LoansAtOnceMax },
                 async (loan, _) =>
                     await call.ChangeAsync(new LoanCommands.MoveDueDate(loan, command, call.User, day, nextOn)));
         }
     }
 
+    public override LoanKey? LoanOf(PastHolidays change) => change.Loan;
+
+    protected override PastHolidays? Adopted(PastHolidays change) =>
+        change.IsByAdmin ? null : change with { IsByAdmin = true };
+
     private static async Task<ImmutableArray<DateOnly>> UnmovedAsync(
-        Call call, WorkingDays calendar, ImmutableArray<DateOnly> proposed)
+        Call call, CalendarChange calendar, ImmutableArray<DateOnly> proposed)
     {
-        if (await call.Node.Dates.OfAsync(call.Tenant) is not { } today)
-            return [];
-        var holidays = Enumerable.Range(-DaysBackMax, DaysBackMax).Select(today.AddDays).Union(proposed).Order()
-            .Where(day => calendar.IsHoliday(day) && calendar.NextAfterDayOff(day) is not null).ToList();
+        var holidays = calendar.NearHolidays().Where(day => day < calendar.Today).Union(proposed).Order()
+            .Where(day => calendar.After.IsHoliday(day) && calendar.After.NextAfterDayOff(day) is not null).ToList();
         if (holidays is [])
             return [];
         var lists = await call.Node.ListsAsync(call.Tenant);
@@ -68,8 +72,12 @@ internal sealed class HolidayProposal() : InboxProposalKind<PastHolidays>(Approv
             || await call.Get<Approvals>().RefusalAsync(call, Kind.Rule, open.By) is not null);
 
     private const string Subject = "calendar";
-    private const int DaysBackMax = 7, LoansAtOnceMax = 16;
+    private const int LoansAtOnceMax = 16;
 }
 
 /// <summary>The holidays of a calendar that are over, and on which loans are still due.</summary>
-internal sealed record PastHolidays(WorkingDays Calendar, ImmutableArray<DateOnly> Days);
+internal sealed record PastHolidays(WorkingDays Calendar, ImmutableArray<DateOnly> Days, bool IsByAdmin = true)
+{
+    /// <summary>A loan whose payout was entered after them; null for all loans.</summary>
+    public LoanKey? Loan { get; init; }
+}

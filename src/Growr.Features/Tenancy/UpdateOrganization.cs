@@ -8,6 +8,9 @@ internal sealed record UpdateOrganization(OrganizationTexts Changes, int Expecte
 {
     protected override async Task<OrganizationView> RunAsync(Call call)
     {
+        var calendar = await CalendarChangeAsync(call);
+        if (calendar is not null && call.Organization.Version == ExpectedVersion)
+            await calendar.MarkAsync(call);
         var changed = await call.ShownAsync(call.Change(call.Tenant, Changes.With(call.Command, ExpectedVersion) with
         {
             Policy = Changes.ApprovalPolicy is { } policy
@@ -18,8 +21,11 @@ internal sealed record UpdateOrganization(OrganizationTexts Changes, int Expecte
                 : null,
         }));
         // A repeat that comes after another change must not speak for the present calendar.
-        if (Changes.WorkingDays is { } calendar && changed.Version == ExpectedVersion + 1)
+        if (calendar is not null && changed.Version == ExpectedVersion + 1)
+        {
             await HolidayProposal.SubmitAsync(call, calendar);
+            await call.Get<IMeetingCalendar>().FollowAsync(call, calendar);
+        }
         return changed;
     }
 
@@ -43,4 +49,11 @@ internal sealed record UpdateOrganization(OrganizationTexts Changes, int Expecte
                 : throw RefusedError.Invalid($"{Argument}.{field}", $"Shorten this to {lengthMax} characters.");
         }
     }
+
+    // A repeat after a crash no longer finds the previous calendar, so all holidays are new to it.
+    private async Task<CalendarChange?> CalendarChangeAsync(Call call) =>
+        Changes.WorkingDays is { } after && call.Receipt is null && after.Fault() is null
+        && await call.Node.Dates.OfAsync(call.Tenant) is { } today
+            ? new(call.Organization.Version == ExpectedVersion ? call.Organization.WorkingDays : null, after, today)
+            : null;
 }

@@ -1,3 +1,4 @@
+using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
 using Growr.Node.Upgrades;
@@ -63,6 +64,18 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
             var request = new Proposal<T>(subject, change, call.User, call.Now);
             return db => open is null ? ProposeAsync(db, call, kind, request) : Task.CompletedTask;
         });
+
+    /// <summary>
+    /// Proposes a change that follows from a command about something else, which may have several. The approval of
+    /// that command does not cover it.
+    /// </summary>
+    public Task FollowUpAsync<T>(Call call, InboxProposalKind<T> kind, string subject, T change) where T : class
+    {
+        var own = call with { ClientId = call.NewId($"{kind.Rule.Name} {subject}") };
+        return call.Organization.ApprovalPolicy == ApprovalPolicy.Basic && call.May(Act.MoveLoans)
+            ? SubmitAsync(own, kind, subject, change)
+            : RequestAsync(own, kind, subject, change);
+    }
 
     /// <summary>Makes the change of the proposal that the caller has read.</summary>
     public Task ConfirmAsync<T>(Call call, ProposalKind<T> kind, string subject, string readId) where T : class =>

@@ -1,7 +1,9 @@
 using Growr.Actors.Common;
+using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
+using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Sheets;
 using Growr.Features.Tenancy;
@@ -170,6 +172,94 @@ public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), ICl
 
         await Wait.UntilAsync(async () => (await Lender.LoanAsync(topUp)).IsRescheduledNotCured);
     }
+
+    [Fact]
+    public async Task A_rejected_holiday_or_meeting_comes_back_neither_by_saving_nor_by_a_late_payout()
+    {
+        await GatherAsync(members: 1, days: 10);
+        await Lender.ChooseAsync(ApprovalPolicy.Strict);
+        var dueOn = (await Meeting.TodayAsync()).AddDays(-3);
+        await DeclareAsync(dueOn);
+        await Meeting.DoAsync(new OpenSheet(Meeting.Group.Id, dueOn.AddDays(2)));
+        foreach (var id in await ProposalsAsync())
+            await Lender.DoAsync(new RejectProposal(id), Lender.SecondAdmin);
+        await DeclareAsync(dueOn);
+        Assert.Empty(await ProposalsAsync());
+
+        var payout = (await Lender.LoanAsync(Meeting.Loans[0])).Disbursement!;
+        await Lender.ReverseAsync(payout.PaymentKey);
+        var again = await Lender.DoAsync(new AddDisbursement(Meeting.Loans[0], payout.On));
+        await Lender.DoAsync(new ConfirmDisbursement(again.Key, Proof: "AGAIN1"), Lender.SecondAdmin);
+        await Lender.DoAsync(
+            new AddRepayment(Meeting.Loans[0], Lender.Kes("550"), PaymentRail.Bank, "PAID1", dueOn.AddDays(2)));
+
+        Assert.Equal((dueOn, Lender.Kes("50")), await FirstInstalmentAsync());
+        foreach (var id in await ProposalsAsync())
+            await Lender.DoAsync(new ConfirmProposal(id));
+        Assert.Equal((dueOn.AddDays(1), Lender.Kes("0")), await FirstInstalmentAsync());
+
+        async Task<(DateOnly, Money)> FirstInstalmentAsync() =>
+            (await Lender.LoanAsync(Meeting.Loans[0])).Schedule.Select(line => (line.Due, line.Penalty)).First();
+    }
+
+    [Fact]
+    public async Task A_loan_that_only_a_meeting_has_repaid_runs_again_when_its_sheet_is_cancelled()
+    {
+        await GatherAsync(members: 1, days: 9);
+        var loan = Meeting.Loans[0];
+        var withoutFee = (await Lender.AskAsync(new GetPayoff(loan)))!.Amount - Lender.Kes("50");
+        await Lender.DoAsync(new AddRepayment(loan, withoutFee, PaymentRail.Bank, "ALL1"));
+        var sheet = await Meeting.OpenAsync();
+        Assert.Equal(LoanStatus.Repaid, (await Lender.LoanAsync(loan)).Status);
+
+        await Meeting.DoAsync(new CancelSheet(sheet.Id, "No meeting"));
+
+        await House.IdleAsync();
+        Assert.Equal(LoanStatus.Disbursed, (await Lender.LoanAsync(loan)).Status);
+    }
+
+    [Fact]
+    public async Task The_next_sheet_takes_over_the_excuse_of_a_cancelled_one()
+    {
+        await GatherAsync(members: 1, days: 9);
+        var first = await Meeting.OpenAsync();
+        await Meeting.SendAsync(first, 55_000);
+        await Meeting.LimitAsync(Lender, Lender.Kes("90000"));
+        await PassAsync(1);
+        await Meeting.OpenAsync();
+
+        await Lender.DoAsync(new CancelSheet(first.Id, "Another group's paper"));
+        await Lender.DoAsync(new CancelSheet(first.Id, "Another group's paper"), Lender.SecondAdmin);
+
+        await House.IdleAsync();
+        Assert.Equal(Amounts(0), await EachAsync(loan => loan.Penalties));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_moved_meeting_that_falls_on_a_holiday_costs_no_fee(bool isEnteredLate)
+    {
+        await GatherAsync(members: 1, days: 9);
+        await Lender.ChooseAsync(ApprovalPolicy.Strict);
+        var holiday = await Meeting.TodayAsync();
+        if (!isEnteredLate)
+            await DeclareAsync(holiday);
+
+        await Meeting.DoAsync(new OpenSheet(Meeting.Group.Id, holiday.AddDays(7)));
+
+        if (isEnteredLate)
+        {
+            await PassAsync(1);
+            await DeclareAsync(holiday);
+            Assert.Equal(Amounts(50), await EachAsync(loan => loan.Penalties));
+            await Lender.DoAsync(await Lender.ConfirmationAsync(), Lender.SecondAdmin);
+        }
+        Assert.Equal(Amounts(0), await EachAsync(loan => loan.Penalties));
+    }
+
+    private async Task<IEnumerable<string>> ProposalsAsync() =>
+        (await Lender.AskAsync(new ListProposals())).Edges.Select(edge => edge.Node.Id);
 
     private async Task DeclareAsync(DateOnly holiday, Caller? by = null) => await Lender.DoAsync(new UpdateOrganization(
         new() { WorkingDays = new() { DueOnDayOff = DueOnDayOff.Next, Holidays = [new("Election", holiday)] } },
