@@ -89,6 +89,9 @@ public sealed record Arrival(EntityId Id) : IAggregate<Arrival, IArrivalCommand,
             Refuse(Codes.IllegalState, "This money is being processed. Try again in a moment.")
                 with
             { Retryable = true },
+        NoteParts parts => parts.Sum != Divided && (Status is Unmatched or Dismissed || Divided is not null)
+            ? Then(new ArrivalDivided(meta, parts.Sum))
+            : Nothing,
         _ when Sight is not null => SightRules.Decide(this, command, meta),
         HearOfCheck heard => Hear(heard, meta),
         HearOfReturn { Outcome: RailOutcome.Done or RailOutcome.Reversed } => TakeBack(meta),
@@ -96,9 +99,6 @@ public sealed record Arrival(EntityId Id) : IAggregate<Arrival, IArrivalCommand,
             ? Then(new ArrivalUnmatched(meta, ArrivalDoubt.NotReturned, LoanKey))
             : Nothing,
         LeaveUnmatched left => Status == Seen ? Then(new ArrivalUnmatched(meta, left.Doubt, left.Likely)) : Nothing,
-        NoteParts parts => parts.Sum != Divided && (Status is Unmatched or Dismissed || Divided is not null)
-            ? Then(new ArrivalDivided(meta, parts.Sum))
-            : Nothing,
         Unbook undone => Status == Booked && undone.PaymentKey == Payment
             ? Then(Doubt == ArrivalDoubt.StillCounted ? new ArrivalTakenBack(meta)
                 : new ArrivalUnmatched(meta, ArrivalDoubt.RepaymentReversed, LoanKey))
@@ -187,16 +187,13 @@ public sealed record Arrival(EntityId Id) : IAggregate<Arrival, IArrivalCommand,
             IsEnteredByHand = e.Doubt is ArrivalDoubt.ReferenceUsed or ArrivalDoubt.EnteredAlike,
         },
         ArrivalDivided e when Status == TakenBack => this with { Divided = e.Sum },
-        ArrivalDivided e => this with
+        ArrivalDivided e when Status is Confirming or Gone && WithParts(e.Sum) is var confirmed => this with
         {
             Divided = e.Sum,
-            IsEnteredByHand = false,
-            Status = e.Sum == Facts!.Amount ? Booked : Unmatched,
-            Doubt = e.Sum is not { } sum ? ArrivalDoubt.RepaymentReversed
-                : sum < Facts.Amount ? ArrivalDoubt.PartlyDivided
-                : sum > Facts.Amount ? ArrivalDoubt.PartsTooLarge
-                : null,
+            Doubt = e.Sum is null ? null : Doubt,
+            Left = (confirmed.Status, confirmed.Doubt),
         },
+        ArrivalDivided e => WithParts(e.Sum),
         ArrivalCleaned e => this with { CleanUp = e.Next },
         ReturnOrdered => Moved(Returning) with { Returns = Returns + 1, IsEnteredByHand = false },
         ArrivalTakenBack =>
@@ -205,6 +202,18 @@ public sealed record Arrival(EntityId Id) : IAggregate<Arrival, IArrivalCommand,
             ? this with { Doubt = null, IsProven = true }
             : Moved(Dismissed),
         _ => throw new UnreachableException(@event.GetType().Name),
+    };
+
+    private Arrival WithParts(Money? parts) => this with
+    {
+        Divided = parts,
+        IsEnteredByHand = false,
+        Wish = null,
+        Status = parts == Facts!.Amount ? Booked : Unmatched,
+        Doubt = parts is not { } sum ? ArrivalDoubt.RepaymentReversed
+            : sum < Facts.Amount ? ArrivalDoubt.PartlyDivided
+            : sum > Facts.Amount ? ArrivalDoubt.PartsTooLarge
+            : null,
     };
 
     /// <summary>A repayment that is left behind may count, or hold the proof.</summary>

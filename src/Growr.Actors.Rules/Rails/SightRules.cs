@@ -24,7 +24,8 @@ internal static class SightRules
             Unbook undone => money.Status == Booked && undone.PaymentKey == money.Payment
                 ? Unbooked(money, meta)
                 : Nothing,
-            Book book when (book.By == ActorId.System ? IsOpen(money) : money.Status is Unmatched or Dismissed) =>
+            Book book when money.Divided is null
+                && (book.By == ActorId.System ? IsOpen(money) : money.Status is Unmatched or Dismissed) =>
                 Begin(money, book, meta),
             Dismiss dismiss when (dismiss.By == ActorId.System ? IsOpen(money) : IsListed(money)) =>
                 Then(new ArrivalDismissed(meta, dismiss.Reason)),
@@ -41,12 +42,15 @@ internal static class SightRules
             return money with { Doubt = state == SightState.Missing ? ArrivalDoubt.NotConfirmed : null };
         if (state == SightState.Confirmed)
             return money with { Status = money.Left?.Status ?? Seen, Doubt = money.Left?.Doubt, Left = null };
+        var hasParts = money.Divided is not null;
         return money with
         {
             Status = state == SightState.Confirming ? Confirming : Gone,
-            Doubt = money.IsEnteredByHand ? ArrivalDoubt.StillCounted : null,
-            Left = money.Status is Unmatched or Dismissed ? (money.Status, money.Doubt) : money.Left,
-            CleanUp = money.Status == Booked ? ArrivalCleanUp.Look : money.CleanUp,
+            Doubt = money.IsEnteredByHand || hasParts ? ArrivalDoubt.StillCounted : null,
+            Left = money.Status is Unmatched or Dismissed ? (money.Status, money.Doubt)
+                : money.Status == Booked && hasParts ? (Booked, null)
+                : money.Left,
+            CleanUp = money.Status == Booked && !hasParts ? ArrivalCleanUp.Look : money.CleanUp,
             Wish = null,
         };
     }

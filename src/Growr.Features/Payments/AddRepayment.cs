@@ -35,7 +35,7 @@ internal sealed record AddRepayment(
 
     private async Task<PaymentView> SendAsync(Call call, LoanView loan, PaymentKey key, DateOnly today, bool isInDoubt)
     {
-        var reported = TransferTotal is null ? null : await call.Get<HandEntries>().ReportedAsync(call, Proof);
+        var reported = TransferTotal is null ? null : await call.Get<HandEntries>().ReportedAsync(call, Proof, loan);
         var day = ValueDate is null ? reported?.On ?? today : today;
         var entry = new PaymentCommands.AddRepayment(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Rail, Amount, day, Input.Words(Proof))

@@ -1,3 +1,4 @@
+using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 
 namespace Growr.Features.Payments;
@@ -28,10 +29,10 @@ internal sealed class HandEntries(IEnumerable<IEntryGuard> guards)
     }
 
     /// <inheritdoc cref="IEntryGuard.ReportedAsync"/>
-    public async Task<(Money Total, DateOnly On)?> ReportedAsync(Call call, string proof)
+    public async Task<(Money Total, DateOnly On)?> ReportedAsync(Call call, string proof, LoanView loan)
     {
         foreach (var guard in guards)
-            if (await guard.ReportedAsync(call, proof) is { } reported)
+            if (await guard.ReportedAsync(call, proof, loan) is { } reported)
                 return reported;
         return null;
     }

@@ -1,3 +1,5 @@
+using Growr.Actors.Lending;
+
 namespace Growr.Features.Payments;
 
 /// <summary>Keeps entries by hand from repeating or undoing what a feature knows about the same money.</summary>
@@ -13,7 +15,7 @@ internal interface IEntryGuard
     Task<bool> DoubtsAsync(Call call, HandEntry.Incoming repayment) => Task.FromResult(false);
 
     /// <summary>The amount and day that a provider has reported for a transfer; null if none has.</summary>
-    Task<(Money Total, DateOnly On)?> ReportedAsync(Call call, string proof) =>
+    Task<(Money Total, DateOnly On)?> ReportedAsync(Call call, string proof, LoanView loan) =>
         Task.FromResult<(Money, DateOnly)?>(null);
 
     /// <summary>Runs after an entry or its repeat was accepted, before the answer. A crash can skip it.</summary>

@@ -109,7 +109,7 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
         // Cash does not bounce, and money that was reported stays where it is until it is assigned again.
         var stays = reversal.ValueDate is null
             && (payment.Facts.Rail == PaymentRail.Cash || Arrival.Behind(call.IdOf(payment.Key)) is not null
-                || payment.Facts is { Rail: PaymentRail.MobileMoney, Proof: not null, TransferTotal: not null });
+                || payment.Facts is { Rail: not PaymentRail.Bank, Proof: not null, TransferTotal: not null });
         return ValueDate.ReversalFault(payment.Facts.On, today, wasWrong, reversal.ValueDate) is { } fault
             ? throw new RefusedError(fault)
             : ValueDate.OfReversal(payment.Facts.On, today, wasWrong || stays, reversal.ValueDate);

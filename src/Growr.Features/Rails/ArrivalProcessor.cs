@@ -24,7 +24,7 @@ internal sealed class ArrivalProcessor(
         // The loan may still refuse it, and then the office must find it in its list at once.
         attempt.IsListed = IsListed(arrival) || (attempt.Row.IsListed && arrival.Status == ArrivalStatus.Booking);
         attempt.NeedsPayer = attempt.IsListed || arrival.Status is ArrivalStatus.Seen or ArrivalStatus.Booking;
-        await divided.FollowAsync(attempt.Id, arrival);
+        await divided.FollowAsync(attempt.Id, arrival, isGone: arrival.Status == ArrivalStatus.TakenBack);
         switch (arrival.Status)
         {
             case ArrivalStatus.Seen:

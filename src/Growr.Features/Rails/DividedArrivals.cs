@@ -9,22 +9,38 @@ namespace Growr.Features.Rails;
 /// </summary>
 internal sealed class DividedArrivals(GrowrNode node, RailReports reports, UndividedTransfers undivided)
 {
-    public async Task FollowAsync(EntityId id, ArrivalView arrival)
+    /// <summary>The arrivals that may have gained or lost a part by an event.</summary>
+    public static IEnumerable<EntityId> OfPart(StoredEvent stored, IEnumerable<string> providers)
     {
-        if (!arrival.TakesParts() && arrival.Status != ArrivalStatus.TakenBack)
+        var facts = (stored.Event as PaymentEvents.PaymentConfirmed)?.Facts
+            ?? (stored.Event as PaymentEvents.PaymentReversed)?.Facts;
+        return facts is { TransferTotal: not null, Proof: { } proof }
+            ? providers.Select(provider => Arrival.IdOf(stored.Entity.Tenant, provider, proof))
+            : [];
+    }
+
+    /// <summary>The parts of money that is gone are reversed.</summary>
+    public async Task FollowAsync(EntityId id, ArrivalView arrival, bool isGone)
+    {
+        if (!arrival.TakesParts() && !isGone)
             return;
-        var proof = ProofIds.Of(id.Tenant, $"{PaymentRail.MobileMoney}", arrival.Facts.Proof);
-        var amount = arrival.Facts.Amount;
+        var facts = arrival.Facts;
+        var proof = ProofIds.Of(id.Tenant, $"{facts.Rail ?? PaymentRail.MobileMoney}", facts.Proof);
         Money? sum = null;
         if (await node.ProofHolders.TransferAsync(proof) is { IsIncoming: true } transfer
-            && transfer.Total.Currency == amount.Currency)
+            && (facts.Token is null ? facts.Amount : transfer.Total) is var total
+            && transfer.Total.Currency == total.Currency)
         {
             if (!transfer.IsReported)
                 await undivided.ChangeAsync(
-                    proof, () => SendAsync((command, by) => new ProofCommands.SetTotal(proof, command, by, amount)));
+                    proof, () => SendAsync((command, by) => new ProofCommands.SetTotal(proof, command, by, total)));
             foreach (var part in transfer.Parts)
-                if (await FollowPartAsync(proof, part.PaymentKey, arrival.Status == ArrivalStatus.TakenBack))
+                if (await FollowPartAsync(proof, part.PaymentKey, isGone))
                     sum = sum + part.Amount ?? part.Amount;
+            // A wallet's arrival counts in satoshis or dollars, and its parts in the currency of their loans.
+            if (sum is { } posted)
+                sum = (facts.Amount.Exact() * posted.Exact() / total.Exact())
+                    .RoundTo(facts.Amount.Currency, RoundingMode.Down);
         }
         if (sum != arrival.Divided)
             await SendAsync((command, by) => new ArrivalCommands.NoteParts(id, command, by, sum));

@@ -90,15 +90,8 @@ internal sealed class MobileMoney(
         };
     }
 
-    /// <summary>The arrivals that may have gained or lost a part by an event.</summary>
-    private static IEnumerable<EntityId> ArrivalsOfPart(StoredEvent stored)
-    {
-        var facts = (stored.Event as PaymentEvents.PaymentConfirmed)?.Facts
-            ?? (stored.Event as PaymentEvents.PaymentReversed)?.Facts;
-        return facts is { TransferTotal: not null, Proof: { } proof }
-            ? MoneyProviders.All.Select(kind => Arrival.IdOf(stored.Entity.Tenant, kind.Name, proof))
-            : [];
-    }
+    private static IEnumerable<EntityId> ArrivalsOfPart(StoredEvent stored) =>
+        DividedArrivals.OfPart(stored, MoneyProviders.All.Select(kind => kind.Name));
 
     private async Task<RailItemRow> MakeDueAsync(AccountsDb db, EntityId id)
     {

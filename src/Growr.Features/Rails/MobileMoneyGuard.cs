@@ -33,7 +33,7 @@ internal sealed class MobileMoneyGuard(RailReports reports, RailAccounts account
             : alike.IsEnteredAsync(call.Tenant, repayment.For.LoanKey!.Value, repayment.Proof, total, repayment.On));
     }
 
-    public async Task<(Money Total, DateOnly On)?> ReportedAsync(Call call, string proof) =>
+    public async Task<(Money Total, DateOnly On)?> ReportedAsync(Call call, string proof, LoanView loan) =>
         await reports.FindAsync(call.Tenant, proof) is { Facts: var facts }
             ? (facts.Amount, await reports.DayAsync(call.Tenant, facts.At))
             : null;

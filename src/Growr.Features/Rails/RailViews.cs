@@ -177,6 +177,9 @@ public sealed record ArrivedMoney(
     /// <summary>What loans have of it as parts of a `transfer`; null if it is not divided.</summary>
     public Money? Divided { get; init; }
 
+    /// <summary>The rail of money in a wallet, to send with its parts; null for mobile money.</summary>
+    public PaymentRail? Rail { get; init; }
+
     /// <summary>True while the node fails to process it, and tries again.</summary>
     public bool IsDelayed { get; init; }
 

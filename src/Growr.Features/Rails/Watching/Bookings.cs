@@ -67,8 +67,7 @@ internal sealed class Bookings(
                 .RequireAsync(call, ApprovalRule.AssigningArrival, wish.By, purpose.LoanKey) == Approved.Alone;
             var book = new SightCommands.Book(id, call.Command, call.User, booking);
             return !isSeparate && await guard.DoubtAsync(row, booking) is not null
-                ? throw new RefusedError(Codes.Duplicate, "Somebody may have entered this money by hand. Take that "
-                    + "entry back first, or say that this is a separate payment.", "isSeparate")
+                ? throw SightingGuard.MayBeEntered
                 : await node.Entities.Send(book with { NeedsSecond = needsSecond, IsAlone = isAlone });
         })).OrThrow();
     }
@@ -116,7 +115,7 @@ internal sealed class Bookings(
         && (came < asked || came > asked + (asked + 99) / 100);
 
     /// <returns>Null without a rate.</returns>
-    private async Task<ArrivalBooking?> PlanAsync(SightingRow row, ArrivalView arrival, PlacePurpose to, DateOnly? day)
+    public async Task<ArrivalBooking?> PlanAsync(SightingRow row, ArrivalView arrival, PlacePurpose to, DateOnly? day)
     {
         var tenant = new TenantId(row.TenantId);
         var currency = (await node.Projects.Find(tenant, to.ProjectKey))!.Offer.Amount.Currency;

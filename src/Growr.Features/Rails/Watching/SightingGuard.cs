@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Growr.Actors.Books;
 using Growr.Actors.Funding;
+using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
@@ -16,15 +17,36 @@ namespace Growr.Features.Rails.Watching;
 /// </summary>
 internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsStore store) : IEntryGuard
 {
+    public static RefusedError MayBeEntered => new(Codes.Duplicate, "Somebody may have entered this money by hand. "
+        + "Take that entry back first, or say that this is a separate payment.", "isSeparate");
+
     public bool TakesTurns => wallets.AreInUse;
 
     public async Task<RefusedError?> RefusalAsync(Call call, HandEntry entry) => !wallets.AreInUse ? null : entry switch
     {
+        HandEntry.Incoming { TransferTotal: not null } part when await FindAsync(call.Tenant, part.Proof) is { } row =>
+            await PartRefusalAsync(row, part.Rail, part.IsSeparate),
+        HandEntry.PaymentConfirmation { Payment: { Facts: { TransferTotal: not null, Proof: { } proof } facts } }
+            when await FindAsync(call.Tenant, proof) is { } row =>
+            await PartRefusalAsync(row, facts.Rail, isSeparate: true),
         HandEntry.Incoming money => await RefusalAsync(call.Tenant, money),
         HandEntry.PaymentConfirmation { Payment: var payment } when await IsBookedSinceAsync(call.Tenant, payment) =>
             Seen,
         _ => null,
     };
+
+    /// <summary>Money keeps the value of its first booking, or of its first part.</summary>
+    public async Task<(Money Total, DateOnly On)?> ReportedAsync(Call call, string proof, LoanView loan)
+    {
+        if (!wallets.AreInUse || await FindAsync(call.Tenant, proof) is not { } row
+            || await ArrivalAsync(row) is not { Facts.Rail: { } rail } arrival)
+            return null;
+        if (await node.ProofHolders.TransferAsync(call.Tenant, rail, proof) is { } transfer)
+            return (transfer.Total, transfer.On);
+        var purpose = PlacePurpose.OfLoan(loan.ProjectKey, loan.Key);
+        var booking = await call.Get<Bookings>().PlanAsync(row, arrival, purpose, null) ?? throw PayPlaces.NoRate;
+        return (booking.Value.Amount, booking.ValueDate);
+    }
 
     /// <summary>Capital from a wallet is listed as unmatched again as soon as its entry is reversed.</summary>
     public Task EnteredAsync(Call call, HandEntry entry) =>
@@ -46,6 +68,22 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
             : null;
     }
 
+    private async Task<RefusedError?> PartRefusalAsync(SightingRow row, PaymentRail? rail, bool isSeparate)
+    {
+        if (await ArrivalAsync(row) is not { } arrival || !arrival.TakesParts() || arrival.Facts.Rail != rail)
+            return Seen;
+        var mayBeEntered = arrival.Doubt == ArrivalDoubt.EnteredAlike
+            || (await node.ProofHolders.TransferAsync(new(row.TenantId), rail!.Value, row.Proof) is null
+                && await DoubtAsync(row, booking: null) is not null);
+        return mayBeEntered && !isSeparate ? MayBeEntered : null;
+    }
+
+    private async Task<SightingRow?> FindAsync(TenantId tenant, string proof) =>
+        (await NamedAsync(tenant, proof)).Find(row => Reference.IsSame(row.Proof, proof));
+
+    private Task<ArrivalView?> ArrivalAsync(SightingRow row) =>
+        node.Entities.Query<ArrivalView>(new GetArrival(row.Entity()));
+
     // The money of a repayment can be booked while its entry waits for a second admin.
     private async Task<bool> IsBookedSinceAsync(TenantId tenant, PaymentView waiting)
     {
@@ -53,8 +91,7 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
             || waiting.Proof is null)
             return false;
         foreach (var row in (await NamedAsync(tenant, waiting.Proof)).Where(row => row.SeenAt >= waiting.AddedAt))
-            if (await node.Entities.Query<ArrivalView>(new GetArrival(row.Entity()))
-                is { Status: ArrivalStatus.Booking or ArrivalStatus.Booked })
+            if (await ArrivalAsync(row) is { Status: ArrivalStatus.Booking or ArrivalStatus.Booked })
                 return true;
         return false;
     }

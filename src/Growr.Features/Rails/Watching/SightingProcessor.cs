@@ -10,7 +10,7 @@ namespace Growr.Features.Rails.Watching;
 /// </summary>
 internal sealed class SightingProcessor(
     GrowrNode node, Wallets wallets, PayPlaces places, Bookings bookings, RailReports reports,
-    IEnumerable<ICapitalListener> listeners)
+    IEnumerable<ICapitalListener> listeners, DividedArrivals divided)
 {
     private readonly KeyedLock _turns = new();
 
@@ -29,7 +29,7 @@ internal sealed class SightingProcessor(
                 Token = row.Tokens(),
             };
             await SendAsync((command, by) => new SightCommands.Sight(id, command, by, facts, row.State));
-            var arrival = (await FindAsync(id))!;
+            var arrival = await FollowPartsAsync(row);
             var given = await places.FirstAsync(id.Tenant, row.Provider, row.Place);
             var entry = await FollowCapitalAsync(id, arrival, stop);
             if (arrival.Status == ArrivalStatus.Seen || arrival.Doubt == ArrivalDoubt.NoRate)
@@ -43,6 +43,15 @@ internal sealed class SightingProcessor(
             return (
                 arrival, Ids.IsValid(entry?.IntentId) ? purpose! with { IntentId = new(entry!.IntentId!) } : purpose);
         });
+
+    private async Task<ArrivalView> FollowPartsAsync(SightingRow row)
+    {
+        var id = row.Entity();
+        var arrival = (await FindAsync(id))!;
+        // Money that was never confirmed, or that a rail only fails to mention, keeps its parts.
+        await divided.FollowAsync(id, arrival, isGone: arrival.IsLeftToPeople && row.State != SightState.Missing);
+        return (await FindAsync(id))!;
+    }
 
     private async Task<bool> IsUndoneAsync(TenantId tenant, ArrivalView arrival, PaymentKey key) =>
         arrival.LoanKey is null

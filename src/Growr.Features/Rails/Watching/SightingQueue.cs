@@ -87,8 +87,9 @@ internal sealed class SightingQueue(
         _ => null,
     };
 
-    private static Func<AccountsDb, Task>? ChangeFor(IReadOnlyList<StoredEvent> events)
+    private Func<AccountsDb, Task>? ChangeFor(IReadOnlyList<StoredEvent> events)
     {
+        var providers = wallets.Offered.Select(kind => kind.Name);
         var changed = events.Select(stored => stored.Event switch
         {
             IArrivalEvent => stored.Entity,
@@ -97,7 +98,8 @@ internal sealed class SightingQueue(
             FundingEvents.FundingRejected e => Arrival.Behind(stored.Entity.Tenant, e.FundingKey),
             FundingEvents.FundingReverted e => Arrival.Behind(stored.Entity.Tenant, e.Row.Reverts!.Value),
             _ => null,
-        }).OfType<EntityId>().Distinct().ToList();
+        }).OfType<EntityId>()
+            .Union(events.SelectMany(stored => DividedArrivals.OfPart(stored, providers))).ToList();
         return changed is [] ? null : async db =>
         {
             foreach (var id in changed)

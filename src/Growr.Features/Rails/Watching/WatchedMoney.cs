@@ -25,8 +25,12 @@ internal sealed class WatchedMoney(GrowrNode node, Wallets wallets, AccountsStor
         var entry = key is null || booking!.Capital is null ? null
             : (await node.Funding.Find(new(row.TenantId), booking.For.ProjectKey))!.Rows
                 .First(one => one.Row.Key.Value == key.Value.Value);
+        var transfer = view is { Divided: not null, Facts.Rail: { } rail }
+            ? await node.ProofHolders.TransferAsync(new(row.TenantId), rail, row.Proof)
+            : null;
+        var amount = transfer?.Total ?? booking?.Value.Amount ?? Quotes.FaceValueOf(row.Tokens());
         return new(
-            row.Key, row.Provider, row.Proof, booking?.Value.Amount ?? Quotes.FaceValueOf(row.Tokens()), row.At,
+            row.Key, row.Provider, row.Proof, amount, row.At,
             view?.Status ?? ArrivalStatus.Confirming, view?.Doubt, row.LoanKey is { } loan ? new(loan) : null,
             entry is null ? key : null, null, null)
         {
@@ -39,7 +43,9 @@ internal sealed class WatchedMoney(GrowrNode node, Wallets wallets, AccountsStor
             ProjectKey = row.ProjectKey is { } project ? new(project) : null,
             IntentId = row.IntentId is { } intent ? new(intent) : null,
             FundingKey = entry?.Row.Key,
-            IsCounted = key is not null && entry is null or { Status: FundingRowStatus.Confirmed },
+            Rail = view?.Facts.Rail,
+            Divided = transfer?.Total - transfer?.Rest,
+            IsCounted = view?.Status == ArrivalStatus.Booked && entry is null or { Status: FundingRowStatus.Confirmed },
             IsDelayed = row.IsDelayed,
             Wish = view?.Wish,
         };

@@ -6,6 +6,7 @@ using Growr.Actors.Rails;
 using Growr.Features.Funding;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
+using Growr.Host.Tests.Features.Payments;
 
 namespace Growr.Host.Tests.Features.Rails.Watching;
 
@@ -46,6 +47,41 @@ public sealed class HandEntryTests(WalletHouse house) : WatchedTests(house)
         var separate = new AddRepayment(loan, Office.Of(95_000), PaymentRail.Bank, "SLIP 7", IsSeparate: true);
         await RefusedAsync(Codes.Duplicate, Office.DoAsync(separate with { Proof = paid.Proof }));
         await Office.DoAsync(separate);
+    }
+
+    [Fact]
+    public async Task Two_admins_divide_an_arrival_and_its_parts_go_when_it_leaves_the_chain()
+    {
+        var (loan, paid) = await RepaymentAsync();
+        var other = (await Office.LoanAsync()).Key;
+        var booked = await SeeAsync(paid);
+        var rest = booked.Amount - Office.Of(30_000);
+        var part = new AddRepayment(
+            loan, Office.Of(30_000), booked.Rail!.Value, paid.Proof, TransferTotal: Office.Of(900_000));
+        await RefusedAsync(Codes.Duplicate, Office.DoAsync(part));
+        await Office.Lender.ReverseAsync(booked.PaymentKey!.Value);
+        await BecomesAsync(money => money.Doubt == ArrivalDoubt.RepaymentReversed);
+
+        await ConfirmAsync(await Office.DoAsync(part));
+        await BecomesAsync(money => money.Doubt == ArrivalDoubt.PartlyDivided && money.Divided == part.Amount);
+        await RefusedAsync(Codes.IllegalState, Office.DoAsync(new AssignArrival(booked.Key, other, IsSeparate: true)));
+        var tooLarge = await Office.DoAsync(part with { LoanKey = other, Amount = booked.Amount });
+        await RefusedAsync(Codes.Duplicate, ConfirmAsync(tooLarge));
+        await ConfirmAsync(await Office.DoAsync(part with { LoanKey = other, Amount = rest }));
+        await BecomesAsync(money => money is { IsCounted: true, Doubt: null });
+        Assert.Equal(rest, await Office.RepaidAsync(other));
+
+        await SeeAsync(paid with { IsGone = true });
+        await BecomesAsync(money => money is { Status: ArrivalStatus.Gone, Divided: null, Doubt: null });
+        Assert.Equal(Office.Of(0), await Office.RepaidAsync(loan) + await Office.RepaidAsync(other));
+        await RefusedAsync(Codes.Duplicate, ConfirmAsync(tooLarge));
+        Assert.Equal(ArrivalDoubt.RepaymentReversed, (await SeeAsync(paid)).Doubt);
+
+        Task<PaymentView> ConfirmAsync(PaymentView waiting) =>
+            Office.DoAsync(new ConfirmRepayment(waiting.Key, Proof: paid.Proof), Second);
+
+        Task BecomesAsync(Func<ArrivedMoney, bool> holds) =>
+            Wait.UntilAsync(async () => holds((await Office.AskAsync(new FindArrival(booked.Provider, paid.Proof)))!));
     }
 
     [Fact]
