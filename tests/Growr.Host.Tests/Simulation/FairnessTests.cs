@@ -23,6 +23,9 @@ public sealed class FairnessTests
             Story.Of(9, (1, 15, LendingMoves.LendAsync), (1, 25, MishapMoves.DieAsync)),
             Story.Of(10, (1, 15, MishapMoves.ReversePayoutLateAsync), (2, 2, OfficeMoves.CloseMonthAsync),
                 (3, 2, OfficeMoves.CloseMonthAsync)),
+            Story.Of(11, (1, 2, TransferMoves.PayOutJointlyAsync), (1, 15, MobileMoves.MistypeReceiptAsync),
+                (1, 19, MobileMoves.PayTwiceAsync), (1, 25, WalletMoves.RepayTwoLoansAsync),
+                (2, 2, LendingMoves.AbandonPayoutAsync), (2, 16, SheetMoves.MeetWithoutSheetAsync)),
         ];
         await using var node = new SimulatedNode();
         var failed = (await node.PlayAsync(stories)).FindAll(play => play.Failure is not null);

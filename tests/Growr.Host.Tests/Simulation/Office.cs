@@ -4,6 +4,7 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Exports;
 using Growr.Features.Loans;
@@ -86,6 +87,31 @@ internal sealed class Office(SimulatedNode node, TenantId tenant)
     public async Task<bool> TryAloneAsync<T>(Command<T> command) =>
         await IsAcceptedAsync(() => SendAsync(command, Admin))
         | await IsAcceptedAsync(async () => await SendAsync(command, await PuppetAsync()));
+
+    /// <summary>Runs a command, and gives the IDs of the proposals that it leaves in the inbox.</summary>
+    public async Task<List<string>> ProposeAsync<T>(Command<T> command, Caller? by = null)
+    {
+        var before = await WaitingAsync();
+        await DoAsync(command, by);
+        return [.. (await WaitingAsync()).Except(before)];
+
+        async Task<IEnumerable<string>> WaitingAsync() =>
+            (await AskAsync(new ListProposals())).Edges.Select(edge => edge.Node.Id);
+    }
+
+    /// <summary>The first admin runs a command, and only the second can confirm what it leaves in the inbox.</summary>
+    /// <returns>How many proposals that were.</returns>
+    public async Task<int> DecideInInboxAsync<T>(Command<T> command)
+    {
+        var proposals = await ProposeAsync(command);
+        foreach (var id in proposals)
+        {
+            if (await TryAloneAsync(new ConfirmProposal(id)))
+                throw new FailedCheckException("one admin", $"she has confirmed her own {command}");
+            await DoAsync(new ConfirmProposal(id), Second);
+        }
+        return proposals.Count;
+    }
 
     /// <summary>The first admin's second account.</summary>
     public async Task<Caller> PuppetAsync() => _puppet ??= await new Lender(node.Gate, tenant).AdminAsync(Admin);

@@ -26,7 +26,9 @@ internal sealed class World
 
     public Slip Move(Purse? from, Purse? to, decimal amount, DateOnly on)
     {
-        var slip = new Slip(amount, on, $"SLIP{_movements.Count:D5}X");
+        // Real references differ in more characters than a typing error does.
+        var number = $"{_movements.Count:D3}";
+        var slip = new Slip(amount, on, $"SLIP{number}A{number}B{number}X");
         if (from is { } source)
             _movements.Add((source, slip with { Amount = -amount }));
         if (to is { } target)

@@ -109,20 +109,17 @@ internal static class GroupMoves
             DueOnDayOff = DueOnDayOff.Next,
             Holidays = [.. play.World.Holidays.Select(day => new Holiday("Election day", day))],
         };
-        if (await SendAsync() is not { } rejected)
-            return;
+        var before = office.Host.Gate.Node.FindOrganization(office.Tenant)!.WorkingDays;
         // A holiday that has passed waits for the second admin, who at first does not believe it.
-        if (await office.TryAloneAsync(new ConfirmProposal(rejected)))
-            throw new FailedCheckException("one admin", "she has backdated a holiday");
-        await office.DoAsync(new RejectProposal(rejected), office.Second);
-        await office.DoAsync(new ConfirmProposal((await SendAsync())!), office.Second);
+        if (await office.ProposeAsync(Saving(calendar)) is not [_, ..] rejected)
+            return;
+        foreach (var id in rejected)
+            await office.DoAsync(new RejectProposal(id), office.Second);
+        Assert.Empty(await office.ProposeAsync(Saving(calendar)));
+        await office.DoAsync(Saving(before!));
+        await office.DecideInInboxAsync(Saving(calendar));
 
-        async Task<string?> SendAsync()
-        {
-            var version = (int)office.Host.Gate.Node.FindOrganization(office.Tenant)!.Version;
-            await office.DoAsync(new UpdateOrganization(new() { WorkingDays = calendar }, version));
-            return (await office.AskAsync(new ListProposals())).Edges
-                .SingleOrDefault(edge => edge.Node.Decision == HolidayProposal.Kind.Rule.Name)?.Node.Id;
-        }
+        UpdateOrganization Saving(WorkingDays days) => new UpdateOrganization(
+            new() { WorkingDays = days }, (int)office.Host.Gate.Node.FindOrganization(office.Tenant)!.Version);
     }
 }

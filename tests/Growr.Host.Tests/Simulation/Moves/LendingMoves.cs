@@ -113,7 +113,7 @@ internal static class LendingMoves
     {
         play.Tell("  The payout is given up, and the loan is cancelled.");
         borrower.PaidOut = 0;
-        return play.BothAsync(office => office.DoAsync(new CancelLoan(borrower.Loan[office], "Not needed")));
+        return play.BothAsync(office => office.DecideInInboxAsync(new CancelLoan(borrower.Loan[office], "Not needed")));
     }
 
     public static async Task<decimal> FreeAsync(Office office) =>

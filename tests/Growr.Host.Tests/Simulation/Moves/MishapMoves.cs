@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
@@ -86,7 +87,12 @@ internal static class MishapMoves
             });
         });
 
-        Task ConfirmAsync(Office office, PaymentKey payout) =>
-            office.DoAsync(new ConfirmDisbursement(payout, Proof: slip.Reference), office.Second);
+        // A late payout proposes the holidays that were entered late.
+        async Task ConfirmAsync(Office office, PaymentKey payout)
+        {
+            var confirm = new ConfirmDisbursement(payout, Proof: slip.Reference);
+            foreach (var id in await office.ProposeAsync(confirm, office.Second))
+                await office.DoAsync(new ConfirmProposal(id));
+        }
     }
 }

@@ -1,4 +1,6 @@
 using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Payments;
@@ -19,12 +21,7 @@ internal static class MobileMoves
             return;
         var slip = play.World.Receive(Purse.Paybill, RepaymentMoves.AnyAmount(play, loan), play.Today);
         play.Tell($"{borrower.Name} pays {slip.Amount:N2} to the paybill.");
-        borrower.MobilePayments.Push((slip, await play.BothAsync(async office =>
-        {
-            await ConnectedAsync(office);
-            var announced = await office.DoAsync(new AnnouncePayment(borrower.Loan[office], slip.Amount.Kes()));
-            return await ArriveAsync(office, slip, announced.Code);
-        })));
+        borrower.MobilePayments.Push((slip, await play.BothAsync(office => PayAsync(office, borrower, slip))));
     }
 
     [Move(2)]
@@ -55,6 +52,45 @@ internal static class MobileMoves
         play.Err("dismisses it", () => AssignAsync(play.Careless));
 
         Task AssignAsync(Office office) => office.DoAsync(new AssignArrival(keys[office], borrower.Loan[office]));
+    }
+
+    [Move]
+    public static async Task MistypeReceiptAsync(Play play)
+    {
+        if (await play.AnyLoanAsync(OwesThousands) is not var (borrower, _))
+            return;
+        var careless = play.Careless;
+        await careless.CorrectAsync();
+        var slip = play.World.Receive(Purse.Paybill, play.Dice.Hundreds(1, 5), play.Today);
+        play.Tell($"{borrower.Name} pays {slip.Amount:N2} to the paybill. The careless office mistypes her receipt.");
+        var typed = await TypeAsync(careless, borrower, slip with { Reference = slip.Reference.Replace('I', '1') });
+        var keys = await play.BothAsync(office => PayAsync(office, borrower, slip));
+        var loans = await play.BothAsync(office => office.LoanAsync(borrower));
+        if (loans[careless].OutstandingAmount != loans[play.Careful].OutstandingAmount)
+            throw new FailedCheckException("a twin", "the mistyped receipt counts twice");
+        await RepaymentMoves.ReverseAsync(careless, typed.Key);
+        await careless.DoAsync(new AssignArrival(keys[careless], borrower.Loan[careless]));
+        await careless.Host.IdleAsync();
+    }
+
+    [Move]
+    public static async Task PayTwiceAsync(Play play)
+    {
+        if (await play.AnyLoanAsync(OwesThousands) is not var (borrower, _))
+            return;
+        await play.Careless.CorrectAsync();
+        // No other move pays about this amount, so no later payment looks like it.
+        var unreported = play.World.Receive(Purse.Paybill, 7, play.Today);
+        var again = play.World.Receive(Purse.Paybill, unreported.Amount, play.Today);
+        play.World.Pay(Purse.Paybill, again.Amount, play.Today);
+        play.Tell($"M-Pesa does not report {borrower.Name}'s {again.Amount:N2}. She pays again, and gets that back.");
+        await play.BothAsync(async office =>
+        {
+            await TypeAsync(office, borrower, unreported);
+            var key = await PayAsync(office, borrower, again);
+            Assert.Equal(1, await office.DecideInInboxAsync(new ReturnArrival(key)));
+            await ReportAsync(office, OrderKind.Return, key, new(RailOutcome.Done));
+        });
     }
 
     [Move]
@@ -133,6 +169,18 @@ internal static class MobileMoves
         await ConnectedAsync(play.Careless);
         await play.AloneAsync("connect another paybill",
             async office => await office.TryAloneAsync(await ProposeAsync(office, "600999")));
+    }
+
+    private static bool OwesThousands(LoanView loan) => loan.IsRunning() && loan.OutstandingPrincipal.Units() > 2_000;
+
+    private static Task<PaymentView> TypeAsync(Office office, Borrower from, Slip slip) => office.DoAsync(
+        new AddRepayment(from.Loan[office], slip.Amount.Kes(), PaymentRail.MobileMoney, slip.Reference, slip.On, true));
+
+    private static async Task<string> PayAsync(Office office, Borrower borrower, Slip slip)
+    {
+        await ConnectedAsync(office);
+        var announced = await office.DoAsync(new AnnouncePayment(borrower.Loan[office], slip.Amount.Kes()));
+        return await ArriveAsync(office, slip, announced.Code);
     }
 
     private static async Task SendAsync(Office office, PaymentKey payout, Slip slip)

@@ -40,7 +40,8 @@ internal static class SheetMoves
             case 1:
                 play.Err("lets the sheet lie", () => SendAsync(careless, sheet, paid));
                 break;
-            case 2:
+            // Without a payment, no visit would show that the meeting was held.
+            case 2 when paid.Values.Sum() > 0:
                 await careless.DoAsync(new CancelSheet(sheet.Id, "It never came"));
                 await KeepAsync(play, sheet, paid, paid.ToDictionary(one => one.Key, _ => 0m));
                 break;
@@ -54,6 +55,24 @@ internal static class SheetMoves
                 await KeepAsync(play, sheet, paid, written);
                 break;
         }
+    }
+
+    [Move]
+    public static async Task MeetWithoutSheetAsync(Play play)
+    {
+        var day = play.Today.AddDays(-1);
+        if (await play.AnyLoanAsync(loan => loan.IsRunning() && loan.Opening is null && loan.StartDate < day)
+            is not var (borrower, loan))
+            return;
+        await play.Careless.CorrectAsync();
+        var paid = play.World.Receive(borrower.Agent.Bag, RepaymentMoves.AnyAmount(play, loan), day).Amount;
+        play.Tell($"{borrower.Name} paid {paid:N2} at yesterday's meeting, which had no sheet.");
+        await play.BothAsync(async office =>
+        {
+            var open = new OpenSheet(await SaveGroupAsync(play, office, [borrower]), day);
+            await office.DecideInInboxAsync(open);
+            await SendAsync(office, await office.DoAsync(open), new() { [borrower] = paid });
+        });
     }
 
     [Move(2)]
@@ -108,6 +127,7 @@ internal static class SheetMoves
                 await office.DoAsync(new CorrectSheet(sheet.Id, borrower.Loan[office], paid[borrower].Kes(), "Signed"));
             }
             await ApproveAsync(office, sheet);
+            await office.Host.IdleAsync();
             if (await Figures.OfAgentAsync(office) - before is var charged
                 && charged != paid.Values.Sum() - written.Values.Sum())
                 throw new FailedCheckException(Check, $"the agent is charged {charged:N2}");

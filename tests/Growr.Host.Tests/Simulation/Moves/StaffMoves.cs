@@ -16,7 +16,9 @@ internal static class StaffMoves
         if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, _))
             return;
         await play.Careless.CorrectAsync();
-        borrower.Agent = borrower.Agent.Colleague();
+        // After a top-up, one person is two borrowers.
+        foreach (var same in play.Borrowers.Where(other => other.Person == borrower.Person))
+            same.Agent = same.Agent.Colleague();
         play.Tell($"{borrower.Name} moves to the area of {borrower.Agent.Name}.");
         await play.BothAsync(async office => await office.DoAsync(
             new AssignBorrower(borrower.Person[office].Id, (await office.AgentAsync(borrower.Agent)).User)));

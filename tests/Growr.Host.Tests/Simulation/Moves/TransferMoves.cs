@@ -134,7 +134,7 @@ internal static class TransferMoves
             }));
     }
 
-    private static async Task<Dictionary<Borrower, decimal>?> TwoSharesAsync(Play play) =>
+    public static async Task<Dictionary<Borrower, decimal>?> TwoSharesAsync(Play play) =>
         await play.AnyLoanAsync(loan => loan.IsRunning()) is var (first, own)
         && await play.AnyLoanAsync(loan => loan.IsRunning() && loan.Key != own.Key) is var (second, other)
             ? new() { [first] = RepaymentMoves.AnyAmount(play, own), [second] = RepaymentMoves.AnyAmount(play, other) }

@@ -4,6 +4,7 @@ using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Features.Core;
 using Growr.Features.Investing;
+using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Paying;
 using Growr.Features.Rails.Spending;
@@ -35,6 +36,36 @@ internal static class WalletMoves
                     (await office.DoAsync(new CreatePayLink(key, amount))).Code, "BTC"), Caller.Public)).Quote!.PayTo;
             await ArriveAsync(office, to, slip);
             await TellApartAsync(office, key);
+        });
+    }
+
+    [Move]
+    public static async Task RepayTwoLoansAsync(Play play)
+    {
+        if (await TransferMoves.TwoSharesAsync(play) is not { } shares)
+            return;
+        await play.Careless.CorrectAsync();
+        var total = play.World.Receive(Purse.Wallet, shares.Values.Sum(), play.Today).Amount.Kes();
+        play.Tell($"A treasurer pays {total.Units():N2} in bitcoin for two loans, to the address of the first.");
+        await play.BothAsync(async office =>
+        {
+            await PrepareAsync(office);
+            var (first, own) = shares.First();
+            var announce = new AnnouncePayment(first.Loan[office], own.Kes(), Provider: Provider, Token: "BTC");
+            var paid = MemoryRail.Payment((await office.DoAsync(announce)).PayTo!.Address!, total.MinorUnits);
+            await SeeAsync(office, paid);
+            var find = new FindArrival(Provider, paid.Proof);
+            if (await office.AskAsync(find) is { PaymentKey: { } whole })
+                await RepaymentMoves.ReverseAsync(office, whole);
+            await office.Host.IdleAsync();
+            foreach (var (borrower, share) in shares)
+            {
+                var part = await office.DoAsync(new AddRepayment(borrower.Loan[office], share.Kes(),
+                    PaymentRail.Rootstock, paid.Proof, IsSeparate: true, TransferTotal: total));
+                await office.DoAsync(new ConfirmRepayment(part.Key, Proof: paid.Proof), office.Second);
+            }
+            await office.Host.IdleAsync();
+            Assert.True((await office.AskAsync(find))!.IsCounted);
         });
     }
 
