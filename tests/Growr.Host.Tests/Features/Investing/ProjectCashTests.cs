@@ -66,6 +66,7 @@ public sealed class ProjectCashTests : IAsyncLifetime
         Assert.Empty((await Lender.AskAsync(new ListCashBoxLines())).Edges);
         await LendAsync(await Lender.BorrowerAsync(), "45000", months: 3);
         await ShowsAsync(cash: "0", cover: 85);
+        await Lender.DoAsync(new WithdrawCash(Kes("1"), "CHQ 1"));
         await RefusesAsync(Codes.Validation, Lender.DoAsync(new ConfirmCashEntry(waiting.Key), Lender.SecondAdmin));
 
         var monthEnd = BookingCalendar.EndOfMonth(_scene.Today);
