@@ -72,7 +72,7 @@ public sealed record LoanAccount
 
     /// <summary>The due dates with which the plan in force began. Money ahead of time removes its last instalments.
     /// </summary>
-    internal ImmutableArray<DateOnly> PlannedDueDates { get; private init; } = [];
+    internal ImmutableArray<DateOnly> PlannedDueDates { get; init; } = [];
 
     /// <summary>Written off: nothing accrues any more.</summary>
     public bool IsStopped { get; init; }
@@ -355,11 +355,6 @@ public sealed record LoanAccount
     internal bool IsWithinTolerance(Money sum) => sum.MinorUnits <= Contract.Terms.ToleranceMinorUnits;
 
     internal Money Sum(Func<Instalment, Money> part) => Instalments.Aggregate(Zero, (sum, one) => sum + part(one));
-
-    private LoanAccount Planned() => this with
-    {
-        PlannedDueDates = [.. Instalments.Where(row => row.Total.IsPositive).Select(row => row.PayBy)],
-    };
 
     private LoanAccount Replay(ImmutableList<AccountFact> facts, ImmutableList<DelinquencyPause> pauses)
     {

@@ -35,6 +35,12 @@ public static class LoanDays
             .Where(day => day >= account.BeganOn).Except(daysOff.Select(off => off.On));
     }
 
+    /// <summary>Notes the due dates of a plan that has just begun.</summary>
+    internal static LoanAccount Planned(this LoanAccount account) => account with
+    {
+        PlannedDueDates = [.. account.Instalments.Where(row => row.Total.IsPositive).Select(row => row.PayBy)],
+    };
+
     private static DateOnly OfRunning(Loan loan, LoanAccount account) =>
         account.Overdrawn.IsPositive || (account.IsAsReleased && account.Corrected().IsRepaid)
             ? AnyDay
