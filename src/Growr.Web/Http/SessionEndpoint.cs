@@ -27,6 +27,9 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
     // Pages never get the refresh cookie. This one holds no secret, and only shows that there is one.
     private const string HintCookie = "__Host-growr-member";
 
+    // Scripts cannot delete the others. growr.js sets this one at signing out, which so needs no network.
+    private const string SignedOutCookie = "__Host-growr-signed-out";
+
     // As browsers see it: the public URL may have a path, which a proxy takes away.
     private readonly string _place = new Uri(publicUrl).AbsolutePath.TrimEnd('/') + Path;
 
@@ -60,7 +63,7 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
     /// <exception cref="HttpProblem">403: another site's page made the request.</exception>
     public static string? TokenOf(HttpRequest request, string publicUrl)
     {
-        if (!request.Cookies.TryGetValue(Cookie, out var token)) return null;
+        if (HasSignedOut(request) || !request.Cookies.TryGetValue(Cookie, out var token)) return null;
         RequireOwnPage(request, publicUrl);
         return token;
     }
@@ -74,6 +77,9 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
         // Cookies are taken away without a look at what they are.
         return HttpMethods.IsDelete(request.Method) ? null : request.Cookies[RefreshCookie];
     }
+
+    /// <summary>True if the person has signed out in the browser, and the node has yet to end the session.</summary>
+    public static bool HasSignedOut(HttpRequest request) => request.Cookies[SignedOutCookie] == "1";
 
     /// <summary>A cookie that opens nothing would stand in the way of signing in.</summary>
     public static void Forget(HttpContext http) => http.Response.Cookies.Append(Cookie, "", Options(TimeSpan.Zero));
@@ -116,6 +122,7 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
     {
         Forget(http);
         TakeHint(http);
+        if (HasSignedOut(http.Request)) http.Response.Cookies.Append(SignedOutCookie, "", Options(TimeSpan.Zero));
         http.Response.Cookies.Append(RefreshCookie, "", Options(TimeSpan.Zero, _place));
     }
 
@@ -159,6 +166,11 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
             Keep(http, renewed.Access.Reveal(), renewed.Refresh.Reveal());
             http.Response.Redirect(Root + wanted, permanent: false, preserveMethod: true);
             return;
+        }
+        if (HasSignedOut(http.Request))
+        {
+            ForgetBoth(http);
+            wanted = "";
         }
         http.Response.StatusCode = StatusCodes.Status303SeeOther;
         var ended = HttpMethods.IsPost(http.Request.Method) ? "&ended=form"

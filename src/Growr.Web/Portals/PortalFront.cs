@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Rails.Paying;
 using Growr.Features.Tenancy;
 using Growr.Web.Http;
@@ -61,6 +62,11 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
     private async Task HandleAsync(HttpContext http, PortalRoute route)
     {
         var caller = route.IsPayLink ? Caller.Public : await callers.ReadCookieAsync(http);
+        if (!route.IsPayLink && SessionEndpoint.HasSignedOut(http.Request))
+        {
+            await FinishSigningOutAsync(http, caller);
+            return;
+        }
         if (!caller.IsSignedIn && (!route.IsOpen || (route.Template == "/" && SessionEndpoint.TakeHint(http))))
         {
             browsers.SendToRenewal(http);
@@ -78,6 +84,20 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
             await file.WriteAsync(http);
         else
             await WriteAsync(http, visit, html);
+    }
+
+    /// <summary>A session whose access token has expired is renewed first, because only its owner can end it.</summary>
+    private async Task FinishSigningOutAsync(HttpContext http, Caller caller)
+    {
+        if (!caller.IsSignedIn)
+        {
+            browsers.SendToRenewal(http);
+            return;
+        }
+        await gate.DoAsync(gate.Placed(caller), Ids.NewRandom(), new Logout(), http.RequestAborted);
+        browsers.ForgetBoth(http);
+        http.Response.StatusCode = StatusCodes.Status303SeeOther;
+        http.Response.Headers.Location = $"{browsers.Root}sign-in";
     }
 
     private static async Task WriteAsync(HttpContext http, Visit visit, string body)

@@ -103,6 +103,9 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     public string Title { get; set; } = "";
 
+    /// <summary>False for a page that needs the whole screen of a phone. It has no search either.</summary>
+    public bool HasMenu { get; set; } = true;
+
     public int Status { get; set; } = StatusCodes.Status200OK;
 
     /// <summary>Null unless a form was sent.</summary>

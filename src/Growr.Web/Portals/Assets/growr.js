@@ -70,13 +70,26 @@
     })
   })
 
-  var printer = document.querySelector('[data-print]')
-  if (printer && window.print) {
-    printer.hidden = false
+  ;[].forEach.call(document.querySelectorAll('[data-print]'), function (printer) {
+    printer.hidden = !window.print
     printer.addEventListener('click', function () { window.print() })
-  }
+  })
 
-  if (!window.caches || !navigator.serviceWorker) return
+  // Signing out needs no network. The node answers a request with this cookie only by ending the session.
+  var SIGNED_OUT = '__Host-growr-signed-out=1'
+  var canKeepPages = window.caches && navigator.serviceWorker
+  function askToEnd () { document.cookie = SIGNED_OUT + '; Secure; SameSite=Strict; Path=/; Max-Age=31536000' }
+  function isEndAsked () { return document.cookie.indexOf(SIGNED_OUT) >= 0 }
+  document.addEventListener('submit', function (event) {
+    if (event.defaultPrevented || !/\/sign-out$/.test(event.target.action)) return
+    askToEnd()
+    if (!canKeepPages || !isEndAsked() || !lock()) return
+    event.preventDefault()
+    if (tabs) tabs.postMessage('')
+    Promise.all([keepLock(), dropSheets(''), caches.delete('growr')]).then(endSession, endSession)
+  })
+
+  if (!canKeepPages) return
   // The pages of collection sheets go at signing out, and when another person signs in. A session that only ends
   // leaves them, because their agent may be on the way to the meeting.
   function dropSheets (kept) {
@@ -86,13 +99,52 @@
     })
   }
   if (role) dropSheets(document.body.getAttribute('data-person'))
-  document.addEventListener('submit', function (event) {
-    var form = event.target
-    if (!/\/sign-out$/.test(form.action)) return
-    function leave () { form.submit() }
-    event.preventDefault()
-    dropSheets('').then(leave, leave)
-  })
+
+  // Replaces all that the page shows. It returns false on a page that belongs to nobody.
+  function lock () {
+    var texts = document.getElementById('signed-out')
+    if (!texts) return false
+    var body = document.createElement('body')
+    body.className = 'narrow'
+    body.innerHTML = '<main id="locked"><h1></h1><p></p><a class="button main" href="sign-in"></a></main>'
+    document.title = body.querySelector('h1').textContent = texts.getAttribute('data-title')
+    body.querySelector('p').textContent = texts.getAttribute('data-text')
+    body.querySelector('a').textContent = texts.getAttribute('data-link')
+    document.body = body
+    return true
+  }
+
+  // offline.js shows this page until the session has ended. Unlike a new cookie, it outlives a crash of the browser.
+  function keepLock () {
+    var headers = { 'Content-Type': 'text/html; charset=utf-8', 'Content-Security-Policy': "default-src 'self'" }
+    var page = new Response('<!DOCTYPE html>' + document.documentElement.outerHTML, { headers: headers })
+    return caches.open('signed-out').then(function (cache) { return cache.put('signed-out', page) })
+  }
+
+  // Any answer may be a carrier's page, but only the node deletes the cookie.
+  var retry
+  function endSession () {
+    function check () {
+      clearTimeout(retry)
+      if (isEndAsked()) return void (retry = setTimeout(resumeSigningOut, 60000))
+      caches.delete('signed-out').then(leave, leave)
+    }
+    function leave () { if (document.getElementById('locked')) location.replace('sign-in') }
+    fetch('sign-in', { credentials: 'same-origin' }).then(check, check)
+  }
+
+  function resumeSigningOut () {
+    caches.has('signed-out').then(function (isUnfinished) {
+      if (!isUnfinished) return
+      lock()
+      askToEnd()
+      endSession()
+    })
+  }
+  var tabs = window.BroadcastChannel && new BroadcastChannel('signed-out')
+  if (tabs) tabs.onmessage = lock
+  addEventListener('pageshow', resumeSigningOut)
+  addEventListener('online', resumeSigningOut)
 
   // Phones are shared, so a borrower's offline pages go when anybody else comes. Clear-Site-Data would delete wallets.
   var person = role === 'Borrower' ? document.body.getAttribute('data-person') : ''

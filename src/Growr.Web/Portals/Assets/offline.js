@@ -16,7 +16,10 @@ self.addEventListener('fetch', function (event) {
   var isPatient = isAfterForm
   if (isPage) isAfterForm = request.method !== 'GET'
   if (request.method !== 'GET') return
-  if (isPage) return event.respondWith(page(event, isPatient))
+  // growr.js keeps this page from signing out until the node has ended the session.
+  if (isPage) {
+    return event.respondWith(find('signed-out').then(function (locked) { return locked || page(event, isPatient) }))
+  }
   // The address of a file changes with its content.
   if (!/\.(css|js|svg)\?/.test(request.url)) return
   event.respondWith(find(request.url).then(function (kept) { return kept || load(event, request.url) }))

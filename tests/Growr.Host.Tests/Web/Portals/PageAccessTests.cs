@@ -83,6 +83,22 @@ public sealed class PageAccessTests(LendingHouse house) : IClassFixture<LendingH
     }
 
     [Fact]
+    public async Task A_browser_that_has_signed_out_by_itself_gets_nothing_but_the_end_of_its_session()
+    {
+        const string signedOut = "__Host-growr-signed-out";
+        var person = await house.MemberAsync("BORROWER", "+254762000019");
+        var browser = PageClient.Of(person);
+        var late = PageClient.Of(person);
+        browser.Cookies[signedOut] = late.Cookies[signedOut] = "1";
+
+        Assert.Equal("/sign-in", (await browser.GetAsync("my")).Location);
+        Assert.Equal(307, (await PageClient.Of(person).GetAsync("my")).Status);
+        Assert.Equal("/sign-in", (await late.GetAsync((await late.GetAsync("my")).Location!)).Location);
+        Assert.Equal(200, (await browser.GetAsync("sign-in")).Status);
+        Assert.Equal(200, (await late.GetAsync("sign-in")).Status);
+    }
+
+    [Fact]
     public async Task An_admin_without_an_authenticator_is_led_to_it()
     {
         var admin = PageClient.Of(house.Public);
