@@ -46,12 +46,19 @@ internal sealed record ShownSheet(
         var rows = sheet.Lines.Select(RowOf).ToList();
         var loans = (await call.Node.ListsAsync(call.Tenant)).Read(sql => Tables.Loans.Find(sql, rows));
         var people = await call.Get<People>().BorrowersAsync(call.Tenant, loans.Values.Select(loan => loan.UserDid));
+        var members = await call.Get<People>().UsersAsync(call.Tenant, people.Values.Select(person => person.Id.Value));
         var (isOpen, lines) = (sheet.Status == SheetStatus.Open, new List<ShownLine>());
         foreach (var line in sheet.Lines)
             lines.Add(new(line.LoanKey, people.GetValueOrDefault(loans[RowOf(line)].UserDid)?.Name, line.Loan.Due,
                 line.Loan.LastPaid, sheet.SentBy is null ? null : line.Sent, isOpen ? null : line.Paid, line.PaymentKey,
                 line.Problem is { } problem ? call.Caller.Language.Say(problem.ToPhrase()) : null,
-                line.Reason is { } box ? await call.Get<BorrowerTexts>().OpenedAsync(call.Tenant, box) : null));
+                line.Reason is { } box ? await call.Get<BorrowerTexts>().OpenedAsync(call.Tenant, box) : null)
+            {
+                LoanNumber = await NumberAsync(call, loans[RowOf(line)]),
+                MemberNumber = people.GetValueOrDefault(loans[RowOf(line)].UserDid) is { } member
+                    ? ShortNumber.Of(members[member.Id.Value])
+                    : null,
+            });
         return new(sheet.Id, sheet.GroupId, await call.Get<Groups>().NameAsync(call.Tenant, sheet.GroupId),
             sheet.AgentId, sheet.On, sheet.Status, sheet.Sum(line => line.Loan.Due),
             isOpen ? null : sheet.Sum(line => line.Paid),
@@ -70,6 +77,11 @@ internal sealed record ShownSheet(
 
         static string RowOf(SheetLine line) => BookKeys.Loan(line.Loan.ProjectKey, line.LoanKey.Value);
     }
+
+    // Only an imported loan can have another number, so the others need not be loaded.
+    private static async Task<string> NumberAsync(Call call, LoanEntry loan) => loan.IsImported
+        ? await call.Get<BorrowerTexts>().NumberAsync((await call.Node.Lending.Find(call.Tenant, loan.Key))!)
+        : ShortNumber.Of(loan.Key.Value);
 }
 
 /// <summary>One loan on a collection sheet.</summary>
@@ -86,5 +98,11 @@ internal sealed record ShownLine(
     LoanKey LoanKey, string? Name, Money Due, Money? LastPaid, Money? Sent, Money? Paid, PaymentKey? PaymentKey,
     string? Problem, string? Reason)
 {
+    /// <summary>The number by which people know the loan.</summary>
+    public required string LoanNumber { get; init; }
+
+    /// <summary>The borrower's member number; null once their record has been erased.</summary>
+    public string? MemberNumber { get; init; }
+
     public override string ToString() => $"line of {LoanKey}";
 }

@@ -25,12 +25,13 @@ internal sealed class Meeting(Lender lender)
     public List<LoanKey> Loans { get; } = [];
     public GroupView Group { get; private set; } = null!;
 
-    public static async Task<Meeting> GatherAsync(Lender lender, int members = 3)
+    public static async Task<Meeting> GatherAsync(Lender lender, int members = 3, string? sharedName = null)
     {
         var (meeting, project) = (new Meeting(lender), await ProjectAsync(lender));
         for (var number = 0; number < members; number++)
         {
-            var member = await lender.BorrowerAsync($"Halima Njeri {(char)('A' + number % 26)}{number / 26}");
+            var member = await lender.BorrowerAsync(
+                sharedName ?? $"Halima Njeri {(char)('A' + number % 26)}{number / 26}");
             var key = (await lender.ApplyAsync(member, project, "10000", 20)).Key;
             var agreement = await lender.AskAsync(new GetLoanAgreement(key), member.Caller);
             await lender.DoAsync(new SignLoan(key, agreement!.Hash, Pin), member.Caller);

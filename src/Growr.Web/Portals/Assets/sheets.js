@@ -30,18 +30,80 @@ async function transact (mode, work) {
 
 const everyRecord = () => transact('readonly', (store) => store.getAll())
 const ownRecords = async () => (await everyRecord()).filter((record) => record.person === person)
-const forget = (record) => transact('readwrite', (store) => store.delete([record.person, record.id]))
+const recordOf = (id) => transact('readonly', (store) => store.get([person, id]))
+const areSame = (some, others) =>
+  Object.keys({ ...some, ...others }).every((name) => (some[name] || '') === (others[name] || ''))
+
+// All tabs show the one record of a sheet.
+const tabs = window.BroadcastChannel && new BroadcastChannel('sheets')
+
+async function write (work) {
+  await transact('readwrite', work)
+  if (tabs) tabs.postMessage('')
+}
+
+const forget = (record) => write((store) => store.delete([record.person, record.id]))
 
 function change (id, changed) {
-  return transact('readwrite', (store) => {
+  return write((store) => {
     const found = store.get([person, id])
     found.onsuccess = () => {
-      const before = found.result || { person, id, day: sheet.dataset.day, amounts: {} }
-      store.put(Object.assign(before, changed(before), { at: Date.now() }))
+      const before = found.result || { person, id, day: sheet && sheet.dataset.day, amounts: {} }
+      const changes = changed(before)
+      if (changes) store.put({ ...before, ...changes, at: Date.now() })
     }
     return found
   })
 }
+
+// The checks of SheetRules that need no loan. Amounts are read as by TypedAmount, and a test compares the two.
+
+const digits = form && Number(sheet.dataset.digits)
+const WHOLE = /^(\d+|[1-9]\d{0,2}([ ',.])\d{3}(\2\d{3})*|[1-9]\d?([ ',.])(\d\d\4)+\d{3})$/
+
+// Null if this sign cannot begin the decimals, and NaN if there are too many of them.
+function readWith (sign, text) {
+  const [whole, decimals = '', ...more] = text.split(sign)
+  if (more.length > 0 || !WHOLE.test(whole) || !/^\d*$/.test(decimals) || text.endsWith(sign)) return null
+  const units = Number(whole.replace(/\D/g, '') + decimals.padEnd(digits, '0'))
+  return decimals.length <= digits && Number.isSafeInteger(units) ? units : NaN
+}
+
+// NaN unless the text has exactly one meaning.
+function minorUnitsOf (typed) {
+  if (!typed.trim()) return 0
+  const { currency } = sheet.dataset
+  const text = typed.trim().replace(new RegExp(`^${currency}|${currency}$|/[=-]$`, 'i'), '').trim()
+    .replace(/[\u00a0\u202f]/g, ' ').replace(/\u066b/g, '.').replace(/[\u066c\u2019]/g, "'")
+    .replace(/[\u0660-\u0669\u06f0-\u06f9\uff10-\uff19]/g, (digit) => digit.charCodeAt(0) % 16)
+    .replace(/[\u0966-\u096f\u09e6-\u09ef]/g, (digit) => digit.charCodeAt(0) % 16 - 6)
+  const byPoint = readWith('.', text)
+  const byComma = readWith(',', text)
+  if (byPoint === null) return byComma === null ? NaN : byComma
+  return text.includes(',') && byComma ? NaN : byPoint
+}
+
+// Shows the sum and what is wrong with it. It returns the first box that the node would refuse.
+function checkAmounts () {
+  const total = form.elements.total
+  const unread = boxes.filter((box) => Number.isNaN(minorUnitsOf(box.value)))
+  const sum = boxes.filter((box) => box !== total).reduce((units, box) => units + (minorUnitsOf(box.value) || 0), 0)
+  const excess = total.value.trim() ? minorUnitsOf(total.value) - sum : null
+  const wrong = unread.length > 0 ? unread : excess ? [total] : []
+  const verdict = unread.length > 0 ? 'unread' : excess < 0 ? 'short' : excess > 0 ? 'over' : excess === 0 && 'equal'
+  for (const box of boxes) {
+    if (wrong.includes(box)) box.setAttribute('aria-invalid', 'true')
+    else box.removeAttribute('aria-invalid')
+  }
+  one('[data-sum]').hidden = sum === 0
+  one('[data-sum] b').textContent = formatted(sum)
+  for (const text of all('[data-check]')) text.hidden = text.dataset.check !== verdict
+  for (const figure of all('[data-check] b')) figure.textContent = formatted(Math.abs(excess))
+  return wrong[0] || (excess === null && total)
+}
+
+const formatted = (units) => (units / 10 ** digits)
+  .toLocaleString(document.documentElement.lang, { minimumFractionDigits: units % 10 ** digits ? digits : 0 })
 
 // Pages
 
@@ -118,18 +180,21 @@ async function send ({ id, amounts }) {
   // The token of the kept page may be of an earlier session.
   const fresh = await load(addressOf(id))
   if (!fresh || !isOwn(fresh.page)) return void troubles.set(id, fresh && fresh.answer.ok ? 'out' : 'waiting')
+  const isCurrent = (record) => record && record.state === 'waiting' && areSame(record.amounts, amounts)
+  if (!isCurrent(await recordOf(id))) return void troubles.delete(id)
   const body = new URLSearchParams({ ...amounts, form: 'sheet', token: one('[name=token]', fresh.page).value })
   const sent = await load(addressOf(id), { method: 'POST', body })
   troubles.delete(id)
   const named = sent && one(`[data-sheet="${id}"]`, sent.page)
   if (!named) return
   if (one('#problem', sent.page)) {
-    await change(id, (now) => now.state === 'waiting' && { state: 'refused' })
+    await change(id, (now) => isCurrent(now) && { state: 'refused' })
     if (id === here) showRefusal(sent.page)
   } else if (named.dataset.status !== 'Open') {
-    await change(id, () => ({ state: 'sent', amounts }))
     await drop(addressOf(id))
-    if (id === here) location.reload()
+    // What was typed while the sheet was on its way stays unsent.
+    await change(id, (now) => areSame(now.amounts, amounts) && { state: 'sent' })
+    if (id === here) reload()
   }
 }
 
@@ -149,21 +214,28 @@ function showRefusal (page) {
   all('#problem').forEach((old) => old.remove())
   const problem = one('#problem', page)
   sheet.before(problem)
-  for (const box of boxes) {
-    box.removeAttribute('aria-invalid')
-    if (one(`[name="${box.name}"][aria-invalid]`, page)) box.setAttribute('aria-invalid', 'true')
-  }
   problem.scrollIntoView({ block: 'center' })
 }
 
-// Only a help for counting. The node reads more ways to write an amount, and checks the total.
-function showSum () {
-  const typed = boxes.filter((box) => box.name !== 'total').map((box) => box.value.replace(/\s/g, '')).filter(Boolean)
-  const cents = typed.reduce((sum, text) =>
-    sum + (/^\d+([.,]\d\d?)?$/.test(text) ? Math.round(text.replace(',', '.') * 100) : NaN), 0)
-  one('[data-sum]').hidden = !(cents > 0)
-  one('[data-sum] b').textContent = (cents / 100)
-    .toLocaleString(document.documentElement.lang, { minimumFractionDigits: cents % 100 ? 2 : 0 })
+let isReloading = false
+
+function reload () {
+  if (!isReloading) location.reload()
+  isReloading = true
+}
+
+function showAmounts ({ amounts = {}, state } = {}) {
+  for (const note of all('[data-typed]')) {
+    one('b', note).textContent = amounts[note.dataset.typed] || ''
+    note.hidden = state === 'sent' || !amounts[note.dataset.typed]
+  }
+  if (!form) return
+  shown = { ...amounts }
+  // Setting the same value would move the cursor.
+  for (const box of boxes) if (box.value !== (shown[box.name] || '')) box.value = shown[box.name] || ''
+  checkAmounts()
+  if (state !== 'sent') isRestored = false
+  else if (!isRestored) reload()
 }
 
 async function showList (list, records, kept) {
@@ -183,6 +255,8 @@ async function showList (list, records, kept) {
 }
 
 function stateHere (record, kept) {
+  if (isUnsaved) return 'broken'
+  if (objection) return objection
   if (!record) return kept.includes(here) ? 'ready' : null
   if (record.state === 'waiting') return troubles.get(here) || 'waiting'
   if (record.state === 'sent') return form && isRestored ? 'lost' : null
@@ -190,7 +264,13 @@ function stateHere (record, kept) {
 }
 
 async function show () {
-  const [records, kept] = [await ownRecords(), await keptIds()]
+  const kept = await keptIds()
+  const editsBefore = edits
+  const records = await ownRecords()
+  // After signing out the page is empty, and a newer edit shows itself.
+  if (!isOwn(document) || edits !== editsBefore) return
+  hasUnsent = records.some(({ state, amounts }) => state !== 'sent' && !areSame(amounts, {}))
+  if (!isUnsaved) showAmounts(records.find(({ id }) => id === here))
   const [list, status, round] = [one('[data-kept]'), one('[data-keeping]'), idsOfRound()]
   one('[data-unsent]').hidden = Boolean(list) || !records.some(({ id, state }) => id !== here && state !== 'sent')
   if (list) await showList(list, records, kept)
@@ -200,43 +280,85 @@ async function show () {
 
 // Only an agent's own round has a place to say that its sheets are kept.
 function idsOfRound () {
-  return one('[data-keeping]') ? all('[data-sheets] tbody a').map((link) => link.href.split('/').pop()) : []
+  return one('[data-keeping]') ? all('[data-sheets] a').map((link) => link.href.split('/').pop()) : []
 }
 
 // The start
 
 // An open sheet that this phone has sent before: the node was restored from a backup.
 let isRestored = false
+let hasUnsent = false
+// True once the phone has failed to store an amount. The boxes then have the only copy.
+let isUnsaved = false
+// The stored amounts as this tab knows them, and how often they were edited here.
+let shown = {}
+let edits = 0
+// The state that says why the last edit or sending was not taken.
+let objection = null
+
+// A tab that was asleep may have missed a change. It then shows that change instead of overwriting it.
+function objectToUnseen () {
+  objection = 'changed'
+  document.activeElement.blur()
+}
+
+function saveBox ({ name, value }) {
+  const seen = shown[name] || ''
+  shown[name] = value
+  edits++
+  objection = null
+  hasUnsent = true
+  checkAmounts()
+  return change(here, ({ amounts }) => [seen, value].includes(amounts[name] || '')
+    ? { amounts: { ...amounts, [name]: value }, state: 'typed' }
+    : objectToUnseen()
+  ).catch((fault) => {
+    isUnsaved = true
+    fail(fault)
+  })
+}
+
+function submit (event) {
+  event.preventDefault()
+  const wrong = checkAmounts()
+  if (wrong) return wrong.focus()
+  if (isUnsaved) return form.submit()
+  objection = Date.now() < Number(sheet.dataset.begins) ? 'early' : null
+  if (objection) return refresh()
+  const seen = { ...shown }
+  change(here, ({ amounts }) => areSame(amounts, seen) ? { state: 'waiting' } : objectToUnseen())
+    .then(sendWaiting, () => form.submit())
+}
+
+const refresh = () => show().catch(fail)
+
+function warnOfUnsent (event) {
+  if (/\/sign-out$/.test(event.target.action) && hasUnsent && !confirm(one('[data-unsent]').dataset.unsent))
+    event.preventDefault()
+}
 
 function followForm () {
-  form.addEventListener('input', ({ target: { name, value } }) => {
-    showSum()
-    change(here, ({ amounts }) => ({ amounts: { ...amounts, [name]: value }, state: 'typed' })).then(show).catch(fail)
-  })
-  form.addEventListener('submit', (event) => {
-    event.preventDefault()
-    const amounts = {}
-    for (const box of boxes) amounts[box.name] = box.value
-    change(here, () => ({ amounts, state: 'waiting' })).then(sendWaiting, () => form.submit())
-  })
+  // On a slow network, people type before this script has come.
+  boxes.filter((box) => box.value).forEach(saveBox)
+  form.addEventListener('input', ({ target }) => saveBox(target).then(refresh))
+  form.addEventListener('submit', submit)
   // Without this, a browser that needs space may delete the amounts.
   if (navigator.storage && navigator.storage.persist)
     form.addEventListener('input', () => navigator.storage.persist(), { once: true })
 }
 
 async function start () {
+  document.addEventListener('submit', warnOfUnsent, { capture: true })
   if (form) followForm()
   for (const record of await everyRecord())
     if (record.state === 'sent' && Date.now() > record.at + SENT_DAYS * DAY) await forget(record)
   const record = (await ownRecords()).find(({ id }) => id === here)
-  if (record) {
-    isRestored = record.state === 'sent'
-    for (const box of boxes) box.value = box.value || record.amounts[box.name] || ''
-    one('[data-forget]').addEventListener('click', () => forget(record).then(show).catch(fail))
-  }
-  if (form) showSum()
-  else if (sheet) await drop(addressOf(here))
+  isRestored = Boolean(record) && record.state === 'sent'
+  if (sheet) one('[data-forget]').addEventListener('click', () => forget({ person, id: here }).then(show).catch(fail))
+  if (sheet && !form) await drop(addressOf(here))
   await show()
+  if (tabs) tabs.onmessage = refresh
+  document.addEventListener('visibilitychange', refresh)
   addEventListener('online', sendWaiting)
   setInterval(sendWaiting, RETRY_MS)
   await sendWaiting()
