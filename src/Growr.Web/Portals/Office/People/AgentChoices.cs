@@ -25,9 +25,15 @@ public sealed record AgentChoices(
         List<(string, string)> With(params UserStatus[] statuses) =>
         [
             .. agents.Where(one => statuses.Contains(one.Status))
-                .OrderBy(one => one.Name, StringComparer.OrdinalIgnoreCase).Select(one => (one.Id.Value, one.Name)),
+                .OrderBy(one => one.Name, StringComparer.OrdinalIgnoreCase).Select(agent => OptionOf(agent, agents)),
         ];
     }
+
+    /// <summary>Agents who share a name are told apart by their phone numbers.</summary>
+    internal static (string Id, string Name) OptionOf(User agent, IEnumerable<User> all) => (agent.Id.Value,
+        all.Any(other => other.Id != agent.Id && other.Name == agent.Name)
+            ? $"{agent.Name}, {agent.SignsInWith}"
+            : agent.Name);
 
     internal static ActorId? In(SentForm form, string field) =>
         form.Optional(field) is null ? null : new(form.Id(field));
