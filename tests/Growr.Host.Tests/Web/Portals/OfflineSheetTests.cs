@@ -126,7 +126,7 @@ public sealed class OfflineSheetTests(Chromium chromium, ITestOutputHelper outpu
             await Box(line).FillAsync($"{Paid[line]}");
         await Assertions.Expect(Page.Locator("[data-sum] b")).ToHaveTextAsync("38,000");
         await _inspector.LookAsync(Page, _phone.Words, "typed");
-        await Page.FillAsync("[name=total]", $"{Paid.Sum() + 50}");
+        await Page.FillAsync("[name=total]", $"{Paid.Sum()}");
         await Page.Locator("[data-name=sheet] button.main").ClickAsync();
         await SaysAsync("waiting");
     }
@@ -185,17 +185,19 @@ public sealed class OfflineSheetTests(Chromium chromium, ITestOutputHelper outpu
 
     private async Task SendWithAWrongTotalAsync()
     {
+        // An earlier release let a wrong total wait.
+        await Page.EvaluateAsync(SetTotal, new { key = (string[])[$"{_meeting.Agent.User}", _sheet], total = "50" });
         await SignInAsync();
         await Assertions.Expect(Page.Locator("[data-unsent]")).ToBeVisibleAsync();
         await Page.WaitForFunctionAsync(HasState, "refused", new() { PollingInterval = 100 });
+        await SaysAsync("ready");
         await _phone.FollowAsync("A sheet on this phone is not sent yet");
         await Assertions.Expect(Page.Locator("[data-kept] [data-state=refused]")).ToBeVisibleAsync();
-        await _phone.FollowAsync("Collection sheet");
+        await _phone.FollowAsync("Tuesday");
         await SaysAsync("refused");
         await HasAmountsAsync();
-        await Page.Locator("[data-name=sheet] button.main").ClickAsync();
-        await Assertions.Expect(Page.Locator("#problem")).ToContainTextAsync("Count it again");
-        await _phone.IsRefusedAsync("total");
+        await _phone.SeesAsync("Count again. The cash is short by");
+        await Assertions.Expect(Page.Locator("[aria-invalid=true]")).ToHaveAttributeAsync("name", "total");
         await _inspector.LookAsync(Page, _phone.Words, "refused");
     }
 
@@ -315,6 +317,17 @@ public sealed class OfflineSheetTests(Chromium chromium, ITestOutputHelper outpu
           }
           return window.states?.includes(state)
         }
+        """;
+
+    private const string SetTotal = """
+        ({ key, total }) => new Promise(done => {
+          indexedDB.open('sheets').onsuccess = ({ target: { result } }) => {
+            const store = result.transaction('amounts', 'readwrite').objectStore('amounts')
+            store.get(key).onsuccess = ({ target }) =>
+              store.put({ ...target.result, amounts: { ...target.result.amounts, total } })
+            store.transaction.oncomplete = () => done()
+          }
+        })
         """;
 
     private const string CopyRecord = """
