@@ -65,7 +65,8 @@ public sealed class AuditorTests(LendingHouse house)
             var (place, page) = (found[next].Place, await pages.GetAsync(found[next].Place));
             Assert.True(page.Status == 200, $"{place}: {page.Status}");
             Assert.Empty(Regex.Matches(page.Html, "data-name=\"([^\"]+)").Select(form => form.Groups[1].Value)
-                .Except(["out", "export"]).Where(_ => place != "me").Select(form => $"{place} has the form {form}"));
+                .Except(["out", "export", "upload"]).Where(_ => place != "me")
+                .Select(form => $"{place} has the form {form}"));
             foreach (Match link in Regex.Matches(page.Html, "<a [^>]*href=\"(?![^\"]*lang=)([^\"#]+)"))
                 if (System.Net.WebUtility.HtmlDecode(link.Groups[1].Value) is var to
                     && PortalPages.Find($"/{to.Split('?')[0]}")?.Template is { } kind and not "/me/authenticator"
@@ -74,7 +75,7 @@ public sealed class AuditorTests(LendingHouse house)
         }
 
         Assert.Empty(((string[])["/office/loans/{Key}", "/office/money/book", "/office/month", "/office/reports",
-            "/office/projects/{Key}/capital", "/audit", "/office/settings/approvals"])
+            "/office/projects/{Key}/capital", "/audit", "/office/settings/approvals", "/office/money/statement"])
             .Except(found.Select(one => one.Page)));
         Assert.DoesNotContain(found, one => Regex.IsMatch(one.Page!, "/(new|apply|import|issue|correct)"));
         (await pages.GetAsync(desk.Loan)).Reads("Chebet Koech", "Flood", "1,000.00");

@@ -3,9 +3,11 @@ using System.Text.RegularExpressions;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
+using Growr.Features.Registers;
 using Growr.Features.Sheets;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Host.Tests.Web.Portals.Lending;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;
@@ -58,6 +60,59 @@ public sealed class SheetPageTests(ITestOutputHelper output)
         Assert.Equal(Kes("200"), (await lender.LoanAsync(meeting.Loans[39])).RepaidAmount);
     }
 
+    [Fact]
+    public async Task Namesakes_have_their_numbers_and_an_auditor_sees_the_facts_of_each_form()
+    {
+        await using var node = await PortalNode.StartAsync(clock: new TestClock());
+        var meeting = await Meeting.GatherAsync(await FoundAsync(node.Api.Gate), members: 2, "Mary Akoth");
+        var scene = await new Scene(new(), node, meeting.Lender).OpenAsync();
+        var auditor = await scene.BrowserAsync(await scene.JoinAsync(UserType.Auditor));
+        var admin = await scene.BrowserAsync();
+        var sheet = await meeting.OpenAsync();
+        var place = $"office/sheets/{sheet.Id}";
+        var members = meeting.Members.Select(member => ShortNumber.Of(member.Id.Value)).ToArray();
+        var loans = meeting.Loans.Select(loan => ShortNumber.Of(loan.Value)).ToArray();
+
+        foreach (var reader in (PageClient[])[admin, auditor])
+        {
+            var lines = await reader.GetAsync(place);
+            var group = await reader.GetAsync($"office/groups/{sheet.GroupId}");
+            foreach (var (member, loan) in members.Zip(loans))
+                lines.Reads($"Mary Akoth Member {member} Loan {loan}");
+            Assert.All([.. members, "Juma Omondi"], group.Says);
+        }
+        (await auditor.GetAsync(place)).Omits("name=\"total\"");
+        (await auditor.GetAsync("office/month")).Reads("From days late", "Set aside, %");
+        (await auditor.GetAsync($"office/people/{meeting.Members[0].Id}")).Reads("Agent: Juma Omondi");
+        var reconciled = await auditor.UploadAsync(
+            "office/money/statement", "upload", $"Date,Amount,Reference\n{scene.Today:O},900.00,QK77\n");
+        reconciled.Reads("To settle", "QK77", "KES 900.00");
+        reconciled.Omits("Settle these");
+
+        await meeting.SendAsync(sheet, 550, 550);
+        var posted = await admin.GetAsync(place);
+        Assert.All(loans, loan => posted.Says($"Mary Akoth, {loan}: 550.00"));
+    }
+
+    [Fact]
+    public async Task An_old_page_of_a_group_changes_only_what_was_changed_on_it()
+    {
+        await using var node = await PortalNode.StartAsync(clock: new TestClock());
+        var meeting = await Meeting.GatherAsync(await FoundAsync(node.Api.Gate), members: 2);
+        var admin = await (await new Scene(new(), node, meeting.Lender).OpenAsync()).BrowserAsync();
+        var place = $"office/groups/{meeting.Group.Id}";
+        var old = await admin.FillAsync(
+            place, "save", "name=Tuesday", $"agentId={meeting.Agent.User}", $"memberIds-{meeting.Members[0].Id}=yes");
+        var newcomer = (await meeting.Lender.BorrowerAsync("Zawadi Auma")).Id;
+        await meeting.Lender.DoAsync(
+            new SaveGroup(new("Friday", meeting.Agent.User, [meeting.Members[1].Id, newcomer], meeting.Group.Id)));
+
+        await admin.PostAsync(place, old);
+
+        var group = Assert.Single((await meeting.Lender.AskAsync(new ListGroups())).Edges).Node;
+        Assert.Equal(("Friday", newcomer), (group.Name, Assert.Single(group.MemberIds)));
+    }
+
     internal static async Task PlayAsync(FormWalk walk, PortalNode node)
     {
         var meeting = await Meeting.GatherAsync(await FoundAsync(node.Api.Gate));
@@ -67,6 +122,7 @@ public sealed class SheetPageTests(ITestOutputHelper output)
         await SaysAsync("office/settings", "This node sends no receipts by text message.");
         var group = await scene.SendAsync(admin, "office/groups", "add", "name=Friday");
         await scene.SendAsync(admin, $"{group}?find=Halima", "save");
+        await scene.SeeAsync("office", agent);
         await scene.SendAsync(agent, "office/round", "sheets");
         var id = Assert.Single((await meeting.Lender.AskAsync(new ListSheets())).Edges).Node.Id;
         var sheet = $"office/sheets/{id}";
