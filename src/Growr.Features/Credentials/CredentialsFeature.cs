@@ -1,3 +1,5 @@
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Node.Hosting;
 
@@ -7,6 +9,11 @@ namespace Growr.Features.Credentials;
 internal sealed class CredentialsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<CreditHistories>().Service<PassphraseWork>()
+        .Service<CreditHistories>().Service<PassphraseWork>().Service<WaitingCredentials>()
+        .Table<WaitingCredentialRow>(
+            "waiting_credentials", TableOwner.Organization, table => table.HasKey(row => new { row.UserId, row.Id }))
+        .Travels("waiting_credentials")
+        .DeletedWithAccount(WaitingCredentials.RowsOf)
+        .DeletedAfter(TimeSpan.Zero, (db, now) => db.Set<WaitingCredentialRow>().Where(row => row.ExpiresAt < now))
         .Job<WalletDefaults>().Cursor(WalletDefaults.Cursor);
 }

@@ -13,17 +13,20 @@ namespace Growr.Features.Credentials;
 /// Issues a credential to a borrower in your organization's name, and puts it into their record. Only the borrower can
 /// read it again.
 /// </summary>
+/// <param name="Credential">The credential.</param>
+/// <param name="WaitsForWallet">True to issue it also if the borrower keeps the record in a wallet. It is then among
+/// their `waitingCredentials`.</param>
 [Needs(Act.IssueCredentials), ForKeys(ApiRight.IssueCredentials)]
-internal sealed record IssueVC(NewCredential Credential) : Command<IssuedCredential>
+internal sealed record IssueVC(NewCredential Credential, bool WaitsForWallet = false) : Command<IssuedCredential>
 {
     protected override async Task<IssuedCredential> RunAsync(Call call)
     {
         call.NeedsIssuer();
         var (id, record) = await call.Get<Borrowers>().OfAsync(call, Credential.BorrowerId);
-        if (record.Custodian == Custodian.Self)
+        if (record.Custodian == Custodian.Self && !WaitsForWallet)
             throw new RefusedError(Codes.IllegalState,
                 "This borrower keeps credentials in a wallet of their own. Use `offerCredential` instead.");
-        var issued = await RecordIssuance.IssueAsync(call.Node, id, new IssueOrder
+        var order = new IssueOrder
         {
             Tenant = call.Tenant,
             CommandId = call.Command,
@@ -34,7 +37,10 @@ internal sealed record IssueVC(NewCredential Credential) : Command<IssuedCredent
             Person = Credential.BorrowerId,
             Holder = WalletGateway.HolderOf(record),
             ValidityMonths = Credential.ValidityMonths,
-        });
+        };
+        var issued = record.Custodian == Custodian.Self
+            ? await call.Get<WaitingCredentials>().IssueAsync(id, order)
+            : await RecordIssuance.IssueAsync(call.Node, id, order);
         // If the borrower was waiting for such a credential, that is over.
         (await call.Node.Entities.Send(new IssuerCommands.AnswerWish(
             call.IssuerId(), new($"{call.Command}:answer"), call.User, Credential.BorrowerId, Credential.Category)))

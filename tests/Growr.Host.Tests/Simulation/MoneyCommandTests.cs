@@ -48,7 +48,7 @@ public sealed class MoneyCommandTests
         "CollectHistory", "CopyRecordToWallet", "CreatePairwiseDid", "CreateWallet", "DeclineVCRequest", "DeleteVC",
         "ExportWallet", "FinishWalletMove", "GetVC", "GrantConsent", "ImportWallet", "IssueVC", "LeaveCustody",
         "RequestVC", "ResetWallet", "ResumeVC", "RevokeConsent", "RevokeVC", "SetTrustedIssuer", "SetVCOffer",
-        "SuspendVC", "ValidateVC", "AskWallet", "OfferCredential",
+        "SuspendVC", "ValidateVC", "AskWallet", "OfferCredential", "ConfirmCredentialStored",
         // These send or remove messages.
         "AnswerHelpRequest", "AskForHelp", "CreatePost", "CreateProfile", "RemoveNote", "SendAgain", "CreateWebhook",
         "DeleteWebhook", "RetryWebhook", "TestWebhook", "SendTestMessage",

@@ -134,6 +134,35 @@ public sealed class WalletMoveTests(LendingHouse house) : IAsyncLifetime
         Assert.Equal(Custodian.Self, (await house.Node.Wallets.Find(Record))!.Custodian);
     }
 
+    [Fact]
+    public async Task A_renewal_waits_for_its_own_wallet_and_ends_the_old_credential_once_it_is_stored()
+    {
+        var renewal = new IssueVC(new() { Category = "kyc", BorrowerId = _member.Id, Claims = TestWallet.Kyc() });
+        var other = (await _lender.BorrowerAsync("Achieng Other")).Caller;
+        await _lender.DoAsync(renewal);
+        await MoveAsync(key: 1);
+        Assert.Equal(Codes.IllegalState, await CodeAsync(_lender.DoAsync(renewal)));
+        renewal = renewal with { WaitsForWallet = true };
+
+        var stored = new ConfirmCredentialStored((await _lender.DoAsync(renewal)).Id);
+        Assert.Empty(await WaitingAsync(other));
+        Assert.Equal(Codes.NotFound, await CodeAsync(_lender.DoAsync(stored, other)));
+        Assert.Equal(stored.Id, Assert.Single(await WaitingAsync(_member.Caller)).Id);
+        Assert.Equal([Superseded, Valid, Valid], await StatesAsync("kyc"));
+
+        await DoAsync(stored);
+        Assert.Empty(await WaitingAsync(_member.Caller));
+        Assert.Equal([Superseded, Superseded, Valid], await StatesAsync("kyc"));
+
+        await _lender.DoAsync(renewal);
+        await _lender.DoAsync(new ResetWallet(_member.Id));
+        await MoveAsync(key: 2);
+        Assert.Empty(await WaitingAsync(_member.Caller));
+
+        Task<IReadOnlyList<WaitingCredential>> WaitingAsync(Caller borrower) =>
+            _lender.AskAsync(new ListWaitingCredentials(), borrower);
+    }
+
     internal static async Task RepayAsync(Lender lender, LoanKey loan) => await lender.DoAsync(new AddRepayment(
         loan, (await lender.AskAsync(new GetPayoff(loan)))!.Amount, PaymentRail.Bank, Ids.NewRandom()));
 

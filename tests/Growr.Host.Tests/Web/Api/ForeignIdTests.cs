@@ -35,6 +35,8 @@ public sealed class ForeignIdTests
         "seniorTerms",
         // It takes two IDs, and is asked in ProjectPageTests.
         "fundingEntryAuthor",
+        // It is asked in WalletMoveTests.
+        "confirmCredentialStored",
         // It is asked in ListTests.
         "cashBoxLines",
         // These are asked in JoinRequestTests.

@@ -35,7 +35,8 @@ public sealed class SchemaTests
             "moneyBalances", "monthClosings", "monthsToConfirm",
             "myCodes", "myOrganizations", "partners", "pauses",
             "paymentWays", "payoutRails", "rails", "ratesToConfirm", "restoreHolds",
-            "sessions", "statementLayouts", "vcOffers", "walletBalances", "walletWays", "webhooks"], whole);
+            "sessions", "statementLayouts", "vcOffers", "waitingCredentials",
+            "walletBalances", "walletWays", "webhooks"], whole);
     }
 
     /// <summary>By which <see cref="ForeignIdTests"/> knows what to try.</summary>

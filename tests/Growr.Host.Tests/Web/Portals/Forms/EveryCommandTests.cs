@@ -19,6 +19,7 @@ public sealed class EveryCommandTests
         ["copyRecordToWallet"] = Script,
         ["finishWalletMove"] = Script,
         ["collectHistory"] = Script,
+        ["confirmCredentialStored"] = Script,
         ["registerBorrower"] = Joins,
         ["registerInvestor"] = Joins,
         ["registerOriginator"] = Joins,

@@ -1,0 +1,21 @@
+using Growr.Actors.Identity.Record;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+
+namespace Growr.Features.Credentials;
+
+/// <summary>Who keeps a borrower's credit record, and so where a new credential goes.</summary>
+/// <param name="BorrowerId">ID of the borrower.</param>
+[Named("recordCustodian"), Needs(Act.IssueCredentials)]
+internal sealed record GetRecordCustodian(ActorId BorrowerId) : Query<Custodian>
+{
+    protected override async Task<Custodian> RunAsync(Call call)
+    {
+        call.NeedsIssuer();
+        var borrower = await call.Get<UserAccounts>().FindAsync(BorrowerId);
+        if (borrower is not { Type: UserType.Borrower } || borrower.Tenant != call.Tenant)
+            throw RefusedError.NotFound("No such borrower.");
+        var record = await call.Node.Wallets.Find(WalletGateway.IdOf(call.Tenant, BorrowerId));
+        return record is { IsErased: false } ? record.Custodian : Custodian.Custodial;
+    }
+}
