@@ -166,23 +166,15 @@ internal sealed class Applications(
         var last = await subjects.LastApplicationsAsync(tenant, person);
         var keys = lookup.Unrepaid(tenant, last.Union(await lookup.LoanKeysAsync(tenant, names)));
         var found = await Task.WhenAll(keys.Select(key => StandingAsync(tenant, key)));
-        var standing = found.ToLookup(status => status);
-        return new BorrowerLoans(standing[LoanStatus.Draft].Count() + standing[LoanStatus.Approved].Count(),
-            standing[LoanStatus.Disbursed].Count(), standing[LoanStatus.Defaulted].Count(),
-            standing[LoanStatus.WrittenOff].Count());
+        return NextLoan.Count(found.OfType<LoanStatus>());
     }
 
-    /// <summary>
-    /// As what a loan counts; null for none. A write-off speaks against its borrower while anything is late.
-    /// </summary>
+    /// <summary>As what a loan counts; null for none.</summary>
     private async Task<LoanStatus?> StandingAsync(TenantId tenant, LoanKey key)
     {
         if (await node.Lending.FindApplication(LendingGateway.IdOf(tenant, key)) is not { Declined: null } found)
             return null;
         if (found.Status != LoanStatus.WrittenOff) return found.Status ?? LoanStatus.Draft;
-        var loan = (await node.Lending.Find(tenant, key, await node.Dates.OfAsync(tenant)))!;
-        return loan.DaysPastDue > 0 ? loan.Status
-            : loan.OutstandingAmount.IsPositive ? LoanStatus.Disbursed
-            : LoanStatus.Repaid;
+        return NextLoan.StandingOf((await node.Lending.Find(tenant, key, await node.Dates.OfAsync(tenant)))!);
     }
 }

@@ -2,6 +2,7 @@ using System.Globalization;
 using Growr.Actors.Projects;
 using Growr.Features.Credentials;
 using Growr.Features.Loans;
+using Growr.Features.Origination;
 using Growr.Features.Projects;
 
 namespace Growr.Web.Portals.Parts;
@@ -14,7 +15,14 @@ public sealed class Quoting
 {
     private readonly Visit _visit;
 
-    private Quoting(Visit visit, ProjectShown project) => (_visit, Project) = (visit, project);
+    private Quoting(Visit visit, ProjectShown project, NextLoan next)
+    {
+        _visit = visit;
+        Project = project;
+        Next = next;
+    }
+
+    internal NextLoan Next { get; }
 
     internal ProjectShown Project { get; }
 
@@ -26,10 +34,12 @@ public sealed class Quoting
 
     internal ProjectOffer Offer => Project.Offer;
 
-    internal static async Task<Quoting> OpenAsync(Visit visit, string key)
+    internal static async Task<Quoting> OpenAsync(Visit visit, string key, ActorId? borrower = null)
     {
-        var made = new Quoting(
-            visit, await visit.AskAsync(new GetProject(new(key))) ?? throw RefusedError.NotFound("No such project."));
+        var project = await visit.AskAsync(new GetProject(new(key))) ?? throw RefusedError.NotFound("No such project.");
+        var loans = await visit.AskAsync(
+            new ListLoans(BorrowerId: borrower, OrderBy: LoanOrder.AppliedOn, Descending: true) { First = 100 });
+        var made = new Quoting(visit, project, NextLoan.After(loans.Items(), project.Offer));
         if (made.WishInAddress() is not { } wish)
             return made;
         // An old address may name a day that is over; its form then asks for another one.

@@ -73,7 +73,8 @@ public sealed class ApplicationTests(LendingHouse house)
         var (member, person) = await house.BorrowerAsync(LoanDesk.NewPhone());
         var borrower = PageClient.Of(member);
         var asked = (await borrower.PostAsync(Quote, "wallet")).Location!;
-        var early = await borrower.PostAsync(asked, "apply", "consent=yes");
+        var early = await borrower.PostAsync(asked, "apply");
+        (await borrower.GetAsync(asked)).Omits("name=\"consent\"");
         early.Says("Your wallet has not answered");
         using var wallet = new TestWallet(member.Endpoint, house.Clock, person.Signer);
         var request = await wallet.ReadAsync(early.LinkTo("openid4vp:"));
@@ -83,7 +84,7 @@ public sealed class ApplicationTests(LendingHouse house)
             .ToDictionary(one => one.CredentialId, one => (string[])[one.Text]);
         using var answer = await wallet.PostAsync(
             Text("response_uri"), ("state", Text("state")), ("vp_token", JsonSerializer.Serialize(shown)));
-        (await borrower.DoAsync(asked, "apply", "consent=yes")).Says("You have applied for KES 6,000.00.");
+        (await borrower.DoAsync(asked, "apply")).Says("You have applied for KES 6,000.00.");
 
         string Text(string name) => TestWallet.Text(request, name);
     }
