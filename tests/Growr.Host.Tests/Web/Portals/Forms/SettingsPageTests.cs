@@ -102,7 +102,7 @@ public sealed class SettingsPageTests(LendingHouse house) : IClassFixture<Lendin
         Assert.DoesNotMatch(@"income\s*until", (await own.DoAsync(page, "delete", $"id={income}")).Text);
         await own.DoAsync(page, "rotate");
         await own.DoAsync(page, "holder");
-        var copy = (await own.PostAsync("my/record", "export", words)).Html;
+        var copy = (await own.PostAsync(page, "export", words)).Html;
         await own.UploadAsync(page, "leave", copy, words);
         (await own.GetAsync(page)).Says("This node has no copy of it.");
         await own.UploadAsync(page, "import", copy, words);
