@@ -68,7 +68,7 @@ const store = (use) => new Promise((resolve, reject) => {
   change.onabort = () => reject(change.error)
 }).finally(() => database.close()))
 
-const stored = () => store((rows) => rows.getAll())
+const stored = async () => (await store((rows) => rows.getAll())).filter((row) => row.box)
 
 const lockOf = async (pin, did) => subtle.deriveKey(
   { name: 'PBKDF2', hash: 'SHA-256', salt: utf8(did), iterations: 200000 },
@@ -122,8 +122,18 @@ async function add (wallet, text) {
   need(added.cnf?.jwk?.x === wallet.jwk.x, 'link')
   const subject = ({ iss, vct, claims }) => JSON.stringify(
     [iss, vct, page.subjects[vct]?.map((name) => claims.find(({ path }) => `${path}` === name)?.value ?? random(8))])
-  wallet.held = [added, ...wallet.held.filter((one) => subject(one) !== subject(added))]
+  wallet.held = [added, ...wallet.held.filter((one) => one.text !== text && subject(one) !== subject(added))]
   await save(wallet, wallet.held.map((one) => one.text))
+}
+
+async function collect (wallet, pin) {
+  const history = await command('collectHistory').catch(console.error)
+  if (history) await add(wallet, history)
+  for (const { id, text } of (await api('{ waitingCredentials { id text } }')).data?.waitingCredentials ?? []) {
+    await add(wallet, text)
+    need((await unlock(pin, wallet.did)).held.some((held) => held.text === text), 'failed')
+    await command('confirmCredentialStored', { id })
+  }
 }
 
 async function sign ({ key }, header, payload) {
@@ -134,10 +144,24 @@ async function sign ({ key }, header, payload) {
 const prove = async (wallet, aud, nonces) => sign(wallet, { typ: 'openid4vci-proof+jwt', jwk: wallet.jwk },
   { aud, iat: now(), nonce: nonces && (await json(nonces, asForm())).c_nonce })
 
-async function move (pin, me) {
+// A private window stores a wallet too, until it closes. So an empty one must first outlive this session cookie, or a
+// week where the browser restores such cookies. It gets no copy, because the key of a lost copy could hide debts.
+const TRIAL = '__Host-growr-trial=1'
+const hasSurvived = ({ madeAt }) => !document.cookie.includes(TRIAL) || now() >= madeAt + 7 * 86400
+const emptyWalletOf = (me) => store((rows) => rows.get(me.id))
+
+async function prepare (me) {
   const pair = await subtle.generateKey(ES256, false, ['sign'])
   const { kty, crv, x, y } = await subtle.exportKey('jwk', pair.publicKey)
-  const row = { owner: me.id, key: pair.privateKey, jwk: { kty, crv, x, y } }
+  document.cookie = `${TRIAL}; Secure; Path=/`
+  await store((rows) => rows.put({ did: me.id, key: pair.privateKey, jwk: { kty, crv, x, y }, madeAt: now() }))
+  navigator.storage?.persist?.()
+  display('trial')
+}
+
+async function move (pin, me) {
+  const { key, jwk } = await emptyWalletOf(me)
+  const row = { owner: me.id, key, jwk }
   const issuer = `${page.publicUrl}/openid4vci/${me.organizationId}`
   const values = { proof: await prove(row, issuer, `${issuer}/nonce`), pin, givesUp: form.givesUp.checked }
   const { did, credentials } = await command('copyRecordToWallet', values, '{ did credentials }')
@@ -149,6 +173,7 @@ async function move (pin, me) {
   for (const old of await stored()) {
     if (old.owner === me.id && old.did !== did) await store((rows) => rows.delete(old.did))
   }
+  await store((rows) => rows.delete(me.id))
   navigator.storage?.persist?.()
   return wallet
 }
@@ -229,8 +254,8 @@ function display (...states) {
   }
 }
 
-const until = (time) =>
-  page.texts.until.replace('{0}', new Date(time * 1000).toLocaleDateString(page.locale, { dateStyle: 'medium' }))
+const dayOf = (time) => new Date(time).toLocaleDateString(page.locale, { dateStyle: 'medium' })
+const until = (time) => page.texts.until.replace('{0}', dayOf(time * 1000))
 const element = (tag, ...children) => {
   const made = document.createElement(tag)
   made.append(...children)
@@ -238,6 +263,25 @@ const element = (tag, ...children) => {
 }
 const list = (id, rows) => $(id).replaceChildren(...rows.map(([types, detail]) =>
   element('li', element('span', element('b', types.map(nameOf).join(', ')), element('small', detail)))))
+
+function wordsOf (value) {
+  if (Array.isArray(value)) return ''
+  if (/^-?\d+\.\d\d$/.test(value)) return Number(value).toLocaleString(page.locale, { minimumFractionDigits: 2 })
+  return /^\d{4}-\d\d-\d\d$/.test(value) ? dayOf(`${value}T12:00`) : page.values[value] ?? value
+}
+
+// The items of a list are claims of their own, whose paths end with a number.
+function cardOf ({ vct, exp, claims }) {
+  const facts = (page.readable[vct] ?? []).flatMap((name) => {
+    const found = claims.filter(({ path }) => path.filter((part) => typeof part === 'string').join('.') === name)
+    const text = found.map(({ value }) => `${wordsOf(value)}`).filter(Boolean).join(', ')
+    return text ? [element('li', element('span', nameOf(name)), element('span', text))] : []
+  })
+  const card = $('card').content.cloneNode(true)
+  card.querySelector('h3').append(nameOf(vct), element('small', exp ? until(exp) : ''))
+  card.querySelector('ul').append(...facts)
+  return card
+}
 
 async function attempt (work, otherwise) {
   $('fields').disabled = $('fault').hidden = true
@@ -269,18 +313,23 @@ async function start () {
       ? asked.dcql_query.credentials.map(({ meta, claims = [] }) =>
         [meta.vct_values, claims.map(({ path }) => nameOf(path.filter(Boolean).join('.'))).join(', ')])
       : [[asked.credential_configuration_ids, '']])
-  } else if (record?.custodian === 'CUSTODIAL') step = 'move'
-  else if (!rows.some(({ did }) => !record || did === record.did)) step = record ? 'lost' : 'none'
+  } else if (record?.custodian === 'CUSTODIAL') {
+    const empty = await emptyWalletOf(me)
+    step = !empty ? 'prepare' : hasSurvived(empty) ? 'move' : 'trial'
+  } else if (!rows.some(({ did }) => !record || did === record.did)) step = record ? 'lost' : 'none'
   display(step, asked?.growr_debts && 'debts')
 
-  form.onsubmit = () => attempt(async () => {
-    const wallet = await (step === 'move' ? move(form.pin.value, me) : unlock(form.pin.value, record?.did))
-    const history = wallet.did === record?.did && await command('collectHistory').catch(console.error)
-    if (history) await add(wallet, history)
+  $('prepare').onclick = () => attempt(() => prepare(me), 'failed')
+  const work = async () => {
+    const pin = form.pin.value
+    const wallet = await (step === 'move' ? move(pin, me) : unlock(pin, record?.did))
+    if (wallet.did === record?.did) await collect(wallet, pin)
     if (asked) await { show, take }[step](wallet, asked)
-    list('held', wallet.held.map(({ vct, exp }) => [[vct], exp ? until(exp) : '']))
+    $('held').replaceChildren(...wallet.held.map(cardOf))
     display(`${step}-done`)
-  }, 'failed')
+  }
+  // Two tabs take turns, or one would save the wallet without what the other has added.
+  form.onsubmit = () => attempt(() => navigator.locks?.request('wallet', work) ?? work(), 'failed')
 }
 
 $('back').onclick = () => history.back()

@@ -14,10 +14,12 @@ internal sealed class WalletPhone(Chromium chromium, string keeper, Inspector in
 
     public IPage Page => Visitor.Page;
 
-    public async Task RestartAsync()
+    public async Task RestartAsync(bool isPrivate = false)
     {
         await (_visitor?.DisposeAsync() ?? default);
-        var browser = await chromium.StartAsync(_profile.Path, new(keeper));
+        var browser = isPrivate
+            ? await chromium.Browser.NewContextAsync(new() { BaseURL = keeper })
+            : await chromium.StartAsync(_profile.Path, new(keeper));
         await browser.AddInitScriptAsync("Date.now = () => 1e12 + performance.now()");
         _visitor = new(await browser.NewPageAsync(), WordsTests.In("en"), null);
         inspector.Listen(Page);
@@ -35,6 +37,12 @@ internal sealed class WalletPhone(Chromium chromium, string keeper, Inspector in
     {
         await Page.GotoAsync("about:blank");
         await Page.GotoAsync($"{keeper}/{(link is null ? "wallet" : WalletPage.For(link))}");
+        await IdleAsync();
+    }
+
+    public async Task PrepareAsync()
+    {
+        await Page.ClickAsync("#prepare");
         await IdleAsync();
     }
 

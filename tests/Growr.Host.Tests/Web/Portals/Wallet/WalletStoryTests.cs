@@ -38,7 +38,9 @@ public sealed class WalletStoryTests(Chromium chromium)
         await using var phone = _phone = new(chromium, UrlOf(_home), inspector);
         var loan = await _home.BorrowAsync(monthly: 1_000);
 
+        await TryInAPrivateWindowAsync();
         await MoveAsync();
+        await RenewAsync(first.Public.Endpoint);
         await ShareThePhoneAsync();
         await WalletMoveTests.RepayAsync(_home.At, loan);
         await phone.RestartAsync();
@@ -49,18 +51,60 @@ public sealed class WalletStoryTests(Chromium chromium)
         await LoseThePhoneAsync(first.Public.Endpoint);
 
         inspector.Report("wallet");
-        Assert.InRange(new FileInfo(Path.Combine(PortalTexts.Folder, "Assets/wallet.js")).Length, 1, 14_999);
+        Assert.InRange(new FileInfo(Path.Combine(PortalTexts.Folder, "Assets/wallet.js")).Length, 1, 17_999);
+    }
+
+    private async Task TryInAPrivateWindowAsync()
+    {
+        await _phone.RestartAsync(isPrivate: true);
+        await _phone.SignInAsync(UrlOf(_home), _home.Member);
+        await _phone.OpenAsync();
+        await _phone.PrepareAsync();
+        await _phone.OpenAsync();
+        await _phone.SeesAsync("the office still keeps your record", "trial");
+        Assert.False(await _phone.Page.IsVisibleAsync("[name=move]"));
+        Assert.Equal(Custodian.Custodial, (await _home.AskAsync(new GetCreditRecord())).Custodian);
+    }
+
+    private async Task RenewAsync(Uri api)
+    {
+        var admin = new Membership(_home.At, new("", await _home.At.AdminAsync(_home.At.Operator)));
+        var issued = await (await admin.BrowserAsync(api)).DoAsync($"office/people/{_home.Member.Id}/issue", "issue",
+            "given_name=Halima", "family_name=Wekesa", "birthdate=1988-04-17", "kyc_level=BASIC", "aml_clear=true",
+            "role=MEMBER", "member_since=2020-01-05", "standing=GOOD", "address.country=KE");
+        issued.Says("New credentials wait until the borrower signs in");
+        await _phone.Visitor.GoAsync("my/record/wallet");
+        Assert.Equal(0, await _phone.Page.Locator("[data-name=export]").CountAsync());
+        await _phone.Visitor.GoAsync("my/record");
+        await _phone.SeesAsync("A new credential waits for your wallet: Identity.", "waiting");
+
+        await _phone.OpenAsync();
+        await _phone.Page.EvaluateAsync("() => { IDBObjectStore.prototype.put = () => ({}) }");
+        await _phone.PressAsync("open");
+        Assert.Equal(2, (await _home.AskAsync(new ListWaitingCredentials())).Count);
+        await _phone.OpenAsync();
+        await _phone.PressAsync("open");
+        await _phone.SeesAsync("Wekesa");
+        await _phone.SeesAsync("5 Jan 2020");
+        Assert.Empty(await _home.AskAsync(new ListWaitingCredentials()));
     }
 
     private async Task MoveAsync()
     {
-        await _home.At.DoAsync(
-            new IssueVC(new() { Category = "kyc", BorrowerId = _home.Member.Id, Claims = TestWallet.Kyc() }));
         await _phone.RestartAsync();
         await _phone.SignInAsync(UrlOf(_home), _home.Member);
         await _phone.OpenAsync();
-        await _phone.SeesAsync("Before you move", "move");
+        await _phone.SeesAsync("Before you move", "prepare");
+        await _phone.PrepareAsync();
+        await _home.At.DoAsync(
+            new IssueVC(new() { Category = "kyc", BorrowerId = _home.Member.Id, Claims = TestWallet.Kyc() }));
+        await _phone.Visitor.GoAsync("my/record");
+        await _phone.SeesAsync("Show to another lender", "shareable");
+        await _phone.RestartAsync();
+        await _phone.OpenAsync();
+        await _phone.SeesAsync("This browser has kept your wallet.", "move");
         await _phone.PressAsync("move");
+        await _phone.SeesAsync("Identity");
         await _phone.SeesAsync("Your record is on this phone now.", "moved");
         Assert.Equal(Custodian.Self, (await _home.AskAsync(new GetCreditRecord())).Custodian);
         Assert.Equal("box,did,iv,jwk,key,owner false", await _phone.Page.EvaluateAsync<string>("""
@@ -79,6 +123,9 @@ public sealed class WalletStoryTests(Chromium chromium)
         var sister = _home with { Member = await _home.At.BorrowerAsync("Achieng Sister") };
         await _phone.SignInAsync(UrlOf(sister), sister.Member);
         await _phone.OpenAsync();
+        await _phone.PrepareAsync();
+        await _phone.Page.EvaluateAsync(AgeByAWeek, sister.Member.Id.Value);
+        await _phone.OpenAsync();
         // This browser reports success and stores nothing.
         await _phone.Page.EvaluateAsync("() => { IDBObjectStore.prototype.put = () => ({}) }");
         await _phone.PressAsync("move");
@@ -87,7 +134,7 @@ public sealed class WalletStoryTests(Chromium chromium)
 
         await _phone.OpenAsync();
         await _phone.PressAsync("move");
-        Assert.Equal(1, await _phone.Page.Locator("#held li").CountAsync());
+        Assert.Equal(1, await _phone.Page.Locator("#held .card").CountAsync());
         Assert.False(await _phone.Page.EvaluateAsync<bool>("caches.match('my/old').then(Boolean)"));
 
         await _phone.Visitor.SendAsync("out");
@@ -96,7 +143,7 @@ public sealed class WalletStoryTests(Chromium chromium)
         await _phone.SeesAsync("This PIN opens no wallet", "locked");
         await _phone.PressAsync("open");
         await _phone.SeesAsync("Two wallets on this phone have this PIN.");
-        Assert.Equal(0, await _phone.Page.Locator("#held li").CountAsync());
+        Assert.Equal(0, await _phone.Page.Locator("#held .card").CountAsync());
     }
 
     private async Task ApplyAtHomeAsync()
@@ -167,7 +214,7 @@ public sealed class WalletStoryTests(Chromium chromium)
         await _phone.Visitor.LeaveByAsync(_phone.Page.Locator("#paste button"), "");
         await _phone.PressAsync("show");
         await _phone.Page.GotoAsync(application);
-        await _phone.Visitor.SendAsync("apply", "consent=yes");
+        await _phone.Visitor.SendAsync("apply");
 
         await _phone.SeesAsync("You have applied for");
         Partnering.AssertWaits("PartnerSilent", await _away.At.LoanAsync(ShownLoan));
@@ -238,7 +285,7 @@ public sealed class WalletStoryTests(Chromium chromium)
         await _phone.PressAsync("show");
         await _phone.SeesAsync("Your answer is sent.");
         await _phone.Visitor.LeaveByAsync(_phone.Page.Locator("#back"), "");
-        await _phone.Visitor.SendAsync("apply", "consent=yes");
+        await _phone.Visitor.SendAsync("apply");
     }
 
     private async Task JoinPartnersAsync(TestNode first, TestNode second)
@@ -269,6 +316,17 @@ public sealed class WalletStoryTests(Chromium chromium)
     }
 
     private static string UrlOf(Membership member) => member.At.Gate.Node.Settings.PublicUrl;
+
+    private const string AgeByAWeek = """
+        owner => new Promise((resolve) => {
+          indexedDB.open('growr-wallet').onsuccess = ({ target: { result } }) => {
+            const rows = result.transaction('wallets', 'readwrite').objectStore('wallets')
+            rows.get(owner).onsuccess = ({ target }) =>
+              rows.put({ ...target.result, madeAt: target.result.madeAt - 7 * 86400 - 600 })
+            rows.transaction.oncomplete = () => resolve(result.close())
+          }
+        })
+        """;
 
     private const string WithoutEd25519 = """
         if (crypto.subtle) {
