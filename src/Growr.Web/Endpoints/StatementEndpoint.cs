@@ -58,7 +58,8 @@ internal sealed class StatementEndpoint(Gate gate, CallerReader callers, FileTur
                 + $"each, and send them one by one."
         );
 
-    private static readonly FileUse Use = new("reconcile", StatementDesk.Access with { ForKeys = ApiRight.ReadAccounts });
+    private static readonly FileUse Use =
+        new("reconcile", StatementDesk.Access with { ForKeys = ApiRight.ReadAccounts });
 
     /// <summary>50,000 entries of camt.053 with all their details.</summary>
     private const long BytesMax = 200L * 1024 * 1024;

@@ -39,19 +39,14 @@ internal static class MemberAccess
     }
 
     /// <summary>
-    /// Whoever gets or redirects a code can act as its member, so a key handles only open invitations that a key has
-    /// made. After registration, repeating an admin's command ID could reveal the code for a new PIN.
+    /// Whoever gets or redirects a code can act as its member, so a key handles only invitations that a key has made.
     /// </summary>
-    /// <exception cref="RefusedError">FORBIDDEN, or ILLEGAL_STATE once the member has registered.</exception>
+    /// <exception cref="RefusedError">FORBIDDEN.</exception>
     public static async Task RequireKeysInvitationAsync(this Call call, User user)
     {
-        if (call.Caller.Key is null)
-            return;
-        if (!await call.Get<Invitations>().IsAddedByKeyAsync(user.Id))
+        if (call.Caller.Key is not null && !await call.Get<Invitations>().IsAddedByKeyAsync(user.Id))
             throw new RefusedError(
                 Codes.Forbidden, "An API key can change only invitations that a key has made. Sign in as a person.");
-        if (user.Status != UserStatus.Invited)
-            throw new RefusedError(UserLifecycle.Impossible(user.Status, UserStep.Invite));
     }
 
     /// <summary>Somebody else whom the caller may block.</summary>
