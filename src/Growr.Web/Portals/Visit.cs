@@ -152,7 +152,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     /// <exception cref="RefusedError">The form was not made for this browser and person.</exception>
     public string RequireOwnForm() => _command ?? throw new RefusedError(Codes.Forbidden,
-        FormTokens.KnownBrowser(http) is null
+        !caller.IsSignedIn && FormTokens.KnownBrowser(http) is null
             ? Words["Nothing was done, because your browser sent no cookie. Use HTTPS, allow cookies, and try again."]
             : Words["This form is out of date, and nothing was done. Send it again."]);
 
