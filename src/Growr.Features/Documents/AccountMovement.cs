@@ -50,7 +50,8 @@ internal sealed record AccountMovement(DateOnly On, MovementKind Kind, Money Amo
     /// <summary>A payment; null for one that never counted.</summary>
     public static AccountMovement? Of(LedgerPayment payment)
     {
-        var (none, split) = (Money.Zero(payment.Amount.Currency), payment.Split);
+        var none = Money.Zero(payment.Amount.Currency);
+        var split = payment.Split;
         if (payment.Status != PaymentStatus.Confirmed)
             return null;
         return payment.Direction switch
