@@ -48,6 +48,8 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         NamingAccount = new(Approvers.OneAdmin) { IfGone = null },
         RefundingOutOfOrder = new(Approvers.TwoAccounts),
         ConfirmingAccount = new(Approvers.OneAdmin),
+        SendingCopies = new(Approvers.TwoPersons),
+        MovingOrganization = new(Approvers.TwoPersons),
         SigningInvestment = new(Approvers.TwoPersons),
         ChangingAccount = new(Approvers.TwoPersons),
         RelaxingPolicy = new(Approvers.TwoPersons);

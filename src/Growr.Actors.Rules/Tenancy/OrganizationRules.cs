@@ -39,6 +39,10 @@ public static class OrganizationRules
 
     private static Refusal? RefusalOf(Organization before, OrganizationChange change, DateTimeOffset now) => (change, before.Status) switch
     {
+        (OrganizationChange.Resume resume, _) when resume.Undone != before.Move => MoveHasChanged,
+        (OrganizationChange.NoteLastCopy copy, _) => copy.Of == before.Move ? null : MoveHasChanged,
+        (not (OrganizationChange.Resume or OrganizationChange.AcceptLoss), OrganizationStatus.Moved) =>
+            before.Move!.ToRefusal(),
         (OrganizationChange.Update update, _) when update.ExpectedVersion != before.Version =>
             new Refusal(Codes.Conflict, $"The organization was changed since you read it: it has "
                 + $"version {before.Version} now, not {update.ExpectedVersion}. Read it again, then repeat your "
@@ -72,6 +76,9 @@ public static class OrganizationRules
         (OrganizationChange.Resume, OrganizationStatus.Active) => new Refusal(Codes.IllegalState, "The organization is not suspended."),
         _ => null,
     };
+
+    private static Refusal MoveHasChanged =>
+        new(Codes.Conflict, "The move of this organization has changed meanwhile. Look at it again.");
 
     private static Organization Changed(
         Organization before, OrganizationChange change, DateTimeOffset now) => change switch

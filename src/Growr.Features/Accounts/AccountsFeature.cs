@@ -26,7 +26,8 @@ internal sealed class AccountsFeature : IFeature
         .Service<Operators>().Made(RecoveryOf)
         .Made(SetupCodeOf)
         .Service<SecondFactors>().Service<DialIns>().Service<SharedSecrets>()
-        .Service<Logins>(on => [(TenantId id) => on.Gossip?.IsSuspendedNow(id) ?? on.IsSuspended(id)])
+        .Service<Logins>(on =>
+            [(TenantId id) => on.Gossip?.IsSuspendedNow(id) ?? on.IsSuspended(id), (TenantId id) => on.MoveOf(id)])
         .Service<Borrowers>().Service<PeopleChanges>()
         .BeforeServing(on => on.Release.AllowsFirst ? on.Get<Subjects>().ClearAsync() : Task.CompletedTask)
         .StoredByName<UserType>().StoredByName<UserStatus>().StoredByName<SessionEnd>()

@@ -22,7 +22,10 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
 
     /// <summary>The ID of the caller's organization.</summary>
     /// <exception cref="RefusedError">NOT_FOUND: the caller belongs to none.</exception>
-    public TenantId OwnTenant => Node.Has(Tenant) ? Tenant : throw RefusedError.NotFound("No such organization.");
+    public TenantId OwnTenant => Node.Has(Tenant) ? Tenant
+        : throw (Node.MoveOf(Tenant) is { } move
+            ? new RefusedError(move.ToRefusal())
+            : RefusedError.NotFound("No such organization."));
 
     /// <inheritdoc cref="OwnTenant"/>
     public Organization Organization => Node.FindOrganization(OwnTenant)!;

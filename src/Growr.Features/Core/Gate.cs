@@ -15,6 +15,8 @@ internal sealed class Gate(
 {
     public GrowrNode Node => node;
 
+    public RunningChanges Running { get; } = new();
+
     /// <summary>Gets each command that has succeeded, with its ID, before its sender gets the answer.</summary>
     public Func<Caller, string, UseCase, Task>? Observer { get; set; }
 
@@ -62,6 +64,8 @@ internal sealed class Gate(
     public async Task<T> HandleFileAsync<T>(
         Caller caller, FileUse use, Func<Call, Task<T>> work, Func<T, bool>? isDone = null)
     {
+        using var running = use.IsChange ? Running.Begin(caller.Tenant) : null;
+        node.RequireNotMoved(caller.Tenant);
         await node.BooksRebuiltAsync(caller, use.Access);
         if (use.IsChange)
         {
@@ -129,6 +133,9 @@ internal sealed class Gate(
         CancellationToken stop)
     {
         using var span = Tracing.Begin(info.Name);
+        using var running = info.IsCommand ? Running.Begin(caller.Tenant) : null;
+        if (!info.IsOpenAfterMove)
+            node.RequireNotMoved(caller.Tenant);
         if (!(info.IsCommand && info.IsEssential))
             await node.BooksRebuiltAsync(caller, info);
         if (caller.Session is not null && info.Type.IsAssignableTo(typeof(IAnonymous)))

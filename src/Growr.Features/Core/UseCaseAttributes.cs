@@ -81,6 +81,10 @@ internal sealed class UndatedAttribute : Attribute;
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class WithoutReceiptAttribute : Attribute;
 
+/// <summary>A use case that still answers the people of an organization that has moved.</summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal sealed class OpenAfterMoveAttribute : Attribute;
+
 /// <summary>A query that goes through whole books, or asks servers elsewhere.</summary>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class CostlyAttribute : Attribute;

@@ -22,6 +22,7 @@ internal sealed class UseCaseInfo
         TakesSecret = type.IsDefined(typeof(TakesSecretAttribute));
         IsEssential = type.IsDefined(typeof(EssentialAttribute));
         IsCostly = type.IsDefined(typeof(CostlyAttribute), inherit: false);
+        IsOpenAfterMove = access == Access.Anyone || type.IsDefined(typeof(OpenAfterMoveAttribute));
         GetsReceipt = IsCommand && !IsWayIn && !type.IsDefined(typeof(WithoutReceiptAttribute));
         NeedsDate = IsCommand && !type.IsDefined(typeof(UndatedAttribute))
             && !(IsEssential && (IsWayIn || access == Access.OwnAccount));
@@ -63,6 +64,9 @@ internal sealed class UseCaseInfo
 
     /// <inheritdoc cref="CostlyAttribute"/>
     public bool IsCostly { get; }
+
+    /// <inheritdoc cref="OpenAfterMoveAttribute"/>
+    public bool IsOpenAfterMove { get; }
 
     /// <summary>Whether the gate recognizes its repeats, if its sender is signed in.</summary>
     public bool GetsReceipt { get; }

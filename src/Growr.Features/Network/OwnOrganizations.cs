@@ -40,7 +40,7 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
             if (!await TryListAsync(organization.Id)) return;
     }
 
-    public bool IsNew(TenantId tenant) => !IsKnownToBeListed(tenant) && !node.IsSandbox(tenant)
+    public bool IsNew(TenantId tenant) => !IsKnownToBeListed(tenant) && !node.IsSandbox(tenant) && node.Has(tenant)
         && node.Books.GetValueOrDefault(tenant)
             ?.ReadIfSound("projects", book => book.Rows(BookKeys.AllProjects, limit: 1), isPublic: true).Count > 0;
 

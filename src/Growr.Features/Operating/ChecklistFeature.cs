@@ -6,9 +6,12 @@ namespace Growr.Features.Operating;
 /// <summary>A restore opens the tasks of the <see cref="RestoreChecklist"/> in every organization.</summary>
 internal sealed class ChecklistFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.AfterRestore(Mark.Table, (tables, _) =>
+    public void AddTo(NodeBuilder node) => node.HoldAfterRestore(Mark.Table, (tables, scope) =>
     {
         foreach (var task in RestoreChecklist.Usual)
-            RestoreChecklist.MarkOf(task).SetToBackupTime(tables, keepsEarlier: true);
+            RestoreChecklist.MarkOf(task).SetToBackupTime(tables, keepsEarlier: true, scope);
+        // The host that it went to may still pay out, until the providers' secrets are replaced.
+        if (scope.MovedAt is not null)
+            RestoreChecklist.MarkOf(RestoreTask.Host).SetToBackupTime(tables, keepsEarlier: true, scope);
     }).OnArrival(data => RestoreChecklist.MarkOf(RestoreTask.Host).SetToBackupTime(data.Tables, keepsEarlier: true));
 }

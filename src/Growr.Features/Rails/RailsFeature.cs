@@ -45,7 +45,7 @@ internal sealed class RailsFeature : IFeature
         // Every admin can learn the address, by having it registered with a server of their own.
         .OnDeparture((db, admin) => db.Rails.Where(row => row.TenantId == admin.TenantId)
             .ForEachAsync(row => (row.ExposedAddressId, row.Version) = (row.AddressId, row.Version + 1)))
-        .AfterRestore("rails", RestoredRails.Stop);
+        .HoldAfterRestore("rails", RestoredRails.Stop);
 }
 
 internal static class RailsTables

@@ -15,7 +15,7 @@ namespace Growr.Features.Tenancy;
 /// midnight.</param>
 /// <param name="Locale">Language of the organization, such as en.</param>
 /// <param name="Currency">Currency of its loans, such as KES.</param>
-/// <param name="Status">Whether the organization can work or is suspended.</param>
+/// <param name="Status">Whether the organization can work, is suspended or has moved.</param>
 /// <param name="StatusReason">Reason for the suspension; null if it is not suspended.</param>
 /// <param name="BusinessDate">The day that schedules and payments count with; null until the first business day has
 /// been opened.</param>
@@ -42,6 +42,9 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     /// <summary>The cash above which an agent gets no new collection sheet; null while sheets are off.</summary>
     public Money? AgentCashMax { get; init; }
 
+    /// <summary>Null unless its status is MOVED.</summary>
+    public OrganizationMove? Move { get; init; }
+
     /// <summary>Whether it is a fund: it invests in projects of other nodes, and does not lend.</summary>
     public bool IsFund { get; init; }
 
@@ -57,6 +60,7 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
             one.AgreementLanguages ?? [])
         {
             AgentCashMax = one.AgentCashMax,
+            Move = one.Move,
             IsFund = one.IsFund,
             RegistrationNumber = one.RegistrationNumber,
             PublicProfile = one.PublicProfile,

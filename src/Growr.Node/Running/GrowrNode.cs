@@ -159,7 +159,8 @@ public sealed class GrowrNode : IAsyncDisposable
     internal string? CountryOf(TenantId tenant) => Organizations.FirstOrDefault(one => one.Id == tenant)?.Country;
 
     /// <summary>Those that live on this member of a cluster; all where there is none.</summary>
-    internal IEnumerable<Organization> OrganizationsHere => Organizations.Where(one => Homes?.IsHome(one.Id) != false);
+    internal IEnumerable<Organization> OrganizationsHere =>
+        Organizations.Where(one => one.Move is null && Homes?.IsHome(one.Id) != false);
 
     /// <inheritdoc cref="MemberHomes.NextArrival"/>
     internal Task NextArrival => Homes?.NextArrival ?? NodeFolder.Never;
@@ -237,6 +238,7 @@ public sealed class GrowrNode : IAsyncDisposable
             else if (folder.Pause is null) folder.EndPause();
             node.Get<DateCheck>().Begin();
             node.Tenancy.Deletions.Load();
+            node.Tenancy.Departures.Load();
             if (homes is not null)
             {
                 await homes.JoinAsync(system, node.Stopping);
@@ -289,8 +291,10 @@ public sealed class GrowrNode : IAsyncDisposable
         _folder.EndPause();
     }
 
-    /// <summary>Whether an organization is a tenant of this node.</summary>
-    public bool Has(TenantId tenant) => _books.ContainsKey(tenant);
+    /// <summary>Whether an organization is a tenant of this node, and has not moved to another.</summary>
+    public bool Has(TenantId tenant) => _books.ContainsKey(tenant) && MoveOf(tenant) is null;
+
+    internal OrganizationMove? MoveOf(TenantId tenant) => _folder.Organizations.MoveOf(tenant);
 
     /// <summary>Whether work for an organization is done here: in a cluster, on its home.</summary>
     internal bool Serves(TenantId tenant) =>
@@ -347,13 +351,15 @@ public sealed class GrowrNode : IAsyncDisposable
     internal async Task RefreshAsync()
     {
         await Task.Run(_folder.Refresh);
-        foreach (var organization in Organizations.Where(one => !Has(one.Id))) await OpenBooksAsync(organization.Id);
+        foreach (var organization in Organizations.Where(one => !_books.ContainsKey(one.Id)))
+            await OpenBooksAsync(organization.Id);
     }
 
     /// <summary>Opens the books of an organization that was made; called again, it does what was cut short.</summary>
     internal async Task OpenBooksAsync(TenantId tenant)
     {
-        if (!Has(tenant)) _books.TryAdd(tenant, await OpenBooksAsync(_folder.Organizations.Find(tenant)!));
+        if (!_books.ContainsKey(tenant))
+            _books.TryAdd(tenant, await OpenBooksAsync(_folder.Organizations.Find(tenant)!));
         await LearnAsync(tenant);
         _swarm?.Announce(_books[tenant]);
     }

@@ -26,7 +26,7 @@ internal sealed class IdentityEntities : IFeature
         .Made(on => new StatusListKeeper(
             on.Router, on.Issuers.StatusPlaces, on.StatusBook, on.Settings.Clock, GrowrNode.Deadline)
         {
-            IsWithheld = tenant => on.WhyStopped(tenant) is not null,
+            IsWithheld = tenant => on.WhyStopped(tenant) is not null || on.MoveOf(tenant) is not null,
         })
         .Made(on => new IssuingGateway(
             on.Router, on.Verifiers, new TenantKeys(on.Keys), on.StatusLists, GrowrNode.Deadline))

@@ -33,16 +33,43 @@ internal sealed class DeletionFence(TenantTables tables)
     {
         foreach (var database in tables.All)
             foreach (var owner in owners)
-                database.Change(Locks.Deletions, connection =>
-                {
-                    connection.Lock(new(Locks.Closed, owner));
-                    connection.Run($"INSERT INTO {Names} VALUES (@p1) ON CONFLICT DO NOTHING", owner);
-                });
+                Close(database, Names, owner);
     }
+
+    /// <summary>Refuses only events, because a moved organization still gets letters and audit entries.</summary>
+    public void CloseJournal(TenantId moved)
+    {
+        var guard = Journal with { List = MovedNames, Message = "The organization has moved." };
+        tables.Events.Change(Locks.Deletions, connection =>
+        {
+            connection.Run($"CREATE TABLE IF NOT EXISTS {MovedNames} (name text PRIMARY KEY)");
+            Install(connection, tables.Events.IsFile, guard);
+        });
+        Close(tables.Events, MovedNames, moved.Value);
+    }
+
+    public IEnumerable<TenantId> WithClosedJournal() => tables.Events.Use(connection => connection.Has(MovedNames)
+        ? connection.Rows($"SELECT name FROM {MovedNames}", row => new TenantId(row.GetString(0)))
+        : []);
+
+    public static void OpenJournal(DbConnection events, TenantId tenant)
+    {
+        if (events.Has(MovedNames))
+            events.Run($"DELETE FROM {MovedNames} WHERE name = @p1", tenant.Value);
+    }
+
+    private static void Close(Database database, string list, string owner) =>
+        database.Change(Locks.Deletions, connection =>
+        {
+            connection.Lock(new(Locks.Closed, owner));
+            connection.Run($"INSERT INTO {list} VALUES (@p1) ON CONFLICT DO NOTHING", owner);
+        });
+
+    private Guard Journal => new("journal", tables.OwnerOf("NEW.persistence_id"));
 
     private Guard[] Guards =>
     [
-        new("journal", tables.OwnerOf("NEW.persistence_id")),
+        Journal,
         new("book_commit", "encode(NEW.core, 'hex')"),
         new("growr_document", "NEW.tenant"),
         .. from table in tables.OfFeatures
@@ -52,12 +79,13 @@ internal sealed class DeletionFence(TenantTables tables)
 
     private static void Install(DbConnection connection, bool isFile, Guard guard)
     {
-        var (name, isClosed) = ($"{Names}_{guard.Table}", $"EXISTS (SELECT 1 FROM {Names} WHERE name = {guard.Owner})");
+        var name = $"{guard.List}_{guard.Table}";
+        var isClosed = $"EXISTS (SELECT 1 FROM {guard.List} WHERE name = {guard.Owner})";
         if (isFile)
         {
             connection.Run($"""
                 CREATE TRIGGER IF NOT EXISTS {name} AFTER INSERT ON {guard.Table} WHEN {isClosed}
-                BEGIN {guard.Instead ?? $"SELECT RAISE(ABORT, '{Message}')"}; END
+                BEGIN {guard.Instead ?? $"SELECT RAISE(ABORT, '{guard.Message}')"}; END
                 """);
             return;
         }
@@ -69,7 +97,7 @@ internal sealed class DeletionFence(TenantTables tables)
             CREATE OR REPLACE FUNCTION {name}() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
                 PERFORM pg_advisory_xact_lock_shared({Locks.Closed}, hashtext({guard.Owner}));
                 IF {isClosed} THEN
-                    {guard.Instead ?? $"RAISE check_violation USING MESSAGE = '{Message}'"};
+                    {guard.Instead ?? $"RAISE check_violation USING MESSAGE = '{guard.Message}'"};
                 END IF;
                 RETURN NULL;
             END $$
@@ -80,8 +108,12 @@ internal sealed class DeletionFence(TenantTables tables)
     /// <param name="Table">Which is guarded.</param>
     /// <param name="Owner">Whose a new row is, in SQL.</param>
     /// <param name="Instead">What is done instead of a refusal.</param>
-    private sealed record Guard(string Table, string Owner, string? Instead = null);
+    private sealed record Guard(string Table, string Owner, string? Instead = null)
+    {
+        public string List { get; init; } = Names;
+        public string Message { get; init; } = "The organization was deleted.";
+    }
 
-    private const string Message = "The organization was deleted.";
+    private const string MovedNames = "growr_moved";
     private const string FindTrigger = "SELECT FROM pg_trigger WHERE tgname = @p1 AND tgrelid = to_regclass(@p2)";
 }

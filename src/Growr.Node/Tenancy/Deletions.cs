@@ -123,6 +123,9 @@ internal sealed class Deletions : Job<TenantId>
             {
                 Field = "name",
             };
+        // Its loans and debts go on at its new host.
+        if (organization.Move is { } move)
+            return move.LastCopy is null ? move.ToRefusal() with { Code = Codes.IllegalState } : null;
         if (organization.Status != OrganizationStatus.Suspended)
             return new Refusal(Codes.IllegalState,
                 "Only a suspended organization can be deleted. Let an admin export it, then suspend it.");

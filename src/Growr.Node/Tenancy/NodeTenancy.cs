@@ -15,6 +15,7 @@ internal sealed class NodeTenancy : IDisposable
         Tables = new TenantTables(folder.Journal, folder.Path, node.Features.All<FeatureTable>());
         Quotas = new Quotas(folder.Organizations, Tables, folder.Documents, node.Settings.Clock, node.Actors);
         Deletions = new Deletions(node, folder, Tables, journal);
+        Departures = new Departures(folder, Tables);
         if (folder.Homes is not null)
             node.Actors.ActorOf(TrafficActor.Props(Quotas), TrafficActor.Name);
     }
@@ -24,6 +25,8 @@ internal sealed class NodeTenancy : IDisposable
     public Quotas Quotas { get; }
 
     public Deletions Deletions { get; }
+
+    public Departures Departures { get; }
 
     public void Dispose()
     {

@@ -36,6 +36,8 @@ internal sealed class RailEndpoint(
 
     private async Task HandleAsync(HttpContext http)
     {
+        if (node.MoveOf(new(http.Value("tenant"))) is { } move)
+            throw HttpProblem.Of(move.ToRefusal());
         var rail = await FindAsync(http) ?? throw HttpProblem.NothingHere;
         var (subject, ending) = (http.Value("subject"), http.Value("ending"));
         using var body = await ReadAsync(http);

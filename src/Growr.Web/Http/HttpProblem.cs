@@ -29,6 +29,7 @@ internal sealed class HttpProblem(int status, string code, string message) : Exc
     {
         Codes.Unauthenticated => StatusCodes.Status401Unauthorized,
         Codes.Forbidden or Codes.OrgSuspended => StatusCodes.Status403Forbidden,
+        Codes.OrgMoved => StatusCodes.Status410Gone,
         Codes.NotFound => StatusCodes.Status404NotFound,
         Codes.RateLimited => StatusCodes.Status429TooManyRequests,
         Codes.LimitExceeded when refusal.Retryable => StatusCodes.Status429TooManyRequests,

@@ -144,7 +144,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         else if (http.Request.Headers["Sec-Fetch-Mode"] != "cors" && (Said = Notes.Read(DoneMark, Path)) is not null)
             Notes.Drop(DoneMark);
         Me = caller.IsSignedIn ? await AskAsync(new GetMe()) : null;
-        if (IsAlsoOperator && PortalRoute.IsForOperators(Path))
+        if (IsAlsoOperator && (PortalRoute.IsForOperators(Path) || gate.Node.MoveOf(caller.Tenant) is not null))
             await BecomeOperatorAsync();
         else if (Me?.OrganizationId is { } id && !caller.IsLimited)
             Organization = await AskAsync(new GetOrganization(id));

@@ -50,10 +50,12 @@ internal sealed class UssdEndpoint(GrowrNode node, DialIns dialIns, AccountKeys 
         var isAsked = false;
         try
         {
-            var accounts = (await dialIns.FindAsync(dialled.Phone).WaitAsync(settings.AnswerWithin))
-                .FindAll(one => node.Has(new(one.TenantId)));
+            var found = await dialIns.FindAsync(dialled.Phone).WaitAsync(settings.AnswerWithin);
+            var accounts = found.FindAll(one => node.Has(new(one.TenantId)));
             if (accounts is [])
-                return Last("start.unknown");
+                return found.Exists(account => node.MoveOf(new(account.TenantId)) is not null)
+                    ? Last("start.moved")
+                    : Last("start.unknown");
             if (accounts.Find(one => node.WhyStopped(new(one.TenantId)) is null) is not { } owner)
                 return Last("err");
             var key = keys.Lookup("dialogue", $"{gateway.Name}\0{owner.Id}\0{dialled.Session}")[..32];

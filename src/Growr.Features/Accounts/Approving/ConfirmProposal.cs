@@ -4,13 +4,15 @@ namespace Growr.Features.Accounts.Approving;
 
 /// <summary>Approves one of `proposals`, and makes its change. CONFLICT if it is no longer open.</summary>
 /// <param name="Id">ID of the proposal that you have read.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OpenAfterMove]
 internal sealed record ConfirmProposal(string Id) : ApprovingCommand<bool>
 {
     protected override async Task<bool> RunAsync(Call call)
     {
         var proposals = call.Get<InboxProposals>();
-        var subject = await proposals.SubjectOfAsync(call.OwnTenant, Id);
+        // The confirmation of a move is repeated when the organization has left.
+        var tenant = call.Receipt is null ? call.OwnTenant : call.Tenant;
+        var subject = await proposals.SubjectOfAsync(tenant, Id);
         await proposals.KindOf(Id).ConfirmAsync(call, subject, Id);
         return true;
     }

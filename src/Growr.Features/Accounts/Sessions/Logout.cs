@@ -1,7 +1,7 @@
 namespace Growr.Features.Accounts;
 
 /// <summary>Ends this session.</summary>
-[OwnAccount, Essential, WithoutReceipt]
+[OwnAccount, Essential, WithoutReceipt, OpenAfterMove]
 internal sealed record Logout : Command<bool>
 {
     // The session is not among the arguments. With a receipt, a reused ID would leave a later session open.

@@ -9,7 +9,8 @@ namespace Growr.Features.Accounts;
 /// Signs people in, renews their tokens and signs them out. A session is an actor while it is used (<see cref="IdentitySession"/>) and a
 /// row that outlives it; refresh tokens are good once, and one that is shown again ends its session, unless it is the same command whose answer was lost.
 /// </summary>
-internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts users, SecondFactors factors, PhoneCodes phones, SecretHasher hasher, AttemptLimits doors, SessionGateway sessions, Func<TenantId, bool> isSuspended, TimeProvider clock)
+internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts users, SecondFactors factors, PhoneCodes phones, SecretHasher hasher, AttemptLimits doors, SessionGateway sessions, Func<TenantId, bool> isSuspended, TimeProvider clock,
+    Func<TenantId, OrganizationMove?>? moveOf = null)
 {
     // Each account of a phone number has its own lock. With a shared lock, the owner of one account could reset it
     // after every two guesses at another. The first account keeps the hash and the locks that earlier releases use. A
@@ -287,6 +288,8 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
 
     private Refusal? RefusalOf(UserRow? row) => row?.Status switch
     {
+        UserStatus.Active when !row.HasOperatorRights && moveOf?.Invoke(new(row.TenantId)) is { } move =>
+            move.ToRefusal(),
         UserStatus.Active => Suspension.LetsIn(row.Type) || !isSuspended(new TenantId(row.TenantId)) ? null : Suspension.Refusal,
         UserStatus.Blocked => new Refusal(Codes.UserBlocked, "This account is blocked. Ask your organization."),
         _ => NotSignedIn,

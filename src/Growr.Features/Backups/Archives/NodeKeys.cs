@@ -2,6 +2,7 @@ using System.Text.Json;
 using Growr.Actors.Feeds;
 using Growr.Features.Accounts;
 using Growr.Node.Custody;
+using Growr.Node.Tenancy;
 
 namespace Growr.Features.Backups.Archives;
 
@@ -122,8 +123,8 @@ internal sealed class NodeKeys(DateTimeOffset at, string node, Dictionary<string
     }
 
     /// <summary>
-    /// These keys with the erasures and deletions of newer ones. Unlike the newer keys alone, they still open what
-    /// was sealed before a rotation. Keys that are not newer ones of the same node are returned as they are.
+    /// These keys with the erasures, deletions and moves of newer ones. Unlike the newer keys alone, they still open
+    /// what was sealed before a rotation. Keys that are not newer ones of the same node are returned as they are.
     /// </summary>
     public NodeKeys UpdatedBy(NodeKeys newer)
     {
@@ -131,6 +132,7 @@ internal sealed class NodeKeys(DateTimeOffset at, string node, Dictionary<string
         var updated = new NodeKeys(newer.At, node, new(files)) { Erasures = [.. Erasures.Union(newer.Erasures)] };
         using var secret = OpenSecret();
         foreach (var deleted in KeyRing.DestroyedIn(newer)) new PersonKeyFiles(secret, updated).DestroyAll(deleted);
+        updated.Put(Departures.ListName, Departures.ListedIn(newer));
         return updated;
     }
 

@@ -49,8 +49,8 @@ internal sealed class Mark<T>(string name, Func<long, T> read, Func<T, long> wri
         await RowAsync(db, tenant) is { } row && db.Remove(row) is not null;
 
     /// <summary>Removes the marks whose names begin with this one's from restored tables.</summary>
-    public void ClearBelow(DbConnection tables) =>
-        tables.Run("""DELETE FROM followers WHERE "Name" LIKE @p1""", name + "%");
+    public void ClearBelow(DbConnection tables, HoldScope scope) =>
+        tables.Run($"""DELETE FROM followers WHERE "Name" LIKE @p1 AND {scope.Rows}""", name + "%");
 
     private ValueTask<MarkRow?> RowAsync(AccountsDb db, TenantId tenant) => db.FindAsync<MarkRow>(tenant.Value, name);
 }
@@ -82,17 +82,20 @@ internal static class Mark
         .OffsetColumn(Table, "Offset", $"\"Name\" = '{cursor.Name}'");
 
     /// <summary>
-    /// Sets a mark in restored tables to each organization's last entry in the audit log. Whatever is lost came later.
+    /// Sets a mark to each organization's last entry in the audit log, or to its move. Whatever is lost came later.
     /// </summary>
-    public static void SetToBackupTime(this Mark<DateTimeOffset> mark, DbConnection tables, bool keepsEarlier)
+    public static void SetToBackupTime(
+        this Mark<DateTimeOffset> mark, DbConnection tables, bool keepsEarlier, HoldScope? scope = null)
     {
+        scope ??= HoldScope.Restored;
+        var since = scope.MovedAt is { } at ? $"{at.ToUnixTimeMilliseconds()}" : """max("At")""";
         var isOpen = tables.Has(DeletionFence.Names)
             ? $"\"TenantId\" NOT IN (SELECT name FROM {DeletionFence.Names})"
             : "true";
         var otherwise = keepsEarlier ? "NOTHING" : """UPDATE SET "Offset" = excluded."Offset" """;
         tables.Run($"""
             INSERT INTO followers ("TenantId", "Name", "Offset")
-            SELECT "TenantId", @p1, max("At") FROM audit WHERE {isOpen} GROUP BY "TenantId"
+            SELECT "TenantId", @p1, {since} FROM audit WHERE {isOpen} AND {scope.Rows} GROUP BY "TenantId"
             ON CONFLICT ("TenantId", "Name") DO {otherwise}
             """, mark.Name);
     }

@@ -14,6 +14,7 @@ internal sealed record Invest(string Call) : PeerCall<JsonElement>
             throw Counted(RefusedError.Invalid("call", "This is not a signed call of an investor."));
         if (signed.Peer != peer.Line.PeerKey)
             throw Counted(new(Codes.Forbidden, "This call was signed for another connection.", "peer"));
+        call.RequireNotMoved(signed.Organization);
         // A sandbox is never listed.
         var lender = await call.Get<OwnOrganizations>().FindAsync(signed.Organization)
             ?? throw Counted(new(Codes.NotFound, "No such organization.", "aud"));

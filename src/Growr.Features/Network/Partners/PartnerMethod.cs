@@ -20,6 +20,7 @@ internal abstract record PartnerMethod(string Call) : PeerCall<JsonElement>
             throw Counted(RefusedError.Invalid("call", "This is not a signed call of a partner."));
         if (signed.Peer != call.Caller.Peer!.Line.PeerKey)
             throw Counted(new(Codes.Forbidden, "This call was signed for another connection.", "peer"));
+        call.RequireNotMoved(signed.Organization);
         var partners = call.Get<PartnerList>();
         if (partners.HostedHere(signed.Organization) is not { } tenant
             || await partners.FindAsync(tenant, signed.Asker) is null

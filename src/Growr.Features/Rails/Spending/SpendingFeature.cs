@@ -1,6 +1,7 @@
 using Growr.Actors.Rails;
 using Growr.Features.Accounting;
 using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Rails.Watching;
@@ -30,5 +31,5 @@ internal sealed class SpendingFeature : IFeature
             table.HasIndex(row => new { row.TenantId, row.CopyOf });
             table.Property(row => row.Version).IsConcurrencyToken();
         })
-        .AfterRestore("wallet_spends", (tables, _) => SpendingHolds.Begin(tables));
+        .HoldAfterRestore("wallet_spends", SpendingHolds.Begin);
 }

@@ -17,19 +17,20 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
     /// <summary>Begins the proof of a spend that stands for all that a former wallet may pay unseen.</summary>
     public const string Unread = "wallet-";
 
-    // The cursor that was last noted; null if no other matters. A restore is followed by a new process.
-    private readonly ConcurrentDictionary<SpendingRail, string?> _noted = [];
+    // The cursor that was last noted; null if no other matters. A restore is followed by a new process, and an
+    // organization that is resumed has a new version.
+    private readonly ConcurrentDictionary<(SpendingRail, long? Version), string?> _noted = [];
 
     // The tables of a backup may be a moment ahead of its events, so the rows of the last days are looked at again.
-    public static void Begin(DbConnection tables)
+    public static void Begin(DbConnection tables, HoldScope scope)
     {
-        Mark.Instant(Read).ClearBelow(tables);
+        Mark.Instant(Read).ClearBelow(tables, scope);
         tables.Run($"""
-            DELETE FROM wallet_spends WHERE "Proof" LIKE '%{UnknownSpend.OldCoins}';
+            DELETE FROM wallet_spends WHERE {scope.Rows} AND "Proof" LIKE '%{UnknownSpend.OldCoins}';
             UPDATE wallet_payouts SET "IsListed" = true
-            WHERE "ChangedAt" > (SELECT max("ChangedAt") - {Recent} FROM wallet_payouts);
+            WHERE {scope.Rows} AND "ChangedAt" > (SELECT max("ChangedAt") - {Recent} FROM wallet_payouts);
             UPDATE wallet_spends SET "IsNew" = true
-            WHERE "ChangedAt" > (SELECT max("ChangedAt") - {Recent} FROM wallet_spends);
+            WHERE {scope.Rows} AND "ChangedAt" > (SELECT max("ChangedAt") - {Recent} FROM wallet_spends);
             """);
     }
 
@@ -38,12 +39,13 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
     public async Task<bool> NoteReadAsync(Wallet wallet, Sighted sighted)
     {
         var rail = new SpendingRail(wallet.Tenant, wallet.Kind);
-        if ((wallet.Kind.HasInvoices && !wallet.IsCurrent) || (_noted.TryGetValue(rail, out var cursor)
+        var key = (rail, node.FindOrganization(rail.Tenant)?.Version);
+        if ((wallet.Kind.HasInvoices && !wallet.IsCurrent) || (_noted.TryGetValue(key, out var cursor)
             && (cursor is null || (cursor == sighted.Cursor && !await IsReadAgainAsync(rail)))))
             return false;
         if (await wallets.RestoredFromAsync(rail.Tenant) is not { } from)
         {
-            _noted[rail] = null;
+            _noted[key] = null;
             return false;
         }
         var standIns = sighted.Height is { } height ? await OldCoinsAsync(rail, height) : [];
@@ -52,7 +54,7 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
                 .Select(one => StandIn($"{one.Number}-{from.ToUnixTimeSeconds()}")));
         await rows.NoteAsync(rail, standIns);
         await KeepFirstAsync(rail, ReadAt(rail), node.Now);
-        _noted[rail] = wallet.Kind.HasInvoices ? null : sighted.Cursor;
+        _noted[key] = wallet.Kind.HasInvoices ? null : sighted.Cursor;
         return standIns is not [];
     }
 

@@ -15,14 +15,17 @@ internal static class RestoredWallets
     // Rows may be a moment ahead of the journal, so those of the last days are told again. In milliseconds.
     private const long Recent = 2 * TimeSpan.MillisecondsPerDay;
 
-    public static void Stop(DbConnection tables, long events)
+    public static void Stop(DbConnection tables, HoldScope scope)
     {
-        tables.Run("""UPDATE wallets SET "IsPaused" = true, "IsRestored" = true, "IsCurrent" = false""");
-        tables.Run("""UPDATE wallets SET "PlacesVersion" = "PlacesVersion" + 1""");
-        tables.Run("DELETE FROM wallet_proposals");
-        tables.Run("""
+        tables.Run($"""
+            UPDATE wallets
+            SET "IsPaused" = true, "IsRestored" = true, "IsCurrent" = false, "PlacesVersion" = "PlacesVersion" + 1
+            WHERE {scope.Rows}
+            """);
+        tables.Run($"DELETE FROM wallet_proposals WHERE {scope.Rows}");
+        tables.Run($"""
             UPDATE wallet_sightings SET "DueAt" = 0
-            WHERE "LookedAt" > (SELECT max("LookedAt") FROM wallet_sightings) - @p1
+            WHERE {scope.Rows} AND "LookedAt" > (SELECT max("LookedAt") FROM wallet_sightings) - @p1
             """, Recent);
     }
 }

@@ -64,8 +64,9 @@ internal sealed class WatchingFeature : IFeature
             table.Property(row => row.Version).IsConcurrencyToken();
         })
         .Cursor(SightingQueue.Cursor)
-        .AfterRestore(Mark.Table, (tables, _) => RestoredWallets.From.SetToBackupTime(tables, keepsEarlier: false))
-        .AfterRestore("wallets", RestoredWallets.Stop);
+        .HoldAfterRestore(Mark.Table,
+            (tables, scope) => RestoredWallets.From.SetToBackupTime(tables, keepsEarlier: false, scope))
+        .HoldAfterRestore("wallets", RestoredWallets.Stop);
 }
 
 internal static class WatchingTables

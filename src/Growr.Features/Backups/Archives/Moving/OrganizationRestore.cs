@@ -91,6 +91,7 @@ internal sealed class OrganizationRestore(
         var events = loaders[_tables.Events];
         var accounts = loaders[_tables.Accounts];
         if (!events.Connection.Has(RowBatch.Events)) JournalTable.Make(events.Connection);
+        DeletionFence.OpenJournal(events.Connection, copy.Tenant);
         var offsetsUsed = JournalTable.OffsetsUsed(events.Connection);
         var clashes = copy.Arrive(trialKeys, accounts.Connection, now);
         foreach (var (database, loader) in loaders)
@@ -111,6 +112,7 @@ internal sealed class OrganizationRestore(
         var arrival = new UnfinishedArrival(copy.Tenant, [.. investors]);
         arrival.Begin(host.PersonKeys.Custody);
         host.Organizations.Remove(copy.Tenant, _ => true);
+        Departures.Unlist(host.PersonKeys.Custody, copy.Tenant);
         foreach (var loader in loaders.Values) loader.Commit();
         host.Release.Require(Releases.Fifth);
         progress.Tell("Storing its keys.");

@@ -1,0 +1,18 @@
+namespace Growr.Features.Core;
+
+internal static class MovedOrganizations
+{
+    /// <exception cref="RefusedError">ORG_MOVED, with the new address.</exception>
+    public static void RequireNotMoved(this GrowrNode node, TenantId tenant)
+    {
+        if (node.MoveOf(tenant) is { } move)
+            throw new RefusedError(move.ToRefusal());
+    }
+
+    /// <summary>For the call of another node, which keeps its step for the new host only after a TIMEOUT.</summary>
+    public static void RequireNotMoved(this Call call, string organizationDid)
+    {
+        if (call.Node.Identities.OrganizationOf(organizationDid) is { } tenant && call.Node.MoveOf(tenant) is { } move)
+            throw new RefusedError(move.ToRefusal() with { Code = Codes.Timeout, Retryable = true });
+    }
+}
