@@ -42,6 +42,9 @@ public sealed record OrganizationManifest
     /// <summary>Why it has last closed its books, in its own words.</summary>
     public string? RestartReason { get; init => field = value is null ? null : TypedText.OneLine(value); }
 
+    /// <summary>The days since it moved to this node, for the first 35 of them. It only changes the text.</summary>
+    public int? DaysSinceMove { get; init; }
+
     /// <summary>The signed text, which is passed on unchanged.</summary>
     [JsonIgnore]
     public string Text { get; private init; } = "";

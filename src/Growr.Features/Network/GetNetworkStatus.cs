@@ -11,6 +11,8 @@ namespace Growr.Features.Network;
 [Named("networkStatus"), Needs(Act.ManageNode)]
 internal sealed record GetNetworkStatus : Query<NetworkStatus?>
 {
+    private const int SecondListingsMax = 100;
+
     protected override async Task<NetworkStatus?> RunAsync(Call call)
     {
         if (!call.Get<OwnNetwork>().IsOn) return null;
@@ -24,7 +26,8 @@ internal sealed record GetNetworkStatus : Query<NetworkStatus?>
             own.Organizations.Count, known, watched, neighbours.Count,
             NeedsIntroduction: neighbours.Count > 0 && neighbours.TrueForAll(one => one.Row.ListsUs == false),
             metrics.Skips, metrics.Refusals.Values.Sum(),
-            [.. call.Get<Neighbourhood>().JoinFaults.Select(one => new JoinFault(one.Key, one.Value))]);
+            [.. call.Get<Neighbourhood>().JoinFaults.Select(one => new JoinFault(one.Key, one.Value))],
+            [.. (await call.Get<HostChanges>().ListAsync()).Take(SecondListingsMax)]);
     }
 }
 
@@ -41,9 +44,11 @@ internal sealed record GetNetworkStatus : Query<NetworkStatus?>
 /// <param name="Skipped">Manifests of unknown nodes that were over a limit, since this process started.</param>
 /// <param name="Refused">Forged, malformed or excessive messages, since this process started.</param>
 /// <param name="JoinFaults">The addresses of --join that did not lead to a node when they were last tried.</param>
+/// <param name="SecondListings">Up to 100 organizations that a second node lists.</param>
 public sealed record NetworkStatus(
     string Network, string Did, string Name, bool HasAddress, int ListedOrganizations, int KnownNodes, int WatchedNodes,
-    int Neighbours, bool NeedsIntroduction, long Skipped, long Refused, ImmutableArray<JoinFault> JoinFaults);
+    int Neighbours, bool NeedsIntroduction, long Skipped, long Refused, ImmutableArray<JoinFault> JoinFaults,
+    ImmutableArray<SecondListing> SecondListings);
 
 /// <summary>An address of --join that does not lead to a node.</summary>
 /// <param name="Address">The address, as HOST:PORT.</param>

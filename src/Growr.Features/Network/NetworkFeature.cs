@@ -13,7 +13,7 @@ internal sealed class NetworkFeature : IFeature
         .Service<INodeIdentity, OwnNetwork>()
         .Service<OwnManifest>().Service<OwnOrganizations>().Service<NetworkMetrics>()
         .Service<KnownNodes>().Service<KnownOrganizations>().Service<NodeStandings>()
-        .Service<ManifestIntake>().Service<DirectoryReading>().Service<OrganizationReading>()
+        .Service<ManifestIntake>().Service<DirectoryReading>().Service<OrganizationReading>().Service<HostChanges>()
         .Service<Visits>().Service<RegularVisit>().Service<Neighbourhood>()
         .Service<PeerCalls>().Hosted<PeerCalls>().Job<RoundJob>().Job<DomainChecks>()
         .StoredByName<NodeTrust>()
@@ -29,6 +29,8 @@ internal sealed class NetworkFeature : IFeature
             nodes.HasIndex(row => row.Number);
             nodes.HasIndex(row => new { row.Trust, row.ExpiresAt });
         })
+        .Table<SecondListingRow>("network_second_listings", TableOwner.Nobody,
+            listings => listings.HasKey(row => new { row.Did, row.NodeDid }))
         .Table<IntroductionRow>("network_introductions", TableOwner.Nobody,
             introductions => introductions.HasKey(row => new { row.ByDid, row.Did }))
         .Table<KnownOrganizationRow>("network_organizations", TableOwner.Nobody, organizations =>

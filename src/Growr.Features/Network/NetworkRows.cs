@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Gossip;
 using Growr.Features.Core.Store;
+using Growr.Features.Network.Gossip;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network;
@@ -131,6 +132,7 @@ internal static class NetworkTables
         public DbSet<NodeRow> Nodes => db.Set<NodeRow>();
         public DbSet<IntroductionRow> Introductions => db.Set<IntroductionRow>();
         public DbSet<KnownOrganizationRow> KnownOrganizations => db.Set<KnownOrganizationRow>();
+        public DbSet<SecondListingRow> SecondListings => db.Set<SecondListingRow>();
         public DbSet<ListingRow> Listings => db.Set<ListingRow>();
 
         /// <summary>The row of a node, made if there is none.</summary>

@@ -14,7 +14,8 @@ namespace Growr.Features.Network;
 /// </summary>
 internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, AccountsStore store)
 {
-    private readonly ConcurrentDictionary<TenantId, ((long, string?) Of, OrganizationManifest Manifest)> _signed = [];
+    private readonly ConcurrentDictionary<TenantId, ((long, string?, int?) Of, OrganizationManifest Manifest)> _signed =
+        [];
 
     public Task<List<OwnOrganization>> ListedAsync() => ReadAsync(did: null);
 
@@ -52,9 +53,14 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
             .Where(one => node.Has(one.Id)).Select(one => new OwnOrganization(one.Id, ManifestOf(one)))];
     }
 
+    // Release 1.3.0 drops a second listing, and looks again only when a manifest changes. That must go on until the
+    // manifest of a vanished host has expired.
+    private int? DaysSinceMove(Organization organization) =>
+        (node.Now - organization.ArrivedAt)?.Days is >= 0 and < 35 and var days ? days : null;
+
     private OrganizationManifest ManifestOf(Organization organization)
     {
-        var state = (organization.Version, organization.BookEdition);
+        var state = (organization.Version, organization.BookEdition, DaysSinceMove(organization));
         if (!_signed.TryGetValue(organization.Id, out var known) || known.Of != state)
             _signed[organization.Id] = known = (state, Sign(organization));
         return known.Manifest;
@@ -73,6 +79,7 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
         {
             Did = signer.Did(),
             Node = network.Did,
+            DaysSinceMove = DaysSinceMove(organization),
             Id = organization.Id.Value,
             Name = organization.Name,
             LegalName = organization.LegalName,

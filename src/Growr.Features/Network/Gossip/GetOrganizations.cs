@@ -37,6 +37,8 @@ internal sealed record GetOrganizations(string Node, string? After = null) : Pee
             && await db.Nodes.FindAsync(Node) is { OrganizationsDigest: not null, Trust: not NodeTrust.Blocked }
             ? db.KnownOrganizations.Where(row => row.NodeDid == Node && row.IsListed)
                 .Select(row => new Signed { Did = row.Did, Text = row.Manifest })
+                .Union(db.SecondListings.Where(row => row.NodeDid == Node)
+                    .Select(row => new Signed { Did = row.Did, Text = row.Manifest }))
             : throw RefusedError.NotFound("No such node.");
     }
 

@@ -9,7 +9,7 @@ namespace Growr.Features.Network.Gossip;
 /// Works out whom we trust and watch from the options, the operator's choices, introductions and domains, and forgets
 /// strangers whose manifests have expired.
 /// </summary>
-internal sealed class NodeStandings(OwnNetwork network, AccountsStore store, TimeProvider clock)
+internal sealed class NodeStandings(OwnNetwork network, AccountsStore store, HostChanges hosts, TimeProvider clock)
 {
     private readonly KeyedLock _reviewing = new();
     private long _touches;
@@ -36,6 +36,7 @@ internal sealed class NodeStandings(OwnNetwork network, AccountsStore store, Tim
         await store.DoAsync(ReviewTrustAsync);
         if (state.Item3 != _reviewed?.Hour) await store.ChangeAsync(db => ForgetAsync(db, now));
         await store.DoAsync(db => ReviewWatchedAsync(db, now));
+        await hosts.FollowAsync();
         _reviewed = state;
         return true;
     });
@@ -91,11 +92,13 @@ internal sealed class NodeStandings(OwnNetwork network, AccountsStore store, Tim
         return true;
     }
 
-    private Task<int> ForgetAsync(AccountsDb db, DateTimeOffset now)
+    private async Task<int> ForgetAsync(AccountsDb db, DateTimeOffset now)
     {
         var (witnesses, organizations) = (network.Settings.Witnesses, db.KnownOrganizations);
-        return db.Nodes.Where(row => row.Trust == NodeTrust.Unknown && row.Choice == NodeTrust.Unknown)
+        await db.Nodes.Where(row => row.Trust == NodeTrust.Unknown && row.Choice == NodeTrust.Unknown)
             .Where(row => row.ExpiresAt <= now && !row.HasOurMoney && !witnesses.Contains(row.Did))
             .Where(row => !organizations.Any(one => one.NodeDid == row.Did)).ExecuteDeleteAsync();
+        var known = db.Nodes.Select(row => row.Did);
+        return await db.SecondListings.Where(row => !known.Contains(row.NodeDid)).ExecuteDeleteAsync();
     }
 }

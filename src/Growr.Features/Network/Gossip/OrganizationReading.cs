@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Network.Gossip;
 
 /// <summary>Reads the organizations of a watched node when its digest has changed, from it or from a mirror.</summary>
-internal sealed class OrganizationReading(AccountsStore store, NetworkMetrics metrics, TimeProvider clock)
+internal sealed class OrganizationReading(AccountsStore store, NetworkMetrics metrics, HostChanges hosts)
 {
     /// <summary>Organizations that are remembered of one node, with those that it no longer lists.</summary>
     public const int RememberedMax = 2 * OrganizationSet.CountMax;
@@ -42,7 +42,9 @@ internal sealed class OrganizationReading(AccountsStore store, NetworkMetrics me
         foreach (var text in texts)
             if (!OrganizationManifest.TryRead(text, out var one) || one.Node != of.Did || !listed.TryAdd(one.Did, one))
                 metrics.Refused("organization");
-        return await store.DoAsync(db => StoreAsync(db, of, listed));
+        if (!await store.DoAsync(db => StoreAsync(db, of, listed))) return false;
+        await hosts.FollowAsync();
+        return true;
     }
 
     private async Task<bool> StoreAsync(AccountsDb db, KnownNode of, Dictionary<string, OrganizationManifest> listed)
@@ -52,20 +54,19 @@ internal sealed class OrganizationReading(AccountsStore store, NetworkMetrics me
         var rows = await db.KnownOrganizations.Where(row => row.NodeDid == of.Did || dids.Contains(row.Did))
             .ToDictionaryAsync(row => row.Did);
         foreach (var row in rows.Values.Where(row => row.NodeDid == of.Did)) row.IsListed = listed.ContainsKey(row.Did);
+        db.RemoveRange(await db.SecondListings.Where(row => row.NodeDid == of.Did).ToListAsync());
         foreach (var (did, manifest) in listed)
         {
             if (!rows.TryGetValue(did, out var row) && rows.Count < RememberedMax)
                 db.KnownOrganizations.Add(row = rows[did] = new() { Did = did, NodeDid = of.Did, Manifest = "" });
-            if (row is not null && !await IsElsewhereAsync(db, row, of.Did)) row.List(of.Did, manifest);
+            if (row?.NodeDid == of.Did)
+                row.List(of.Did, manifest);
+            else if (row is not null)
+                db.SecondListings.Add(new() { Did = did, NodeDid = of.Did, Manifest = manifest.Text });
         }
         node.OrganizationsDigest = of.Manifest.Organizations.Digest;
         return true;
     }
-
-    // An organization that names two nodes is counted once, where it was first seen.
-    private async Task<bool> IsElsewhereAsync(AccountsDb db, KnownOrganizationRow row, string nodeDid) =>
-        row.NodeDid != nodeDid && row.IsListed
-        && (await db.Nodes.FindAsync(row.NodeDid))?.ExpiresAt > clock.GetUtcNow();
 
     private const int CursorCharsMax = 256;
 }
