@@ -22,7 +22,13 @@ internal sealed class OutsideWeb(bool isLoopbackAllowed, int atOnceMax = Outside
     {
     }
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler
+    private readonly HttpClient _http = new(HandlerOf(isLoopbackAllowed, atOnceMax, isSilent))
+    { Timeout = Timeout.InfiniteTimeSpan, DefaultRequestHeaders = { { "User-Agent", OperatorHttp.UserAgent } } };
+
+    /// <summary>For a library's own client. The caller asks <see cref="MayAsk"/>, and limits time and size.</summary>
+    public HttpMessageHandler NewHandler() => HandlerOf(isLoopbackAllowed, atOnceMax, isSilent);
+
+    private static SocketsHttpHandler HandlerOf(bool isLoopbackAllowed, int atOnceMax, bool isSilent) => new()
     {
         AllowAutoRedirect = false,
         UseProxy = false,
@@ -35,8 +41,7 @@ internal sealed class OutsideWeb(bool isLoopbackAllowed, int atOnceMax = Outside
         ConnectCallback = isSilent
             ? (_, _) => throw new HttpRequestException("A drill connects to nothing.")
             : Connecting(isLoopbackAllowed),
-    })
-    { Timeout = Timeout.InfiniteTimeSpan, DefaultRequestHeaders = { { "User-Agent", OperatorHttp.UserAgent } } };
+    };
 
     /// <inheritdoc/>
     public async Task<PublishedText?> ReadAsync(Uri place, int bytesMax) =>

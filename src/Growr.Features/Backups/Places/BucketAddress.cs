@@ -8,15 +8,19 @@ namespace Growr.Features.Backups.Places;
 internal sealed record BucketAddress(Uri Server, string Bucket, string Prefix, string Region)
 {
     /// <exception cref="UserError">The text has another form. It is not repeated, as it may contain a key.</exception>
-    public static BucketAddress Parse(string text)
+    public static BucketAddress Parse(string text) => Read(text) ?? throw new UserError(
+        "Write the address of a bucket as https://HOST/BUCKET, without keys. A folder and ?region=NAME can follow.",
+        UserError.Usage);
+
+    /// <returns>Null if the text has another form.</returns>
+    public static BucketAddress? Read(string text)
     {
         if (!Uri.TryCreate(text, UriKind.Absolute, out var url)
             || url is not { Scheme: "https" or "http", UserInfo: "", Fragment: "" }
             || Uri.UnescapeDataString(url.AbsolutePath).Split('/', StringSplitOptions.RemoveEmptyEntries)
                 is not [var bucket, .. var folders]
             || RegionOf(url) is not { } region || !IsName(region) || !IsName(bucket))
-            throw new UserError("Write the address of a bucket as https://HOST/BUCKET, without keys. A folder and "
-                + "?region=NAME can follow.", UserError.Usage);
+            return null;
         return new(new(url, "/"), bucket, string.Concat(folders.Select(folder => $"{folder}/")), region);
     }
 

@@ -7,7 +7,7 @@ namespace Growr.Features.Backups.Places;
 /// <summary>Sets up Amazon's client so that it uses only the given server and keys.</summary>
 internal static class BucketClient
 {
-    public static AmazonS3Client Of(BucketAddress address, string accessKey, string secretKey)
+    public static AmazonS3Client Of(BucketAddress address, string accessKey, string secretKey, OutsideWeb? web = null)
     {
         // The settings below leave nothing to look up. This also holds if a later version of the client tries.
         Environment.SetEnvironmentVariable("AWS_EC2_METADATA_DISABLED", "true");
@@ -25,13 +25,28 @@ internal static class BucketClient
             ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
             RetryMode = RequestRetryMode.Standard,
             MaxErrorRetry = 1,
-            HttpClientFactory = new Connections(address.Server),
+            HttpClientFactory = new Connections(address.Server, web),
         });
     }
 
-    private sealed class Connections(Uri server) : HttpClientFactory
+    private sealed class Connections(Uri server, OutsideWeb? web) : HttpClientFactory
     {
-        public override HttpClient CreateHttpClient(IClientConfig clientConfig) =>
-            OperatorHttp.To(server, Timeout.InfiniteTimeSpan);
+        public override HttpClient CreateHttpClient(IClientConfig clientConfig) => web is null
+            ? OperatorHttp.To(server, Timeout.InfiniteTimeSpan)
+            : new(new ShortAnswers(web.NewHandler())) { Timeout = Timeout.InfiniteTimeSpan };
+    }
+
+    /// <summary>A node never downloads from an admin's bucket, and a page of a listing has under a megabyte.</summary>
+    private sealed class ShortAnswers(HttpMessageHandler inner) : DelegatingHandler(inner)
+    {
+        private const int BytesMax = 4 << 20;
+
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            var answer = await base.SendAsync(request, cancellationToken);
+            await answer.Content.LoadIntoBufferAsync(BytesMax, cancellationToken);
+            return answer;
+        }
     }
 }

@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using Amazon.Runtime;
 using Amazon.S3;
 using Amazon.S3.Model;
+using Growr.Node.Outbound;
 
 namespace Growr.Features.Backups.Places;
 
@@ -18,6 +19,9 @@ internal sealed class BucketPlace(BucketAddress address, string accessKey, strin
     /// <summary>How long a request can go without progress. A slow line can take any time.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
 
+    /// <summary>Set for a bucket that an admin has named, which must be public and is not trusted.</summary>
+    public OutsideWeb? Web { get; init; }
+
     public async Task<Dictionary<string, long>> ListAsync(CancellationToken stop)
     {
         var files = new Dictionary<string, long>();
@@ -26,8 +30,12 @@ internal sealed class BucketPlace(BucketAddress address, string accessKey, strin
         {
             await foreach (var page in client.Paginators.ListObjectsV2(request).Responses
                 .WithCancellation(silence.Token))
+            {
                 foreach (var file in page.S3Objects ?? [])
                     files[file.Key[address.Prefix.Length..]] = file.Size ?? 0;
+                if (Web is not null && files.Keys.Sum(name => name.Length) > NamesCharsMax)
+                    throw new UserError($"The bucket {address} has too many files. Give the copies their own folder.");
+            }
         }, stop);
         return files;
     }
@@ -91,7 +99,7 @@ internal sealed class BucketPlace(BucketAddress address, string accessKey, strin
 
     private async Task UseAsync(Func<AmazonS3Client, CancellationTokenSource, Task> work, CancellationToken stop)
     {
-        using var client = BucketClient.Of(address, accessKey, secretKey);
+        using var client = BucketClient.Of(address, accessKey, secretKey, Web);
         using var silence = CancellationTokenSource.CreateLinkedTokenSource(stop);
         silence.CancelAfter(Patience);
         try { await work(client, silence); }
@@ -157,4 +165,7 @@ internal sealed class BucketPlace(BucketAddress address, string accessKey, strin
 
     internal const int RangeBytes = 8 << 20;
     private const int MessageCharsMax = 300;
+
+    // About 8,000 names. A lock of 30 days keeps 1,500.
+    private const int NamesCharsMax = 500_000;
 }
