@@ -7,9 +7,10 @@ using Microsoft.Extensions.Logging;
 namespace Growr.Features.Backups;
 
 /// <summary>
-/// Makes a backup when one is due. In a cluster the oldest member makes it, and all report the same state.
+/// Makes a backup when one is due. In a cluster the oldest member makes it, and all report the same state. An
+/// organization's copy has a key of its own, so it delays no other backup.
 /// </summary>
-internal sealed class BackupJob : Job<WholeNode>
+internal sealed class BackupJob : Job<BackupOwner>
 {
     // A node must start while its place is away. The first listing that succeeds then counts as its start.
     private static readonly TimeSpan StartWaitMax = TimeSpan.FromSeconds(10);
@@ -40,7 +41,7 @@ internal sealed class BackupJob : Job<WholeNode>
 
     public BackupSettings? Settings => _node.Settings.Find<BackupSettings>();
 
-    public override bool IsOn => Settings?.Place is not null;
+    private bool HasPlace => Settings?.Place is not null;
 
     /// <summary>Payments are taken while the date is in doubt, so they must be saved too.</summary>
     public override bool RunsInDoubt => true;
@@ -50,6 +51,8 @@ internal sealed class BackupJob : Job<WholeNode>
 
     public bool IsOnDataDisk => Settings?.Place?.SharesDiskWith(_node.Settings.DataFolder) == true;
 
+    private OrganizationCopies Copies => _node.Get<OrganizationCopies>();
+
     private BackupKeeper Keeper => field ??= new(Settings!.Place!,
         _node.Keys.Writer("identity").KeyPair.PublicKey.ToHex()[..BackupName.IdChars], _node.Settings.Clock,
         _store.ChangeStateAsync);
@@ -57,7 +60,7 @@ internal sealed class BackupJob : Job<WholeNode>
     /// <summary>Looks for a newer backup before any request or job can send something.</summary>
     public async Task CompareAtStartAsync()
     {
-        if (!IsOn) return;
+        if (!HasPlace) return;
         if (_node.Gossip?.IsOldest != false && await ListAtStartAsync() is { } files)
         {
             await Keeper.CompareAsync(files);
@@ -73,8 +76,15 @@ internal sealed class BackupJob : Job<WholeNode>
         Note((await _store.ReadAsync()).State);
     }
 
-    public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)
+    public override async Task<IEnumerable<BackupOwner>> FindAsync() =>
+        [default, .. (await Copies.WantedAsync()).Select(tenant => new BackupOwner(tenant))];
+
+    public override Task<Next> RunAsync(BackupOwner key, CancellationToken stop) =>
+        key.Organization is { } tenant ? Copies.RunAsync(tenant, stop) : BackUpNodeAsync(stop);
+
+    private async Task<Next> BackUpNodeAsync(CancellationToken stop)
     {
+        if (!HasPlace) return Next.Done;
         var (row, before) = await _store.ReadAsync();
         Note(before);
         if (RecipientOf(row) is null && !Interlocked.Exchange(ref _hasAskedForKey, true))
@@ -101,7 +111,7 @@ internal sealed class BackupJob : Job<WholeNode>
     /// <summary>Asks for a backup outside the schedule, and does not wait for it.</summary>
     public async Task RequestAsync()
     {
-        if (IsOn) await _store.ChangeAsync(row => row.Requests++);
+        if (HasPlace) await _store.ChangeAsync(row => row.Requests++);
         Wake(default);
     }
 
@@ -116,11 +126,7 @@ internal sealed class BackupJob : Job<WholeNode>
     {
         if ((await StatusAsync()).Alerts.FirstOrDefault(open => open.Id == id) is not { } alert) return false;
         if (alert.Kind == BackupAlertKind.Damage) NodeKeys.AcceptDamage(_node.PersonKeys.Custody, alert.Subjects[0]);
-        await _store.ChangeStateAsync(state => state.Alerts().All(open => open.Id != id) ? state : state with
-        {
-            History = state.History.Resolving(alert.Kind),
-            Damage = [.. state.Damage.Except(alert.Subjects)],
-        });
+        await _store.ChangeStateAsync(state => state.Resolving(alert));
         await RequestAsync();
         return true;
     }
@@ -128,9 +134,9 @@ internal sealed class BackupJob : Job<WholeNode>
     public async Task<BackupStatus> StatusAsync()
     {
         var (row, state) = await _store.ReadAsync();
-        var isHeld = IsOn && state.History.IsHeld;
+        var isHeld = HasPlace && state.History.IsHeld;
         var isDue = !isHeld && (state.Stage == BackupStage.Begun || Due(row, state) is not null);
-        var alerts = IsOn ? state.Alerts() : [];
+        var alerts = HasPlace ? state.Alerts() : [];
         return new(Settings?.Place?.Name, RecipientOf(row), state.LastGoodAt(), IsOverdue(state), isDue, _progress,
             (isHeld ? null : state.Fault) ?? alerts.FirstOrDefault()?.Message, [.. state.Kept])
         {
@@ -200,3 +206,6 @@ internal sealed class BackupJob : Job<WholeNode>
                 last.Name, last.OpensUntil);
     }
 }
+
+/// <param name="Organization">Null for the whole node.</param>
+internal readonly record struct BackupOwner(TenantId? Organization);

@@ -31,6 +31,8 @@ internal sealed class BackupKeeper(
     /// <summary>The state after the last listing.</summary>
     public BackupState State { get; private set; } = new();
 
+    public Task<BackupState> ChangeStateAsync(Func<BackupState, BackupState> changed) => change(changed);
+
     public async Task CompareAsync(CancellationToken stop) => await CompareAsync(await place.ListAsync(stop));
 
     public async Task CompareAsync(IReadOnlyDictionary<string, long> files)

@@ -11,11 +11,16 @@ internal sealed class BackupRun(
     GrowrNode node, IBackupPlace place, BackupKeeper keeper, BackupWish wish, Action<string> tell,
         CancellationToken stop)
 {
-    public const string DraftFolder = "backup.unfinished";
+    public const string DraftFolder = "backup.unfinished", CopyDraftFolder = "copies.unfinished";
 
     private readonly NodePlace _data = NodePlace.Of(node.Settings);
-    private readonly BackupStore _store = node.Get<BackupStore>();
     private readonly Progress _progress = new(tell, stop);
+
+    /// <summary>The organization whose copy is made; null for a backup of the node.</summary>
+    public TenantId? Organization { get; init; }
+
+    /// <summary>Is held while the archive is written, but not while it is sent.</summary>
+    public SemaphoreSlim? Writing { get; init; }
 
     /// <summary>What the place contained before it was thinned out; null if no backup has arrived.</summary>
     public IReadOnlyList<StoredBackup>? Unthinned { get; private set; }
@@ -62,7 +67,7 @@ internal sealed class BackupRun(
     private Task<BackupState> EndAsync(BackupStage stage, string? fault)
     {
         DropDraft();
-        return _store.ChangeStateAsync(state => state with
+        return keeper.ChangeStateAsync(state => state with
         {
             Stage = stage,
             Fault = stage == BackupStage.Stored && state.Damage is [var finding, ..]
@@ -75,26 +80,39 @@ internal sealed class BackupRun(
     {
         DropDraft();
         var room = DiskRoom.In(_data.Folder, _data.Folder);
-        var full = keeper.FullToContinue(keeper.State.Series.IdFor(wish.Recipient));
-        // It blocks for a long time, so it must not take a thread from requests.
-        var written = await Task.Factory.StartNew(
-            () => Write(full, room), stop, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-        if (written.Note.Filter is null)
+        var full = Organization is null ? keeper.FullToContinue(keeper.State.Series.IdFor(wish.Recipient)) : null;
+        var written = await WriteInTurnAsync(full, room);
+        if (!written.Note.IsDifferential)
             await StoreAsync(written, full: null, room);
         else if (!isRequested && keeper.State is { Current: { } current, Kept: [var newest, ..] }
             && current.Name == newest.Name && current.Fingerprint == written.Fingerprint)
-            await _store.ChangeStateAsync(state => state with { Current = current with { At = written.Note.At } });
+            await keeper.ChangeStateAsync(state => state with { Current = current with { At = written.Note.At } });
         else
             await StoreAsync(written, full, room);
+    }
+
+    private async Task<WrittenArchive> WriteInTurnAsync(BackupName? full, DiskRoom room)
+    {
+        await (Writing?.WaitAsync(stop) ?? Task.CompletedTask);
+        try
+        {
+            // It blocks for a long time, so it must not take a thread from requests.
+            return await Task.Factory.StartNew(
+                () => Write(full, room), stop, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        }
+        finally { Writing?.Release(); }
     }
 
     private WrittenArchive Write(BackupName? full, DiskRoom room)
     {
         var index = full is null ? null : ArchiveIndexFile.Find(_data, full);
         if (index is null) room.Require(keeper.State.Kept.FirstOrDefault(backup => backup.Needs is null)?.Bytes ?? 0);
-        Directory.CreateDirectory(_data.In(DraftFolder));
-        var writer =
-            new NodeArchive(node.Features, _data, Draft("work"), node.Settings.Clock, _progress) { Room = room };
+        Directory.CreateDirectory(Drafts);
+        var writer = new NodeArchive(node.Features, _data, Draft("work"), node.Settings.Clock, _progress)
+        {
+            Room = room,
+            Organization = Organization,
+        };
         var written = (index is null ? null : writer.WriteAfter(index, Archive)) ?? writer.Write(Archive);
         using (var file = Encrypted("keys")) written.Keys.Write(file);
         return written;
@@ -114,14 +132,14 @@ internal sealed class BackupRun(
         var unnumbered = new BackupName(keeper.Node, Number: 0, note.At, series.IdFor(wish.Recipient), note.IsDamaged);
         var name = await keeper.StoreAsync(unnumbered, full, archive, keys, tell, stop);
         Unthinned = keeper.State.Kept;
-        await _store.ChangeStateAsync(state => state with
+        await keeper.ChangeStateAsync(state => state with
         {
             Series = series.StoredIn(name, state.Series),
             Damage = note.Damage,
             Current = new(name.Archive, written.Fingerprint, Unthinned[0].At),
             Unchecked = full is null ? _progress.Warnings : state.Unchecked,
         });
-        if (full is null) ArchiveIndexFile.Write(_data, name, written.Index, room);
+        if (full is null && Organization is null) ArchiveIndexFile.Write(_data, name, written.Index, room);
     }
 
     private async Task ThinAsync()
@@ -137,7 +155,10 @@ internal sealed class BackupRun(
             && node.Now - backup.At > 2 * BackupSet.KeysLifetime;
     }
 
-    private string Draft(string name) => Path.Combine(_data.In(DraftFolder), name);
+    private string Drafts =>
+        Organization is { } tenant ? Path.Combine(_data.In(CopyDraftFolder), tenant.Value) : _data.In(DraftFolder);
 
-    private void DropDraft() => PrivateFile.RemoveFolder(_data.In(DraftFolder));
+    private string Draft(string name) => Path.Combine(Drafts, name);
+
+    private void DropDraft() => PrivateFile.RemoveFolder(Drafts);
 }

@@ -8,7 +8,9 @@ namespace Growr.Features.Backups;
 /// <param name="Place">Null if the operator has named none.</param>
 internal sealed record BackupSettings(IBackupPlace? Place)
 {
-    public TimeSpan Every { get; init; } = TimeSpan.FromHours(1);
+    public static readonly TimeSpan UsualEvery = TimeSpan.FromHours(1);
+
+    public TimeSpan Every { get; init; } = UsualEvery;
 
     /// <summary>Takes the place of the key that an operator has set through the API.</summary>
     public AgeRecipient? Recipient { get; init; }

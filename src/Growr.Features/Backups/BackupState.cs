@@ -45,6 +45,15 @@ internal sealed record BackupState
 
     public ImmutableArray<BackupAlert> Alerts() => BackupAlert.AllOf(History, Damage);
 
+    /// <summary>Backups in a former place do not count.</summary>
+    public BackupState In(string? place) =>
+        Wish?.Place == place ? this : new() { Series = Series, History = History.InAnotherPlace() };
+
+    /// <summary>Nothing changes if the alert has ended or changed meanwhile.</summary>
+    public BackupState Resolving(BackupAlert alert) => Alerts().All(open => open.Id != alert.Id)
+        ? this
+        : this with { History = History.Resolving(alert.Kind), Damage = [.. Damage.Except(alert.Subjects)] };
+
     /// <summary>Such a fault makes no backup overdue, so it needs an alarm of its own.</summary>
     public bool HasFaultInThinning() => Stage != BackupStage.Failed && Damage is [] && Fault is not null;
 
@@ -84,7 +93,11 @@ internal sealed record BackupState
 internal sealed record CurrentBackup(string Name, string Fingerprint, DateTimeOffset At);
 
 /// <summary>What the operator wants. Any change makes a backup due at once.</summary>
-internal sealed record BackupWish(string Place, string Recipient, long Requests);
+internal sealed record BackupWish(string Place, string Recipient, long Requests)
+{
+    /// <summary>For an organization's last copy, its version since the move.</summary>
+    public long? MovedVersion { get; init; }
+}
 
 /// <summary>These numbers are stored.</summary>
 internal enum BackupStage { Failed = 0, Begun = 1, Stored = 2 }

@@ -35,12 +35,6 @@ internal sealed class BackupStore(GrowrNode node, AccountsStore store)
     public Task<T> ChangeAsync<T>(Func<BackupRow, T> change) => store.DoAsync(async db =>
         change(await db.FindAsync<BackupRow>(BackupRow.OnlyId) ?? db.Add(new BackupRow()).Entity));
 
-    // Backups in a former place do not count.
-    private BackupState StateOf(BackupRow row)
-    {
-        var state = BackupState.Parse(row.State);
-        return state.Wish?.Place == node.Settings.Find<BackupSettings>()?.Place?.Name
-            ? state
-            : new() { Series = state.Series, History = state.History.InAnotherPlace() };
-    }
+    private BackupState StateOf(BackupRow row) =>
+        BackupState.Parse(row.State).In(node.Settings.Find<BackupSettings>()?.Place?.Name);
 }

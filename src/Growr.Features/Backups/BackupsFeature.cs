@@ -1,15 +1,25 @@
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Backups;
 
-/// <summary>The node makes, encrypts, sends and thins out its own backups.</summary>
+/// <summary>The node makes, encrypts, sends and thins out its own backups, and its organizations' copies.</summary>
 internal sealed class BackupsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<BackupStore>()
         .Job<BackupJob>()
         .BeforeServing(on => on.Get<BackupJob>().CompareAtStartAsync())
+        .Service<CopyStore>().Service<OrganizationCopies>().Add(CopyProposal.Kind).Add(MoveProposal.Kind)
+        .BeforeServing(on => on.Get<OrganizationCopies>().DropDraftsAsync())
+        .Table<CopyRow>(CopyRow.Table, TableOwner.Organization, table =>
+        {
+            table.HasKey(row => row.TenantId);
+            table.Property(row => row.State).IsConcurrencyToken();
+            table.Property(row => row.Requests).IsConcurrencyToken();
+        })
+        .StaysBehind(CopyRow.Table).OnNewOrganizationKey(CopyStore.EncryptAgainAsync)
         .Table<BackupRow>(BackupRow.Table, TableOwner.Nobody, table =>
         {
             table.HasKey(row => row.Id);

@@ -5,9 +5,9 @@ namespace Growr.Features.Backups;
 
 /// <summary>
 /// Makes a random recovery key, which the node neither stores nor uses. Keep the secret, and then call
-/// `setBackupRecipient`.
+/// `setBackupRecipient` or `setOrganizationBackup`.
 /// </summary>
-[Needs(Act.ManageNode)]
+[Needs(Act.ManageUsers)]
 internal sealed record NewRecoveryKey : Query<RecoveryKeyPair>
 {
     // The node uses the key only after the operator has confirmed it, so a page that never arrived cannot lead to
@@ -15,6 +15,7 @@ internal sealed record NewRecoveryKey : Query<RecoveryKeyPair>
 
     protected override Task<RecoveryKeyPair> RunAsync(Call call)
     {
+        call.Needs(Scope.AdminsOfAnyOrganization, Scope.UsersOfOwnOrganization);
         var key = RecoveryKey.New();
         return Task.FromResult(new RecoveryKeyPair(key.Reveal(), $"{key.Recipient}"));
     }

@@ -7,8 +7,11 @@ namespace Growr.Features.Backups;
 /// or changed.
 /// </summary>
 /// <param name="Id">ID of the alert.</param>
-[Needs(Act.ManageNode)]
-internal sealed record ResolveBackupAlert(string Id) : Command<bool>
+/// <param name="OrganizationId">For the copies of this organization. Only operators can leave it out.</param>
+[Needs(Act.ManageUsers)]
+internal sealed record ResolveBackupAlert(string Id, TenantId? OrganizationId = null) : Command<bool>
 {
-    protected override Task<bool> RunAsync(Call call) => call.Get<BackupJob>().ResolveAsync(Id);
+    protected override Task<bool> RunAsync(Call call) => call.OwnerOfBackups(OrganizationId) is { } tenant
+        ? call.Get<OrganizationCopies>().ResolveAsync(tenant, Id)
+        : call.Get<BackupJob>().ResolveAsync(Id);
 }

@@ -20,12 +20,10 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
     /// <summary>For operators and investors this is not an organization.</summary>
     public TenantId Tenant => Caller.Tenant;
 
-    /// <summary>The ID of the caller's organization.</summary>
+    /// <summary>The ID of the caller's organization. A call that the gate has admitted can outlast a move.</summary>
     /// <exception cref="RefusedError">NOT_FOUND: the caller belongs to none.</exception>
-    public TenantId OwnTenant => Node.Has(Tenant) ? Tenant
-        : throw (Node.MoveOf(Tenant) is { } move
-            ? new RefusedError(move.ToRefusal())
-            : RefusedError.NotFound("No such organization."));
+    public TenantId OwnTenant =>
+        Node.Books.ContainsKey(Tenant) ? Tenant : throw RefusedError.NotFound("No such organization.");
 
     /// <inheritdoc cref="OwnTenant"/>
     public Organization Organization => Node.FindOrganization(OwnTenant)!;

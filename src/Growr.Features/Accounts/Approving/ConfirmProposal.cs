@@ -11,8 +11,9 @@ internal sealed record ConfirmProposal(string Id) : ApprovingCommand<bool>
     {
         var proposals = call.Get<InboxProposals>();
         // The confirmation of a move is repeated when the organization has left.
-        var tenant = call.Receipt is null ? call.OwnTenant : call.Tenant;
-        var subject = await proposals.SubjectOfAsync(tenant, Id);
+        if (call.Receipt is null)
+            call.Node.RequireNotMoved(call.Tenant);
+        var subject = await proposals.SubjectOfAsync(call.OwnTenant, Id);
         await proposals.KindOf(Id).ConfirmAsync(call, subject, Id);
         return true;
     }

@@ -36,6 +36,15 @@ internal enum Notice
     /// <summary>To an organization's admins: a wallet was connected, changed or disconnected.</summary>
     WalletChanged,
 
+    /// <summary>To an organization's admins: one of them wants its copies to go to another bucket or key.</summary>
+    CopiesProposed,
+
+    /// <summary>To an organization's admins: its copies go to another bucket or key.</summary>
+    CopiesChanged,
+
+    /// <summary>To an organization's admins: it has stopped here, to go on at another node.</summary>
+    OrganizationMoved,
+
     /// <summary>To an organization's admins and investors: its approval policy is weaker than before.</summary>
     PolicyRelaxed,
 

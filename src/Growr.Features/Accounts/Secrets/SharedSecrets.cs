@@ -25,4 +25,7 @@ internal sealed class SharedSecrets(GrowrNode node, AccountsStore store)
 }
 
 /// <summary>How many people would lose each kind of secret in a move.</summary>
+/// <param name="Pins">Borrowers and agents who would need a new PIN.</param>
+/// <param name="Passwords">Staff who would need a new password.</param>
+/// <param name="RecoveryCodes">Staff who would need new recovery codes for their authenticator.</param>
 internal sealed record LostSecrets(int Pins, int Passwords, int RecoveryCodes);

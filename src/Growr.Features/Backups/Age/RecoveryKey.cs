@@ -6,6 +6,9 @@ namespace Growr.Features.Backups.Age;
 /// <summary>The secret that opens backups. It is an X25519 identity of age, and no node stores it.</summary>
 internal sealed class RecoveryKey
 {
+    /// <summary>How many of its last characters show that somebody has the paper.</summary>
+    public const int EndingChars = 6;
+
     private readonly byte[] _secret;
 
     private RecoveryKey(byte[] secret)

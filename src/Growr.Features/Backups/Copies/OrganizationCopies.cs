@@ -1,0 +1,107 @@
+using System.Collections.Concurrent;
+using Growr.Features.Backups.Archives;
+using Growr.Features.Backups.Places;
+using Microsoft.Extensions.Logging;
+
+namespace Growr.Features.Backups;
+
+/// <summary>
+/// The part of the <see cref="BackupJob"/> that sends organizations their copies. A copy is a backup that contains one
+/// organization. After a move, one more is made: the last copy, with which the organization goes on elsewhere.
+/// </summary>
+internal sealed class OrganizationCopies(GrowrNode node, CopyStore store, ILogger<OrganizationCopies> log) : IDisposable
+{
+    private static readonly TimeSpan RequestsEndWithin = TimeSpan.FromMinutes(2);
+
+    private readonly ConcurrentDictionary<TenantId, string> _progress = [];
+    private readonly SemaphoreSlim _writing = new(1);
+
+    /// <summary>Removes what a crash has left, also of organizations that make no further copy here.</summary>
+    public Task DropDraftsAsync() =>
+        Task.Run(() => PrivateFile.RemoveFolder(NodePlace.Of(node.Settings).In(BackupRun.CopyDraftFolder)));
+
+    public async Task<IEnumerable<TenantId>> WantedAsync() => (await store.OwnersAsync()).Where(IsCopiedHere);
+
+    public async Task<Next> RunAsync(TenantId tenant, CancellationToken stop)
+    {
+        if (!IsCopiedHere(tenant) || await store.FindAsync(tenant) is not { HasEnded: false } plan)
+            return Next.Done;
+        if (plan.LastCopy is { } name)
+        {
+            node.Tenancy.Departures.NoteLastCopy(tenant, plan.Organization.Move!, name);
+            // The keys of the node's next backup list the move.
+            await node.Get<BackupJob>().RequestAsync();
+            return Next.Done;
+        }
+        if (!plan.IsDue(node.Now))
+            return Next.At(plan.NextAt);
+        if (plan.Organization.Move is not null)
+            await FenceAsync(tenant, stop);
+        await CopyAsync(plan, stop);
+        Wake(tenant);
+        return Next.Done;
+    }
+
+    public void Wake(TenantId tenant) => node.Get<BackupJob>().Wake(new(tenant));
+
+    public async Task RequestAsync(TenantId tenant)
+    {
+        await store.RequestAsync(tenant);
+        Wake(tenant);
+    }
+
+    /// <returns>False if there is no such alert.</returns>
+    public async Task<bool> ResolveAsync(TenantId tenant, string id)
+    {
+        if ((await store.FindAsync(tenant))?.Alerts.FirstOrDefault(open => open.Id == id) is not { } alert)
+            return false;
+        await store.ChangeStateAsync(tenant, state => state.Resolving(alert));
+        await RequestAsync(tenant);
+        return true;
+    }
+
+    public async Task<BackupStatus> StatusAsync(TenantId tenant) =>
+        (await store.FindAsync(tenant))?.StatusAt(node.Now, _progress.GetValueOrDefault(tenant))
+        ?? new(Place: null, Recipient: null, LastGoodAt: null, IsOverdue: true, IsDue: false, null, null, []);
+
+    public void Dispose() => _writing.Dispose();
+
+    // A node whose data may be outdated must not send it as the newest copy.
+    private bool IsCopiedHere(TenantId tenant) => node.Homes?.HasSlotOf(tenant) != false && !node.Settings.IsDrill
+        && node.WhyStopped(tenant) is null && !node.Get<SendingHold>().IsOn;
+
+    private async Task FenceAsync(TenantId tenant, CancellationToken stop)
+    {
+        // A request that takes longer has not been acknowledged, and the fence refuses its events.
+        await node.Get<Gate>().Running.EndedAsync(tenant).WaitAsync(RequestsEndWithin, stop)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        node.Tenancy.Departures.Fence(tenant);
+        // The books should be closed at their final length, but one that is out of service must not stop the move.
+        if (node.Books.GetValueOrDefault(tenant) is { } books)
+            await books.StatesAsync();
+    }
+
+    private async Task CopyAsync(CopyPlan plan, CancellationToken stop)
+    {
+        var tenant = plan.Organization.Id;
+        var to = plan.Destination;
+        var place = new BucketPlace(to.Address(), to.AccessKey, to.SecretKey) { Web = node.Web };
+        // An admin's bucket must not put the node on hold, so a newer copy in it is only an alert.
+        var keeper = new BackupKeeper(
+            place, plan.Row.Id, node.Settings.Clock, change => store.ChangeStateAsync(tenant, change))
+        {
+            IsStart = false,
+        };
+        await keeper.ChangeStateAsync(state =>
+            state with { Wish = plan.Wish, TriedAt = node.Now, Stage = BackupStage.Begun });
+        var run = new BackupRun(node, place, keeper, plan.Wish, progress => _progress[tenant] = progress, stop)
+        {
+            Organization = tenant,
+            Writing = _writing,
+        };
+        var after = await run.RunAsync(isRequested: true);
+        _progress.TryRemove(tenant, out _);
+        if (after.Fault is { } fault && fault != plan.State.Fault)
+            log.LogWarning("{Tenant}: {CopyFault}", tenant, fault);
+    }
+}
