@@ -50,8 +50,8 @@ public sealed class ForeignIdTests
         "confirmProposal", "rejectProposal",
         // These are asked in CashHolderTests.
         "reassignSheet", "answerHandover", "proposeManualEntry",
-        // Only an operator can call it.
-        "resolveBackupAlert",
+        // These are asked in AutomaticCopyTests.
+        "resolveBackupAlert", "backups", "backUpNow", "moveOrganization",
         // It is asked in RemoteTermsTests.
         "waiveRemoteBreach",
         // Its code is the only way to it.

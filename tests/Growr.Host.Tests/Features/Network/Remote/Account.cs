@@ -10,6 +10,7 @@ internal sealed class Account(Func<ApiClient> node, string email, TimeProvider c
 {
     private ApiClient? _client;
     private byte[]? _secret;
+    private long _usedStep;
 
     public string Email => email;
 
@@ -26,14 +27,19 @@ internal sealed class Account(Func<ApiClient> node, string email, TimeProvider c
     public async Task<Account> SecureAsync(ApiClient first)
     {
         (_client, _secret, _) = await first.WithSecondFactorAsync(clock);
+        _usedStep = Totp.StepAt(clock.GetUtcNow());
         return this;
     }
+
+    /// <summary>An authenticator's code counts once, so on a real clock a second sign-in must wait.</summary>
+    public Task NextCodeAsync() => Wait.UntilAsync(() => Totp.StepAt(clock.GetUtcNow()) > _usedStep);
 
     public async Task<ApiClient> ClientAsync()
     {
         if (_client?.Endpoint == node().Endpoint && await _client.IsInAsync())
             return _client;
-        var code = _secret is null ? "null" : $"\"{Totp.Code(_secret, Totp.StepAt(clock.GetUtcNow()))}\"";
+        _usedStep = Totp.StepAt(clock.GetUtcNow());
+        var code = _secret is null ? "null" : $"\"{Totp.Code(_secret, _usedStep)}\"";
         return _client = await node().SignedInAsync("loginByEmail", $"{Credentials}, secondFactor: {code}");
     }
 

@@ -12,13 +12,21 @@ namespace Growr.Host.Tests.Features.Network.Watching;
 /// <summary>An organization whose books contain whatever a test writes.</summary>
 internal sealed class ScriptedLender(string name, string country = "KE")
 {
-    private readonly Ed25519Signer _signer = new(ScriptedBook.NewKey());
+    private Ed25519Signer _signer = new(ScriptedBook.NewKey());
+    private ListedBook[] _closed = [];
 
     public string Did => field ??= _signer.Did();
 
     public ScriptedBook Projects { get; } = new();
 
     public ScriptedBook Loans { get; set; } = new();
+
+    /// <summary>The same organization after a move, with new books.</summary>
+    public ScriptedLender Moved() => new(name, country)
+    {
+        _signer = _signer,
+        _closed = [.. _closed, ListedBook.Of(Did, "loans", Loans.Keys) with { ClosedAt = 0 }],
+    };
 
     /// <summary>Writes a project's row, of about the size of a real one.</summary>
     public ScriptedLender Offers(string key, string title, Action<JsonNode>? change = null)
@@ -64,7 +72,7 @@ internal sealed class ScriptedLender(string name, string country = "KE")
         Id = "lender",
         Name = name,
         Country = country,
-        Books = [ListedBook.Of(Did, "projects", Projects.Keys), ListedBook.Of(Did, "loans", Loans.Keys)],
+        Books = [ListedBook.Of(Did, "projects", Projects.Keys), ListedBook.Of(Did, "loans", Loans.Keys), .. _closed],
     }.Sign(_signer).Text;
 }
 

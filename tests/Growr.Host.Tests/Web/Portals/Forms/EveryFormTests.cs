@@ -1,3 +1,4 @@
+using Growr.Host.Tests.Backup.Leaving;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Network.Partners;
 using Growr.Host.Tests.Features.Network.Remote;
@@ -35,6 +36,8 @@ public sealed class EveryFormTests(ITestOutputHelper output)
             await FundScenes.PlayAsync(walk, nodes);
         await new RemoteTermsTests().PlayAsync(walk);
         await TransferTests.PlayAsync(walk);
+        await LeavingPageTests.PlayAsync(walk);
+        await NewHostTests.PlayAsync(walk);
         await ApprovalScenes.PlayAsync(walk);
         await OperatorPageTests.PlayAsync(walk);
         await RecoveryScenes.PlayAsync(walk);

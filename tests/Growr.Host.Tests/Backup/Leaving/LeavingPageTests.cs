@@ -1,0 +1,70 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
+using Growr.Features.Core;
+using Growr.Features.Integrations;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Forms;
+using static Growr.Host.Tests.Backup.Leaving.LeavingSteps;
+
+namespace Growr.Host.Tests.Backup.Leaving;
+
+[Slow]
+public sealed class LeavingPageTests
+{
+    private const string Page = "office/settings/backups";
+
+    [Fact]
+    public async Task An_admin_prints_the_key_sees_what_stays_behind_and_moves_with_the_keys_ending()
+    {
+        var walk = new FormWalk();
+        await PlayAsync(walk);
+        Assert.True(!walk.Faults.Any(), string.Join('\n', walk.Faults));
+    }
+
+    internal static async Task PlayAsync(FormWalk walk)
+    {
+        await using var bucket = await TestBucket.OpenAsync();
+        await using var portal =
+            await PortalNode.StartAsync(usual => usual with { AsksLoopback = true }, clock: new TestClock());
+        var lender = await Lender.FoundAsync(portal.Api.Gate);
+        var scene = await new Scene(walk, portal, lender).OpenAsync();
+        var browser = await scene.BrowserAsync();
+        var sheet = await (await Meeting.GatherAsync(lender, members: 1)).OpenAsync();
+        await lender.DoAsync(new CreateApiKey("Till", [ApiRight.ReadLoans], portal.Node.Now.AddDays(9)), scene.Admin);
+
+        var paper = await walk.AtAsync(browser, $"{Page}?key=new");
+        paper.Says("opens all members' records, and signs as your organization");
+        var ending = paper.Code[^6..];
+        await browser.PostAsync($"{Page}?key=new",
+            paper.Form("keep", $"ending={ending}", $"bucket={bucket.Url}", "accessKey=office", "secretKey=secret"));
+        (await browser.GetAsync(Page)).Says("Nothing changes until another admin confirms it.");
+        await scene.SeeAsync("office/inbox");
+        await ConfirmAsync(lender, bucket.Url);
+
+        var page = await walk.AtAsync(browser, Page);
+        Assert.Matches(@"API keys\s*1\s*Webhooks\s*0[^1]*Open collection sheets\s*1", page.Text);
+        page.Says(sheet.GroupName);
+        var @operator = await scene.OperatorAsync();
+        await scene.SeeAsync($"node/organizations/{lender.Tenant}", @operator);
+        (await browser.PostAsync(Page, "move", "keyEnding=BBBBBB", $"to={NewHost}")).Says("does not match");
+        await browser.DoAsync(Page, "move", $"keyEnding={ending.ToLowerInvariant()}", $"to={NewHost}");
+        await ConfirmAsync(lender, NewHost);
+
+        (await browser.GetAsync(Page)).Says($"has moved to {NewHost}");
+        await scene.SendAsync(@operator, $"node/organizations/{lender.Tenant}", "resume", "reason=It stays");
+        Assert.Equal(OrganizationStatus.Active, portal.Node.FindOrganization(lender.Tenant)!.Status);
+        bucket.Refuse();
+        await browser.DoAsync(Page, "now");
+        await lender.TriedAsync();
+        (await browser.GetAsync("office")).Says("own copies need attention");
+    }
+
+    private static async Task ConfirmAsync(Lender lender, string address)
+    {
+        var proposal = Assert.Single((await lender.AskAsync(new ListProposals())).Edges).Node;
+        Assert.Contains(address, proposal.Title);
+        await lender.DoAsync(new ConfirmProposal(proposal.Id), lender.SecondAdmin);
+        await lender.CopiedAsync();
+    }
+}
