@@ -13,15 +13,21 @@ internal static class BackupRows
     {
         var (large, small) = (await SaveAsync(bench, Larger(bench)), await SaveAsync(bench, Smaller(bench)));
         var sizes = $"{Larger(bench).Loans} loans beside {Smaller(bench).Loans}";
-        Print("a backup", large.Backup, small.Backup);
-        Print("a restore", large.Restore, small.Restore);
+        PrintGrowth(bench, "a backup", large.Backup, small.Backup);
+        PrintGrowth(bench, "a restore", large.Restore, small.Restore);
         new Floor(12, 10).Print($"archive and keys: {sizes}", large.Megabytes, small.Megabytes, "MB");
+    }
 
-        void Print(string what, Usage figure, Usage beside)
-        {
-            new Floor(12, 10).Print($"{what}: {sizes}", figure.Seconds, beside.Seconds, "s");
-            new Floor(2, 1.5).Print($"memory of {what}: {sizes}", figure.Megabytes, beside.Megabytes, "MB");
-        }
+    /// <summary>The same for one organization, and what a large neighbour adds to the copy of a small one.</summary>
+    public static async Task CopiesAsync(Bench bench)
+    {
+        var large = await MoveAsync(bench, Larger(bench));
+        var small = await MoveAsync(bench, Smaller(bench));
+        PrintGrowth(bench, "a copy", large.Copy, small.Copy);
+        PrintGrowth(bench, "its arrival", large.Arrival, small.Arrival);
+        const string What = "a small copy with a large neighbour beside without";
+        new Floor(null, 1.1).Print(What, large.Beside.Seconds, large.Alone.Seconds, "s");
+        new Floor(null, 1.1).Print($"memory of {What}", large.Beside.Megabytes, large.Alone.Megabytes, "MB");
     }
 
     /// <summary>Agents take one repayment after another, before, during and after an automatic backup.</summary>
@@ -87,6 +93,36 @@ internal static class BackupRows
         }
 
         Usage Used() => new(lender.Node.Processor.TotalSeconds, place.GetFiles().Sum(file => file.Length) / 1e6);
+    }
+
+    private static void PrintGrowth(Bench bench, string what, Usage figure, Usage beside)
+    {
+        var sizes = $"{Larger(bench).Loans} loans beside {Smaller(bench).Loans}";
+        new Floor(12, 10).Print($"{what}: {sizes}", figure.Seconds, beside.Seconds, "s");
+        new Floor(2, 1.5).Print($"memory of {what}: {sizes}", figure.Megabytes, beside.Megabytes, "MB");
+    }
+
+    /// <summary>A fill's neighbour makes a new node, and is copied there before and after the lender is added.
+    /// </summary>
+    private static async Task<(Usage Copy, Usage Arrival, Usage Alone, Usage Beside)> MoveAsync(Bench bench, Fill fill)
+    {
+        var old = await bench.CopyOfStartedAsync(fill);
+        var lenders = Fill.LendersIn(old);
+        var copies = bench.Site.NewFolder();
+        var host = bench.Site.NewFolder();
+        await CopyAsync(old, lenders[1], "neighbour");
+        await RunAsync(bench, "restore", $"{copies}/neighbour", "--data", host);
+        var node = await bench.Site.StartAsync(host, [], bench.Ours);
+        await Costs.QuietAsync(() => node.Processor, bench.Stop, secondsMax: 300);
+        await node.StopAsync(bench.Stop);
+
+        var alone = await CopyAsync(host, lenders[1], "alone");
+        var copy = await CopyAsync(old, lenders[0], "lender");
+        var arrival = await RunAsync(bench, "restore", $"{copies}/lender", "--data", host, "--add");
+        return (copy, arrival, alone, await CopyAsync(host, lenders[1], "beside"));
+
+        Task<Usage> CopyAsync(string data, FilledLender lender, string name) =>
+            RunAsync(bench, "backup", "--data", data, "--organization", $"{lender.Tenant}", "--to", $"{copies}/{name}");
     }
 
     private static Fill Larger(Bench bench) => bench.Medium with { Loans = bench.Pick(bench.Medium.Loans, 50) };

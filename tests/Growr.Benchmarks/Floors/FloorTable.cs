@@ -81,6 +81,7 @@ internal static class FloorTable
         ["large"] = StartRows.BySizeAsync,
         ["exports"] = StartRows.ExportsAsync,
         ["backup"] = BackupRows.BySizeAsync,
+        ["copy"] = BackupRows.CopiesAsync,
         ["hourly-backup"] = BackupRows.HourlyAsync,
         ["during-backup"] = BackupRows.RepaymentsAsync,
         ["take-over"] = ClusterRows.TakeOverAsync,
