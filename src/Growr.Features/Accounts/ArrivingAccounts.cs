@@ -32,6 +32,7 @@ internal sealed class ArrivingAccounts(MovingData data)
             Status = UserStatus.Invited,
             Locale = investor.Locale,
             CreatedAt = investor.CreatedAt,
+            LastLoginAt = investor.LastLoginAt ?? investor.CreatedAt,
             Name = [],
             Contact = [],
             ContactHash = investor.Id,

@@ -9,7 +9,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Erasures;
 
 /// <summary>Takes away what nobody needs any more, at the start and then once a day: sessions that are over, and people who were invited and never came.</summary>
-/// <remarks>Members whom an organization had before stay: they may have a loan.</remarks>
+/// <remarks>Members whom an organization had before stay: they may have a loan. So do investors who came with
+/// their lender from another node.</remarks>
 internal sealed class Retention(
     AccountsStore store, Members members, Func<bool> isInCharge, TimeProvider clock, PeopleIndex? index = null,
     NodeFeatures? features = null)
@@ -32,7 +33,8 @@ internal sealed class Retention(
         foreach (var delete in features?.All<RetentionStep>() ?? []) await store.ChangeAsync(db => delete(db, now));
         var ended = now - InvitationKept;
         foreach (var id in await store.DoAsync(db => db.Users.Where(user => user.Status == UserStatus.Invited
-            && user.Membership == null && user.InvitationExpiresAt <= ended).Select(user => user.Id).ToListAsync()))
+            && user.Membership == null && user.LastLoginAt == null && user.InvitationExpiresAt <= ended)
+            .Select(user => user.Id).ToListAsync()))
             if (await members.RemoveAsync(new ActorId(id), isInvitationOnly: true, new($"never-came:{id}"), ended)
                 is Answer<(User User, IReadOnlyList<EntityId>)>.Granted { Value.User: var gone } && index is not null)
                 await index.ErasedAsync(gone.Tenant, gone.Id);

@@ -2,6 +2,7 @@ using System.Data;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
 
 namespace Growr.Features.Investing;
 
@@ -12,7 +13,7 @@ internal static class MovingInvestors
     public static void TakeAlong(MovingData data) => data.Change(db => db.Users.AddRange(
         from investor in data.Host.Has("users") ? SignersOf(data) : []
         from row in data.Host.Rows("""
-            SELECT "Id", "TenantId", "Locale", "CreatedAt", "Name", "Contact" FROM users
+            SELECT "Id", "TenantId", "Locale", "CreatedAt", "Name", "Contact", "LastLoginAt" FROM users
             WHERE "Id" = @p1 AND "Type" = 'INVESTOR' AND "Status" NOT IN ('ERASED', 'LEFT')
             """, AccountOf, investor.Value)
         select ArrivingAccounts.Invited(row, data.Tenant, data.Keys)));
@@ -55,6 +56,7 @@ internal static class MovingInvestors
         CreatedAt = DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(3)),
         Name = (byte[])row.GetValue(4),
         Contact = (byte[])row.GetValue(5),
+        LastLoginAt = row.InstantOrNull(6),
         ContactHash = "",
     };
 }

@@ -36,6 +36,12 @@ public sealed class CopiedOffice : IAsyncLifetime
 
     internal IntentView Unsigned { get; private set; } = null!;
 
+    /// <summary>A second contract of the investor who has signed the first.</summary>
+    internal SignContract Accepted { get; private set; } = null!;
+
+    internal static CommitmentForm Terms =>
+        new() { Amount = Lender.Kes("9000"), SourceId = "fund", InvestorAddress = "0110 77" };
+
     internal TestCopy Copy { get; private set; } = null!;
 
     public async ValueTask InitializeAsync()
@@ -81,8 +87,13 @@ public sealed class CopiedOffice : IAsyncLifetime
         await Lender.DoAsync(new RegisterInvited(InvestorEmail, invited.Otp!, Office.Password), Caller.Public);
         Signed = invited.Intent;
         var investor = new Caller(Role.Investor, Signed.InvestorId, MembershipRules.Node, "test");
-        var terms = new CommitmentForm { Amount = Lender.Kes("9000"), SourceId = "fund", InvestorAddress = "0110 77" };
-        var contract = await Lender.DoAsync(new AcceptInvitation(Signed.Id, terms), investor);
+        var contract = await Lender.DoAsync(new AcceptInvitation(Signed.Id, Terms), investor);
         await Lender.DoAsync(new SignContract(Signed.Id, contract.Hash, Office.Password), investor);
+
+        var project = await Lender.ProjectAsync("Bees");
+        await Lender.DoAsync(new AddProjectFunding(project, CapitalMoves.Source("fund", Tranche.Junior)));
+        var second = (await Lender.DoAsync(new InviteInvestor(project, Signed.InvestorId))).Intent.Id;
+        var offered = await Lender.DoAsync(new AcceptInvitation(second, Terms), investor);
+        Accepted = new(second, offered.Hash, Office.Password);
     }
 }

@@ -123,11 +123,18 @@ public sealed class CopyTests(CopiedOffice office) : IClassFixture<CopiedOffice>
             (investor.Id, investor.Name, investor.Status));
 
         var lender = host.Find(office.Lender);
+        await lender.DoAsync(new ResendInvitation(investor.Id), lender.Operator);
+        var later = new TestClock(host.Node.Now.AddYears(1));
+        await new Retention(gate.Get<AccountsStore>(), gate.Get<Members>(), () => true, later).CleanAsync();
         var invited = await lender.DoAsync(new ResendInvitation(investor.Id), lender.Operator);
         await lender.DoAsync(new RegisterInvited(investor.Email!, invited.Otp!, Office.Password), Caller.Public);
         var caller = new Caller(Role.Investor, investor.Id, MembershipRules.Node, "test");
-        var intent = Assert.Single((await lender.AskAsync(new FindByInvestor(), caller)).Edges).Node;
-        Assert.Equal(Lender.Kes("9000"), intent.Amount);
+        Assert.Contains((await lender.AskAsync(new FindByInvestor(), caller)).Edges,
+            edge => edge.Node.Id == office.Signed.Id && edge.Node.Amount == CopiedOffice.Terms.Amount);
+        var unsigned = office.Accepted;
+        await RefusesAsync("accept the invitation again", lender.DoAsync(unsigned, caller));
+        var again = await lender.DoAsync(new AcceptInvitation(unsigned.IntentId, CopiedOffice.Terms), caller);
+        await lender.DoAsync(new SignContract(unsigned.IntentId, again.Hash, Office.Password), caller);
     }
 
     [Fact]
