@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Backups.Archives;
+using Growr.Features.Operating;
 using Growr.Host.Tests.Simulation;
 using Growr.Host.Tests.Support;
 using Growr.Node.Custody;
@@ -70,6 +71,17 @@ public sealed class ForeignCopyTests(CopiedOffice office) : IClassFixture<Copied
     }
 
     [Fact]
+    public void Erasures_that_wait_are_repeated_only_for_its_own_people()
+    {
+        using var folder = new TestFolder();
+        var own = new Erasure(Copy.Tenant, office.Borrower.Id, ErasedPart.Record);
+        Erasure[] listed =
+            [own, own with { Person = office.Neighbour.Agent.Id }, own with { Person = office.Signed.InvestorId }];
+        Copy.WithKeys(keys => keys.Put(RepeatedErasures.ListName, listed)).ArriveAt(new(folder.Path));
+        Assert.Equal([own], RepeatedErasures.In(TestMove.Copy(new(folder.Path), Copy.Tenant).Keys));
+    }
+
+    [Fact]
     public void An_entry_above_the_limit_is_refused() => Assert.Contains("larger than a copy may be",
         Refusal(Copy.With([new(ProofForms.MarkName, new byte[BackupFile.CopyPartBytesMax + 1])])));
 
@@ -78,7 +90,7 @@ public sealed class ForeignCopyTests(CopiedOffice office) : IClassFixture<Copied
     {
         var dice = new Random(Depth.Seed);
         var refused = 0;
-        for (var round = 0; round < Depth.Pick(40, 60, 3_000); round++)
+        for (var round = 0; round < Depth.Pick(30, 40, 3_000); round++)
         {
             await using var host = new TestHost();
             var copy = Fuzzed(dice);

@@ -33,6 +33,7 @@ internal sealed class KeyCheck : IDisposable
         _accounts = new AccountKeys(_secret, _custody.Ring);
         // A node that was restored may not have repeated all erasures yet.
         _erased = [.. keys.Erasures, .. RepeatedErasures.In(keys)];
+        _undone.UnionWith(RepeatedErasures.In(keys));
         _listed = _erased.ToLookup(one => one with { Seq = 0 }, one => one.Seq);
         foreach (var move in RepeatedMoves.In(keys)) Note(move);
         foreach (var deleted in _custody.Ring.Destroyed) findings.Excuse(deleted.Value);

@@ -25,7 +25,8 @@ internal static class CopyKeys
         using var secret = copy.OpenSecret();
         new PersonKeyFiles(secret, copy)
             .Adopt(new PersonKeyFiles(hostSecret, host), tenant, OrganizationSeeds.NamesOf(tenant, issuerKeys));
-        copy.Erasures = [.. host.Erasures.Union(RepeatedErasures.In(host)).Where(erasure => erasure.Tenant == tenant)];
+        copy.Erasures = [.. host.Erasures.Where(erasure => erasure.Tenant == tenant)];
+        copy.Put(RepeatedErasures.ListName, [.. RepeatedErasures.In(host).Where(erasure => erasure.Tenant == tenant)]);
         copy.Put(RepeatedMoves.ListName, [.. RepeatedMoves.In(host).Where(move => move.Record.Tenant == tenant)]);
         if (host.IsOfDrill) copy.MarkAsDrill();
         return copy;
@@ -37,7 +38,8 @@ internal static class CopyKeys
         using var secret = keys.OpenSecret();
         var ring = new KeyRing(secret, keys);
         var seeds = ring.SeedsOf(tenant).ToHashSet();
-        var owners = ring.Owners.Concat(keys.Erasures.Select(erasure => erasure.Tenant))
+        var owners = ring.Owners
+            .Concat(keys.Erasures.Concat(RepeatedErasures.In(keys)).Select(erasure => erasure.Tenant))
             .Concat(RepeatedMoves.In(keys).Select(move => move.Record.Tenant));
         if (owners.Any(owner => owner != tenant) || ring.Destroyed.Any()
             || !seeds.IsSubsetOf(OrganizationSeeds.NamesOf(tenant, IdentityLimits.IssuerKeysMax))
@@ -69,8 +71,8 @@ internal static class CopyKeys
     private static bool IsOwn(string path, TenantId tenant) => path.Split('/') switch
     {
         [KeyStore.FileName] => true,
-        [NodeFolder.CustodyName, var name] =>
-            name is KeyRing.Name or NodeKeys.ErasuresName or RepeatedMoves.ListName or DrillMark.Name,
+        [NodeFolder.CustodyName, var name] => name is KeyRing.Name or NodeKeys.ErasuresName
+            or RepeatedErasures.ListName or RepeatedMoves.ListName or DrillMark.Name,
         [NodeFolder.CustodyName, var folder, _] => folder == PersonKeyFiles.FolderOf(tenant),
         _ => false,
     };
