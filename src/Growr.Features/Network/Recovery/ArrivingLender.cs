@@ -1,3 +1,4 @@
+using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Witnessing;
 
 namespace Growr.Features.Network.Recovery;
@@ -12,6 +13,9 @@ internal static class ArrivingLender
             data.Clash("This node invests in it, and cannot do so in a lender of its own. Choose another node.");
         if (HostHas("network_mirrored_books", "Organization"))
             data.Clash("This node is its witness, and cannot witness a lender of its own. Choose another node.");
+        var listed = data.Host.Rows("""SELECT 1 FROM network_listings WHERE "Did" <> @p1""", _ => true, did).Count;
+        if (listed >= OrganizationSet.CountMax)
+            data.Clash("This node lists as many organizations as it can. Choose another node.");
         data.Tables.Run("""UPDATE network_listings SET "Did" = @p1, "Manifest" = NULL""", did);
         KeepCosignatures(data, did);
         KeepInvestorsBooks(data);

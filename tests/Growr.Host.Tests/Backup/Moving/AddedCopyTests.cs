@@ -6,10 +6,12 @@ using Growr.Features.Core;
 using Growr.Features.Investing;
 using Growr.Features.Operating;
 using Growr.Features.Rails;
+using Growr.Host.Demo;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
+using Growr.Node.Tenancy;
 
 namespace Growr.Host.Tests.Backup.Moving;
 
@@ -38,9 +40,11 @@ public sealed class AddedCopyTests(CopiedOffice office, PostgresServer server) :
         Assert.Contains("another", Assert.ThrowsAny<IOException>(() => office.Copy.ArriveAt(host.Place)).Message);
         await host.StopAsync();
         var before = host.Rows();
+        var keysBefore = TestBackup.Of(host.Place.Folder).Keys.Files;
 
+        var refusal = Refusal(office.Copy);
         Assert.All([$"{CopiedOffice.InvestorEmail} already has an account", "invests in it", "is its witness"],
-            words => Assert.Contains(words, Refusal(office.Copy)));
+            words => Assert.Contains(words, refusal));
         Assert.Contains("a person of another", Refusal(office.Copy.With("notes", "UserId", neighbour.Agent.Id.Value)));
         var renamed = office.Copy.With(office.Copy.Parts().Select(part => part.Name != OrganizationFile.FileName
             ? part
@@ -50,9 +54,33 @@ public sealed class AddedCopyTests(CopiedOffice office, PostgresServer server) :
         var whole = TestBackup.Of(host.Place.Folder);
         Assert.Contains("of a whole node", Refusal(office.Copy with { Archive = whole.Bytes, Keys = whole.Keys }));
         Assert.Equal(before, host.Rows());
-        Assert.DoesNotContain(whole.Keys.DataKeys, key => key.StartsWith(Tenant.Value, StringComparison.Ordinal));
+        Assert.Equal(keysBefore, whole.Keys.Files);
 
         string Refusal(TestCopy copy) => Assert.Throws<UserError>(() => copy.ArriveAt(host.Place)).Message;
+    }
+
+    [Fact]
+    public async Task It_cannot_take_the_ID_of_a_neighbours_person_project_or_fund_nor_a_deleted_one()
+    {
+        await using var host = new TestHost();
+        var neighbour = await Lender.FoundAsync(await host.StartAsync(), number: 2);
+        var member = await neighbour.BorrowerAsync();
+        await host.Node.AddOrganizationAsync(DemoCommand.Cooperative(new(office.Signed.InvestorId.Value), 3));
+        await host.StopAsync();
+        using var accounts = new SqliteDatabase(host.Place.In(TenantTables.AccountsFile));
+        using var journal = host.Place.OpenJournal();
+        const string Rename = """UPDATE users SET "Id" = @p1 WHERE "Id" = @p2""";
+        accounts.Change(tables => tables.Run(Rename, Tenant.Value, neighbour.Agent.Id.Value));
+        accounts.Change(tables => tables.Run(Rename, office.Borrower.Id.Value, member.Id.Value));
+        journal.Change(events => events.Run("UPDATE journal SET persistence_id = replace(persistence_id, @p1, @p2)",
+            neighbour.Project.Value, office.Lender.Project.Value));
+
+        var refusal = Assert.Throws<UserError>(() => office.Copy.ArriveAt(host.Place)).Message;
+        Assert.All([$"share the ID {Tenant}", $"share the ID {office.Signed.InvestorId}",
+            $"the key {office.Lender.Project}", $"users already has the Id {office.Borrower.Id}"],
+            words => Assert.Contains(words, refusal));
+        new DeletionRows(journal).Begin(Tenant, [], host.Clock.GetUtcNow());
+        Assert.Contains("deleted here", Assert.Throws<UserError>(() => office.Copy.ArriveAt(host.Place)).Message);
     }
 
     [Fact]
@@ -105,7 +133,8 @@ public sealed class AddedCopyTests(CopiedOffice office, PostgresServer server) :
         TestMove.Run(NodePlace.Of(other.Settings), Tenant, host.Place);
         await host.StartAsync();
         Assert.Equal(office.Host.PublicHashes(Tenant), host.PublicHashes(Tenant));
-        Assert.Equal(2 * host.PublicHashes(Tenant).Count, host.Node.FindOrganization(Tenant)!.ClosedBooks!.Value.Length);
+        Assert.Equal(2 * host.PublicHashes(Tenant).Count,
+            host.Node.FindOrganization(Tenant)!.ClosedBooks!.Value.Length);
     }
 
     private async Task AddAsync(string? database)

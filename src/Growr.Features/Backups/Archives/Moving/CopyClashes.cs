@@ -41,6 +41,17 @@ internal static class CopyClashes
         }
     }
 
+    /// <summary>Persons and funds hold investments under their IDs, so one must not pass for the other.</summary>
+    public static IEnumerable<string> OfHolders(StagedCopy copy, NodeFolder host, DbConnection accounts)
+    {
+        return UsersIn(copy.Tables, host.Organizations.Read().Select(other => other.Id.Value))
+            .Concat(UsersIn(accounts, [copy.Tenant.Value]))
+            .Select(id => $"A person and an organization would share the ID {id}.");
+
+        static List<string> UsersIn(DbConnection tables, IEnumerable<string> ids) =>
+            tables.Rows($"""SELECT "Id" FROM users WHERE "Id" IN ({ListOf(ids)})""", row => row.GetString(0));
+    }
+
     /// <summary>Public pages and investors find a project by its key alone.</summary>
     public static IEnumerable<string> OfProjects(StagedCopy copy, NodeFolder host, DbConnection journal) =>
         from project in copy.Journal.Rows("SELECT DISTINCT persistence_id FROM journal WHERE persistence_id GLOB @p1",

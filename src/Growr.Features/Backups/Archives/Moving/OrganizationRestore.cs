@@ -97,6 +97,7 @@ internal sealed class OrganizationRestore(
         foreach (var (database, loader) in loaders)
             new RowPurge(_tables).RunAtOnce(database, loader.Connection, copy.Tenant);
         CopyClashes.RequireNone(copy, clashes.Concat(CopyClashes.OfProjects(copy, host, events.Connection))
+            .Concat(CopyClashes.OfHolders(copy, host, accounts.Connection))
             .Concat(CopyClashes.OfRows(copy, features, accounts.Connection)));
         progress.Tell("Adding its events and rows.");
         foreach (var batch in progress.UntilStopped(copy.EventsAfter(offsetsUsed))) events.Add(batch);
