@@ -113,8 +113,9 @@ public sealed class KeyStore : IDisposable
         using var first = Pair();
         return new FeedWriter(first.PublicKey, Pair) { Name = name };
 
-        KeyPair Pair() =>
-            _adopted.TryGetValue(name, out var open) ? open() : _derivation.DeriveKeyPair(Corestore.RootNamespace, name);
+        KeyPair Pair() => _adopted.TryGetValue(name, out var open)
+            ? open()
+            : _derivation.DeriveKeyPair(Corestore.RootNamespace, name);
     }
 
     private BlockEncryption DeriveEncryption(string name)

@@ -159,7 +159,8 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
         try
         {
             return new Rings([made], rings.Tenants.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Select(old =>
-                With(rings, new TenantId(pair.Key), old.Id, data => new WrappedKey(old.Id, Seal(key, id, Place(id, pair.Key, old.Id), data)))).ToImmutableArray()))
+                With(rings, new TenantId(pair.Key), old.Id, data =>
+                    new WrappedKey(old.Id, Seal(key, id, Place(id, pair.Key, old.Id), data)))).ToImmutableArray()))
             {
                 Seeds = rings.Seeds,
             };
@@ -261,7 +262,8 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
     private const string RootId = "root", RootName = "custody/root";
     internal const string Name = "keyring.json";
 
-    private sealed record Rings(ImmutableArray<WrappedKey> Masters, ImmutableDictionary<string, ImmutableArray<WrappedKey>> Tenants)
+    private sealed record Rings(
+        ImmutableArray<WrappedKey> Masters, ImmutableDictionary<string, ImmutableArray<WrappedKey>> Tenants)
     {
         /// <summary>By organization. They share the file with its data keys, so they cannot be lost unseen.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using Growr.Actors.Common;
+using Growr.Features.Backups.Archives;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Host.Run;
@@ -48,6 +50,23 @@ public sealed class WhatTravelsTests
          from column in table.Columns
          where column.Name.Contains("Offset", StringComparison.Ordinal)
          select (table.Name, column.Name)).Order());
+
+    [Fact]
+    public void A_stored_offset_names_the_same_events_afterwards_and_other_marks_stay()
+    {
+        using var tables = new SqliteDatabase(":memory:", DatabaseOptions.Unpooled).Open();
+        tables.Run("""
+            CREATE TABLE closed_months ("Offset"); INSERT INTO closed_months VALUES (0), (9), (10), (19), (20), (99);
+            CREATE TABLE followers ("Name", "Offset"); INSERT INTO followers VALUES ('rails', 20), ('reminders', 20)
+            """);
+        var events = new RowBatch("coop", RowBatch.Events, ["ordering"], [[10L], [20L], [long.MaxValue]]);
+        Assert.Equal([501L, 502L, 503L],
+            NewOffsets.Renumber(Features, [events], tables, last: 500).Single().Rows.Select(row => (long)row[0]!));
+        Assert.Equal([0, 500, 501, 501, 502, 502], OffsetsIn("closed_months"));
+        Assert.Equal([502, 20], OffsetsIn("followers"));
+
+        List<long> OffsetsIn(string table) => tables.Rows($"""SELECT "Offset" FROM {table}""", row => row.GetInt64(0));
+    }
 
     [Fact]
     public void Every_key_travels_or_is_known_to_stay()
