@@ -52,6 +52,16 @@ public sealed class WhatTravelsTests
          select (table.Name, column.Name)).Order());
 
     [Fact]
+    public void Every_column_has_a_type_that_archives_and_the_check_of_a_copy_know()
+    {
+        Type[] known = [typeof(string), typeof(byte[]), typeof(long), typeof(int), typeof(bool), typeof(DateOnly)];
+        Assert.Empty(from table in AccountsDb.TablesOf(Features)
+                     from column in table.Columns
+                     where !known.Contains(Nullable.GetUnderlyingType(column.ProviderClrType) ?? column.ProviderClrType)
+                     select $"{table.Name}.{column.Name} {column.ProviderClrType.Name}");
+    }
+
+    [Fact]
     public void A_stored_offset_names_the_same_events_afterwards_and_other_marks_stay()
     {
         using var tables = new SqliteDatabase(":memory:", DatabaseOptions.Unpooled).Open();

@@ -116,7 +116,7 @@ internal static partial class SourceMessages
         + "|^(Checkpoint|DbUpdate)Exception$|^UserError$")]
     private static partial Regex Fault();
 
-    [GeneratedRegex(@"([lL]og|GetLogger\(.*\)\s*)\.\w+$|^\.Log\w+$|\.WithGauge$")]
+    [GeneratedRegex(@"([lL]og|GetLogger\(.*\)\s*)\.\w+$|^\.Log\w+$|\.(WithGauge|Clash)$")]
     private static partial Regex Logging();
 
     private static readonly string[] Rooms =
