@@ -154,7 +154,10 @@ public sealed class SheetPageTests(ITestOutputHelper output)
         Assert.Equal(meeting.Members[1].Id,
             Assert.Single((await meeting.Lender.AskAsync(new ListMembersToVisit())).Edges).Node.MemberId);
 
+        await SaysAsync("office", "Halima Njeri C0", agent);
         await meeting.DoAsync(new CorrectSheet(id, loans[2], Kes("550"), "Her schedule is signed."));
+        // The agent is not sent for cash that only waits to be posted.
+        (await (await scene.BrowserAsync(agent)).GetAsync("office")).Omits("Halima Njeri C0");
         await SaysAsync("office/inbox", "waits for approval");
         await (await scene.BrowserAsync()).DoAsync(sheet, "approve");
         await node.Node.IdleAsync();
