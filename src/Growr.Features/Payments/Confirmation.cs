@@ -1,6 +1,7 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Loans;
 
@@ -59,6 +60,11 @@ internal sealed record Confirmation(
             return null;
         if (call.May(Act.MoveLoans))
             return await call.Get<Approvals>().RequireAsync(call, RuleOf(facts), facts.By, facts.LoanKey);
+        // The admin who ordered it can give the borrower or an agent a new PIN, and confirm in their name.
+        if (call.Organization.ApprovalPolicy == ApprovalPolicy.Strict
+            && (await call.Get<UserAccounts>().FindAsync(call.User))?.PinResetAt + PayoutHold.Length > call.Now)
+            throw new RefusedError(Codes.Forbidden,
+                "Your PIN or number was reset recently. Give the code to a second admin, who can confirm it.");
         return facts.Direction != PaymentDirection.Repayment
             && await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is { CardNumber: not null }
             ? throw new RefusedError(Codes.Forbidden, "Only an admin can confirm cash for a member without a phone.")

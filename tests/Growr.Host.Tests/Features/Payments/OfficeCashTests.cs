@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Features.Accounts.Approving;
@@ -24,6 +25,7 @@ public sealed class OfficeCashTests : IAsyncLifetime
     private Scene _scene = null!;
     private PageClient _admin = null!, _borrower = null!;
     private LoanKey _loan;
+    private Member _member = null!;
 
     private Lender Lender => _office.Lender;
 
@@ -33,9 +35,9 @@ public sealed class OfficeCashTests : IAsyncLifetime
     {
         _office = await _house.OfficeAsync("KES");
         _scene = await new Scene(new(), _house.Portal, Lender).OpenAsync();
-        (_loan, var member) = await _office.SignedAsync(6_000, new(PaymentRail.Cash, null));
+        (_loan, _member) = await _office.SignedAsync(6_000, new(PaymentRail.Cash, null));
         _admin = await _scene.BrowserAsync();
-        _borrower = await _scene.BrowserAsync(member.Caller);
+        _borrower = await _scene.BrowserAsync(_member.Caller);
     }
 
     public ValueTask DisposeAsync() => _house.DisposeAsync();
@@ -82,6 +84,23 @@ public sealed class OfficeCashTests : IAsyncLifetime
         await HoldsAsync("300");
         await Lender.DoAsync(new DepositOfficeCash(Kes("300"), "SLIP-1"));
         await HoldsAsync("0");
+    }
+
+    [Fact]
+    public async Task An_account_with_a_reset_PIN_is_not_the_second_person_of_a_payout()
+    {
+        await Lender.ChooseAsync(ApprovalPolicy.Strict);
+        var payout = await Lender.DoAsync(new AddDisbursement(_loan), _scene.Admin);
+        var confirm = new ConfirmDisbursement(payout.Key, Code: (await _borrower.GetAsync("my")).Code);
+        foreach (var person in (Member[])[_member, Lender.Agent])
+        {
+            var reset = await Lender.DoAsync(new ResetPIN(person.Phone), _scene.Admin);
+            await Lender.DoAsync(new SetPIN(person.Phone, reset.Otp!, "739154"), Caller.Public);
+            var refused = await Assert.ThrowsAsync<RefusedError>(() => Lender.DoAsync(confirm, person.Caller));
+            Assert.StartsWith("Your PIN or number was reset", refused.Message, StringComparison.Ordinal);
+        }
+        await Lender.DoAsync(confirm, Lender.SecondAdmin);
+        await HoldsAsync("-6000");
     }
 
     private async Task<PageClient.Shown> TakeAsync(params string[] fields)
