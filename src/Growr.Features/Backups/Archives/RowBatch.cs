@@ -86,6 +86,7 @@ internal sealed record RowBatch(string Owner, string Table, string[] Columns, IR
             case byte[] bytes: Tagged(Blob, [Convert.ToBase64String(bytes)]); break;
             case byte[][] blobs: Tagged(Blobs, blobs.Select(blob => Convert.ToBase64String(blob))); break;
             case string[] texts: Tagged(Texts, texts); break;
+            case DateOnly day: json.WriteStringValue($"{day:O}"); break;
             case bool or int or long:
                 json.WriteNumberValue(Convert.ToInt64(value, CultureInfo.InvariantCulture)); break;
             default: json.WriteStringValue(Convert.ToString(value, CultureInfo.InvariantCulture)); break;

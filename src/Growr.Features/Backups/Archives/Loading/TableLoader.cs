@@ -44,10 +44,16 @@ internal sealed class TableLoader(Database database) : IDisposable
     {
         using var copy = server.BeginBinaryImport($"COPY {into} FROM STDIN (FORMAT BINARY)");
         foreach (var row in batch.Rows)
-            copy.WriteRow([.. row.Zip(batch.Columns, (value, column) =>
-                value is long ? Convert.ChangeType(value, types[column], CultureInfo.InvariantCulture) : value)]);
+            copy.WriteRow([.. row.Zip(batch.Columns, (value, column) => Typed(value, types[column]))]);
         copy.Complete();
     }
+
+    private static object? Typed(object? value, Type type) => value switch
+    {
+        long => Convert.ChangeType(value, type, CultureInfo.InvariantCulture),
+        string day when type == typeof(DateOnly) => DateOnly.Parse(day, CultureInfo.InvariantCulture),
+        _ => value,
+    };
 
     private void Insert(string into, RowBatch batch)
     {

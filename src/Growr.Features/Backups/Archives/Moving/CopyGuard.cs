@@ -93,6 +93,7 @@ internal sealed class CopyGuard(NodeFeatures features, TenantId tenant)
     {
         if (value is null) return column.IsNullable;
         var type = Nullable.GetUnderlyingType(column.ProviderClrType) ?? column.ProviderClrType;
+        if (type == typeof(DateOnly)) return DateOnly.TryParse(value as string, CultureInfo.InvariantCulture, out _);
         if (value.GetType() != (type.IsValueType ? typeof(long) : type)) return false;
         try
         {
