@@ -81,7 +81,7 @@ internal sealed class AuditLog : IAsyncDisposable
         var places = rows.ConvertAll(row => row.Seq - 1);
         var hashes = await chain.Where(row => places.Contains(row.Seq)).ToDictionaryAsync(row => row.Seq, row => row.Hash);
         return rows.ConvertAll(row => (row, row.PrevHash == (row.Seq == 1 ? "" : hashes.GetValueOrDefault(row.Seq - 1))
-            && row.Hash == Hash(row.TenantId, row.Seq, row.At, row.Actor, row.Action, row.Target, row.Outcome, row.PrevHash, row.Reason)));
+            && row.Hash == HashOf(_keys.Of(tenant), row, row.PrevHash)));
     });
 
     public async ValueTask DisposeAsync()
@@ -130,7 +130,8 @@ internal sealed class AuditLog : IAsyncDisposable
             foreach (var entry in chain)
             {
                 var (actor, action, outcome) = (entry.Actor.Value, entry.Action, entry.Outcome);
-                var hash = Hash(tenant, ++seq, entry.At, actor, action, entry.Target, outcome, prev, entry.Reason);
+                var hash = Hash(
+                    _keys.Of(tenant), tenant, ++seq, entry.At, actor, action, entry.Target, outcome, prev, entry.Reason);
                 statements.Add(new(Insert, tenant, seq, entry.At.ToUnixTimeMilliseconds(), actor, action,
                     Sql.OrNull(entry.Target), Sql.OrNull(entry.Reason), outcome, prev, hash));
                 statements.AddRange(entry.Beside);
@@ -146,8 +147,12 @@ internal sealed class AuditLog : IAsyncDisposable
         (await _store.ReadAsync(new(Newest, tenant), row => new End(tenant, row.GetInt64(0), row.GetString(1))))
         .SingleOrDefault(new End(tenant, 0, ""));
 
-    private string Hash(string tenant, long seq, DateTimeOffset at, string actor, string action, string? target, string outcome, string prev, string? reason) =>
-        _keys.Of(tenant).Lookup("audit", string.Join('\n', tenant, seq.ToString(CultureInfo.InvariantCulture),
+    public static string HashOf(OrganizationKeys keys, AuditRow row, string prev) =>
+        Hash(keys, row.TenantId, row.Seq, row.At, row.Actor, row.Action, row.Target, row.Outcome, prev, row.Reason);
+
+    private static string Hash(OrganizationKeys keys, string tenant, long seq, DateTimeOffset at, string actor,
+        string action, string? target, string outcome, string prev, string? reason) =>
+        keys.Lookup("audit", string.Join('\n', tenant, seq.ToString(CultureInfo.InvariantCulture),
             at.ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture), actor, action, target ?? "", outcome,
             reason is null ? prev : $"{prev}\n{reason}"));
 

@@ -20,6 +20,7 @@ internal sealed class CoreFeature : IFeature
         .Service<OwnAddress>()
         // The feature of HTTP adds its own rates in place of these.
         .Made(_ => new RequestRates(0, 0))
+        .Carried(CarriedAudit.Rehash).CarriedAnywhere(OfficeReasons.Carry)
         .Travels(CarriedAnswers.Table, "audit", Mark.Table)
         .Table<AuditRow>("audit", Entries, entry => entry.HasKey(row => new { row.TenantId, row.Seq }))
         .Table<CommandReceipt>(CommandReceipts.Table, TableOwner.Nobody, receipt => receipt.HasKey(row => row.Id))

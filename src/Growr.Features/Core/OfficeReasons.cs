@@ -15,5 +15,10 @@ internal static class OfficeReasons
     public static string OpenReason(this AccountKeys keys, TenantId tenant, string text) =>
         IsSealed(text) ? keys.Of(tenant).OpenAlike(tenant.Value, Field, text[Mark.Length..]) : text;
 
+    public static void Carry(Carrying carrying, string label, string box)
+    {
+        if (label == Field) carrying.Text(carrying.Tenant.Value, Field, box);
+    }
+
     public static bool IsSealed(string text) => text.StartsWith(Mark, StringComparison.Ordinal);
 }

@@ -38,7 +38,8 @@ internal sealed class OrganizationKeys(KeySet keys, ICarriedAnswers? carried = n
     public byte[] CarriedBytes(string question, Func<byte[]> derive) =>
         Convert.FromBase64String(Carried(question, () => Convert.ToBase64String(derive())));
 
-    private string Carried(string question, Func<string> derive) => carried?.Answer(question, derive) ?? derive();
+    /// <inheritdoc cref="ICarriedAnswers.Answer"/>
+    public string Carried(string question, Func<string> derive) => carried?.Answer(question, derive) ?? derive();
 }
 
 internal interface ICarriedAnswers

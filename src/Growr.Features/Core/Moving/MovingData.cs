@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Text;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
@@ -59,19 +60,44 @@ internal sealed class MovingData(NodeFeatures features, KeyStore secret, PersonK
     }
 
     /// <summary>Streams its events of some kinds of entity, or of all, oldest first.</summary>
-    public IEnumerable<StoredEvent> Events(params string[] kinds)
+    public IEnumerable<StoredEvent> Events(params string[] kinds) =>
+        EventsWhere(string.Join(" OR ", kinds.DefaultIfEmpty("%").Select(IsOfKind)));
+
+    /// <summary>The same for one type of event. The others are not decoded.</summary>
+    public IEnumerable<(EntityId Entity, T Event)> Events<T>() where T : IDomainEvent =>
+        EventsWhere($"manifest = '{features.Messages.Of(typeof(T)).Manifest}'")
+            .Select(stored => (stored.Entity, (T)stored.Event));
+
+    public IEnumerable<T> EventsOf<T>(EntityId entity) =>
+        JournalReader.ReadFrom(journal, features.Messages, [entity], long.MaxValue).Select(stored => (T)stored.Event);
+
+    public IEnumerable<EntityId> Entities(string kind) =>
+        EventsWhere($"sequence_number = 1 AND {IsOfKind(kind)}").Select(stored => stored.Entity);
+
+    /// <summary>Streams the stored JSON of all its events.</summary>
+    public IEnumerable<string> EventTexts() => Pages(
+        after => journal.Rows($"SELECT ordering, message FROM journal WHERE {Next("true")}",
+            row => (Offset: row.GetInt64(0), Json: (byte[])row.GetValue(1)), Tenant.Value, after),
+        stored => stored.Offset).Select(stored => Encoding.UTF8.GetString(stored.Json));
+
+    private static string IsOfKind(string kind) => $"persistence_id LIKE '%/{kind}/%'";
+
+    private IEnumerable<StoredEvent> EventsWhere(string condition) => Pages(
+        after => JournalReader.ReadWhere(journal, features.Messages, Next(condition), [Tenant.Value, after]),
+        stored => stored.Offset);
+
+    private string Next(string condition) => $"{JournalQueries.OwnerOf(journal is SqliteConnection)} = @p1 "
+        + $"AND ordering > @p2 AND ({condition}) ORDER BY ordering LIMIT {EventsPerRead}";
+
+    private IEnumerable<T> Pages<T>(Func<long, List<T>> readAfter, Func<T, long> offsetOf)
     {
         if (!journal.Has("journal")) yield break;
-        var ofKinds =
-            string.Join(" OR ", kinds.DefaultIfEmpty("%").Select(kind => $"persistence_id LIKE '%/{kind}/%'"));
-        var next = $"{JournalQueries.OwnerOf(journal is SqliteConnection)} = @p1 AND ordering > @p2 AND ({ofKinds}) "
-            + $"ORDER BY ordering LIMIT {EventsPerRead}";
         for (var after = 0L; ;)
         {
-            var events = JournalReader.ReadWhere(journal, features.Messages, next, [Tenant.Value, after]);
+            var events = readAfter(after);
             foreach (var stored in events) yield return stored;
             if (events.Count < EventsPerRead) yield break;
-            after = events[^1].Offset;
+            after = offsetOf(events[^1]);
         }
     }
 }

@@ -54,6 +54,7 @@ internal sealed class CopyWriter(
             Host = snapshot.Accounts.Connection,
         };
         foreach (var step in features.All<LeavingStep>()) step.Run(data);
+        Carrying.Run(data);
 
         var identity = secret.Writer(OrganizationSeeds.IdentityOf(tenant)).KeyPair;
         var note = ofNode with
