@@ -9,6 +9,9 @@ public interface IVerifierSource
 {
     Verifier Of(TenantId tenant);
 
+    /// <summary>The same issuers as one organization sees them: it also knows its names at former hosts.</summary>
+    IVerifierSource For(TenantId tenant) => this;
+
     /// <summary>Learns what the check of these takes from issuers elsewhere, those that the organization trusts or the criteria name. What cannot be had is missing in the check.</summary>
     Task LearnAsync(TenantId tenant, ImmutableArray<Presentation> shown, EligibilityCriteria criteria) => Task.CompletedTask;
 

@@ -84,7 +84,7 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
     {
         if (await Find(id) is not { ReliesOn: { IsEmpty: false } reliesOn } request) return null;
         var oldest = request.ExpiresAt - IdentityLimits.RequestLifetime - HandedList.Lag;
-        await verifiers.LearnStatusAsync(reliesOn);
+        await verifiers.For(id.Tenant).LearnStatusAsync(reliesOn);
         var environment = verifiers.Of(id.Tenant).Environment;
         Refusal? unknown = null;
         foreach (var one in reliesOn)
@@ -93,7 +93,7 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
             if (needsNewList && value is CredentialStatus.Valid or CredentialStatus.Superseded
                 && verifiers.HandedAsOf(one) < oldest)
                 value = null;
-            switch (value is null or CredentialStatus.Superseded ? await AnewAsync(one) ?? value : value)
+            switch (value is null or CredentialStatus.Superseded ? await AnewAsync(id.Tenant, one) ?? value : value)
             {
                 case null when !unproven.Any(check => (check.CredentialId ?? one.CredentialId) == one.CredentialId):
                     unknown = Decision.Refuse(Codes.StatusUnavailable,
@@ -115,8 +115,8 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
     }
 
     /// <summary>The status of the newest copy, if an organization of this node has issued it.</summary>
-    private async Task<int?> AnewAsync(ReliedOnCredential replaced) =>
-        verifiers.IssuerHere(replaced.Issuer) is { } issuer
+    private async Task<int?> AnewAsync(TenantId asker, ReliedOnCredential replaced) =>
+        verifiers.For(asker).IssuerHere(replaced.Issuer) is { } issuer
         && await _gateway.Query<IssuedPage>(new IssuerQueries.GetIssuedAt(IssuingGateway.IdOf(issuer), (int)replaced.Status.Index) { IsNewest = true }) is { Items: [var newest] }
             ? Issuer.ValueOf(newest.State)
             : null;

@@ -32,6 +32,7 @@ internal sealed class AccountsFeature : IFeature
         .BeforeServing(on => on.Release.AllowsFirst ? on.Get<Subjects>().ClearAsync() : Task.CompletedTask)
         .StoredByName<UserType>().StoredByName<UserStatus>().StoredByName<SessionEnd>()
         .OnArrival(data => new ArrivingAccounts(data).Run())
+        .OnLeaving(SharedSecrets.Drop).Carried(CarriedAccounts.Carry).Made(CarriedAccounts.FormerNamesAt)
         .Travels("users", "recovery_codes", "identities", "subjects")
         .StaysBehind("sessions", "refresh_tokens")
         .Table<UserRow>("users", TableOwner.Organization, user =>

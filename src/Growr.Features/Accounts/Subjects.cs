@@ -96,7 +96,7 @@ internal sealed class Subjects(AccountsStore store, AccountKeys keys)
 
     private string HashOf(TenantId tenant, string subjectDid) => HashOf(keys.Of(tenant), tenant, subjectDid);
 
-    private static string HashOf(OrganizationKeys keys, TenantId tenant, string subjectDid) =>
+    public static string HashOf(OrganizationKeys keys, TenantId tenant, string subjectDid) =>
         keys.Lookup("subject", $"{tenant}\0{subjectDid}");
 
     private const string OfNotedName =
@@ -107,7 +107,7 @@ internal sealed class Subjects(AccountsStore store, AccountKeys keys)
     private const string ApplicationsOfPerson =
         """SELECT "LastApplication" FROM subjects WHERE "UserId" = @p1 AND "LastApplication" IS NOT NULL""";
 
-    private const string ApplicationField = "last application";
+    public const string ApplicationField = "last application";
 
     // Each is a parameter of one query.
     private const int AtOnce = 500;

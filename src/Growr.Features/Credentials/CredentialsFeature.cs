@@ -15,5 +15,6 @@ internal sealed class CredentialsFeature : IFeature
         .Travels("waiting_credentials")
         .DeletedWithAccount(WaitingCredentials.RowsOf)
         .DeletedAfter(TimeSpan.Zero, (db, now) => db.Set<WaitingCredentialRow>().Where(row => row.ExpiresAt < now))
+        .Carried(CreditHistories.Carry)
         .Job<WalletDefaults>().Cursor(WalletDefaults.Cursor);
 }

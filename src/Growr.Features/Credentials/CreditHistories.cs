@@ -33,7 +33,9 @@ internal sealed class CreditHistories(
     public async Task<PresentOutcome> PresentAsync(PresentOrder order)
     {
         await UpdateForAsync(order.EntityId, order.Criteria);
-        var (verifiers, now) = (node.Verifiers, node.Now);
+        if (node.Identities.OrganizationOf(order.Audience) != order.EntityId.Tenant)
+            await RenamedCredentials.ReissueAsync(node, order.EntityId);
+        var (verifiers, now) = (node.Verifiers.For(order.EntityId.Tenant), node.Now);
         var environment = verifiers.Of(order.EntityId.Tenant).Environment;
         return await node.Wallets.PresentAsync(order with
         {
@@ -125,7 +127,7 @@ internal sealed class CreditHistories(
         if (opened is null) return;
         var now = node.Settings.Clock.GetUtcNow();
         var known = opened.Credentials.LastOrDefault(held => held.Category == Category
-            && node.Identities.OrganizationOf(held.Content.Issuer) == tenant && held.IsIssued(node.Verifiers)
+            && node.CanReissue(tenant, held)
             && held.Content.ExpiresAt > now && held.Content.CategoryClaims()["source"]?.GetValue<string>() == Source);
         var claims = ClaimsOf(loans, node.Organizations.First(one => one.Id == tenant).Currency);
         if (known is not null
@@ -139,16 +141,29 @@ internal sealed class CreditHistories(
             await RecordIssuance.IssueAsync(node, record, order))).OrThrow();
     }
 
+    /// <summary>A wallet collects the same history again, and must not get one that was revoked under a new ID.
+    /// </summary>
+    public static void Carry(Carrying carrying)
+    {
+        foreach (var (_, issued) in carrying.Data.Events<IssuerEvents.CredentialIssued>())
+            if (issued.Meta.CommandId.Value.StartsWith(CommandStart, StringComparison.Ordinal))
+                carrying.Keys.Carried(issued.Meta.CommandId.Value, () => issued.CredentialId);
+    }
+
+    private const string CommandStart = "history:";
+
     private IssueOrder OrderOf(EntityId record, string edition, JsonObject claims, VerificationKey holder)
     {
         var made = Convert.ToHexStringLower(SHA256.HashData(
             Encoding.UTF8.GetBytes($"{record.Key}\0{edition}\0{Jws.Compact(claims)}")).AsSpan(0, 16));
+        var command = new CommandId($"{CommandStart}{made}");
+        var own = keys.Of(record.Tenant);
         return new()
         {
             Tenant = record.Tenant,
-            CommandId = new CommandId($"history:{made}"),
+            CommandId = command,
             By = ActorId.System,
-            CredentialId = keys.MadeBy(Category, new ActorId(record.Key), new CommandId(made)),
+            CredentialId = own.Carried(command.Value, () => own.MadeBy(Category, new(record.Key), new(made))),
             Category = Category,
             Claims = claims,
             Person = new ActorId(record.Key),

@@ -12,6 +12,7 @@ internal sealed record ExportWallet(string Passphrase) : Command<string>
     {
         var ((id, _), passphrase) = (await call.Get<Borrowers>().OwnAsync(call), OwnRecord.Checked(Passphrase));
         await call.Get<CreditHistories>().TryUpdateAsync(id, isLook: false);
+        await RenamedCredentials.ReissueAsync(call.Node, id);
         var (file, no) = await call.Get<PassphraseWork>().RunAsync(id,
             () => call.Node.WalletMoves.ExportAsync(id, passphrase));
         if (file is null)

@@ -27,7 +27,7 @@ internal sealed record GetVC(string? Credential = null, string? Offer = null, st
         // An offer is good once: a repeat gets what came of it.
         if (record.Credentials.FirstOrDefault(one => one.StoredBy == call.Command) is { } before
             && opened.Credentials.FirstOrDefault(one => one.Id == before.Id) is { } known)
-            return CredentialView.Of(known, node);
+            return CredentialView.Of(known, call);
         // The issuer gives it once: somebody without room for it keeps the offer.
         if (Offer is not null && record.Credentials.Length >= IdentityLimits.RecordCredentialsMax)
             throw new RefusedError(CreditRecord.Full);
@@ -35,15 +35,15 @@ internal sealed record GetVC(string? Credential = null, string? Offer = null, st
             ?? await abroad.TakeUpAsync(id, Offer!, TransactionCode, new Ed25519Signer(opened.Holder));
         if (!HeldCredential.TryRead(text, out var held))
             throw new RefusedError(Malformed);
-        await node.Verifiers.LearnKeyAsync(held.Content.KeyId);
-        if (node.Wallets.FaultOf(opened, held, node.Verifiers) is { } fault)
+        await node.Verifiers.For(call.Tenant).LearnKeyAsync(held.Content.KeyId);
+        if (node.Wallets.FaultOf(opened, held, node.Verifiers.For(call.Tenant)) is { } fault)
             throw new RefusedError(fault);
         var stored = await node.Wallets.StoreAsync(id, call.Command, call.User, held);
         // Nor does it wait for a record that was erased meanwhile.
         if (Offer is not null && stored is not Replies.Refused { Refusal.Code: not Codes.NotFound })
             abroad.Forget(id, Offer);
         stored.OrThrow();
-        return CredentialView.Of(held, node);
+        return CredentialView.Of(held, call);
     }
 
     private static readonly Refusal Malformed =

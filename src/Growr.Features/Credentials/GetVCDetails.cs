@@ -11,7 +11,7 @@ internal sealed record GetVCDetails(string Id) : Query<CredentialDetails?>
     {
         using var opened = await call.Get<Borrowers>().OpenOwnAsync(call);
         return opened.Credentials.FirstOrDefault(one => one.Id == Id) is { } held
-            ? new CredentialDetails(CredentialView.Of(held, call.Node), held.Content.CategoryClaims())
+            ? new CredentialDetails(CredentialView.Of(held, call), held.Content.CategoryClaims())
             : null;
     }
 }

@@ -25,16 +25,17 @@ internal sealed class IdentityNotes(GrowrNode node, Identities identities)
     public async Task<List<string>> HashesAsync(
         TenantId tenant, ProjectKey project, ShownCredentials answer, IEnumerable<HeldCredential> kept)
     {
-        var (trusted, now) = (node.Verifiers.Of(tenant).Environment.Issuers, node.Settings.Clock.GetUtcNow());
+        var verifiers = node.Verifiers.For(tenant);
+        var (trusted, now) = (verifiers.Of(tenant).Environment.Issuers, node.Settings.Clock.GetUtcNow());
         var named = answer.Criteria.Credentials.Where(one => one.Types.Contains(CredentialCategory.VctOf("kyc"))).SelectMany(one => one.Issuers).ToHashSet(StringComparer.Ordinal);
         // What came in with a wallet's file nobody has checked yet.
         var own = kept.Where(held => IsTrusted(held.Content) && KycIdentity.Of(held.Content).Count > 0).ToList();
-        await Task.WhenAll(own.Select(held => node.Verifiers.LearnKeyAsync(held.Content.KeyId)));
+        await Task.WhenAll(own.Select(held => verifiers.LearnKeyAsync(held.Content.KeyId)));
         return [.. answer.Presentations.Select(shown => shown.Read()?.Content).OfType<PresentedCredential>()
-            .Where(IsTrusted).Concat(own.Where(held => held.IsIssued(node.Verifiers)).Select(held => held.Content))
+            .Where(IsTrusted).Concat(own.Where(held => held.IsIssued(verifiers)).Select(held => held.Content))
             .SelectMany(KycIdentity.Of).Select(identity => identities.HashOf(tenant, identity)).Distinct()];
 
-        bool IsTrusted(PresentedCredential one) => named.Any(did => node.Verifiers.AreOne(did, one.Issuer))
+        bool IsTrusted(PresentedCredential one) => named.Any(did => verifiers.AreOne(did, one.Issuer))
             || trusted.Trusts(one.Issuer, "kyc", IssuerLevel.Network, project, one.IssuedAt, now);
     }
 }

@@ -12,6 +12,6 @@ internal sealed record ListVC : Query<IReadOnlyList<CredentialView>>
         await call.Get<CreditHistories>().TryUpdateAsync((await call.Get<Borrowers>().OwnAsync(call)).Id, isLook: true);
         using var opened = await call.Get<Borrowers>().OpenOwnAsync(call);
         await call.Node.Verifiers.LearnAsync(call.Tenant, opened.Credentials);
-        return [.. opened.Credentials.Select(held => CredentialView.Of(held, call.Node))];
+        return [.. opened.Credentials.Select(held => CredentialView.Of(held, call))];
     }
 }

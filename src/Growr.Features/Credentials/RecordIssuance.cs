@@ -30,6 +30,8 @@ internal static class RecordIssuance
         var ended = ((IssuerReplies.Ended)(await node.Issuing.EndFormerAsync(order)).OrThrow()).StatusIndexes;
         if (!ended.IsEmpty && await node.Wallets.DropAsync(record, new CommandId($"{order.CommandId}:over"), order.By, IsOver) is { } why) throw new RefusedError(why);
 
-        bool IsOver(HeldCredential one) => node.Identities.OrganizationOf(one.Content.Issuer) == order.Tenant && one.Content.Status is { Index: var index } && ended.Contains((int)index);
+        bool IsOver(HeldCredential one) =>
+            node.Identities.OrganizationOf(one.Content.Issuer, order.Tenant) == order.Tenant
+            && one.Content.Status is { Index: var index } && ended.Contains((int)index);
     }
 }

@@ -11,15 +11,20 @@ namespace Growr.Features.Credentials;
 /// <summary>Issues an organization's credentials again for a holder's next key, and ends those of an old key.</summary>
 internal static class Reissuing
 {
-    // An organization signs again only what it has signed, and only for its own people, whose keys it knows.
-    public static bool CanReissue(this Call call, HeldCredential held) =>
-        held.Content.Status is not null && call.Node.Identities.OrganizationOf(held.Content.Issuer) == call.Tenant
-        && held.IsIssued(call.Node.Verifiers);
+    public static bool CanReissue(this Call call, HeldCredential held) => call.Node.CanReissue(call.Tenant, held);
 
-    public static async Task EndReplacedAsync(this Call call, HeldCredential held)
+    // An organization signs again only what it has signed, and only for its own people, whose keys it knows.
+    public static bool CanReissue(this GrowrNode node, TenantId tenant, HeldCredential held) =>
+        held.Content.Status is not null && node.Identities.OrganizationOf(held.Content.Issuer, tenant) == tenant
+        && held.IsIssued(node.Verifiers.For(tenant));
+
+    public static Task EndReplacedAsync(this Call call, HeldCredential held) =>
+        call.Node.EndReplacedAsync(call.Tenant, call.User, held);
+
+    public static async Task EndReplacedAsync(this GrowrNode node, TenantId tenant, ActorId holder, HeldCredential held)
     {
-        var ended = await call.Node.Issuing.EndReplacedAsync(
-            call.Tenant, new CommandId($"ended:{Short(held.Id)}"), call.User, (int)held.Content.Status!.Index);
+        var ended = await node.Issuing.EndReplacedAsync(
+            tenant, new CommandId($"ended:{Short(held.Id)}"), holder, (int)held.Content.Status!.Index);
         // What was revoked meanwhile has ended, too.
         if (ended is Replies.Refused { Refusal: { Code: not Codes.IllegalState } why })
             throw new RefusedError(why);
@@ -30,18 +35,7 @@ internal static class Reissuing
         // A rotation that was cut may have left it standing, and only its successor leads to it.
         await EndReplacedAsync(call, held);
         var id = Short($"{held.Id}\0{key.Thumbprint()}\0{call.Command}");
-        var outcome = await call.Node.Issuing.IssueAsync(new IssueOrder
-        {
-            Tenant = call.Tenant,
-            CommandId = new CommandId($"anew:{id}"),
-            By = call.User,
-            CredentialId = id,
-            Category = held.Category,
-            Claims = held.Content.CategoryClaims(),
-            Person = call.User,
-            Holder = key,
-            InPlaceOf = (int)held.Content.Status!.Index,
-        });
+        var outcome = await call.Node.Issuing.IssueAsync(OrderOf(call.OwnRecordId(), held, key, id, call.User));
         return outcome switch
         {
             IssueOutcome.Issued issued when HeldCredential.TryRead(issued.Text, out var next) => next,
@@ -51,6 +45,20 @@ internal static class Reissuing
             _ => throw new InvalidOperationException("What was issued can be read."),
         };
     }
+
+    public static IssueOrder OrderOf(
+        EntityId record, HeldCredential held, VerificationKey key, string id, ActorId by) => new()
+        {
+            Tenant = record.Tenant,
+            CommandId = new CommandId($"anew:{id}"),
+            By = by,
+            CredentialId = id,
+            Category = held.Category,
+            Claims = held.Content.CategoryClaims(),
+            Person = new(record.Key),
+            Holder = key,
+            InPlaceOf = (int)held.Content.Status!.Index,
+        };
 
     /// <summary>Ends the copies of a move that was never finished.</summary>
     public static async Task EndCopiesAsync(this Call call, string? wallet)
@@ -86,6 +94,6 @@ internal static class Reissuing
             throw new RefusedError(why);
     }
 
-    private static string Short(string text) =>
+    public static string Short(string text) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)).AsSpan(0, 20));
 }

@@ -59,6 +59,10 @@ internal sealed class JoinRequests(GrowrNode node, AccountsStore store, AccountK
 
     public Task<bool> DeclineAsync(Call call, string id) => _turns.RunAsync([id], () => CloseAsync(call, id, null));
 
+    public static void Rehash(Carrying carrying) => carrying.Rehash("join_requests", nameof(JoinRow.ContactHash),
+        carrying.Rows<JoinRow>().Where(row => row.Person is not null).Select(row => row.Open(carrying.Data.Keys)),
+        (hashing, person) => HashOf(hashing, carrying.Tenant, person));
+
     private static string HashOf(OrganizationKeys keys, TenantId tenant, Newcomer person) =>
         keys.Lookup($"join {tenant}", person.Phone ?? person.Email!);
 

@@ -18,6 +18,7 @@ internal sealed class NewcomersFeature : IFeature
                 .Where(row => row.TenantId == tenant.Value && row.Person != null).ToListAsync())
                 row.Seal(keys, row.Open(keys));
         })
+        .Carried(JoinRequests.Rehash)
         .Travels("join_requests")
         .Table<JoinRow>("join_requests", TableOwner.Organization, table =>
         {

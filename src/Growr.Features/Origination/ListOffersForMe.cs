@@ -32,7 +32,7 @@ internal sealed record ListOffersForMe : ListQuery<Page<OfferForMe>>
             .. from wanted in MissingOf(Presenting.CriteriaOf(project.Offer.EligibilityCriteria), held)
                let offer = issued.FirstOrDefault(one => wanted.Types.Contains(one.Type)
                    && (wanted.Issuers.IsEmpty
-                       || wanted.Issuers.Any(did => call.Node.Verifiers.AreOne(did, one.Issuer))))
+                       || wanted.Issuers.Any(did => call.Node.Verifiers.For(call.Tenant).AreOne(did, one.Issuer))))
                select new MissingCredential(offer?.Type ?? wanted.Types[0], offer is not null, offer?.Price),
         ], examples[project.Key]!));
 

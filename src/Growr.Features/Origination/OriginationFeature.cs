@@ -1,3 +1,4 @@
+using Growr.Actors.Lending;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Origination;
@@ -5,5 +6,7 @@ namespace Growr.Features.Origination;
 /// <summary>Applications, with the credentials that they show.</summary>
 internal sealed class OriginationFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Service<Applications>();
+    public void AddTo(NodeBuilder node) => node
+        .Carried(carrying => carrying.NewKeys<LoanEvents.ApplicationReceived>("loan"))
+        .Service<Applications>();
 }

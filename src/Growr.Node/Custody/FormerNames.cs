@@ -25,3 +25,6 @@ internal static class FormerNames
         finally { CryptographicOperations.ZeroMemory(secret); }
     }
 }
+
+/// <summary>Gives the <see cref="FormerNames"/> of a credit record.</summary>
+internal delegate byte[] FormerNameSource(EntityId record);

@@ -18,7 +18,8 @@ internal sealed class IdentityEntities : IFeature
     public void AddTo(NodeBuilder node) => node
         .Entity<Issuer, IIssuerCommand, IIssuerEvent>(EntityKinds.Issuers).Messages(IssuerWire.Types)
         .Entity<TrustList, ITrustCommand, ITrustEvent>(EntityKinds.Trust).Messages(TrustWire.Types)
-        .Made(on => new IssuerIdentities(on.Keys, on.Settings.PublicUrl))
+        .Made(on => new IssuerIdentities(
+            on.Keys, on.Settings.PublicUrl, tenant => on.FindOrganization(tenant)?.ArrivedAt is not null))
         .Made(on => new NodeIssuers(on, on.Folder.Journal))
         .Made(on => new IssuersWeb(new OutsideWeb(on.Settings)))
         .Made(on => new NodeVerifiers(
@@ -36,7 +37,8 @@ internal sealed class IdentityEntities : IFeature
         .Entity<CreditRecord, ICreditRecordCommand, ICreditRecordEvent>(EntityKinds.Records)
         .Entity<HolderClaim, IHolderCommand, IHolderEvent>(EntityKinds.Holders).Messages(CreditRecordWire.Types)
         .Made(on => new WalletGateway(
-            on.Router, on.UnlockedKeys, on.Settings.Clock, GrowrNode.Deadline, user => FormerNames.Of(on.Keys, user)))
+            on.Router, on.UnlockedKeys, on.Settings.Clock, GrowrNode.Deadline, on.Get<FormerNameSource>().Invoke))
+        .Made<FormerNameSource>(on => record => FormerNames.Of(on.Keys, new(record.Key)))
         .Made(on => new HolderGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline))
         .Made(on => new WalletMoves(on.Wallets, on.Holders, on.UnlockedKeys))
         .Actor(EntityKinds.Logins, SessionOf, when: on => on.Settings.Http is not null || on.Settings.HasSessions)

@@ -12,7 +12,7 @@ namespace Growr.Node.Running;
 /// Under which names the organizations of this node issue, and with which keys. Where others reach the node an organization is a did:web, whose document is served
 /// and whose keys may change; elsewhere it is a did:key. What it issued as a did:key before stays good: that key verifies for it, too.
 /// </summary>
-internal sealed class IssuerIdentities(KeyStore keys, string publicUrl)
+internal sealed class IssuerIdentities(KeyStore keys, string publicUrl, Func<TenantId, bool> hasArrived)
 {
     private readonly ConcurrentDictionary<TenantId, ImmutableArray<DateTimeOffset>> _retiredAt = new();
     private readonly ConcurrentDictionary<string, TenantId> _organizations = new();
@@ -47,11 +47,13 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl)
     /// <summary>Whose name a DID is; null for others than organizations of this node.</summary>
     /// <remarks>
     /// A did:web of any host counts if it ends with an organization's ID, because the node may have had that address.
-    /// IDs are unique among nodes, and only the organization's own keys verify under such a name.
+    /// Only its own keys verify under such a name. A copy can claim the ID of any issuer, so the former names of an
+    /// organization that has arrived count only when it asks itself.
     /// </remarks>
-    public TenantId? OrganizationOf(string did) =>
+    public TenantId? OrganizationOf(string did, TenantId? asker = null) =>
         _organizations.TryGetValue(did, out var tenant) ? tenant
         : did.Split(':') is ["did", "web", _, .., "orgs", var id] && Ids.IsValid(id) && _names.ContainsKey(new(id))
+            && (asker?.Value == id || !hasArrived(new(id)))
             ? new TenantId(id)
             : null;
 
@@ -66,9 +68,9 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl)
     public DidDocument? DocumentOf(TenantId tenant) => WebNameOf(tenant) is { } did ? Resolve(did) : null;
 
     /// <summary>The document of a present or former did:web of an organization here; null for other DIDs.</summary>
-    public DidDocument? Resolve(string did)
+    public DidDocument? Resolve(string did, TenantId? asker = null)
     {
-        if (!did.StartsWith(DidWeb.Prefix, StringComparison.Ordinal) || OrganizationOf(did) is not { } tenant
+        if (!did.StartsWith(DidWeb.Prefix, StringComparison.Ordinal) || OrganizationOf(did, asker) is not { } tenant
             || !_retiredAt.ContainsKey(tenant))
             return null;
         var retired = RetiredAt(tenant);

@@ -28,6 +28,7 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
     private readonly ConcurrentDictionary<(string Uri, string Issuer), BookReader> _statusBooks = new();
     private StatusListKeeper? _own;
     private NodeIssuers? _shared;
+    private TenantId? _asker;
 
     private readonly Func<TenantId, bool> _isSandbox;
 
@@ -63,7 +64,21 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
     /// <param name="shared">Reads what other members of a cluster changed; null without a cluster.</param>
     internal void UseOwnLists(StatusListKeeper own, NodeIssuers? shared) => (_own, _shared) = (own, shared);
 
-    public Verifier Of(TenantId tenant) => new(new VerificationEnvironment(this, RegistryOf(tenant), this), SignerOf(tenant));
+    /// <inheritdoc cref="IVerifierSource.For"/>
+    public NodeVerifiers For(TenantId tenant)
+    {
+        var view = (NodeVerifiers)MemberwiseClone();
+        view._asker = tenant;
+        return view;
+    }
+
+    IVerifierSource IVerifierSource.For(TenantId tenant) => For(tenant);
+
+    public Verifier Of(TenantId tenant)
+    {
+        var view = For(tenant);
+        return new(new VerificationEnvironment(view, view.RegistryOf(tenant), view), SignerOf(tenant));
+    }
 
     /// <inheritdoc/>
     public Task LearnAsync(TenantId tenant, ImmutableArray<Presentation> shown, EligibilityCriteria criteria) =>
@@ -76,7 +91,8 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
 
     private Task LearnAsync(TenantId tenant, IEnumerable<ParsedCredential?> credentials, IEnumerable<string> issuers)
     {
-        var wanted = RegistryOf(tenant).Issuers.Select(issuer => issuer.Did).Concat(issuers).Where(did => _identities.OrganizationOf(did) is null).ToHashSet();
+        var wanted = RegistryOf(tenant).Issuers.Select(issuer => issuer.Did).Concat(issuers)
+            .Where(did => _identities.OrganizationOf(did, tenant) is null).ToHashSet();
         return wanted.Count == 0 ? Task.CompletedTask : Task.WhenAll(credentials.Select(one => _foreign.LearnAsync(one, wanted.Contains, _statusLists.ContainsKey)));
     }
 
@@ -85,7 +101,7 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
         credential.Status is { } status ? CredentialStatus.ValueOf(credential.Issuer, status, this, this, now).Value : null;
 
     /// <inheritdoc/>
-    public Task LearnStatusAsync(ImmutableArray<ReliedOnCredential> shown) => Task.WhenAll(shown.Where(one => _identities.OrganizationOf(one.Issuer) is null && !_statusLists.ContainsKey(one.Status.Uri))
+    public Task LearnStatusAsync(ImmutableArray<ReliedOnCredential> shown) => Task.WhenAll(shown.Where(one => IssuerHere(one.Issuer) is null && !_statusLists.ContainsKey(one.Status.Uri))
         .Select(one => _foreign.LearnListAsync(one.Status.Uri, one.Issuer))
         // Money is about to leave, and news of a revocation may be on its way.
         .Append(_shared?.LearnAsync([.. shown.Select(one => IssuerHere(one.Issuer)).OfType<TenantId>()])
@@ -95,26 +111,27 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
     public DateTimeOffset? HandedAsOf(ReliedOnCredential shown) => _foreign.HandedAsOf(shown.Status.Uri, shown.Issuer);
 
     /// <inheritdoc/>
-    public TenantId? IssuerHere(string did) => _identities.OrganizationOf(did);
+    public TenantId? IssuerHere(string did) => _identities.OrganizationOf(did, _asker);
 
     /// <summary>Learns a key that stands in something of somebody else's; that of a did:key is in its name.</summary>
-    internal Task LearnKeyAsync(string keyId) => _identities.OrganizationOf(keyId.Split('#')[0]) is null ? _foreign.LearnKeyAsync(keyId) : Task.CompletedTask;
+    internal Task LearnKeyAsync(string keyId) => IssuerHere(keyId.Split('#')[0]) is null ? _foreign.LearnKeyAsync(keyId) : Task.CompletedTask;
 
     /// <inheritdoc/>
-    public DidDocument? Resolve(string did) => _identities.Resolve(did) ?? _foreign.Resolve(did);
+    public DidDocument? Resolve(string did) => _identities.Resolve(did, _asker) ?? _foreign.Resolve(did);
 
     /// <inheritdoc/>
-    public bool AreOne(string did, string other) => did == other || _identities.OrganizationOf(did) is { } own && _identities.OrganizationOf(other) == own;
+    public bool AreOne(string did, string other) => did == other || IssuerHere(did) is { } own && IssuerHere(other) == own;
 
     string? IStatusListSource.Find(string uri) => _own?.Find(uri) ?? _statusLists.GetValueOrDefault(uri);
 
     string? IStatusListSource.Find(string uri, string issuer) =>
-        (IssuerHere(issuer) is null ? null : _own?.Find(uri))
-        ?? _statusLists.GetValueOrDefault(uri) ?? _foreign.FindList(uri, issuer);
+        IssuerHere(issuer) is null
+            ? _statusLists.GetValueOrDefault(uri) ?? _foreign.FindList(uri, issuer)
+            : _own?.Find(uri) ?? _statusLists.GetValueOrDefault(uri);
 
     // Credentials of this node's organizations stand as their index says, also those that name a place where the node was reached before.
     StatusList? IStatusListSource.FindInBook(string uri, string issuer) =>
-        _identities.OrganizationOf(issuer) is { } own ? _own?.ListOf(own)
+        IssuerHere(issuer) is { } own ? _own?.ListOf(own)
         : _statusBooks.TryGetValue((uri, issuer), out var book) ? StatusRows.ListOf(book)
         : null;
 

@@ -21,7 +21,7 @@ namespace Growr.Actors.Identity.Record;
 /// <param name="clock">For what is shown.</param>
 /// <param name="deadline">For one answer.</param>
 /// <param name="formerNames">32 bytes from which somebody was named before records had a seed for it; such a record keeps these names.</param>
-public sealed class WalletGateway(IEntityRouter router, IPersonKeys keys, TimeProvider clock, TimeSpan deadline, Func<ActorId, byte[]> formerNames)
+public sealed class WalletGateway(IEntityRouter router, IPersonKeys keys, TimeProvider clock, TimeSpan deadline, Func<EntityId, byte[]> formerNames)
 {
     private readonly EntityGateway _gateway = new(router, deadline);
 
@@ -77,7 +77,7 @@ public sealed class WalletGateway(IEntityRouter router, IPersonKeys keys, TimePr
 
     /// <summary>The same of a record that was read; null when it has another key by now.</summary>
     public PersonNames? NamesOf(EntityId id, CreditRecordView record) =>
-        record.Names is null ? new PersonNames(id.Tenant, formerNames(new ActorId(id.Key)), record.Projects)
+        record.Names is null ? new PersonNames(id.Tenant, formerNames(id), record.Projects)
         : OpenRecord.TryOpenNames(id, record, keyId => keys.Find(id.Tenant, new ActorId(id.Key), keyId), out var names) ? names
         : null;
 

@@ -11,6 +11,7 @@ internal sealed class ApprovingFeature : IFeature
         .Service<Proposals>().Service<InboxProposals>()
         // A change that was agreed and cut short can contain secrets.
         .OnLeaving(data => data.Tables.Run("""DELETE FROM proposal_agreements WHERE "Unfinished" IS NOT NULL"""))
+        .Carried(SoleDecisions.Carry)
         .Travels("proposal_agreements", "sole_decisions")
         .StaysBehind("proposals")
         .Table<InboxProposalRow>("proposals", TableOwner.Organization, table =>

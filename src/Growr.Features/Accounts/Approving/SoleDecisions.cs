@@ -55,6 +55,11 @@ internal sealed class SoleDecisions(AccountsStore store, AccountKeys keys, ILoan
         return new(row.Decision, new(row.AdminId), row.At, loan, reason, row.IsDone);
     }
 
+    public static void Carry(Carrying carrying)
+    {
+        foreach (var row in carrying.Rows<SoleDecisionRow>()) carrying.Text(row.Id, Field, row.Reason);
+    }
+
     private static string IdOf(Call call) => call.NewId("sole decision");
 
     private const string Field = "reason";

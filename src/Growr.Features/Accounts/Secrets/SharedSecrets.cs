@@ -20,6 +20,9 @@ internal sealed class SharedSecrets(GrowrNode node, AccountsStore store)
         return new LostSecrets(pins, types.Count - pins, withCodes);
     });
 
+    public static void Drop(MovingData data) => data.Change(db =>
+        Of(db, data.Tenant).ExecuteUpdate(set => set.SetProperty(row => row.SecretHash, SecretHasher.Lost)));
+
     private static IQueryable<UserRow> Of(AccountsDb db, TenantId tenant) =>
         db.Users.Where(row => row.TenantId == tenant.Value && row.SecretHash!.StartsWith(SecretHasher.SharedPrefix));
 }

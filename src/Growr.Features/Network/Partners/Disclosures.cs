@@ -24,7 +24,7 @@ internal sealed class Disclosures(GrowrNode node, RecordNotes notes, UserAccount
     public Task TakeAsync(EntityId record, PartnerRow asker, string method, string holder) =>
         _turns.RunAsync([record.Key], async () =>
         {
-            var (name, now) = ($"{asker.Did} {method} {holder}", node.Now);
+            var (name, now) = (NameOf(asker.Did, method, holder), node.Now);
             var recent = (await notes.FindAsync(record, Answered, name) ?? [])
                 .FindAll(at => now - at < Answered.KeptFor);
             if (recent.Count >= AnswersMax)
@@ -48,6 +48,8 @@ internal sealed class Disclosures(GrowrNode node, RecordNotes notes, UserAccount
                 text, outbox.NameOf(record.Tenant),
                 [("partner", Gsm.Plain(partner.Name, PhoneTexts.ProjectMax)), ("otp", code)]));
     }
+
+    public static string NameOf(string partner, string method, string holder) => $"{partner} {method} {holder}";
 
     private static readonly NoteKind<List<DateTimeOffset>> Answered = new("answered", TimeSpan.FromDays(30));
 }

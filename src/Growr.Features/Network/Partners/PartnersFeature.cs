@@ -19,6 +19,7 @@ internal sealed class PartnersFeature : IFeature
         .Service<PartnerDesk>().Service<SharedRecords>().Service<OwnDebts>().Service<Disclosures>()
         .DeletedAfter(TimeSpan.Zero, (db, now) => db.RecordNotes.Where(row => row.EndsAt <= now))
         .DeletedWithAccount((db, user) => db.RecordNotes.Where(row => row.UserId == user))
+        .Carried(RecordNotes.Carry)
         .Travels("partners", "record_notes")
         .Table<PartnerRow>("partners", TableOwner.Organization, table =>
             table.HasKey(row => new { row.TenantId, row.Did }))

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Partners;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
@@ -51,6 +52,27 @@ internal sealed class RecordNotes(GrowrNode node, AccountsStore store, AccountKe
             .Select(text => JsonSerializer.Deserialize<T>(text, PeerJson.Options)!)];
     }
 
-    private string IdOf(EntityId record, string kind, string name) =>
-        keys.Of(record.Tenant).CarriedLookup($"record note {kind}", $"{record}\0{name}");
+    /// <summary>No row has its note's name, so the names are tried under which notes are looked up.</summary>
+    public static void Carry(Carrying carrying)
+    {
+        var partners = carrying.Rows<PartnerRow>().Select(partner => partner.Did).ToList();
+        foreach (var row in carrying.Rows<RecordNoteRow>())
+        {
+            if (carrying.RecordOf(new(row.UserId)) is not { } kept) continue;
+            var record = WalletGateway.IdOf(carrying.Tenant, new(row.UserId));
+            var questions =
+                from partner in partners
+                from method in new[] { PartnerCall.Present, PartnerCall.Debts }
+                from holder in new[] { kept.Did, kept.Wallet, kept.Copy?.Did }.OfType<string>()
+                select Disclosures.NameOf(partner, method, holder);
+            string[] names = ["", .. partners, .. questions, .. kept.Consents.Select(consent => consent.Id)];
+            foreach (var name in names)
+                carrying.IdIfUsed(row.Id, hashing => IdOf(hashing, record, row.Kind, name));
+        }
+    }
+
+    private string IdOf(EntityId record, string kind, string name) => IdOf(keys.Of(record.Tenant), record, kind, name);
+
+    private static string IdOf(OrganizationKeys keys, EntityId record, string kind, string name) =>
+        keys.CarriedLookup($"record note {kind}", $"{record}\0{name}");
 }
