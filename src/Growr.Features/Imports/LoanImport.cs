@@ -122,7 +122,7 @@ internal sealed class LoanImport(
         var (loan, fault) = run.Loans.Read(row);
         if (loan is null)
             return Ended(LoanOutcomeOfImport.Refused, fault!);
-        var key = KeyOf(run.Caller.Tenant, borrower.Id, loan);
+        var key = KeyOf(run, borrower.Id, loan);
         if (!run.Seen.TryAdd(key, row.Line))
             return Ended(
                 LoanOutcomeOfImport.Refused,
@@ -326,10 +326,10 @@ internal sealed class LoanImport(
     }
 
     /// <summary>The same whenever the list is sent: by the number of the loan, or else by what stays of it.</summary>
-    private LoanKey KeyOf(TenantId tenant, ActorId borrower, ListedLoan loan) =>
-        loan.Number is { } number && lookup.ImportedKeyOf(tenant, number) is { } key
-            ? key
-            : lookup.ImportedKeyFrom(tenant, $"{borrower}/{loan.PaidOutOn:yyyyMMdd}/{loan.Amount.MinorUnits}");
+    private LoanKey KeyOf(Run run, ActorId borrower, ListedLoan loan) => lookup.ImportedKeyFrom(
+        run.Caller.Tenant,
+        ImportedKeys.NameOf(loan.Number) ?? ImportedKeys.NameOf(borrower, loan.PaidOutOn, loan.Amount),
+        ImportedKeys.FiguresOf(run.Project, loan.PaidOutOn, loan.Amount, loan.Opening));
 
     private EventMeta Meta(LoanCommands.Import import) =>
         new(import.EntityId.Tenant, import.CommandId, "", import.By, node.Now);

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Registers;
 
@@ -55,6 +56,21 @@ internal sealed partial class BorrowerTexts(GrowrNode node, AccountKeys keys, Lo
         Box().Match(text) is { Success: true, Groups: var parts }
             ? new ActorId(keys.Of(tenant).OpenAlike(PlaceOf(tenant, parts[1].Value), Borrower, parts[2].Value))
             : null;
+
+    /// <summary>Carries only whose a text is. The text itself stays under its borrower's key.</summary>
+    public static void Carry(Carrying carrying, string loan, string whose) =>
+        carrying.Text(PlaceOf(carrying.Tenant, loan), Borrower, whose);
+
+    /// <inheritdoc cref="OpenedAsync"/>
+    public static string? Opened(Carrying carrying, string text)
+    {
+        if (Box().Match(text) is not { Success: true, Groups: var parts })
+            return text;
+        var place = PlaceOf(carrying.Tenant, parts[1].Value);
+        var borrower = carrying.Text(place, Borrower, parts[2].Value);
+        using var names = borrower is null ? null : carrying.NamesOf(new(borrower));
+        return names is null ? null : PersonalText.Open(names, place, parts[3].Value);
+    }
 
     // Stored boxes are bound to this text.
     private static string PlaceOf(TenantId tenant, string loan) => $"payout|{tenant}|{loan}";

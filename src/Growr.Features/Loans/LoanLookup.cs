@@ -102,18 +102,16 @@ internal sealed class LoanLookup(
 
     /// <summary>The loan that had a number before it was imported; null for what cannot be a number.</summary>
     public LoanKey? ImportedKeyOf(TenantId tenant, string number) =>
-        Reference.Canonical(number) is { Length: > 0 and <= ImportedNumberLengthMax } text
-            ? ImportedKeyFrom(tenant, $"number:{text}")
-            : null;
+        ImportedKeys.NameOf(number) is { } name ? ImportedKeyFrom(tenant, name) : null;
 
     /// <summary>
     /// The key of an imported loan, by what it is known by. An import that was taken back passes it on.
     /// </summary>
-    public LoanKey ImportedKeyFrom(TenantId tenant, string name)
+    public LoanKey ImportedKeyFrom(TenantId tenant, string name, string? figures = null)
     {
-        var key = new LoanKey(accountKeys.Of(tenant).CarriedId("imported loan", new(tenant.Value), new(name)));
+        var key = ImportedKeys.KeyOf(accountKeys.Of(tenant), tenant, name, figures);
         return node.Has(tenant) && LoanBook.Has(node.BooksOf(tenant).Read("loans"), key, LoanStatus.Cancelled)
-            ? ImportedKeyFrom(tenant, $"after:{key}")
+            ? ImportedKeyFrom(tenant, ImportedKeys.NameAfter(key))
             : key;
     }
 
@@ -127,7 +125,7 @@ internal sealed class LoanLookup(
         while (key is not null && await node.Lending.Find(tenant, key.Value) is { } loan)
         {
             if (loan.Status != LoanStatus.Cancelled) return await BorrowerOfAsync(tenant, loan);
-            key = ImportedKeyFrom(tenant, $"after:{key}");
+            key = ImportedKeyFrom(tenant, ImportedKeys.NameAfter(key.Value));
         }
         return null;
     }

@@ -7,6 +7,7 @@ namespace Growr.Features.Loans;
 internal sealed class LoansFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
+        .CarriedAnywhere(BorrowerTexts.Carry).Carried(ImportedKeys.Carry)
         .Service<LoanLookup>().Service<ApplicantLocks>().Service<PendingCodes>()
         .Service<FreeCapital>().Add(CancellationProposal.Kind)
         .Service<ILoanReasons, BorrowerTexts>().Service<PayoutTargets>();

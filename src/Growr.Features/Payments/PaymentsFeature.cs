@@ -1,3 +1,4 @@
+using Growr.Actors.Payments;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
@@ -11,6 +12,7 @@ internal sealed class PaymentsFeature : IFeature
         .Service<CashCodes>().Service<PayoutObstacles>()
         .Service<HandEntries>().Service<IErasureGuard, HeldCashGuard>()
         .Service<UndividedTransfers>().Service<IEntryGuard, SettlementGuard>()
+        .Carried(carrying => carrying.NewKeys<PaymentEvents.PaymentAdded>("payment"))
         .Travels("undivided_transfers", "undated_repayments", "reversal_requests")
         .Table<UndividedRow>("undivided_transfers", TableOwner.Organization, table => table.HasKey(row => row.Id))
         .Job<UndatedRepayments>()

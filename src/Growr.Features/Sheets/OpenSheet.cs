@@ -23,8 +23,16 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
     protected override async Task<ShownSheet> RepeatAsync(Call call) =>
         await ShownSheet.OfAsync(call, await call.SheetAsync(SheetId(call)));
 
-    private string SheetId(Call call) =>
-        call.Keys.CarriedId("sheet", new(call.Tenant.Value), new($"{GroupId}/{On.DayNumber}"));
+    internal static void Carry(Carrying carrying)
+    {
+        foreach (var (_, opened) in carrying.Data.Events<SheetEvents.SheetOpened>())
+            IdOf(carrying.Keys, carrying.Tenant, opened.Facts.GroupId, opened.Facts.On);
+    }
+
+    private string SheetId(Call call) => IdOf(call.Keys, call.Tenant, GroupId, On);
+
+    private static string IdOf(OrganizationKeys keys, TenantId tenant, string group, DateOnly day) =>
+        keys.CarriedId("sheet", new(tenant.Value), new($"{group}/{day.DayNumber}"));
 
     private async Task<ShownSheet> OpenAsync(Call call)
     {
