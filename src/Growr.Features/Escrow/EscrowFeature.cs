@@ -19,6 +19,7 @@ internal sealed class EscrowFeature : IFeature
         .Service<ISourceGuard, EscrowKeys>().Service<IEscrows, Escrows>()
         .Service<EscrowExits>().Service<EscrowClaims>()
         .Job<EscrowWatcher>()
+        .Carried(Escrows.Carry)
         .Travels("escrows", "escrow_lines")
         .Table<EscrowRow>("escrows", TableOwner.Organization, table =>
         {

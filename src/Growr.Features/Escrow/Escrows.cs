@@ -116,6 +116,11 @@ internal sealed class Escrows(
         JsonSerializer.Deserialize<EscrowState>(
             keys.Of(row.TenantId).OpenAlike($"escrow|{row.TenantId}", row.IntentId, row.Box))!;
 
+    public static void Carry(Carrying carrying)
+    {
+        foreach (var row in carrying.Rows<EscrowRow>()) carrying.Text($"escrow|{row.TenantId}", row.IntentId, row.Box);
+    }
+
     private EscrowRow Write(EscrowRow row, EscrowState escrow)
     {
         row.Box = keys.Of(row.TenantId)

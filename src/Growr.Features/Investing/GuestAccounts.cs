@@ -11,8 +11,10 @@ namespace Growr.Features.Investing;
 /// </summary>
 internal sealed class GuestAccounts(GrowrNode node, AccountsStore store, AccountKeys keys)
 {
-    public ActorId IdOf(TenantId tenant, string did) =>
-        GuestId.Of(keys.Of(tenant).CarriedLookup("guest", $"{tenant}/{did}")[..KeyChars]);
+    public ActorId IdOf(TenantId tenant, string did) => IdOf(keys.Of(tenant), tenant, did);
+
+    public static ActorId IdOf(OrganizationKeys keys, TenantId tenant, string did) =>
+        GuestId.Of(keys.CarriedLookup("guest", $"{tenant}/{did}")[..KeyChars]);
 
     /// <returns>Null for an investor of this node.</returns>
     public async Task<Guest?> FindAsync(ActorId id)

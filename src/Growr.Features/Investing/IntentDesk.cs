@@ -12,7 +12,7 @@ internal sealed class IntentDesk(
     GrowrNode node, AccountKeys keys, UserAccounts users, GuestAccounts guests, FundedLoans funded, Invitees invitees,
     IEscrows escrows)
 {
-    private const string Said = "message";
+    public const string Said = "message";
 
     public GrowrNode Node => node;
     /// <summary>Where everything between an investor and a project is.</summary>

@@ -12,6 +12,7 @@ internal sealed class InvestingFeature : IFeature
         .Service<IErasureGuard, InvestmentGuard>()
         .DeletedWithAccount((db, user) => db.Set<InviteeRow>().Where(row => row.UserId == user))
         .OnLeaving(MovingInvestors.TakeAlong).OnArrival(MovingInvestors.RequireOwnIds)
+        .Carried(CarriedInvesting.Carry)
         .Travels("invitees", "public_contacts", "guests")
         .Table<InviteeRow>("invitees", TableOwner.Organization,
             table => table.HasKey(row => new { row.UserId, row.TenantId }))

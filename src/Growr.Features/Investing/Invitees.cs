@@ -26,7 +26,7 @@ internal sealed class Invitees(GrowrNode node, AccountsStore store, AccountKeys 
             ? keys.Of(tenant).OpenAlike($"{tenant}/{investor}", Field, row.Name)
             : null;
 
-    private const string Field = "invitee";
+    public const string Field = "invitee";
 }
 
 /// <summary>The name is encrypted.</summary>

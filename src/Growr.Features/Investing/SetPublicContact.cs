@@ -42,5 +42,5 @@ internal sealed class PublicContactRow
 
     public string? Open(AccountKeys keys) => Text is "" ? null : keys.Of(TenantId).OpenAlike(TenantId, Field, Text);
 
-    private const string Field = "public contact";
+    public const string Field = "public contact";
 }

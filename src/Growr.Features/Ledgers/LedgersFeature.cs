@@ -8,6 +8,7 @@ namespace Growr.Features.Ledgers;
 internal sealed class LedgersFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
+        .Carried(LocalLedgers.Carry)
         .Entity<ToldWarnings, ReviewWarnings, IWarningEvent>(ToldWarnings.Kind).Messages(WarningWire.Types)
         .Service<LocalLedgers>().Service<WarningPost>().Job<WarningJob>().Exported<NotesFile>();
 }

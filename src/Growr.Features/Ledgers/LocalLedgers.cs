@@ -69,6 +69,12 @@ internal sealed class LocalLedgers(
             keys.Of(place.Tenant).OpenAlike(place.Key, Field, line.Box), PeerJson.Options)!),
     ];
 
+    public static void Carry(Carrying carrying)
+    {
+        foreach (var (place, noted) in carrying.Data.Events<IntentEvents.LineNoted>())
+            carrying.Text(place.Key, Field, noted.Line.Box);
+    }
+
     /// <returns>Null before the investor's first entry.</returns>
     public async Task<Earned?> EarnedAsync(Call call, ProjectKey project, DateOnly day)
     {

@@ -19,6 +19,7 @@ internal sealed class NostrFeature : IFeature
         .Job<Courier>().Job<ProfileJob>().Job<ReplyCache>()
         .SightingListener<GiftPlaces>().CapitalListener<GiftReceipts>()
         .StoredByName<NostrProblem>()
+        .Carried(ProjectIdentities.Carry)
         .Travels("nostr_profiles", "nostr_events", "gifts")
         .Table<ProfileRow>("nostr_profiles", TableOwner.Organization, profile =>
         {

@@ -14,10 +14,10 @@ internal sealed class ProjectIdentities(GrowrNode node, AccountKeys keys, NostrS
     public const string LookUpPath = "/.well-known/lnurlp";
     public const string CallbackPath = "/lnurlp";
 
-    public NostrKey KeyOf(TenantId tenant, ProjectKey project) => Derive("nostr project", tenant, project);
+    public NostrKey KeyOf(TenantId tenant, ProjectKey project) => Derive(OfProject, tenant, project);
 
     /// <summary>Signs the receipts of zaps. They quote strangers, which the project's own key never does.</summary>
-    public NostrKey ZapKeyOf(TenantId tenant, ProjectKey project) => Derive("nostr zaps", tenant, project);
+    public NostrKey ZapKeyOf(TenantId tenant, ProjectKey project) => Derive(OfZaps, tenant, project);
 
     public bool IsOnNostr(ProjectShown project) =>
         settings.IsOn && project is { IsSandbox: false, Offer.IsPublic: true, Status: not ProjectStatus.Draft };
@@ -44,11 +44,19 @@ internal sealed class ProjectIdentities(GrowrNode node, AccountKeys keys, NostrS
 
     public string PageOf(ProjectKey project) => $"{Root}/give/{project}";
 
+    public static void Carry(Carrying carrying)
+    {
+        foreach (var project in carrying.Data.Entities(EntityKinds.Projects))
+            foreach (var purpose in (string[])[OfProject, OfZaps])
+                carrying.Keys.CarriedSecret(purpose, $"{project.Tenant}/{project.Key}");
+    }
+
     private string Root => node.Settings.PublicUrl.TrimEnd('/');
 
     // One hash in 2^127 is not a key.
     private NostrKey Derive(string purpose, TenantId tenant, ProjectKey project) =>
         NostrKey.From(keys.Of(tenant).CarriedSecret(purpose, $"{tenant}/{project}"))!;
 
+    private const string OfProject = "nostr project", OfZaps = "nostr zaps";
     private const int NameCharsMax = 24;
 }
