@@ -54,10 +54,7 @@ internal sealed class Rail(RailRow row, ProviderKind kind, RailSetup setup, IMon
     public bool IsAddressExposed => provider.Paybill is not null && row.ExposedAddressId == row.AddressId;
 
     /// <summary>See <see cref="PayoutOrder.Account"/>.</summary>
-    public string Account => HashOf(provider.PayingAccount);
-
-    /// <summary>The same for the account that repayments go to.</summary>
-    public string CollectingAccount => HashOf(provider.CollectingAccount);
+    public string Account => HashOf(keys.Of(Tenant), setup.Url, provider.PayingAccount);
 
     public Uri AddressOf(string subject, string ending = "") =>
         new($"{NodeUrl}{Path}/{row.TenantId}/{TokenOf(subject, row.AddressId)}/{subject}/{ending}");
@@ -67,16 +64,14 @@ internal sealed class Rail(RailRow row, ProviderKind kind, RailSetup setup, IMon
     /// <param name="amount">How much.</param>
     /// <param name="number">Where an entity may give several such orders.</param>
     public RailOrder OrderOf(OrderKind what, string key, Money amount, int number = 0) => new(
-        what, IdOf($"{what}:{key}:{number}"), amount,
+        what, IdOf(NameOf(what, key, number)), amount,
         // In hex, because M-Pesa refuses addresses with certain words in them.
         AddressOf($"{(int)what}{Convert.ToHexStringLower(Encoding.ASCII.GetBytes(key))}"));
 
     public RailOrder OrderOf(PayoutView payout)
     {
         var order = OrderOf(OrderKind.Payout, payout.Key.Value, payout.Order.Amount);
-        return payout.Order.Attempt is var (loan, direction, number)
-            ? order with { Id = IdOf($"{direction}:{loan}:{number}") }
-            : order;
+        return payout.Order.Attempt is { } attempt ? order with { Id = IdOf(NameOf(attempt)) } : order;
     }
 
     /// <summary>The order behind a subject that <see cref="Opens"/> has let through.</summary>
@@ -90,11 +85,17 @@ internal sealed class Rail(RailRow row, ProviderKind kind, RailSetup setup, IMon
         && (setup.Callers.Length == 0 || (from is not null && setup.Callers.Any(network =>
             IPNetwork.Parse(network).Contains(from.IsIPv4MappedToIPv6 ? from.MapToIPv4() : from))));
 
-    private string HashOf(string? account) =>
-        keys.Of(Tenant).CarriedLookup("rail account", $"{setup.Url}\0{account}")[..16];
+    public static string HashOf(OrganizationKeys keys, Uri api, string account) =>
+        keys.CarriedLookup("rail account", $"{api}\0{account}")[..16];
 
-    private Guid IdOf(string order) =>
-        Guid.Parse(keys.Of(Tenant).CarriedId("rail order", new(row.TenantId), new(order)));
+    public static string NameOf(OrderKind what, string key, int number) => $"{what}:{key}:{number}";
+
+    public static string NameOf(PayoutAttempt attempt) => $"{attempt.Direction}:{attempt.LoanKey}:{attempt.Number}";
+
+    public static Guid IdOf(OrganizationKeys keys, TenantId tenant, string order) =>
+        Guid.Parse(keys.CarriedId("rail order", new(tenant.Value), new(order)));
+
+    private Guid IdOf(string order) => IdOf(keys.Of(Tenant), Tenant, order);
 
     private string TokenOf(string subject, string address) => Convert.ToHexStringLower(keys.TokenSecret(
         "rail", $"{row.TenantId}\0{row.Provider}\0{subject}\0{(subject == Payments ? address : "")}")[..16]);

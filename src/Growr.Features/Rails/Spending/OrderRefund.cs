@@ -20,7 +20,8 @@ internal sealed record OrderRefund(IntentId IntentId, Money Amount, FundingKind?
     protected override async Task<SentMoney> RunAsync(Call call)
     {
         call.Needs(Scope.OwnOrganization);
-        var (key, kind) = (new PaymentKey(call.NewKey("refund")), Kind ?? FundingKind.Principal);
+        var key = new PaymentKey(call.NewKey("refund"));
+        var kind = Kind ?? FundingKind.Principal;
         if (await call.FindWalletPayoutAsync(key) is { View.Order: var first } known)
             return (first.Refund!.IntentId, first.Amount, first.Refund.Kind) == (IntentId, Amount, kind)
                 ? await call.ShowAsync(known)

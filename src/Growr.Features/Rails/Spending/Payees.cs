@@ -61,5 +61,5 @@ internal sealed class Payees(
                 ?? SeniorRules.CoverFault(account, await loans.SumsAsync(tenant, account), order.Amount)
             : null;
 
-    private const string Field = "refund";
+    public const string Field = "refund";
 }

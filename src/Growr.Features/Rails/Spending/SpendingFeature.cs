@@ -22,6 +22,7 @@ internal sealed class SpendingFeature : IFeature
         .Service<IEntryGuard, SpendGuard>().Service<IPayoutMethod, WalletPayoutMethod>()
         .SightingListener<SpendListener>()
         .Job<PayoutJob>().Exported<SpendsFile>()
+        .Carried(CarriedSpending.Carry)
         .Travels("wallet_payouts", "wallet_spends")
         .Table<PayoutRow>("wallet_payouts", TableOwner.Organization,
             table => table.HasKey(row => new { row.TenantId, row.Key }))

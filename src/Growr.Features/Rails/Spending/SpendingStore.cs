@@ -40,8 +40,10 @@ internal sealed record KnownPayout(PayoutRow Row, WalletPayoutView View)
 /// <summary>Reads and writes the rows of payouts and spends.</summary>
 internal sealed class SpendingStore(GrowrNode node, AccountsStore store, AccountKeys keys)
 {
-    public string HashOf(TenantId tenant, string target) =>
-        target is "" ? "" : keys.Of(tenant).Lookup($"payout target {tenant}", target);
+    public string HashOf(TenantId tenant, string target) => HashOf(keys.Of(tenant), tenant, target);
+
+    public static string HashOf(OrganizationKeys keys, TenantId tenant, string target) =>
+        target is "" ? "" : keys.Lookup($"payout target {tenant}", target);
 
     public Task<List<PayoutRow>> RowsAsync(SpendingRail rail, Expression<Func<PayoutRow, bool>> which)
     {

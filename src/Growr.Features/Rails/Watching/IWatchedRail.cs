@@ -87,8 +87,8 @@ internal sealed record RailToken(string Name, int Digits, bool IsDollar = false)
 
 /// <summary>What good settings stand for. Only keyed hashes of it are stored.</summary>
 /// <param name="Account">The same for settings that reach the same money, such as with other limits.</param>
-/// <param name="Keys">For each branch of addresses a text that is the same however its key was written, such as its
-/// first address. Branches with one text share their numbers. Empty for invoices.</param>
+/// <param name="Keys">For each branch of addresses its first address, by which the next host knows the wallet
+/// too. Branches with one address share their numbers. Empty for invoices.</param>
 internal sealed record WalletCheck(string Account, IReadOnlyDictionary<Branch, string> Keys)
 {
     /// <summary>By what a second admin recognizes a wallet without addresses; never a secret.</summary>

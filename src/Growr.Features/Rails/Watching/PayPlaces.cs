@@ -44,8 +44,10 @@ internal sealed class PayPlaces(
                 : throw RefusedError.CommandReused;
     }
 
-    public string CodeOf(TenantId tenant, string orderId) =>
-        Convert.ToHexStringLower(keys.Of(tenant).CarriedSecret("place code", $"{tenant}\0{orderId}"))[..16];
+    public string CodeOf(TenantId tenant, string orderId) => CodeOf(keys.Of(tenant), tenant, orderId);
+
+    public static string CodeOf(OrganizationKeys keys, TenantId tenant, string orderId) =>
+        Convert.ToHexStringLower(keys.CarriedSecret("place code", $"{tenant}\0{orderId}"))[..16];
 
     public Task<GivenPlace?> FindAsync(TenantId tenant, string code) =>
         node.Entities.Query<GivenPlace>(new GetPlace(Expected.IdOf(tenant, code)));

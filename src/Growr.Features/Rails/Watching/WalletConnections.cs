@@ -25,8 +25,13 @@ internal sealed class WalletConnections(Wallets wallets, AccountsStore store, Ac
         await store.DoAsync(db => NewKeysAsync(db, tenant, kind, setup));
         return setup;
 
-        string Hash(string text) => keys.Lookup($"wallet {kind.Name}", text)[..32];
+        string Hash(string text) => HashOf(keys, kind.Name, text);
     }
+
+    /// <summary>It uses the node's key, because no two organizations may connect one wallet.</summary>
+    public static string HashOf(AccountKeys keys, string rail, string key) => keys.Lookup($"wallet {rail}", key)[..32];
+
+    public static string HolderOf(AccountKeys keys, TenantId tenant) => keys.Lookup("wallet holder", tenant.Value);
 
     /// <summary>One admin can stop new places. Those that were given stay watched.</summary>
     public async Task DisconnectAsync(Call call, IWatchedRail kind)
@@ -84,7 +89,7 @@ internal sealed class WalletConnections(Wallets wallets, AccountsStore store, Ac
     private async Task<List<WalletKeyRow>> NewKeysAsync(
         AccountsDb db, TenantId tenant, IWatchedRail kind, WalletSetup setup)
     {
-        var holder = keys.Lookup("wallet holder", tenant.Value);
+        var holder = HolderOf(keys, tenant);
         var current = await db.WalletsOf(tenant, kind.Name).FirstOrDefaultAsync(row => row.IsCurrent);
         List<string> ids = kind.HasInvoices
             ? [setup.Account]

@@ -66,7 +66,7 @@ internal sealed class WatchedSources(
             throw NotWatched;
         await CheckAsync(tenant, project, source);
         node.Release.Require(Releases.Third);
-        var order = new PlaceOrder($"source {project} {source.Id}", PlacePurpose.OfSource(project, source.Id))
+        var order = new PlaceOrder(OrderIdOf(project, source.Id), PlacePurpose.OfSource(project, source.Id))
         {
             Token = source.TokenName,
             Address = kind.AddressOf(source.FundingAddress!.Trim()),
@@ -117,6 +117,8 @@ internal sealed class WatchedSources(
         };
         return kind.HasInvoices ? null : (await places.GiveAsync(tenant, kind, order, node.Stopping)).Place;
     }
+
+    public static string OrderIdOf(ProjectKey project, string source) => $"source {project} {source}";
 
     public static RefusedError NotWatched =>
         new(Codes.RailUnavailable, "This source has no address that the node can watch.");
