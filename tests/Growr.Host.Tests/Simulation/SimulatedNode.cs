@@ -172,7 +172,11 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
     private async Task<Office> FoundAsync()
     {
         var organization = DemoCommand.Cooperative(new(Ids.NewOrdered()), _node.Organizations.Count);
-        await _node.AddOrganizationAsync(organization with { ApprovalPolicy = ApprovalPolicy.Strict });
+        organization = organization with { ApprovalPolicy = ApprovalPolicy.Strict };
+        // The two offices of a story use the two kinds of keys.
+        await (_node.Organizations.Count % 2 == 0
+            ? _node.AddOrganizationAsync(organization)
+            : OlderOrganizations.AddAsync(_node, organization));
         (await _node.Dates.OpenAsync(organization, new("open"), ActorId.System)).OrThrow();
         return new(this, organization.Id);
     }

@@ -52,7 +52,10 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     {
         var node = gate.Node;
         var organization = DemoCommand.Cooperative(new(Ids.NewOrdered()), number);
-        await node.AddOrganizationAsync(organization);
+        if (node.Settings.Find<OlderOrganizations>() is null)
+            await node.AddOrganizationAsync(organization);
+        else
+            await OlderOrganizations.AddAsync(node, organization);
         // The server does this before each request, and these calls go past it.
         if (node.Homes is { } homes) await homes.FindAsync(organization.Id);
         (await node.Dates.OpenAsync(organization, new("open"), ActorId.System)).OrThrow();
@@ -219,4 +222,14 @@ internal sealed class Lender(Gate gate, TenantId tenant)
 internal sealed record Member(string Phone, Caller Caller)
 {
     public ActorId Id => Caller.User;
+}
+
+/// <summary>With this setting, lenders share the node's keys, as those from before release 1.4.0 do.</summary>
+internal sealed record OlderOrganizations
+{
+    public static Task AddAsync(GrowrNode node, Organization organization)
+    {
+        node.Folder.Organizations.Add(organization);
+        return node.OpenBooksAsync(organization.Id);
+    }
 }

@@ -21,11 +21,13 @@ internal sealed class TestHost(string? database = null) : IAsyncDisposable
 
     public TestLog Log { get; } = new();
 
+    public Func<NodeSettings, NodeSettings> Changed { get; init; } = usual => usual;
+
     public GrowrNode Node => _node!;
 
     public async Task<Gate> StartAsync()
     {
-        _node = await OwnNode.StartAsync(new()
+        _node = await OwnNode.StartAsync(Changed(new()
         {
             DataFolder = Place.Folder,
             Database = database,
@@ -34,7 +36,7 @@ internal sealed class TestHost(string? database = null) : IAsyncDisposable
             Http = new(IPAddress.Loopback, 0),
             PublicUrl = "https://host.example",
             AsksLoopback = true,
-        });
+        }));
         await _node.ServeAsync();
         await _node.IdleAsync();
         return _node.Get<Gate>();
