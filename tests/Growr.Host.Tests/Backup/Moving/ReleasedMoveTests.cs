@@ -41,8 +41,9 @@ public sealed class ReleasedMoveTests(PostgresServer server)
         "books", "myOrganizations", "messages",
         // Sessions, webhooks and an investor's own profile stay behind.
         "sessions", "webhooks", "me",
-        // Any restore pauses providers, holds payouts and drops proposed rates.
-        "rails", "paymentWays", "restoreChecklist", "restoreHolds", "exchangeRates", "ratesToConfirm",
+        // Any restore pauses providers and wallets, holds payouts and drops proposed rates.
+        "rails", "paymentWays", "payoutRails", "walletWays", "restoreChecklist", "restoreHolds",
+        "exchangeRates", "ratesToConfirm",
     ];
 
     [Theory]
@@ -192,10 +193,14 @@ public sealed class ReleasedMoveTests(PostgresServer server)
         Office.Redirect(first, provider: sim.Url);
         var tenant = new TenantId(Office.Fact("organization"));
         var payout = new PaymentKey(Office.Fact("payout"));
+        // The recording has no books, and this start writes them.
+        await sim.ModeAsync(new { down = true });
+        await RunAsync(first, Office.At, _ => Task.CompletedTask);
+        await sim.ModeAsync(new { down = false });
         TestMove.Run(new(first.Path), tenant, new(second.Path), new TestClock(Office.At));
         TestMove.Run(new(second.Path), tenant, new(third.Path), new TestClock(Office.At));
         await RunAsync(first, Office.At, IsPaidAsync, publicUrl: NodeSettings.PublicUrlDefault);
-        await RunAsync(third, Office.At.AddMinutes(10), async lender =>
+        await RunAsync(third, Office.At.AddMinutes(30), async lender =>
         {
             await lender.ConnectAsync(Daraja.Kind, sim.Url, MomoSim.MpesaSettings);
             await IsPaidAsync(lender);
@@ -204,7 +209,7 @@ public sealed class ReleasedMoveTests(PostgresServer server)
 
         async Task IsPaidAsync(Lender lender)
         {
-            await lender.Gate.Node.AdvanceAsync(TimeSpan.FromMinutes(5));
+            await lender.Gate.Node.AdvanceAsync(TimeSpan.FromMinutes(20));
             do await lender.Gate.Node.IdleAsync();
             while (await sim.FinishCallbacksAsync());
             Assert.Equal(PaymentStatus.Confirmed, (await lender.AskAsync(new GetPayment(payout)))!.Status);
