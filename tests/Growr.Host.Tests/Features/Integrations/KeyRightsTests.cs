@@ -103,6 +103,12 @@ public sealed class KeyRightsTests(LendingHouse house) : IClassFixture<LendingHo
             await WithNamesAsync("+25479630000", AllRights));
     }
 
+    [Fact]
+    public async Task A_key_with_released_rights_still_reads_typed_reasons() =>
+        Assert.Superset(
+            new HashSet<string> { "loan", "getStatement" },
+            await WithNamesAsync("+25479640000", ["READ_LOANS", "READ_PAYMENTS"]));
+
     /// <summary>The fields and exports whose answers to a key name a person.</summary>
     private async Task<HashSet<string>> WithNamesAsync(string phones, string[] rights)
     {
