@@ -10,6 +10,9 @@ namespace Growr.Actors.Funding;
 /// </summary>
 public static class MissingCashShares
 {
+    // Sharing by today's cash would move an old theft to each new project. Within a project, own capital bears the loss
+    // before junior contracts, or a lender could pay its costs with a partner's money.
+
     /// <param name="Account">The project's.</param>
     /// <param name="Payments">What its loans have brought, and below zero taken, by value date.</param>
     public sealed record Project(FundingView Account, IEnumerable<DatedAmount> Payments);

@@ -71,6 +71,8 @@ internal static class Excusing
 /// <param name="PreviousOn">The day of the meeting before it; null for the group's first.</param>
 public sealed record GroupMeeting(DateOnly On, DateOnly? PreviousOn)
 {
+    // A meeting moves no due date, so that a sheet cannot lower the arrears of a member who misses it.
+
     /// <summary>The meetings since the previous one that fell on holidays; null if none did.</summary>
     [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SkippedMeetings? Skipped { get; init; }

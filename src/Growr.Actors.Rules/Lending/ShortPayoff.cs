@@ -29,6 +29,7 @@ public static class ShortPayoff
         var rows = account.Instalments
             .Select(row => row.DueOn > on ? row with { CapitalisedInterest = account.Zero } : row);
         account = account with { Instalments = [.. rows], HasEarnedRebate = true };
+        // Only an agreement can make the rest due early, or a recalculation could make an older loan months late.
         return account.Contract.ShortPayoffs == ShortPayoffRule.RestDueNext ? WithRestDueNext(account, on) : account;
     }
 

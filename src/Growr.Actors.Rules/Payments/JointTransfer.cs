@@ -15,6 +15,8 @@ namespace Growr.Actors.Payments;
 public sealed record JointTransfer(
     string Proof, PaymentRail Rail, bool IsIncoming, DateOnly On, Money Total, ImmutableArray<TransferPart> Parts)
 {
+    // Parts are ordinary payments, and so are both halves of a top-up, so funds and ledger need no rules for them.
+
     /// <summary>True if the total is the amount that a provider has reported.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsReported { get; init; }

@@ -26,6 +26,9 @@ internal sealed class NeedsAttribute(Act act) : AccessAttribute
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class ForKeysAttribute(ApiRight right) : Attribute
 {
+    // A key counts as its owner, so approvals need no rules for keys. Keys cannot offer credentials or make cards,
+    // because both hand a member's code to the caller.
+
     public ApiRight Right => right;
 }
 

@@ -14,6 +14,8 @@ namespace Growr.Features.Loans;
 internal sealed record WriteOffLoan(LoanKey Key, string Reason, bool IsEarly = false, DateOnly? ValueDate = null)
     : Command<LoanView>
 {
+    // The value date can be in a closed month, because the day of a death decides the debt.
+
     protected override async Task<LoanView> RunAsync(Call call)
     {
         if (ValueDate is not null)

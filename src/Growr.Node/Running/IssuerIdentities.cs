@@ -47,6 +47,7 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl, Func<Ten
     /// <summary>Whose name a DID is; null for others than organizations of this node.</summary>
     /// <remarks>
     /// A did:web of any host counts if it ends with an organization's ID, because the node may have had that address.
+    /// A stored list of names would lack the addresses that it had under earlier releases.
     /// Only its own keys verify under such a name. A copy can claim the ID of any issuer, so the former names of an
     /// organization that has arrived count only when it asks itself.
     /// </remarks>

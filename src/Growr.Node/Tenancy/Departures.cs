@@ -13,6 +13,9 @@ namespace Growr.Node.Tenancy;
 /// </summary>
 internal sealed class Departures(NodeFolder folder, TenantTables tables)
 {
+    // Unlike a deletion, a move fences no other table, because the organization still gets e-mails and audit entries.
+    // So its last copy waits for running requests.
+
     /// <summary>The list among the keys.</summary>
     public const string ListName = "moved-organizations.json";
 

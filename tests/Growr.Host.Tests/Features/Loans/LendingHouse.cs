@@ -24,6 +24,9 @@ namespace Growr.Host.Tests.Features.Loans;
 /// <summary>A node on which a cooperative lends: two admins, an agent, an investor, a funded project, and borrowers with wallets of their own.</summary>
 public sealed class LendingHouse : IAsyncLifetime
 {
+    // Classes share it in any order, so a test must not leave a state that the node cannot reach, such as a repayment
+    // without its payment. The run fails at its end if the journal cannot be read.
+
     private readonly TestFolder _folder = new();
     private readonly OnDemand _shared;
     private readonly List<Person> _people = [];

@@ -5,6 +5,9 @@ namespace Growr.Features.Backups.Archives;
 /// <summary>Reads the signed documents from a node's folder, or from the database of a cluster.</summary>
 internal sealed class DocumentSnapshot(string folder, TableSnapshot? cluster, TenantId? only)
 {
+    // A differential archive takes the documents that are new or have grown, and not those that its events name,
+    // because a signature can be added without such an event.
+
     public SortedDictionary<string, long> Sizes => field ??= new(ReadSizes().ToDictionary(), StringComparer.Ordinal);
 
     /// <summary>Those that a full archive lacks, or has with fewer signatures; all if there is none.</summary>
