@@ -16,8 +16,8 @@ namespace Growr.Actors.Books;
 /// <param name="OutstandingPrincipal">Principal that is still owed.</param>
 /// <param name="WrittenOff">Principal that was written off.</param>
 /// <param name="RepaymentRatePercent">How many percent of what was due so far is paid.</param>
-/// <param name="Par30Percent">How many percent of the principal that is owed belong to loans more than 30 days
-/// late.</param>
+/// <param name="Par30Percent">How many percent of the principal that is owed belong to loans that are more than 30
+/// days late, or rescheduled and not yet cured.</param>
 public sealed record PublishedMonth(
     DateOnly Month, int Loans, int Borrowers, Money? Disbursed, Money? Repaid, Money? OutstandingPrincipal,
     Money? WrittenOff, int? RepaymentRatePercent, int? Par30Percent)
@@ -65,7 +65,7 @@ public sealed record PublishedMonth(
     /// <summary>The share at risk, as exactly as it is published.</summary>
     public Band? AtRisk() => AtRiskPercent is { } exact ? new(exact, exact) : AtRiskBand;
 
-    /// <summary>The share that is more than 30 days late, as exactly as it is published.</summary>
+    /// <summary>PAR 30, as exactly as it is published.</summary>
     public Band? Late() => Par30Percent is { } exact ? new(exact, exact) : Par30Band;
 
     /// <summary>The share of what was lent that is written off, as exactly as it is published.</summary>

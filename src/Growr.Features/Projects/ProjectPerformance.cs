@@ -29,7 +29,7 @@ internal sealed record ProjectPerformance(ProjectKey ProjectKey, bool IsPublishe
     private static readonly ImmutableArray<int> Coarse = [30, 60, 90];
 
     /// <summary>
-    /// The published share of the portfolio that is more than 30 days late: a band, also where `atRisk` keeps the exact
+    /// The published PAR 30, as in `par30Percent` of a published month: a band, also where `atRisk` keeps the exact
     /// share back. Null if neither is published.
     /// </summary>
     public Band? Par30Band { get; init; }

@@ -9,7 +9,7 @@ namespace Growr.Features.Reports;
 
 /// <summary>
 /// Fixes the figures of a month that is over, for another admin to confirm with `confirmMonthClosing`. What is entered
-/// for it from now on is booked on the day of the entry. Months are closed in order, and the first one closes all days
+/// for it from now on is posted in the first open month. Months are closed in order, and the first one closes all days
 /// before it too. After a TIMEOUT, send the same request again.
 /// </summary>
 /// <param name="Month">Any day of the month.</param>

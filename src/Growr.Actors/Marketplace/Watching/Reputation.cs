@@ -22,7 +22,7 @@ namespace Growr.Actors.Marketplace.Watching;
 /// <param name="Cosignatures">The signed texts from which the months were counted, oldest first.</param>
 /// <param name="OutdatedSince">The oldest month in the score whose project has newer months without the two rates. Null
 /// if the score has each project's newest month.</param>
-/// <param name="HighestLate">The highest share of one project's principal that is more than 30 days late in its newest
+/// <param name="HighestLate">The highest PAR 30 (`par30Percent`) that one project has published for its newest
 /// month; null if none is published. The score covers all years, so it falls only slowly when this rises.</param>
 public sealed record Reputation(
     int? Score, int? Quality, int WitnessedMonths, ImmutableArray<LenderWarning> Warnings, string? Book, long Length,
