@@ -3,7 +3,7 @@ using Growr.Interop.Tests.Support;
 
 namespace Growr.Interop.Tests.Program;
 
-/// <summary>The program of docs/reference/node-calls.md, as it stands there.</summary>
+/// <summary>Runs examples/visit.mjs, the client of docs/reference/node-calls.md.</summary>
 public sealed class TheyVisitANodeTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("growr-visit-");
@@ -11,8 +11,7 @@ public sealed class TheyVisitANodeTests : IDisposable
     [Fact]
     public async Task JavaScript_calls_a_node_verifies_its_manifests_and_copies_a_book_on_one_connection()
     {
-        var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/reference/node-calls.md"));
-        await File.WriteAllTextAsync(In("visit.mjs"), page.Split("```js\n")[1].Split("```")[0]);
+        File.Copy(Path.Combine(Repository.Root, "examples", "visit.mjs"), In("visit.mjs"));
         Directory.CreateSymbolicLink(In("node_modules"), Path.Combine(Repository.Peers, "node_modules"));
         Assert.Equal(0, (await GrowrProcess.RunAsync("demo", "--data", In("data"), "--json")).ExitCode);
         await using var growr = GrowrProcess.Start(
