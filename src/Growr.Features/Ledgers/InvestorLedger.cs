@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Marketplace.Ledgers;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
@@ -26,10 +27,19 @@ public sealed record InvestorLedger(ProjectKey ProjectKey, string Project, strin
     /// <summary>Whether the organization is a sandbox, which moves no real money.</summary>
     public bool IsSandbox { get; init; }
 
-    /// <summary>The caller's, as an investor.</summary>
-    internal static async Task<List<InvestorLedger>> OfAsync(Call call, bool network)
+    /// <summary>Your warnings, also those that have ended, oldest first: up to 20 of each kind. Null except in
+    /// `ledgers`.</summary>
+    public ImmutableArray<WarningPeriod>? WarningHistory { get; init; }
+
+    /// <summary>The ID under which its warnings are kept.</summary>
+    internal string InvestmentId { get; init; } = "";
+
+    /// <summary>The caller's, as an investor. With a DID, only those at that lender of another node.</summary>
+    internal static async Task<List<InvestorLedger>> OfAsync(Call call, bool network, string? organizationDid = null)
     {
         call.Needs(Actors.Tenancy.Scope.ReadOwn);
+        if (organizationDid is not null)
+            return await call.Get<ILedgersElsewhere>().OfAsync(call.Caller, organizationDid);
         var all = new List<InvestorLedger>();
         var paid = (await Positions.EntriesAsync(call)).Select(one => (one.Lender.Id, one.Key));
         var signed = (await call.Get<IntentDesk>().OwnAsync(call))
@@ -45,7 +55,7 @@ public sealed record InvestorLedger(ProjectKey ProjectKey, string Project, strin
 /// <summary>Knows the ledgers of investments on other nodes.</summary>
 internal interface ILedgersElsewhere
 {
-    Task<List<InvestorLedger>> OfAsync(Caller investor);
+    Task<List<InvestorLedger>> OfAsync(Caller investor, string? organizationDid = null);
 
     /// <summary>By the last statement that had come at the end of a day; null without one.</summary>
     Task<Earned?> EarnedAsync(Call call, string remoteId, DateOnly day);

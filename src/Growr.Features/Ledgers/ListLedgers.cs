@@ -7,6 +7,11 @@ namespace Growr.Features.Ledgers;
 [Named("ledgers"), Needs(Act.HandleFunding), ForKeys(ApiRight.ReadInvestments), Costly]
 internal sealed record ListLedgers(bool Network = false) : ListQuery<Page<InvestorLedger>>
 {
+    /// <summary>For the pages about one lender of another node.</summary>
+    internal string? OrganizationDid { get; init; }
+
     protected override async Task<Page<InvestorLedger>> RunAsync(Call call) => this.PageOf(
-        await InvestorLedger.OfAsync(call, Network), "ledger/", one => one.RemoteId ?? one.ProjectKey.Value);
+        await InvestorLedger.OfAsync(call, Network, OrganizationDid), "ledger/",
+        ledger => ledger.RemoteId ?? ledger.ProjectKey.Value,
+        ledger => ledger with { WarningHistory = call.Get<WarningPost>().HistoryOf(ledger.InvestmentId) });
 }

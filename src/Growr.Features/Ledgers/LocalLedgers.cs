@@ -19,7 +19,8 @@ internal sealed class LocalLedgers(
 {
     public async Task<InvestorLedger> OfAsync(TenantId tenant, ActorId investor, ProjectKey project)
     {
-        var view = await node.Intents.Find(desk.Between(investor, tenant, project));
+        var place = desk.Between(investor, tenant, project);
+        var view = await node.Intents.Find(place);
         var (ledger, lender) = (Ledger.Of(await FactsAsync(tenant, investor, project)), node.FindOrganization(tenant)!);
         var name = PrivacyFilter.Clean((await node.Projects.Find(tenant, project))!.Offer.Name);
         // Without a contract the investor can write no line, and so could end no warning.
@@ -27,6 +28,7 @@ internal sealed class LocalLedgers(
         return new(project, name, lender.Name, signed is not null ? ledger : ledger with { Warnings = [] })
         {
             IntentId = signed?.Id,
+            InvestmentId = place.Key,
             IsSandbox = lender.IsSandbox,
         };
     }

@@ -13,7 +13,7 @@ internal sealed class WarningPost(GrowrNode node, EntityGateway entities)
     public async Task TellAsync(
         string investment, IEnumerable<LedgerWarning> warnings, Func<List<LedgerWarning>, CommandId, Task> send)
     {
-        var id = EntityId.Of(MembershipRules.Node, ToldWarnings.Kind, investment);
+        var id = IdOf(investment);
         var command = new CommandId(Ids.NewRandom());
         var holding = warnings.GroupBy(one => one.Code).SelectMany(same => same.TakeLast(OfOneCodeMax))
             .ToImmutableArray();
@@ -29,9 +29,15 @@ internal sealed class WarningPost(GrowrNode node, EntityGateway entities)
             (await entities.Send(new ReviewWarnings(id, command, ActorId.System, holding))).OrThrow();
     }
 
+    /// <summary>What the investor was warned of, also if it is over.</summary>
+    public ImmutableArray<WarningPeriod> HistoryOf(string investment) => WarningPeriod.Of(
+        node.Journal.ReadSome(IdOf(investment), WarningWire.Types).Select(stored => (IWarningEvent)stored.Event));
+
     /// <summary>After an upgrade all earlier refunds are unconfirmed, which must not end the way back.</summary>
     public static bool EndsRollback(IEnumerable<LedgerWarning> holding) =>
         holding.Any(one => one.Code != LedgerWarnings.Unconfirmed);
+
+    private static EntityId IdOf(string investment) => EntityId.Of(MembershipRules.Node, ToldWarnings.Kind, investment);
 
     // A lender could invent thousands of entries.
     private const int OfOneCodeMax = 100;

@@ -27,6 +27,9 @@ public sealed record Ledger
     /// paid unless it is disputed.</summary>
     public ImmutableArray<CapitalDue> Dues { get; init; } = [];
 
+    /// <summary>The due dates that were missed, also those that are paid by now, oldest first.</summary>
+    public ImmutableArray<LatePayment> LatePayments { get; init; } = [];
+
     /// <summary>What is unpaid of the dues whose day is over.</summary>
     public Money Overdue => Dues.Where(due => due.DaysLate > 0).Aggregate(None, (sum, due) => sum + due.Unpaid);
 
@@ -73,6 +76,7 @@ public sealed record Ledger
             Lines = [.. lines],
             Items = items,
             Dues = dues.Dues,
+            LatePayments = dues.LatePayments,
             AtRiskPercent = atRisk,
             Health = LedgerHealth.Of(facts, dues, atRisk),
         };

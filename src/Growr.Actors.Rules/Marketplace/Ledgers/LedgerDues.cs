@@ -10,6 +10,8 @@ namespace Growr.Actors.Marketplace.Ledgers;
 /// <param name="IsLateByBounce">Whether nothing would be late if no refund had been reverted.</param>
 internal sealed record LedgerDues(ImmutableArray<CapitalDue> Dues, Money Principal, bool IsLateByBounce)
 {
+    public ImmutableArray<LatePayment> LatePayments { get; private init; } = [];
+
     public static LedgerDues Of(LedgerFacts facts, IEnumerable<LedgerItem> items, List<EntryHistory> entries)
     {
         var none = Money.Zero(facts.Currency);
@@ -19,15 +21,20 @@ internal sealed record LedgerDues(ImmutableArray<CapitalDue> Dues, Money Princip
             .Where(entry => entry.Kind == FundingKind.Principal)
             .Aggregate(none, (sum, one) =>
                 sum + (one.Direction == FundingDirection.Incoming ? one.Amount : -one.Amount));
-        return new([.. DuesOf(withBounced: false).OrderBy(due => due.On)], Money.Max(none, principal),
-            !DuesOf(withBounced: true).Any(due => due.DaysLate > 0));
+        var paid = RoundsOf(withBounced: false).ToList();
+        return new([.. paid.SelectMany(round => round.Dues).OrderBy(due => due.On)], Money.Max(none, principal),
+            !RoundsOf(withBounced: true).SelectMany(round => round.Dues).Any(due => due.DaysLate > 0))
+        {
+            LatePayments =
+                [.. paid.SelectMany(round => LatePayment.Of(round.Dues, round.Entries)).OrderBy(late => late.DueOn)],
+        };
 
-        IEnumerable<CapitalDue> DuesOf(bool withBounced) =>
+        IEnumerable<(ImmutableArray<CapitalDue> Dues, List<CapitalDues.Entry> Entries)> RoundsOf(bool withBounced) =>
             from signed in facts.Promises
             let counted = Counted(signed.Round, withBounced).ToList()
             where counted.Exists(entry => entry.Direction == FundingDirection.Incoming)
-            from due in CapitalDues.Of(signed.Promise.Terms, signed.Promise.Rate, facts.Currency, counted, facts.Today)
-            select due;
+            let dues = CapitalDues.Of(signed.Promise.Terms, signed.Promise.Rate, facts.Currency, counted, facts.Today)
+            select (dues, counted);
 
         IEnumerable<CapitalDues.Entry> Counted(IntentId round, bool withBounced) => rounds[round]
             .Select(pair => pair.one.IsPayment ? PaymentOf(pair.item, pair.one)

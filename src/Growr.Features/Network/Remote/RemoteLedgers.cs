@@ -11,16 +11,18 @@ internal sealed class RemoteLedgers(
 {
     private readonly DateTimeOffset _startedAt = node.Now;
 
-    public async Task<List<InvestorLedger>> OfAsync(Caller investor)
+    public async Task<List<InvestorLedger>> OfAsync(Caller investor, string? organizationDid = null)
     {
         var all = new List<InvestorLedger>();
         foreach (var deal in await intents.OfAsync(investor))
-            if (Ledger.Of(await lines.FactsAsync(deal)) is { Items.IsEmpty: false } ledger)
+            if ((organizationDid is null || deal.OrganizationDid == organizationDid)
+                && Ledger.Of(await lines.FactsAsync(deal)) is { Items.IsEmpty: false } ledger)
                 all.Add(new(deal.ProjectKey,
                     (await papers.StatementAsync(deal, deal.State.Kept))?.ProjectName ?? deal.Row.Project,
                     deal.Lender.Manifest.Name, ledger)
                 {
                     RemoteId = deal.Id,
+                    InvestmentId = deal.Id,
                     OrganizationDid = deal.OrganizationDid,
                 });
         return all;

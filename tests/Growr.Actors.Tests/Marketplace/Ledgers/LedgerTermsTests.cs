@@ -33,6 +33,49 @@ public sealed class LedgerTermsTests
     }
 
     [Theory]
+    [InlineData(170, 180, null)]
+    [InlineData(180, 191, 11)]
+    [InlineData(195, 181, 15)]
+    public void A_due_date_stays_late_by_the_day_of_its_last_part(int capitalOn, int yieldOn, int? daysLate)
+    {
+        LatePayment[] late = daysLate is { } days ? [new(On(180), On(180 + days), days)] : [];
+
+        var ledger = Ledger.Of(At(300).States(In, Capital(capitalOn), Yield(yieldOn)));
+
+        Assert.Equal(late, ledger.LatePayments.AsEnumerable());
+        Assert.Equal(Kes(0), ledger.Overdue);
+    }
+
+    [Fact]
+    public void Neither_a_part_payment_nor_backdating_hides_a_late_payment()
+    {
+        var backdated = At(200).States(In, Capital(180), Yield(180)).Writes(Came("capital", 25_000, 192));
+
+        Assert.Equal(new(On(180), On(192), 12), Assert.Single(Ledger.Of(backdated).LatePayments));
+        Assert.Equal(new(On(180), null, 20), Assert.Single(Ledger.Of(At(200).States(In, Capital(180))).LatePayments));
+    }
+
+    [Fact]
+    public void A_cured_stop_stays_in_the_history_however_many_warnings_follow()
+    {
+        var stop = new LedgerWarning(LedgerWarnings.Breach, "STOPPED");
+        var curing = stop with { About = "CURING" };
+        List<IWarningEvent> events = [new WarningRaised(Meta(0), stop), new WarningEnded(Meta(3), stop)];
+        for (var day = 10; day < 200; day += 2)
+            events.AddRange(new WarningRaised(Meta(day), curing), new WarningEnded(Meta(day + 1), curing));
+        events.Add(new WarningRaised(Meta(200), stop));
+
+        var periods = WarningPeriod.Of(events);
+
+        Assert.Equal(new(stop, Meta(0).At, Meta(3).At), periods[0]);
+        Assert.Equal(new(stop, Meta(200).At, null), periods[^1]);
+        Assert.Equal(WarningPeriod.OfOneKindMax + 2, periods.Length);
+
+        static EventMeta Meta(int day) => EventMeta.OfStep(
+            EntityId.Of(new("node"), ToldWarnings.Kind, "deal"), day, DateTimeOffset.UnixEpoch.AddDays(day));
+    }
+
+    [Theory]
     [InlineData(180, "")]
     [InlineData(181, "OVERDUE:2026-08-29 BREACH:CURING")]
     [InlineData(190, "OVERDUE:2026-08-29 BREACH:CURING")]
