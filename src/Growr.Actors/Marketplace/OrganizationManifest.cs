@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
+using Growr.Actors.Tenancy;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 
@@ -45,6 +46,14 @@ public sealed record OrganizationManifest
     /// <summary>The days since it moved to this node, for the first 35 of them. It only changes the text.</summary>
     public int? DaysSinceMove { get; init; }
 
+    /// <summary>What it says of its office. Nothing proves it.</summary>
+    [JsonConverter(typeof(PeerJson.NullIfMalformed<PublicProfile>))]
+    public PublicProfile? Profile { get; init => field = value?.Cleaned(); }
+
+    /// <summary>Those of its public projects with senior terms, which their rows in the book do not have.</summary>
+    [JsonConverter(typeof(PeerJson.NullIfMalformed<IReadOnlyList<ListedDueDates>>))]
+    public IReadOnlyList<ListedDueDates>? DueDates { get; init; }
+
     /// <summary>The signed text, which is passed on unchanged.</summary>
     [JsonIgnore]
     public string Text { get; private init; } = "";
@@ -55,7 +64,17 @@ public sealed record OrganizationManifest
     /// <summary>Whether the book with a key, in z-base-32, is still written.</summary>
     public bool IsOpen(string key) => Books.Any(book => book.ClosedAt is null && book.Key.ToId() == key);
 
-    public OrganizationManifest Sign(ISigner signer) => this with { Text = SignedForm.Sign(Type, this, signer) };
+    public ListedDueDates? DueDatesOf(ProjectKey project) =>
+        DueDates?.FirstOrDefault(dates => dates.Project == project && dates.FirstOn <= dates.LastOn);
+
+    /// <summary>Leaves out due dates that would make the text too long for its readers.</summary>
+    public OrganizationManifest Sign(ISigner signer)
+    {
+        var text = SignedForm.Sign(Type, this, signer);
+        return text.Length > CharsMax && DueDates is [_, ..]
+            ? (this with { DueDates = [.. DueDates.Take(DueDates.Count / 2)] }).Sign(signer)
+            : this with { Text = text };
+    }
 
     /// <summary>Reads a genuine manifest, all of whose books are proven to be the organization's.</summary>
     public static bool TryRead(string text, [NotNullWhen(true)] out OrganizationManifest? manifest)

@@ -10,11 +10,15 @@ namespace Growr.Features.Funding;
 [Named("returns"), Needs(Act.HandleFunding), ForKeys(ApiRight.ReadInvestments), Costly]
 internal sealed record ListReturns(bool Network = false) : ListQuery<Page<ProjectReturn>>
 {
+    /// <summary>For the page of one investment at a lender of this node.</summary>
+    internal ProjectKey? Only { get; init; }
+
     protected override async Task<Page<ProjectReturn>> RunAsync(Call call)
     {
         var rows = new List<(string Key, Func<Task<ProjectReturn>> Read)>();
         foreach (var flows in (await CapitalFlow.OfAsync(call, network: false))
-            .Where(flow => flow.Kind != FundingKind.Donation).GroupBy(flow => flow.ProjectKey))
+            .Where(flow => flow.Kind != FundingKind.Donation && (Only is null || flow.ProjectKey == Only))
+            .GroupBy(flow => flow.ProjectKey))
             rows.Add((flows.Key.Value, () => OfAsync(call, [.. flows])));
         foreach (var stated in (await Holdings.OfAsync(call, Network)).Returns)
             rows.Add((Holdings.KeyAt(stated.OrganizationDid!, stated.ProjectKey.Value), () => Task.FromResult(stated)));

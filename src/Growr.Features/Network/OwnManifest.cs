@@ -44,6 +44,7 @@ internal sealed class OwnManifest(
     public Task<NodeManifest> RenewAsync() => _signing.RunAsync([nameof(OwnManifest)], async () =>
     {
         await organizations.ListNewAsync();
+        organizations.ReadDueDates();
         var listed = (await organizations.ListedAsync()).Take(OrganizationSet.CountMax)
             .ToDictionary(one => one.Did, one => one.Manifest.Text);
         var content = Content(OrganizationSet.Of(listed.Values));

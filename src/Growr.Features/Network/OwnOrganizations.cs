@@ -5,6 +5,7 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
+using Growr.Features.Newcomers;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network;
@@ -14,8 +15,8 @@ namespace Growr.Features.Network;
 /// </summary>
 internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, AccountsStore store)
 {
-    private readonly ConcurrentDictionary<TenantId, ((long, string?, int?) Of, OrganizationManifest Manifest)> _signed =
-        [];
+    private readonly ConcurrentDictionary<TenantId, (object Of, OrganizationManifest Manifest)> _signed = [];
+    private readonly ConcurrentDictionary<TenantId, List<ListedDueDates>?> _dueDates = [];
 
     public Task<List<OwnOrganization>> ListedAsync() => ReadAsync(did: null);
 
@@ -41,6 +42,19 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
             if (!await TryListAsync(organization.Id)) return;
     }
 
+    /// <summary>Puts the present due dates of projects into the manifests that are asked for from now on.</summary>
+    public void ReadDueDates()
+    {
+        // The market asks this class for the network's lenders, so it cannot be a parameter.
+        var market = node.Get<Market>();
+        foreach (var organization in node.Organizations)
+        {
+            var dates = market.DueDatesOf(organization);
+            if (!(dates ?? []).SequenceEqual(_dueDates.GetValueOrDefault(organization.Id) ?? []))
+                _dueDates[organization.Id] = dates;
+        }
+    }
+
     public bool IsNew(TenantId tenant) => !IsKnownToBeListed(tenant) && !node.IsSandbox(tenant) && node.Has(tenant)
         && node.Books.GetValueOrDefault(tenant)
             ?.ReadIfSound("projects", book => book.Rows(BookKeys.AllProjects, limit: 1), isPublic: true).Count > 0;
@@ -60,8 +74,9 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
 
     private OrganizationManifest ManifestOf(Organization organization)
     {
-        var state = (organization.Version, organization.BookEdition, DaysSinceMove(organization));
-        if (!_signed.TryGetValue(organization.Id, out var known) || known.Of != state)
+        var state = (organization.Version, organization.BookEdition, DaysSinceMove(organization),
+            _dueDates.GetValueOrDefault(organization.Id));
+        if (!_signed.TryGetValue(organization.Id, out var known) || !state.Equals(known.Of))
             _signed[organization.Id] = known = (state, Sign(organization));
         return known.Manifest;
     }
@@ -88,6 +103,8 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
             Web = node.Identities.WebNameOf(organization.Id),
             Books = [.. books, .. closed],
             RestartReason = organization.RestartReason,
+            Profile = organization.PublicProfile,
+            DueDates = _dueDates.GetValueOrDefault(organization.Id),
         }.Sign(signer);
     }
 

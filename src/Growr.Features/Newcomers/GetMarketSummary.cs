@@ -17,6 +17,7 @@ internal sealed record GetMarketSummary : Query<MarketSummary>
         return new(open.Count, lenders.Sum(one => one.ForInvestors().Count()),
             [.. open.Select(one => one.lender.Country).Distinct().Order(StringComparer.Ordinal)])
         {
+            Lenders = lenders.FindAll(lender => lender.Projects.Any()),
             Loans = open.ConvertAll(one => one.project.Loans!),
             Examples = [.. open.GroupBy(one => one.project.Currency)
                 .OrderByDescending(some => (some.First().lender.Own is not null, some.Count()))
@@ -31,6 +32,9 @@ internal sealed record GetMarketSummary : Query<MarketSummary>
 /// <param name="Countries">The countries in which newcomers can borrow, such as KE.</param>
 internal sealed record MarketSummary(int ForBorrowers, int ForInvestors, ImmutableArray<string> Countries)
 {
+    /// <summary>Those with a public project; the lenders of this node come first.</summary>
+    internal List<MarketLender> Lenders { get; init; } = [];
+
     internal List<ListedLoans> Loans { get; init; } = [];
 
     /// <summary>A loan for each currency, with which a form can begin. The usual currency comes first.</summary>

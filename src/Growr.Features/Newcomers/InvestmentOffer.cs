@@ -1,6 +1,7 @@
 using Growr.Actors.Books;
 using Growr.Actors.Marketplace.Watching;
 using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Newcomers;
 
@@ -22,6 +23,12 @@ internal sealed record InvestmentOffer(
 {
     /// <summary>Capital that was paid in and not paid back, from rounded amounts; null on other nodes.</summary>
     public Money? Raised { get; init; }
+
+    /// <summary>The day by which senior capital is repaid; null if the lender states none.</summary>
+    public DateOnly? CapitalDueOn => Listed.CapitalDueOn;
+
+    /// <summary>What the lender publishes about itself, which nobody has checked; null for nothing.</summary>
+    public PublicProfile? PublicProfile => Lender.Profile;
 
     internal MarketLender Lender { get; private init; } = null!;
 

@@ -29,7 +29,7 @@ internal sealed record ListInvestmentOffers(InvestmentOrder? OrderBy = null) : L
     private long? RankOf(InvestmentOffer offer) => OrderBy switch
     {
         InvestmentOrder.Yield => LoanTerms.InterestRateMax.Value - offer.Yield?.Value,
-        InvestmentOrder.Term => offer.EndDate?.DayNumber,
+        InvestmentOrder.Term => offer.CapitalDueOn?.DayNumber ?? DateOnly.MaxValue.DayNumber + offer.EndDate?.DayNumber,
         // Watching nodes do not copy the book of capital, so progress is the share of the limit that is lent out.
         InvestmentOrder.Progress => 100 - offer.LentPercent,
         InvestmentOrder.Risk => offer.Risk?.To,
@@ -47,7 +47,7 @@ internal enum InvestmentOrder
     /// <summary>The highest yield comes first.</summary>
     Yield,
 
-    /// <summary>The project that ends soonest comes first.</summary>
+    /// <summary>The earliest `capitalDueOn` comes first. Projects without one follow, by their `endDate`.</summary>
     Term,
 
     /// <summary>The project that has lent out the largest share of its amount comes first.</summary>

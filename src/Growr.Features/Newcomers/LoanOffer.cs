@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Marketplace.Watching;
+using Growr.Actors.Tenancy;
 using Growr.Features.Loans;
 
 namespace Growr.Features.Newcomers;
@@ -20,6 +21,9 @@ internal sealed record LoanOffer(
     ProjectKey ProjectKey, string Name, string? OrganizationDid, string Organization, RateE4 YearlyRate,
     Money TotalCost, Money Instalment, ImmutableArray<string> Categories, string? Url)
 {
+    /// <summary>What the lender publishes about itself, which nobody has checked; null for nothing.</summary>
+    public PublicProfile? PublicProfile => Lender.Profile;
+
     internal MarketLender Lender { get; private init; } = null!;
 
     internal LoanQuote Quote { get; private init; } = null!;

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 using Growr.Actors.Feeds;
+using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Watching;
 using Growr.Actors.Tenancy;
 using Growr.Features.Impact;
@@ -10,7 +11,8 @@ using Growr.Features.Registers;
 namespace Growr.Features.Newcomers;
 
 /// <summary>The lenders that guests see: those of this node, and those of the nodes that it watches.</summary>
-internal sealed class Market(GrowrNode node, PublishedProjects published, INetworkMarket network)
+internal sealed class Market(
+    GrowrNode node, PublishedProjects published, ProjectDueDates dueDates, INetworkMarket network)
 {
     private readonly ConcurrentDictionary<(TenantId, string), (object Head, object Value)> _read = [];
 
@@ -24,6 +26,18 @@ internal sealed class Market(GrowrNode node, PublishedProjects published, INetwo
     public Organization LenderOf(ProjectKey key, Func<MarketLender, IEnumerable<ListedProject>> among) =>
         Own().FirstOrDefault(lender => among(lender).Any(project => project.Key == key))?.Own
         ?? throw RefusedError.NotFound("No such project.");
+
+    /// <summary>The lender whose front page this node shows; null if the node has none, or several.</summary>
+    public Organization? OnlyLender() =>
+        node.Organizations
+            .Where(lender => lender is { IsSandbox: false, IsFund: false, Status: not OrganizationStatus.Moved })
+            .Take(2).ToList() is [{ Status: OrganizationStatus.Active } only] ? only : null;
+
+    /// <summary>The due dates of a lender's public projects that take capital; null without any.</summary>
+    public List<ListedDueDates>? DueDatesOf(Organization lender) =>
+        Read(lender, "projects", OffersIn)?.Where(project => project.TakesCapital)
+            .Select(project => dueDates.Of(lender.Id, project.Key)).OfType<ListedDueDates>().ToList()
+            is [_, ..] dates ? dates : null;
 
     /// <summary>The capital that a project has taken in and not paid back, from the rounded public rows.</summary>
     public Money? Raised(Organization lender, ListedProject project) =>
@@ -52,6 +66,8 @@ internal sealed class Market(GrowrNode node, PublishedProjects published, INetwo
                 lender.Name, lender.Country, DateOnly.FromDateTime(today), projects, figures[lender.Id])
             {
                 Own = lender,
+                Profile = lender.PublicProfile,
+                DueDatesOf = project => dueDates.Of(lender.Id, project),
                 Site = node.Settings.PublicUrl == NodeSettings.PublicUrlDefault ? null : node.Settings.PublicUrl,
             };
     }

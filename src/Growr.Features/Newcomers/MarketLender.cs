@@ -1,3 +1,4 @@
+using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Watching;
 using Growr.Actors.Tenancy;
 
@@ -26,11 +27,17 @@ internal sealed record MarketLender(
 
     public Reputation? Record { get; init; }
 
+    public PublicProfile? Profile { get; init; }
+
+    public Func<ProjectKey, ListedDueDates?> DueDatesOf { private get; init; } = _ => null;
+
     public IEnumerable<ListedProject> ForBorrowers() =>
         Projects.Where(one => one.IsOpenToNewcomers && one.Loans?.StartsOn <= Today && Today <= one.Loans.EndsOn);
 
     public IEnumerable<ListedProject> ForInvestors() =>
-        Projects.Where(one => one.TakesCapital && !(one.Loans?.EndsOn < Today));
+        Projects.Where(one => one.TakesCapital && !(one.Loans?.EndsOn < Today))
+            .Select(project => project.WithDueDates(DueDatesOf(project.Key), Today))
+            .Where(project => project.TakesCapital);
 
     public string? UrlOf(string page) => Site is null ? null : $"{Site.TrimEnd('/')}/{page}";
 }

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 using Growr.Actors.Identity.Rules;
 using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Projects;
 
@@ -37,12 +38,18 @@ public sealed record ProjectShown(ProjectKey Key, TenantId OrganizationId, strin
             && Rule.TryParse(criteria.Rule, out var rule, out _)
             && !rule.Reads().Any(path => criteria.Credentials.Any(wanted => wanted.Id == path.Split('.')[0]));
 
+    /// <summary>What the lender publishes about itself, which nobody has checked; null for nothing.</summary>
+    public PublicProfile? PublicProfile { get; init; }
+
     /// <summary>What people of the organization see.</summary>
     public static ProjectShown Of(GrowrNode node, TenantId tenant, ProjectView project)
     {
         var organization = node.Organizations.First(one => one.Id == tenant);
         return new ProjectShown(project.Key, tenant, organization.Name, organization.Country, project.Status, project.Offer, project.CriteriaVersion, project.Funding, project.CreatedBy,
-            project.ReservedAmount, project.OpenLoans, project.Version, organization.IsSandbox);
+            project.ReservedAmount, project.OpenLoans, project.Version, organization.IsSandbox)
+        {
+            PublicProfile = organization.PublicProfile,
+        };
     }
 
     /// <summary>What everybody else does: no more than the public book says.</summary>

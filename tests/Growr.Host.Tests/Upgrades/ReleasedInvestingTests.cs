@@ -7,8 +7,10 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
+using Growr.Features.Network;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
+using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Network;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Support;
@@ -39,11 +41,12 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         // Release 1.2.0 does not ask its investors to confirm refunds.
         string[] warnings = commit == ReleasedProgram.NetworkCommit ? [] : ["UNCONFIRMED"];
         await _present.StartAsync();
-        await _released.StartAsync("--join", $"127.0.0.1:{_present.Address.Port}", "--trust", _present.Did);
         var office = await Office.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
         var lender = new Lender(_present.Gate, new(office.Id));
         var today = await _present.Node.TodayAsync(lender.Tenant);
         await PromiseAsync(lender, today.AddDays(400));
+        await PublishProfileAsync(lender);
+        await _released.StartAsync("--join", $"127.0.0.1:{_present.Address.Port}", "--trust", _present.Did);
         var investor = await Office.InvestorAsync(await _released.OperatorAsync(), () => _released.Public, Clock);
         var deal = await office.FindAsync(investor, lender.Project.Value);
 
@@ -139,6 +142,19 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         await _released.DisposeAsync();
         await _present.DisposeAsync();
         _folder.Dispose();
+    }
+
+    /// <summary>The released program then only ever sees a manifest with fields that it does not know.</summary>
+    private async Task PublishProfileAsync(Lender lender)
+    {
+        var profile = new PublicProfile("Ahero", "+254 711 000002", "office@ahero.example", "For farmers");
+        var version = (int)_present.Node.FindOrganization(lender.Tenant)!.Version;
+        await lender.DoAsync(new UpdateOrganization(new() { PublicProfile = profile }, version));
+        await _present.Node.BooksOf(lender.Tenant).CaughtUpAsync();
+        await _present.Gate.Get<OwnManifest>().RenewAsync();
+        var manifest = Assert.Single(await _present.Gate.Get<OwnOrganizations>().ListedAsync()).Manifest;
+        Assert.Equal(profile, manifest.Profile);
+        Assert.NotNull(manifest.DueDatesOf(lender.Project));
     }
 
     private static async Task PromiseAsync(Lender lender, DateOnly day)

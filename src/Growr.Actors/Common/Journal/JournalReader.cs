@@ -61,6 +61,20 @@ public sealed class JournalReader
             + "ORDER BY sequence_number", EventOf, $"{entity}");
     }
 
+    /// <summary>
+    /// An entity's events of one type after a number, oldest first. Its newest event follows whatever its type, so
+    /// that the caller knows where to read on.
+    /// </summary>
+    /// <exception cref="StorageException">The database cannot be read.</exception>
+    public IReadOnlyList<StoredEvent> ReadAfter<TEvent>(EntityId entity, long seq) where TEvent : IDomainEvent =>
+        _database.Use(connection => connection.Rows(
+            $"""
+            SELECT {Columns} FROM journal WHERE persistence_id = @p1 AND sequence_number > @p2 AND (manifest = @p3
+                OR sequence_number = (SELECT max(sequence_number) FROM journal WHERE persistence_id = @p1))
+            ORDER BY sequence_number
+            """,
+            EventOf, $"{entity}", seq, _wire.Types.Of(typeof(TEvent)).Manifest));
+
     /// <summary>The events of some entities up to an offset, oldest first.</summary>
     /// <exception cref="DbException">The database is away.</exception>
     public IReadOnlyList<StoredEvent> ReadOf(IEnumerable<EntityId> entities, long upTo)

@@ -35,6 +35,9 @@ public sealed partial record ListedProject(ProjectKey Key, string Status, string
     /// <summary>The whole row as JSON, if it came through <see cref="Read"/>.</summary>
     public string Row { get; init; } = "{}";
 
+    /// <summary>When all senior capital is due; null unless <see cref="WithDueDates"/> was given a date.</summary>
+    public DateOnly? CapitalDueOn { get; private init; }
+
     public bool GivesLoans => Status == "ACTIVATED";
 
     public bool TakesCapital => GivesLoans && Sources.Any(source => source.IsOpen);
@@ -77,6 +80,16 @@ public sealed partial record ListedProject(ProjectKey Key, string Status, string
         IsOpenToNewcomers = row["isOpenToNewcomers"]?.GetValueKind() == JsonValueKind.True,
         Loans = ListedLoans.Read(row, Currency),
     };
+
+    /// <summary>Adds the due date, or closes the senior sources if their repayment has begun.</summary>
+    public ListedProject WithDueDates(ListedDueDates? dates, DateOnly today)
+    {
+        if (dates is null || BestSource?.Tranche != Tranche.Senior) return this;
+        if (today <= dates.FirstOn) return this with { CapitalDueOn = dates.LastOn };
+        var sources = Sources.Select(source =>
+            source.Tranche == Tranche.Senior ? source with { IsOpen = false } : source);
+        return this with { Sources = [.. sources] };
+    }
 
     /// <summary>Reads a row of one of our own books.</summary>
     public static ListedProject Of(JsonObject row)

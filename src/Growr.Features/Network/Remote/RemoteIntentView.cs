@@ -110,6 +110,9 @@ public sealed record RemoteIntentView(
     /// <summary>How the lender approves its decisions; null for BASIC with nothing to report.</summary>
     public LenderApprovals? Approvals => Latest?.Approvals;
 
+    /// <summary>What the lender publishes about itself, which nobody has checked; null for nothing.</summary>
+    public PublicProfile? PublicProfile { get; init; }
+
     /// <summary>The currency of the project.</summary>
     public required Currency Currency { get; init; }
 

@@ -50,6 +50,7 @@ internal sealed class RemoteViews(
             Warnings = [.. warnings],
             PayTo = place.To is { } to ? new(to.NetworkName, to.TokenName, to.Bank, to.Address) : null,
             Progress = ProgressOf(kept, warnings.Contains(PoorRate) ? place with { Quote = null } : place, mayPay),
+            PublicProfile = lender.Manifest.Profile,
             HeardAt = deal.Row.HeardAt,
             Currency = Currency.Parse(deal.Row.Currency),
             Kept = kept,

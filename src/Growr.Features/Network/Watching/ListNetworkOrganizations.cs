@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Marketplace.Watching;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Network.Watching;
 
@@ -32,6 +33,9 @@ internal sealed record NetworkOrganization(
     /// <summary>Why it has last begun new books, in its own words; null if it gives no reason.</summary>
     public string? RestartReason { get; init; }
 
+    /// <summary>What the lender publishes about itself, which nobody has checked; null for nothing.</summary>
+    public PublicProfile? PublicProfile { get; init; }
+
     internal bool IsOwn { get; init; }
 
     /// <summary>When this was asked.</summary>
@@ -46,6 +50,7 @@ internal sealed record NetworkOrganization(
             lender.Facts.Warnings(now), lender.SeenAt)
         {
             RestartReason = said.RestartReason,
+            PublicProfile = said.Profile,
             IsOwn = lender.IsOwn,
             At = now,
         };

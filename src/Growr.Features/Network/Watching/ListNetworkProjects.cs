@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Growr.Actors.Marketplace.Watching;
 using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Network.Watching;
 
@@ -54,6 +55,9 @@ internal sealed record NetworkProject(
     /// <summary>Its row in the public book. Escape its texts, and do not load its addresses.</summary>
     public JsonObject Row => Listed.ToJson();
 
+    /// <summary>What the lender publishes about itself, which nobody has checked; null for nothing.</summary>
+    public PublicProfile? PublicProfile { get; init; }
+
     internal ListedProject Listed { get; private init; } = null!;
 
     public static NetworkProject Of(NetworkLender lender, ListedProject project, DateTimeOffset now)
@@ -63,7 +67,8 @@ internal sealed record NetworkProject(
             said.Did, said.Name, said.Country, project.Key, project.Name, said.Node, lender.Domain,
             lender.Facts.Warnings(now), lender.SeenAt)
         {
-            Listed = project,
+            Listed = project.WithDueDates(said.DueDatesOf(project.Key), DateOnly.FromDateTime(now.UtcDateTime)),
+            PublicProfile = said.Profile,
         };
     }
 }

@@ -29,6 +29,8 @@ internal sealed class NetworkMarket(GrowrNode node, OwnNetwork network, Lenders 
         lender.Offers(), lender.Facts.Record.Figures)
     {
         NodeDid = lender.Facts.Manifest.Node,
+        Profile = lender.Facts.Manifest.Profile,
+        DueDatesOf = lender.Facts.Manifest.DueDatesOf,
         Domain = lender.Domain,
         SeenAt = lender.SeenAt,
         Site = lender.Domain is null ? null : $"https://{lender.Domain}",
