@@ -1,3 +1,5 @@
+using Growr.Actors.Funding;
+using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Watching;
 using Growr.Actors.Projects;
 using Growr.Features.Core.Wording;
@@ -25,6 +27,10 @@ internal static class CapitalSources
             Sources = [.. project.Offered()],
             Loans = ListedLoans.Of(project.Offer),
         };
+
+    /// <summary>The same with what its senior terms mean for a new investor.</summary>
+    public static ListedProject Listed(this ProjectShown project, SeniorTerms? terms, DateOnly today) =>
+        project.Listed().WithDueDates(ListedDueDates.Of(project.Key, terms), today);
 
     /// <summary>Junior capital has no rate, whatever its source says.</summary>
     public static string Yield(this Words words, Tranche tranche, RateE4 rate) =>

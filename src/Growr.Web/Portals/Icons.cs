@@ -24,5 +24,7 @@ internal static class Icons
     public const string Box = "M2 4h16v4H2zm1 4v9h14V8m-9 3h4";
     public const string Key = "M6 17a3 3 0 100-6 3 3 0 000 6m2-5l8-8m-2 2l3 3m-6 0l2 2";
     public const string Clock = "M10 18a8 8 0 100-16 8 8 0 000 16m0-12v4l3 2";
+    public const string Phone = "M3 3h4l1 4-2 2a10 10 0 005 5l2-2 4 1v4C9 18 2 11 3 3";
+    public const string Envelope = "M2 4h16v12H2zm0 1l8 6 8-6";
     public const string Door = "M11 3h6v14h-6M3 10h9M9 7l3 3-3 3";
 }

@@ -3,10 +3,12 @@ using System.Text.Encodings.Web;
 using System.Text.Unicode;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Newcomers;
 using Growr.Features.Rails.Paying;
 using Growr.Features.Tenancy;
 using Growr.Web.Http;
 using Growr.Web.Portals.Access;
+using Growr.Web.Portals.Parts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.AspNetCore.Http;
@@ -72,6 +74,8 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
             browsers.SendToRenewal(http);
             return;
         }
+        if (Demo?.StopCalendarAsync is { } stopCalendarAsync && HttpMethods.IsPost(http.Request.Method))
+            await stopCalendarAsync();
         var visit = new Visit(gate, browsers, http, caller, _tokens) { Demo = Demo };
         using var turn = new HeldTurn();
         var html = await RenderAsync(visit, route, http, turn);
@@ -114,6 +118,8 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         {
             turn.Taken = await gate.Node.Tenancy.Quotas.AdmitAsync(visit.Caller, route.IsEssential, visit.Stop);
             await visit.BeginAsync(HttpMethods.IsPost(http.Request.Method), route.TakesFile && Places.IsOffice(visit));
+            if (visit.Me is null && !route.IsPayLink && gate.Get<Market>().OnlyLender() is { } lender)
+                visit.OnlyLender = ShownLender.Of(lender);
             if (visit.Caller.IsLimited && !route.IsOpen && route.Page != typeof(SecondFactor)
                 && route.Page != typeof(SignOut))
                 visit.GoTo("me/authenticator");

@@ -1,3 +1,4 @@
+using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 
 namespace Growr.Web.Portals;
@@ -10,5 +11,14 @@ namespace Growr.Web.Portals;
 internal sealed record ReadyAccounts(
     IReadOnlyList<User> People, string Pin, string Password, Func<User, Task<SignedInView>> SignInAsync)
 {
+    public Dictionary<TenantId, Organization> Organizations { get; init; } = [];
+
+    /// <summary>The demo's other nodes, which have people of their own.</summary>
+    public IReadOnlyList<(string Name, bool IsFund, Uri Pages)> OtherNodes { get; init; } = [];
+
+    /// <summary>Is called before each form, because a calendar that runs would soon expire what a guest has sent.
+    /// </summary>
+    public Func<Task>? StopCalendarAsync { get; init; }
+
     public override string ToString() => "accounts of the demo";
 }

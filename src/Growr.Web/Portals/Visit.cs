@@ -54,6 +54,9 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <inheritdoc cref="PortalFront.Demo"/>
     public ReadyAccounts? Demo { get; init; }
 
+    /// <summary>For a guest: the node's lender, if it has exactly one.</summary>
+    public Parts.ShownLender? OnlyLender { get; set; }
+
     public bool HasLargeText { get; } = PageChoices.HasLargeText(http);
 
     public SignInElsewhere Elsewhere =>

@@ -31,9 +31,6 @@ public sealed record Reputation(
     /// <summary>The highest share at risk in a project's newest month; null if none is published.</summary>
     public Band? HighestAtRisk { get; init; }
 
-    /// <summary>The score of a lender whose borrowers pay everything on time, after as many months.</summary>
-    public int BestPossible() => 100 * WitnessedMonths / (WitnessedMonths + MonthsForHalf);
-
     /// <param name="lender">Whose.</param>
     /// <param name="trusted">Cosignatures of the witnesses that the reader trusts, in any order.</param>
     /// <param name="now">Only warnings depend on it.</param>

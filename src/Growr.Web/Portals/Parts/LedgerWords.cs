@@ -44,6 +44,30 @@ internal static class LedgerWords
         _ => words["The cover of senior capital is below its covenant."],
     };
 
+    public static string LatenessOf(this Words words, LatePayment late)
+    {
+        var days = words.Count(late.DaysLate, "{0} day", "{0} days");
+        return late.PaidOn is null ? words["Overdue for {0}", days] : words["Paid {0} late", days];
+    }
+
+    /// <summary>What a warning says of the lender after it has ended; null if it may not be the lender's doing.
+    /// </summary>
+    public static string? TraceOf(this Words words, LedgerWarning warning) => warning.Code switch
+    {
+        LedgerWarnings.Breach when warning.About == "STOPPED" => words["Had to stop lending"],
+        LedgerWarnings.Breach when warning.About == "WAIVED" => words["Investors waived a breach"],
+        LedgerWarnings.Breach => words["Breached its senior terms"],
+        LedgerWarnings.LendsInBreach => words["Lent although it had to stop"],
+        LedgerWarnings.AtRisk => words["Had a high share at risk"],
+        LedgerWarnings.TakenBack or LedgerWarnings.EntryChanged => words["Changed or took back an entry"],
+        LedgerWarnings.Disputed => words["Disagreed with you about an entry"],
+        LedgerWarnings.NotBooked or LedgerWarnings.NotStated => words["Left a transfer unposted for a week"],
+        "BEHIND" => words["Stated less than it had signed before"],
+        "OTHER_TERMS" => words["Stated terms that you had not agreed to"],
+        "PAY_TO_CHANGED" => words["Changed the account for your payment"],
+        _ => null,
+    };
+
     /// <summary>What is wrong and what to do; null for a code that is not about the ledger.</summary>
     public static string[]? WarningOf(this Words words, string code, Ledger ledger) => code switch
     {

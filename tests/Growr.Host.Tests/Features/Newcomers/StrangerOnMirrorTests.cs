@@ -30,6 +30,17 @@ public sealed class StrangerOnMirrorTests
         (await there.GetAsync("")).Says("1 loan offer");
         (await there.GetAsync("borrow?amount=500")).Says("Offers range from KES 1,000 to KES 20,000");
         Assert.Equal(404, (await there.GetAsync($"borrow/{key}")).Status);
+        (await there.GetAsync("borrow")).Says("This lender has published no way to reach it.");
+
+        await office.DoAsync("office/settings", "profile", "town=<img src=//x.example>", "phone=0711000002");
+        await house.Gate.Get<OwnManifest>().RenewAsync();
+        await mirror.Gate.VisitAsync(house.Node.Did());
+        foreach (var place in (string[])["", "borrow"])
+        {
+            var shown = await there.GetAsync(place);
+            Assert.All(["<img src=//x.example>, Kenya", "+254 711 000002", "This contact is unchecked"], shown.Says);
+            Assert.DoesNotMatch("<img src=//|tel:", shown.Html);
+        }
 
         await mirror.Gate.Get<KnownNodes>().ChangeAsync(house.Node.Did(), row => row.Domain = "hill.example");
         var list = await there.GetAsync("borrow?amount=20,000&months=12");

@@ -110,6 +110,7 @@ internal static class OfficeScenes
         var front = scene.Lender.Gate.Get<PortalFront>();
         front.Demo = new([admin!], Lender.Pin, ApiClient.Password, _ => throw new InvalidOperationException());
         await scene.Walk.AtAsync(guest, "sign-in");
+        await scene.Walk.AtAsync(guest, "");
         front.Demo = null;
     }
 
