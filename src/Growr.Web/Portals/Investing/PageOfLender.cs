@@ -1,5 +1,6 @@
 using Growr.Actors.Marketplace.Watching;
 using Growr.Features.Impact;
+using Growr.Features.Ledgers;
 using Growr.Features.Network.Watching;
 using Microsoft.AspNetCore.Components;
 
@@ -17,6 +18,9 @@ public abstract class PageOfLender : InvestorPage
     /// <summary>Empty after a conflict.</summary>
     internal List<PublishedProject> Figures { get; private set; } = [];
 
+    /// <summary>The visitor's own investments at this lender.</summary>
+    internal List<InvestorLedger> Ledgers { get; private set; } = [];
+
     internal bool IsInConflict => Record.Warnings.Contains(LenderWarning.Conflict);
 
     internal override async Task LoadAsync()
@@ -26,5 +30,8 @@ public abstract class PageOfLender : InvestorPage
         Record = await Visit.AskAsync(new GetReputation(Did)) ?? throw none;
         Figures = (await Visit.AskAsync(new ListPublicFigures(Network: true, OrganizationDid: Did) { IsWhole = true }))
             .Items();
+        Ledgers = Lender.IsOwn
+            ? (await Visit.AllAsync(new ListLedgers())).AtLocal(Lender.Name)
+            : await Visit.LedgersAtAsync(Did);
     }
 }

@@ -7,6 +7,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
+using Growr.Features.Ledgers;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
@@ -127,6 +128,7 @@ public sealed class SeniorTermsTests
         Assert.Equal(Codes.ProjectClosedForLoans, (await RefusalAsync(Lender.ApplyAsync(borrower, _key))).Code);
         await SeesAsync("office", "approves no loans", "is due to senior investors");
         await SeesAsync(capital, "A payment is overdue.", "11 days late");
+        await node.Api.Gate.Get<WarningJob>().RunNowAsync(Lender.Tenant);
 
         await _scene.SendAsync(investor, own, "waive", $"until={_scene.Today:O}", $"password={ApiClient.Password}");
         health = (await Lender.AskAsync(new GetProjectHealth(_key), investor))!;
@@ -143,6 +145,9 @@ public sealed class SeniorTermsTests
         await node.PassAsync(1);
         health = await HealthAsync();
         Assert.Equal((HealthState.Good, Kes("0")), (health.State, health.Dues[0].Unpaid));
+        var pages = await _scene.BrowserAsync(investor);
+        foreach (var place in (string[])[own, "invest/portfolio"])
+            Assert.All(["Paid 12 days late", "Had to stop lending"], (await pages.GetAsync(place)).Says);
 
         await node.RestartAsync(() => { });
         await new EndOfDay(node.Node, Lender.Tenant).CloseAsync(_scene.Today.AddDays(-1));

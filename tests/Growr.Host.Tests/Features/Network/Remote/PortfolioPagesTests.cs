@@ -8,7 +8,7 @@ namespace Growr.Host.Tests.Features.Network.Remote;
 public sealed class PortfolioPagesTests(Chromium chromium)
 {
     [Fact]
-    public async Task The_portfolio_begins_with_what_is_overdue_and_disputed()
+    public async Task The_portfolio_begins_with_value_return_next_payment_and_what_is_overdue()
     {
         await using var nodes = new TwoNodes();
         nodes.Clock.GoTo(new(nodes.Clock.Today.Year + 1, 3, 2));
@@ -37,8 +37,9 @@ public sealed class PortfolioPagesTests(Chromium chromium)
         await visitor.GoAsync($"invest/remote/{late.Id}");
         await visitor.GoAsync("invest/portfolio");
 
-        Assert.Matches(@"^Overdue\s+KES\s850\s+Disputed\s+KES\s2,000\s+Lenders gone quiet\s+0",
+        Assert.Matches(@"(?s)^Owed to you.*Yearly return.*Next payment.*Overdue\s+KES\s850\s+3 days late",
             await visitor.ReadAsync(".figures"));
+        Assert.Matches(@"Disputed\s+KES\s2,000", await visitor.TextAsync());
         Assert.Contains("been overdue since", await visitor.ReadAsync(".card"), StringComparison.Ordinal);
         await visitor.GoAsync($"invest/statements/{nodes.Clock.Today.Year}");
         Assert.Matches("(?s)Closing value.*2,000.00 are disputed", await visitor.TextAsync());

@@ -176,7 +176,7 @@ public sealed class RemoteTermsTests
         Assert.Equal((25, 140), (health.Whole("atRiskPercent"), health.Whole("coverPercent")));
         Assert.Equal(25,
             (await _deal.Investor.AskAsync($"fundedLoanSums({Project}) {{ atRiskPercent }}")).Whole("atRiskPercent"));
-        Assert.Matches("(?s)Overdue.*Disputed.*Lenders gone quiet.*been overdue since.*Last heard.*what is due",
+        Assert.Matches("(?s)Overdue.*been overdue.*No statement has come.*Last heard.*Lent although.*what is due",
             (await PageAsync("invest/portfolio")).Text);
 
         async Task<bool> IsCoverBrokenAsync() =>
