@@ -130,9 +130,9 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
 
   const investor = await signIn(address, /Lakeside/)
   await investor.press('Portfolio')
-  save('portfolio', await investor.top(810))
+  save('portfolio', await investor.top(890))
   await investor.press('Discover')
-  save('discover', await investor.top(760))
+  save('discover', await investor.top(860))
 })
 
 async function holdMeeting (agent) {
@@ -163,7 +163,7 @@ async function lookAround (address) {
   const projects = await guest.top(760)
   await guest.press('Borrow')
   await saveRow('front', front, await guest.top(760), projects)
-  save('borrow', await guest.top(640, 1120))
+  save('borrow', await guest.top(960, 1120))
 }
 
 async function sendFiles (admin) {
@@ -184,9 +184,11 @@ async function sendFiles (admin) {
 
 const network = () => withGrowr('demo --network --serve', async printed => {
   const investor = await signIn(await printed(/Heron Fund\W+fund\W+(http:\/\/[\d.:]+)/), /Ines/)
-  save('marketplace', await investor.top(800))
+  // The caption names the lender with two sets of books, whose cards come last.
+  await investor.page.setViewportSize({ width: 1280, height: 2000 })
+  save('marketplace', await investor.page.locator('.cards').last().screenshot())
   await investor.page.setViewportSize({ width: 460, height: 800 })
-  const marketplace = await investor.page.locator('.cards').last().locator('.card').first().screenshot()
+  const marketplace = await investor.page.locator('.card', { hasText: 'Sewing machines' }).screenshot()
   await investor.press('Other nodes', /Dairy goats/)
   save('remote-investment', await investor.top(760))
   return marketplace

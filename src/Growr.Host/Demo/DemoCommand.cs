@@ -16,7 +16,8 @@ namespace Growr.Host.Demo;
 /// <summary><c>growr demo</c>: a whole lending story on an embedded node.</summary>
 public static class DemoCommand
 {
-    private const int WeeksMax = 500;
+    // The calendar must stop before the projects end.
+    private const int WeeksMax = 180;
     private const string LegalName = "Ahero Growers Cooperative Society Ltd";
 
     private static readonly TimeSpan TimeOfWeek = TimeSpan.FromSeconds(5);
@@ -29,9 +30,9 @@ public static class DemoCommand
         var json = new Option<bool>("--json") { Description = "Print one JSON object at the end, for programs." };
         var serve = new Option<bool>("--serve")
         {
-            Description = "Play a whole year with some fifty loans, and run until Ctrl-C, with the portals and the "
+            Description = "Play a whole year with three lenders, and run until Ctrl-C, with the portals and the "
                 + $"public books. A week with two new loans passes every {TimeOfWeek.TotalSeconds:0} s (at most "
-                + $"{WeeksMax}) until somebody signs in.",
+                + $"{WeeksMax}) until somebody signs in or sends a form.",
         };
         var http = new Option<string?>("--http")
         {
@@ -111,7 +112,8 @@ public static class DemoCommand
     /// <exception cref="UserError">An organization that no demo made has its data there.</exception>
     private static void RequireNobodyElse(string folder)
     {
-        if (new OrganizationFile(folder).Read().FirstOrDefault(one => one.LegalName != LegalName) is { } real)
+        var invented = NeighbourPlan.All.Select(plan => plan.LegalName).Append(LegalName);
+        if (new OrganizationFile(folder).Read().FirstOrDefault(one => !invented.Contains(one.LegalName)) is { } real)
             throw new UserError($"{folder} contains the data of {real.Name}. The demo invents a cooperative, so choose "
                 + "another folder for it.", UserError.Usage);
     }
@@ -136,7 +138,7 @@ public static class DemoCommand
         if (api is not null)
         {
             print.Progress($"{stage.Today:yyyy-MM-dd}  That borrower catches up. For the rest of the year, two more "
-                + "members borrow each week ...");
+                + "members borrow each week, and two other lenders join the node ...");
             api.Gate.Get<PortalFront>().Demo = await guests.MakeAsync();
         }
 
@@ -163,7 +165,7 @@ public static class DemoCommand
                 if (!await guests.GoOnAsync())
                 {
                     print.Progress(
-                        $"{stage.Today:yyyy-MM-dd}  Somebody has signed in, so the calendar stays at this day.");
+                        $"{stage.Today:yyyy-MM-dd}  A visitor has come, so the calendar stays at this day.");
                     break;
                 }
                 print.Progress($"{stage.Today:yyyy-MM-dd}  Instalments are collected, and two more members borrow.");

@@ -4,7 +4,6 @@ using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Node.Running;
 using Growr.Features.Investing;
-using Growr.Features.Tenancy;
 using Growr.Web.Portals;
 
 namespace Growr.Host.Demo;
@@ -19,17 +18,15 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
     private readonly string _password = NewPassword();
     private Routine _routine = null!;
     private Morning _morning = null!;
+    private Neighbours _neighbours = null!;
     private bool _hasVisitor;
 
     /// <summary>Makes the accounts, and lets their people lend and borrow until the story's year is over.</summary>
     public async Task<ReadyAccounts> MakeAsync()
     {
         var (admin, treasurer) = (await JoinAsync("Grace Atieno"), await JoinAsync("David Ouko"));
-        foreach (var one in (User[])[admin, treasurer])
-            (await stage.Get<AdminAccounts>().ConfirmAsync(one.Id, by: null, new($"confirm:{one.Id}"))).OrThrow();
         stage.Admin = stage.Admin with { User = admin.Id };
-        await stage.DoAsync(stage.Admin, new UpdateOrganization(
-            new() { ApprovalPolicy = ApprovalPolicy.Strict }, (int)stage.Node.FindOrganization(stage.Tenant)!.Version));
+        await stage.ChangeAsync(new() { ApprovalPolicy = ApprovalPolicy.Strict, PublicProfile = DemoProfiles.Ahero });
         var investor = await JoinAsync("Lakeside Fund", UserType.Investor);
         var (borrower, newcomer) =
             (await stage.RegisterAsync("Halima Njeri"), await stage.RegisterAsync("Juma Omondi"));
@@ -39,14 +36,20 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
         foreach (var one in (Caller[])[stage.Agent, borrower, newcomer])
             people.Add((await stage.Get<UserAccounts>().FindAsync(one.User))!);
         people.Add(investor);
+        people.Add(await JoinAsync("Miriam Wairimu", UserType.Auditor));
+        people.Add(await JoinAsync("Ruth Awuor", office: _neighbours.Cheapest));
         // Anybody can sign in to the demo, so not as an operator of data that a real one has taken over.
         if (!await stage.Get<Operators>().AnyAsync())
             people.Add(await stage.Get<Operators>().GuestAsync("Kofi Mensah", Contact.Email(NewAddress())!));
-        return new ReadyAccounts(people, stage.Pin, _password, SignInAsync);
+        return new ReadyAccounts(people, stage.Pin, _password, SignInAsync)
+        {
+            Organizations = stage.Node.Organizations.ToDictionary(organization => organization.Id),
+            StopCalendarAsync = StopCalendarAsync,
+        };
     }
 
     /// <summary>Lets a week go by.</summary>
-    /// <returns>False once somebody has signed in.</returns>
+    /// <returns>False once the calendar was stopped.</returns>
     public Task<bool> GoOnAsync() => UnlessVisitedAsync(_routine.MeetAsync);
 
     /// <summary>Goes to the morning that visitors see, and stays there.</summary>
@@ -62,13 +65,16 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
     {
         await story.CatchUpAsync();
         var goats = new Visits(stage, story.Project);
-        var investment = await Investment.MakeAsync(stage, story.Project, investor, _password);
+        var fund = new LocalInvestor(stage, investor, _password);
+        var investment = await Investment.MakeAsync(stage, story.Project, fund, Shillings.Of(100_000));
+        _neighbours = new(stage, fund, firstMeeting: new(stage.Today.Year, 11, 3));
         await stage.DoAsync(stage.Admin, new SetPublicContact("Grace Atieno, invest@ahero.example"));
         var seeds = await SeedProject.OpenAsync(stage, like: story.Project);
-        _routine = new Routine(stage, cast, goats, seeds, investment, borrower);
-        _morning = new Morning(stage, _routine, seeds, treasurer, borrower, newcomer);
+        _routine = new Routine(stage, cast, goats, seeds, investment, borrower, _neighbours);
+        _morning = new Morning(stage, _routine, seeds, treasurer, borrower, newcomer, _neighbours);
         for (var meetings = 0; meetings < MeetingsOfFirstYear; meetings++)
             await _routine.MeetAsync();
+        await _neighbours.CatchUpAsync();
         await stage.Books.CaughtUpAsync();
     }
 
@@ -94,12 +100,15 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
         return (await stage.Get<Logins>().BeginAsync(person.Id, Proof.Registration, Attempt.New())).Shown();
     }
 
-    private async Task<User> JoinAsync(string name, UserType type = UserType.OriginatorAdmin)
+    private async Task<User> JoinAsync(string name, UserType type = UserType.OriginatorAdmin, Stage? office = null)
     {
         var email = NewAddress();
-        var invited = await stage.DoAsync(stage.Admin,
+        var invited = await stage.DoAsync((office ?? stage).Admin,
             new AddMember(new() { Type = type, Name = name, Email = email }));
-        return (await stage.DoAsync(Caller.Public, new RegisterInvited(email, invited.Otp!, _password))).User;
+        var person = (await stage.DoAsync(Caller.Public, new RegisterInvited(email, invited.Otp!, _password))).User;
+        if (type == UserType.OriginatorAdmin)
+            (await stage.Get<AdminAccounts>().ConfirmAsync(person.Id, by: null, new($"confirm:{person.Id}"))).OrThrow();
+        return person;
     }
 
     public static string NewPassword() => $"goats-{RandomNumberGenerator.GetString("abcdefghkmnpqrstuvwxyz", 12)}";

@@ -5,23 +5,25 @@ using Growr.Features.Help;
 using Growr.Features.Loans;
 using Growr.Features.Reports;
 using Growr.Features.Sheets;
-using Growr.Features.Tenancy;
 
 namespace Growr.Host.Demo;
 
 /// <summary>
 /// Brings the demo to a morning on which each visitor has something to do: one borrower's payment is due, another can
 /// apply, the agent has cash to bank and a group's sheet to fill in, and applications, a call and a waiver wait for the
-/// office. The past months are closed.
+/// office. The past months are closed, and a payment to the investor is overdue.
 /// </summary>
 internal sealed class Morning(
-    Stage stage, Routine routine, SeedProject seeds, Caller treasurer, Caller borrower, Caller newcomer)
+    Stage stage, Routine routine, SeedProject seeds, Caller treasurer, Caller borrower, Caller newcomer,
+    Neighbours neighbours)
 {
     public async Task PlayAsync()
     {
         while (routine.NextMeeting.Day != Routine.RegularsDay)
             await routine.MeetAsync();
+        await neighbours.MeetBeforeAsync(routine.NextMeeting, isLast: true);
         await stage.TurnToAsync(routine.NextMeeting);
+        await neighbours.CatchUpAsync();
         await routine.CollectAsync(routine.DueToday.Where(loan => loan.Borrower != borrower).Take(3));
         await seeds.AdmitAsync(newcomer);
         var caller = await ApplyAsync("Pendo Wekesa", 8_000, 4);
@@ -38,8 +40,7 @@ internal sealed class Morning(
 
     private async Task OpenSheetAsync()
     {
-        await stage.DoAsync(stage.Admin, new UpdateOrganization(
-            new() { AgentCashMax = Shillings.Of(50_000) }, (int)stage.Node.FindOrganization(stage.Tenant)!.Version));
+        await stage.ChangeAsync(new() { AgentCashMax = Shillings.Of(50_000) });
         var members = routine.DueToday.Select(loan => loan.Borrower.User).TakeLast(6);
         var group = await stage.DoAsync(stage.Admin, new SaveGroup(new("Tumaini", stage.Agent.User, [.. members])));
         await stage.DoAsync(stage.Agent, new OpenSheet(group.Id, stage.Today));

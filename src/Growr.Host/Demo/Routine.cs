@@ -1,3 +1,4 @@
+using Growr.Actors.Funding;
 using Growr.Features.Core;
 
 namespace Growr.Host.Demo;
@@ -13,8 +14,10 @@ namespace Growr.Host.Demo;
 /// <param name="seeds">The other project.</param>
 /// <param name="investment">Earns its yield on the first of each month.</param>
 /// <param name="regular">A member who always has a loan, due on <see cref="RegularsDay"/>.</param>
+/// <param name="neighbours">Meet between the first and the second meeting of a month.</param>
 internal sealed class Routine(
-    Stage stage, Cast cast, Visits goats, SeedProject seeds, Investment investment, Caller regular)
+    Stage stage, Cast cast, Visits goats, SeedProject seeds, Investment investment, Caller regular,
+    Neighbours neighbours)
 {
     public const int RegularsDay = 8;
 
@@ -36,6 +39,7 @@ internal sealed class Routine(
     /// <summary>Goes to the next meeting, and holds it.</summary>
     public async Task MeetAsync()
     {
+        await neighbours.MeetBeforeAsync(NextMeeting);
         await stage.TurnToAsync(NextMeeting);
         // Two loans join the list each month, so it is never the same borrower twice.
         if (stage.Today.Day == AbsenceDay)
@@ -43,7 +47,7 @@ internal sealed class Routine(
         await CollectAsync(DueToday.Where(loan => loan != Late));
         await goats.BankCashAsync();
         if (stage.Today.Day == 1)
-            await investment.PayYieldAsync();
+            await investment.PayAsync(FundingKind.Yield);
         if (stage.Today.Day == RegularsDay && !DueToday.Exists(loan => loan.Borrower == regular))
             await PayOutAsync(await seeds.LendAsync(regular, Shillings.Of(10_000), 6));
         for (var loans = 0; loans < LoansPerMeeting; loans++)

@@ -17,17 +17,16 @@ namespace Growr.Host.Demo;
 /// </summary>
 internal sealed class SeedProject(Stage stage, Visits visits)
 {
-    /// <summary>Opens it with the cooperative's own capital, and with the terms of another project.</summary>
+    /// <summary>Opens it with the cooperative's own capital, and a little dearer than another project.</summary>
     public static async Task<SeedProject> OpenAsync(Stage stage, ProjectKey like)
     {
         var model = (await stage.AskAsync(stage.Admin, new GetProject(like)))!;
-        var key = (await stage.DoAsync(stage.Admin, new CreateProject(model.Offer with
+        var key = (await stage.DoAsync(stage.Admin, new CreateProject(ForMembers(model.Offer) with
         {
             Name = "Seeds and fertilizer",
             Description = "For the next planting, for every member of the cooperative.",
             StartDate = stage.Today,
-            ApprovalMode = ApprovalMode.Manual,
-            EligibilityCriteria = CriteriaForm.Asking(Membership),
+            LoanTerms = model.Offer.LoanTerms with { InterestRate = RateE4.FromPercent(20) },
             Impact = model.Offer.Impact! with { Sector = "Crops" },
         }))).Key;
         var own = OwnSource.For(model.Offer);
@@ -43,6 +42,10 @@ internal sealed class SeedProject(Stage stage, Visits visits)
         await stage.DoAsync(stage.Admin, new SetVCOffer(Membership, IsOpen: true));
         return new SeedProject(stage, new Visits(stage, key));
     }
+
+    /// <summary>An offer with the criteria and the approval of such a project.</summary>
+    public static ProjectOffer ForMembers(ProjectOffer offer) =>
+        offer with { ApprovalMode = ApprovalMode.Manual, EligibilityCriteria = CriteriaForm.Asking(Membership) };
 
     /// <summary>The office issues the credential that the project asks for.</summary>
     public async Task AdmitAsync(Caller member) => await stage.DoAsync(stage.Admin, new IssueVC(new()

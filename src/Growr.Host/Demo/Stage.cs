@@ -4,6 +4,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
+using Growr.Features.Tenancy;
 using Growr.Node.Running;
 
 namespace Growr.Host.Demo;
@@ -48,18 +49,32 @@ internal sealed class Stage
     /// <param name="node">With sessions.</param>
     /// <param name="clock">The calendar.</param>
     /// <param name="tenant">An organization of the node. Its first business day is opened, unless it has one.</param>
-    public static async Task<Stage> OpenAsync(GrowrNode node, DemoClock clock, TenantId tenant)
+    /// <param name="agentName">The name of its agent.</param>
+    /// <param name="phonesTaken">How many of the demo's phone numbers are known to be in use.</param>
+    public static async Task<Stage> OpenAsync(
+        GrowrNode node, DemoClock clock, TenantId tenant, string agentName = "Wanjiru Kamau", int phonesTaken = 0)
     {
         await node.ServeAsync();
-        var stage = new Stage(node.Get<Gate>(), clock, tenant);
+        var stage = new Stage(node.Get<Gate>(), clock, tenant) { _phones = phonesTaken };
         if (await node.Dates.OfAsync(tenant) is null)
             (await node.Dates.OpenAsync(node.FindOrganization(tenant)!, new("first-day"), ActorId.System))
                 .OrThrow();
-        var (phone, code) = await stage.InviteAsync(UserType.OriginatorAgent, "Wanjiru Kamau");
+        var (phone, code) = await stage.InviteAsync(UserType.OriginatorAgent, agentName);
         var agent = await stage.DoAsync(Caller.Public, new RegisterOriginator(code, Phone: phone, Pin: stage.Pin));
         stage.Agent = new Caller(Role.OriginatorAgent, agent.User.Id, tenant, Session);
         return stage;
     }
+
+    /// <summary>Founds another organization on the same node and calendar.</summary>
+    public async Task<Stage> OpenBesideAsync(Organization organization, string agentName)
+    {
+        await Node.AddOrganizationAsync(organization);
+        return await OpenAsync(Node, _clock, organization.Id, agentName, _phones);
+    }
+
+    /// <summary>The admin changes the organization's settings.</summary>
+    public Task ChangeAsync(OrganizationTexts changes) =>
+        DoAsync(Admin, new UpdateOrganization(changes, (int)Node.FindOrganization(Tenant)!.Version));
 
     /// <summary>Goes on with the same people, on a node that was started again.</summary>
     public void MoveTo(Gate gate, DemoClock clock) =>

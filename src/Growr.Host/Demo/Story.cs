@@ -52,11 +52,11 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
     public Task CatchUpAsync() => _visits.RepayAsync(_loans[StoppingBorrower]);
 
     /// <summary>Opens a project that takes the cooperative's own capital, and that of investors.</summary>
-    public static async Task<ProjectKey> OpenProjectAsync(Stage stage, ProjectOffer offer)
+    public static async Task<ProjectKey> OpenProjectAsync(Stage stage, ProjectOffer offer, int yieldPercent = 9)
     {
         var key = (await stage.DoAsync(stage.Admin, new CreateProject(offer))).Key;
         await stage.DoAsync(stage.Admin, new AddProjectFunding(key, OwnSource.For(offer)));
-        await stage.DoAsync(stage.Admin, new AddProjectFunding(key, ForInvestors));
+        await stage.DoAsync(stage.Admin, new AddProjectFunding(key, ForInvestors(yieldPercent)));
         await stage.DoAsync(stage.Admin, new ActivateProject(key));
         return key;
     }
@@ -118,31 +118,29 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         IsPublic = true,
         IsOpenToNewcomers = true,
         StartDate = today,
-        EndDate = today.AddYears(60),
+        EndDate = today.AddYears(5),
         Amount = Shillings.Of(9_000_000),
         EligibilityCriteria = Cast.Criteria,
         LoanMinDuration = 3,
         LoanMaxDuration = 12,
         LoanMinAmount = Shillings.Of(5_000),
         LoanMaxAmount = Shillings.Of(50_000),
-        LoanTerms = new LoanTerms
+        LoanTerms = Shillings.Terms(LoanType.Declining, 18) with
         {
-            Type = LoanType.Declining,
-            InterestRate = RateE4.FromPercent(18),
             CashBackRate = RateE4.FromPercent(1),
             Penalty = new PenaltyTerms { LateFee = Shillings.Of(100), AfterDays = 7 },
         },
         Impact = new ProjectImpact { Sdg = [1, 2], Sector = "Dairy", Region = "Kisumu" },
     };
 
-    private static FundingSource ForInvestors => new()
+    private static FundingSource ForInvestors(int yieldPercent) => new()
     {
         Id = "investor",
         Type = FundingType.Bank,
         NetworkName = FundingNetwork.Bank,
         TokenName = "KES",
         Tranche = Tranche.Senior,
-        InterestRate = RateE4.FromPercent(9),
+        InterestRate = RateE4.FromPercent(yieldPercent),
         LeverageFactor = FactorE4.Parse("3"),
         FundingMinAmount = Shillings.Of(10_000),
         FundingMaxAmount = Shillings.Of(2_000_000),

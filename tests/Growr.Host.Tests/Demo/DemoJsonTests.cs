@@ -48,7 +48,8 @@ public sealed partial class DemoJsonTests(ServedStory story, ToldFolder told)
         foreach (var line in story.Announced) Assert.Equal(["organization", "name", "key", "keyHex"], Names(line));
         Assert.Equal(
             story.Report.GetProperty("books").EnumerateArray().Where(book => book.GetProperty("public").GetBoolean()).Select(Key).Order(),
-            story.Announced.Select(Key).Order());
+            story.Announced.Where(line => line.GetProperty("organization").ValueEquals("Ahero Growers"))
+                .Select(Key).Order());
         Assert.Equal([story.Bootstrap], story.Report.GetProperty("swarm").GetProperty("bootstrap").EnumerateArray().Select(address => address.GetString()));
 
         static string Key(JsonElement book) => book.GetProperty("keyHex").GetString()!;

@@ -110,11 +110,23 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     public async Task An_investor_reads_the_newest_loans_first()
     {
         var investor = await AsAsync("Lakeside");
-        var project = (await investor.GetAsync("invest/portfolio")).LinkTo("invest/projects/");
+        var project = ShownTable.LinkOf(await investor.GetAsync("invest"), "Dairy goats in Nyando")!;
         var months = (await ShownTable.ReadAsync(investor, project)).Column("Paid out").ConvertAll(month =>
             month == "–" ? DateOnly.MaxValue : DateOnly.Parse($"1 {month}", CultureInfo.InvariantCulture));
         Assert.Equal(months.OrderDescending(), months);
         Assert.InRange(months.Distinct().Count(), 3, 20);
+    }
+
+    [Fact]
+    public async Task Projects_are_sorted_by_the_day_on_which_their_capital_returns() => Assert.Matches(
+        "(?s)Nets and.*due by 3 Sep 2027.*Sewing.*due by 3 Nov 2027.*Dairy goats.*No date stated",
+        (await (await AsAsync(null)).GetAsync("projects?sort=Term")).Text);
+
+    [Fact]
+    public async Task Cash_is_collected_in_whole_shillings()
+    {
+        var payments = (await (await AsAsync("Miriam")).GetAsync("office/money/payments")).Text;
+        Assert.Equal([".00"], Regex.Matches(payments, @"\.\d\d").Select(cents => cents.Value).Distinct());
     }
 
     [Fact]
@@ -163,7 +175,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     {
         var figures = Figure().Matches((await (await AsAsync(name)).GetAsync(place)).Html);
         Assert.True(figures.Count >= 3, $"{figures.Count} figures");
-        Assert.All(figures, figure => Assert.Matches(@"^((KES\S* ?)?\d|Nothing$)", figure.Groups[1].Value));
+        Assert.All(figures, figure => Assert.Matches(@"^(KES\S* ?)?\d", figure.Groups[1].Value));
     }
 
     [Theory]

@@ -7,6 +7,7 @@ using Growr.Host.Demo.Network;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Lending;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Demo;
@@ -29,7 +30,10 @@ public sealed class NetworkDemoTests
         Assert.Contains("""{"name":"Bondo Traders","warnings":["CONFLICT"]}""", $"{seen}", StringComparison.Ordinal);
         var pages = new PageClient(fund);
         await pages.PostAsync("sign-in", "as:");
-        (await pages.GetAsync("invest/portfolio")).Says("Dairy goats in Nyando");
+        await JudgeConductAsync(pages);
+        await CompareOnMirrorAsync(new(new(nodes[3].Text("http")!)));
+        Assert.All(["Halima", "Grace Atieno", "Wanjiru Kamau", "Miriam Wairimu", "Heron Fund", "Lakeside Mirror"],
+            (await new PageClient(new(nodes[0].Text("http")!)).GetAsync("")).Says);
         (await pages.GetAsync("fund/people")).Says("Tom de Vries");
 
         await demo.SignalAsync("INT");
@@ -79,4 +83,22 @@ public sealed class NetworkDemoTests
     [Fact]
     public async Task An_option_of_the_single_node_is_refused() =>
         (await InProcess.RunAsync("demo", "--network", "--data", "d")).Fails("--data does not work", UserError.Usage);
+
+    private static async Task JudgeConductAsync(PageClient fund)
+    {
+        var portfolio = await fund.GetAsync("invest/portfolio");
+        var investment = await fund.GetAsync(ShownTable.LinkOf(portfolio, "Dairy goats in Nyando")!);
+        var lender = await fund.GetAsync(investment.LinkTo("invest/lenders/"));
+        foreach (var page in new[] { portfolio, investment, lender, await fund.GetAsync("invest") })
+            Assert.All(["Paid 11 days late", "Had to stop lending"], page.Says);
+        Assert.All(["Overdue for 9 days", "No due date missed"], portfolio.Says);
+    }
+
+    private static async Task CompareOnMirrorAsync(PageClient guest)
+    {
+        Assert.Matches("(?s)Kibuye Tailors.*Kisumu, Kenya.*Cheapest.*555-0130.*is unchecked.*Mbita Fishers",
+            (await guest.GetAsync("borrow")).Text);
+        Assert.Matches("(?s)Dairy goats.*due by 12 Jun 2026.*3 Jan 2027.*3 Mar 2027.*No date stated",
+            (await guest.GetAsync("projects?sort=Term")).Text);
+    }
 }

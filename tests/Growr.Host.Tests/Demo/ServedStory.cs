@@ -34,7 +34,8 @@ public sealed class ServedStory : IAsyncLifetime
         _growr = GrowrProcess.Start("demo", "--json", "--serve", "--swarm", "--bootstrap", Bootstrap);
         Report = await _growr.JsonAsync();
         var announced = new List<JsonElement>();
-        while (announced.Count < 4) announced.Add((await _growr.JsonAsync()).GetProperty("announced"));
+        // Each of the three lenders has four public books.
+        while (announced.Count < 12) announced.Add((await _growr.JsonAsync()).GetProperty("announced"));
         Announced = announced;
     }
 

@@ -25,7 +25,8 @@ public sealed class ServedDemo : IAsyncLifetime
         Tcp = report.GetProperty("tcp").GetString()!.Split(':');
         LoanBook = report.GetProperty("books").EnumerateArray().First(book =>
             book.GetProperty("name").GetString() == "loans" && book.GetProperty("public").GetBoolean());
-        for (var book = 0; book < 4; book++)
+        // Each of the three lenders has four public books.
+        for (var book = 0; book < 12; book++)
             Assert.True((await growr.JsonAsync()).TryGetProperty("announced", out _));
     }
 

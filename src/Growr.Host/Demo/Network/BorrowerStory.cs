@@ -18,6 +18,9 @@ internal sealed class BorrowerStory(DemoLender keeper, DemoLender cheaper, Actio
     private Visits _atKeeper = null!;
     private Borrowed _first = null!;
 
+    /// <summary>Her account at the cheaper lender, once she has joined it.</summary>
+    public Caller Member { get; private set; } = null!;
+
     /// <summary>What she looks for.</summary>
     public static ListLoanOffers Search { get; } = new(Shillings.Of(20_000), 12);
 
@@ -54,15 +57,16 @@ internal sealed class BorrowerStory(DemoLender keeper, DemoLender cheaper, Actio
 
         await TrustAsync(keeper, cheaper);
         await TrustAsync(cheaper, keeper);
-        var member = await JoinAsync(cheaper.Stage, best.ProjectKey);
+        Member = await JoinAsync(cheaper.Stage, best.ProjectKey);
         var shared = await keeper.Stage.DoAsync(
             _first.Borrower, new ShareRecord(cheaper.Did, [CreditHistories.Category, Income], keeper.Stage.Pin));
-        await cheaper.Stage.DoAsync(member, new LinkRecord(keeper.Did, shared.Code));
+        await cheaper.Stage.DoAsync(Member, new LinkRecord(keeper.Did, shared.Code));
         say($"{Name} joins {there}, and with a PIN lets {home} show it the credit record.");
 
         var office = new Visits(cheaper.Stage, best.ProjectKey);
-        await office.PayOutAsync(await office.ApplyAsync(member, Search.Amount, Search.Months));
-        var debt = (await cheaper.Stage.AskAsync(member, new ListDebtAnswers())).Single();
+        await office.PayOutAsync(await office.ApplyAsync(Member, Search.Amount, Search.Months));
+        await office.DrawCashAsync();
+        var debt = (await cheaper.Stage.AskAsync(Member, new ListDebtAnswers())).Single();
         say($"{there} counts the {debt.Monthly[0]} a month that {Name} already pays, and lends {Search.Amount}.");
     }
 
@@ -89,7 +93,7 @@ internal sealed class BorrowerStory(DemoLender keeper, DemoLender cheaper, Actio
             Name = wantsHistory ? "Loans for proven borrowers" : "Small business loans",
             Description = "Working capital for a shop or a workshop.",
             Impact = new() { Sdg = [1, 8], Sector = "Trade", Region = "Kisumu" },
-            LoanTerms = new() { Type = type, InterestRate = RateE4.FromPercent(percent) },
+            LoanTerms = Shillings.Terms(type, percent),
             EligibilityCriteria = wantsHistory ? WithHistory : WithIncome,
         });
         await stage.DoAsync(stage.Admin, new Fund(project,

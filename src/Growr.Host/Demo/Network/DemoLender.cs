@@ -3,6 +3,7 @@ using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
 
@@ -30,12 +31,14 @@ internal sealed class DemoLender(DemoNode node, Stage stage, ProjectKey project)
     public Money Collected { get; private set; } = Shillings.Of(0);
 
     /// <summary>Founds the cooperative on a running node, and opens its project with capital of its own.</summary>
-    public static async Task<DemoLender> OpenAsync(DemoNode node, DemoClock clock, ProjectOffer offer, int capital)
+    public static async Task<DemoLender> OpenAsync(
+        DemoNode node, DemoClock clock, PublicProfile profile, ProjectOffer offer, int capital)
     {
         var tenant = new TenantId(Ids.NewOrdered());
         await node.Gate.Node.AddOrganizationAsync(
             DemoCommand.Cooperative(tenant, 0) with { Name = node.Name, LegalName = $"{node.Name} Cooperative Ltd" });
         var stage = await Stage.OpenAsync(node.Gate.Node, clock, tenant);
+        await stage.ChangeAsync(new() { PublicProfile = profile });
         var lender = new DemoLender(node, stage, await Story.OpenProjectAsync(stage, offer));
         await lender.BookAsync("own", Shillings.Of(capital), intent: null);
         return lender;
@@ -66,6 +69,7 @@ internal sealed class DemoLender(DemoNode node, Stage stage, ProjectKey project)
             _loans.Add(await _visits.ApplyAsync(person, Shillings.Of(14_000 + (2_000 * at)), Months));
             await _visits.PayOutAsync(_loans[^1]);
         }
+        await _visits.DrawCashAsync();
     }
 
     /// <summary>Goes to a day, on which so many borrowers pay what is due.</summary>

@@ -77,12 +77,13 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
         Gate.Get<Features.Network.Visits>().RunAsync(
             witness.Did, visit => Gate.Get<Heads>().ReadAsync(visit, organizations, hasHistory: true), stop);
 
-    /// <summary>The operator invites somebody, who registers.</summary>
-    public async Task<Caller> InviteAsync(UserType type, string person, TenantId? organization = null)
+    /// <summary>Somebody is invited, by default by the operator, and registers.</summary>
+    public async Task<Caller> InviteAsync(
+        UserType type, string person, TenantId? organization = null, Caller? by = null)
     {
         var email = Guests.NewAddress();
         var member = new NewMember { Type = type, Name = person, Email = email, OrganizationId = organization };
-        var invited = await DoAsync(await OperatorAsync(), new AddMember(member));
+        var invited = await DoAsync(by ?? await OperatorAsync(), new AddMember(member));
         _people.Add((await DoAsync(Caller.Public, new RegisterInvited(email, invited.Otp!, Password))).User);
         return CallerOf(_people[^1]);
     }
@@ -90,16 +91,25 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
     public async Task<Caller> OperatorAsync()
     {
         if (_people.Count == 0)
-            _people.Add(await Gate.Get<Operators>().GuestAsync("Operator", Contact.Email(Guests.NewAddress())!));
+            _people.Add(await Gate.Get<Operators>().GuestAsync("Kofi Mensah", Contact.Email(Guests.NewAddress())!));
         return CallerOf(_people[0]);
     }
 
     /// <summary>Lets a visitor become any of its people with one click.</summary>
-    public async Task WelcomeAsync()
+    /// <param name="network">All nodes of the demo.</param>
+    /// <param name="pin">The PIN of the further people.</param>
+    /// <param name="further">People whom a lender has invited.</param>
+    public async Task WelcomeAsync(IEnumerable<DemoNode> network, string pin = "", params Caller[] further)
     {
         await OperatorAsync();
-        Gate.Get<PortalFront>().Demo = new ReadyAccounts([.. Enumerable.Reverse(_people)], Pin: "", Password,
-            async one => (await Gate.Get<Logins>().BeginAsync(one.Id, Proof.Registration, Attempt.New())).Shown());
+        var people = Enumerable.Reverse(_people).ToList();
+        foreach (var caller in further) people.Add((await Gate.Get<UserAccounts>().FindAsync(caller.User))!);
+        Gate.Get<PortalFront>().Demo = new ReadyAccounts(people, pin, Password,
+            async one => (await Gate.Get<Logins>().BeginAsync(one.Id, Proof.Registration, Attempt.New())).Shown())
+        {
+            Organizations = Gate.Node.Organizations.ToDictionary(organization => organization.Id),
+            OtherNodes = [.. network.Except([this]).Select(node => (node.Name, node.Role == "fund", node.Pages!))],
+        };
     }
 
     public Task<T> DoAsync<T>(Caller caller, Command<T> command) => Gate.DoAsync(caller, Ids.NewOrdered(), command);

@@ -18,14 +18,18 @@ internal static class NetworkDemo
         await using var cheating = Node("lender", "Bondo Traders");
         await using var fund = Node("fund", "Heron Fund");
         DemoNode[] nodes = [honest, cheating, fund, mirror];
-        var story = new NetworkStory(honest, cheating, fund, mirror, print, stop);
+        var story = new NetworkStory(honest, cheating, fund, mirror, print, stop) { HasNeighbours = isServed };
         await story.TellAsync();
         if (isServed)
         {
             await story.BeginRoundsAsync();
-            foreach (var lender in story.Lenders)
-                await lender.Node.InviteAsync(UserType.OriginatorAdmin, "Grace Atieno", lender.Stage.Tenant);
-            foreach (var node in nodes) await node.WelcomeAsync();
+            var office = story.Lenders[0].Stage;
+            await honest.InviteAsync(UserType.OriginatorAdmin, "Ruth Awuor", story.Neighbours!.Cheapest.Tenant);
+            var admin = await honest.InviteAsync(UserType.OriginatorAdmin, "Grace Atieno", office.Tenant);
+            await honest.InviteAsync(UserType.Auditor, "Miriam Wairimu", by: admin);
+            await cheating.InviteAsync(UserType.OriginatorAdmin, "Felix Ogutu", story.Lenders[1].Stage.Tenant);
+            await honest.WelcomeAsync(nodes, office.Pin, story.Borrower, office.Agent);
+            foreach (var node in nodes.Except([honest])) await node.WelcomeAsync(nodes);
         }
 
         await ReportAsync(story, nodes, fund, print);
@@ -66,9 +70,10 @@ internal static class NetworkDemo
 
     private static async Task ServeAsync(DemoNode[] nodes, Output print, CancellationToken stop)
     {
-        print.Table("Open these in a browser, and begin with the fund", ["node", "role", "pages", "peers"],
+        print.Table("The nodes", ["node", "role", "pages", "peers"],
             nodes.Select(node => (string[])[node.Name, node.Role, $"{node.Pages}", node.Gate.Node.PeerAddress!]));
-        print.Say("A browser is signed in to one of them at a time. They run until Ctrl-C.");
+        print.Say($"Open {nodes[0].Pages} in a browser. That page leads into every role.");
+        print.Say("A browser is signed in to one node at a time. They run until Ctrl-C.");
         await Task.Delay(Timeout.InfiniteTimeSpan, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         print.Progress("Stopping.");
     }

@@ -7,9 +7,11 @@ using Growr.Actors.Marketplace.Watching;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Investing;
+using Growr.Features.Ledgers;
 using Growr.Features.Network.Following;
 using Growr.Features.Network.Remote;
 using Growr.Features.Network.Watching;
+using Growr.Features.Newcomers;
 using Growr.Features.Tenancy;
 using Growr.Host.Cli;
 using Growr.Node.Jobs;
@@ -35,6 +37,16 @@ internal sealed class NetworkStory(
     private DemoLender _lender = null!, _cheat = null!;
     private BorrowerStory _borrower = null!;
     private Caller _investor = null!, _colleague = null!;
+    private RemoteInvestor _remote = null!;
+
+    /// <summary>True to put two more lenders on the honest one's node, so that visitors can compare.</summary>
+    public bool HasNeighbours { get; init; }
+
+    /// <summary>Null without <see cref="HasNeighbours"/>.</summary>
+    public Neighbours? Neighbours { get; private set; }
+
+    /// <summary>The borrower of the story, at the honest lender.</summary>
+    public Caller Borrower => _borrower.Member;
 
     /// <summary>As the fund's node last showed it.</summary>
     public RemoteIntentView Investment { get; private set; } = null!;
@@ -57,8 +69,11 @@ internal sealed class NetworkStory(
         await RepayAsync();
         // The lenders are strangers so far, and a node forgets a stranger whose manifest has expired.
         foreach (var lender in Lenders) await lender.Node.ReadDirectoryAsync(mirror);
-        await _borrower.MoveAsync(await UntilAsync(BorrowerStory.Search, found => found.Length == 2, honest, cheating));
+        var offers = await UntilAsync(BorrowerStory.Search, found => found.Count(IsOfStory) == 2, honest, cheating);
+        await _borrower.MoveAsync([.. offers.Where(IsOfStory)]);
         await CatchAsync();
+
+        bool IsOfStory(LoanOffer offer) => Lenders.Any(lender => lender.Did == offer.OrganizationDid);
     }
 
     /// <summary>Starts the nodes again with short rounds, so that a visitor's changes soon reach the others.</summary>
@@ -84,7 +99,7 @@ internal sealed class NetworkStory(
         stop.ThrowIfCancellationRequested();
         await honest.StartAsync(_clock, _ofLenders);
         var goats = Story.Offer(_clock.Today) with { IsOpenToNewcomers = false };
-        _lender = await DemoLender.OpenAsync(honest, _clock, goats, capital: 50_000);
+        _lender = await DemoLender.OpenAsync(honest, _clock, DemoProfiles.Ahero, goats, capital: 50_000);
         await _lender.Stage.DoAsync(_lender.Stage.Admin, new SetSeniorTerms(_lender.Project, Terms));
 
         stop.ThrowIfCancellationRequested();
@@ -95,7 +110,7 @@ internal sealed class NetworkStory(
             Description = "Goods to sell, for members with a stall at the market.",
             Impact = goats.Impact! with { Sector = "Trade" },
         };
-        _cheat = await DemoLender.OpenAsync(cheating, _clock, stalls, capital: 150_000);
+        _cheat = await DemoLender.OpenAsync(cheating, _clock, DemoProfiles.Bondo, stalls, capital: 150_000);
         stop.ThrowIfCancellationRequested();
         await _cheat.LendAsync();
         stop.ThrowIfCancellationRequested();
@@ -119,6 +134,8 @@ internal sealed class NetworkStory(
         }));
         _colleague = await fund.InviteAsync(UserType.OriginatorAdmin, "Tom de Vries", founded.Id);
         _investor = await fund.InviteAsync(UserType.OriginatorAdmin, "Ines Weber", founded.Id);
+        _remote = new(this, fund, honest, [_investor, _colleague]);
+        if (HasNeighbours) Neighbours = new(_lender.Stage, _remote, firstMeeting: new(_clock.Today.Year, 3, 3));
         await UntilAsync(new ListNetworkProjects(), found => found.Edges.Length == 4, mirror, honest, cheating);
         Say($"{fund.Name} starts a node, names only the mirror, and finds their projects.");
     }
@@ -158,6 +175,7 @@ internal sealed class NetworkStory(
         await WitnessAsync();
         foreach (var (month, day) in DueDays().Index())
         {
+            if (Neighbours is not null) await Neighbours.MeetBeforeAsync(day, isLast: day == DueDays().Last());
             // The first cosignature of a month counts, so it must not be left to a round in the middle of the day.
             _clock.GoTo(day);
             await WitnessAsync();
@@ -174,6 +192,11 @@ internal sealed class NetworkStory(
         await ReachAsync(IntentStatus.Settled);
         await ConfirmAsync();
         Say($"The fund gets back {Investment.RepaidPrincipal}, and {Investment.RepaidYield} of yield.");
+        if (Neighbours is null) return;
+        await Neighbours.CatchUpAsync();
+        await _remote.HearOfAsync(_clock.Today);
+        await WarnAsync();
+        Say($"The fund also invests in two lenders that share the node of {honest.Name}. One of them is late.");
     }
 
     private async Task MissAsync(DateOnly dueOn)
@@ -192,8 +215,12 @@ internal sealed class NetworkStory(
             await _lender.Stage.TurnToAsync(day);
             Investment = await UntilAsync(new FindRemoteIntent(Investment.Id),
                 now => now.Kept!.Health!.State == state && now.Health!.State == state, honest);
+            await WarnAsync();
         }
     }
+
+    /// <summary>Looks for warnings, as the fund's node would within an hour.</summary>
+    private Task WarnAsync() => fund.Gate.Get<WarningJob>().RunNowAsync(MembershipRules.Node);
 
     private async Task ConfirmAsync()
     {
@@ -241,7 +268,7 @@ internal sealed class NetworkStory(
         new FindRemoteIntent(Investment.Id), now => now.Status == status && now.WaitingStep is null, honest);
 
     /// <summary>Asks the fund's node until it has heard something.</summary>
-    private async Task<T> UntilAsync<T>(Query<T> query, Func<T, bool> isSo, params DemoNode[] visited)
+    public async Task<T> UntilAsync<T>(Query<T> query, Func<T, bool> isSo, params DemoNode[] visited)
     {
         // Tries are counted and not timed, so a slow machine gets as many as a fast one.
         for (var tries = 0; tries < TriesMax; tries++)

@@ -114,13 +114,13 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
         var (anybody, demo) = (new ApiClient(node.Api.Endpoint), node.Api.Gate.Get<PortalFront>().Demo!);
         var admin = anybody.With((await demo.SignInAsync(demo.People[0])).AccessToken);
         foreach (var (filter, count) in ((string, int)[])
-            [("sector: \"dairy\"", 1), ("sdg: 2", 2), ("sdg: 3", 0), ("maxRate: \"17\"", 0), ("maxRate: \"18\"", 2),
-                ("tranche: SENIOR", 1)])
+            [("sector: \"dairy\"", 1), ("sdg: 2", 2), ("sdg: 3", 0), ("maxRate: \"13\"", 0), ("maxRate: \"18\"", 3),
+                ("tranche: SENIOR", 3)])
             Assert.Equal((filter, count), (filter, (await ListAsync(anybody, $"findPublic({filter})", "key")).Count));
-        Assert.Equal(2, (await ListAsync(anybody, "publicFigures(country: \"KE\")", "key")).Count);
+        Assert.Equal(4, (await ListAsync(anybody, "publicFigures(country: \"KE\")", "key")).Count);
         var project = Assert.Single(await ListAsync(anybody, "publicFigures(sector: \"Dairy\")", "key"));
         Assert.Empty(await ListAsync(anybody, "publicFigures(sector: \"Fish\")", "key"));
-        Assert.Equal(["2026-12-01", "2026-12-01"],
+        Assert.Equal(Enumerable.Repeat("2026-12-01", 4),
             await ListAsync(anybody, """publicFigures(from: "2026-12-20", until: "2026-12-21")""", "months { month }"));
         var newcomer = anybody.With((await demo.SignInAsync(demo.People[4])).AccessToken);
         Assert.Equal(["", "True True"], (await ListAsync(newcomer, "offersForMe", "missing { isIssuedHere }")).Order());

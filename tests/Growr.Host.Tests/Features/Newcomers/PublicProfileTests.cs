@@ -1,4 +1,6 @@
+using Growr.Host.Demo;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 
 namespace Growr.Host.Tests.Features.Newcomers;
@@ -29,5 +31,31 @@ public sealed class PublicProfileTests(LendingHouse house)
 
         await office.DoAsync(Settings, "profile", "town=", "phone=", "purpose=");
         Assert.Null(house.Node.FindOrganization(stored.Id)!.PublicProfile);
+    }
+
+    [Fact, Slow]
+    public async Task A_node_with_one_lender_is_its_front_page_and_shows_only_what_was_entered_for_that()
+    {
+        await using var node = await PortalNode.StartAsync();
+        await new ApiClient(node.Api.Endpoint).SignedInAsync("registerOperator", $"""
+            setupCode: "{node.Api.SetupCode}", name: "A", email: "a@b.example", password: "{ApiClient.Password}"
+            """);
+        var lender = DemoCommand.Cooperative(new("ahero"), 0) with { HelpContact = "Grace at home" };
+        await node.Node.AddOrganizationAsync(lender);
+        var guest = new PageClient(node.Pages);
+
+        var bare = await guest.GetAsync("");
+        Assert.Matches("<h1[^>]*>Ahero Growers</h1>", bare.Html);
+        Assert.DoesNotMatch("Grace at home|0 loan offers", bare.Text);
+
+        var office = await Stage.OpenAsync(node.Node, node.Clock, lender.Id);
+        await office.ChangeAsync(new() { PublicProfile = DemoProfiles.Ahero });
+        var published = await guest.GetAsync("");
+        Assert.All(["Ahero, Kenya", "+1 202-555-0110", DemoProfiles.Ahero.Purpose!], published.Says);
+        Assert.Contains("mailto:office@ahero.example", published.Html);
+        (await guest.GetAsync("borrow")).Says("office@ahero.example");
+
+        await node.Node.AddOrganizationAsync(DemoCommand.Cooperative(new("second"), 1));
+        NewOffice.Lacks(await guest.GetAsync(""), "Ahero");
     }
 }

@@ -54,16 +54,44 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         await guest.GoAsync("");
         await guest.FollowAsync("Borrow");
         await guest.LeaveByAsync(guest.Page.Locator(".card:has-text('Dairy goats') .button"), "");
-        Assert.Matches(@"(?s)With all costs, that is 19\.56.*Then the cost is 17\.", await guest.TextAsync());
+        Assert.Matches(@"(?s)With all costs, that is 19\.57.*Then the cost is 17\.", await guest.TextAsync());
+        Assert.DoesNotContain("invest@ahero.example", await guest.TextAsync());
         await guest.GoAsync("impact");
         await guest.SeesAsync("Pale bars are incomplete: sums of those months are withheld, so older ones are shown.");
 
         await using var investor = await AsAsync(demo.Node, "Lakeside", hasScripts: false);
-        await investor.SeesAsync("Over 10 years");
+        await investor.SeesAsync("Capital due by");
         await investor.GoAsync("invest/portfolio");
-        Assert.Matches("(?s)has no fixed day.*Your money up to each month", await investor.TextAsync());
+        Assert.Matches("(?s)Next payment.*Next due dates.*has no due dates", await investor.TextAsync());
         await investor.GoAsync("invest/live");
         Assert.Contains($"--peer {demo.Node.Pages.Host}:{demo.Node.Node.Endpoint.Port}", await investor.TextAsync());
+    }
+
+    [Fact]
+    public async Task A_newcomer_asks_to_join_the_cheapest_lender_in_three_clicks_and_its_admin_sees_that()
+    {
+        await using var guest = await AsAsync(demo.Node, null, hasScripts: false);
+        await guest.GoAsync("");
+        await guest.FollowAsync("Borrow");
+        var prices = await guest.Page.Locator(".price div:first-child dd").AllInnerTextsAsync();
+        Assert.Equal(4, prices.Distinct().Count());
+        await guest.FollowAsync("Ask to join");
+        await guest.SendAsync("join", "name=Amina Said", "phone=+12125550177");
+        Assert.Matches("(?s)has your request.*Kibuye Tailors.*Kisumu, Kenya", await guest.TextAsync());
+
+        await using var admin = await AsAsync(demo.Node, "Ruth");
+        Assert.Contains("Amina Said asks to join", await admin.TextAsync());
+    }
+
+    [Fact]
+    public async Task The_first_page_has_every_role_and_the_overdue_investment_is_two_clicks_away()
+    {
+        await using var visitor = await AsAsync(demo.Node, null, hasScripts: false);
+        await visitor.GoAsync("");
+        Assert.Equal(6, await visitor.Page.Locator(".roles .card").CountAsync());
+        await visitor.LeaveByAsync(visitor.Page.GetByText("Lakeside Fund"), "");
+        await visitor.FollowAsync("Nets and cool boxes");
+        Assert.Matches("(?s)has been overdue since.*Overdue for 5 days.*office@mbita", await visitor.TextAsync());
     }
 
     [Fact]
@@ -72,11 +100,13 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         await using var visitor = await AsAsync(demo.Node, "Lakeside");
         await visitor.GoAsync("invest/live");
         await Assertions.Expect(visitor.Page.Locator("[data-hash]:visible")).ToHaveCountAsync(0);
-        await visitor.Page.GetByText("All books checked").ClickAsync();
-        await Assertions.Expect(visitor.Page.Locator("[data-verdict=proven]:visible")).ToHaveCountAsync(4);
+        foreach (var lender in await visitor.Page.GetByText("All books checked").AllAsync())
+            await lender.ClickAsync();
+        await Assertions.Expect(visitor.Page.Locator("[data-verdict=proven]:visible")).ToHaveCountAsync(12);
         Assert.Equal("proven", await CountAsync(visitor));
-        var lent = await visitor.Page.Locator("[data-figure='KES disbursed'] td").AllInnerTextsAsync();
-        Assert.Equal(["813,000.00", "813,000.00"], lent);
+        await visitor.Page.Locator("[data-total] [data-verdict=proven]").WaitForAsync();
+        var lent = await visitor.Page.Locator("[data-total] [data-figure='KES disbursed'] td").AllInnerTextsAsync();
+        Assert.Equal(["1,053,000.00", "1,053,000.00"], lent);
     }
 
     [Fact]
@@ -87,7 +117,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         await visitor.Page.RouteAsync($"**/books/{book}/rows*", route => route.FulfillAsync(new() { Status = 503 }));
         await visitor.GoAsync("invest/live");
         await Assertions.Expect(visitor.Page.Locator("[data-verdict=proven]:visible")).ToHaveCountAsync(3);
-        await Assertions.Expect(visitor.Page.GetByText("All books checked")).ToBeHiddenAsync();
+        await Assertions.Expect(visitor.Page.Locator("[data-books=proven]:visible")).ToHaveCountAsync(2);
     }
 
     [Theory]
@@ -100,7 +130,8 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
     public async Task A_node_that_does_not_tell_the_truth_is_found_out(string lie, string verdict)
     {
         await using var visitor = await AsAsync(demo.Node, null);
-        await visitor.Page.RouteAsync("**/books/*/rows*", async route =>
+        var book = demo.Node.Api.Gate.Get<PublishedProjects>().All().First(project => project.Sector == "Dairy").Book;
+        await visitor.Page.RouteAsync($"**/books/{book}/rows*", async route =>
         {
             var other = demo.Node.Api.Gate.Get<PublishedProjects>().Books("payments").First().Book.Key.ToId();
             var answer = await route.FetchAsync(lie == "the book is another"
@@ -200,11 +231,12 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
     private static async Task<string?> CountAsync(Visitor visitor, string? boasted = null)
     {
         await visitor.GoAsync("impact/how");
+        var card = visitor.Page.Locator("[data-book]:has-text('Ahero Growers')");
         if (boasted is not null)
-            await visitor.Page.Locator("[data-figure='KES disbursed']")
+            await card.Locator("[data-figure='KES disbursed']")
                 .EvaluateAsync("(row, sum) => { row.dataset.ours = sum }", boasted);
         await visitor.Page.Locator("[data-count]").ClickAsync();
-        return await visitor.Page.Locator("[data-verdict]:visible:not([data-verdict=busy])")
+        return await card.Locator("[data-verdict]:visible:not([data-verdict=busy])")
             .GetAttributeAsync("data-verdict");
     }
 
@@ -254,6 +286,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         {
             Node = await PortalNode.StartAsync();
             await Node.PlayDemoAsync();
+            await Node.Api.Gate.Get<PortalFront>().Demo!.StopCalendarAsync!();
         }
 
         public ValueTask DisposeAsync() => Node.DisposeAsync();
