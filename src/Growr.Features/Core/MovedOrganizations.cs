@@ -12,7 +12,7 @@ internal static class MovedOrganizations
     /// <summary>For the call of another node, which keeps its step for the new host only after a TIMEOUT.</summary>
     public static void RequireNotMoved(this Call call, string organizationDid)
     {
-        if (call.Node.Identities.OrganizationOf(organizationDid) is { } tenant && call.Node.MoveOf(tenant) is { } move)
+        if (call.Node.Identities.OwnerOf(organizationDid) is { } tenant && call.Node.MoveOf(tenant) is { } move)
             throw new RefusedError(move.ToRefusal() with { Code = Codes.Timeout, Retryable = true });
     }
 }

@@ -18,6 +18,9 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl, Func<Ten
     private readonly ConcurrentDictionary<string, TenantId> _organizations = new();
     private readonly ConcurrentDictionary<TenantId, Names> _names = new();
 
+    /// <summary>An organization that has moved is a foreign issuer for its former neighbours.</summary>
+    public required Func<TenantId, bool> HasMoved { private get; init; }
+
     /// <summary>The key an organization verifies and signs papers with, which is its name.</summary>
     public ISigner KeyOf(TenantId tenant) =>
         new Ed25519Signer(keys.Writer($"did/{tenant}").KeyPair, _names.GetValueOrDefault(tenant)?.KeyId);
@@ -52,6 +55,10 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl, Func<Ten
     /// organization that has arrived count only when it asks itself.
     /// </remarks>
     public TenantId? OrganizationOf(string did, TenantId? asker = null) =>
+        OwnerOf(did, asker) is { } tenant && _names.ContainsKey(tenant) && !HasMoved(tenant) ? tenant : null;
+
+    /// <summary>The same, but also for an organization that has moved away or was deleted.</summary>
+    public TenantId? OwnerOf(string did, TenantId? asker = null) =>
         _organizations.TryGetValue(did, out var tenant) ? tenant
         : did.Split(':') is ["did", "web", _, .., "orgs", var id] && Ids.IsValid(id) && _names.ContainsKey(new(id))
             && (asker?.Value == id || !hasArrived(new(id)))

@@ -1,6 +1,8 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Features.Integrations;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
@@ -52,7 +54,11 @@ public sealed class LeavingPageTests
         await ConfirmAsync(lender, NewHost);
 
         (await browser.GetAsync(Page)).Says($"has moved to {NewHost}");
-        await scene.SendAsync(@operator, $"node/organizations/{lender.Tenant}", "resume", "reason=It stays");
+        // An admin who has set up the node still operates it.
+        await portal.Node.Get<AccountsStore>()
+            .DoAsync(async db => (await db.Users.FindAsync(scene.Admin.User.Value))!.HasOperatorRights = true);
+        (await browser.PostAsync($"node/organizations/{lender.Tenant}", "delete", "name=x")).Says("lock yourself out");
+        await scene.SendAsync(scene.Admin, $"node/organizations/{lender.Tenant}", "resume", "reason=It stays");
         Assert.Equal(OrganizationStatus.Active, portal.Node.FindOrganization(lender.Tenant)!.Status);
         bucket.Refuse();
         await browser.DoAsync(Page, "now");
