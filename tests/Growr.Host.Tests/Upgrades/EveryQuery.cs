@@ -22,7 +22,7 @@ namespace Growr.Host.Tests.Upgrades;
 internal sealed class EveryQuery(List<Caller> callers, Dictionary<Type, string[]> values)
 {
     // Asking changes what these report.
-    private static readonly string[] AboutRequests = ["auditLog", "organizationUsage"];
+    private static readonly string[] AboutRequests = ["auditLog", "organizationUsage", "newRecoveryKey"];
 
     public static async Task<EveryQuery> OfAsync(Gate gate)
     {
