@@ -130,8 +130,8 @@ internal sealed class AuditLog : IAsyncDisposable
             foreach (var entry in chain)
             {
                 var (actor, action, outcome) = (entry.Actor.Value, entry.Action, entry.Outcome);
-                var hash = Hash(
-                    _keys.Of(tenant), tenant, ++seq, entry.At, actor, action, entry.Target, outcome, prev, entry.Reason);
+                var hash = Hash(_keys.Of(tenant), tenant, ++seq, entry.At,
+                    actor, action, entry.Target, outcome, prev, entry.Reason);
                 statements.Add(new(Insert, tenant, seq, entry.At.ToUnixTimeMilliseconds(), actor, action,
                     Sql.OrNull(entry.Target), Sql.OrNull(entry.Reason), outcome, prev, hash));
                 statements.AddRange(entry.Beside);

@@ -35,7 +35,8 @@ internal sealed class CreditHistories(
         await UpdateForAsync(order.EntityId, order.Criteria);
         if (node.Identities.OrganizationOf(order.Audience) != order.EntityId.Tenant)
             await RenamedCredentials.ReissueAsync(node, order.EntityId);
-        var (verifiers, now) = (node.Verifiers.For(order.EntityId.Tenant), node.Now);
+        var verifiers = node.Verifiers.For(order.EntityId.Tenant);
+        var now = node.Now;
         var environment = verifiers.Of(order.EntityId.Tenant).Environment;
         return await node.Wallets.PresentAsync(order with
         {

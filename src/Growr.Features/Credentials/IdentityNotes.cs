@@ -26,7 +26,8 @@ internal sealed class IdentityNotes(GrowrNode node, Identities identities)
         TenantId tenant, ProjectKey project, ShownCredentials answer, IEnumerable<HeldCredential> kept)
     {
         var verifiers = node.Verifiers.For(tenant);
-        var (trusted, now) = (verifiers.Of(tenant).Environment.Issuers, node.Settings.Clock.GetUtcNow());
+        var trusted = verifiers.Of(tenant).Environment.Issuers;
+        var now = node.Now;
         var named = answer.Criteria.Credentials.Where(one => one.Types.Contains(CredentialCategory.VctOf("kyc"))).SelectMany(one => one.Issuers).ToHashSet(StringComparer.Ordinal);
         // What came in with a wallet's file nobody has checked yet.
         var own = kept.Where(held => IsTrusted(held.Content) && KycIdentity.Of(held.Content).Count > 0).ToList();

@@ -101,7 +101,8 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
         credential.Status is { } status ? CredentialStatus.ValueOf(credential.Issuer, status, this, this, now).Value : null;
 
     /// <inheritdoc/>
-    public Task LearnStatusAsync(ImmutableArray<ReliedOnCredential> shown) => Task.WhenAll(shown.Where(one => IssuerHere(one.Issuer) is null && !_statusLists.ContainsKey(one.Status.Uri))
+    public Task LearnStatusAsync(ImmutableArray<ReliedOnCredential> shown) => Task.WhenAll(shown
+        .Where(one => IssuerHere(one.Issuer) is null && !_statusLists.ContainsKey(one.Status.Uri))
         .Select(one => _foreign.LearnListAsync(one.Status.Uri, one.Issuer))
         // Money is about to leave, and news of a revocation may be on its way.
         .Append(_shared?.LearnAsync([.. shown.Select(one => IssuerHere(one.Issuer)).OfType<TenantId>()])
@@ -114,13 +115,15 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
     public TenantId? IssuerHere(string did) => _identities.OrganizationOf(did, _asker);
 
     /// <summary>Learns a key that stands in something of somebody else's; that of a did:key is in its name.</summary>
-    internal Task LearnKeyAsync(string keyId) => IssuerHere(keyId.Split('#')[0]) is null ? _foreign.LearnKeyAsync(keyId) : Task.CompletedTask;
+    internal Task LearnKeyAsync(string keyId) =>
+        IssuerHere(keyId.Split('#')[0]) is null ? _foreign.LearnKeyAsync(keyId) : Task.CompletedTask;
 
     /// <inheritdoc/>
     public DidDocument? Resolve(string did) => _identities.Resolve(did, _asker) ?? _foreign.Resolve(did);
 
     /// <inheritdoc/>
-    public bool AreOne(string did, string other) => did == other || IssuerHere(did) is { } own && IssuerHere(other) == own;
+    public bool AreOne(string did, string other) =>
+        did == other || IssuerHere(did) is { } own && IssuerHere(other) == own;
 
     string? IStatusListSource.Find(string uri) => _own?.Find(uri) ?? _statusLists.GetValueOrDefault(uri);
 

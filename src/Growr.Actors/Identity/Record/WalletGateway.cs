@@ -21,7 +21,8 @@ namespace Growr.Actors.Identity.Record;
 /// <param name="clock">For what is shown.</param>
 /// <param name="deadline">For one answer.</param>
 /// <param name="formerNames">32 bytes from which somebody was named before records had a seed for it; such a record keeps these names.</param>
-public sealed class WalletGateway(IEntityRouter router, IPersonKeys keys, TimeProvider clock, TimeSpan deadline, Func<EntityId, byte[]> formerNames)
+public sealed class WalletGateway(
+    IEntityRouter router, IPersonKeys keys, TimeProvider clock, TimeSpan deadline, Func<EntityId, byte[]> formerNames)
 {
     private readonly EntityGateway _gateway = new(router, deadline);
 

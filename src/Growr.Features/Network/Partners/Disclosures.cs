@@ -24,7 +24,8 @@ internal sealed class Disclosures(GrowrNode node, RecordNotes notes, UserAccount
     public Task TakeAsync(EntityId record, PartnerRow asker, string method, string holder) =>
         _turns.RunAsync([record.Key], async () =>
         {
-            var (name, now) = (NameOf(asker.Did, method, holder), node.Now);
+            var name = NameOf(asker.Did, method, holder);
+            var now = node.Now;
             var recent = (await notes.FindAsync(record, Answered, name) ?? [])
                 .FindAll(at => now - at < Answered.KeptFor);
             if (recent.Count >= AnswersMax)
