@@ -21,6 +21,12 @@ internal sealed record Fill(int Loans, ApprovalMode Mode = ApprovalMode.Auto)
     /// <summary>The oldest release that reads a fill.</summary>
     public static readonly Version Release = Version.Parse(Releases.Second);
 
+    /// <summary>How many years the lender has worked before the last two months.</summary>
+    public int Years { get; init; }
+
+    /// <summary>In how many of those years each borrower took a loan, and repaid it in six instalments.</summary>
+    public int EndedEach { get; init; }
+
     /// <summary>The organization that is measured, then its neighbour.</summary>
     public static FilledLender[] LendersIn(string folder) =>
         JsonSerializer.Deserialize<FilledLender[]>(File.ReadAllText(LendersFile(folder)))!;
@@ -48,7 +54,8 @@ internal sealed record Fill(int Loans, ApprovalMode Mode = ApprovalMode.Auto)
     public async Task<string> KeepAsync(string kept, string state, Func<string, Task> make)
     {
         var today = TimeProvider.System.GetUtcNow().ToOffset(ZoneOffset);
-        var folder = Path.Combine(kept, $"{today:yyyy-MM-dd}-{Loans}-{Mode}-{state}".ToLowerInvariant());
+        var size = Years == 0 ? $"{Loans}" : $"{Loans}-{Years}-{EndedEach}";
+        var folder = Path.Combine(kept, $"{today:yyyy-MM-dd}-{size}-{Mode}-{state}".ToLowerInvariant());
         if (Directory.Exists(folder)) return folder;
         var unfinished = Directory.CreateDirectory($"{folder}.{Environment.ProcessId}").FullName;
         try

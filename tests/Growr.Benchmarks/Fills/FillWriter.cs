@@ -9,6 +9,7 @@ using Growr.Benchmarks.Workloads.Sizes;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
+using Growr.Host.Tests.Support;
 using Growr.Node.Custody;
 using Growr.Node.Running;
 using Microsoft.Data.Sqlite;
@@ -23,7 +24,11 @@ internal static class FillWriter
         var (began, events) = (Stopwatch.StartNew(), new List<MadeEvent>());
         FilledLender[] lenders = fill.Loans == 0 ? [Lender(0, 0, false)] :
         [
-            Lender(fill.Loans, Math.Min(fill.Loans, 2_000), false),
+            Lender(fill.Loans, Math.Min(fill.Loans, 2_000), false) with
+            {
+                Years = fill.Years,
+                EndedEach = fill.EndedEach,
+            },
             Lender(Math.Min(fill.Loans, 500), Math.Min(4 * fill.Loans, 8_000), true),
         ];
         int serializer;
@@ -37,7 +42,8 @@ internal static class FillWriter
         WriteJournal(folder, events, serializer);
         ForgetBooks(folder);
         await File.WriteAllTextAsync(Fill.LendersFile(folder), JsonSerializer.Serialize(lenders), stop);
-        Site.Note($"{fill.Loans} loans with {events.Count(one => one.Entity.Tenant == lenders[0].Tenant)} events "
+        Site.Note($"{lenders[0].AllLoans} loans with "
+            + $"{events.Count(one => one.Entity.Tenant == lenders[0].Tenant)} events "
             + $"were made in {began.Elapsed.TotalSeconds:0} s");
 
         static FilledLender Lender(int loans, int applicants, bool isNeighbour) =>
@@ -49,7 +55,8 @@ internal static class FillWriter
     {
         var (node, folder) = (gate.Node, gate.Node.Folder.Path);
         var named = Cooperative.Named(lender.IsNeighbour ? "Neighbour" : "Lender");
-        await node.AddOrganizationAsync(named with { Id = lender.Tenant, TimeZone = Fill.Zone });
+        // Earlier releases cannot read an organization that has its own keys.
+        await OlderOrganizations.AddAsync(node, named with { Id = lender.Tenant, TimeZone = Fill.Zone });
         var admin = await Filling.SignInAsync(gate, lender.Tenant, lender.IsNeighbour ? 1 : 0);
         await File.WriteAllTextAsync(Fill.TokenFile(folder, lender), admin.Refresh.Reveal(), stop);
         var keys = new PersonKeyFiles(node.Keys, new UnsyncedCustody(Path.Combine(folder, NodeFolder.CustodyName)));

@@ -18,6 +18,14 @@ internal sealed record FilledLender(TenantId Tenant, int Loans, int Applicants, 
 {
     public const int Agents = 16;
 
+    /// <inheritdoc cref="Fill.Years"/>
+    public int Years { get; init; }
+
+    /// <inheritdoc cref="Fill.EndedEach"/>
+    public int EndedEach { get; init; }
+
+    public int AllLoans => Loans * (1 + EndedEach);
+
     public int Members => Loans + Applicants;
 
     public int Projects => IsNeighbour ? 32 : 2;

@@ -14,7 +14,7 @@ using Growr.Node.Running;
 namespace Growr.Benchmarks.Fills;
 
 /// <summary>
-/// The last two months of an organization, by the pure rules. Each member's story is played alone, from the newly
+/// The past of an organization, by the pure rules. Each member's story is played alone, from the newly
 /// funded projects: no event about one loan depends on another loan, as long as the capital lasts.
 /// </summary>
 internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys keys, ActorId admin, ApprovalMode mode)
@@ -23,7 +23,7 @@ internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys k
     private readonly DateOnly _today = node.Dates.DayAt(node.FindOrganization(lender.Tenant)!);
     private readonly string _verifier = node.Verifiers.SignerOf(lender.Tenant).Did();
 
-    private DateOnly First => _today.AddDays(-Days);
+    private DateOnly First => _today.AddDays(-Days).AddYears(-lender.Years);
 
     /// <summary>Opens the projects, and closes all days until yesterday. Call it first.</summary>
     public List<MadeEvent> Found()
@@ -44,8 +44,8 @@ internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys k
     public async Task<(List<MadeEvent> Events, string? Subject)> PlayAsync(int member)
     {
         var (all, dice, user) = (_founded.Fork(), new Random(member), lender.UserOf(member));
-        var (on, hours) = (First.AddDays(dice.Next(Days)), 8 + 9 * dice.NextDouble());
-        all.Now = At(on, hours);
+        var (on, hours) = (_today.AddDays(dice.Next(Days) - Days), 8 + 9 * dice.NextDouble());
+        all.Now = At(on.AddYears(-lender.Years), hours);
         var id = WalletGateway.IdOf(lender.Tenant, user);
         var wallets = new WalletGateway(all, keys, TimeProvider.System, default, _ => throw new UnreachableException());
         var record = await wallets.BeginAsync(id, new($"begin:{user}"), user);
@@ -56,8 +56,17 @@ internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys k
         all.Send(new CreditRecordCommands.NoteProject(id, Next(), user, names.Seal(project)));
         var application = new LoanApplication(
             Ids.NewRandom(), project, Kes(1_200 * dice.Next(5, 40)), Duration: 12, names.In(project),
-            new(true, [], 1, _verifier, NewHash(), all.Now.AddDays(1)), new(PaymentRail.Cash), on);
+            new(true, [], 1, _verifier, NewHash(), At(on, hours).AddDays(1)), new(PaymentRail.Cash), on);
         var agent = lender.UserOf(lender.AgentOf(member));
+        for (var years = lender.EndedEach; years > 0; years--)
+        {
+            var earlier = LendingGateway.IdOf(lender.Tenant, new(Ids.NewRandom()));
+            var lentOn = on.AddYears(-years).AddDays(member % 150);
+            all.Now = At(lentOn, hours);
+            Lend(all, earlier, application with { LoanRef = Ids.NewRandom(), Duration = 6, On = lentOn }, agent);
+            Repay(all, earlier, agent, hours, isLate: false);
+        }
+        all.Now = At(on, hours);
         if (member % 3 == 0) Lend(all, loan, application, agent);
         else Import(all, loan, application, dueOn: on.AddDays(dice.Next(1, 28)));
         Repay(all, loan, agent, hours, isLate: member % 19 == 1);
@@ -115,7 +124,7 @@ internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys k
             Name = name,
             IsPublic = true,
             StartDate = First,
-            EndDate = First.AddYears(9),
+            EndDate = _today.AddYears(9),
             Amount = capital,
             EligibilityCriteria = Applicants.Criteria,
             ApprovalMode = mode,

@@ -74,6 +74,7 @@ internal static class FloorTable
         ["waits"] = DiskRows.WaitsAsync,
         ["slow-disk"] = DiskRows.RatesAsync,
         ["looks"] = MonthRows.LooksAsync,
+        ["old-lender"] = OldLenderRows.BesideYoungAsync,
         ["apply-http"] = RequestRows.BesideMoleculerAsync,
         ["sizes"] = RequestRows.BySizeAsync,
         ["sorted"] = RequestRows.SortedAsync,

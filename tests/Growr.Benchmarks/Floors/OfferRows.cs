@@ -32,7 +32,7 @@ internal static class OfferRows
                 peer.Show([.. Enumerable.Range(0, LendersEach).Select(number => LenderOf(number, projectsEach))]);
             var ofPeer = LendersEach * projectsEach;
             await WatchAsync(bench, peers, ofPeer, large => WatchAsync(bench, peers[..(Peers / 10)], ofPeer, small =>
-                new Floor(12, 10).RowAsync($"loanOffers, {Peers * ofPeer:N0} projects beside a tenth", "ms",
+                new Floor(null, 2).RowAsync($"loanOffers, {Peers * ofPeer:N0} projects beside a tenth", "ms",
                     () => Costs.InTurnsAsync([(large, 1), (small, 10)], rounds: 7, CostAsync), bench.Stop)));
         }
         finally

@@ -25,7 +25,7 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
         admin.Patience = patience ?? admin.Patience;
         await admin.RenewAsync();
         var office = new Office(admin, lender, file, stop);
-        await office.ListedAsync(lender.Loans);
+        await office.ListedAsync(lender.AllLoans);
         office.KeepToken();
         return office;
     }
@@ -80,11 +80,11 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
         _cursor = info.GetProperty("hasNextPage").GetBoolean() ? info.GetProperty("endCursor").GetString() : null;
     }
 
-    /// <summary>Looks for the five loans of another family.</summary>
+    /// <summary>Looks for the loans of another family of five.</summary>
     public async Task SearchAsync()
     {
         var search = FilledLender.FamilyOf(Scattered(_searches++));
-        if (Total(await admin.AskAsync(Loans, new { search })) is var found and not 5)
+        if (Total(await admin.AskAsync(Loans, new { search })) is var found && found != 5 * (1 + lender.EndedEach))
             throw new InvalidOperationException($"{search} has {found} loans.");
     }
 

@@ -96,7 +96,7 @@ internal static class StartRows
     }
 
     /// <summary>The neighbour's day comes first, so that neither the start nor compiling is counted.</summary>
-    private static async Task<(NodeProcess Node, Office Office, double Seconds)> EndDayAsync(
+    public static async Task<(NodeProcess Node, Office Office, double Seconds)> EndDayAsync(
         Bench bench, string folder, params string[] options)
     {
         Fill.PassDay(folder);
