@@ -52,6 +52,17 @@ public sealed record BookingCalendar(
     public DateOnly? RetainedUntil(DateOnly from) =>
         from.Year > 1 && ClosingOf(from) is not { RetainsEarnings: false } ? new(from.Year - 1, 12, 31) : null;
 
+    /// <summary>The offset up to which events are posted and valued as they were with other closings.</summary>
+    /// <returns>Null if provisions or the rules of a release differ, which can change any loan.</returns>
+    public long? AgreesUntil(ImmutableArray<ClosedPeriod> closings, ProvisionTable table)
+    {
+        var shared = Closings.Zip(closings, (own, other) => own.IsSameAs(other)).TakeWhile(isSame => isSame).Count();
+        ClosedPeriod[] differing = [.. Closings[shared..], .. closings[shared..]];
+        var isValuedAlike = Table.IsSameAs(table)
+            && differing.All(closing => closing.RetainsEarnings && closing.Table.IsSameAs(table));
+        return isValuedAlike ? differing.Select(closing => closing.Offset).Append(long.MaxValue).Min() : null;
+    }
+
     /// <returns>Null for a day that is open.</returns>
     public ClosedPeriod? ClosingOf(DateOnly day) => Closings.FirstOrDefault(closing => day <= closing.Until);
 }
@@ -68,4 +79,6 @@ public sealed record ClosedPeriod(DateOnly Until, long Offset, long FundingBlock
 
     /// <summary>False if a release before 1.4.0 has fixed its figures.</summary>
     public bool RetainsEarnings { get; init; }
+
+    internal bool IsSameAs(ClosedPeriod other) => Table.IsSameAs(other.Table) && this == other with { Table = Table };
 }

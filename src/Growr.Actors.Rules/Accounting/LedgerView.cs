@@ -5,6 +5,9 @@ namespace Growr.Actors.Accounting;
 /// <param name="IsCashBasis">Leaves out accruals and provisions, so that interest and costs count when paid.</param>
 public readonly record struct LedgerView(bool IsBasicChart, bool IsCashBasis)
 {
+    public static IReadOnlyList<LedgerView> All { get; } =
+        [new(false, false), new(false, true), new(true, false), new(true, true)];
+
     /// <returns>A posting without lines if all of them fall on one account.</returns>
     public Posting Of(Posting posting)
     {

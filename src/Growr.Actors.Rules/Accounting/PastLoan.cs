@@ -28,6 +28,18 @@ public sealed class PastLoan(EntityId id, IReadOnlyList<BookedEvent> events)
     /// <summary>Whether no later day changes what it is worth.</summary>
     public bool HasEnded => _next == events.Count && !IsRunning;
 
+    /// <summary>Whether it adds the same to every period from a day on. A loss counts as risk for a year.</summary>
+    public bool HasEndedBefore(DateOnly day)
+    {
+        var lastOn = events[^1].On;
+        if (lastOn >= day || IsSurelyRunning())
+            return false;
+        var ended = new PastLoan(_loan.Id, events).GoTo(lastOn);
+        var state = ended.State;
+        return ended.HasEnded && !(state.Application?.On >= day) && state.Account?.NextCapitalisedOn(lastOn) is null
+            && Exposure.Of(state.Account).All(exposure => exposure.From <= day);
+    }
+
     /// <summary>The days by which it is classed.</summary>
     public int DaysLateIn(BookingCalendar calendar) => On < calendar.PresentRulesFrom
         ? EarlierDaysLateOn(On)
@@ -52,6 +64,12 @@ public sealed class PastLoan(EntityId id, IReadOnlyList<BookedEvent> events)
         On = day;
         return this;
     }
+
+    // This spares most running loans a second replay.
+    private bool IsSurelyRunning() =>
+        events.Any(booked => booked.Event is LoanEvents.LoanDisbursed or LoanEvents.LoanImported)
+        && !events.Any(booked => booked.Event is LoanEvents.LoanRepaid or LoanEvents.LoanWrittenOff
+            or LoanEvents.DisbursementReversed or LoanEvents.ImportTakenBack);
 
     private void Take(BookedEvent next)
     {

@@ -23,9 +23,37 @@ public sealed class PortfolioPostings(BookingCalendar calendar, DateOnly from, D
     /// <summary>Takes a loan from its beginning to the last day, or to today.</summary>
     public List<Posting> Of(PastLoan loan, Func<PaymentKey, (PaymentRail Rail, string? Proof)> wayOf)
     {
+        var postings = Through(DaysFrom(loan.Events[0].On), loan, wayOf);
+        loan.GoTo(_last);
+        Capital?.NoteShares(loan, Sums);
+        return postings;
+    }
+
+    /// <summary>Takes a loan that has ended through the ends of its years, whatever the period is.</summary>
+    public List<Posting> ByYear(PastLoan loan, Func<PaymentKey, (PaymentRail Rail, string? Proof)> wayOf)
+    {
+        var years = Enumerable.Sequence(loan.Events[0].On.Year, loan.Events[^1].On.Year, 1);
+        var postings = Through(years.Select(year => new DateOnly(year, 12, 31)), loan, wayOf);
+        Capital?.NoteShares(loan, Sums);
+        return postings;
+    }
+
+    /// <summary>Adds what <see cref="ByYear"/> has summed up of loans that ended before the period.</summary>
+    public void AddEnded(PortfolioSums yearly) =>
+        Sums.Add(yearly, sign: 1, yearEnd => yearEnd <= RetainedUntil ? RetainedUntil.Value : from.AddDays(-1));
+
+    /// <summary>To be read after the last loan.</summary>
+    public IEnumerable<Posting> Valuations() => Sums.Values.SelectMany(change => change.Value
+        .Postings(change.Key.On, change.Key.Project.Value)
+        .Select(posting => posting with { ProjectKey = change.Key.Project }))
+        .Concat(Capital?.Postings(Sums, DaysFrom).Where(posting => posting.On <= until) ?? []);
+
+    private List<Posting> Through(
+        IEnumerable<DateOnly> days, PastLoan loan, Func<PaymentKey, (PaymentRail Rail, string? Proof)> wayOf)
+    {
         var (books, postings) = (new LoanPostings(loan, calendar, wayOf), new List<Posting>());
         var funds = default(LoanFunds);
-        foreach (var day in DaysFrom(loan.Events[0].On).TakeWhile(_ => !loan.HasEnded))
+        foreach (var day in days.TakeWhile(_ => !loan.HasEnded))
         {
             postings.AddRange(books.Until(day));
             funds = Capital?.Note(loan, postings, funds, Sums) ?? funds;
@@ -34,16 +62,8 @@ public sealed class PortfolioPostings(BookingCalendar calendar, DateOnly from, D
             var key = (day, loan.State.Application!.ProjectKey);
             Sums.Values[key] = Valuation.Sum(Sums.Values.GetValueOrDefault(key), change)!;
         }
-        loan.GoTo(_last);
-        Capital?.NoteShares(loan, Sums);
         return postings;
     }
-
-    /// <summary>To be read after the last loan.</summary>
-    public IEnumerable<Posting> Valuations() => Sums.Values.SelectMany(change => change.Value
-        .Postings(change.Key.On, change.Key.Project.Value)
-        .Select(posting => posting with { ProjectKey = change.Key.Project }))
-        .Concat(Capital?.Postings(Sums, DaysFrom).Where(posting => posting.On <= until) ?? []);
 
     private IEnumerable<DateOnly> DaysFrom(DateOnly first)
     {

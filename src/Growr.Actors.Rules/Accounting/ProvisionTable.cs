@@ -22,6 +22,9 @@ public sealed record ProvisionTable(ImmutableArray<ProvisionClass> Classes, int 
         ],
         SuspendFromDays: 31);
 
+    internal bool IsSameAs(ProvisionTable other) =>
+        SuspendFromDays == other.SuspendFromDays && Classes.SequenceEqual(other.Classes);
+
     public ProvisionClass ClassOf(int daysLate) => Classes.Last(one => one.FromDays <= daysLate);
 
     /// <summary>A loan's days late, or the first day of a worse class that its instalments put it in.</summary>

@@ -9,13 +9,14 @@ internal sealed class TrialBalance(DateOnly from)
 
     /// <param name="posting">Of any day up to the end of the period.</param>
     /// <param name="retainedUntil">Income and expenses up to this day count as retained earnings.</param>
-    public void Add(Posting posting, DateOnly? retainedUntil)
+    /// <param name="sign">With -1, it takes the posting out.</param>
+    public void Add(Posting posting, DateOnly? retainedUntil, int sign = 1)
     {
         if (posting.On <= retainedUntil)
             posting = posting.Moved(account =>
                 account.Number < LedgerAccount.Interest.Number ? account : LedgerAccount.Retained);
         foreach (var (account, amount) in posting.Lines)
-            Add((account, amount.Currency), sign: 1, posting.On < from ? new(1, Opening: amount.MinorUnits)
+            Add((account, amount.Currency), sign, posting.On < from ? new(1, Opening: amount.MinorUnits)
                 : amount.IsPositive ? new(1, Debit: amount.MinorUnits)
                 : new(1, Credit: -amount.MinorUnits));
     }
