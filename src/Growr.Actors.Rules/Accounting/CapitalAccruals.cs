@@ -23,8 +23,8 @@ public sealed class CapitalAccruals(
     public Func<DateOnly, ILookup<ProjectKey, DatedAmount>>? LostCashOn { get; init; }
 
     /// <summary>All that the sums of loans depend on: the projects with investors, and their days of sharing.</summary>
-    public Dictionary<string, IReadOnlyList<DateOnly>> Basis =>
-        _shared.ToDictionary(one => one.Key.Value, one => one.Value?.Days ?? []);
+    public Dictionary<ProjectKey, DateOnly[]> Basis =>
+        _shared.ToDictionary(project => project.Key, project => project.Value?.Days.ToArray() ?? []);
 
     /// <summary>Notes a posting of the organization's own capital.</summary>
     public void NoteOwn(Posting posting)

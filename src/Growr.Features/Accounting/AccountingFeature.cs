@@ -8,7 +8,7 @@ namespace Growr.Features.Accounting;
 internal sealed class AccountingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<Ledger>().Service<Months>().Job<MonthHashes>().Exported<MonthsFile>()
+        .Service<Ledger>().Service<Months>().Service<MonthCheckpoints>().Job<MonthHashes>().Exported<MonthsFile>()
         .Travels("closed_months", "provision_tables", "provision_proposals")
         .OffsetColumn("closed_months", "Offset")
         .Service<IMoneyAccounts, MoneyAccounts>()

@@ -6,12 +6,30 @@ using Growr.Features.Payments;
 namespace Growr.Features.Accounting;
 
 /// <summary>The double-entry journal of an organization, made from its events and its closed months.</summary>
-/// <remarks>LIMIT: a list of postings replays all loans, however short the period is.</remarks>
-internal sealed class Ledger(GrowrNode node, Months months, IEnumerable<ILedgerSource> sources)
+internal sealed class Ledger(
+    GrowrNode node, Months months, MonthCheckpoints checkpoints, IEnumerable<ILedgerSource> sources)
 {
+    private long _loansRead;
+
+    /// <summary>How many loans all readings have replayed.</summary>
+    public long LoansRead => Interlocked.Read(ref _loansRead);
+
     /// <summary>The loans and payments as they are now, however long the reading takes.</summary>
-    public async Task<PastLoans> LoansAsync(TenantId tenant) =>
-        await PastLoans.OpenAsync(node, tenant, await months.PeriodsAsync(tenant), await months.TableAsync(tenant));
+    public async Task<PastLoans> LoansAsync(TenantId tenant) => await PastLoans.OpenAsync(
+        node, tenant, await months.PeriodsAsync(tenant), await months.TableAsync(tenant),
+        replayed: () => Interlocked.Increment(ref _loansRead));
+
+    /// <summary>A reading for one period. If that is open, it leaves out the ended loans of a checkpoint.</summary>
+    public async Task<LedgerReading> OpenAsync(
+        Organization organization, DateOnly from, DateOnly until, LedgerView view, CancellationToken stop)
+    {
+        // The checkpoint is read first, so that it is not ahead of the reading.
+        var ended = checkpoints.Find(organization.Id, from)?.Ended;
+        var reading = await OpenAsync(organization, view);
+        var calendar = reading.Loans.Calendar;
+        var isOpen = from >= calendar.FirstOpenOn && from <= calendar.Today && from <= until;
+        return isOpen && ended is not null ? reading.Without(ended, stop) : reading;
+    }
 
     public async Task<LedgerReading> OpenAsync(Organization organization, LedgerView view = default)
     {
@@ -31,7 +49,8 @@ internal sealed class Ledger(GrowrNode node, Months months, IEnumerable<ILedgerS
         LedgerView view = default)
     {
         using var sorted = new Spool();
-        foreach (var (posting, place) in (await OpenAsync(organization, view)).Postings(from, until, stop))
+        var reading = await OpenAsync(organization, from, until, view, stop);
+        foreach (var (posting, place) in reading.Postings(from, until, stop))
             if (posting.On >= from)
                 sorted.Add($"{posting.On:O} {place}", PostingBytes.Of(posting));
         foreach (var bytes in sorted.Read())

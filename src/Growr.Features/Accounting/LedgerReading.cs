@@ -7,7 +7,17 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others, Past
 {
     public LedgerView View { get; init; }
 
-    /// <summary>All postings up to the end of a period, not sorted.</summary>
+    /// <summary>The same for periods after some loans have ended, with their sums if these still fit.</summary>
+    public LedgerReading Without(EndedLoans ended, CancellationToken stop)
+    {
+        var capital = Capital.Accruals();
+        if (ended.ChangedIn(Loans, capital) is not { } changed)
+            return this;
+        ended.CatchUp(changed, Loans, capital, stop);
+        return this with { Loans = Loans.Without(ended) };
+    }
+
+    /// <summary>All postings up to the end of a period, not sorted, but for those of loans left out.</summary>
     /// <param name="from">Its first day.</param>
     /// <param name="until">Its last day.</param>
     /// <param name="stop">Ends the reading.</param>
@@ -29,6 +39,7 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others, Past
                     yield return PlacedPosting.Of(posting);
                 Others.Note(OtherPostings.TakenBackIn(loan));
             }
+            Loans.Ended?.AddTo(portfolio, Others);
             foreach (var one in AfterLoans(portfolio))
                 yield return one;
         }
@@ -56,6 +67,7 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others, Past
         var retainedUntil = RetainedUntil(from);
         foreach (var (posting, _) in Postings(from, until, stop))
             balance.Add(posting, retainedUntil);
+        Loans.Ended?.AddTo(balance, View, retainedUntil);
         return balance.Accounts();
     }
 

@@ -9,7 +9,7 @@ using Growr.Features.Registers;
 namespace Growr.Features.Accounting;
 
 /// <summary>Reads an organization's loans from its events up to one offset, a few at a time.</summary>
-internal sealed class PastLoans(JournalReader journal, ListReader lists, long offset)
+internal sealed class PastLoans(JournalReader journal, ListReader lists, long offset, Action replayed)
 {
     public TenantId Tenant => lists.Tenant;
 
@@ -20,14 +20,17 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
     /// <summary>The book of payments, which shows at least these events.</summary>
     public required RowsBelow Payments { get; init; }
 
+    /// <summary>The loans that this reading leaves out; null if it has all.</summary>
+    public EndedLoans? Ended { get; private init; }
+
     public static async Task<PastLoans> OpenAsync(
-        GrowrNode node, TenantId tenant, ImmutableArray<ClosedPeriod> closings, ProvisionTable table)
+        GrowrNode node, TenantId tenant, ImmutableArray<ClosedPeriod> closings, ProvisionTable table, Action replayed)
     {
         var today = await node.TodayAsync(tenant);
         // The organization's own last event: one that is being stored can have a lower offset than another's.
         var written = (await node.ListsAsync(tenant)).Read(ListTables.MarkIn).Mark?.Offset ?? 0;
         var offset = LoanReplay.ChangedAfter(node.Journal, tenant, written).Newest;
-        return new(node.Journal, await node.ListsAsync(tenant), offset)
+        return new(node.Journal, await node.ListsAsync(tenant), offset, replayed)
         {
             Calendar = new(DaysUntil(offset, node.Journal, tenant, today), closings, table),
             Payments = node.BooksOf(tenant).Read("payments").AsOfNow(),
@@ -39,34 +42,37 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
         long offset, JournalReader journal, TenantId tenant, DateOnly today) =>
         [.. journal.ReadOf([BusinessDay.IdOf(tenant)], offset).SelectMany(DayBegunBy).DefaultIfEmpty((0, today))];
 
+    public PastLoans Without(EndedLoans ended) =>
+        new(journal, lists, offset, replayed) { Calendar = Calendar, Payments = Payments, Ended = ended };
+
     /// <summary>By project and key, each before its first day.</summary>
     public IEnumerable<PastLoan> All(CancellationToken stop)
     {
-        foreach (var loan in Of(lists.Loans(new()).Select(row => row.Key), offset, stop))
+        var keys = Ended is null ? lists.Loans(new()).Select(row => row.Key) : InListOrder(Ended.ActiveKeys);
+        foreach (var loan in Of(keys, stop))
             yield return loan;
         // Tables that were thrown away meanwhile have ended the list early; then this refuses.
         lists.Today();
     }
+
+    /// <summary>Prefixes of the book of payments, in order, that cover all its rows that matter to a period.</summary>
+    public IEnumerable<string> PaymentPrefixes(DateOnly from, DateOnly until) => Ended is null
+        ? [BookKeys.AllPayments]
+        // A payment that waits or was rejected does not make its loan active.
+        : lists.Payments(new() { FromOn = from, UntilOn = until }, PaymentOrder.On).Select(payment => payment.LoanKey)
+            .Union(Ended.ActiveKeys).Select(BookKeys.PaymentsOf).Order(StringComparer.Ordinal);
 
     /// <summary>The loans that have events after an earlier offset.</summary>
     public List<LoanKey> ChangedAfter(long earlier) =>
         [.. LoanReplay.ChangedAfter(journal, Tenant, earlier).Loans.Select(id => new LoanKey(id.Key))];
 
     /// <summary>Leaves out loans that began after the offset.</summary>
-    public IEnumerable<PastLoan> Of(IEnumerable<LoanKey> few) => Of(few, offset, CancellationToken.None);
+    public IEnumerable<PastLoan> Of(IEnumerable<LoanKey> keys, CancellationToken stop) =>
+        Of(keys, offset, Calendar, stop);
 
-    /// <summary>The same up to another offset, which is not after its own.</summary>
-    public IEnumerable<PastLoan> Of(IEnumerable<LoanKey> keys, long upTo, CancellationToken stop)
-    {
-        foreach (var ids in keys.Select(key => LendingGateway.IdOf(Tenant, key)).Chunk(LoansPerRead))
-        {
-            stop.ThrowIfCancellationRequested();
-            var events = journal.ReadOf(ids, upTo)
-                .ToLookup(one => one.Entity, one => (one.Offset, (ILoanEvent)one.Event));
-            foreach (var id in ids.Where(events.Contains))
-                yield return new(id, BookedEvent.Of(events[id], Calendar));
-        }
-    }
+    /// <summary>Some loans with the events and days that an earlier count gave them.</summary>
+    public IEnumerable<PastLoan> AsCountedIn(EndedLoans count, IEnumerable<LoanKey> keys, CancellationToken stop) =>
+        Of(keys, count.Offset, Calendar with { Closings = count.Closings }, stop);
 
     public IReadOnlyList<StoredEvent> EventsOf(EntityId entity) => journal.ReadOf([entity], offset);
 
@@ -77,6 +83,26 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
             row => row.Value.Text("key"), row => (row.Value.Code<PaymentRail>("rail"), row.Value.TextOrNull("proof")));
         return payment => ways.TryGetValue(payment.Value, out var way) ? way : (RailOf(payment), null);
     }
+
+    private IEnumerable<PastLoan> Of(
+        IEnumerable<LoanKey> keys, long upTo, BookingCalendar calendar, CancellationToken stop)
+    {
+        foreach (var ids in keys.Select(key => LendingGateway.IdOf(Tenant, key)).Chunk(LoansPerRead))
+        {
+            stop.ThrowIfCancellationRequested();
+            var events = journal.ReadOf(ids, upTo)
+                .ToLookup(one => one.Entity, one => (one.Offset, (ILoanEvent)one.Event));
+            foreach (var id in ids.Where(events.Contains))
+            {
+                replayed();
+                yield return new(id, BookedEvent.Of(events[id], calendar));
+            }
+        }
+    }
+
+    private IEnumerable<LoanKey> InListOrder(IEnumerable<LoanKey> keys) => keys.Chunk(LoansPerRead)
+        .SelectMany(some => lists.LoansOf(some).Values, (_, row) => (row.Id, row.Key))
+        .OrderBy(row => row.Id, StringComparer.Ordinal).Select(row => row.Key);
 
     /// <summary>A loan takes a payment a moment before the book has its row.</summary>
     private PaymentRail RailOf(PaymentKey payment)

@@ -46,10 +46,11 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
         async Task<List<AccountBalance>> BalancesAsync() =>
             form.View == default && until.Year >= 2000 && from <= until && from <= await call.TodayAsync()
                 ? (await call.Get<PeriodCounts>().FinishAsync(call.Organization, from, until).WaitAsync(stop)).Accounts
-                : (await ledger.OpenAsync(call.Organization, form.View)).Balances(from, until, stop);
+                : (await OpenAsync()).Balances(from, until, stop);
 
-        async Task<PastRows> RowsAsync() =>
-            new(await ledger.LoansAsync(call.Tenant), from, until, form.IsByOwnDate, stop);
+        async Task<PastRows> RowsAsync() => new((await OpenAsync()).Loans, from, until, form.IsByOwnDate, stop);
+
+        Task<LedgerReading> OpenAsync() => ledger.OpenAsync(call.Organization, from, until, form.View, stop);
     }
 
     private ExportTable Loans(PastRows rows, bool withWaivers) =>

@@ -32,13 +32,18 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, b
     /// <summary>The risk of each project on the last day; without a project, that of all in a currency.</summary>
     public IEnumerable<(ProjectKey? Project, PortfolioRisk Risk)> Risks()
     {
-        var shares =
+        var replayed =
             from loan in loans.All(stop)
             let state = loan.GoTo(_last).State
             where state.Account is not null
             let risk = PortfolioRisk.Of(state.Account!.Currency, Exposure.Of(state.Account), _last)
-            from project in (ProjectKey?[])[state.Application!.ProjectKey, null]
-            select (Key: (Project: project, risk.Principal.Currency), Risk: risk);
+            select (Project: state.Application!.ProjectKey, Risk: risk);
+        var ended = (loans.Ended?.Projects ?? [])
+            .Select(lent => (lent.Project, Risk: PortfolioRisk.Of(lent.Currency, [], _last)));
+        var shares =
+            from loan in replayed.Concat(ended).OrderBy(loan => BookKeys.Loan(loan.Project, ""), StringComparer.Ordinal)
+            from project in (ProjectKey?[])[loan.Project, null]
+            select (Key: (Project: project, loan.Risk.Principal.Currency), loan.Risk);
         return shares
             .AggregateBy(one => one.Key, key => PortfolioRisk.Of(key.Currency, [], _last), (sum, one) => new(
                 sum.Principal + one.Risk.Principal, sum.WrittenOff + one.Risk.WrittenOff, sum.AtRisk + one.Risk.AtRisk))
@@ -48,7 +53,8 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, b
     /// <summary>Those booked or taken back in the period; for open days also those that never counted.</summary>
     public IEnumerable<ExportedPayment> Payments()
     {
-        var rows = loans.Payments(BookKeys.AllPayments).Select(row => ExportedPayment.Of(row.Value));
+        var rows = loans.PaymentPrefixes(from, until).SelectMany(prefix => loans.Payments(prefix))
+            .Select(row => ExportedPayment.Of(row.Value));
         return IsAsOfToday
             ? rows.Where(row => IsIn(row.Entry.On))
             : rows.Where(row => row.Entry.On <= until).Chunk(PastLoans.LoansPerRead).SelectMany(AsTheyStood);
@@ -72,9 +78,8 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, b
 
     private IEnumerable<ExportedPayment> AsTheyStood(ExportedPayment[] rows)
     {
-        stop.ThrowIfCancellationRequested();
         var ofLoan = rows.ToLookup(row => row.Entry.LoanKey);
-        foreach (var loan in loans.Of(ofLoan.Select(some => some.Key)))
+        foreach (var loan in loans.Of(ofLoan.Select(some => some.Key), stop))
         {
             var booked = loan.Events.ToLookup(one => BookedEvent.PaymentOf(one.Event), one => one.On);
             foreach (var row in ofLoan[loan.State.Key])

@@ -22,9 +22,11 @@ internal sealed class KeptCounts
     /// <param name="from">The first day.</param>
     /// <param name="until">The last day.</param>
     /// <param name="work">Has the count to itself.</param>
-    public T Use<T>(TenantId tenant, DateOnly from, DateOnly until, Func<RunningCount, T> work)
+    /// <param name="resume">Asked for a count if none is in memory.</param>
+    public T Use<T>(
+        TenantId tenant, DateOnly from, DateOnly until, Func<RunningCount, T> work, Func<RunningCount?>? resume = null)
     {
-        var count = Take(tenant, from, until) ?? new(from);
+        var count = Take(tenant, from, until) ?? resume?.Invoke() ?? new(from);
         var result = work(count);
         lock (_kept)
         {

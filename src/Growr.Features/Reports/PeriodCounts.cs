@@ -2,6 +2,7 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Reports;
 
@@ -10,8 +11,9 @@ namespace Growr.Features.Reports;
 /// share. An organization's counts run one after the other, so a caller builds on the one that is under way. The
 /// present month has a queue of its own, so that nobody who reads it waits for the replay of another period.
 /// </summary>
-internal sealed class PeriodCounts(GrowrNode node, Ledger ledger, Months months, KeptCounts kept)
-    : IHostedService, IDisposable
+internal sealed class PeriodCounts(
+    GrowrNode node, Ledger ledger, Months months, KeptCounts kept, MonthCheckpoints checkpoints,
+    ILogger<PeriodCounts> log) : IHostedService, IDisposable
 {
     private readonly LongWork<PeriodCount> _present = new(node.Settings.Clock, Patience);
 
@@ -49,6 +51,21 @@ internal sealed class PeriodCounts(GrowrNode node, Ledger ledger, Months months,
             organization.Id, stop => RunAsync(organization, from, last, isToClose: false, stop));
     }
 
+    /// <summary>Brings the period's running count up to a reading, on the caller's thread.</summary>
+    public PeriodCount CountChanges(
+        LedgerReading reading, Organization organization, DateOnly from, DateOnly until, CancellationToken stop)
+    {
+        return kept.Use(
+            organization.Id, from, until, Next, () => RunningCount.Resume(checkpoints, organization.Id, from));
+
+        PeriodCount Next(RunningCount count)
+        {
+            var result = count.Next(reading, organization, until, stop);
+            count.KeepIn(checkpoints, reading.Loans);
+            return result;
+        }
+    }
+
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     public Task StopAsync(CancellationToken cancellationToken) =>
@@ -67,12 +84,27 @@ internal sealed class PeriodCounts(GrowrNode node, Ledger ledger, Months months,
         Organization organization, DateOnly from, DateOnly until, bool isToClose, CancellationToken stop)
     {
         var reading = await ledger.OpenAsync(organization);
-        // Figures that are fixed for good rest on the journal alone.
         return await Task.Factory.StartNew(
-            () => isToClose ? Next(new(from)) : kept.Use(organization.Id, from, until, Next),
+            () => isToClose
+                ? CountAll(reading, organization, from, until, stop)
+                : CountChanges(reading, organization, from, until, stop),
             stop, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+    }
 
-        PeriodCount Next(RunningCount count) => count.Next(reading, organization, until, stop);
+    /// <summary>Figures that are fixed for good rest on the journal alone. They also check the checkpoint.</summary>
+    private PeriodCount CountAll(
+        LedgerReading reading, Organization organization, DateOnly from, DateOnly until, CancellationToken stop)
+    {
+        var stored = RunningCount.Resume(checkpoints, organization.Id, from);
+        var full = new RunningCount(from) { IsFull = true }.Next(reading, organization, until, stop);
+        if (stored?.Next(reading, organization, until, stop) is { } resumed
+            && Months.Write(resumed.Report) != Months.Write(full.Report))
+        {
+            log.LogError("The month's checkpoint of {Tenant} differs from its loans and is discarded", organization.Id);
+            checkpoints.Discard(organization.Id);
+            kept.Forget(organization.Id);
+        }
+        return full;
     }
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);

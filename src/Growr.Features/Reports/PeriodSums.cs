@@ -18,6 +18,13 @@ internal sealed class PeriodSums(DateOnly from)
     public PortfolioTally TallyOf(Currency currency) =>
         _tallies.GetValueOrDefault(currency) ?? (_tallies[currency] = new(currency));
 
+    /// <summary>Adds a loan to its currency's tally, if it was paid out by the day that it has reached.</summary>
+    public void Tally(PastLoan loan, BookingCalendar calendar)
+    {
+        if (loan.State.Account is { } account)
+            TallyOf(account.Currency).Add(loan, calendar);
+    }
+
     /// <summary>Adds the sums of other loans, or with the sign -1 takes them out.</summary>
     public void Add(PeriodSums other, int sign = 1)
     {

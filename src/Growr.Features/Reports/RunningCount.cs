@@ -1,5 +1,4 @@
 using Growr.Actors.Accounting;
-using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
 
@@ -12,74 +11,108 @@ namespace Growr.Features.Reports;
 /// <remarks>LIMIT: the postings that belong to no loan, such as the cash book, are added up at each call.</remarks>
 internal sealed class RunningCount(DateOnly from)
 {
-    // The sums stay in memory, so they need no stored format, migration or repair. They cannot start from a closed
-    // month, whose report lacks each project's funds and the dates of losses, so a job does the first count. Closing a
-    // month counts everything again, because those figures are final.
-
-    // What a loan that ended before the period adds to it is the same on all days of a month.
-    private PeriodSums _ended = new(from), _active = new(from);
-    private HashSet<LoanKey> _activeKeys = [];
-    private string? _basis;
-    private long _offset;
-    private int _loansRead;
+    private EndedLoans? _ended;
+    private Sums _sums = new(default, new(from), null);
+    private int _loansRead, _unstoredLoans;
+    private bool _isRecounted;
 
     public DateOnly From => from;
 
     /// <summary>The last day of the latest count.</summary>
-    public DateOnly Until { get; private set; }
+    public DateOnly Until => _sums.Until;
 
-    /// <summary>Whether it can go on to a last day without the loans that ended before the period.</summary>
+    /// <summary>True to count ended loans like all others, as the figures of a closing are.</summary>
+    public bool IsFull { get; init; }
+
+    /// <summary>Goes on from the checkpoint of this period or an earlier one; null without a checkpoint.</summary>
+    public static RunningCount? Resume(MonthCheckpoints checkpoints, TenantId tenant, DateOnly from) =>
+        checkpoints.Find(tenant, from) is { } stored && stored.ReadSums(typeof(Sums)) is Sums sums
+            ? new(from)
+            {
+                _ended = stored.Ended,
+                _sums = stored.Ended.Before == from ? sums : sums with { Active = null },
+            }
+            : null;
+
+    /// <summary>Whether a last day is its own, or a later one of the same month.</summary>
     public bool Reaches(DateOnly until) => Until <= until && until <= BookingCalendar.EndOfMonth(Until);
 
     public PeriodCount Next(LedgerReading ledger, Organization organization, DateOnly until, CancellationToken stop)
     {
-        var (loans, capital) = (ledger.Loans, ledger.Capital.Accruals());
-        // All that changes what a loan adds, except its own events and the last day.
-        var basis = Months.Write<object>(new { loans.Calendar.Closings, loans.Calendar.Table, capital.Basis });
+        var loans = ledger.Loans;
+        var capital = ledger.Capital.Accruals();
+        var uncounted = TakeOutChanged(loans, capital, until, stop);
+        _ended!.Before = from;
         _loansRead = 0;
-        if (basis != _basis || !Reaches(until) || loans.Offset < _offset)
+        foreach (var loan in uncounted)
         {
-            (_ended, _active, _activeKeys, Until) = (new(from), new(from), [], until);
-            PutIn(loans.All(stop));
+            PutIn(loan, _ended, loans, capital);
+            _loansRead++;
         }
-        else
-        {
-            var changed = loans.ChangedAfter(_offset);
-            var again = until == Until ? [] : _activeKeys;
-            foreach (var loan in loans.Of(changed.Where(key => !again.Contains(key)), _offset, stop))
-                Count(loan, -1, loans, capital);
-            if (until != Until)
-                (_active, _activeKeys, Until) = (new(from), [], until);
-            PutIn(loans.Of(changed.Union(again), loans.Offset, stop));
-        }
-        (_basis, _offset) = (basis, loans.Offset);
+        _unstoredLoans += _loansRead;
         return Result(ledger, capital, organization);
-
-        void PutIn(IEnumerable<PastLoan> some)
-        {
-            foreach (var loan in some)
-                Count(loan, 1, loans, capital);
-        }
     }
 
-    private void Count(PastLoan loan, int sign, PastLoans loans, CapitalAccruals capital)
+    /// <summary>A checkpoint lists all active loans, so it is written only when a tenth of them has changed.</summary>
+    public void KeepIn(MonthCheckpoints checkpoints, PastLoans loans)
     {
-        var (own, key) = (new PeriodSums(from), loan.State.Key);
+        if (!_isRecounted && _unstoredLoans <= _ended!.ActiveKeys.Count / 10)
+            return;
+        checkpoints.Keep(loans, Until, _ended!, _sums);
+        _unstoredLoans = 0;
+    }
+
+    /// <returns>The loans that the sums lack afterwards.</returns>
+    private IEnumerable<PastLoan> TakeOutChanged(
+        PastLoans loans, CapitalAccruals capital, DateOnly until, CancellationToken stop)
+    {
+        if (_ended?.ChangedIn(loans, capital) is not { } changed)
+        {
+            _ended = new(loans, capital);
+            _sums = new(until, new(from), new(from));
+            _isRecounted = true;
+            return loans.All(stop);
+        }
+        _isRecounted = _sums.Active is null || until != Until || !_ended.HasBasisOf(capital);
+        if (_isRecounted)
+            _sums = _sums with { Until = until, Active = new(from) };
+        else
+            foreach (var loan in loans.AsCountedIn(_ended, changed.Where(_ended.ActiveKeys.Contains), stop))
+                _sums.Active!.Add(SumsOf(loan, loans, capital), sign: -1);
+        _ended.CatchUp(changed, loans, capital, stop, loan => _sums.EndedTallies.Add(TallyOf(loan, loans), sign: -1));
+        return loans.Of(_isRecounted ? [.. _ended.ActiveKeys] : changed, stop);
+    }
+
+    private void PutIn(PastLoan loan, EndedLoans ended, PastLoans loans, CapitalAccruals capital)
+    {
+        if (IsFull || !loan.HasEndedBefore(from))
+        {
+            ended.ActiveKeys.Add(loan.State.Key);
+            _sums.Active!.Add(SumsOf(loan, loans, capital));
+            return;
+        }
+        ended.ActiveKeys.Remove(loan.State.Key);
+        ended.Add(loan, loans, capital, sign: 1);
+        _sums.EndedTallies.Add(TallyOf(loan, loans));
+    }
+
+    private PeriodSums SumsOf(PastLoan loan, PastLoans loans, CapitalAccruals capital)
+    {
+        var own = new PeriodSums(from);
         var portfolio = PortfolioOf(own, loans.Calendar, capital);
-        foreach (var posting in portfolio.Of(loan, loans.WaysOf(key)))
+        foreach (var posting in portfolio.Of(loan, loans.WaysOf(loan.State.Key)))
             own.Balance.Add(posting, portfolio.RetainedUntil);
-        if (loan.State.Account is { } account)
-            own.TallyOf(account.Currency).Add(loan, loans.Calendar);
+        own.Tally(loan, loans.Calendar);
         foreach (var back in OtherPostings.TakenBackIn(loan))
             own.TakenBack[back] = 1;
-        var hasEnded = loan.HasEnded && loan.Events[^1].On < from
-            && loan.State.Account?.NextCapitalisedOn(loan.Events[^1].On) is null;
-        (hasEnded ? _ended : _active).Add(own, sign);
-        if (sign < 0)
-            _activeKeys.Remove(key);
-        else if (!hasEnded)
-            _activeKeys.Add(key);
-        _loansRead += Math.Max(0, sign);
+        return own;
+    }
+
+    private PeriodSums TallyOf(PastLoan loan, PastLoans loans)
+    {
+        var own = new PeriodSums(from);
+        own.Tally(loan, loans.Calendar);
+        return own;
     }
 
     private PortfolioPostings PortfolioOf(PeriodSums sums, BookingCalendar calendar, CapitalAccruals capital) =>
@@ -93,10 +126,12 @@ internal sealed class RunningCount(DateOnly from)
     private PeriodCount Result(LedgerReading ledger, CapitalAccruals capital, Organization organization)
     {
         var (all, calendar) = (new PeriodSums(from), ledger.Loans.Calendar);
-        all.Add(_ended);
-        all.Add(_active);
+        all.Add(_sums.EndedTallies);
+        all.Add(_sums.Active!);
         ledger.Others.Note(all.TakenBack.Where(one => one.Value > 0).Select(one => one.Key));
         var portfolio = PortfolioOf(all, calendar, capital);
+        _ended!.AddTo(portfolio, ledger.Others);
+        _ended.AddTo(all.Balance, view: default, portfolio.RetainedUntil);
         foreach (var (posting, _) in ledger.AfterLoans(portfolio))
             if (posting.On <= Until)
                 all.Balance.Add(posting, portfolio.RetainedUntil);
@@ -113,4 +148,9 @@ internal sealed class RunningCount(DateOnly from)
             Accounts = balances,
         };
     }
+
+    /// <param name="Until">The day on which the active loans were valued.</param>
+    /// <param name="EndedTallies">What the ended loans add to vintages and collections.</param>
+    /// <param name="Active">Null until the active loans are counted for this period.</param>
+    internal sealed record Sums(DateOnly Until, PeriodSums EndedTallies, PeriodSums? Active);
 }
