@@ -11,8 +11,9 @@ namespace Growr.Features.Funding;
 /// Reads a project's <see cref="SharingDays"/> from the journal, on any member of a cluster. It keeps them in memory,
 /// and then replays only the loans that have changed.
 /// </summary>
-/// <remarks>LIMIT: a start, a closing and a new day of junior capital replay all loans of the project.</remarks>
-internal sealed class SharingHistory(GrowrNode node, Months months)
+/// <remarks>LIMIT: without a month's checkpoint that has the project's investors, a start, a closing and a new day of
+/// junior capital replay all loans of the project.</remarks>
+internal sealed class SharingHistory(GrowrNode node, Months months, MonthCheckpoints checkpoints)
 {
     private readonly ConcurrentDictionary<(TenantId, ProjectKey), Reading> _kept = [];
 
@@ -32,8 +33,12 @@ internal sealed class SharingHistory(GrowrNode node, Months months)
             : LoanReplay.ChangedAfter(node.Journal, tenant, kept.Offset);
         shared = kept?.Shared ?? shared;
         if (changed.Count > 0)
-            shared = Replay(shared, project, changed, (kept?.Offset, offset), new(
-                PastLoans.DaysUntil(offset, node.Journal, tenant, today), closings, await months.TableAsync(tenant)));
+        {
+            var calendar = new BookingCalendar(
+                PastLoans.DaysUntil(offset, node.Journal, tenant, today), closings, await months.TableAsync(tenant));
+            shared = (kept is null ? Resume(tenant, shared, project, changed, offset, calendar) : null)
+                ?? Replay(shared, project, changed, (kept?.Offset, offset), calendar);
+        }
         _kept[(tenant, project)] = new(shared, offset, closed);
         return shared.Sums;
     }
@@ -52,6 +57,23 @@ internal sealed class SharingHistory(GrowrNode node, Months months)
                 await months.TableAsync(tenant))).Sums;
         var (then, sums) = past[^1].Rewind(account);
         return (then, sums with { Past = shared is [] ? null : past });
+    }
+
+    /// <summary>Takes the ended loans from a checkpoint, and replays the others; null if none fits.</summary>
+    private SharingDays? Resume(
+        TenantId tenant, SharingDays empty, ProjectKey project, HashSet<EntityId> loans, long offset,
+        BookingCalendar calendar)
+    {
+        if (checkpoints.Find(tenant, calendar.Today)?.Ended is not { } ended
+            || ended.ValidUntil(calendar, offset) is not { } valid
+            || ended.FundsOn(project, empty.Days) is not { } funds)
+            return null;
+        var active = loans.Where(loan => ended.ActiveKeys.Contains(new(loan.Key))).ToList();
+        var reopened = LoanReplay.ChangedAfter(node.Journal, tenant, valid).Loans.Intersect(loans).Except(active)
+            .ToList();
+        var was = Replay(empty, project, reopened, (null, ended.Offset), calendar with { Closings = ended.Closings });
+        var unchanged = empty with { Funds = [.. funds.Zip(was.Funds, (all, part) => all.Plus(part, sign: -1))] };
+        return Replay(unchanged, project, active.Concat(reopened), (null, offset), calendar);
     }
 
     private SharingDays Replay(
