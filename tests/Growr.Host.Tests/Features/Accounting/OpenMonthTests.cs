@@ -12,6 +12,7 @@ using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Reports;
+using Growr.Host.Tests.Simulation;
 using Growr.Host.Tests.Support;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
@@ -22,6 +23,7 @@ namespace Growr.Host.Tests.Features.Accounting;
 [Collection(nameof(LedgerHouse))]
 public sealed class OpenMonthTests(LedgerHouse house)
 {
+    private static readonly ProvisionClass Provision = new(LoanClass.Performing, 0, RateE4.FromPercent(7));
     private readonly Random _dice = new(Depth.Seed);
 
     private Lender Lender => house.Lender;
@@ -67,6 +69,43 @@ public sealed class OpenMonthTests(LedgerHouse house)
             await PayAsync(paying);
             await Lender.AskAsync(new GetPeriodReport(ThisMonth, house.Today));
         })));
+    }
+
+    [Fact]
+    public async Task Ended_loans_count_the_same_from_their_sums_when_they_change_and_years_pass()
+    {
+        await house.FoundAsync();
+        var began = house.Today;
+        var bounced = await LendAsync();
+        var late = await LendAsync();
+        var lost = await LendAsync();
+        var slow = await LendAsync();
+        await InvestAsync();
+        await Lender.DoAsync(new AddProjectFunding(Lender.Project, CapitalMoves.Source("more", Tranche.Junior)));
+        await house.PassDayAsync();
+        await AddOwnCapitalAsync(house.Today);
+        var bouncing = await PayOffAsync(bounced);
+        await PayOffAsync(await Lender.LendAsync(await Lender.BorrowerAsync(), await Lender.ProjectAsync("Hens")));
+        await DecideAsync(new WriteOffLoan(lost, "Gone", IsEarly: true));
+        await AfterAsync("a new month", house.PassMonthEndAsync);
+        await AfterAsync("a day of sharing", () => AddOwnCapitalAsync(house.Today));
+        var closing = await Lender.DoAsync(new ProposeMonthClosing(began));
+        await AfterAsync("a late entry", () => PayAsync(late, began.AddDays(1), Kes("6500")));
+        await AfterAsync("another month", house.PassMonthEndAsync);
+        await AfterAsync("a rejection", () => Lender.DoAsync(new RejectMonthClosing(closing.Id), Lender.SecondAdmin));
+        await AfterAsync("a reversal", () => AgreeAsync(new ReversePayment(bouncing, "Bounced")));
+        await AfterAsync("a second payoff", () => PayOffAsync(bounced));
+        for (var month = 0; month < 11; month++)
+            await AfterAsync($"{month + 3} months", house.PassMonthEndAsync);
+        Assert.Equal([slow], Lender.Gate.Get<MonthCheckpoints>().Find(Lender.Tenant, ThisMonth)!.Ended.ActiveKeys);
+        await AfterAsync("a recovery", () => PayAsync(lost));
+        await AfterAsync("a payoff in another year", () => PayOffAsync(slow));
+        var beforePayoff = house.Today.AddDays(-1);
+        await AfterAsync("the last month", house.PassMonthEndAsync);
+        await AfterAsync("a backdated day of sharing", () => AddOwnCapitalAsync(beforePayoff));
+        await AfterAsync("a new table", () => AgreeAsync(new SetProvisionTable(new([Provision], 400))));
+        var account = await Lender.Gate.Node.Funding.Find(Lender.Tenant, Lender.Project);
+        Assert.Equal(3, SharingDays.Of(account!)!.Days.Count);
     }
 
     [Fact]
@@ -147,16 +186,26 @@ public sealed class OpenMonthTests(LedgerHouse house)
     private async Task AssertKeptAsync(string after)
     {
         var (ledger, today) = (Lender.Gate.Get<Ledger>(), house.Today);
+        foreach (var monthsAgo in (int[])[1, 0])
+        {
+            var month = await CountComparison.OpenAsync(Lender.Gate, Lender.Tenant, monthsAgo);
+            var difference = month.DifferenceOfExports(LedgerView.All)
+                ?? await month.DifferenceOfSharesAsync(Lender.Project) ?? month.DifferenceOfReports();
+            Assert.True(difference is null, $"After {after}, {difference}\n{Depth.Again(Depth.Seed)}");
+        }
         foreach (var from in new[] { ThisMonth, house.MonthEnd.AddDays(1 - house.MonthEnd.Day) }.Distinct())
         {
             var kept = await Lender.AskAsync(new GetPeriodReport(from, today));
             var reading = await ledger.OpenAsync(Organization);
-            var full = new RunningCount(from).Next(reading, Organization, today, default).Report;
+            var full = new RunningCount(from) { IsFull = true }.Next(reading, Organization, today, default).Report;
             Assert.True(Months.Write(full) == Months.Write(kept),
                 $"After {after}. {Depth.Again(Depth.Seed)}\n{Months.Write(full)}\n{Months.Write(kept)}");
             Assert.Equal(reading.Balances(from, today, default), kept.Currencies.Single().Accounts);
         }
     }
+
+    private Task AddOwnCapitalAsync(DateOnly on) => Lender.DoAsync(new Fund(
+        Lender.Project, new() { SourceId = "more", Amount = Kes("5000"), Proof = Ids.NewRandom(), ValueDate = on }));
 
     private async Task<int> LoansReadAsync(DateOnly? month = null, Caller? by = null, bool isToClose = false)
     {
@@ -175,7 +224,7 @@ public sealed class OpenMonthTests(LedgerHouse house)
             new AddRepayment(loan, amount.Value, PaymentRail.Bank, Ids.NewRandom(), on, IsSeparate: true))).Key;
     }
 
-    private async Task PayOffAsync(LoanKey loan) =>
+    private async Task<PaymentKey> PayOffAsync(LoanKey loan) =>
         await PayAsync(loan, amount: (await Lender.AskAsync(new GetPayoff(loan)))!.Amount);
 
     private async Task AgreeAsync<T>(Command<T> command)
