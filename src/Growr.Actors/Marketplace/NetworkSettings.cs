@@ -1,4 +1,5 @@
 using System.Net;
+using Growr.Actors.Marketplace.Following;
 
 namespace Growr.Actors.Marketplace;
 
@@ -26,6 +27,8 @@ public sealed record NetworkSettings(string Name)
     public bool IsMirror { get; init; }
 
     public long MirrorBytesMax { get; init; } = 10L << 30;
+
+    public FollowedSpace Followed { get; init; } = new();
 
     /// <summary>The DIDs of mirrors that are asked to keep our books.</summary>
     public IReadOnlyList<string> Witnesses { get; init; } = [];

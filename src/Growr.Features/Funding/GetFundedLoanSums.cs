@@ -36,15 +36,4 @@ public sealed record FundedLoanSums(Money OutstandingPrincipal, Money Late, int 
 
     internal static FundedLoanSums Of(Money all, Money late) =>
         new(all, late, all.IsPositive ? (int)Math.Ceiling(100m * late.MinorUnits / all.MinorUnits) : 0);
-
-    internal static FundedLoanSums? Of(List<FundedLoan> loans)
-    {
-        if (loans is not [{ ContractAmount.Currency: var currency }, ..])
-            return null;
-        return Of(Sum(_ => true), Sum(loan => loan.Bucket is not ("CURRENT" or "1-30")));
-
-        Money Sum(Func<FundedLoan, bool> counts) => loans
-            .Where(loan => loan.Status is "DISBURSED" or "DEFAULTED" && counts(loan))
-            .Aggregate(Money.Zero(currency), (sum, loan) => sum + loan.OutstandingPrincipal);
-    }
 }

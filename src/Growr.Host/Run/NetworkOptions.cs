@@ -28,17 +28,20 @@ internal sealed class NetworkOptions
         "--mirror", null, "Keep, serve and countersign the books of watched nodes.");
     private readonly Option<ulong?> _gigabytes = Of<ulong?>(
         "--mirror-gigabytes", "N", "With --mirror: the space for those books. By default 10.");
+    private readonly Option<ulong?> _followed = Of<ulong?>(
+        "--follow-megabytes", "N", "The space for the loans of each project that investors of this node have funded "
+        + "elsewhere. By default 512.");
     private readonly Option<string[]> _witness = Of<string[]>(
         "--witness", "DID", $"A mirror that is asked to keep our books. Up to {NodeManifest.WitnessesMax}.");
     private readonly Option<ulong?> _every = Of<ulong?>(
         "--visit-every", "SECONDS", "The interval between gossip rounds. By default 300.");
 
     private Option[] Details =>
-        [_join, _address, _name, _unlisted, _trust, _watch, _mirror, _gigabytes, _witness, _every];
+        [_join, _address, _name, _unlisted, _trust, _watch, _mirror, _gigabytes, _followed, _witness, _every];
 
     public void AddTo(Command command)
     {
-        _gigabytes.CustomParser = _every.CustomParser = Arguments.Count;
+        _gigabytes.CustomParser = _followed.CustomParser = _every.CustomParser = Arguments.Count;
         foreach (var option in Details.Prepend(_network)) command.Options.Add(option);
     }
 
@@ -86,6 +89,7 @@ internal sealed class NetworkOptions
         },
         IsMirror = arguments.GetValue(_mirror),
         MirrorBytesMax = Number(arguments, _gigabytes, 1_000_000) << 30 ?? usual.MirrorBytesMax,
+        Followed = new(Number(arguments, _followed, 100_000) << 20 ?? usual.Followed.BytesMax),
         Witnesses = [.. arguments.GetValue(_witness)!.Select(Did).Distinct()],
         VisitEvery = Number(arguments, _every, TimeSpan.SecondsPerDay) is { } seconds
             ? TimeSpan.FromSeconds(seconds)

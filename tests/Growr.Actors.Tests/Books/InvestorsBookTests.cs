@@ -109,10 +109,10 @@ public sealed class InvestorsBookTests
 
         List<string> Texts() => RowsOf(coop).ConvertAll(row => row.Value!.ToJsonString());
 
-        PortfolioRisk? RiskNow() => FollowedLoan.RiskOf(
+        PortfolioRisk? RiskNow() => FollowedTotals.Of(
             [.. Texts().Select(text => FollowedLoan.Of(JsonElement.Parse(text))!).Reverse()
-                .DistinctBy(one => one.LoanRef)],
-            Kes, coop.Ledger.Today);
+                .DistinctBy(one => one.LoanRef)])
+            .RiskOn(coop.Ledger.Today, Kes);
     }
 
     /// <summary>Seven loans that are public by now, and an eighth that is not.</summary>

@@ -28,6 +28,7 @@ public sealed class NetworkOptionsTests(ApiNode plain) : IDisposable
     [InlineData("--network a --witness mirror", "is not the DID of a node")]
     [InlineData("--network a --watch friends", "Write trusted, named or all")]
     [InlineData("--network a --visit-every 0", "Write a number from 1")]
+    [InlineData("--network a --follow-megabytes 0", "Write a number from 1")]
     [InlineData("--network a --mirror-gigabytes 5", "works only with --mirror")]
     public async Task A_mistake_gets_one_line_before_anything_is_written(string options, string says)
     {

@@ -62,7 +62,7 @@ public sealed class AuditTests
             Assert.Equal(sample, found.GetProperty("sample").EnumerateArray().Select(one => one.GetString()));
 
             var followed = FollowedRows.Changes(book, Project, 0, head.LengthBlocks)!;
-            Assert.Equal(risk, FollowedLoan.RiskOf(followed, Kes, on));
+            Assert.Equal(risk, FollowedTotals.Of(followed).RiskOn(on, Kes));
             Assert.Equal(sample, LoanSample
                 .Draw(followed, loan => (loan.LoanRef, loan.Risk!.Principal.MinorUnits), Draws, Seed)
                 .Select(loan => loan.LoanRef));

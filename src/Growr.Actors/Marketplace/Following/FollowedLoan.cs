@@ -15,26 +15,6 @@ public sealed record FollowedLoan(
     /// <summary>Null unless the project has senior terms.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanRisk? Risk { get; init; }
 
-    /// <summary>What is at risk of a project's loans on a day; null if a row does not tell.</summary>
-    public static PortfolioRisk? RiskOf(IReadOnlyCollection<FollowedLoan> loans, Currency currency, DateOnly on)
-    {
-        if (loans.Any(loan => loan.Risk?.Principal.Currency != currency))
-            return null;
-        var first = on.AddMonths(-11).ToString("yyyy-MM", CultureInfo.InvariantCulture);
-        var lost = Sum(risk => risk.WrittenOff, risk => string.CompareOrdinal(risk.WrittenOffIn, first) >= 0);
-        return new(Sum(risk => risk.Principal, _ => true), lost,
-            lost + Sum(risk => risk.Principal, risk => risk.IsAtRisk));
-
-        Money Sum(Func<LoanRisk, Money> part, Func<LoanRisk, bool> counts) => loans.Select(loan => loan.Risk!)
-            .Where(counts).Aggregate(Money.Zero(currency), (sum, risk) => sum + part(risk));
-    }
-
-    /// <summary>The first day of the last month with a payout; null without one.</summary>
-    public static DateOnly? LastPayoutIn(IEnumerable<FollowedLoan> loans) =>
-        loans.Select(loan => loan.PaidOutIn).Max(StringComparer.Ordinal) is { } month
-            ? DateOnly.ParseExact(month, "yyyy-MM", CultureInfo.InvariantCulture)
-            : null;
-
     /// <returns>Null if the row is malformed.</returns>
     public static FollowedLoan? Of(JsonElement row) =>
         row.Text("loanRef") is { } loanRef && Ids.IsValid(loanRef)

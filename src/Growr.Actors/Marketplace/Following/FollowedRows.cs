@@ -10,13 +10,7 @@ namespace Growr.Actors.Marketplace.Following;
 /// <summary>Reads our copies of a lender's books about one project. Nothing in them is believed unchecked.</summary>
 public static class FollowedRows
 {
-    public const int LoansMax = 50_000;
-
-    /// <summary>Enough for that many loans with twenty changes each.</summary>
-    public const long BytesMax = 512L << 20;
-
-    /// <summary>Empty blocks take room, too.</summary>
-    public const ulong BlocksMax = 2_000_000;
+    public const int RunningLoansMax = 50_000;
 
     /// <summary>The loans that changed between two lengths of an investors' book, as they are at the later.</summary>
     /// <returns>Null if it is another book, has a malformed row, or takes a loan out.</returns>
@@ -44,11 +38,12 @@ public static class FollowedRows
     /// Public rows are days late, so nothing is compared that changes, and a loan that is not public yet is no fault.
     /// </summary>
     /// <exception cref="BeeCorruptException">The blocks are not those of a book.</exception>
-    public static bool Differ(
-        IEnumerable<FollowedLoan> loans, ICoreReader publicBook, ulong lengthBlocks, ProjectKey project)
+    public static async Task<bool> DifferAsync(
+        IAsyncEnumerable<FollowedLoan> loans, ICoreReader publicBook, ulong lengthBlocks, ProjectKey project)
     {
         var prefix = BookKeys.Loan(project, "");
-        var rounded = loans.ToDictionary(loan => prefix + loan.LoanRef, loan => Coarse.Amount(loan.ContractAmount));
+        var rounded =
+            await loans.ToDictionaryAsync(loan => prefix + loan.LoanRef, loan => Coarse.Amount(loan.ContractAmount));
         // Each is found once, so a tree that repeats its rows without end is not followed.
         return TreeOf(publicBook, lengthBlocks).Range(BookReader.Below(prefix)).Any(entry =>
             !rounded.Remove(KeyOf(entry), out var amount)

@@ -26,12 +26,17 @@ internal sealed class FollowedBookRow
 
     public bool IsUnreadable { get; set; }
 
+    public bool IsNearlyFull { get; set; }
+
+    /// <summary>The totals of its loans as JSON. Release 1.3.0 stores loans without updating them.</summary>
+    public string? Totals { get; set; }
+
     public bool IsForked { get; set; }
 
     /// <summary>The proof of the fork, as nodes report conflicts; null if the copy was lost.</summary>
     public string? Conflict { get; set; }
 
-    /// <summary>The public book, and the lengths of both, at the last comparison.</summary>
+    /// <summary>The public book, and the lengths of both on which the last comparison depends.</summary>
     public string? Compared { get; set; }
 
     public bool Differs { get; set; }
@@ -49,4 +54,7 @@ internal sealed class FollowedLoanRow
 
     /// <summary>The loan as JSON.</summary>
     public string Loan { get; set; } = "";
+
+    /// <summary>It sorts the newest first. It is right while the totals of its book are current.</summary>
+    public string Position { get; set; } = "";
 }

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Text.Json;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Following;
@@ -16,24 +15,27 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
     /// <summary>A lender begins a new book after each restore. Without a limit it could fill our disk.</summary>
     public const int BooksOfProjectMax = 16;
 
-    // An open page asks every second, and a book can have thousands of loans.
-    private readonly ConcurrentDictionary<string, ((long, DateOnly) Of, FollowedSums Sums)> _sums = [];
+    private long _loansRead;
+
+    /// <summary>How many stored loans were read.</summary>
+    public long LoansRead => Interlocked.Read(ref _loansRead);
+
+    public static string PositionOf(string? paidOutIn, string loanRef) =>
+        FundedLoanOrder.PlaceOf((paidOutIn is null ? null : DateOnly.ParseExact(paidOutIn, "yyyy-MM"), loanRef));
 
     /// <summary>What the loans of a book add up to on a day.</summary>
     public async Task<FollowedSums> SumsAsync(FollowedBookRow book, Currency currency, DateOnly today)
     {
-        if (_sums.TryGetValue(book.Place(), out var known) && known.Of == (book.LengthBlocks, today))
-            return known.Sums;
-        var loans = await LoansAsync(book);
-        var sums = new FollowedSums(FundedLoanSums.Of(loans.ConvertAll(Shown)),
-            FollowedLoan.RiskOf(loans, currency, today) is { } risk
-                ? new(risk, FollowedLoan.LastPayoutIn(loans))
-                : null);
-        _sums[book.Place()] = ((book.LengthBlocks, today), sums);
-        return sums;
+        var totals = await TotalsAsync(book);
+        return new(
+            totals.Loans > 0 ? FundedLoanSums.Of(new(totals.Principal, currency), new(totals.Late, currency)) : null,
+            totals.RiskOn(today, currency) is { } risk ? new(risk, totals.LastPayoutIn()) : null);
     }
 
-    /// <summary>DIFFERS and UNREADABLE last while they are true; FORKED and RESTARTED stay.</summary>
+    public async Task<FollowedTotals> TotalsAsync(FollowedBookRow book) =>
+        CurrentTotalsIn(book) ?? await store.DoAsync(async db => await TotalsAsync(db, await NewestAsync(db, book)));
+
+    /// <summary>FORKED and RESTARTED stay, and the others last while they are true.</summary>
     public async Task<IReadOnlyList<string>> WarningsAsync(string organizationDid, ProjectKey project)
     {
         var books = await store.DoAsync(db => BooksAsync(db, organizationDid, project));
@@ -43,6 +45,7 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
             books.Exists(book => book.IsForked) ? "FORKED" : null,
             books.Count > 1 ? "RESTARTED" : null,
             books is [.., { IsUnreadable: true }] ? "UNREADABLE" : null,
+            books is [.., { IsNearlyFull: true }] ? "NEARLY_FULL" : null,
         ];
         return [.. warnings.OfType<string>()];
     }
@@ -65,7 +68,30 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
         var texts = await store.DoAsync(db => db.Set<FollowedLoanRow>()
             .Where(row => row.Place == place && row.LoanRef.CompareTo(from) > 0)
             .OrderBy(row => row.LoanRef).Take(count).Select(row => row.Loan).ToListAsync());
-        return texts.ConvertAll(text => JsonSerializer.Deserialize<FollowedLoan>(text, PeerJson.Options)!);
+        return texts.ConvertAll(Read);
+    }
+
+    /// <summary>The loans of the shown book, in the order of <see cref="PositionOf"/>.</summary>
+    public async Task<List<FundedLoan>> NewestLoansAsync(
+        string organizationDid, ProjectKey project, string? after, int count)
+    {
+        if (await ShownAsync(organizationDid, project) is not { } book)
+            return [];
+        await TotalsAsync(book);
+        var place = book.Place();
+        var from = after ?? "";
+        var texts = await store.DoAsync(db => db.Set<FollowedLoanRow>()
+            .Where(row => row.Place == place && row.Position.CompareTo(from) > 0)
+            .OrderBy(row => row.Position).Take(count).Select(row => row.Loan).ToListAsync());
+        return texts.ConvertAll(text => Shown(Read(text)));
+    }
+
+    /// <summary>All loans of a book, a few at a time.</summary>
+    public async IAsyncEnumerable<FollowedLoan> AllLoansAsync(FollowedBookRow book)
+    {
+        for (var after = ""; await LoansAsync(book, after, LoansPerRead) is [.., var last] some; after = last.LoanRef)
+            foreach (var loan in some)
+                yield return loan;
     }
 
     /// <summary>
@@ -84,6 +110,7 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
                 .Entity;
             (kept.Book, kept.LengthBlocks, kept.TreeHash, kept.HeardAt, kept.Conflict) =
                 (book.Book, book.LengthBlocks, book.TreeHash, book.HeardAt, book.Conflict);
+            kept.Totals = null;
             var to = kept.Place();
             var old = await db.Set<FollowedLoanRow>().Where(row => row.Place == to)
                 .ToDictionaryAsync(row => row.LoanRef);
@@ -123,7 +150,7 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
         });
 
     /// <summary>Stores what changed up to a length, unless another visit has come further.</summary>
-    /// <returns>The row as it is afterwards; null if the book has too many loans.</returns>
+    /// <returns>The row as it is afterwards; null if the book has too many running loans.</returns>
     public Task<FollowedBookRow?> StoreAsync(
         FollowedBookRow book, IReadOnlyCollection<FollowedLoan> changed, long lengthBlocks, string treeHash) =>
         store.DoAsync(async db =>
@@ -133,18 +160,48 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
             var all = db.Set<FollowedLoanRow>().Where(one => one.Place == place);
             var references = changed.Select(loan => loan.LoanRef).ToList();
             var known = await all.Where(one => references.Contains(one.LoanRef)).ToDictionaryAsync(one => one.LoanRef);
-            var more = changed.Count - known.Count;
-            if (more > 0 && await all.CountAsync() + more > FollowedRows.LoansMax)
+            var totals = await TotalsAsync(db, row) with { LengthBlocks = lengthBlocks };
+            foreach (var loan in changed)
+                totals = totals.Replace(known.TryGetValue(loan.LoanRef, out var old) ? Read(old.Loan) : null, loan);
+            if (totals.IsTooLarge())
                 return null;
+            row.Totals = JsonSerializer.Serialize(totals);
             foreach (var loan in changed)
             {
                 var stored = known.GetValueOrDefault(loan.LoanRef)
                     ?? db.Add(new FollowedLoanRow { Place = place, LoanRef = loan.LoanRef }).Entity;
                 stored.Loan = JsonSerializer.Serialize(loan, PeerJson.Options);
+                stored.Position = PositionOf(loan.PaidOutIn, loan.LoanRef);
             }
             (row.LengthBlocks, row.TreeHash, row.GrewAt) = (lengthBlocks, treeHash, clock.GetUtcNow());
             return row;
         });
+
+    /// <summary>Makes totals and positions from all loans if they are missing or outdated.</summary>
+    private async Task<FollowedTotals> TotalsAsync(AccountsDb db, FollowedBookRow book)
+    {
+        if (CurrentTotalsIn(book) is { } current)
+            return current;
+        var place = book.Place();
+        var rows = await db.Set<FollowedLoanRow>().Where(row => row.Place == place).ToListAsync();
+        var loans = rows.ConvertAll(row => Read(row.Loan));
+        foreach (var (row, loan) in rows.Zip(loans))
+            row.Position = PositionOf(loan.PaidOutIn, loan.LoanRef);
+        var totals =
+            FollowedTotals.Of(loans) with { LengthBlocks = book.LengthBlocks, AmountsSinceBlocks = book.LengthBlocks };
+        book.Totals = JsonSerializer.Serialize(totals);
+        return totals;
+    }
+
+    private static FollowedTotals? CurrentTotalsIn(FollowedBookRow book) =>
+        book.Totals is { } json && JsonSerializer.Deserialize<FollowedTotals>(json) is { } totals
+        && totals.LengthBlocks == book.LengthBlocks ? totals : null;
+
+    private FollowedLoan Read(string json)
+    {
+        Interlocked.Increment(ref _loansRead);
+        return JsonSerializer.Deserialize<FollowedLoan>(json, PeerJson.Options)!;
+    }
 
     private static FundedLoan Shown(FollowedLoan loan) => new FundedLoan(
         loan.LoanRef, loan.Status, loan.ContractAmount, loan.Duration, loan.PaidOutIn, loan.Repaid,
@@ -157,6 +214,8 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
         db.Set<FollowedBookRow>()
             .Where(row => row.OrganizationDid == organizationDid && row.ProjectKey == project.Value)
             .OrderBy(row => row.Number).ToListAsync();
+
+    private const int LoansPerRead = 2_000;
 }
 
 /// <summary>The first is null without loans, and the second if a row does not tell its risk.</summary>

@@ -18,14 +18,13 @@ internal sealed record ListRemoteLoans(string Id, bool NewestFirst = false) : Li
         var deal = await call.DealAsync(Id);
         if (deal.State.Kept is { IsFunded: true })
             call.Get<LiveLoans>().NoteLook(deal);
-        if (NewestFirst)
-            return this.NewestPageOf(await call.Get<FollowedBooks>().LoansAsync(deal.LoansAt, deal.ProjectKey),
-                loan => (loan.PaidOutIn is { } month ? DateOnly.ParseExact(month, "yyyy-MM") : null, loan.LoanRef));
-        return await this.ReadAsync<FundedLoan>("ref/", async (after, size) =>
+        var books = call.Get<FollowedBooks>();
+        return await this.ReadAsync<FundedLoan>(NewestFirst ? FundedLoanOrder.Prefix : "ref/", async (after, size) =>
         {
-            var loans = await call.Get<FollowedBooks>()
-                .LoansAsync(deal.LoansAt, deal.ProjectKey, after, size + 1);
+            var loans = NewestFirst
+                ? await books.NewestLoansAsync(deal.LoansAt, deal.ProjectKey, after, size + 1)
+                : await books.LoansAsync(deal.LoansAt, deal.ProjectKey, after, size + 1);
             return (loans.Take(size).ToList(), loans.Count > size);
-        }, loan => loan.LoanRef);
+        }, loan => NewestFirst ? FollowedBooks.PositionOf(loan.PaidOutIn, loan.LoanRef) : loan.LoanRef);
     }
 }

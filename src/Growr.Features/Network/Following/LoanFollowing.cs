@@ -1,17 +1,15 @@
-using Growr.Actors.Books;
-using Growr.Actors.Marketplace.Following;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Swarm;
 using Growr.Features.Network.Remote;
 using Growr.Features.Network.Witnessing;
-using Growr.Hypercore.Bee;
 using Growr.Hypercore.Crypto;
 
 namespace Growr.Features.Network.Following;
 
 /// <summary>Follows the loans of each project with our capital, and compares them with the public ones.</summary>
 internal sealed class LoanFollowing(
-    RemoteIntents intents, LenderCalls calls, LoanIntake intake, FollowedBooks books, Conflicts conflicts) : IVisitStep
+    RemoteIntents intents, LenderCalls calls, LoanIntake intake, LoanComparison comparison, Conflicts conflicts)
+    : IVisitStep
 {
     /// <returns>True while we have capital there, so that the pause between visits does not grow.</returns>
     public async Task<bool> VisitAsync(NodeVisit visit)
@@ -52,35 +50,12 @@ internal sealed class LoanFollowing(
         try
         {
             using var published = await visit.Line.OpenAsync(listed.Key, visit.Stop);
-            if (published is not null) await CompareAsync(visit, deal, book, published);
+            if (published is not null)
+                await comparison.RunAsync(book, published, () => FollowAsync(visit, deal, TimeSpan.Zero), visit.Stop);
         }
         catch (BookConflictException found)
         {
             await conflicts.FoundAsync(deal.OrganizationDid, found);
-        }
-    }
-
-    private async Task CompareAsync(NodeVisit visit, RemoteDeal deal, FollowedBookRow book, IVisitedBook published)
-    {
-        var length = published.Core.Head.LengthBlocks;
-        var compared = $"{published.Core.Key} {length} {book.LengthBlocks}";
-        if (book.Compared == compared) return;
-        var differs = await DiffersAsync();
-        // Before anybody is warned, our loans are made newer than the public ones. If they grow, it is done again.
-        if (differs && (await FollowAsync(visit, deal, TimeSpan.Zero))?.LengthBlocks > book.LengthBlocks)
-            differs = await DiffersAsync();
-        await books.ChangeAsync(book, row => (row.Compared, row.Differs) = (compared, differs));
-
-        // Public rows that cannot be read must not be a way around the comparison.
-        async Task<bool> DiffersAsync()
-        {
-            var prefix = BookKeys.Loan(deal.ProjectKey, "");
-            try
-            {
-                return !await published.CopyRowsAsync(prefix, length, FollowedRows.BytesMax, visit.Stop)
-                    || FollowedRows.Differ(await books.LoansAsync(book), published.Core, length, deal.ProjectKey);
-            }
-            catch (BeeCorruptException) { return true; }
         }
     }
 

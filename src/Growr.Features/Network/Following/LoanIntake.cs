@@ -6,11 +6,13 @@ using Growr.Actors.Swarm;
 using Growr.Hypercore.Bee;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Network.Following;
 
 /// <summary>Copies an investors' book from a lender, checks its rows, and stores the loans that changed.</summary>
-internal sealed class LoanIntake(FollowedBooks books, NetworkMetrics metrics, TimeProvider clock)
+internal sealed class LoanIntake(
+    FollowedBooks books, FollowedSpace space, NetworkMetrics metrics, TimeProvider clock, ILogger<LoanIntake> log)
 {
     /// <summary>Takes what is new, then each change as it comes.</summary>
     /// <param name="line">On which the lender has allowed the book.</param>
@@ -51,7 +53,8 @@ internal sealed class LoanIntake(FollowedBooks books, NetworkMetrics metrics, Ti
         IVisitedBook copy, FollowedBookRow book, Currency currency, CancellationToken stop)
     {
         var head = copy.Core.Head;
-        if (head.LengthBlocks > FollowedRows.BlocksMax || head.SizeBytes > FollowedRows.BytesMax)
+        await NoteSpaceAsync(book, space.IsNearlyFilledBy(head));
+        if (space.IsExceededBy(head))
             return await RefuseAsync(book, row => row.IsUnreadable = true);
         if (head.LengthBlocks < (ulong)Math.Max(1, book.LengthBlocks)) return null;
         await copy.CopyAllAsync(head.LengthBlocks, stop);
@@ -68,6 +71,15 @@ internal sealed class LoanIntake(FollowedBooks books, NetworkMetrics metrics, Ti
             book = further;
         }
         return await books.ChangeAsync(book, row => (row.HeardAt, row.IsUnreadable) = (clock.GetUtcNow(), false));
+    }
+
+    private async Task NoteSpaceAsync(FollowedBookRow book, bool isNearlyFull)
+    {
+        if (book.IsNearlyFull == isNearlyFull)
+            return;
+        await books.ChangeAsync(book, row => row.IsNearlyFull = isNearlyFull);
+        if (isNearlyFull)
+            log.LogWarning("The loans of {Book} fill most of their space. Raise --follow-megabytes", book.Place());
     }
 
     private static async Task<bool> GrowsAsync(IVisitedBook copy, FollowedBookRow book, CancellationToken leaving)

@@ -26,18 +26,18 @@ public sealed class FollowedRowsTests
     }
 
     [Fact]
-    public void The_delay_of_the_public_book_is_no_difference()
+    public async Task The_delay_of_the_public_book_is_no_difference()
     {
         Assert.Equal((7, 8), (new BookReader(Published).Rows("l/").Count(), All(Investors)!.Count));
-        Assert.False(Differ(All(Investors)!));
+        Assert.False(await DifferAsync(All(Investors)!));
     }
 
     [Fact]
-    public void A_public_loan_that_is_missing_or_has_another_rounded_amount_is_a_difference()
+    public async Task A_public_loan_that_is_missing_or_has_another_rounded_amount_is_a_difference()
     {
         var loans = All(Investors)!.ToList();
-        Assert.True(Differ(loans[1..]));
-        Assert.True(Differ([loans[0] with { ContractAmount = Shillings(49_000_00) }, .. loans[1..]]));
+        Assert.True(await DifferAsync(loans[1..]));
+        Assert.True(await DifferAsync([loans[0] with { ContractAmount = Shillings(49_000_00) }, .. loans[1..]]));
     }
 
     [Fact]
@@ -66,9 +66,9 @@ public sealed class FollowedRowsTests
     }
 
     [Fact]
-    public void No_value_in_a_row_makes_reading_or_comparing_throw() =>
-        Assert.All(OddValues.In(Row()), row =>
-            Assert.True(All(BookOf(new BookRow("l/a", row))) is not { } loans || Differ(loans)));
+    public Task No_value_in_a_row_makes_reading_or_comparing_throw() =>
+        Assert.AllAsync(OddValues.In(Row()), async row =>
+            Assert.True(All(BookOf(new BookRow("l/a", row))) is not { } loans || await DifferAsync(loans)));
 
     private static JsonObject Row()
     {
@@ -77,8 +77,8 @@ public sealed class FollowedRowsTests
         return row;
     }
 
-    private static bool Differ(IEnumerable<FollowedLoan> loans) =>
-        FollowedRows.Differ(loans, Published, Published.Head.LengthBlocks, Public);
+    private static Task<bool> DifferAsync(IEnumerable<FollowedLoan> loans) =>
+        FollowedRows.DifferAsync(loans.ToAsyncEnumerable(), Published, Published.Head.LengthBlocks, Public);
 
     private static IReadOnlyCollection<FollowedLoan>? All(ICoreReader book, ProjectKey? project = null) =>
         FollowedRows.Changes(book, project ?? Public, 0, book.Head.LengthBlocks);

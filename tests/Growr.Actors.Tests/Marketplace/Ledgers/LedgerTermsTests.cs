@@ -198,8 +198,8 @@ public sealed class LedgerTermsTests
     public void A_payout_in_a_month_that_began_over_30_days_into_a_stop_is_told(string month, int? waived, bool isTold)
     {
         var loan = new FollowedLoan("a", "DISBURSED", Kes(1), 1, month, Kes(0), Kes(1), "CURRENT");
-        var paidOut = FollowedLoan.LastPayoutIn(
-            [loan with { PaidOutIn = null }, loan with { PaidOutIn = "2026-03" }, loan]);
+        var paidOut = FollowedTotals.Of(
+            [loan with { PaidOutIn = null }, loan with { PaidOutIn = "2026-03" }, loan]).LastPayoutIn();
         var facts = At(260) with
         {
             Loans = new(new(Kes(100_000), Kes(0), Kes(0)), paidOut),

@@ -41,7 +41,10 @@ public sealed class ProjectCapitalTests(ToldFolder told)
                 PortfolioRisk.Of(currency, capital.MarkedLate, on).Principal);
             Assert.Equal(LoanPosition.Sum(positions, currency, on), capital.SumsIn(currency, on));
             Assert.Equal(positions, positions.Select(one => capital.PositionOf(one.Key)));
-            Assert.Equal(FundedLoanSums.Of(rows), FundedLoanSums.Of(all, overdue));
+            var running = rows.FindAll(row => row.Status is "DISBURSED" or "DEFAULTED");
+            var lateRows = running.Where(row => row.Bucket is not ("CURRENT" or "1-30"));
+            Assert.Equal(running.Sum(row => row.OutstandingPrincipal.MinorUnits), all.MinorUnits);
+            Assert.Equal(lateRows.Sum(row => row.OutstandingPrincipal.MinorUnits), overdue.MinorUnits);
             Assert.Equal(
                 rows[1..4].Select(row => row.LoanRef), capital.After(rows[0].LoanRef, 3).Select(one => one.Ref));
         });

@@ -11,6 +11,7 @@ using Growr.Host.Tests.Support;
 using Growr.Hypercore.Bee;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
+using Microsoft.Extensions.Logging.Abstractions;
 using static Growr.Host.Tests.Features.Network.Guests.TestGuest;
 
 namespace Growr.Host.Tests.Features.Network.Following;
@@ -75,6 +76,9 @@ public sealed class LoanIntakeTests(PostgresServer server) : IAsyncLifetime
         await Task.WhenAll(TakeAsync(rows), TakeAsync(rows));
         Assert.Equal("n0 2097.00 KES, n1 2098.00 KES, n2 2099.00 KES", await ShownAsync());
         Assert.Equal("n1", Assert.Single(await Books.LoansAsync(Lender, Project, after: "n0", count: 1)).LoanRef);
+        var second = await Books.NewestLoansAsync(Lender, Project, FollowedBooks.PositionOf(null, "n0"), count: 1);
+        Assert.Equal("n1", Assert.Single(second).LoanRef);
+        Assert.Equal(2_700, (await Books.TotalsAsync((await Books.ShownAsync(Lender, Project))!)).Principal);
     }
 
     public async ValueTask DisposeAsync()
@@ -99,7 +103,7 @@ public sealed class LoanIntakeTests(PostgresServer server) : IAsyncLifetime
         core.Commit(Feed.PlanAppend(core, _writer.Manifest, _writer.KeyPair, bee.PendingBlocks));
         _lender.Share(core);
         using var line = await _fund.Peers.DialAsync(_lender.Endpoint!, Stop);
-        await new LoanIntake(Books, _metrics, TimeProvider.System)
+        await new LoanIntake(Books, new(), _metrics, TimeProvider.System, NullLogger<LoanIntake>.Instance)
             .TakeAsync(line, new(Lender, Project, Currency.Parse("KES"), core.Key), TimeSpan.Zero, Stop);
 
         void Put(string key, string value)
