@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Growr.Actors.Lending;
 using Growr.Actors.Marketplace.Watching;
 using Growr.Features.Loans;
@@ -11,33 +10,37 @@ internal static class OfferPrices
     public const int ListedMax = 50;
 
     /// <summary>
-    /// Each set of terms needs a schedule, and another node can publish any number of them. Those with the lowest
-    /// nominal rates are priced.
+    /// Each set of terms needs a schedule, and anybody can ask. So many are priced for this node's lenders, and as many
+    /// for all other nodes together.
     /// </summary>
-    public const int TermsOfNodeMax = 500;
+    public const int TermsMax = 500;
 
-    public static ImmutableArray<LoanOffer> Cheapest(
+    public static LoanOfferSearch Cheapest(
         IEnumerable<MarketLender> lenders, Money amount, int months, CancellationToken stop)
     {
-        var alike =
-            from lender in lenders
-            from project in lender.ForBorrowers()
-            let duration = project.Loans!.DurationOf(amount, months)
-            where duration is not null
-            group (Lender: lender, Project: project)
-                by (lender.NodeDid, lender.Today, project.Loans!.Terms, Duration: duration.Value);
-        var priced =
-            from node in alike.GroupBy(same => same.Key.NodeDid)
-            from same in node.OrderBy(same => same.Key.Terms.InterestRate)
-                .Take(node.Key is null ? int.MaxValue : TermsOfNodeMax)
-            let quote = Quote(new(same.Key.Terms, amount, same.Key.Duration), same.Key.Today, stop)
+        List<SameTerms> all =
+        [
+            .. from lender in lenders
+               from project in lender.ForBorrowers()
+               let duration = project.Loans!.DurationOf(amount, months)
+               where duration is not null
+               group (lender, project)
+                   by (lender.NodeDid, lender.Today, project.Loans!.Terms, Duration: duration.Value) into same
+               select new SameTerms(same.Key.Terms, same.Key.Duration, [.. same]),
+        ];
+        var chosen = all.GroupBy(same => same.Lender.NodeDid is null).SelectMany(ChooseInTurns).ToList();
+        var priced = (
+            from same in chosen
+            let quote = Quote(new(same.Terms, amount, same.Duration), same.Lender.Today, stop)
             where quote is not null
-            from one in same
-            where !(quote.YearlyRateWithoutCashBack > one.Lender.Own?.YearlyRateMax)
-            select (one.Lender, one.Project, Quote: quote);
-        return [.. priced.OrderBy(one => (one.Quote.YearlyRateWithoutCashBack, one.Quote.Cost.TotalCost.MinorUnits))
+            from offer in same.Offers
+            where !(quote.YearlyRateWithoutCashBack > offer.Lender.Own?.YearlyRateMax)
+            select (offer.Lender, offer.Project, Quote: quote)).ToList();
+        var listed = priced.OrderBy(one => (one.Quote.YearlyRateWithoutCashBack, one.Quote.Cost.TotalCost.MinorUnits))
             .ThenBy(one => $"{one.Lender.Did}/{one.Project.Key}", StringComparer.Ordinal)
-            .Take(ListedMax).Select(one => LoanOffer.Of(one.Lender, one.Project, one.Quote))];
+            .Take(ListedMax).Select(one => LoanOffer.Of(one.Lender, one.Project, one.Quote));
+        return new([.. listed], Unlisted: Math.Max(0, priced.Count - ListedMax),
+            Unpriced: all.Sum(same => same.Offers.Count) - chosen.Sum(same => same.Offers.Count));
     }
 
     /// <summary>A project's usual example, or its shortest or longest loan if only that is within the cap.</summary>
@@ -51,13 +54,21 @@ internal static class OfferPrices
         int Months(int periods) => Math.Clamp((int)Math.Round(periods * loans.MonthsEach), 1, ListedLoans.MonthsMax);
 
         bool IsOffered((Money Amount, int Months) loan) =>
-            !Cheapest([lender with { Projects = [project] }], loan.Amount, loan.Months, default).IsEmpty;
+            !Cheapest([lender with { Projects = [project] }], loan.Amount, loan.Months, default).Offers.IsEmpty;
     }
 
     /// <summary>The effective yearly rate of a project's largest and longest loan; null if it has none.</summary>
     public static RateE4? YearlyRate(ListedLoans? loans, DateOnly today) => loans is null
         ? null
         : Quote(new(loans.Terms, loans.Max, loans.DurationMax), today, default)?.YearlyRateWithoutCashBack;
+
+    /// <summary>
+    /// Each node, or lender of this node, gives its lowest nominal rate in turn, so that none can crowd out the others.
+    /// </summary>
+    private static IEnumerable<SameTerms> ChooseInTurns(IEnumerable<SameTerms> all) => all
+        .GroupBy(same => (same.Lender.NodeDid, same.Lender.Own?.Id))
+        .SelectMany(ofPublisher => ofPublisher.OrderBy(same => same.Terms.InterestRate).Index())
+        .OrderBy(turn => (turn.Index, turn.Item.Terms.InterestRate)).Take(TermsMax).Select(turn => turn.Item);
 
     /// <summary>Returns null if the terms give no loan, for example because a fee takes the whole amount.</summary>
     private static LoanQuote? Quote(LoanContract loan, DateOnly today, CancellationToken stop)
@@ -75,5 +86,12 @@ internal static class OfferPrices
             // Terms that are each valid can still lead to amounts or dates that are too large.
             return null;
         }
+    }
+
+    /// <summary>Projects of one node that share a schedule.</summary>
+    private sealed record SameTerms(
+        LoanTerms Terms, int Duration, List<(MarketLender Lender, ListedProject Project)> Offers)
+    {
+        public MarketLender Lender => Offers[0].Lender;
     }
 }

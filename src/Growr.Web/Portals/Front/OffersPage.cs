@@ -11,7 +11,9 @@ public abstract class OffersPage : PortalPage
     internal (Money Amount, int Months) Wish { get; private set; }
 
     /// <summary>Null if there is nothing to price, or if the address was refused.</summary>
-    internal IReadOnlyList<LoanOffer>? Offers { get; private set; }
+    internal LoanOfferSearch? Search { get; private set; }
+
+    internal IReadOnlyList<LoanOffer>? Offers => Search?.Offers;
 
     internal string TypedWish => $"{(decimal)Wish.Amount.MinorUnits / Wish.Amount.Currency.MinorUnitsPerUnit}";
 
@@ -26,8 +28,8 @@ public abstract class OffersPage : PortalPage
         {
             Wish = (asked["amount"] is "" ? Wish.Amount : asked.Amount("amount", Wish.Amount.Currency),
                 asked["months"] is "" ? Wish.Months : asked.Number("months"));
-            Offers = await Visit.AskAsync(
-                new ListLoanOffers(Wish.Amount, Wish.Months, Visit.Asked("country")) { Only = only });
+            Search = await Visit.AskAsync(
+                new SearchLoanOffers(Wish.Amount, Wish.Months, Visit.Asked("country")) { Only = only });
         }
         catch (RefusedError wrong) when (wrong.Refusal.Code == Codes.Validation)
         {

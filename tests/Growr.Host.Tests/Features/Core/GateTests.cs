@@ -16,7 +16,7 @@ public sealed class GateTests(ApiNode node)
     private static readonly string[] WaysIn =
         ["bookProof", "publicContact", "publicFigures", "publicLoans", "registerInvited",
         "networkCoverage", "networkOrganizations", "networkProjects", "reputation",
-        "askToInvest", "askToJoin", "investmentOffers", "loanOffers", "marketSummary",
+        "askToInvest", "askToJoin", "investmentOffers", "loanOfferSearch", "loanOffers", "marketSummary",
         "getFeed", "getZaps", "nostrProfile", "payLink", "quotePayLink", "seniorTerms",
         "_service", "beginSocialLogin", "findPublic", "getOTP", "getStatusList", "loginByEmail", "loginByPhone",
             "loginBySocial", "project", "refreshToken", "registerBorrower", "registerInvestor", "registerOperator",

@@ -81,11 +81,26 @@ public sealed class OfferPricesTests
     public void Only_the_cheapest_fifty_are_listed_and_one_node_gets_a_limited_number_of_schedules()
     {
         var free = Row("loanTerms.interestRate='900'", "loanTerms.totalCostCap='0'");
-        var others = Enumerable.Range(1, OfferPrices.TermsOfNodeMax).Reverse()
+        var others = Enumerable.Range(1, OfferPrices.TermsMax).Reverse()
             .Select(rate => Row($"loanTerms.interestRate='{rate}'")).ToArray();
         Assert.True(Priced(3, [free, .. others[1..]])[0].TotalCost.IsZero);
         Assert.Equal(Priced(3, others[^50..]).Select(one => one.TotalCost),
             Priced(3, [free, .. others]).Select(one => one.TotalCost));
+    }
+
+    [Fact]
+    public void Other_nodes_share_one_limit_in_turns_and_all_that_is_left_out_is_counted()
+    {
+        var crowd = LenderOf(
+            [.. Enumerable.Range(1, OfferPrices.TermsMax + 1).Select(rate => Row($"loanTerms.interestRate='{rate}'"))]);
+        var small = LenderOf([Row("loanTerms.interestRate='900'", "loanTerms.totalCostCap='0'")]);
+        MarketLender[] lenders =
+            [crowd, crowd with { NodeDid = "second" }, crowd with { NodeDid = null }, small with { NodeDid = "small" }];
+        var search = OfferPrices.Cheapest(lenders, Kes("20000"), 3, CancellationToken.None);
+        Assert.Equal("small", search.Offers[0].Lender.NodeDid);
+        Assert.Equal((50, 950, 504), (search.Offers.Length, search.Unlisted, search.Unpriced));
+        var whole = OfferPrices.Cheapest([small], Kes("20000"), 3, CancellationToken.None);
+        Assert.Equal((1, 0, 0), (whole.Offers.Length, whole.Unlisted, whole.Unpriced));
     }
 
     [Fact]
@@ -105,7 +120,7 @@ public sealed class OfferPricesTests
                 {
                     var (amount, months) = loans.Example();
                     Assert.False(OfferPrices.YearlyRate(loans, Today) < RateE4.Zero, change);
-                    var offers = OfferPrices.Cheapest([lender], amount, months, CancellationToken.None);
+                    var offers = OfferPrices.Cheapest([lender], amount, months, CancellationToken.None).Offers;
                     Assert.DoesNotContain(offers, one => one.TotalCost.IsNegative);
                     priced += offers.Length;
                 }
@@ -114,7 +129,7 @@ public sealed class OfferPricesTests
     }
 
     private static List<LoanOffer> Priced(int months, params JsonObject[] rows) =>
-        [.. OfferPrices.Cheapest([LenderOf(rows)], Kes("20000"), months, CancellationToken.None)];
+        [.. OfferPrices.Cheapest([LenderOf(rows)], Kes("20000"), months, CancellationToken.None).Offers];
 
     private static MarketLender LenderOf(JsonObject[] rows) =>
         new("Hill", "KE", Today, [.. rows.Select(ListedProject.Read).OfType<ListedProject>()], []) { NodeDid = "n" };
