@@ -28,6 +28,7 @@ public sealed class MovingStoryTests(PostgresServer server)
             var moving = WithMoves(story, [new(first.Path, await server.NewDatabaseAsync()), new(second.Path)]);
             var play = (await node.PlayAsync(moving))[0];
             Assert.True(play.Failure is null, $"Seed {story.Seed}\n{play}");
+            TestContext.Current.TestOutputHelper!.WriteLine($"Seed {story.Seed}\n{play}");
             Assert.Equal(second.Path, node.Gate.Node.Settings.DataFolder);
         }
     }
@@ -36,7 +37,9 @@ public sealed class MovingStoryTests(PostgresServer server)
     {
         var dice = new Random(story.Seed);
         var count = story.Steps.Count;
-        int[] moments = [dice.Next(1, count / 2), dice.Next(count / 2, count)];
+        // The second move takes a closed month along.
+        var closed = story.Steps.FindIndex(step => step.Move.PlayAsync == OfficeMoves.CloseMonthAsync) + 1;
+        int[] moments = [dice.Next(1, closed), dice.Next(closed, count)];
         var steps = new List<Step>();
         foreach (var (index, step) in story.Steps.Index())
         {
