@@ -186,8 +186,12 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
             await lender.DoAsync(new FinishRestoreTask(task));
         // The statement is empty even after the payout, as a careless admin's could be.
         await lender.DoAsync(new ResumePayouts("MPESA", "Date,Amount,Reference,Balance\n", IsComplete: true));
-        await Wait.ForAsync(
-            () => lender.AskAsync(new FindPayout(payout.Key)), sent => sent!.Status == PayoutStatus.Paid);
+        await Wait.UntilAsync(async () =>
+        {
+            // The pauses between questions to the provider grow with real time.
+            await lender.Gate.Get<MobileMoney>().HurryAsync(Payout.IdOf(lender.Tenant, payout.Key));
+            return await lender.AskAsync(new FindPayout(payout.Key)) is { Status: PayoutStatus.Paid };
+        });
         await Wait.ForAsync(() => lender.LoanAsync(payout.Facts.LoanKey), loan => loan.Status == LoanStatus.Disbursed);
     }
 
