@@ -44,7 +44,8 @@ internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys k
     public async Task<(List<MadeEvent> Events, string? Subject)> PlayAsync(int member)
     {
         var (all, dice, user) = (_founded.Fork(), new Random(member), lender.UserOf(member));
-        var (on, hours) = (_today.AddDays(dice.Next(Days) - Days), 8 + 9 * dice.NextDouble());
+        var on = _today.AddDays(dice.Next(Days) - Days);
+        var hours = 8 + 9 * dice.NextDouble();
         all.Now = At(on.AddYears(-lender.Years), hours);
         var id = WalletGateway.IdOf(lender.Tenant, user);
         var wallets = new WalletGateway(all, keys, TimeProvider.System, default, _ => throw new UnreachableException());

@@ -36,8 +36,9 @@ internal static class OldLenderRows
         {
             var place = $"/export/{name}.csv?from={today:yyyy-MM}-01&until={today:yyyy-MM-dd}";
             await office.Admin.RenewAsync();
-            var cost = await Costs.OfAsync(() => node.Processor, () => office.Admin.GetAsync(place), bench.Stop);
-            seconds[$"the open month's {name}.csv"] = cost / 1000;
+            var costs = await Costs.InTurnsAsync([office.Admin], rounds: 3,
+                admin => Costs.OfAsync(() => node.Processor, () => admin.GetAsync(place), bench.Stop));
+            seconds[$"the open month's {name}.csv"] = costs[0] / 1000;
         }
         office.KeepToken();
         await node.StopAsync(bench.Stop);
