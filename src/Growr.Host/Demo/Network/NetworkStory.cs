@@ -15,6 +15,7 @@ using Growr.Features.Newcomers;
 using Growr.Features.Tenancy;
 using Growr.Host.Cli;
 using Growr.Node.Jobs;
+using Growr.Node.Running;
 
 namespace Growr.Host.Demo.Network;
 
@@ -79,6 +80,8 @@ internal sealed class NetworkStory(
     /// <summary>Starts the nodes again with short rounds, so that a visitor's changes soon reach the others.</summary>
     public async Task BeginRoundsAsync()
     {
+        // The fund's pages show its business date, which the story has left on the first day.
+        await new EndOfDay(fund.Gate.Node, _investor.Tenant).CloseAsync(_clock.Today.AddDays(-1));
         foreach (var node in Nodes) await node.StopAsync();
         await StartMirrorAsync(Usual with { VisitEvery = TimeSpan.FromSeconds(1) });
         foreach (var lender in Lenders) await lender.StartAgainAsync(_clock, _ofLenders);
