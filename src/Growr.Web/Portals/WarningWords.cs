@@ -15,7 +15,8 @@ internal static class WarningWords
                 + words["Its score stays 0, its figures are left out of all sums, and it is sent no new request."]),
         LenderWarning.Restarted => (
             words["Books started again"],
-            words["This lender has replaced its books, for example after losing data. The new ones are shown."]),
+            words[
+                "This lender has replaced its books, for example after a move or data loss. The new ones are shown."]),
         LenderWarning.Restated => (
             words["Figures changed afterwards"],
             words["This lender has changed or removed figures of a month that it had published."]),

@@ -37,6 +37,7 @@ public sealed class LeavingPageTests
 
         var paper = await walk.AtAsync(browser, $"{Page}?key=new");
         paper.Says("opens all members' records, and signs as your organization");
+        Assert.DoesNotContain("Backups are kept in", paper.Text);
         var ending = paper.Code[^6..];
         await browser.PostAsync($"{Page}?key=new",
             paper.Form("keep", $"ending={ending}", $"bucket={bucket.Url}", "accessKey=office", "secretKey=secret"));
@@ -47,13 +48,17 @@ public sealed class LeavingPageTests
         var page = await walk.AtAsync(browser, Page);
         Assert.Matches(@"API keys\s*1\s*Webhooks\s*0[^1]*Open collection sheets\s*1", page.Text);
         page.Says(sheet.GroupName);
+        Assert.DoesNotContain("lack some passwords", page.Text);
+        await portal.Node.Get<AccountsStore>().DoAsync(async db =>
+            (await db.Users.FindAsync(scene.Admin.User.Value))!.SecretHash = $"{SecretHasher.SharedPrefix}of$1.3.0");
+        (await walk.AtAsync(browser, Page)).Says("Your copies lack some passwords.");
         var @operator = await scene.OperatorAsync();
         await scene.SeeAsync($"node/organizations/{lender.Tenant}", @operator);
         (await browser.PostAsync(Page, "move", "keyEnding=BBBBBB", $"to={NewHost}")).Says("does not match");
         await browser.DoAsync(Page, "move", $"keyEnding={ending.ToLowerInvariant()}", $"to={NewHost}");
         await ConfirmAsync(lender, NewHost);
 
-        (await browser.GetAsync(Page)).Says($"has moved to {NewHost}");
+        Assert.All([$"has moved to {NewHost}", "Move to another host"], (await browser.GetAsync(Page)).Says);
         // An admin who has set up the node still operates it.
         await portal.Node.Get<AccountsStore>()
             .DoAsync(async db => (await db.Users.FindAsync(scene.Admin.User.Value))!.HasOperatorRights = true);

@@ -47,7 +47,10 @@ public sealed class NewHostTests
 
         var browser = PageClient.Of(await reader.OperatorAsync());
         await walk.AtAsync(browser, "node/network");
-        (await browser.DoAsync("node/network", $"host:{accepted.Did}")).Says("Former host");
+        var followed = await browser.DoAsync("node/network", $"host:{accepted.Did}");
+        Assert.All(["Former host", "Go back to the former host"], followed.Says);
+        // Only the lender whose listing will expire is left to accept.
+        Assert.Equal(1, followed.Text.AsSpan().Count("Accept the new host"));
         await AreAtAsync(second, second, first);
 
         // The former host lists them all again, even while the present one leaves one out.
