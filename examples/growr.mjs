@@ -8,6 +8,12 @@ if (!URL.canParse(url) || !apiKey) {
   process.exit(2)
 }
 
+// A refusal says what to do, so only a bug, such as a TypeError, is printed with its stack.
+process.on('uncaughtException', (error) => {
+  console.error(error.name === 'Error' ? error.message : error)
+  process.exit(1)
+})
+
 const ATTEMPTS_MAX = 5
 
 /** Returns the value of the document's one field. A mutation takes its command ID from the variable $id. */

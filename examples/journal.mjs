@@ -15,6 +15,6 @@ for (const [status, count] of counts) console.log(`${status}: ${count}`)
 
 // For one period, add ?from=2026-01-01&until=2026-01-31.
 const response = await fetch(new URL('export/journal.csv', url), { headers: { Authorization: `Bearer ${apiKey}` } })
-if (!response.ok) throw new Error(await response.text())
+if (!response.ok) throw new Error((await response.json()).message)
 await writeFile('journal.csv', response.body)
 console.log('Saved journal.csv.')

@@ -62,6 +62,8 @@ console.log(`Received ${shown(payoff.amount)}. Loan ${key} is ${loan.status}.`)
 
 // Without a number of your own, this takes the first free one of those that are reserved for fiction.
 async function addMember (ownPhone) {
+  // addMember also reads a national number, but registerBorrower does not know the country.
+  if (ownPhone && !ownPhone.startsWith('+')) throw new Error('Write the phone number with + and the country code.')
   for (let line = 100; ; line++) {
     const phone = ownPhone ?? `+19075550${line}`
     try {

@@ -54,6 +54,18 @@ public sealed class ExampleTests(LendingHouse house) : IDisposable
         Assert.Contains("is REPAID", await Bash.RunAsync($"node '{example}' {key.Endpoint} {key.Token}", _folder.Path));
     }
 
+    [Theory]
+    [InlineData("loan.mjs $URL $KEY", "This API key lacks the right MANAGE_MEMBERS.")]
+    [InlineData("journal.mjs $URL $KEY", "This API key lacks the right READ_ACCOUNTS.")]
+    [InlineData("loan.mjs $URL $KEY 0712345678", "Write the phone number with +")]
+    public async Task An_example_that_is_refused_fails_with_one_line(string command, string message)
+    {
+        var (_, key) = await house.KeyAsync("READ_LOANS");
+        var printed = await Bash.RunAsync($"! node '{Sources.Root}'/examples/{command} 2>&1 >/dev/null", _folder.Path,
+            ("URL", $"{key.Endpoint}"), ("KEY", $"{key.Token}"));
+        Assert.StartsWith(message, Assert.Single(printed.Trim().Split('\n')));
+    }
+
     public void Dispose() => _folder.Dispose();
 
     private async Task FollowGuideAsync()
