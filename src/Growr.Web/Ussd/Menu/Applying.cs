@@ -9,6 +9,7 @@ using Growr.Features.Notifications;
 using Growr.Features.Origination;
 using Growr.Features.Projects;
 using Growr.Features.Rails;
+using Growr.Features.Tenancy;
 using Growr.Features.Texts;
 using Growr.Web.Portals;
 
@@ -36,7 +37,28 @@ internal static class Applying
     }
 
     private static Line LineOf(this Dialogue d, ProjectKey project, ProjectOffer offer, LoanQuote example) =>
-        new(d.Texts.Offer(offer.Name, example, offer.LoanTerms), () => d.AmountAsync(project));
+        new(d.Texts.Offer(offer.Name, example, offer.LoanTerms), () => d.BeginAsync(project));
+
+    /// <summary>Says before the first question if other loans rule out a new one. The menu has no top-up.</summary>
+    private static async Task<Step> BeginAsync(this Dialogue d, ProjectKey project)
+    {
+        var loans = await d.AskAsync(
+            new ListLoans(OrderBy: LoanOrder.AppliedOn, Descending: true) { First = Paging.SizeMax });
+        var next = NextLoan.After(loans.Items(), await d.OfferAsync(project));
+        if (next.IsPossible && !next.NeedsTopUp)
+            return await d.AmountAsync(project);
+        if (next.Loans.Defaulted + next.Loans.WrittenOff > 0)
+            return Explain("apply.overdue");
+        if (next.Loans.Applications > 0)
+            return Explain("apply.open");
+        var today = (await d.AskAsync(new GetOrganization(d.Organization.Id)))!.BusinessDate;
+        return next.FreeOn >= today
+            ? Explain("apply.running.until", ("due", next.FreeOn))
+            : Explain("apply.running");
+
+        Step Explain(string id, params (string, object?)[] values) =>
+            d.Ask(id, values, choice => choice == "0" ? d.OffersAsync() : Step.NotUnderstood);
+    }
 
     private static async Task<Step> AmountAsync(this Dialogue d, ProjectKey project)
     {

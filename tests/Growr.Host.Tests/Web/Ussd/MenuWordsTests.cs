@@ -47,6 +47,22 @@ public sealed class MenuWordsTests(CashPhoneHouse house) : IClassFixture<CashPho
     }
 
     [Fact]
+    public async Task An_offer_says_before_its_first_question_that_other_loans_rule_it_out()
+    {
+        var member = await Lender.BorrowerAsync();
+        await Lender.LendAsync(member);
+        var phone = await house.DialAsync(member, "3");
+        var open = await Lender.ApplyAsync(member, Lender.Project);
+        Assert.StartsWith("CON Another application is open.", await phone.TypeAsync("1"));
+
+        await Lender.DoAsync(new CancelLoan(open.Key, "It is too little."), member.Caller);
+        Assert.StartsWith("CON How many months", await phone.TypeAsync("0", "1", "6000"));
+
+        await Lender.LendAsync(member);
+        Assert.Matches(@"^CON A further loan .* that is on \d", await phone.TypeAsync("0", "0", "1"));
+    }
+
+    [Fact]
     public async Task A_registration_that_was_finished_elsewhere_is_not_resumed()
     {
         var invited = await Lender.InviteAsync("Grace Atieno");
