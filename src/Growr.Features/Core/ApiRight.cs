@@ -6,7 +6,9 @@ namespace Growr.Features.Core;
 [JsonConverter(typeof(CodeEnumConverter<ApiRight>))]
 internal enum ApiRight
 {
-    /// <summary>`project`, `projects`, `projectSummaries` and `getProjectPerformance`.</summary>
+    /// <summary>
+    /// `project`, `projects`, `projectSummaries`, `getProjectPerformance`, `getFeed`, `getZaps` and `nostrProfile`.
+    /// </summary>
     ReadProjects,
 
     /// <summary>
