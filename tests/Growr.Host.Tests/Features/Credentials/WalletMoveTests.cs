@@ -10,6 +10,7 @@ using Growr.Features.Loans;
 using Growr.Features.OpenId;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Network.Partners;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.OpenId;
 using Growr.Hypercore.Crypto;
@@ -161,6 +162,34 @@ public sealed class WalletMoveTests(LendingHouse house) : IAsyncLifetime
 
         Task<IReadOnlyList<WaitingCredential>> WaitingAsync(Caller borrower) =>
             _lender.AskAsync(new ListWaitingCredentials(), borrower);
+    }
+
+    [Fact]
+    public async Task Staff_are_offered_no_application_once_the_record_has_moved()
+    {
+        var agent = await new Membership(_lender, _lender.Agent).BrowserAsync(house.Public.Endpoint);
+        var person = $"office/people/{_member.Id}";
+        (await agent.GetAsync(person)).Says("Apply for a loan");
+
+        await MoveAsync(key: 1);
+
+        foreach (var below in (string[])["", "/apply", $"/apply/{_lender.Project}?amount=6000&duration=3"])
+        {
+            var page = await agent.GetAsync(person + below);
+            page.Says("Staff cannot apply for them.");
+            Assert.DoesNotMatch("Apply for a loan|Choose a project|Send the borrower a code", page.Html);
+        }
+    }
+
+    [Fact]
+    public async Task Neither_borrowers_nor_other_agents_learn_who_keeps_a_record()
+    {
+        var custodian = new GetRecordCustodian(_member.Id);
+        await _lender.DoAsync(new Growr.Features.Accounts.AssignBorrower(_member.Id, null));
+
+        Assert.Equal(Custodian.Custodial, await _lender.AskAsync(custodian));
+        Assert.Equal(Codes.NotFound, await CodeAsync(_lender.AskAsync(custodian, _lender.Agent.Caller)));
+        Assert.Equal(Codes.Forbidden, await CodeAsync(_lender.AskAsync(custodian, _member.Caller)));
     }
 
     internal static async Task RepayAsync(Lender lender, LoanKey loan) => await lender.DoAsync(new AddRepayment(
