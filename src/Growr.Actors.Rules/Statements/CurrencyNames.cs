@@ -30,6 +30,10 @@ public static partial class CurrencyNames
         return codes.Length == 1 && Currency.TryParse(codes[0], out currency);
     }
 
+    /// <summary>The code and all names of an organization's own currency, in capitals.</summary>
+    public static IEnumerable<string> Of(Currency usual) =>
+        Names.Keys.Where(name => TryParse(name, usual, out var named) && named == usual).Prepend(usual.Code);
+
     /// <summary>The currency in a heading such as "Montant (XAF)" or "Amount in KES"; null for none.</summary>
     public static Currency? In(string heading, Currency usual)
     {

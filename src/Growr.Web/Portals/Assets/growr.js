@@ -129,13 +129,14 @@
       if (isEndAsked()) return void (retry = setTimeout(resumeSigningOut, 60000))
       caches.delete('signed-out').then(leave, leave)
     }
-    function leave () { if (document.getElementById('locked')) location.replace('sign-in') }
     fetch('sign-in', { credentials: 'same-origin' }).then(check, check)
   }
 
+  function leave () { if (document.getElementById('locked')) location.replace('sign-in') }
+
   function resumeSigningOut () {
     caches.has('signed-out').then(function (isUnfinished) {
-      if (!isUnfinished) return
+      if (!isUnfinished) return leave()
       lock()
       askToEnd()
       endSession()

@@ -56,10 +56,16 @@ function change (id, changed) {
   })
 }
 
-// The checks of SheetRules that need no loan. Amounts are read as by TypedAmount, and a test compares the two.
+// The checks of SheetRules that need no loan. Amounts are read as by SentForm, and a test compares the two.
 
 const digits = form && Number(sheet.dataset.digits)
 const WHOLE = /^(\d+|[1-9]\d{0,2}([ ',.])\d{3}(\2\d{3})*|[1-9]\d?([ ',.])(\d\d\4)+\d{3})$/
+const OUTER_WORD = /^[A-Za-z]+[./]|^[^\d\s.,/]+|(F )?[^\d\s.,/]+\.?$/g
+
+function withoutCurrency (text) {
+  const isName = (word) => sheet.dataset.currencyNames.split(' ').includes(word.toUpperCase().replace(/[ .]/g, ''))
+  return text.replace(OUTER_WORD, (word) => isName(word) ? '' : word).trim().replace(/\s*\/[=-]$/, '')
+}
 
 // Null if this sign cannot begin the decimals, and NaN if there are too many of them.
 function readWith (sign, text) {
@@ -72,11 +78,11 @@ function readWith (sign, text) {
 // NaN unless the text has exactly one meaning.
 function minorUnitsOf (typed) {
   if (!typed.trim()) return 0
-  const { currency } = sheet.dataset
-  const text = typed.trim().replace(new RegExp(`^${currency}|${currency}$|/[=-]$`, 'i'), '').trim()
+  const plain = typed.trim()
     .replace(/[\u00a0\u202f]/g, ' ').replace(/\u066b/g, '.').replace(/[\u066c\u2019]/g, "'")
     .replace(/[\u0660-\u0669\u06f0-\u06f9\uff10-\uff19]/g, (digit) => digit.charCodeAt(0) % 16)
     .replace(/[\u0966-\u096f\u09e6-\u09ef]/g, (digit) => digit.charCodeAt(0) % 16 - 6)
+  const text = withoutCurrency(plain)
   const byPoint = readWith('.', text)
   const byComma = readWith(',', text)
   if (byPoint === null) return byComma === null ? NaN : byComma

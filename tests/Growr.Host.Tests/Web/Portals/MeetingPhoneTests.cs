@@ -3,6 +3,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Sheets;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals.Forms;
 using Growr.Node.Jobs;
 using Microsoft.Playwright;
 using static Growr.Host.Tests.Support.Lender;
@@ -165,13 +166,37 @@ public sealed class MeetingPhoneTests(Chromium chromium) : IAsyncLifetime
         _inspector.Report("signed out");
     }
 
+    [Fact]
+    public async Task A_locked_tab_leads_to_signing_in_after_another_has_ended_the_session()
+    {
+        var second = await OpenTabAsync();
+        await Page.RunAndWaitForRequestAsync(() => Page.ClickAsync("[data-name=out] button"), "**/sign-in");
+        await Expect(second.Locator("h1")).ToHaveTextAsync("You are signed out");
+        await ComeOnlineAsync(Page);
+        await Page.WaitForURLAsync("**/sign-in");
+
+        await ComeOnlineAsync(second);
+
+        await Expect(second.Locator("h1")).ToHaveTextAsync("Sign in");
+    }
+
+    [Fact]
+    public async Task The_list_of_sheets_is_not_called_empty_before_the_phone_has_read_it()
+    {
+        await Page.AddInitScriptAsync("indexedDB.open = () => ({})");
+        await _phone.GoAsync("office");
+        await Expect(Page.Locator("h1")).ToHaveTextAsync("Sheets on this phone");
+        await Expect(Page.GetByText("No sheet is on this phone.")).ToBeHiddenAsync();
+    }
+
     private async Task ReadAmountsAsTheNodeDoesAsync()
     {
         string[] typed =
         [
             "1,120", "1.120", "1 120,5", "1.120,50", "1,120.50", "1,50,000", "11,20", "1,1200", "12 34", "5.", ".5",
             "0.555", "0,555", "1.000.000", "1'120", "KES 70", "70/=", "KES", "-5", "1e3", "5o0", "\u0665\u0660",
-            "\u0967\u0966", "99999999999999999999",
+            "\u0967\u0966", "99999999999999999999", "Ksh 500", "kshs.1500/=", "1 500,50 shillings", "500sh.", "Ksh",
+            "KES 70/=", "KES.50", "Ksh .50", "Ksh -5", "Ksh/500", "Ksh 1.500", "Ush 500", "$500", "15k", "5 Ksh 500",
         ];
         foreach (var text in typed)
         {
@@ -179,8 +204,10 @@ public sealed class MeetingPhoneTests(Chromium chromium) : IAsyncLifetime
             var onPhone = await Box(Page, 0).GetAttributeAsync("aria-invalid") is null
                 ? Kes((await _phone.ReadAsync("[data-sum] b")).Replace(",", "", StringComparison.Ordinal))
                 : (Money?)null;
-            var isRead = TypedAmount.TryRead(text, Kes("0").Currency, out var onNode, out _) && !onNode.IsNegative;
-            Assert.Equal((text, isRead ? onNode : (Money?)null), (text, onPhone));
+            var form = SentFormTests.Sent($"paid={text}");
+            var onNode = Kes("0");
+            var refusal = Record.Exception(() => onNode = form.Amount("paid", onNode.Currency));
+            Assert.Equal((text, refusal is null && !onNode.IsNegative ? onNode : (Money?)null), (text, onPhone));
         }
     }
 

@@ -40,7 +40,7 @@ public sealed class SentFormTests
         Assert.Equal(field, Assert.Single(FormFault.Of(new(code, message, named), form, WordsTests.In("en"))).Field);
     }
 
-    private static SentForm Sent(params string[] fields) => new(
+    internal static SentForm Sent(params string[] fields) => new(
         new FormCollection(fields.Select(one => one.Split('=', 2))
             .ToDictionary(one => one[0], one => new StringValues(one[1]))), WordsTests.In("en"));
 }
