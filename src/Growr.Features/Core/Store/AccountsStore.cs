@@ -58,13 +58,27 @@ internal sealed class AccountsStore : IDisposable
     {
         // These statements run once and change the settings of their connection, so they keep away from the pool.
         await using var db = new AccountsDb(_options);
-        if (_database.IsFile) SqliteDatabase.UseFullSync(db.Database.GetDbConnection());
-        if (!(await db.Database.GetPendingMigrationsAsync()).Any()) return;
-        // EF Core locks a file by a row in this table, waits for it without a limit, and leaves it behind when the
-        // process is killed. The data folder has one process, so a lock that is there now belongs to a dead one.
-        if (_database.IsFile) await db.Database.ExecuteSqlRawAsync("DROP TABLE IF EXISTS \"__EFMigrationsLock\"");
+        if (!BeginMigration(db)) return;
         await using var turn = _database is PostgresDatabase server ? await server.HoldAsync(Locks.Tables) : null;
         await db.Database.MigrateAsync();
+    }
+
+    /// <summary>The same for a command that has a stopped node to itself.</summary>
+    public void MigrateAlone()
+    {
+        using var db = new AccountsDb(_options);
+        if (BeginMigration(db)) db.Database.Migrate();
+    }
+
+    /// <returns>False if the tables are up to date.</returns>
+    private bool BeginMigration(AccountsDb db)
+    {
+        if (_database.IsFile) SqliteDatabase.UseFullSync(db.Database.GetDbConnection());
+        if (!db.Database.GetPendingMigrations().Any()) return false;
+        // EF Core locks a file by a row in this table, waits for it without a limit, and leaves it behind when the
+        // process is killed. The data folder has one process, so a lock that is there now belongs to a dead one.
+        if (_database.IsFile) db.Database.ExecuteSqlRaw("DROP TABLE IF EXISTS \"__EFMigrationsLock\"");
+        return true;
     }
 
     /// <summary>

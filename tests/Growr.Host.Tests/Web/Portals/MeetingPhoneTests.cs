@@ -144,8 +144,10 @@ public sealed class MeetingPhoneTests(Chromium chromium) : IAsyncLifetime
         // Playwright declines a question that nobody listens to.
         await Page.ClickAsync("[data-name=out] button");
         await Expect(Box(Page, 0)).ToHaveValueAsync("560");
-        Page.Dialog += (_, question) => question.AcceptAsync();
+        var accepting = Task.CompletedTask;
+        Page.Dialog += (_, question) => accepting = question.AcceptAsync();
         await Page.RunAndWaitForRequestAsync(() => Page.ClickAsync("[data-name=out] button"), "**/sign-in");
+        await accepting;
         await Expect(second.Locator("h1")).ToHaveTextAsync("You are signed out");
         await second.CloseAsync();
         // The access token expires, and a crash of the browser loses its newest cookie.

@@ -42,7 +42,7 @@ internal sealed class OrganizationRestore(
             using var copy = StagedCopy.Load(features, check, note, into.In(UnfinishedArrival.ScratchName));
             CopyClashes.RequireNone(copy, CopyClashes.OfIdentity(copy, host));
             using (var store = AccountsStore.Of(features, into.Folder, into.Database))
-                Task.Run(store.MigrateAsync).GetAwaiter().GetResult();
+                store.MigrateAlone();
             new OrganizationRestore(features, copy, host, progress, (clock ?? TimeProvider.System).GetUtcNow())
                 .Run(new(note.At, note.Node, new() { [KeyStore.FileName] = File.ReadAllBytes(keyFile) }));
             return note;
