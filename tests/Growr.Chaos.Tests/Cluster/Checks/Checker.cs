@@ -123,7 +123,7 @@ internal static class Checker
     {
         var (funded, lent) = (Moved("fund"), Moved("confirmDisbursement") + Moved("sendPayout"));
         var cash = Moved("confirmRepayment") + Moved(Line);
-        var repaid = cash + Moved(Paybill);
+        var repaid = cash + Moved(Paybill) + Moved("addRepayment");
         var loans = evidence.Books.Where(book => book.Tenant == api.Tenant && !book.IsPublic)
             .SelectMany(book => book.Rows).Where(row => row.Key is ['l', '/', ..]).GroupBy(row => row.Key);
         (string What, decimal Expected, decimal Found)[] sums =
@@ -188,6 +188,7 @@ internal static class Checker
         ["requestPaymentCode"] = ("payments.added", ["PENDING"]),
         ["confirmDisbursement"] = ("payments.confirmation-begun", ["CONFIRMED", "DISBURSED"]),
         ["confirmRepayment"] = ("payments.confirmation-begun", ["CONFIRMED", "REPAYMENT"]),
+        ["addRepayment"] = ("payments.added", ["PENDING", "CONFIRMED", "REPAYMENT"]),
         ["sendPayout"] = ("payouts.ordered", ["CONFIRMED", "DISBURSED"]),
         ["openSheet"] = ("sheets.opened", []),
         ["submitSheet"] = ("sheets.submitted", []),

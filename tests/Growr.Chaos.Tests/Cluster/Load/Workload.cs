@@ -39,6 +39,7 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
             .. Pulses.Select(pulse => RepeatAsync(pulse.BeatAsync)),
             .. Offices.Select(office => RepeatAsync(office.LendAsync)),
             .. Offices.Select(office => RepeatAsync(new Meetings(office, recorder).HoldAsync)),
+            .. Offices.Select(office => RepeatAsync(new JointTransfers(office, recorder).DivideAsync)),
             .. fund.Investments.Select(investment => RepeatAsync(investment.GoOnAsync)),
         ];
     }
