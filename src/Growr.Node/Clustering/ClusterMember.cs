@@ -38,8 +38,7 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
             if (_cluster is not { IsTerminated: false } cluster)
                 return false;
             var state = cluster.State;
-            var members = state.Members.Where(one => one.Status is MemberStatus.Up or MemberStatus.Leaving)
-                .Where(one => one.HasRole(MemberRoles.Tenants)).ToList();
+            var members = VotersOf(state);
             // The detector is asked as well, because a member that was frozen has heard nothing yet.
             var reached = members.Count(member =>
                 !state.Unreachable.Contains(member) && cluster.FailureDetector.IsAvailable(member.Address)
@@ -47,6 +46,13 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
             return cluster.SelfMember.Status is MemberStatus.Up or MemberStatus.Leaving && reached * 2 > members.Count;
         }
     }
+
+    /// <summary>The members that count for the majority.</summary>
+    public static List<Member> VotersOf(ClusterEvent.CurrentClusterState state) =>
+    [
+        .. state.Members.Where(member =>
+            member.Status is MemberStatus.Up or MemberStatus.Leaving && member.HasRole(MemberRoles.Tenants)),
+    ];
 
     /// <summary>Has this process end, for a reason that its operator is told.</summary>
     public void End(Exception reason) => _ended.TrySetException(reason);
@@ -78,6 +84,7 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
                 MemberRows.ExpelAll(connection);
             MemberRows.Add(connection, Row(cluster));
             system.ActorOf(Props.Create<RemovalActor>(new PostgresDatabase(database), (Action)Replaced));
+            system.ActorOf(Props.Create<SilentMemberActor>(new PostgresDatabase(database), (Action)Replaced));
             MemberRows.EndJoining(connection);
         }
         catch (NpgsqlException fault)

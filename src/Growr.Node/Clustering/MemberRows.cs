@@ -128,6 +128,10 @@ internal static class MemberRows
         return true;
     }
 
+    /// <inheritdoc cref="TryExpel"/>
+    public static Task<bool> TryExpelAsync(Database database, long own, long other) =>
+        Task.Run(() => database.Change(Locks.Members, connection => TryExpel(connection, own, other)));
+
     /// <summary>For the member that begins a cluster: any process that it has not found must end.</summary>
     public static void ExpelAll(DbConnection connection) => connection.Run("UPDATE growr_member SET process = NULL");
 

@@ -25,8 +25,7 @@ internal sealed class RemovalActor : ReceiveActor, IWithTimers
             var (own, other) = (_cluster.SelfUniqueAddress.Uid, removed.Member.UniqueAddress.Uid);
             try
             {
-                bool Expel() => database.Change(Locks.Members, to => MemberRows.TryExpel(to, own, other));
-                if (!await Task.Run(Expel))
+                if (!await MemberRows.TryExpelAsync(database, own, other))
                     replaced();
             }
             catch (StorageException away)

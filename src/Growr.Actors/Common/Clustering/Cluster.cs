@@ -121,7 +121,8 @@ public static class ClusterHosting
           split-brain-resolver {
             active-strategy = keep-majority
             keep-majority.role = {{MemberRoles.Tenants}}
-            stable-after = 2s
+            # The majority decides after 2 s, in SilentMemberActor.
+            stable-after = 4s
             # "on" means 6 seconds here: a link that comes and goes would end every member.
             down-all-when-unstable = 30s
           }

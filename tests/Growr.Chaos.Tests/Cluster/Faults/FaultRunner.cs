@@ -26,6 +26,8 @@ internal sealed class FaultRunner(ClusterUnderTest cluster, Workload load, OldBa
             kind, scene.Victim.Name, scene.Silence!.Value, load.TakeSilence(), cluster.Restarts - restarts,
             took.Elapsed));
         await ShowStatusAsync("after");
+        if (kind is FaultKind.OneLinkCut or FaultKind.Flap)
+            Assert.True(cluster.Restarts - restarts <= 1, "One bad link has ended more than one member.");
 
         async Task ShowStatusAsync(string when)
         {
