@@ -46,6 +46,8 @@ internal static class NetworkFaults
             await scene.Cluster.Room.ReconnectAsync();
             await scene.LastAsync(0.5, 1.5);
         }
+        // TCP retransmits ever more slowly, so a link can stay silent for seconds. That belongs to this fault.
+        await scene.LastAsync(8, 10);
         await scene.MeasureAsync();
     }
 
