@@ -89,6 +89,9 @@ internal sealed class Branch
         await DoAsync(_agent, "confirmRepayment", await WithCodeAsync(_borrowers[loan], payment));
     }
 
+    public Task TransferAsync(string loan, int amount, string proof) =>
+        DoAsync(_admin, "addRepayment", $"loanKey: \"{loan}\", amount: {Kes(amount)}, rail: BANK, proof: \"{proof}\"");
+
     /// <summary>Status and repaid amount of each loan, as the books list them.</summary>
     public async Task<string> LoansAsync()
     {

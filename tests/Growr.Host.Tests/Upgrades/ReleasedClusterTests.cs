@@ -29,6 +29,8 @@ public sealed class ReleasedClusterTests(PostgresServer server) : IAsyncLifetime
         await RepayAtEachMemberAsync(branch, loan, releases: 2);
         await StopAsync("kisumu");
         await branch.ReturnAsync(_members["busia"].Endpoint);
+        await branch.RepayAsync(loan, 500);
+        _repaid += 500;
         Assert.Contains("once the upgrade", $"{await branch.AskForKeyAsync("DECIDE_LOANS")}");
         await StartAsync("kisumu", released);
         await RepayAtEachMemberAsync(branch, loan, releases: 2);
@@ -80,7 +82,8 @@ public sealed class ReleasedClusterTests(PostgresServer server) : IAsyncLifetime
         foreach (var member in _members.Values)
         {
             await branch.ReturnAsync(member.Endpoint);
-            await branch.RepayAsync(loan, 1_000);
+            // A cash code is shown only by the home that made it, and homes move while a member joins.
+            await branch.TransferAsync(loan, 1_000, $"REPAID{_repaid}");
             _repaid += 1_000;
             Assert.Equal($"DISBURSED {_repaid}.00", await branch.LoansAsync());
         }
