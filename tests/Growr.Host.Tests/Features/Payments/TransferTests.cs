@@ -152,7 +152,7 @@ public sealed class TransferTests
         var net = Kes($"{(Kes("30000") - payoff).MinorUnits / 100}");
         Assert.Equal("settles", (await lender.RefusalAsync(new AddDisbursement(loan, Settles: strangers))).Field);
 
-        await scene.SendAsync(scene.Admin, $"office/loans/{loan}", "topUp");
+        await scene.SendAsync(scene.Admin, $"office/loans/{loan}", "topUp", "cashFrom=later");
         var payout = (await lender.LoanAsync(loan)).PayoutUnderWay!.Value;
         var code = (await lender.AskAsync(new ListMyCodes(), member.Caller)).Single();
         await lender.DoAsync(new ConfirmDisbursement(payout, code.Code), lender.Agent.Caller);
@@ -167,7 +167,7 @@ public sealed class TransferTests
         await lender.ReverseAsync(payout);
         Assert.Equal(LoanStatus.Disbursed, (await lender.LoanAsync(earlier)).Status);
         (await (await scene.BrowserAsync()).GetAsync("office/inbox")).Says("Enter the payout to Halima Njeri again");
-        await scene.SendAsync(scene.Admin, $"office/loans/{loan}", "payout");
+        await scene.SendAsync(scene.Admin, $"office/loans/{loan}", "payout", "cashFrom=later");
         var again = await lender.AskAsync(new GetPayment((await lender.LoanAsync(loan)).PayoutUnderWay!.Value));
         Assert.Equal(net, again!.Facts.Net());
     }
