@@ -92,7 +92,7 @@ async function lend (admin, member) {
   await admin.fill({ 'Code that the borrower says': await member.read('[data-code]') })
   await saveRow('cash-code', await admin.top(700), await member.top(640))
   await admin.press('Confirm', 'Print the receipt')
-  save('receipt', await admin.top(660))
+  save('receipt', await admin.top(900))
 }
 
 async function signIn (address, name, width) {
@@ -105,8 +105,7 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
   const address = await printed(ADDRESS)
   const admin = await signIn(address, /Grace/)
   const borrower = await signIn(address, /Halima/, PHONE)
-  const cardHeight = marketplace.readUInt32BE(20)   // from the header of the PNG
-  await saveRow('overview', marketplace, await admin.top(cardHeight), await borrower.top(cardHeight))
+  await saveRow('overview', marketplace, await admin.top(700), await borrower.top(700))
   for (const [name, height, ...labels] of [
     ['inbox', 640, /Inbox/],
     ['late-loan', 785, 'Check and decide'],
@@ -179,7 +178,7 @@ async function sendFiles (admin) {
     Statement: ['Date,Reference,Details,Amount', '2027-02-04,FT27035K81,Transfer from Halima Njeri,1755.00']
   })
   await admin.press('Send the file')
-  save('reconcile', await admin.top(660))
+  save('reconcile', await admin.top(730))
 }
 
 const network = () => withGrowr('demo --network --serve', async printed => {
