@@ -32,9 +32,12 @@ internal static class OneFigureCheck
             -report.Balance(LedgerAccount.Credit));
         var deposits = (await Task.WhenAll(play.Borrowers.Select(one => one.DepositAsync(office)))).Sum();
         Same("what is left of the deposits", deposits, -report.Balance(LedgerAccount.Deposits));
+        // Each year opens its income at zero.
+        var recoveries = report.Balance(LedgerAccount.Recoveries);
+        for (var year = Story.Start.Year; year < play.Today.Year; year++)
+            recoveries += (await office.ReportAsync(new(year, 12, 31))).Balance(LedgerAccount.Recoveries);
         Same("what loans and deposits have recovered",
-            loans.Sum(one => (one.RecoveredAfterWriteOff + one.RiskDeposit).Units()) - deposits,
-            -report.Balance(LedgerAccount.Recoveries));
+            loans.Sum(one => (one.RecoveredAfterWriteOff + one.RiskDeposit).Units()) - deposits, -recoveries);
         foreach (var investor in play.Investors.Take(1))
             if (await office.AskAsync(new GetFundedLoanSums(office.Project), investor.Contract[office].Caller)
                 is { } sums)
