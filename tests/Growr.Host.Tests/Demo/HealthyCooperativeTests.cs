@@ -60,7 +60,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
             : ShownTable.AmountIn(text));
         Assert.Equal(isDown ? values.OrderDescending() : values.Order(), values);
         Assert.Equal(("Total of all 63", 63), (loans.Total![0], loans.Column("Number").Distinct().Count()));
-        Assert.All(["Loan,", "Overdue", "Left"], one => Assert.True(loans.SumOf(one) > 0));
+        Assert.All(["Loan,", "Overdue", "Total to repay"], one => Assert.True(loans.SumOf(one) > 0));
     }
 
     [Fact]
@@ -236,7 +236,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     {
         var agent = await AsAsync("Wanjiru");
         (await agent.GetAsync(ShownTable.LinkOf(await agent.GetAsync("office/groups"), "Tumaini")!))
-            .Reads("Tumaini", "Not sent yet", "Cash counted");
+            .Reads("Tumaini", "To collect", "Cash counted", "Send the sheet");
     }
 
     [Fact]
