@@ -32,6 +32,9 @@ internal sealed record RequestPaymentCode(
         call.Needs(Scope.Any);
         var (loan, key) = (await call.LoanAsync(LoanKey), call.NewPayment());
         var (codes, made) = (call.Get<CashCodes>(), await call.Node.Payments.Find(call.Tenant, key));
+        // The payment cannot compare this, because the node chooses the box for cash that is entered again.
+        if (made?.Facts is { Reentry: null } facts && facts.IsOfficeCash != (IsOfficeCash && OfficeCash.Admits(call)))
+            throw RefusedError.CommandReused;
         var replaces = made is null ? await FindReversedAsync(call, loan) : null;
         var isOfficeCash = made is null && await GoesToOfficeAsync(call, replaces);
         var sent = await call.Get<UndatedRepayments>().EnterAsync(call, key, ValueDate, (today, isInDoubt) =>
