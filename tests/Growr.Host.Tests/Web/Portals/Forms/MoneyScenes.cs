@@ -44,7 +44,7 @@ internal static class MoneyScenes
         var loan = $"office/loans/{key}";
         await scene.SendAsync(admin, loan, "approve");
         await scene.SendAsync(own, $"my/sign/{key}", "sign", $"pin={Pin}");
-        await scene.SendAsync(admin, loan, "payout", "reference=CASH-71");
+        await scene.SendAsync(admin, loan, "payout", "reference=QK710455");
         await scene.SeeAsync(loan, lender.Agent.Caller);
         await scene.SendAsync(own, "my", "confirm");
         await scene.SendAsync(lender.Agent.Caller, loan, "cash", "amount=2000");
