@@ -59,7 +59,7 @@ public sealed class DifferentialTests
     [Fact]
     public void An_archive_with_an_unknown_filter_is_not_taken_for_a_whole_node()
     {
-        var note = """{"format": 3, "growr": "9.1", "filter": {"organization": "ahero"}}""";
+        var note = """{"format": 3, "growr": "9.1", "filter": {"project": "goats"}}""";
         var refusal = Assert.Throws<UserError>(() => BackupNote.Decode(Encoding.UTF8.GetBytes(note), "copy"));
         Assert.Contains("a newer growr (9.1)", refusal.Message);
     }
