@@ -15,7 +15,9 @@ internal static class RestoredRails
 
     public static void Stop(DbConnection tables, HoldScope scope)
     {
-        tables.Run($"""UPDATE rails SET "IsPaused" = true, "Version" = "Version" + 1 WHERE {scope.Rows}""");
+        tables.Run($"""
+            UPDATE rails SET "IsPaused" = true, "Version" = "Version" + 1 WHERE NOT "IsPaused" AND ({scope.Rows})
+            """);
         tables.Run($"""
             UPDATE rail_items SET "DueAt" = 0 WHERE {scope.Rows} AND "At" > (SELECT max("At") FROM rail_items) - @p1
             """, Recent);
