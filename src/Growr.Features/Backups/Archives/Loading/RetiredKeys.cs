@@ -36,7 +36,8 @@ internal sealed class RetiredKeys(NodeKeys keys, BackupNote note, Progress progr
             progress.Warn($"The data key of {Printable.Text(names.GetValueOrDefault(owner, owner))} was changed after "
                 + "this backup. Their names, contacts, profiles, authenticators, notes and requests to join can no "
                 + "longer be read, and must be entered again. Money, books and credit records are whole. If you still "
-                + "have keys from before the change, restore with those.");
+                + "have keys from before the change, restore with those. Otherwise, an organization that got "
+                + "automatic copies must also set them up again.");
     }
 
     private object?[] WithPlaceholders(RowBatch users, object?[] row, AccountKeys accounts)
