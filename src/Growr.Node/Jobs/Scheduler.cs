@@ -10,6 +10,10 @@ namespace Growr.Node.Jobs;
 /// <summary>
 /// Runs all background work of a node, on the node's clock. It stores nothing: after a restart each job finds its keys
 /// in its own tables.
+/// <para>
+/// Jobs share one actor, so a test can move time and learn when nothing is due. Deadlines of sockets and databases, the
+/// cluster's leases and an entity's retry of a step stay in real time, because what they wait for does too.
+/// </para>
 /// </summary>
 internal sealed class Scheduler
 {

@@ -4,7 +4,7 @@ namespace Growr.Chaos.Tests.Cluster;
 
 /// <summary>
 /// A cluster of real processes goes through a schedule of faults while organizations lend money. Afterwards what the
-/// clients and followers saw is compared with the journal and the books. docs/internals/testing.md lists the variables.
+/// clients and followers saw is compared with the journal and the books. <see cref="Schedule"/> lists the variables.
 /// </summary>
 [Collection(nameof(ClusterChaosTests))]
 [CollectionDefinition(nameof(ClusterChaosTests), DisableParallelization = true)]

@@ -18,6 +18,10 @@ namespace Growr.Features.Accounts.Approving;
 /// the change, and who has approved it. From then on nobody can reject it or confirm it a second time, and a repeat
 /// of that command finishes it.
 /// </para>
+/// <para>
+/// This class calls the feature to make the change. So it knows whether that was finished, refused or interrupted, and
+/// one command can confirm every kind. After a crash in between, somebody must repeat the command or propose again.
+/// </para>
 /// </summary>
 internal sealed class Proposals(AccountsStore store, DoneCommands commands, Approvals approvals, Outbox outbox)
 {

@@ -1,6 +1,13 @@
 namespace Growr.Chaos.Tests.Cluster;
 
-/// <summary>Compares what was promised with what is stored. It uses no code of the node.</summary>
+/// <summary>
+/// Compares what was promised with what is stored. It uses no code of the node.
+/// <para>
+/// Each line of a sheet is posted once, and its agent holds exactly the acknowledged cash. The fund and the lender have
+/// each investment, payment and refund once, and the fund has had no warning but UNCONFIRMED. A backup is finished
+/// after the last fault, and all listed ones pass verification; a short run takes any, and verifies the newest.
+/// </para>
+/// </summary>
 internal static class Checker
 {
     public static IEnumerable<Finding> Check(Evidence evidence) =>

@@ -2,15 +2,52 @@ using System.Globalization;
 
 namespace Growr.Chaos.Tests.Cluster;
 
-/// <summary>The kinds of faults; docs/internals/testing.md describes them.</summary>
+/// <summary>What happens to the member that is the home of an organization, or to the whole cluster.</summary>
 internal enum FaultKind
 {
-    Kill, KillInPayout, Stop, Pause, Freeze, FreezeInWrite, Cut, OneWayCut, OneLinkCut, Unplug, Flap,
-    DatabaseCut, DatabaseRestart, DatabaseCrash, DatabaseFreeze, FullDisk, DamagedFiles, OldFolder,
-    Clock, WrongClock, Replace, RollingRestart, OldBackup, DamagedCheckpoint, KillInBackup,
+    Kill, // SIGKILL
+    KillInPayout, // SIGKILL between the loan's commit and that of the funding account
+    Stop, // SIGTERM
+    Pause, // SIGSTOP for up to 2 s
+    Freeze, // SIGSTOP until the failover
+    FreezeInWrite, // SIGSTOP inside a transaction
+    Cut, // all packets between it and the other members are lost
+    OneWayCut, // the same in one direction
+    OneLinkCut, // its link to one member is down for 8 to 10 s; at most one member may exit
+    Unplug, // it loses the other members, the database and the clients
+    Flap, // three outages of up to 3 s; at most one member may exit
+    DatabaseCut, // it alone loses PostgreSQL
+    DatabaseRestart, // PostgreSQL restarts
+    DatabaseCrash, // PostgreSQL crashes
+    DatabaseFreeze, // PostgreSQL stalls for up to 6 s
+    FullDisk, // its disk is full for up to 5 s
+    DamagedFiles, // its books are corrupted
+    OldFolder, // it starts on an old data folder
+    Clock, // its clock jumps by 20 to 55 s
+    WrongClock, // its clock jumps by 90 s, which must stop it
+    Replace, // a new member with an empty disk takes its place
+    RollingRestart, // all members restart in turn
+    OldBackup, // the cluster starts on an old database, which it must refuse
+    DamagedCheckpoint, // all checkpoints are corrupted
+    KillInBackup, // SIGKILL for the member that is writing an automatic backup
 }
 
 /// <summary>Which faults a run has. The seed decides their order, whose home they hit, and their sizes.</summary>
+/// <remarks>
+/// A run reads these variables:
+/// <code>
+/// GROWR_SEED             1 by default. It does not decide the timing of processes.
+/// GROWR_CHAOS_MEMBERS    3 (the default) to 5. There is one organization more than members.
+/// GROWR_CHAOS_KINDS      "all", or a list with commas; a kind that is named twice comes twice as often.
+///                        The default is the list Few, and all in a deep run.
+/// GROWR_CHAOS_FAULTS     Ends the run after so many faults. By default each kind comes once.
+/// GROWR_CHAOS_MINUTES    Ends it after so many minutes. Ctrl+C ends it after the current fault.
+/// GROWR_CHAOS_RESTORE    1 ends with a restore from a backup that lacks a payout, which must not be paid twice.
+///                        That is the default in a deep run.
+/// GROWR_CHAOS_PROGRAM    The path of another growr, such as a published one.
+/// GROWR_CHAOS_KEEP_LOGS  1 also keeps the logs of a run that passes.
+/// </code>
+/// </remarks>
 internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Duration, IReadOnlyList<FaultKind> Kinds)
 {
     public bool MovesClocks => Kinds.Any(kind => kind is FaultKind.Clock or FaultKind.WrongClock);

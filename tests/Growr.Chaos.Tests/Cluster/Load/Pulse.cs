@@ -2,7 +2,13 @@ using System.Diagnostics;
 
 namespace Growr.Chaos.Tests.Cluster;
 
-/// <summary>Counts up in a project's description. The gaps between the answers are an organization's silence.</summary>
+/// <summary>
+/// Counts up in a project's description. The gaps between the answers are an organization's silence.
+/// <para>
+/// A gap includes the admin's pause of 0.25 s and any renewal of the session. Clients use the members that are ready,
+/// and try the next after 1 s without an answer, or up to 0.4 s after a retryable error.
+/// </para>
+/// </summary>
 internal sealed class Pulse(Office office)
 {
     public const string Definition =
