@@ -28,6 +28,7 @@ internal sealed class Market(
         ?? throw RefusedError.NotFound("No such project.");
 
     /// <summary>The lender whose front page this node shows; null if the node has none, or several.</summary>
+    /// <remarks>It is named even without a public profile, because members must know where they sign in.</remarks>
     public Organization? OnlyLender() =>
         node.Organizations
             .Where(lender => lender is { IsSandbox: false, IsFund: false, Status: not OrganizationStatus.Moved })
