@@ -104,6 +104,10 @@ public sealed record PaymentFacts(PaymentDirection Direction, LoanKey LoanKey, P
     [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfficeCash { get; init; }
 
+    /// <summary>For a payout: true if `by` states that the borrower never got the wrongly entered one.</summary>
+    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WasNeverPaid { get; init; }
+
     /// <summary>The money that changes hands.</summary>
     public Money Net() => Amount - Settles?.Amount ?? Amount;
 
@@ -159,6 +163,9 @@ public static class PaymentCommands
 
         /// <summary>The day the money moved, if it is not <see cref="On"/>.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
+
+        /// <inheritdoc cref="PaymentFacts.WasNeverPaid"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WasNeverPaid { get; init; }
 
         IEntityCommand IEntityCommand.AsMeant => this with { On = default, Settles = null };
     }

@@ -16,10 +16,11 @@ public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, TimeS
 
     /// <summary>A cash payout, waiting for its code.</summary>
     public Task<CodeSent> AddCashDisbursement(EntityId payment, CommandId command, ActorId by, LoanKey loan, ProjectKey project, Money amount,
-        DateOnly on, bool needsChecker, DateOnly? valueDate = null, Settlement? settles = null) =>
+        DateOnly on, bool needsChecker, DateOnly? valueDate = null, Settlement? settles = null,
+        bool wasNeverPaid = false) =>
         SendCode(payment, command, hash =>
             new AddDisbursement(payment, command, by, loan, project, PaymentRail.Cash, null, amount, on, needsChecker,
-                hash) { ValueDate = valueDate, Settles = settles });
+                hash) { ValueDate = valueDate, Settles = settles, WasNeverPaid = wasNeverPaid });
 
     /// <summary>Cash-back, deposit or credit in cash, waiting for its code.</summary>
     public Task<CodeSent> AddCashReturn(EntityId payment, CommandId command, ActorId by, PaymentDirection direction, LoanKey loan, ProjectKey project,

@@ -14,8 +14,11 @@ namespace Growr.Features.Payments;
 /// <param name="Settles">For a top-up: a running loan of the same borrower. Its payoff is kept back and repays it, and
 /// only the difference is sent. If it is late or at risk, the new loan counts as rescheduled. For a loan with
 /// `isTopUp`, the default is the only running loan.</param>
+/// <param name="WasNeverPaid">For a loan with a `misenteredPayout`: true states that the borrower never got that money.
+/// Otherwise this payout only records it again, and `sendPayout` is refused.</param>
 [Needs(Act.MoveLoans), ForKeys(ApiRight.RecordPayouts)]
-internal sealed record AddDisbursement(LoanKey LoanKey, DateOnly? ValueDate = null, LoanKey? Settles = null)
+internal sealed record AddDisbursement(
+    LoanKey LoanKey, DateOnly? ValueDate = null, LoanKey? Settles = null, bool WasNeverPaid = false)
     : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
@@ -28,7 +31,9 @@ internal sealed record AddDisbursement(LoanKey LoanKey, DateOnly? ValueDate = nu
     private async Task<PaymentView> SendAsync(Call call, PaymentKey key, LoanView loan, DateOnly today)
     {
         var (payments, to) = (call.Node.Payments, loan.PayoutTo);
-        if (loan is { Status: LoanStatus.Approved, MisenteredPayout: null }
+        if (WasNeverPaid && await payments.Find(call.Tenant, key) is null)
+            CheckNeverPaid(loan);
+        if (loan.Status == LoanStatus.Approved && (loan.MisenteredPayout is null || WasNeverPaid)
             && await payments.Find(call.Tenant, key) is null
             && await call.Get<PayoutObstacles>().OfLoanAsync(loan) is { } obstacle)
             throw new RefusedError(obstacle);
@@ -40,12 +45,21 @@ internal sealed record AddDisbursement(LoanKey LoanKey, DateOnly? ValueDate = nu
         if (to.Rail == PaymentRail.Cash)
             return await call.WaitingAsync(loan, key, await payments.AddCashDisbursement(
                 call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, loan.PayoutAmount, today,
-                PaymentAccess.NeedsChecker, ValueDate, settles));
+                PaymentAccess.NeedsChecker, ValueDate, settles, WasNeverPaid));
         var order = new PaymentCommands.AddDisbursement(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, to.Rail, to.Target, loan.PayoutAmount,
             today, PaymentAccess.NeedsChecker, null);
-        (await payments.Send(order with { ValueDate = ValueDate, Settles = settles })).OrThrow();
+        (await payments.Send(order with { ValueDate = ValueDate, Settles = settles, WasNeverPaid = WasNeverPaid }))
+            .OrThrow();
         return await call.ShownAsync(key);
+    }
+
+    private void CheckNeverPaid(LoanView loan)
+    {
+        if (loan.MisenteredPayout is null)
+            throw RefusedError.Invalid("wasNeverPaid", "Leave this out: the loan has no wrongly entered payout.");
+        if (ValueDate is not null)
+            throw RefusedError.Invalid("valueDate", "Leave the day out: this money has not been paid yet.");
     }
 
     /// <returns>Null if the borrower has repaid everything since the application.</returns>
@@ -64,13 +78,13 @@ internal sealed record AddDisbursement(LoanKey LoanKey, DateOnly? ValueDate = nu
         };
     }
 
-    private static async Task<Settlement> SettlementAsync(Call call, LoanView loan, LoanView earlier, DateOnly on)
+    private async Task<Settlement> SettlementAsync(Call call, LoanView loan, LoanView earlier, DateOnly on)
     {
         if (ValueDates.Fault(on, await call.TodayAsync()) is { } fault)
             throw new RefusedError(fault);
         call.Node.Release.Require(Releases.Fifth);
         // The difference has left already, so it stays the same on another day.
-        if (loan.MisenteredPayout is { } wrong
+        if (!WasNeverPaid && loan.MisenteredPayout is { } wrong
             && await call.Node.Payments.Find(call.Tenant, wrong.PaymentKey) is { Facts.Settles: { } kept }
             && kept.LoanKey == earlier.Key)
             return kept;

@@ -35,7 +35,8 @@ internal sealed class PayoutObstacles(
         };
 
     /// <summary>
-    /// The borrower has the money of a wrongly entered payout, unless its reference shows that it was another loan's.
+    /// The borrower has the money of a wrongly entered payout, unless the new order denies it. A reference that counts
+    /// for another loan proves nothing, because it may be the only thing that was mistyped.
     /// </summary>
     private async Task<Refusal?> OfReentryAsync(PaymentView payout, LoanView loan)
     {
@@ -47,11 +48,8 @@ internal sealed class PayoutObstacles(
         // What the node has sent did go to this borrower, and an order for an earlier day records money that has left.
         if (wrong.Method == ConfirmationMethod.Provider || payout.Facts.On < dayOf(payout.AddedAt))
             return new(Codes.IllegalState, "The borrower already has this money. Only confirm the payout.");
-        var isElsewhere = wrong.Proof is { } proof
-            && await node.ProofHolders.CountingAsync(tenant, proof) is not []
-            && await node.ProofHolders.TransferAsync(tenant, wrong.Facts.Rail, proof) is null or { Rest.IsZero: true };
-        return isElsewhere ? null : new(Codes.IllegalState, "The borrower may already have this money. If the reversed "
-            + "payout was for another loan, enter it there first.");
+        return payout.Facts.WasNeverPaid ? null : new(Codes.IllegalState, "The borrower may already have this money. "
+            + "If so, only confirm the payout. If not, stop it, and order it again as never paid.");
     }
 
     private async Task<Refusal?> OfSettlementAsync(TenantId tenant, PaymentFacts payout) => payout.Settles is { } kept

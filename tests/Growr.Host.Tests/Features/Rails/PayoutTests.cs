@@ -66,17 +66,23 @@ public sealed class PayoutTests
     }
 
     [Fact]
-    public async Task A_loan_that_had_the_payout_of_another_gets_its_own_money_once()
+    public async Task A_wrongly_entered_payout_is_sent_only_if_its_order_says_that_it_was_never_paid()
     {
         await using var house = await PhoneHouse.StartAsync(new() { Provider = MtnMomo.Kind });
         var lender = house.Lender;
         var loan = await lender.SignedAsync();
         await lender.ReverseAsync((await RecordAsync(loan)).Key);
-        var own = await lender.DoAsync(new AddDisbursement(loan));
-        Assert.Contains("may already have", (await lender.AskAsync(new CheckPayment(own.Key))).Obstacle);
-        var early = await lender.RefusalAsync(new SendPayout(own.Key), lender.SecondAdmin);
-        Assert.Contains("may already have", early.Message);
         await RecordAsync(await lender.SignedAsync());
+        var plain = await lender.DoAsync(new AddDisbursement(loan));
+        var refusal = await lender.RefusalAsync(new SendPayout(plain.Key), lender.SecondAdmin);
+        Assert.Contains("may already have", refusal.Message);
+        Assert.Contains("may already have", (await lender.AskAsync(new CheckPayment(plain.Key))).Obstacle);
+        await lender.DoAsync(new FailPayment(plain.Key, "Not on the statement"));
+        var unpaid = new AddDisbursement(loan, WasNeverPaid: true);
+        Assert.Equal("valueDate", (await lender.RefusalAsync(unpaid with { ValueDate = plain.Facts.On })).Field);
+        var fresh = unpaid with { LoanKey = await lender.SignedAsync() };
+        Assert.Equal("wasNeverPaid", (await lender.RefusalAsync(fresh)).Field);
+        var own = await lender.DoAsync(unpaid);
         Assert.Null((await lender.AskAsync(new CheckPayment(own.Key))).Obstacle);
 
         await lender.DoAsync(new SendPayout(own.Key), lender.SecondAdmin);
@@ -84,7 +90,7 @@ public sealed class PayoutTests
         await house.PayoutAsync(own.Key, IsOver, seconds: 0);
         Assert.Equal(LoanStatus.Disbursed, (await LoanAfterAsync(house, own)).Status);
         await lender.ReverseAsync(own.Key);
-        var again = new SendPayout((await lender.DoAsync(new AddDisbursement(loan))).Key);
+        var again = new SendPayout((await lender.DoAsync(unpaid)).Key);
         Assert.Contains("already has", (await lender.RefusalAsync(again, lender.SecondAdmin)).Message);
 
         async Task<PaymentView> RecordAsync(LoanKey key)

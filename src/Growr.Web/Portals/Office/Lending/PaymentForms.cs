@@ -64,7 +64,9 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
 
     private async Task PayOutAsync()
     {
-        var payout = new AddDisbursement(Key, form.Has("valueDate") ? form.Day("valueDate") : null, Settles);
+        var payout = form["wasNeverPaid"] == "yes"
+            ? new AddDisbursement(Key, Settles: Settles, WasNeverPaid: true)
+            : new AddDisbursement(Key, form.Has("valueDate") ? form.Day("valueDate") : null, Settles);
         await CashSource.SendAsync(Visit, form, row.Loan.PayoutAmount);
         await DoAsync(payout);
     }
