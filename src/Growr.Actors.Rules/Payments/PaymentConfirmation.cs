@@ -41,9 +41,9 @@ internal static class PaymentConfirmation
     public static Decision<IPaymentEvent> ByProof(Payment payment, PaymentFacts facts, ConfirmByProof confirm, EventMeta meta)
     {
         if (payment.Status != PaymentStatus.Pending || payment.Stage != PaymentStage.Idle) return payment.IllegalIn("confirmed");
-        if (payment.Code is not null)
+        if (payment.Code is not null && !confirm.IsCashReceipt)
             return Refuse(Codes.Validation, "This payment is in cash. Confirm it with the borrower's code.");
-        if (facts.NeedsChecker && confirm.By == facts.By && !confirm.IsAlone)
+        if ((facts.NeedsChecker || confirm.IsCashReceipt) && confirm.By == facts.Author() && !confirm.IsAlone)
             return Refuse(Codes.Forbidden, "You entered this payment yourself. Another admin has to confirm it.");
         if (ProofIds.FaultOf(confirm.Proof) is { } wrong) return wrong;
         if (facts.Proof is { } entered && !Reference.IsSame(entered, confirm.Proof))

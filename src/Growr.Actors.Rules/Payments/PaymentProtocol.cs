@@ -298,7 +298,10 @@ public static class PaymentCommands
         /// <summary>The day the money moved, if it is neither <see cref="On"/> nor the day named with the order.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { On = null, IsAlone = false };
+        /// <summary>True if the proof is the receipt for cash of an erased borrower, who gets no code.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCashReceipt { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { On = null, IsAlone = false, IsCashReceipt = false };
     }
 
     /// <summary>

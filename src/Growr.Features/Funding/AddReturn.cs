@@ -9,7 +9,7 @@ namespace Growr.Features.Funding;
 /// <summary>
 /// Gives cash-back, a deposit or credit back to the borrower, in the way the loan was paid out. If that was to somebody
 /// else, or to a phone that the borrower may have lost since, or if the borrower is blocked, it is given in cash.
-/// An erased borrower gets it by bank instead of cash.
+/// An erased borrower gets it by bank instead of cash, unless `isCash` is set.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Direction">CASHBACK, DEPOSIT_RETURN or REFUND.</param>
@@ -18,10 +18,12 @@ namespace Growr.Features.Funding;
 /// confirmation. Not in the future, and not before the loan.</param>
 /// <param name="IsOfficeCash">For admins under the approval policy SOLE: true uses the cash box of the office instead
 /// of your own.</param>
+/// <param name="IsCash">For an erased borrower: true records cash from the office's cash box, such as a refund that a
+/// restore has lost. Confirm it today, with the number of its receipt as the proof.</param>
 [Needs(Act.MoveLoans), Essential]
 internal sealed record AddReturn(
-    LoanKey LoanKey, PaymentDirection Direction, Money Amount, DateOnly? ValueDate = null, bool IsOfficeCash = false)
-    : Command<PaymentView>
+    LoanKey LoanKey, PaymentDirection Direction, Money Amount, DateOnly? ValueDate = null, bool IsOfficeCash = false,
+    bool IsCash = false) : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
@@ -38,7 +40,7 @@ internal sealed record AddReturn(
         // A repeat says the same, also when the borrower's number has changed since.
         var to = await payments.Find(call.Tenant, key) is { Facts: var known }
             ? new PayoutTo(known.Rail, known.Target)
-            : await call.Get<PayoutTargets>().BackAsync(call.Tenant, loan);
+            : await TargetAsync(call, loan);
         var isOfficeCash = IsOfficeCash && to.Rail == PaymentRail.Cash
             && await payments.Find(call.Tenant, key) is null && OfficeCash.Admits(call);
         await payments.Lapse(loan);
@@ -52,4 +54,9 @@ internal sealed record AddReturn(
         (await payments.Send(order with { ValueDate = ValueDate })).OrThrow();
         return await call.ShownAsync(key);
     }
+
+    private async Task<PayoutTo> TargetAsync(Call call, LoanView loan) =>
+        !IsCash ? await call.Get<PayoutTargets>().BackAsync(call.Tenant, loan)
+        : await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is null ? new PayoutTo(PaymentRail.Cash)
+        : throw RefusedError.Invalid("isCash", "Leave this out: cash can be chosen only for an erased borrower.");
 }

@@ -9,7 +9,8 @@ namespace Growr.Features.Payments;
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Code">The borrower's code, for cash.</param>
-/// <param name="Proof">Reference of the payment at the provider or the bank, for all other rails.</param>
+/// <param name="Proof">Reference of the payment at the provider or the bank, for all other rails. For cash of an
+/// erased borrower, a second admin gives the number of its receipt.</param>
 [ForRepaying, Essential, Undated, WithoutReceipt]
 internal sealed record ConfirmRepayment(PaymentKey Key, string? Code = null, string? Proof = null)
     : ApprovingCommand<PaymentView>

@@ -7,7 +7,8 @@ namespace Growr.Features.Payments;
 /// <summary>Confirms money that another person gives back to the borrower.</summary>
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Code">The borrower's code, for cash.</param>
-/// <param name="Proof">Reference of the payment at the provider or the bank, for all other rails.</param>
+/// <param name="Proof">Reference of the payment at the provider or the bank, for all other rails. For cash of an
+/// erased borrower, a second admin gives the number of its receipt.</param>
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the one given with the order, else
 /// the business date. For payments confirmed by a proof. Not in the future, and not before the loan.</param>
 /// <param name="TransferTotal">For one part of a transfer for several loans: the amount of the whole transfer. Its

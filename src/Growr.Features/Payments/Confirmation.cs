@@ -22,17 +22,23 @@ internal sealed record Confirmation(
         if (Code is not null && ValueDate is not null)
             throw RefusedError.Invalid(
                 "valueDate", "Leave this out: cash counts from the day that was named when its code was requested.");
-        if (Code is not null && TransferTotal is not null)
+        // No code reaches an erased borrower, so a second person checks the receipt instead.
+        var isCashReceipt = Proof is not null && payment.Facts.Rail == PaymentRail.Cash
+            && await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is null;
+        if ((Code is not null || isCashReceipt) && TransferTotal is not null)
             throw RefusedError.Invalid("transferTotal", "Leave this out: cash is not a part of a transfer.");
-        var approved = await ApproveAsync(call, payment, loan);
+        if (isCashReceipt)
+            call.Node.Release.Require(Releases.Fifth);
+        var approved = payment.Facts.NeedsChecker || isCashReceipt ? await ApproveAsync(call, payment, loan) : null;
         var isAlone = approved == Approved.Alone;
         // Saying that money arrived, without its borrower, is for those who may move loans.
         if (Code is null && Rights.RefusalOf(call.Caller.Role, Act.MoveLoans) is { } refusal)
             throw new RefusedError(refusal);
         var today = await call.TodayAsync();
         var entry = new HandEntry.PaymentConfirmation(call.IdOf(Key), payment, Proof) { TransferTotal = TransferTotal };
-        (await call.Get<HandEntries>().EnterAsync(call, entry, () =>
-            Code is null ? ByProofAsync(call, today, isAlone) : ByCodeAsync(call, loan, today, isAlone))).OrThrow();
+        (await call.Get<HandEntries>().EnterAsync(call, entry, () => Code is null
+            ? ByProofAsync(call, today, isAlone, isCashReceipt)
+            : ByCodeAsync(call, loan, today, isAlone))).OrThrow();
         call.Get<PendingCodes>().Forget(Key.Value);
         // Once: a repeat confirms nothing, and must not give another five codes.
         if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending })
@@ -56,10 +62,10 @@ internal sealed record Confirmation(
     // mostly reads that code on the agent's.
     private static async Task<Approved?> ApproveAsync(Call call, PaymentView payment, LoanView loan)
     {
-        if (payment is not { Status: PaymentStatus.Pending, Facts: { NeedsChecker: true } facts })
+        if (payment is not { Status: PaymentStatus.Pending, Facts: var facts })
             return null;
         if (call.May(Act.MoveLoans))
-            return await call.Get<Approvals>().RequireAsync(call, RuleOf(facts), facts.By, facts.LoanKey);
+            return await call.Get<Approvals>().RequireAsync(call, RuleOf(facts), facts.Author(), facts.LoanKey);
         // The admin who ordered it can give the borrower or an agent a new PIN, and confirm in their name.
         if (call.Organization.ApprovalPolicy == ApprovalPolicy.Strict
             && (await call.Get<UserAccounts>().FindAsync(call.User))?.PinResetAt + PayoutHold.Length > call.Now)
@@ -77,11 +83,17 @@ internal sealed record Confirmation(
             call.Scope == Scope.Confirming ? ConfirmationMethod.BorrowerCode : ConfirmationMethod.AgentCode, today,
             isAlone);
 
-    private async Task<CommandReply> ByProofAsync(Call call, DateOnly today, bool isAlone)
+    private async Task<CommandReply> ByProofAsync(Call call, DateOnly today, bool isAlone, bool isCashReceipt)
     {
         var confirm = new PaymentCommands.ConfirmByProof(
             call.IdOf(Key), call.Command, call.User, Input.Words(Proof!), ConfirmationMethod.Checker);
-        return await call.Node.Payments.Send(
-            confirm with { On = today, ValueDate = ValueDate, TransferTotal = TransferTotal, IsAlone = isAlone });
+        return await call.Node.Payments.Send(confirm with
+        {
+            On = today,
+            ValueDate = ValueDate,
+            TransferTotal = TransferTotal,
+            IsAlone = isAlone,
+            IsCashReceipt = isCashReceipt,
+        });
     }
 }

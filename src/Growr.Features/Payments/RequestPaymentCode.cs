@@ -77,8 +77,8 @@ internal sealed record RequestPaymentCode(
             orderby Math.Abs(paid.On.DayNumber - (ValueDate ?? today).DayNumber), paid.Amount != Amount
             select paid.PaymentKey;
         foreach (var key in nearestFirst)
-            if (await call.Node.Payments.Find(call.Tenant, key)
-                    is { Method: ConfirmationMethod.AgentCode or ConfirmationMethod.BorrowerCode } cash
+            if (await call.Node.Payments.Find(call.Tenant, key) is { Facts.Rail: PaymentRail.Cash } cash
+                && cash.Method is not (ConfirmationMethod.Sheet or ConfirmationMethod.TopUp)
                 && ValueDates.IsSameCash(cash, dayOf(cash.AddedAt), ValueDate, today)
                 && await call.Node.Entities.Query<ProofView>(new GetProof(ProofIds.OfReversedCash(call.Tenant, key)))
                     is null)

@@ -71,8 +71,8 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
         await DoAsync(payout);
     }
 
-    private Task ReturnAsync(PaymentDirection direction) =>
-        DoAsync(new AddReturn(Key, direction, Amount, IsOfficeCash: Visit.DecidesAlone));
+    private Task ReturnAsync(PaymentDirection direction) => DoAsync(
+        new AddReturn(Key, direction, Amount, IsOfficeCash: Visit.DecidesAlone, IsCash: form["isCash"] == "yes"));
 
     private async Task RepayAsync(Command<PaymentView> entry, string? proof)
     {
@@ -142,6 +142,7 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
         {
             _ when payment.AwaitsDate() =>
                 T["The payment is stored, and will be posted once today's date is confirmed."],
+            PaymentStatus.Pending when row.BorrowerId is null && facts.Rail == PaymentRail.Cash => Visit.Proposed,
             PaymentStatus.Pending when facts.NeedsChecker && Visit.DecidesAlone => facts.Rail == PaymentRail.Cash
                 ? T["The borrower confirms it on their phone, or tells you the code."]
                 : Visit.Proposed,
