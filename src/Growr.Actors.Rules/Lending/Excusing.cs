@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using static Growr.Actors.Common.Decision;
@@ -73,32 +74,37 @@ public sealed record GroupMeeting(DateOnly On, DateOnly? PreviousOn)
 {
     // A meeting moves no due date, so that a sheet cannot lower the arrears of a member who misses it.
 
-    /// <summary>The meetings since the previous one that fell on holidays; null if none did.</summary>
+    /// <summary>The holidays since the previous meeting, in order; null if there were none.</summary>
     [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public SkippedMeetings? Skipped { get; init; }
+    public ImmutableList<DateOnly>? Holidays { get; init; }
 
-    /// <summary>A group has no fixed day, so the weekdays of this meeting and of the previous one count.</summary>
-    public GroupMeeting In(WorkingDays? calendar)
-    {
-        var holidays = Enumerable.Range(-DaysMax, DaysMax).Select(On.AddDays)
-            .Where(day => day.DayOfWeek == On.DayOfWeek || day.DayOfWeek == PreviousOn?.DayOfWeek)
-            .Where(day => !(day <= PreviousOn) && calendar?.IsHoliday(day) == true).ToList();
-        return this with { Skipped = holidays is [] ? null : new(holidays[0], holidays[^1]) };
-    }
+    /// <summary>A group has no fixed day, so any holiday may have been the day that it had agreed on.</summary>
+    public GroupMeeting In(WorkingDays? calendar) => WithHolidays(Enumerable.Range(-DaysMax, DaysMax)
+        .Select(On.AddDays).Where(day => !(day <= PreviousOn) && calendar?.IsHoliday(day) == true));
 
-    /// <summary>Whether it is at most a period after a due date, or would have been without holidays.</summary>
+    public GroupMeeting WithoutHolidays(Predicate<DateOnly> isLeftOut) =>
+        WithHolidays(Holidays?.RemoveAll(isLeftOut) ?? []);
+
+    /// <summary>Whether it is at most a period after a due date. A holiday in that period starts it again.</summary>
     public bool IsWithinPeriodOf(DateOnly dueOn, LoanTerms terms)
     {
-        return On <= PeriodAfter(dueOn)
-            || (Skipped is { } days && days.FirstOn <= PeriodAfter(dueOn) && On <= PeriodAfter(days.LastOn));
+        var startsOn = (Holidays ?? []).Where(holiday => holiday > dueOn)
+            .Aggregate(dueOn, (start, holiday) => holiday <= PeriodAfter(start) ? holiday : start);
+        return On <= PeriodAfter(startsOn);
 
         DateOnly PeriodAfter(DateOnly day) => Calendar.Step(day, terms.PeriodUnit, terms.PeriodEvery, 1);
     }
 
     public bool IsFirstAfter(DateOnly dueOn) => dueOn < On && On <= dueOn.AddDays(DaysMax) && !(PreviousOn >= dueOn);
 
+    public bool Equals(GroupMeeting? other) => other is not null && On == other.On && PreviousOn == other.PreviousOn
+        && (Holidays ?? []).SequenceEqual(other.Holidays ?? []);
+
+    public override int GetHashCode() => HashCode.Combine(On, PreviousOn);
+
+    private GroupMeeting WithHolidays(IEnumerable<DateOnly> days) =>
+        this with { Holidays = days.ToImmutableList() is [_, ..] holidays ? holidays : null };
+
     // A period can be as long as a season.
     public const int DaysMax = 31;
 }
-
-public sealed record SkippedMeetings(DateOnly FirstOn, DateOnly LastOn);

@@ -33,10 +33,14 @@ internal sealed class MeetingDays : IMeetingCalendar
             return;
         var rows = await call.Get<SheetIndex>().RowsFromAsync(call.Tenant, first.AddDays(1));
         await foreach (var held in HeldAsync(call, rows.Select(row => row.Id)))
-            if (await MeetingAsync(call, held.GroupId, held.On) is { Skipped: { } skipped } meeting
-                && holidays.Exists(day => skipped.FirstOn <= day && day <= skipped.LastOn))
-                await TellLaterAsync(call, held,
-                    (await LoansOfAsync(call, held)).Where(loan => NeedsHolidays(loan, meeting)), cause: $"{first:O}");
+        {
+            var meeting = await MeetingAsync(call, held.GroupId, held.On);
+            var before = meeting.WithoutHolidays(holidays.Contains);
+            if (meeting == before)
+                continue;
+            var gaining = (await LoansOfAsync(call, held)).Where(loan => ExcusesMore(loan, meeting, than: before));
+            await TellLaterAsync(call, held, gaining, cause: $"{first:O}");
+        }
     }
 
     /// <summary>The group's next sheet becomes the first meeting after the due dates of a cancelled one.</summary>
@@ -111,11 +115,11 @@ internal sealed class MeetingDays : IMeetingCalendar
         // Under BASIC one admin decides, and must not be able to excuse the lateness of a whole year.
         if (meeting.On < openedOn.AddDays(-ExcusingDaysBackMax))
             return;
-        var isDoubted = meeting.Skipped is { } days && days.FirstOn <= await CalendarChange.LastBackdatedAsync(call);
-        var certain = isDoubted ? meeting with { Skipped = null } : meeting;
+        var lastBackdated = meeting.Holidays is null ? null : await CalendarChange.LastBackdatedAsync(call);
+        var certain = meeting.WithoutHolidays(holiday => holiday <= lastBackdated);
         var isLate = loans.ToLookup(loan => meeting.On < openedOn || IsLongLate(loan, certain, openedOn));
         await Task.WhenAll(isLate[false].Select(loan => TellAsync(call, loan, certain)));
-        var waiting = isLate[true].Concat(isLate[false].Where(loan => isDoubted && NeedsHolidays(loan, meeting)))
+        var waiting = isLate[true].Concat(isLate[false].Where(loan => ExcusesMore(loan, meeting, than: certain)))
             .Select(loan => loan.Key).ToList();
         if (waiting is [])
             return;
@@ -128,8 +132,8 @@ internal sealed class MeetingDays : IMeetingCalendar
     private static bool IsLongLate(LoanView loan, GroupMeeting meeting, DateOnly openedOn) => ExcusedBy(meeting, loan)
         .Any(line => line.DaysPastDue > UnapprovedDaysMax && line.Due.AddDays(UnapprovedDaysMax) < openedOn);
 
-    private static bool NeedsHolidays(LoanView loan, GroupMeeting meeting) =>
-        ExcusedBy(meeting, loan).Except(ExcusedBy(meeting with { Skipped = null }, loan)).Any();
+    private static bool ExcusesMore(LoanView loan, GroupMeeting meeting, GroupMeeting than) =>
+        ExcusedBy(meeting, loan).Except(ExcusedBy(than, loan)).Any();
 
     private static IEnumerable<ScheduleLine> ExcusedBy(GroupMeeting meeting, LoanView loan) => loan.Schedule.Where(
         line => meeting.IsFirstAfter(line.Due) && meeting.IsWithinPeriodOf(line.Due, loan.PlanTerms ?? loan.Terms));

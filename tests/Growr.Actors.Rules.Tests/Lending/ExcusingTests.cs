@@ -167,10 +167,14 @@ public sealed class ExcusingTests
     [InlineData(16, 0, new[] { 9 })]
     [InlineData(15, 0, new[] { 9 })]
     [InlineData(23, 0, new[] { 9, 16 })]
-    [InlineData(16, 9, new[] { 10 })]
+    [InlineData(16, 0, new[] { 10 })]
+    [InlineData(25, 0, new[] { 12, 19 })]
+    [InlineData(18, 11, new[] { 10 })]
+    [InlineData(16, 9, new[] { 3, 15 })]
+    [InlineData(30, 23, new[] { 9, 23 })]
     [InlineData(23, 16, new[] { 9 })]
     [InlineData(23, 16, new[] { 16 })]
-    public void A_holiday_on_the_day_of_a_moved_meeting_excuses_one_more_period(int day, int daysLate, int[] holidays)
+    public void A_holiday_on_any_day_of_the_excused_period_starts_it_again(int day, int daysLate, int[] holidays)
     {
         var calendar = new WorkingDays { Holidays = [.. holidays.Select(off => new Holiday("Break", Day(off)))] };
         var meeting = new GroupMeeting(Day(day), Day(2)).In(calendar);
@@ -178,6 +182,7 @@ public sealed class ExcusingTests
         Assert.True(_books.On(Day(day)).Try(new NoteMeeting(Id, _books.Story.NextId, Agent, meeting)));
 
         Assert.Equal(daysLate, View.DaysPastDue);
+        _books.Story.Unchanged(_books.Loan, new NoteMeeting(Id, _books.Story.NextId, Agent, meeting.In(calendar)));
     }
 
     [Theory]

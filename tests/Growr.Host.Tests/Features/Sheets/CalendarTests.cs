@@ -246,7 +246,7 @@ public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), ICl
         if (!isEnteredLate)
             await DeclareAsync(holiday);
 
-        await Meeting.DoAsync(new OpenSheet(Meeting.Group.Id, holiday.AddDays(7)));
+        await Meeting.DoAsync(new OpenSheet(Meeting.Group.Id, holiday.AddDays(6)));
 
         if (isEnteredLate)
         {

@@ -1,4 +1,5 @@
 using Growr.Actors.Payments;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Payments;
 using Growr.Features.Sheets;
 using Growr.Features.Tenancy;
@@ -137,7 +138,13 @@ internal static class SheetMoves
     private static async Task<ShownSheet> OpenAsync(Play play, Office office, IEnumerable<Borrower> members)
     {
         var group = await SaveGroupAsync(play, office, members);
-        return await office.DoAsync(new OpenSheet(group, play.Today), await office.AgentAsync(members.First().Agent));
+        var agent = await office.AgentAsync(members.First().Agent);
+        var open = new OpenSheet(group, play.Today);
+        // A holiday that was entered late lengthens the meeting's excuse only with two admins.
+        if (play.World.Holidays.Count > 0)
+            foreach (var id in await office.ProposeAsync(open, agent))
+                Assert.Equal(1, await office.DecideInInboxAsync(new ConfirmProposal(id)));
+        return await office.DoAsync(open, agent);
     }
 
     /// <returns>The ID of a new group, whose agent is that of its members.</returns>

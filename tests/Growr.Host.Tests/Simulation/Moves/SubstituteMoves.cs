@@ -19,7 +19,10 @@ internal static class SubstituteMoves
         {
             var substitute = await office.RegisterAsync("Substitute", UserType.OriginatorAgent);
             var group = await SheetMoves.SaveGroupAsync(play, office, [borrower]);
-            var sheet = (await office.DoAsync(new OpenSheet(group, play.Today))).Id;
+            var open = new OpenSheet(group, play.Today);
+            if (play.World.Holidays.Count > 0)
+                await office.DecideInInboxAsync(open);
+            var sheet = (await office.DoAsync(open)).Id;
             await office.DoAsync(new ReassignSheet(sheet, substitute.Id));
             await office.DoAsync(new SubmitSheet(sheet, [new(borrower.Loan[office], paid)], paid));
             // One approval books a sheet that waits, and another a line that looks like a double.
