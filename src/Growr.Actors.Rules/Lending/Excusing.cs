@@ -20,14 +20,20 @@ internal static class Excusing
 
     // It is stored even if the loan does not know the meeting, whose excuse may still wait for approval.
     public static Decision<ILoanEvent> Decide(Loan loan, SetMeetingStatus set, EventMeta meta) =>
-        loan.Account is { } account && account.CancelledMeetings.Contains(set.On) != set.IsCancelled
-            ? WithConsequences(loan, new MeetingStatusSet(meta, loan.Key, set.On, set.IsCancelled), set.On)
+        loan.Account is { } account && (account.CancelledMeetings.Contains(set.On) != set.IsCancelled
+            || (set.IsInserted && !account.InsertedMeetings.Contains(set.On)))
+            ? WithConsequences(loan,
+                new MeetingStatusSet(meta, loan.Key, set.On, set.IsCancelled) { IsInserted = set.IsInserted }, set.On)
             : AlreadyDone<ILoanEvent>();
 
     public static Decision<ILoanEvent> Decide(Loan loan, MoveDueDate move, EventMeta meta) =>
         Moved(loan, move.On, move.NextOn, meta) is { } moved
             ? WithConsequences(loan, moved, move.On)
             : AlreadyDone<ILoanEvent>();
+
+    public static LoanAccount WithMeetingStatus(this LoanAccount account, MeetingStatusSet set) => account.WithMeetings(
+        cancelled: set.IsCancelled ? account.CancelledMeetings.Add(set.On) : account.CancelledMeetings.Remove(set.On),
+        inserted: set.IsInserted ? account.InsertedMeetings.Add(set.On) : account.InsertedMeetings);
 
     /// <summary>Null if the day off moves nothing.</summary>
     public static DueDateMoved? Moved(Loan loan, DateOnly on, DateOnly? nextOn, EventMeta meta) =>
@@ -49,10 +55,13 @@ internal static class Excusing
         var last = account.Instalments.Where(later => later.Number >= row.Number)
             .TakeWhile(later => IsHoliday(account, later.Period.MovedFrom ?? later.PayBy)).LastOrDefault() ?? row;
         var dueOn = last.Period.MovedFrom is { } planned && planned > last.PayBy ? planned : last.PayBy;
-        return account.Meetings
+        var excusedUntil = account.Meetings
             .Where(meeting => meeting.IsFirstAfter(row.PayBy) && meeting.IsWithinPeriodOf(dueOn, account.Terms))
             .Where(meeting => !account.CancelledMeetings.Contains(meeting.On))
             .Max(meeting => (DateOnly?)meeting.On);
+        // That meeting is no longer the first if a sheet was restored or entered before it.
+        return account.InsertedMeetings.Except(account.CancelledMeetings)
+            .Where(day => row.PayBy <= day && day < excusedUntil).Min(day => (DateOnly?)day) ?? excusedUntil;
     }
 
     private static bool IsHoliday(LoanAccount account, DateOnly day) =>

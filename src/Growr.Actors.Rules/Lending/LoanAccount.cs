@@ -50,6 +50,7 @@ public sealed record LoanAccount
     /// <summary>The meetings of the borrower's group that came after a due date.</summary>
     public ImmutableList<GroupMeeting> Meetings { get; init; } = [];
     internal ImmutableList<DateOnly> CancelledMeetings { get; private init; } = [];
+    internal ImmutableList<DateOnly> InsertedMeetings { get; private init; } = [];
 
     /// <summary>All days off among the facts of the last replay. A meeting must know the later ones in advance.
     /// </summary>
@@ -214,9 +215,8 @@ public sealed record LoanAccount
     public LoanAccount WithMeeting(GroupMeeting meeting) =>
         (this with { Meetings = Meetings.Add(meeting) }).Replay(Facts, Pauses);
 
-    internal LoanAccount WithMeetingStatus(DateOnly on, bool isCancelled) =>
-        (this with { CancelledMeetings = isCancelled ? CancelledMeetings.Add(on) : CancelledMeetings.Remove(on) })
-            .Replay(Facts, Pauses);
+    internal LoanAccount WithMeetings(ImmutableList<DateOnly> cancelled, ImmutableList<DateOnly> inserted) =>
+        (this with { CancelledMeetings = cancelled, InsertedMeetings = inserted }).Replay(Facts, Pauses);
 
     internal LoanAccount WithRefinanced(Lateness? earlier) =>
         (this with { Contract = Contract with { Refinanced = earlier } }).Replay(Facts, Pauses);
@@ -361,7 +361,7 @@ public sealed record LoanAccount
         var account = Open(Contract, DisbursedOn, AnchorOn) with
         {
             Pauses = pauses, IsAsReleased = IsAsReleased, CashBackPaidMinorUnits = CashBackPaidMinorUnits,
-            Meetings = Meetings, CancelledMeetings = CancelledMeetings,
+            Meetings = Meetings, CancelledMeetings = CancelledMeetings, InsertedMeetings = InsertedMeetings,
             DaysOff = Meetings.IsEmpty ? [] : [.. facts.OfType<AccountFact.DayOff>().Select(off => off.On)],
         };
         // OrderBy is stable: facts of one day keep their order of arrival.

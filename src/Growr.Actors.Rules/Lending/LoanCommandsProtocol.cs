@@ -157,7 +157,11 @@ public static class LoanCommands
 
     /// <summary>The meeting of a day excuses nothing while it is cancelled.</summary>
     public sealed record SetMeetingStatus(
-        EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On, bool IsCancelled) : ILoanCommand;
+        EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On, bool IsCancelled) : ILoanCommand
+    {
+        /// <summary>The group already has a later sheet, whose excuse ends at this meeting.</summary>
+        public bool IsInserted { get; init; }
+    }
 
     /// <summary>
     /// Days from <paramref name="FromOn"/> until before <paramref name="UntilOn"/>, at most 366, do not count as late.

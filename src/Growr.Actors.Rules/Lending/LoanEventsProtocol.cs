@@ -232,7 +232,11 @@ public static class LoanEvents
     public sealed record MeetingNoted(EventMeta Meta, LoanKey LoanKey, GroupMeeting Meeting) : ILoanEvent;
 
     [Since(Releases.Fifth)]
-    public sealed record MeetingStatusSet(EventMeta Meta, LoanKey LoanKey, DateOnly On, bool IsCancelled) : ILoanEvent;
+    public sealed record MeetingStatusSet(EventMeta Meta, LoanKey LoanKey, DateOnly On, bool IsCancelled) : ILoanEvent
+    {
+        [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsInserted { get; init; }
+    }
 
     [Since(Releases.Fifth)]
     public sealed record RefinancingCorrected(EventMeta Meta, LoanKey LoanKey, Lateness? Refinanced) : ILoanEvent;

@@ -82,7 +82,7 @@ internal static class LoanHistory
         LoanCured e => (loan with { Status = LoanStatus.Disbursed, DefaultedOn = e.IsDefaultUndone ? null : loan.DefaultedOn }).Tell(NoticeKind.Disbursed),
         ServiceRequested or ServiceCodeRejected or ServiceExpired or ServiceLocked or ServiceProvided => Servicing.Apply(loan, @event),
         MeetingNoted e => loan with { Account = loan.Account!.WithMeeting(e.Meeting) },
-        MeetingStatusSet e => loan with { Account = loan.Account!.WithMeetingStatus(e.On, e.IsCancelled) },
+        MeetingStatusSet e => loan with { Account = loan.Account!.WithMeetingStatus(e) },
         RefinancingCorrected e => Refinancing.Apply(loan, e.Refinanced),
         DueDateMoved e => loan with { Account = loan.Account!.WithDayOff(new(e.On, e.NextOn)) },
         DelinquencyPaused e => loan with

@@ -46,8 +46,7 @@ internal sealed class MeetingDays : IMeetingCalendar
     /// <summary>The group's next sheet becomes the first meeting after the due dates of a cancelled one.</summary>
     public static async Task PassOnAsync(Call call, SheetView cancelled)
     {
-        var ids = (await call.Get<SheetIndex>().RowsFromAsync(call.Tenant, cancelled.On.AddDays(1)))
-            .Where(row => row.GroupId == cancelled.GroupId).OrderBy(row => row.Day).Select(row => row.Id);
+        var ids = (await call.Get<SheetIndex>().RowsAfterAsync(call.Tenant, cancelled)).Select(row => row.Id);
         if (await HeldAsync(call, ids).FirstOrDefaultAsync() is { } next)
             await TellLaterAsync(call, next, await LoansOfAsync(call, next), cause: cancelled.Id);
     }
@@ -57,7 +56,7 @@ internal sealed class MeetingDays : IMeetingCalendar
     {
         var meeting = await MeetingAsync(call, groupId, on);
         var excused = Array.FindAll(loans, loan => Excuses(call, loan, meeting));
-        await Task.WhenAll(excused.Select(loan => SetStatusAsync(call.Node, call.Tenant, loan, on, false)));
+        await Task.WhenAll(excused.Select(loan => SetStatusAsync(call.Node, call.Tenant, loan, on)));
         await TellOrProposeAsync(call, groupId, meeting, await call.TodayAsync(), excused, cause: "opened");
         return await Task.WhenAll(
             loans.Select(loan => excused.Contains(loan) ? call.ShownAsync(loan.Key) : Task.FromResult(loan)));
@@ -72,13 +71,19 @@ internal sealed class MeetingDays : IMeetingCalendar
         await call.ChangeAsync(new LoanCommands.NoteMeeting(call.IdOf(loan.Key), command, ActorId.System, meeting));
     }
 
-    /// <summary>A cancelled sheet excuses nothing, until it is opened again or its correction is booked.</summary>
+    /// <summary>
+    /// A cancelled sheet excuses nothing, until it is opened again or its correction is booked. Then it takes back
+    /// what later sheets have excused in its place, and so does a sheet that is entered after them.
+    /// </summary>
     public static async Task FollowAsync(GrowrNode node, TenantId tenant, SheetView sheet)
     {
         var isCancelled = sheet.Status == SheetStatus.Cancelled;
         var mayBeRestored = sheet is { Status: SheetStatus.Open or SheetStatus.Booked }
             and ({ Reopenings: > 0 } or { Reason: not null });
-        if (!(isCancelled || mayBeRestored) || !node.Release.TryRequire(Releases.Fifth))
+        var isInserted = (mayBeRestored || sheet.Status == SheetStatus.Booked)
+            && (await node.Get<SheetIndex>().RowsAfterAsync(tenant, sheet))
+                .Exists(later => mayBeRestored || later.OpenedAt < sheet.OpenedAt);
+        if (!(isCancelled || mayBeRestored || isInserted) || !node.Release.TryRequire(Releases.Fifth))
             return;
         // A loan that was entered late, or is in another currency, knows the meeting and has no line.
         var keys = sheet.Lines.Select(line => line.LoanKey).ToHashSet();
@@ -86,18 +91,20 @@ internal sealed class MeetingDays : IMeetingCalendar
         var groups = await node.Get<Groups>().ReadAsync(tenant, sheet.GroupId, agent: null);
         foreach (var member in groups.SelectMany(group => group.MemberIds))
             keys.UnionWith((await node.Get<LoanLookup>().LoansOfAsync(tenant, member))
-                .Where(loan => loan.Schedule.Any(line => meeting.IsFirstAfter(line.Due))).Select(loan => loan.Key));
+                .Where(loan => loan.Schedule.Any(line => line.Due == sheet.On || meeting.IsFirstAfter(line.Due)))
+                .Select(loan => loan.Key));
         foreach (var key in keys)
             if (await node.Lending.Find(tenant, key) is { } loan)
-                await SetStatusAsync(node, tenant, loan, sheet.On, isCancelled);
+                await SetStatusAsync(node, tenant, loan, sheet.On, isCancelled, isInserted);
     }
 
     private static async Task SetStatusAsync(
-        GrowrNode node, TenantId tenant, LoanView loan, DateOnly on, bool isCancelled)
+        GrowrNode node, TenantId tenant, LoanView loan, DateOnly on, bool isCancelled = false, bool isInserted = false)
     {
-        var command = new CommandId($"meeting:{on.DayNumber}:{isCancelled}:{loan.Version}");
-        (await node.Entities.Send(new LoanCommands.SetMeetingStatus(
-            new(tenant, EntityKinds.Loans, loan.Key.Value), command, ActorId.System, on, isCancelled))).OrThrow();
+        var command = new CommandId($"meeting:{on.DayNumber}:{isCancelled}:{isInserted}:{loan.Version}");
+        var set = new LoanCommands.SetMeetingStatus(
+            new(tenant, EntityKinds.Loans, loan.Key.Value), command, ActorId.System, on, isCancelled);
+        (await node.Entities.Send(set with { IsInserted = isInserted })).OrThrow();
     }
 
     /// <summary>It needs the approval that it would have needed when the sheet was opened.</summary>

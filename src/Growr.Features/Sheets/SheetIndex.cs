@@ -28,6 +28,11 @@ internal sealed class SheetIndex(GrowrNode node, AccountsStore store) : ITypedCa
     public Task<List<SheetRow>> RowsFromAsync(TenantId tenant, DateOnly day) => store.DoAsync(db => db.Sheets
         .AsNoTracking().Where(row => row.TenantId == tenant.Value && row.Day >= day.DayNumber).ToListAsync());
 
+    /// <summary>The later sheets of the same group, in order.</summary>
+    public Task<List<SheetRow>> RowsAfterAsync(TenantId tenant, SheetView sheet) => store.DoAsync(db => db.Sheets
+        .AsNoTracking().Where(row => row.TenantId == tenant.Value && row.GroupId == sheet.GroupId)
+        .Where(row => row.Day > sheet.On.DayNumber).OrderBy(row => row.Day).ToListAsync());
+
     /// <summary>When each agent got a first sheet.</summary>
     public Task<Dictionary<ActorId, DateTimeOffset>> FirstAsync(TenantId tenant) => store.DoAsync(db => db.Sheets
         .Where(row => row.TenantId == tenant.Value).GroupBy(row => row.AgentId)

@@ -153,6 +153,33 @@ public sealed class ExcusingTests
             (View.Status, View.OutstandingAmount, View.Schedule[0].DaysPastDue, _books.Of(LedgerAccount.Penalties));
     }
 
+    [Theory]
+    [InlineData(9, 11, LoanStatus.Disbursed)]
+    [InlineData(7, 11, LoanStatus.Disbursed)]
+    [InlineData(9, 9, LoanStatus.Repaid)]
+    [InlineData(6, 11, LoanStatus.Repaid)]
+    public void A_restored_meeting_ends_the_excuse_of_the_next_one(int restored, int paid, LoanStatus status)
+    {
+        Assert.True(SetStatus(restored, isCancelled: true));
+        _books.On(Day(paid)).Pay("all", "4160");
+        Meet(11, previous: 2);
+
+        Assert.True(SetStatus(restored, isCancelled: false, isInserted: true));
+
+        Assert.Equal(status, View.Status);
+        Assert.False(SetStatus(restored, isCancelled: false, isInserted: true));
+        Assert.True(SetStatus(restored, isCancelled: true));
+        Assert.Equal(LoanStatus.Repaid, View.Status);
+    }
+
+    [Fact]
+    public void An_excuse_that_is_approved_later_also_ends_at_an_inserted_meeting()
+    {
+        Assert.True(SetStatus(9, isCancelled: false, isInserted: true));
+        Meet(11, previous: 2);
+        Assert.Equal(4, View.DaysPastDue);
+    }
+
     [Fact]
     public void A_postponed_meeting_excuses_by_its_new_day_and_not_by_a_late_approval_of_the_old_one()
     {
@@ -216,8 +243,8 @@ public sealed class ExcusingTests
         Assert.Equal(0, books.Of(LedgerAccount.Loans));
     }
 
-    private bool SetStatus(int day, bool isCancelled) =>
-        _books.Try(new SetMeetingStatus(Id, _books.Story.NextId, Admin, Day(day), isCancelled));
+    private bool SetStatus(int day, bool isCancelled, bool isInserted = false) => _books.Try(
+        new SetMeetingStatus(Id, _books.Story.NextId, Admin, Day(day), isCancelled) { IsInserted = isInserted });
 
     private static DateOnly Day(int day) => Tuesday.AddDays(day);
 

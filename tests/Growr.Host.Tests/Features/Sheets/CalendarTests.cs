@@ -219,7 +219,7 @@ public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), ICl
     }
 
     [Fact]
-    public async Task The_next_sheet_takes_over_the_excuse_of_a_cancelled_one()
+    public async Task The_next_sheet_takes_over_the_excuse_of_a_cancelled_one_until_that_is_restored()
     {
         await GatherAsync(members: 1, days: 9);
         var first = await Meeting.OpenAsync();
@@ -233,6 +233,22 @@ public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), ICl
 
         await House.IdleAsync();
         Assert.Equal(Amounts(0), await EachAsync(loan => loan.Penalties));
+
+        await Meeting.CorrectAsync(first, member: 0, paid: 100);
+
+        Assert.Equal(Amounts(50), await EachAsync(loan => loan.Schedule[0].Penalty));
+    }
+
+    [Fact]
+    public async Task A_sheet_that_is_entered_after_the_next_one_ends_its_excuse()
+    {
+        await GatherAsync(members: 2, days: 9);
+        await Meeting.SendAsync(await Meeting.OpenAsync(), 550, 0);
+        await PassAsync(1);
+
+        await Meeting.SendAsync(await Meeting.OpenAsync(inDays: -3, by: Lender.Admin), 0, 550);
+
+        Assert.Equal(Amounts(50, 0), await EachAsync(loan => loan.Schedule[0].Penalty));
     }
 
     [Theory]
