@@ -30,7 +30,7 @@ internal sealed record SessionView(string Id, DateTimeOffset CreatedAt, DateTime
 }
 
 /// <summary>
-/// A person to invite. Admins, investors and operators need an e-mail address, agents and borrowers a phone number.
+/// A person to invite. Agents and borrowers need a phone number, and all others an e-mail address.
 /// </summary>
 internal sealed record NewMember
 {
@@ -45,7 +45,7 @@ internal sealed record NewMember
     /// <summary>Name of the person, 1 to 120 characters.</summary>
     public required string Name { get; init; }
 
-    /// <summary>E-mail address of an admin, investor or operator.</summary>
+    /// <summary>E-mail address of an admin, auditor, investor or operator.</summary>
     public string? Email { get; init; }
 
     /// <summary>

@@ -10,7 +10,7 @@ namespace Growr.Features.Accounts;
 /// <param name="Type">Kind of account.</param>
 /// <param name="Status">Whether the person has registered, and whether the account can be used.</param>
 /// <param name="Name">Name of the person, 1 to 120 characters; empty for an API key without READ_PEOPLE.</param>
-/// <param name="Email">E-mail address of an admin, investor or operator; null for others.</param>
+/// <param name="Email">E-mail address of an admin, auditor, investor or operator; null for others.</param>
 /// <param name="Phone">Phone number of an agent or borrower, with + and the country code; null for others, and for a
 /// member who has a `cardNumber`.</param>
 /// <param name="Locale">Language of messages to the person, such as en.</param>
