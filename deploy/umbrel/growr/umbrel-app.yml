@@ -6,8 +6,8 @@ name: Growr
 version: "1.4.0"
 tagline: Micro-lending for cooperatives, in books that anybody can verify
 description: >-
-  Growr keeps the loans, payments and funds of a lending cooperative. It publishes signed books without names, from
-  which anybody can recompute its figures.
+  Growr keeps the loans, payments and funds of a lending cooperative. It publishes signed books without names, with
+  which anybody can verify that its published figures were not changed afterwards.
 
 
   The node speaks TLS on port 4974, with a certificate that it makes itself. Wallets and other nodes accept only a
@@ -21,8 +21,8 @@ description: >-
   At the first start the app's log shows a setup code, with which you register as the operator: right-click the app and
   choose Troubleshoot.
 releaseNotes: >-
-  The node can now make its own encrypted backups. Set GROWR_BACKUP_TO in settings.env, as the manual describes, and
-  print the recovery key.
+  Make a backup before you update, and read the manual's page on upgrades. If the node makes no backups yet, set
+  GROWR_BACKUP_TO in settings.env, and print the recovery key.
 
 # Umbrel keeps its copies for a year, which is too long for the keys of erased people. And a node that went on from a
 # copy of its folder would not know it, and could pay loans out twice.
