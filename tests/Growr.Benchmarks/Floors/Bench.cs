@@ -13,11 +13,14 @@ namespace Growr.Benchmarks.Floors;
 /// <param name="Ours">The published program that is measured.</param>
 internal sealed record Bench(Site Site, string Ours)
 {
-    /// <summary>The published program of another release than 1.2.0 to compare with.</summary>
+    /// <summary>The commit of the release that a group's floors refer to; by default that of 1.2.0.</summary>
+    public string Baseline { get; init; } = "75d4fdbc";
+
+    /// <summary>The published program to compare with, in place of the baseline's.</summary>
     public string? Beside { get; init; }
 
     /// <summary>What the rows call the release that they compare with.</summary>
-    public string Released => Path.GetFileName(Path.GetDirectoryName(Beside)) ?? "75d4fdbc";
+    public string Released => Path.GetFileName(Path.GetDirectoryName(Beside)) ?? Baseline;
 
     /// <summary>The size of the large fill, if it is not the usual one.</summary>
     public int? LargeLoans { get; init; }

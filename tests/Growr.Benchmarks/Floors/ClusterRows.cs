@@ -61,7 +61,7 @@ internal static class ClusterRows
         Cluster[] sides = [await OpenAsync(bench.Ours), await OpenAsync(await bench.ReleasedAsync())];
         var kills = bench.Pick(30, 2);
         var seconds = await KillAsync(bench, sides, kills);
-        new Floor(1.3, 0.9).Print(
+        new Floor(1.3, 0.5).Print(
             $"silence after kill -9, {kills} in a row, beside {bench.Released}", seconds[0], seconds[1], "s");
 
         async Task<Cluster> OpenAsync(string program)

@@ -7,6 +7,8 @@ namespace Growr.Benchmarks.Floors;
 /// <summary>Growth and speed of the published program, each as a ratio within one run.</summary>
 internal static class FloorTable
 {
+    private const string LatestRelease = "9c5c07b9";
+
     private static bool _hasFailed;
 
     /// <returns>The exit code: 1 if a row could not be measured. A floor that is missed is only printed.</returns>
@@ -30,7 +32,7 @@ internal static class FloorTable
         foreach (var name in names is [] ? [.. Groups.Keys] : names)
             await TryAsync(name, async () =>
             {
-                if (name is not (BlockRows.Group or OfferRows.Group))
+                if (name is not (BlockRows.Group or OfferRows.Group or FundRows.Group))
                     program ??= await Bench.PublishAsync("HEAD", stop);
                 var began = Stopwatch.StartNew();
                 await using var site = new Site { IsSmall = isSmall, Kept = kept, Stop = stop };
@@ -58,6 +60,7 @@ internal static class FloorTable
     private static async Task PrepareAsync(Bench bench)
     {
         await bench.ReleasedAsync();
+        await (bench with { Baseline = LatestRelease }).ReleasedAsync();
         await bench.StartedAsync(bench.Small);
         await bench.StartedAsync(bench.TenthOfMedium);
         await bench.OnPostgresAsync(bench.Medium, isCluster: false);
@@ -68,8 +71,8 @@ internal static class FloorTable
     private static readonly OrderedDictionary<string, Func<Bench, Task>> Groups = new()
     {
         ["prepare"] = PrepareAsync,
-        ["start"] = StartRows.BesideReleasedAsync,
-        ["released"] = RequestRows.BesideReleasedAsync,
+        ["start"] = bench => StartRows.BesideReleasedAsync(bench with { Baseline = LatestRelease }),
+        ["released"] = bench => RequestRows.BesideReleasedAsync(bench with { Baseline = LatestRelease }),
         ["report"] = MonthRows.ReportAsync,
         ["waits"] = DiskRows.WaitsAsync,
         ["slow-disk"] = DiskRows.RatesAsync,
@@ -90,5 +93,6 @@ internal static class FloorTable
         ["silence"] = ClusterRows.SilenceAsync,
         [BlockRows.Group] = BlockRows.ByAddressesAsync,
         [OfferRows.Group] = OfferRows.ByProjectsAsync,
+        [FundRows.Group] = FundRows.BesideYoungAsync,
     };
 }

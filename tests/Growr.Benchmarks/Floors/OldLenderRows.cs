@@ -9,7 +9,7 @@ namespace Growr.Benchmarks.Floors;
 /// </summary>
 internal static class OldLenderRows
 {
-    private const int Years = 9;
+    public const int Years = 9;
 
     public static async Task BesideYoungAsync(Bench bench)
     {

@@ -56,7 +56,7 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
     {
         await using var applicants = await Applicants.StartAsync();
         var rows = new RequestRows(bench, applicants) { WarmingBlocks = 5 };
-        var (floor, then, released) = (new Floor(1.1, 0.7), bench.Released, await bench.OfReleasedAsync());
+        var (floor, then, released) = (new Floor(1.1, 0.8), bench.Released, await bench.OfReleasedAsync());
         Side<GrowrLender>[] sides =
         [
             await rows.StartAsync("ours", await bench.CopyOfStartedAsync(bench.Small), bench.Ours, Costs.NoPatrol),

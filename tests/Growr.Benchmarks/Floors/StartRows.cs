@@ -28,7 +28,7 @@ internal static class StartRows
         });
         Site.Note($"an admin has signed in and has a list after {Costs.Median(sides[0].Listed):0.00} s, "
             + $"beside {Costs.Median(sides[1].Listed):0.00}");
-        var (floor, megabytes) = (new Floor(1.1, 0.7), Array.ConvertAll(sides, side => Costs.Median(side.Megabytes)));
+        var (floor, megabytes) = (new Floor(1.1, 0.8), Array.ConvertAll(sides, side => Costs.Median(side.Megabytes)));
         floor.Print($"start to the first answer beside {bench.Released}", seconds[0], seconds[1], "s");
         floor.Print($"memory of an idle node beside {bench.Released}", megabytes[0], megabytes[1], "MB");
     }
