@@ -17,8 +17,11 @@ internal sealed record CorrectSheet(string Id, LoanKey LoanKey, Money Amount, st
 {
     protected override async Task<ShownSheet> RunAsync(Call call)
     {
-        await call.SheetAsync(Id);
-        return await call.ChangeAsync(new SheetCommands.CorrectSheet(
+        var sheet = await call.SheetAsync(Id);
+        var shown = await call.ChangeAsync(new SheetCommands.CorrectSheet(
             call.SheetIdOf(Id), call.Command, call.User, LoanKey, Amount, await call.ReasonAsync(LoanKey, Reason)));
+        if (sheet.Status == SheetStatus.Cancelled && call.Receipt is null)
+            await MeetingDays.RestoreAsync(call, sheet);
+        return shown;
     }
 }

@@ -51,6 +51,10 @@ internal sealed class MeetingDays : IMeetingCalendar
             await TellLaterAsync(call, next, await LoansOfAsync(call, next), cause: cancelled.Id);
     }
 
+    /// <summary>While a sheet was cancelled, it was not told of new holidays or of other cancelled sheets.</summary>
+    public static async Task RestoreAsync(Call call, SheetView sheet) =>
+        await TellLaterAsync(call, sheet, await LoansOfAsync(call, sheet), cause: "restored");
+
     /// <returns>The loans as they are afterwards, without the late charges that the meeting excuses.</returns>
     public static async Task<LoanView[]> OpenAsync(Call call, string groupId, DateOnly on, LoanView[] loans)
     {

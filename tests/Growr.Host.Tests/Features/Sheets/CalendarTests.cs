@@ -240,6 +240,27 @@ public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), ICl
     }
 
     [Fact]
+    public async Task A_restored_sheet_takes_over_the_excuse_of_one_that_was_cancelled_meanwhile()
+    {
+        await GatherAsync(members: 1, days: 9);
+        var first = await Meeting.OpenAsync();
+        await Meeting.SendAsync(first, 55_000);
+        await Meeting.LimitAsync(Lender, Lender.Kes("200000"));
+        await PassAsync(1);
+        var second = await Meeting.OpenAsync();
+        await Meeting.SendAsync(second, 55_000);
+        foreach (var sheet in new[] { second, first })
+        {
+            await Lender.DoAsync(new CancelSheet(sheet.Id, "Another group's paper"));
+            await Lender.DoAsync(new CancelSheet(sheet.Id, "Another group's paper"), Lender.SecondAdmin);
+        }
+
+        await Meeting.CorrectAsync(second, member: 0, paid: 550);
+
+        Assert.Equal(Amounts(0), await EachAsync(loan => loan.Schedule[0].Penalty));
+    }
+
+    [Fact]
     public async Task A_sheet_that_is_entered_after_the_next_one_ends_its_excuse()
     {
         await GatherAsync(members: 2, days: 9);
