@@ -16,6 +16,8 @@ internal sealed class BackupsFeature : IFeature
         .Table<CopyRow>(CopyRow.Table, TableOwner.Organization, table =>
         {
             table.HasKey(row => row.TenantId);
+            // Entity Framework first takes Id for the key, and makes it optional when the key is replaced.
+            table.Property(row => row.Id).IsRequired();
             table.Property(row => row.State).IsConcurrencyToken();
             table.Property(row => row.Requests).IsConcurrencyToken();
         })
