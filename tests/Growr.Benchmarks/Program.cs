@@ -50,7 +50,7 @@ switch (args)
         await Console.Error.WriteLineAsync($"There is no workload {string.Join(" or ", unknown)}. Choose from: {string.Join(" ", Catalog.Names)}");
         return 2;
     default:
-        await Console.Error.WriteLineAsync(usage);
+        await Console.Error.WriteLineAsync($"{usage}\n\n{FloorTable.Help}");
         return 2;
 }
 

@@ -11,6 +11,19 @@ internal static class FloorTable
 
     private static bool _hasFailed;
 
+    public static string Help => $"""
+        The options of floors:
+          --small           a trial run with little data
+          --keep DIR        where generated data stays; it is valid until 12:00 UTC, or until checkpoints change
+          --program FILE    the program to measure, in place of the last commit
+          --beside FILE     the program to compare with; by default 1.3.0 for start and released, and otherwise 1.2.0
+          --loans N         the number of running loans, in place of 100,000, or of 2,000 for old-lender and old-project
+
+        Its groups: {string.Join(' ', Groups.Keys)}
+        The groups backup and copy need GNU time. The groups waits and slow-disk need cc, because they preload a library
+        that gives each sync a fixed time.
+        """;
+
     /// <returns>The exit code: 1 if a row could not be measured. A floor that is missed is only printed.</returns>
     public static async Task<int> RunAsync(string[] arguments, CancellationToken stop)
     {
