@@ -1,6 +1,6 @@
 namespace Growr.Actors.Tests.Marketplace.Gossip;
 
-/// <summary>With -showLiveOutput it prints the table of docs/reference/performance.md.</summary>
+/// <summary>With -showLiveOutput it prints how many rounds a renewal needs to reach all nodes.</summary>
 [Slow]
 public sealed class GossipSimulationTests
 {
