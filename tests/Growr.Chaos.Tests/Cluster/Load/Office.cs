@@ -126,7 +126,12 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
         await StepAsync(SecondAdmin, "sendPayout", $"key: \"{payment}\"", loan.Amount);
         recorder.TransfersDue.Enqueue(new(loan.Phone, loan.Amount));
         await SlowlyUntilAsync($"the payout {payment} counts", async () =>
-            (await Admin.AskAsync($$"""{ payment(key: "{{payment}}") { status } }""")).Text("status") == "CONFIRMED");
+        {
+            // The log of answers then shows at which step a payout waits.
+            await Admin.AskAsync($$"""{ payout(key: "{{payment}}") { status doubt } }""");
+            var shown = await Admin.AskAsync($$"""{ payment(key: "{{payment}}") { status } }""");
+            return shown.Text("status") == "CONFIRMED";
+        });
     }
 
     /// <summary>The borrower pays to the paybill, which reports that until it is booked.</summary>
