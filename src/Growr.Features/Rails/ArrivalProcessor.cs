@@ -39,10 +39,10 @@ internal sealed class ArrivalProcessor(
                 || attempt.RailOf(arrival.Facts.Provider)?.Provider.Takes(OrderKind.Check) != true:
                 await GiveUpAsync(attempt);
                 break;
-            case ArrivalStatus.Unchecked when attempt.TakeTurn(attempt.Resumed(arrival.Since)):
+            case ArrivalStatus.Unchecked when attempt.TakeUrgentTurn(arrival.Since):
                 await CheckAsync(attempt, arrival, stop);
                 break;
-            case ArrivalStatus.Returning when attempt.TakeTurn(attempt.Resumed(arrival.Since)):
+            case ArrivalStatus.Returning when attempt.TakeUrgentTurn(arrival.Since):
                 await ReturnAsync(attempt, arrival, stop);
                 break;
             case ArrivalStatus.Booked when arrival.PaymentKey is { } key

@@ -25,6 +25,7 @@ internal sealed class MobileMoney(
 
     private readonly JournalFollower _journal = new(node, store, Cursor);
     private readonly ConcurrentDictionary<EntityId, bool> _hurried = [];
+    private readonly ConcurrentDictionary<TenantId, DateTimeOffset> _servedSince = [];
     private readonly ConcurrentDictionary<(TenantId, string), (DateTimeOffset Tried, DateTimeOffset Until)> _listed =
         [];
 
@@ -49,11 +50,15 @@ internal sealed class MobileMoney(
 
     public override async Task<Next> RunAsync(TenantId tenant, CancellationToken stop)
     {
+        if (!_servedSince.TryGetValue(tenant, out var since) || since > Now)
+            await EndPausesAsync(tenant);
         var next = await base.RunAsync(tenant, stop);
         foreach (var rail in (await accounts.OfAsync(tenant)).Where(rail => rail.IsWorking))
             await FetchAsync(rail, stop);
         return next;
     }
+
+    protected override void Forget(TenantId tenant) => _servedSince.TryRemove(tenant, out _);
 
     protected override Task<bool> CollectAsync(TenantId tenant, CancellationToken stop) =>
         _journal.NextAsync(tenant, events => Task.FromResult(ChangeFor(events)));
@@ -66,8 +71,24 @@ internal sealed class MobileMoney(
     protected override async Task WorkAsync(TenantId tenant, List<RailItemRow> due, CancellationToken stop)
     {
         var (rails, notes, now) = (await accounts.OfAsync(tenant), await refusals.OfAsync(tenant), Now);
-        await Task.WhenAll(due.Select(row =>
-            LookAsync(new RailAttempt(row, rails, notes, now, _hurried.TryRemove(row.Entity(), out _)), stop)));
+        await Task.WhenAll(due.Select(row => LookAsync(AttemptAt(row), stop)));
+
+        RailAttempt AttemptAt(RailItemRow row) =>
+            new(row, rails, notes, now, _hurried.TryRemove(row.Entity(), out _)) { ServedSince = _servedSince[tenant] };
+    }
+
+    // The stored pauses come from a process that has ended, or from a clock that has been set back since.
+    private async Task EndPausesAsync(TenantId tenant)
+    {
+        var now = Now;
+        await Store.DoAsync(async db =>
+        {
+            var paused = db.RailItems.Where(row => row.TenantId == tenant.Value && row.IsListed && row.DueAt > now);
+            foreach (var row in await paused.ToListAsync())
+                (row.DueAt, row.Version) = (now, row.Version + 1);
+            return true;
+        });
+        _servedSince[tenant] = now;
     }
 
     private Func<AccountsDb, Task>? ChangeFor(IReadOnlyList<StoredEvent> events)

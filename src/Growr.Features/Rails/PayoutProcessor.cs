@@ -31,8 +31,10 @@ internal sealed class PayoutProcessor(
         var isAsked = payout.IsAsked
             ? waited < AskedFor
             : waited < FailedAskedFor && MayBePaid(payout, RailOf(attempt, payout));
-        if (!(isAsked ? attempt.TakeTurn(attempt.Resumed(payout.OrderedAt)) : attempt.IsHurried)
-            || RailOf(attempt, payout) is not { } rail || attempt.Notes.Stops(rail, OrderKind.Payout))
+        var hasTurn = !isAsked ? attempt.IsHurried
+            : isOpen ? attempt.TakeUrgentTurn(payout.OrderedAt)
+            : attempt.TakeTurn(attempt.Resumed(payout.OrderedAt));
+        if (!hasTurn || RailOf(attempt, payout) is not { } rail || attempt.Notes.Stops(rail, OrderKind.Payout))
             return;
         var order = rail.OrderOf(payout);
         if (payout.Status != PayoutStatus.Ready || waited >= Payout.SentWithin

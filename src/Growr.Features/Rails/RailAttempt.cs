@@ -20,6 +20,9 @@ internal sealed class RailAttempt(
     public DateTimeOffset Now => now;
     public bool IsHurried => isHurried;
 
+    /// <summary>When this process took over the organization's queue, at its start or in a failover.</summary>
+    public required DateTimeOffset ServedSince { get; init; }
+
     /// <summary>Null when only an event calls for another look.</summary>
     public DateTimeOffset? DueAt { get; set; }
     public DateTimeOffset? TriedAt { get; private set; } = row.TriedAt;
@@ -42,12 +45,19 @@ internal sealed class RailAttempt(
     public void PutOff(TimeSpan time) => (TriedAt, DueAt) = (row.TriedAt, now + time);
 
     /// <summary>
+    /// The turn of money that somebody waits for. Its pauses are short again after a start or a failover, because the
+    /// provider may have answered while nobody listened.
+    /// </summary>
+    public bool TakeUrgentTurn(DateTimeOffset since) => TakeTurn(Resumed(since > ServedSince ? since : ServedSince));
+
+    /// <summary>
     /// Whether the provider is spoken to now.
     /// </summary>
     /// <param name="since">When the waiting began.</param>
     public bool TakeTurn(DateTimeOffset since)
     {
-        DueAt = TriedAt is { } tried && tried >= since ? After(tried) : since;
+        // A try in the future was noted by a clock that was ahead.
+        DueAt = TriedAt is { } tried && tried >= since && tried <= now ? After(tried) : since;
         if (now < DueAt && !isHurried)
             return false;
         (TriedAt, DueAt) = (now, After(now));

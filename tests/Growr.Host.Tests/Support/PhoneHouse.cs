@@ -53,6 +53,13 @@ public class PhoneHouse : IAsyncLifetime
         Lender = new(Portal.Api.Gate, Lender.Tenant);
     }
 
+    internal async Task RestartAsync(TimeSpan downtime)
+    {
+        await Portal.RestartAsync(() => Portal.Clock.Advance(downtime));
+        Lender = new(Portal.Api.Gate, Lender.Tenant);
+        await IdleAsync();
+    }
+
     internal async Task ConnectAsync() => Rail = await Lender.ConnectAsync(
         Provider!, Sim.Url, Provider == Daraja.Kind ? MomoSim.MpesaSettings : MomoSim.MomoSettings);
 
