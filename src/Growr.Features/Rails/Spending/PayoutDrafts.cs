@@ -96,13 +96,11 @@ internal sealed class PayoutDrafts(
 
     private async Task<SpendWish> WishAsync(
         Wallet wallet, PayoutRow row, WalletOrder order, PayoutDraft draft, int? feeRate) =>
-        feeRate is < 1 or > FeeRateMax
-            ? throw RefusedError.Invalid("feeRate", $"Give a fee rate from 1 to {FeeRateMax} sat/vB.")
-            : new(await TargetAsync(wallet, row.Entity(), order), long.CreateSaturating(draft.Tokens.Count()))
-            {
-                IsCapital = order.Refund is not null,
-                FeeRate = feeRate,
-            };
+        new(await TargetAsync(wallet, row.Entity(), order), long.CreateSaturating(draft.Tokens.Count()))
+        {
+            IsCapital = order.Refund is not null,
+            FeeRate = feeRate,
+        };
 
     private async Task<PayoutDraft> InvoiceAsync(
         SpendingRail rail, IPayingByInvoice wallet, WalletOrder order, PayoutDraft draft, SpendWish wish)
@@ -182,6 +180,4 @@ internal sealed class PayoutDrafts(
     /// <summary>One payout of a transaction, with the earlier ones whose PSBTs it must make void.</summary>
     private sealed record Part(
         PayoutRow Row, WalletOrder Order, PayoutDraft Draft, SpendWish Wish, List<KnownPayout> Earlier);
-
-    private const int FeeRateMax = 2_000;
 }
