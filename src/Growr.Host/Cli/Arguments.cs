@@ -42,7 +42,7 @@ public static class Arguments
     {
         var text = typed.Tokens[0].Value;
         if (ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var count)) return count;
-        typed.AddError($"\"{text}\" is not a count. Write a whole number from 0, such as 10.");
+        typed.AddError($"\"{text}\" is not a count. Write a whole number without a sign, such as 10.");
         return null;
     }
 
