@@ -25,7 +25,8 @@ public sealed class UsageTests
     [InlineData("book read " + Key + " --peer 127.0.0.1:0", "\"127.0.0.1:0\" is not the address of a peer.")]
     [InlineData("book verify " + Key + " --peer 127.0.0.1:65536", "\"127.0.0.1:65536\" is not the address of a peer.")]
     [InlineData("book follow " + Key + " --peer somewhere:1", "\"somewhere:1\" is not the address of a peer.")]
-    [InlineData("book read " + Key + " --peer 127.0.0.1:1 --limit -1", "\"-1\" is not a count. Write a whole number without a sign")]
+    [InlineData("book read " + Key + " --peer 127.0.0.1:1 --limit -1",
+        "\"-1\" is not a count. Write a whole number without a sign")]
     [InlineData("book read " + Key + " --peer 127.0.0.1:1 --limit ten", "\"ten\" is not a count.")]
     [InlineData("book read " + Key + " --peer 127.0.0.1:1 --encryption-key short", "--encryption-key does not contain an encryption key. A key has 32 bytes")]
     [InlineData("book verify " + Key + " --peer 127.0.0.1:1 --encryption-key pear://" + Key, "--encryption-key does not contain an encryption key.")]
