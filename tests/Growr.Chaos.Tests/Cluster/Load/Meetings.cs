@@ -40,7 +40,7 @@ internal sealed class Meetings(Office office, Recorder recorder)
             group: { name: "Group {{number}}", agentId: "{{office.Agent.Id}}",
               memberIds: {{JsonSerializer.Serialize(loans.Select(loan => loan.Borrower))}} }
             """, "id");
-        var today = (await office.ReadAsync("businessDate")).Text("businessDate");
+        var today = await office.BusinessDateAsync();
         // Unlike an agent, an admin can still open it if midnight has passed since.
         return await office.StepAsync(
             office.Admin, "openSheet", $"groupId: \"{group.Text("id")}\", on: \"{today}\"", selection: "key: id");

@@ -72,6 +72,8 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
     public Task<JsonElement> ReadAsync(string field) =>
         Admin.AskAsync($$"""{ organization(id: "{{Id}}") { {{field}} } }""");
 
+    public async Task<string> BusinessDateAsync() => (await ReadAsync("businessDate")).Text("businessDate");
+
     public Task ConnectAsync() => Admin.ChangeAsync("connectRail", paybill.Settings, "provider");
 
     public string Describing(int number) => $$"""key: "{{Project}}", changes: { description: "{{number}}" }""";
