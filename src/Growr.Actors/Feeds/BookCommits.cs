@@ -73,16 +73,18 @@ public sealed class BookCommits(Database database, HomeFence homes) : IDisposabl
     /// The changes of a core from a number on, as many as make a few megabytes. The first one, which is known, is
     /// without its data, and those within the length that the caller has are without their blocks.
     /// </summary>
+    /// <returns>The changes, and whether later ones may have been left out.</returns>
     /// <exception cref="IOException">The database is away.</exception>
-    internal List<AgreedCommit> From(CoreKey core, long number, ulong heldBlocks) =>
-        Using(connection =>
+    internal (List<AgreedCommit> Commits, bool HasMore) From(CoreKey core, long number, ulong heldBlocks)
+    {
+        var rows = Using(connection =>
             connection.Rows(
                 $"""
                 SELECT number, length, tree_hash, signature, CASE WHEN is_needed THEN blocks ELSE '{EmptyArray}' END,
                     CASE WHEN number > @p2 THEN names ELSE '{EmptyArray}' END,
-                    CASE WHEN number > @p2 THEN data ELSE '{EmptyArray}' END, conflict
+                    CASE WHEN number > @p2 THEN data ELSE '{EmptyArray}' END, conflict, found
                 FROM (
-                    SELECT *, SUM(pg_column_size(blocks)) FILTER (WHERE is_needed)
+                    SELECT *, COUNT(*) OVER () AS found, SUM(pg_column_size(blocks)) FILTER (WHERE is_needed)
                         OVER (ORDER BY number ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
                     FROM (
                         SELECT *, number > @p2 AND length > @p3 AS is_needed
@@ -90,12 +92,15 @@ public sealed class BookCommits(Database database, HomeFence homes) : IDisposabl
                     ) AS counted
                 WHERE COALESCE(bytes_before, 0) < {StoredBytesMax} ORDER BY number
                 """,
-                Read,
+                row => (Commit: Read(row), Found: row.GetInt64(8)),
                 core.Span.ToArray(),
                 number,
                 (long)heldBlocks
             )
         );
+        var hasMore = rows.Count == RowsMax || rows.Exists(row => row.Found > rows.Count);
+        return (rows.ConvertAll(row => row.Commit), hasMore);
+    }
 
     /// <summary>The last change of a core, whole; null before the first one.</summary>
     /// <exception cref="IOException">The database is away.</exception>

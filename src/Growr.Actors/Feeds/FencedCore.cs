@@ -92,7 +92,8 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
     }
 
     /// <summary>
-    /// Makes the changes here that were agreed since the last one. Nothing happens to a core of others.
+    /// Makes the changes here that were agreed before the call. It does not look again for later ones, because a busy
+    /// home always has some. Nothing happens to a core of others.
     /// </summary>
     /// <exception cref="IOException">
     /// The database is away, the disk refuses, or what is in the database was not signed by this cluster.
@@ -136,11 +137,11 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
     private bool TakeOver(OwnBook book)
     {
         var (number, length) = Last;
-        var agreed = member.Commits.From(Key, number, Head.LengthBlocks);
+        var (agreed, hasMore) = member.Commits.From(Key, number, Head.LengthBlocks);
         // A warning that came from an old database has taken a number under which the newest one has blocks.
         while (agreed is [var first, ..] && first.Number == number && first.LengthBlocks > length
             && FeedContinuity.Stored(local) is not null)
-            agreed = member.Commits.From(Key, --number, Head.LengthBlocks);
+            (agreed, hasMore) = member.Commits.From(Key, --number, Head.LengthBlocks);
         var isOld = number > 0 && !(agreed is [var last, ..] && last.Number == number && last.LengthBlocks == length);
         if (isOld || agreed.Any(IsAnother))
         {
@@ -149,17 +150,19 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
             WarnOthers(newest);
             return false;
         }
+        var news = agreed.Where(commit => commit.Number > number).ToList();
+        // The head moves when a write that the disk had refused turns out to be stored.
+        if (news.Count > 0 && local.Commit(Numbered(Merge(book, news), news[^1])) != CommitOutcome.Committed)
+            return true;
         member.Note(
             book,
             FeedContinuity.Stored(local) is { } another
                 ? Explain(book, another.LengthBlocks, Head.LengthBlocks)
                 : null
         );
-        var news = agreed.Where(commit => commit.Number > number).ToList();
-        if (news.Count == 0)
-            return Head.LengthBlocks > (agreed.LastOrDefault()?.LengthBlocks ?? 0) && HandOn(book, agreed, number);
-        local.Commit(Numbered(Merge(book, news), news[^1]));
-        return true;
+        var isAhead = Head.LengthBlocks > (agreed.LastOrDefault()?.LengthBlocks ?? 0);
+        // What this disk has beyond the database is handed on only after a look that has found nothing new.
+        return news.Count > 0 ? hasMore || isAhead : isAhead && HandOn(book, agreed, number);
     }
 
     /// <summary>Several changes as one. The last signature is for the blocks of all of them.</summary>

@@ -4,6 +4,7 @@ using Growr.Actors.Books;
 using Growr.Actors.Feeds;
 using Growr.Host.Books;
 using Growr.Host.Tests.Support;
+using Growr.Hypercore.Log;
 using Npgsql;
 
 namespace Growr.Host.Tests.Node.Clustering;
@@ -154,6 +155,38 @@ public sealed class BookFollowerTests(PostgresServer server) : IAsyncLifetime
         await _follower.Feeds.Ask<FeedReplies.CaughtUp>(new FeedCommands.CatchUp(found.Key), Patience);
         Assert.True(found.Head.IsSameAs(written.Head));
         Assert.InRange(megabytes.Max(), 1, 4);
+    }
+
+    [Fact]
+    public async Task A_book_opens_although_its_home_writes_more_during_each_step_of_the_copy()
+    {
+        var written = _home.Open(BookMember.Book);
+        await _follower.Follower.GracefulStop(Patience);
+        KeepAhead(written);
+        var opened = await BookCores.OpenAsync(_follower.Feeds, new("kisumu"), [AllBooks.Kinds[^1]]);
+        // One step for the copy, and one for what was written until the book was opened.
+        Assert.Equal(2UL, opened.Handles[0].Core.Head.LengthBlocks);
+    }
+
+    [Fact]
+    public async Task A_follower_has_caught_up_when_it_has_what_was_written_before_it_was_asked()
+    {
+        var (written, found) = (_home.Open(BookMember.Book), await _follower.OpenInFeedsAsync(BookMember.Book));
+        await _follower.Follower.GracefulStop(Patience);
+        KeepAhead(written);
+        await _follower.Feeds.Ask<FeedReplies.CaughtUp>(new FeedCommands.CatchUp(found.Key), Patience);
+        Assert.Equal(["before"], found.Texts());
+    }
+
+    /// <summary>The home appends a block now, and another whenever the follower stores some, up to a hundred.</summary>
+    private void KeepAhead(ICoreStore written)
+    {
+        _home.Append(written, "before");
+        _follower.Disk.BeforeCommit = _ =>
+        {
+            if (written.Head.LengthBlocks < 100)
+                _home.Append(written, "meanwhile");
+        };
     }
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);

@@ -62,6 +62,22 @@ public sealed class FencedCoreTests(PostgresServer server) : IDisposable
     }
 
     [Fact]
+    public async Task A_copy_is_completed_when_a_write_that_the_disk_had_refused_turns_up()
+    {
+        var (busia, kisumu) = await StartAsync();
+        busia.TakeHome(BookMember.Book);
+        var written = busia.Open(BookMember.Book);
+        busia.Append(written, "one");
+        busia.Append(written, "two");
+        kisumu.Disk.BeforeCommit = _ =>
+        {
+            kisumu.Disk.BeforeCommit = _ => { };
+            kisumu.Append(kisumu.Disk.Open(written.Key), "one");
+        };
+        Assert.Equal(["one", "two"], kisumu.Open(BookMember.Book).Texts());
+    }
+
+    [Fact]
     public async Task A_member_that_ended_between_the_two_steps_has_the_change_when_it_starts()
     {
         var (busia, _) = await StartAsync();
