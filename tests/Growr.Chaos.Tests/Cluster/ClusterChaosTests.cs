@@ -76,7 +76,7 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
         report.Print($"Answers of members under a fault that were checked for old state: {load.Recorder.Reads}");
         report.PrintVerdict(schedule, evidence, findings);
         if (findings is [] && schedule.Restores)
-            await new LostDatabase(cluster, load, report).RunAsync();
+            await new LostDatabase(cluster, load, backups, report).RunAsync();
         return findings;
     }
 }

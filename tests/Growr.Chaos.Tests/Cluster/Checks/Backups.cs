@@ -15,13 +15,30 @@ internal sealed class Backups(ClusterUnderTest cluster, Person @operator, Schedu
         await @operator.ChangeAsync("setBackupRecipient", $"recipient: \"{key.Text("recipient")}\"", selection: null);
     }
 
+    /// <summary>Asks for a backup, and waits until one more is finished.</summary>
+    public async Task MakeOneAsync()
+    {
+        var earlier = Finished(cluster.BackupFolder);
+        await @operator.ChangeAsync("backUpNow", "", selection: null);
+        await FinishedBeyondAsync(earlier);
+    }
+
+    /// <summary>A restored cluster that has found a newer backup holds payouts until its operator decides.</summary>
+    public async Task GiveUpNewerAsync()
+    {
+        var status = await @operator.AskAsync("{ backups { alerts { id kind } } }");
+        var alert = Assert.Single(status.All("alerts"), one => one.Text("kind") == "NEWER_BACKUP");
+        var isResolved = await @operator.ChangeAsync(
+            "resolveBackupAlert", $"id: \"{alert.Text("id")}\"", selection: null);
+        Assert.True(isResolved.GetBoolean());
+    }
+
     /// <summary>Verifies whatever <c>growr backup list</c> counts as a backup; in a short run, the newest.</summary>
     public async Task<List<Backup>> ReadAsync()
     {
         var (place, copy) = (cluster.BackupFolder, $"{cluster.BackupFolder}.copy");
         // Faults can break one backup after another, so a long run needs a new one once they have ended.
-        string[] earlier = schedule.IsShort ? [] : Finished(place);
-        await Wait.UntilAsync("a backup is finished", () => Finished(place).Except(earlier).Any());
+        await FinishedBeyondAsync(schedule.IsShort ? [] : Finished(place));
         // The cluster goes on, and thins its backups out. Files may go away while they are linked.
         await Shell.ScriptAsync("""cp -al "$1" "$2" || [ -d "$2" ]""", place, copy);
         var backups = new List<Backup>();
@@ -30,6 +47,9 @@ internal sealed class Backups(ClusterUnderTest cluster, Person @operator, Schedu
             backups.Add(await VerifyAsync(copy, backup.Text("name")));
         return backups;
     }
+
+    private Task FinishedBeyondAsync(string[] earlier) =>
+        Wait.UntilAsync("a backup is finished", () => Finished(cluster.BackupFolder).Except(earlier).Any());
 
     private static string[] Finished(string place) => Directory.GetFiles(place, "*.keys.age");
 

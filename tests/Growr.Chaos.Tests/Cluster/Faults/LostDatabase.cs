@@ -3,10 +3,11 @@ using System.Text.Json;
 namespace Growr.Chaos.Tests.Cluster;
 
 /// <summary>
-/// The database is lost after a payout and a repayment that its newest backup lacks. The cluster is restored as
-/// docs/operating/restore.md says, and an admin wrongly lets the payout leave again.
+/// The database is lost after a payout and a repayment that a backup by hand lacks. The cluster is restored from that
+/// backup as docs/operating/restore.md says. The operator gives up the newer automatic one, and an admin wrongly lets
+/// the payout leave again.
 /// </summary>
-internal sealed class LostDatabase(ClusterUnderTest cluster, Workload load, Report report)
+internal sealed class LostDatabase(ClusterUnderTest cluster, Workload load, Backups backups, Report report)
 {
     private readonly Office _office = load.Offices.First();
 
@@ -22,14 +23,16 @@ internal sealed class LostDatabase(ClusterUnderTest cluster, Workload load, Repo
         await Shell.ScriptAsync("""umask 077; echo four random words here >"$1" """, Passphrase[1]);
         await Shell.RunAsync(
             [Shell.Growr, "backup", "--data", cluster.Members[0].Data, "--to", Backup, .. Shared, .. Passphrase]);
-        var rewind = _office.Admin.Remember() + _office.SecondAdmin.Remember();
+        var rewind = _office.Admin.Remember() + _office.SecondAdmin.Remember() + load.Operator.Remember();
         await _office.SendAsync(loan);
         await RepayAsync(loan, times: 1);
+        await backups.MakeOneAsync();
 
         await RestoreAsync();
         rewind();
         await _office.Paybill.PayAsync(Receipt, loan.Phone, Repayment);
         Assert.Equal("503", await _office.Paybill.LastAnswerAsync());
+        await backups.GiveUpNewerAsync();
         await StopAsync();
         report.Print(await Shell.RunAsync(
             [Shell.Growr, "book", "accept-loss", _office.Id, "--data", cluster.Members[1].Data, .. Shared]));
