@@ -23,7 +23,7 @@ services:
       - certificates:/data
 
   node:
-    image: growr:1.4.0
+    image: growr:1.5.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile
