@@ -31,9 +31,9 @@ internal sealed class SmtpPost(SmtpSettings settings, SmtpPatience patience) : I
         }
         catch (SmtpCommandException refused)
         {
-            // Only what is said of the person or the letter is for good: the node's own address, or its right to send, can be put right. What a server says may name the person.
-            var isFinal = (int)refused.StatusCode >= 500 && refused.ErrorCode is SmtpErrorCode.RecipientNotAccepted or SmtpErrorCode.MessageNotAccepted;
-            throw new UndeliveredException($"the mail server answered {(int)refused.StatusCode}", isFinal, refused);
+            // The server's words can name the person, so only its code is passed on.
+            throw new UndeliveredException(
+                $"the mail server answered {(int)refused.StatusCode}", MailboxRefusal.Matches(refused), refused);
         }
         catch (Exception fault) when (fault is SocketException or IOException or TimeoutException or ProtocolException or AuthenticationException or ServiceNotAuthenticatedException or SslHandshakeException
             or NotSupportedException || fault is OperationCanceledException && !stop.IsCancellationRequested)
