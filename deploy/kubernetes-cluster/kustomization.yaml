@@ -8,4 +8,3 @@ resources:
   - disruption-budget.yaml
 patches:
   - path: members.yaml
-  - path: service.yaml

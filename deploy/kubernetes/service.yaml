@@ -4,6 +4,9 @@ metadata:
   name: growr
   labels:
     app.kubernetes.io/name: growr
+  # On AWS the default load balancer hides the clients' addresses, so that they share one rate limit. This one does not.
+  #annotations:
+  #  service.beta.kubernetes.io/aws-load-balancer-type: nlb
 spec:
   type: LoadBalancer
   # Keeps the clients' addresses, by which requests are counted.

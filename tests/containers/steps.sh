@@ -42,7 +42,7 @@ isolate() {
   local service services
   services=$(docker compose --profile '*' config --services)
   {
-    printf 'networks: {default: {internal: true}}\nservices:\n'
+    printf 'networks: {clients: {internal: true}, default: {internal: true}}\nservices:\n'
     for service in $services; do
       echo "  $service: {pull_policy: never, build: !reset null, ports: !reset [],"
       echo "    environment: {GROWR_SMTP: '', GROWR_SMTP_FROM: '', GROWR_SMTP_PASSWORD_FILE: ''}}"
@@ -54,8 +54,10 @@ container_of() { podman ps -q --filter "label=com.docker.compose.service=$1"; }
 
 is_running() { [ -n "$(container_of "$1")" ]; }
 
+# Its IPv6 address if it has one, as the proxy does.
 address_of() {
-  podman inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' "$(container_of "$1")"
+  local template='{{range .NetworkSettings.Networks}}{{with .GlobalIPv6Address}}[{{.}}] {{end}}{{.IPAddress}} {{end}}'
+  podman inspect -f "$template" "$(container_of "$1")" | cut -d ' ' -f 1
 }
 
 # reach SERVICE PORT [CERTIFICATE]: lets curl find $url there, and waits until the node is ready.

@@ -51,6 +51,8 @@ services:
     logging: *logging
     environment:
       GROWR_HOST: ${GROWR_HOST:?is missing in .env}
+      TRUSTED_PROXIES: ${TRUSTED_PROXIES:-}
+    networks: [clients, default]
     ports:
       - "80:80"
       - "443:443"
@@ -153,6 +155,12 @@ services:
       - database-socket:/var/run/postgresql
 
 networks:
+  # Without IPv6 here, Docker passes IPv6 connections on from its own address, and their clients share one rate limit.
+  clients:
+    enable_ipv6: true
+    ipam:
+      config:
+        - subnet: fd6b:1c73:9e40:51::/64
   default:
     ipam:
       config:

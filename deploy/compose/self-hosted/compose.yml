@@ -15,6 +15,8 @@ services:
     logging: *logging
     environment:
       GROWR_PUBLIC_URL: ${GROWR_PUBLIC_URL:?is missing in .env}
+      TRUSTED_PROXIES: ${TRUSTED_PROXIES:-}
+    networks: [clients, default]
     ports:
       - "80:80"
       - "443:443"
@@ -73,6 +75,12 @@ services:
       - ${BACKUP_FOLDER:-backups}:/backups:ro
 
 networks:
+  # Without IPv6 here, Docker passes IPv6 connections on from its own address, and their clients share one rate limit.
+  clients:
+    enable_ipv6: true
+    ipam:
+      config:
+        - subnet: fd6b:1c73:9e40:49::/64
   default:
     ipam:
       config:

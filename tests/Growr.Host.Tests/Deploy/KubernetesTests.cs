@@ -55,6 +55,8 @@ public sealed class KubernetesTests(ITestOutputHelper output) : IDisposable
         Assert.Contains("applied: growr (api api api)", told, StringComparison.Ordinal);
         Assert.Contains("poddisruptionbudget.policy/growr created", told, StringComparison.Ordinal);
         Assert.Contains("3 Parallel /health/ready members members-http api", told, StringComparison.Ordinal);
+        // AWS gives a service with affinity no load balancer.
+        Assert.Contains("affinity: None", told, StringComparison.Ordinal);
         Assert.DoesNotContain("Warning", told, StringComparison.Ordinal);
     }
 
@@ -106,6 +108,7 @@ public sealed class KubernetesTests(ITestOutputHelper output) : IDisposable
         show applied
         ask delete statefulset growr
         ask apply -k "$files-cluster" 2>&1
+        ask get service growr -o jsonpath='affinity: {.spec.sessionAffinity}; '
         ask get statefulset growr -o jsonpath="{.spec.replicas} {.spec.podManagementPolicy} \
         {$node.readinessProbe.httpGet.path} {$node.ports[*].name}"
         """;
