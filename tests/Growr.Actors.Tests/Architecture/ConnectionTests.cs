@@ -10,8 +10,11 @@ public sealed class ConnectionTests
 {
     private static readonly Lazy<HashSet<Call>> Calls = new(ReadCalls);
 
+    // The probe looks at each host of PostgreSQL, and the link leads to the chosen one.
+    private static readonly string[] Openers = ["Database", "HostProbe", "ServerLink"];
+
     [Fact]
-    public void Only_the_database_opens_a_connection() => Assert.Equal(["Database"], CallersOf(called =>
+    public void Only_the_database_opens_a_connection() => Assert.Equal(Openers, CallersOf(called =>
         called.Name is "OpenConnection" or "OpenConnectionAsync"
         || called.Name is "Open" or "OpenAsync" && IsConnection(called.DeclaringType)));
 
@@ -19,7 +22,7 @@ public sealed class ConnectionTests
     // and the third lends EF Core the connections of a file's pool.
     [Fact]
     public void Only_the_two_dialects_and_three_adapters_make_connections() => Assert.Equal(
-        ["AccountsDb", "JournalConnection", "PooledConnection", "PostgresDatabase", "SqliteDatabase"],
+        ["AccountsDb", "HostProbe", "JournalConnection", "PooledConnection", "ServerLink", "SqliteDatabase"],
         CallersOf(called => called.Name is "UseSqlite" or "UseNpgsql" or "CreateConnection"
             || called.Name is ".ctor" && IsConnection(called.DeclaringType)
             || called.DeclaringType is "NpgsqlDataSource" or "DbDataSource"));

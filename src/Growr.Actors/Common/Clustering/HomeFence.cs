@@ -155,7 +155,7 @@ public sealed class HomeFence(string member, Func<bool> mayTake)
             slot,
             member
         )[0];
-        transaction.Commit();
+        StandbyWait.Commit(transaction);
         _epochs[slot] = epoch;
     }
 }

@@ -17,8 +17,11 @@ public abstract class Database(DatabaseOptions options) : IDisposable
 
     public bool IsFile => this is SqliteDatabase;
 
-    /// <summary>The connection string for EF Core and Akka.Persistence, where they connect by themselves.</summary>
+    /// <summary>Names the database. For PostgreSQL it has all hosts, so never connect with it.</summary>
     public abstract string ConnectionString { get; }
+
+    /// <inheritdoc cref="PostgresPrimary.AwaitsStandby"/>
+    public virtual bool AwaitsStandby => false;
 
     /// <summary>The statements that each new connection runs first.</summary>
     private protected virtual string Setup => options.Setup;
@@ -37,10 +40,9 @@ public abstract class Database(DatabaseOptions options) : IDisposable
     /// <inheritdoc cref="Open()"/>
     public async Task<DbConnection> OpenAsync(CancellationToken stop = default)
     {
-        var connection = NewConnection();
+        var connection = await ConnectAsync(stop);
         try
         {
-            await connection.OpenAsync(stop);
             if (Setup != "") await connection.ExecuteAsync(Setup, stop);
             return connection;
         }
@@ -50,6 +52,14 @@ public abstract class Database(DatabaseOptions options) : IDisposable
             throw;
         }
     }
+
+    /// <summary>Begins the receipt for a transaction whose changes are acknowledged. Files need none.</summary>
+    /// <exception cref="DbException">Nothing may be stored now.</exception>
+    public virtual Receipt? BeginReceipt(DbConnection connection) => null;
+
+    /// <summary>Returns if changes can be stored now.</summary>
+    /// <exception cref="DbException">They cannot.</exception>
+    public virtual Task RequireWritableAsync() => Task.CompletedTask;
 
     /// <summary>Lends a connection. The work is repeated while a server is away for a moment.</summary>
     /// <exception cref="StorageException">The database cannot be used.</exception>
@@ -119,11 +129,26 @@ public abstract class Database(DatabaseOptions options) : IDisposable
 
     private protected abstract DbConnection NewConnection();
 
+    private protected virtual async Task<DbConnection> ConnectAsync(CancellationToken stop)
+    {
+        var connection = NewConnection();
+        try
+        {
+            await connection.OpenAsync(stop);
+            return connection;
+        }
+        catch
+        {
+            await connection.DisposeAsync();
+            throw;
+        }
+    }
+
     private protected static DbConnection Open(DbConnection connection, string setup)
     {
         try
         {
-            connection.Open();
+            if (connection.State != ConnectionState.Open) connection.Open();
             if (setup != "") connection.Run(setup);
             return connection;
         }

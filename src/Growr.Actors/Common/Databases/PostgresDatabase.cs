@@ -1,21 +1,29 @@
 using System.Collections.Concurrent;
 using System.Data;
 using System.Data.Common;
+using System.Diagnostics.CodeAnalysis;
 using Npgsql;
 
 namespace Growr.Actors.Common;
 
-/// <summary>A database of PostgreSQL, which other processes may use at the same time.</summary>
+/// <summary>
+/// A database of PostgreSQL, which other processes may use at the same time. Its <see cref="Primary"/> chooses the
+/// server.
+/// </summary>
 public sealed class PostgresDatabase : Database
 {
     /// <summary>
-    /// The options of a session that holds locks while its process runs. Both sides probe the connection, because the
-    /// session of a computer that has lost power would otherwise last for two hours.
+    /// The options of a session that holds locks while its process runs. The session of a computer that has lost power
+    /// would last for two hours, so the process gives a sign of life every few seconds, and the server ends a session
+    /// without one. Unlike the probes of TCP, which older servers rely on, that also works through a proxy.
     /// </summary>
     public static readonly DatabaseOptions Session = DatabaseOptions.Unpooled with
     {
-        Parameters = KeepAlive,
-        Setup = "SET tcp_keepalives_idle = 10; SET tcp_keepalives_interval = 5; SET tcp_keepalives_count = 3",
+        Parameters = "Keepalive=5",
+        Setup = """
+            SET tcp_keepalives_idle = 10; SET tcp_keepalives_interval = 5; SET tcp_keepalives_count = 3;
+            SELECT set_config(name, '25s', false) FROM pg_settings WHERE name = 'idle_session_timeout'
+            """,
     };
 
     /// <summary>Reads which process holds the database. No other can take it until the transaction ends.</summary>
@@ -37,44 +45,74 @@ public sealed class PostgresDatabase : Database
         DatabaseOptions.Unpooled with { TimeoutSeconds = 0, Setup = NoTimeLimits };
 
     private static readonly ConcurrentDictionary<string, string> Positional = [];
-    private readonly string _address;
-    private readonly Lazy<NpgsqlDataSource> _batches;
+    private static readonly string RaiseReceipt = Receipts.Raising("@p1", "@p2");
+    private readonly ConnectionKind _readers, _writers, _batches;
 
     public PostgresDatabase(string connectionString, DatabaseOptions? options = null) : base(options ?? new())
     {
-        (_address, _batches) = (connectionString, new(NewBatchSource));
-        ConnectionString = Join(
-            connectionString, Options.Parameters, Options.Pooling == Pooling.Driver ? "" : "Pooling=false",
+        ConnectionString = connectionString;
+        Primary = PostgresPrimary.Of(connectionString);
+        var parameters = Join(
+            Options.Parameters, Options.Pooling == Pooling.Driver ? "" : "Pooling=false",
             Options.TimeoutSeconds is { } seconds ? $"Command Timeout={seconds}" : "");
+        _readers = new(parameters);
+        _writers = new(Join(parameters, KeepAlive));
+        _batches = new(Join(parameters, BatchPool), Join(ByIndex, Durability, Options.Setup));
     }
 
     public override string ConnectionString { get; }
 
+    public PostgresPrimary Primary { get; }
+
+    public override bool AwaitsStandby => Primary.AwaitsStandby;
+
     private string Durability => Options.IsDurable ? DurableCommits : "SET synchronous_commit = off";
 
-    public override PostgresDatabase With(DatabaseOptions others) => new(_address, others);
+    public override PostgresDatabase With(DatabaseOptions others) => new(ConnectionString, others);
 
-    public override NpgsqlConnection Open() => (NpgsqlConnection)base.Open();
+    public override NpgsqlConnection Open() => (NpgsqlConnection)Open(Connect(_readers), Setup);
 
-    public override DbConnection OpenForWriting() => Open(NewWriter(), Join($"SET {IdleLimit}", Durability, Setup));
+    public override DbConnection OpenForWriting() =>
+        Open(Connect(_writers), Join($"SET {IdleLimit}", Durability, Setup));
+
+    /// <summary>A connection to the server in use, for a library that opens it by itself.</summary>
+    public DbConnection NewClosedConnection() => NewConnection();
+
+    /// <summary>Opens such a connection in a way that a change of server can end.</summary>
+    public async Task OpenAsync(DbConnection closed, CancellationToken stop) =>
+        await (await Primary.LinkAsync(failed: null, stop)).OpenAsync(closed, stop);
+
+    public override Receipt? BeginReceipt(DbConnection connection) =>
+        Options.IsDurable ? Primary.BeginReceipt((NpgsqlConnection)connection) : null;
+
+    public override async Task RequireWritableAsync()
+    {
+        var link = await Primary.LinkAsync(failed: null, default);
+        if (Primary.Report.InUse is not { IsWritable: true } server || AwaitsStandby)
+            throw new NoPrimaryException(Primary.Report);
+        if (server.Standby.IsSynchronous) await link.CommitNothingAsync();
+    }
 
     public override T ChangeNow<T>(DatabaseLock? turn, Func<DbConnection, T> change)
     {
         // Changes that are not durable are frequent, so their settings share the round trip of the lock.
         using var connection = Options.IsDurable ? OpenForWriting() : Open();
+        using var receipt = BeginReceipt(connection);
         var first = Join(
             Options.IsDurable ? "" : $"SET LOCAL {IdleLimit}; SET LOCAL synchronous_commit = off",
-            turn?.Statement ?? "");
-        return Commit(connection, _ =>
-        {
-            if (first != "") connection.Run(first, turn?.Key ?? "");
-            return change(connection);
-        });
+            turn?.Statement ?? "", receipt?.Statement ?? "");
+        using var transaction = connection.BeginTransaction();
+        if (first != "") connection.Run(first, turn?.Key ?? "");
+        var done = change(connection);
+        StandbyWait.Commit(transaction);
+        receipt?.Confirm();
+        return done;
     }
 
     /// <summary>Waits for a numbered lock without a limit, and holds it until the result is disposed.</summary>
     public Task<DbConnection> HoldAsync(DatabaseLock turn) => With(
-        DatabaseOptions.Unpooled with { TimeoutSeconds = 0, Setup = $"SELECT pg_advisory_lock({turn})" }).OpenAsync();
+        Session with { TimeoutSeconds = 0, Setup = Join(Session.Setup, $"SELECT pg_advisory_lock({turn})") })
+        .OpenAsync();
 
     /// <summary>Holds a numbered lock until the result is disposed, but for a minute at most.</summary>
     /// <exception cref="StorageException">The database is away, or another process takes too long.</exception>
@@ -88,7 +126,8 @@ public sealed class PostgresDatabase : Database
 
     public override async Task<List<T>> ReadAsync<T>(Sql query, Func<IDataRecord, T> read)
     {
-        await using var batch = BatchOf([query]);
+        await using var connection = await ConnectAsync(_batches, default);
+        await using var batch = BatchOf(connection, [query]);
         await using var reader = await batch.ExecuteReaderAsync();
         var rows = new List<T>();
         while (await reader.ReadAsync()) rows.Add(read(reader));
@@ -97,39 +136,50 @@ public sealed class PostgresDatabase : Database
 
     public override async Task WriteAsync(IEnumerable<Sql> statements)
     {
+        await using var connection = await ConnectAsync(_batches, default);
+        using var receipt = BeginReceipt(connection);
+        if (Holder is not null) statements = statements.Prepend(new Sql(RequireHolder, Holder));
+        if (receipt is not null) statements = statements.Append(new Sql(RaiseReceipt, receipt.Lane, receipt.Number));
         // PostgreSQL runs a batch as one transaction.
-        await using var batch = BatchOf(Holder is null ? statements : statements.Prepend(new(RequireHolder, Holder)));
+        await using var batch = BatchOf(connection, statements);
         try { await batch.ExecuteNonQueryAsync(); }
         catch (PostgresException taken) when (taken.SqlState == PostgresErrorCodes.DivisionByZero)
         {
             throw new StorageException(new InvalidOperationException("Another process has taken the database."));
         }
+        receipt?.Confirm();
     }
 
     public override void Dispose()
     {
         base.Dispose();
-        if (_batches.IsValueCreated) _batches.Value.Dispose();
-        using NpgsqlConnection reader = NewConnection(), writer = NewWriter();
-        NpgsqlConnection.ClearPool(reader);
-        NpgsqlConnection.ClearPool(writer);
+        Primary.Clear(_readers, _writers, _batches);
     }
 
-    private protected override NpgsqlConnection NewConnection() => new(ConnectionString);
+    private protected override NpgsqlConnection NewConnection() =>
+        Finish(Primary.LinkAsync(failed: null, default)).NewConnection(_readers);
 
-    private NpgsqlConnection NewWriter() => new(Join(ConnectionString, KeepAlive));
+    private protected override async Task<DbConnection> ConnectAsync(CancellationToken stop) =>
+        await ConnectAsync(_readers, stop);
 
-    private NpgsqlDataSource NewBatchSource()
+    // Only an asynchronous attempt can be ended when the server changes. One that finds an idle connection never waits.
+    private NpgsqlConnection Connect(ConnectionKind kind) => Finish(ConnectAsync(kind, default));
+
+    private async ValueTask<NpgsqlConnection> ConnectAsync(ConnectionKind kind, CancellationToken stop)
     {
-        var setup = Join(ByIndex, Durability, Setup);
-        return new NpgsqlDataSourceBuilder(Join(ConnectionString, BatchPool))
-            .UsePhysicalConnectionInitializer(opened => opened.Run(setup), opened => opened.ExecuteAsync(setup))
-            .Build();
+        var link = await Primary.LinkAsync(failed: null, stop).ConfigureAwait(false);
+        try { return await link.ConnectAsync(kind, stop).ConfigureAwait(false); }
+        catch (WrongServerException) { link = await Primary.LinkAsync(failed: link, stop).ConfigureAwait(false); }
+        return await link.ConnectAsync(kind, stop).ConfigureAwait(false);
     }
 
-    private NpgsqlBatch BatchOf(IEnumerable<Sql> statements)
+    [SuppressMessage("Usage", "VSTHRD002", Justification = "The callers block anyway, and the work needs no context.")]
+    private static T Finish<T>(ValueTask<T> work) =>
+        work.IsCompletedSuccessfully ? work.Result : work.AsTask().GetAwaiter().GetResult();
+
+    private static NpgsqlBatch BatchOf(NpgsqlConnection connection, IEnumerable<Sql> statements)
     {
-        var batch = _batches.Value.CreateBatch();
+        var batch = connection.CreateBatch();
         foreach (var statement in statements)
         {
             // With named parameters Npgsql would parse the text each time.

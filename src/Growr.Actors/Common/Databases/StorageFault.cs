@@ -25,6 +25,10 @@ public static class StorageFaults
     public static readonly TimeSpan GapMax = TimeSpan.FromSeconds(6);
     public static readonly TimeSpan GapWait = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>Whether a request has failed only because the database is away, so that its client should retry.
+    /// </summary>
+    public static bool IsOutage(Exception? fault) => fault is StorageException || Of(fault) == StorageFault.Gap;
+
     /// <returns>Null when the database is not at fault, or the fault is a <see cref="StorageException"/>
     /// already.</returns>
     public static StorageFault? Of(Exception? fault) =>
@@ -53,11 +57,12 @@ public static class StorageFaults
         {
             PostgresErrorCodes.SerializationFailure or PostgresErrorCodes.DeadlockDetected => StorageFault.Conflict,
             PostgresErrorCodes.TooManyConnections or PostgresErrorCodes.QueryCanceled => StorageFault.Gap,
+            PostgresErrorCodes.ReadOnlySqlTransaction => StorageFault.Gap, // another server is being promoted
             _ => fault.SqlState[..2] switch
             {
                 "23" => StorageFault.Conflict, // a unique key was taken
                 "08" or "57" => StorageFault.Gap, // the server ends, or is starting
-                "25" or "53" or "55" or "58" or "XX" => StorageFault.Failure, // read-only, disk full, locked, damaged
+                "25" or "53" or "55" or "58" or "XX" => StorageFault.Failure, // disk full, locked, damaged
                 _ => null,
             },
         };

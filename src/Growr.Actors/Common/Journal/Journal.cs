@@ -11,6 +11,7 @@ using Akka.Persistence.Sql.Config;
 using Akka.Persistence.Sql.Query;
 using Growr.Actors.Common.Checkpoints;
 using LinqToDB;
+using LinqToDB.DataProvider.PostgreSQL;
 
 namespace Growr.Actors.Common;
 
@@ -81,9 +82,9 @@ public static class JournalHosting
     /// <param name="homes">For a member of a cluster: whose events it may store.</param>
     /// <param name="clock">Stamps the rows; by default the machine's clock.</param>
     public static AkkaConfigurationBuilder WithGrowrJournal(this AkkaConfigurationBuilder builder, Database database,
-        HomeFence? homes = null, TimeProvider? clock = null) => (database.IsFile
-            ? builder.AddSetup(new DataOptionsSetup(JournalConnection.Options(database.ConnectionString)))
-            : builder)
+        HomeFence? homes = null, TimeProvider? clock = null) => builder
+        .AddSetup(new DataOptionsSetup(database is PostgresDatabase server
+            ? OptionsOf(server) : JournalConnection.Options(database.ConnectionString)))
         .AddSetup(new JournalSetup(database, homes, clock ?? TimeProvider.System))
         .WithJournal(new SqlJournal(database) { AutoInitialize = database.NeedsTable() }, journal =>
             journal.AddWriteEventAdapter<EventTagger>("tagger", [typeof(IDomainEvent), typeof(Tagged)]))
@@ -95,6 +96,12 @@ public static class JournalHosting
                 akka.persistence.no-snapshot-store.plugin-dispatcher = {InPlaceDispatcher.Id}
                 """, HoconAddMode.Prepend)
             .AddHocon(SqlPersistence.DefaultConfiguration, HoconAddMode.Append);
+
+    // The plugin makes the table and reads by tags. Left to itself, it would choose a server of its own.
+    private static DataOptions OptionsOf(PostgresDatabase server) => new DataOptions()
+        .UseProvider(ProviderName.PostgreSQL15)
+        .UseConnectionFactory(
+            PostgreSQLTools.GetDataProvider(PostgreSQLVersion.v15), _ => server.NewClosedConnection());
 
     /// <summary>Lets long entities and books go on from checkpoints.</summary>
     public static AkkaConfigurationBuilder WithCheckpoints(

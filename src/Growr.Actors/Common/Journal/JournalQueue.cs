@@ -10,7 +10,7 @@ namespace Growr.Actors.Common;
 internal sealed class JournalQueue : IDisposable
 {
     private readonly Func<DbConnection> _open;
-    private readonly string? _holder;
+    private readonly PostgresDatabase? _server;
     private readonly HomeFence? _homes;
     private readonly Queue<Job> _waiting = [];
     private readonly Thread _thread;
@@ -18,11 +18,11 @@ internal sealed class JournalQueue : IDisposable
     private bool _isEnding;
 
     /// <param name="open">Opens a connection to the database of the journal.</param>
-    /// <param name="holder">See <see cref="DatabaseOptions.Holder"/>.</param>
+    /// <param name="server">That database, unless it is a file.</param>
     /// <param name="homes">For a member of a cluster: whose events it may store.</param>
-    public JournalQueue(Func<DbConnection> open, string? holder = null, HomeFence? homes = null)
+    public JournalQueue(Func<DbConnection> open, PostgresDatabase? server = null, HomeFence? homes = null)
     {
-        (_open, _holder, _homes) = (open, holder, homes);
+        (_open, _server, _homes) = (open, server, homes);
         _thread = new Thread(Run) { IsBackground = true, Name = "growr.journal" };
         _thread.Start();
     }
@@ -89,7 +89,7 @@ internal sealed class JournalQueue : IDisposable
     {
         try
         {
-            _session ??= JournalSession.On(_open(), _holder, _homes);
+            _session ??= JournalSession.On(_open(), _server, _homes);
             var numbers = _session.Do([.. jobs.SelectMany(job => job.Rows)],
                 [.. jobs.Select(job => job.PersistenceId).OfType<string>().Distinct()]);
             foreach (var job in jobs) job.Done.SetResult(job.PersistenceId is { } id ? numbers[id] : 0);

@@ -18,10 +18,10 @@ internal abstract class JournalSession(DbConnection connection) : IDisposable
     protected DbConnection Connection => connection;
 
     /// <param name="connection">Open.</param>
-    /// <param name="holder">See <see cref="DatabaseOptions.Holder"/>.</param>
+    /// <param name="server">Its database, unless that is a file.</param>
     /// <param name="homes">For a member of a cluster: whose events it may store.</param>
-    public static JournalSession On(DbConnection connection, string? holder, HomeFence? homes) =>
-        connection is SqliteConnection ? new OnFile(connection) : new ServerSession(connection, holder, homes);
+    public static JournalSession On(DbConnection connection, PostgresDatabase? server, HomeFence? homes) =>
+        server is null ? new OnFile(connection) : new ServerSession(connection, server, homes);
 
     /// <summary>Stores rows, all or none.</summary>
     /// <param name="rows">Events in their order.</param>

@@ -28,7 +28,7 @@ public sealed class JournalWriter : SqlWriteJournal
         _rows = new ByteArrayJournalSerializer(journal, Context.System.Serialization, journal.PluginConfig.TagSeparator, Ids.NewRandom());
         var setup = Context.System.Settings.Setup.Get<JournalSetup>().Value;
         (_database, _clock) = (setup.Database, setup.Clock);
-        _queue = new JournalQueue(_database.OpenForWriting, _database.Holder, setup.Homes);
+        _queue = new JournalQueue(_database.OpenForWriting, _database as PostgresDatabase, setup.Homes);
     }
 
     /// <summary>Starts the journal, which otherwise starts with the first entity.</summary>

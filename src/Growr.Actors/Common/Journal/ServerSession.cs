@@ -4,30 +4,32 @@ using Akka.Persistence.Sql.Journal.Types;
 namespace Growr.Actors.Common;
 
 /// <summary>Writes the journal in PostgreSQL: fence, events and questions of a commit are one prepared batch.</summary>
-internal sealed class ServerSession(DbConnection connection, string? holder, HomeFence? homes)
+internal sealed class ServerSession(DbConnection connection, PostgresDatabase server, HomeFence? homes)
     : JournalSession(connection)
 {
-    private DbCommand? _write, _read, _both;
+    private readonly Dictionary<string, DbCommand> _commands = [];
 
     public override Dictionary<string, long> Do(JournalRow[] rows, string[] persistenceIds)
     {
-        if ((_write ?? _read ?? _both) is null) GetReady();
+        if (_commands.Count == 0) GetReady();
         TenantId[] writers = [.. TenantsOf(rows.Select(row => row.PersistenceId))];
         homes?.EnsureStored(writers);
         // Whoever asks for the newest event is about to read them all: from here on nobody else adds any.
         int[] read = [.. TenantsOf(persistenceIds).Select(EntityExtractor.ShardOf)];
         homes?.Take(Connection, read.Where(slot => !homes.Holds(slot)));
         int[] slots = [.. writers.Select(EntityExtractor.ShardOf).Union(read).Order()];
-        object[] asked = [slots, homes?.EpochsOf(slots) ?? [], holder ?? "", persistenceIds];
+        object[] asked = [slots, homes?.EpochsOf(slots) ?? [], server.Holder ?? "", persistenceIds];
         try
         {
-            if (rows is []) return Run(ref _read, $"{HomeGuard}{Highest}", asked);
+            if (rows is []) return Run($"{HomeGuard}{Highest}", asked);
+            using var receipt = server.BeginReceipt(Connection);
             using var transaction = Connection.BeginTransaction();
-            object[] values = [.. asked, .. ColumnsOf(rows)];
-            var numbers = persistenceIds is []
-                ? Run(ref _write, $"{HomeGuard}{HolderGuard}{Append}", values)
-                : Run(ref _both, $"{HomeGuard}{HolderGuard}{Append}{Highest}", values);
-            transaction.Commit();
+            var raising = receipt is null ? "" : RaiseReceipt;
+            var numbers = Run(
+                $"{HomeGuard}{HolderGuard}{Append}{Orphans}{raising}{(persistenceIds is [] ? "" : Highest)}",
+                [.. asked, .. ColumnsOf(rows), receipt?.Lane ?? "", receipt?.Number ?? 0]);
+            StandbyWait.Commit(transaction);
+            receipt?.Confirm();
             return numbers;
         }
         catch (DbException fault) when (fault.SqlState == DivisionByZero)
@@ -40,9 +42,7 @@ internal sealed class ServerSession(DbConnection connection, string? holder, Hom
 
     public override void Dispose()
     {
-        _write?.Dispose();
-        _read?.Dispose();
-        _both?.Dispose();
+        foreach (var command in _commands.Values) command.Dispose();
         base.Dispose();
     }
 
@@ -55,9 +55,10 @@ internal sealed class ServerSession(DbConnection connection, string? holder, Hom
             """);
     }
 
-    private Dictionary<string, long> Run(ref DbCommand? command, string text, object[] values)
+    private Dictionary<string, long> Run(string text, object[] values)
     {
-        command ??= PlainSql.Command(Connection, text, values);
+        if (!_commands.TryGetValue(text, out var command))
+            command = _commands[text] = PlainSql.Command(Connection, text, values);
         command.CommandTimeout = TimeoutSeconds;
         for (var i = 0; i < values.Length; i++) command.Parameters[i].Value = values[i];
         command.Prepare();
@@ -67,10 +68,14 @@ internal sealed class ServerSession(DbConnection connection, string? holder, Hom
         {
             while (reader.Read())
                 if (reader.FieldCount == 2) numbers[reader.GetString(0)] = reader.GetInt64(1);
+                else if (reader.FieldCount == 3) throw Orphan(reader.GetString(0), reader.GetInt64(1));
         }
         while (reader.NextResult());
         return numbers;
     }
+
+    private static FencedException Orphan(string entity, long number) =>
+        new($"Event {number} of {entity} was not stored, because the database lacks the one before it.");
 
     private static object[] ColumnsOf(JournalRow[] rows)
     {
@@ -90,12 +95,22 @@ internal sealed class ServerSession(DbConnection connection, string? holder, Hom
     private string HomeGuard => homes is null ? "" : HomeFence.EnterStatements;
 
     // Only an error keeps the rest of a batch from running.
-    private string HolderGuard => holder is null ? ""
+    private string HolderGuard => server.Holder is null ? ""
         : $"""SELECT 1 / count(*) FROM ({PostgresDatabase.HolderQuery}) node WHERE "Value" = @p3;""";
 
     private const string DivisionByZero = "22012";
 
     private const string Append = $"{Insert} SELECT FALSE, * FROM unnest(@p5, @p6, @p7, @p8, @p9, @p10, @p11, @p12);";
+
+    private static readonly string RaiseReceipt = $"{Receipts.Raising("@p13", "@p14")};";
+
+    // The events that lack their predecessors. Its three columns tell its rows from those of the other statements.
+    private const string Orphans = """
+        SELECT id, number, NULL FROM unnest(@p6, @p7) added (id, number) WHERE number > 1 AND (
+            SELECT persistence_id = id AND sequence_number = number - 1 FROM journal
+            WHERE (persistence_id, sequence_number) < (id, number)
+            ORDER BY persistence_id DESC, sequence_number DESC LIMIT 1) IS NOT TRUE;
+        """;
 
     // Only the unique index has this order.
     private const string Highest = """

@@ -27,6 +27,11 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
     public static DbContextOptions<AccountsDb> PostgreSql(NodeFeatures features, string connectionString) =>
         Options(features, new DbContextOptionsBuilder<AccountsDb>().UseNpgsql(connectionString));
 
+    /// <summary>For contexts that are given their connections by <see cref="PostgresDatabase.NewClosedConnection"/>.
+    /// </summary>
+    public static DbContextOptions<AccountsDb> PostgreSql(NodeFeatures features, PostgresDatabase server) =>
+        Options(features, new DbContextOptionsBuilder<AccountsDb>().UseNpgsql().AddInterceptors(new Opening(server)));
+
     /// <summary>Runs all migrations in an empty database, within the caller's transaction.</summary>
     public static void MakeTables(NodeFeatures features, DbConnection connection)
     {
@@ -63,20 +68,25 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
     }
 
     /// <summary>Stores all changes or none.</summary>
-    /// <param name="holder">The process that may write, as <see cref="PostgresDatabase.HolderQuery"/> has it; null where there is one process only.</param>
+    /// <param name="server">Its database.</param>
     /// <param name="fence">For a member of a cluster.</param>
     /// <exception cref="StorageException">The commit failed: nobody knows whether they are stored.</exception>
-    public async Task StoreAsync(string? holder, SealingFence? fence)
+    public async Task StoreAsync(Database server, SealingFence? fence)
     {
         await using var transaction = await Database.BeginTransactionAsync();
-        // A member that freezes now keeps others from these rows, and from replacing keys, for as long.
-        var settings = fence is null ? PostgresDatabase.DurableCommits
-            : $"{PostgresDatabase.DurableCommits}; SET LOCAL idle_in_transaction_session_timeout = '5s'";
-        if (holder is null) await Database.ExecuteSqlRawAsync(settings);
+        using var receipt = server.BeginReceipt(Database.GetDbConnection());
+        // A process that freezes or loses power now keeps others from these rows, and from replacing keys, for as long.
+        var settings = $"{PostgresDatabase.DurableCommits}; "
+            + $"SET LOCAL idle_in_transaction_session_timeout = '{(fence is null ? 25 : 5)}s'; {receipt?.Statement}";
+        if (server.Holder is not { } holder) await Database.ExecuteSqlRawAsync(settings);
         else await RequireHolderAsync(holder, settings);
         if (fence is not null) await fence.EnterAsync(this);
         await SendAsync();
-        try { await transaction.CommitAsync(); }
+        try
+        {
+            await transaction.CommitAsync();
+            receipt?.Confirm();
+        }
         catch (Exception fault) when (StorageFaults.Of(fault) is not null) { throw new StorageException(fault); }
     }
 
@@ -121,6 +131,17 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
     {
         configurationBuilder.Properties<DateTimeOffset>().HaveConversion<InstantConverter>();
         foreach (var column in _features.All<ColumnForm>()) column.Apply(configurationBuilder);
+    }
+
+    private sealed class Opening(PostgresDatabase server) : DbConnectionInterceptor
+    {
+        public override async ValueTask<InterceptionResult> ConnectionOpeningAsync(
+            DbConnection connection, ConnectionEventData eventData, InterceptionResult result,
+            CancellationToken cancellationToken = default)
+        {
+            await server.OpenAsync(connection, cancellationToken);
+            return InterceptionResult.Suppress();
+        }
     }
 
     private sealed class InstantConverter()

@@ -47,8 +47,10 @@ internal sealed class AccountsStore : IDisposable
         string folder, string? database = null, string? holder = null, SealingFence? fence = null)
     {
         if (database is not null)
-            return new(new PostgresDatabase(database, new() { Holder = holder }),
-                AccountsDb.PostgreSql(features, database), fence);
+        {
+            var server = new PostgresDatabase(database, new() { Holder = holder });
+            return new(server, AccountsDb.PostgreSql(features, server), fence);
+        }
         var file = SqliteDatabase.Create(Path.Combine(folder, TenantTables.AccountsFile), OfFile);
         return new(file, AccountsDb.Sqlite(features, file.ConnectionString), fence);
     }
@@ -57,7 +59,7 @@ internal sealed class AccountsStore : IDisposable
     public async Task MigrateAsync()
     {
         // These statements run once and change the settings of their connection, so they keep away from the pool.
-        await using var db = new AccountsDb(_options);
+        await using var db = OnServer(new AccountsDb(_options));
         if (!BeginMigration(db)) return;
         await using var turn = _database is PostgresDatabase server ? await server.HoldAsync(Locks.Tables) : null;
         await db.Database.MigrateAsync();
@@ -66,7 +68,7 @@ internal sealed class AccountsStore : IDisposable
     /// <summary>The same for a command that has a stopped node to itself.</summary>
     public void MigrateAlone()
     {
-        using var db = new AccountsDb(_options);
+        using var db = OnServer(new AccountsDb(_options));
         if (BeginMigration(db)) db.Database.Migrate();
     }
 
@@ -191,7 +193,7 @@ internal sealed class AccountsStore : IDisposable
         {
             var outcome = await work(db);
             if (db.HasChanges)
-                await (_database.IsFile ? _writer.StoreAsync(db) : db.StoreAsync(_database.Holder, _fence));
+                await (_database.IsFile ? _writer.StoreAsync(db) : db.StoreAsync(_database, _fence));
             return outcome;
         }
         finally
@@ -217,7 +219,16 @@ internal sealed class AccountsStore : IDisposable
     {
         var db = _contexts.CreateDbContext();
         db.Drop();      // contexts are used again, also after a unit that failed
-        return Pooled(db);
+        return OnServer(Pooled(db));
+    }
+
+    /// <summary>Gives a context a connection to the server that is in use now.</summary>
+    private AccountsDb OnServer(AccountsDb db)
+    {
+        // EF Core closes it after each use. As its owner, it would also close one that has failed to open.
+        if (_database is PostgresDatabase server)
+            db.Database.SetDbConnection(server.NewClosedConnection(), contextOwnsConnection: false);
+        return db;
     }
 
     private AccountsDb Pooled(AccountsDb db)

@@ -130,7 +130,8 @@ public sealed class CommandCountTests
         private const string Statements = $"""
             SELECT calls, regexp_replace(query, '\s+', ' ', 'g') FROM pg_stat_statements
             WHERE dbid = {Here} AND query ~* '\m(FROM|INTO|UPDATE)\M'
-                AND query !~* 'pg_|checkpoint_|growr_node|ordering"? *>|MAX\(ordering'
+                AND query !~* 'pg_|checkpoint_|growr_node|growr_receipt|ordering"? *>|MAX\(ordering'
+                AND query NOT LIKE '%added (id, number)%'
             """;
     }
 }

@@ -1,0 +1,29 @@
+using System.Net.Sockets;
+using System.Reflection;
+using Npgsql;
+
+namespace Growr.Actors.Common;
+
+/// <summary>
+/// Npgsql can end a statement only by asking its server, which takes half a minute if that is silent. So we keep the
+/// sockets, which it does not show.
+/// </summary>
+internal static class DriverSockets
+{
+    private const BindingFlags Hidden = BindingFlags.Instance | BindingFlags.NonPublic;
+
+    private static readonly PropertyInfo Connector = typeof(NpgsqlConnection).GetProperty("Connector", Hidden)!;
+    private static readonly FieldInfo Socket = Connector.PropertyType.GetField("_socket", Hidden)!;
+
+    public static Socket Of(NpgsqlConnection open) => (Socket)Socket.GetValue(Connector.GetValue(open))!;
+
+    /// <summary>The driver sees the end of the stream, and closes the connection in its usual way.</summary>
+    public static void Cut(Socket socket)
+    {
+        try { socket.Shutdown(SocketShutdown.Both); }
+        catch (Exception closed) when (closed is SocketException or ObjectDisposedException)
+        {
+            // The server or the driver has closed it already.
+        }
+    }
+}

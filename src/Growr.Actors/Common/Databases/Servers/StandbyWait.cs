@@ -1,0 +1,58 @@
+using System.Data.Common;
+using System.Net.Sockets;
+using Npgsql;
+
+namespace Growr.Actors.Common;
+
+/// <summary>
+/// Listens while a connection commits. If the wait for the synchronous standby is cancelled, PostgreSQL still reports
+/// success, and adds only a warning. Such a commit must not be acknowledged, because a failover would lose it.
+/// </summary>
+public sealed class StandbyWait : IDisposable
+{
+    /// <summary>It writes to the log, without which a commit waits for nobody, and waits as the node's writers do.
+    /// </summary>
+    public const string EmptyCommit = """
+        SELECT pg_logical_emit_message(true, 'growr', ''::text)::text,
+            CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) END
+        """;
+
+    private readonly NpgsqlConnection _connection;
+
+    public StandbyWait(NpgsqlConnection connection)
+    {
+        _connection = connection;
+        connection.Notice += Hear;
+    }
+
+    public bool WasCancelled { get; private set; }
+
+    /// <summary>
+    /// Commits, and cuts the connection if that takes longer than a statement may. The driver would cancel the wait
+    /// instead. The server then shows the transaction, and books would be built on what a failover loses.
+    /// </summary>
+    /// <exception cref="NpgsqlException">Nobody knows whether it is stored.</exception>
+    public static void Commit(DbTransaction transaction)
+    {
+        var connection = (NpgsqlConnection)transaction.Connection!;
+        var limit = connection.CommandTimeout == 0 ? Timeout.Infinite : connection.CommandTimeout * 1000;
+        using var wait = new StandbyWait(connection);
+        using var late = new Timer(
+            static socket => DriverSockets.Cut((Socket)socket!), DriverSockets.Of(connection), limit, Timeout.Infinite);
+        using var commit = new NpgsqlCommand("COMMIT", connection) { CommandTimeout = 0 };
+        commit.ExecuteNonQuery();
+        wait.RequireConfirmed();
+    }
+
+    /// <exception cref="NpgsqlException">The wait was cancelled.</exception>
+    public void RequireConfirmed()
+    {
+        if (WasCancelled) throw new NpgsqlException("The synchronous standby has not confirmed the commit.");
+    }
+
+    public void Dispose() => _connection.Notice -= Hear;
+
+    // The warning has no code of its own, and its text is translated.
+    private void Hear(object sender, NpgsqlNoticeEventArgs said) =>
+        WasCancelled |= said.Notice.Routine == "SyncRepWaitForLSN";
+}
