@@ -106,10 +106,11 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
             throw;
         }
         // A crash of the server can take back numbers that no stored event has.
-        if (numbered > _newest.Number)
-            _newest = NewestIn(connection);
+        var newest = numbered > _newest.Number ? NewestIn(connection) : _newest;
         if (hasStandby)
             AwaitStandby(connection);
+        // Only now: a failover may rightly lose an event that the standby has not confirmed.
+        _newest = newest;
         AwaitsStandby = false;
         fence.Check(connection);
         if (_last is not { } last || Stopwatch.GetElapsedTime(last.Timestamp) > ValidFor)
@@ -131,7 +132,9 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
     {
         try
         {
-            connection.Run(EmptyCommit);
+            using var wait = new StandbyWait(connection);
+            connection.Run(StandbyWait.EmptyCommit);
+            wait.RequireConfirmed();
         }
         catch (NpgsqlException)
         {
@@ -163,12 +166,6 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
 
     private const string Newest =
         "SELECT ordering, split_part(persistence_id, '/', 1) FROM journal ORDER BY ordering DESC LIMIT 1";
-
-    // It writes to the log, without which a commit waits for nobody, and waits as the node's writers do.
-    private const string EmptyCommit = """
-        SELECT pg_logical_emit_message(true, 'growr', ''::text)::text,
-            CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) END
-        """;
 
     private static readonly TimeSpan ValidFor = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan BetweenRenewals = TimeSpan.FromSeconds(1);
