@@ -11,7 +11,7 @@ internal sealed class DeliveryFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Settings(DeliverySettings.None)
         .Service<Outbox>(OutboxOf).Scheduled<Outbox>().BeforeServing(on => on.Get<Outbox>().ResumeAsync())
-        .Service<TextMessages>().Service<SmsMetrics>()
+        .Service<TextMessages>().Service<SmsMetrics>().Job<UndeliveredMailJob>()
         .StoredByName<Notice>().StoredByName<Channel>()
         .Travels("sent_messages")
         .StaysBehind("dispatches")

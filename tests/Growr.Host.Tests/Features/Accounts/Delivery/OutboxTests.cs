@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Diagnostics.Metrics;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
@@ -7,6 +8,7 @@ using Growr.Features.Core;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Growr.Host.Tests.Features.Accounts.Delivery;
 
@@ -29,6 +31,30 @@ public sealed class OutboxTests
         Assert.Equal((5, RetryPlan.Pauses.TriesMax), ((int)TimeSpan.FromMinutes(dues[^1]).TotalDays, world.Post.Tries));
         Assert.Contains("given up", world.Log.ToString(), StringComparison.Ordinal);
         Assert.DoesNotContain("254700000001", world.Log.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_email_counts_as_undelivered_from_its_first_failure_until_it_is_taken()
+    {
+        await using var world = await PostedWorld.OpenAsync(sendsMail: true);
+        await using var services = new ServiceCollection().AddMetrics().BuildServiceProvider();
+        var meters = services.GetRequiredService<IMeterFactory>();
+        var job = new UndeliveredMailJob(world.Store, DeliverySettings.None, meters);
+        world.Mail.Fault = () => new UndeliveredException("relay access denied", isFinal: false);
+        await world.InviteAsync("i1", "amina@ahero.example");
+        Assert.Equal(0, await CountAsync());
+
+        world.Clock.Now = (await world.Outbox.DeliverDueAsync(Channel.Email, default))!.Value;
+        Assert.Equal(1, await CountAsync());
+        world.Mail.Fault = null;
+        await world.Outbox.DeliverDueAsync(Channel.Email, default);
+        Assert.Equal(0, await CountAsync());
+
+        async Task<int?> CountAsync()
+        {
+            await job.RunAsync(new(), default);
+            return Gauges.Read(meters.Create("Growr.Mail"), "growr.mail.undelivered");
+        }
     }
 
     [Fact]
