@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Accounts.Social;
+using Growr.Node.Databases;
 
 namespace Growr.Features.Operating;
 
@@ -25,6 +26,14 @@ internal sealed record GetNodeStatus : Query<NodeStatus>
                    select new StoppedBook(lender.Name, book.Kind.Name, book.Kind.IsPublic, book.Message),
             ],
             UsesPostgreSql = settings.Database is not null,
+            Databases = [.. node.Folder.Databases.Select(database => database.Health)],
+            StoppedOrganizations =
+            [
+                .. from lender in node.Organizations
+                   let reason = node.WhyStopped(lender.Id)
+                   where reason is not null
+                   select new StoppedOrganization(lender.Name, reason),
+            ],
             Member = settings.Member?.Name,
             PublicUrl = settings.PublicUrl == NodeSettings.PublicUrlDefault ? null : settings.PublicUrl,
             PeerAddress = node.PeerAddress,
@@ -57,6 +66,12 @@ internal sealed record NodeStatus
     /// <summary>True for PostgreSQL, false for SQLite in the data folder.</summary>
     public required bool UsesPostgreSql { get; init; }
 
+    /// <summary>The PostgreSQL databases that it uses; none with SQLite.</summary>
+    public required ImmutableArray<DatabaseHealth> Databases { get; init; }
+
+    /// <summary>Organizations that are not served, because some of their data is missing.</summary>
+    public required ImmutableArray<StoppedOrganization> StoppedOrganizations { get; init; }
+
     /// <summary>Its name in a cluster; null without one.</summary>
     public string? Member { get; init; }
 
@@ -87,6 +102,11 @@ internal sealed record NodeStatus
     /// <summary>Requests a second that one person may send; 0 for no limit.</summary>
     public required int RequestsPerSecondOfUser { get; init; }
 }
+
+/// <summary>An organization that is not served.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Reason">What is missing and how to go on, in English.</param>
+internal sealed record StoppedOrganization(string Name, string Reason);
 
 /// <summary>A book that is out of service.</summary>
 /// <param name="Organization">Name of the organization.</param>

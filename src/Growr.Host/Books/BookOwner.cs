@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
 using Growr.Node.Clustering;
+using Growr.Node.Databases;
 using Growr.Node.Running;
 using Npgsql;
 
@@ -35,6 +36,7 @@ internal sealed record BookOwner(string Folder, string? KeyFile = null, string? 
     {
         try
         {
+            ServerMark.Recall(Folder, Database);
             return new PostgresDatabase(Database!).UseNow(read);
         }
         catch (NpgsqlException fault)

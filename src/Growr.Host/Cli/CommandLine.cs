@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Parsing;
+using Growr.Actors.Common;
 using Growr.Host.Backup;
 using Growr.Host.Books;
 using Growr.Host.Commands;
@@ -11,6 +12,7 @@ using Growr.Hypercore.Log;
 using Growr.Node.Running;
 using Growr.Node.Telemetry;
 using Microsoft.Extensions.Logging;
+using Npgsql;
 
 namespace Growr.Host.Cli;
 
@@ -49,6 +51,12 @@ public static class CommandLine
         {
             log.LogError("{Reason}", error.Message);
             return error.ExitCode;
+        }
+        catch (Exception fault) when ((fault as NpgsqlException ?? (fault as StorageException)?.InnerException)
+            is NpgsqlException cause && StorageFaults.Of(cause) is not null)
+        {
+            log.LogError("{Reason}", DatabaseAdvice.Of(cause));
+            return UserError.Failure;
         }
         catch (Exception fault) when (PlatformCheck.Explain(fault) is { } reason)
         {
@@ -104,6 +112,7 @@ public static class CommandLine
             BackupCommand.Build(output, errors),
             RestoreCommand.Build(output, errors),
             ClusterCommand.Build(output, errors),
+            DatabaseCommand.Build(output, errors),
             UssdCommand.Build(output),
             SmsCommand.Build(output),
         };

@@ -7,6 +7,7 @@ using Growr.Features.Network;
 using Growr.Host.Backup.Scheduled;
 using Growr.Host.Cli;
 using Growr.Node.Clustering;
+using Growr.Node.Databases;
 using Growr.Node.Running;
 using Growr.Node.Telemetry;
 using Growr.Web.Http;
@@ -166,6 +167,7 @@ public static class RunCommand
         MachineCheck.RequireOwnFiles(settings.DataFolder);
         if (settings.Member is { } member)
         {
+            ServerMark.Recall(settings.DataFolder, settings.Database);
             await new StartCheck(settings.Database!, TimeProvider.System, print.Progress).RequireAsync(member, stop);
             await MachineCheck.RequireFreeAsync(member.Address, stop);
         }
@@ -185,7 +187,8 @@ public static class RunCommand
         await AnnouncementReport.TellAsync(node, print, stop);
         var stopped = new TaskCompletionSource();
         await using (stop.Register(stopped.SetResult)) await Task.WhenAny(stopped.Task, node.DatabaseLost, node.MembershipEnded);
-        if (node.MembershipEnded.IsCompleted) await node.MembershipEnded;
+        if (node.DatabaseLost.IsFaulted) await node.DatabaseLost;
+        else if (node.MembershipEnded.IsCompleted) await node.MembershipEnded;
         else if (!stop.IsCancellationRequested) throw new UserError("Another process of this node has taken the database, so this one stops. Run one of them only.");
         print.Progress("Stopping.");
         return 0;

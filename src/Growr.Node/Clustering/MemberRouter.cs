@@ -6,8 +6,7 @@ namespace Growr.Node.Clustering;
 
 /// <summary>
 /// How a member of a cluster asks entities: only while what it has in memory counts, and again when the entity has
-/// moved before it answered. Commands for an organization whose database is an old copy are refused, because what they
-/// would store could never be written into its books.
+/// moved before it answered.
 /// </summary>
 internal sealed class MemberRouter(IEntityRouter router, MemberHomes homes) : IEntityRouter
 {
@@ -16,8 +15,6 @@ internal sealed class MemberRouter(IEntityRouter router, MemberHomes homes) : IE
     public async Task<object> Ask(IEntityMessage message, TimeSpan deadline)
     {
         var tenant = message.EntityId.Tenant;
-        if (message is IEntityCommand command && homes.Fence.WhyNotStored(tenant) is { } why)
-            return new Replies.Refused(command.CommandId, new Refusal(Codes.Internal, why) { Retryable = true });
         var began = Stopwatch.GetTimestamp();
         while (true)
         {

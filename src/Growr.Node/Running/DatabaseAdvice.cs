@@ -1,5 +1,6 @@
 using System.Security.Authentication;
 using System.Security.Cryptography;
+using Growr.Actors.Common;
 using Npgsql;
 using static Npgsql.PostgresErrorCodes;
 
@@ -10,12 +11,64 @@ namespace Growr.Node.Running;
 /// </summary>
 internal static class DatabaseAdvice
 {
+    public const string AcceptCommand = "growr database accept-loss";
+
     public static string Of(NpgsqlException fault) =>
-        CausesOf(fault).Select(Known).FirstOrDefault(advice => advice is not null) is { } known
+        fault is NoPrimaryException none && OfHosts(none.Report) is { } hosts ? hosts
+        : KnownIn(fault) is { } known
             ? $"The database cannot be used: {known}"
             : "The database cannot be used ("
                 + (fault is PostgresException refused ? $"PostgreSQL says {refused.SqlState}" : "it cannot be reached")
                 + "). Check that it runs, that it exists, and that this node may use it.";
+
+    public static string OfLoss(string? host) =>
+        $"The database at {host} lacks changes that this process has stored, so the process stops. Bring back the "
+        + "former primary, or restore the newest backup. To give those changes up, run "
+        + $"{AcceptCommand}, and start again.";
+
+    /// <summary>What is wrong with the hosts; null if nothing is, or nothing is known yet.</summary>
+    public static string? OfHosts(ServerReport report)
+    {
+        if (report.WentBack) return OfLoss(report.Best?.Sight.Host.Name);
+        var isUsable = report.InUse is not null || report.Best is not null;
+        var lines = report.Hosts.Select(host => LineOf(host, isUsable)).OfType<string>().ToList();
+        if (lines is []) return null;
+        return string.Join(' ', isUsable ? lines : ["The database cannot be used.", .. lines, StepOf(report)]);
+    }
+
+    private static string? LineOf(HostReport host, bool isUsable)
+    {
+        var name = host.Sight.Host.Name;
+        return host.State switch
+        {
+            HostState.Unanswered when host.Sight.Fault is { } fault =>
+                KnownIn(fault) is { } known ? $"At {name}, {known}" : $"{name} does not answer.",
+            HostState.Standby when !isUsable => $"{name} is a standby.",
+            HostState.ReadOnly => $"{name} is read-only.",
+            HostState.FormerPrimary when !isUsable => $"{name} is a former primary, which lacks the later changes.",
+            HostState.FormerPrimary =>
+                $"{name} is a former primary, and is not used. Stop it, and make it a standby with pg_rewind.",
+            HostState.Rival when !isUsable => $"{name} is a primary.",
+            HostState.Rival => $"{name} is a second primary, and is not used. Stop it.",
+            HostState.OtherInstallation =>
+                $"{name} belongs to another installation, and is not used. Check Host in the connection string.",
+            _ => null,
+        };
+    }
+
+    private static string StepOf(ServerReport report)
+    {
+        var states = report.Hosts.Select(host => host.State).ToList();
+        return states.Contains(HostState.Rival)
+            ? "Neither is a successor of the other. Stop the wrong one, or take it out of the connection string."
+            : states.Contains(HostState.FormerPrimary) || states.Contains(HostState.OtherInstallation)
+            ? $"Start the latest primary. If it is lost for good, stop this process, and run {AcceptCommand}."
+            : states.Contains(HostState.Standby) ? "Start the primary, or promote a standby."
+            : "Check that the primary runs, and that this node may use it.";
+    }
+
+    private static string? KnownIn(NpgsqlException fault) =>
+        CausesOf(fault).Select(Known).FirstOrDefault(advice => advice is not null);
 
     // With several hosts there is a cause for each.
     private static IEnumerable<Exception> CausesOf(Exception? fault) => fault switch

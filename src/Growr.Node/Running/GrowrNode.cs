@@ -22,6 +22,7 @@ using Growr.Actors.Swarm;
 using Growr.Actors.Tenancy;
 using Growr.Node.Clustering;
 using Growr.Node.Custody;
+using Growr.Node.Databases;
 using Growr.Node.Documents;
 using Growr.Node.Hosting;
 using Growr.Node.Jobs;
@@ -59,6 +60,7 @@ public sealed class GrowrNode : IAsyncDisposable
     {
         (_folder, Settings, Features, ProofGuard) = (folder, settings, features, new(folder.Journal));
         _copies = new(Path.Combine(folder.Path, BookCopies.FolderName), found => Actors.Log.Error("{Found}", found));
+        Holes = new JournalHoles(this);
         (_host, _hosted) = (NodeActors.Build(this), new HostedServices(this));
     }
 
@@ -174,8 +176,10 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Whether the operator has suspended an organization.</summary>
     public bool IsSuspended(TenantId tenant) => _folder.Organizations.Find(tenant)?.Status == OrganizationStatus.Suspended;
 
-    /// <summary>Why an organization is not served: its database is an old copy. Null for one that is.</summary>
-    internal string? WhyStopped(TenantId tenant) => Homes?.Fence.WhyNotStored(tenant);
+    /// <summary>Why an organization is not served: the database lacks some of its data. Null for one that is.</summary>
+    internal string? WhyStopped(TenantId tenant) => Homes?.Fence.WhyNotStored(tenant) ?? Holes.WhyStopped(tenant);
+
+    internal JournalHoles Holes { get; }
 
     /// <summary>Whether an organization only tries things out.</summary>
     public bool IsSandbox(TenantId tenant) => _folder.Organizations.Find(tenant)?.IsSandbox == true;
@@ -210,9 +214,10 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Takes <see cref="FeedCommands"/>.</summary>
     internal IActorRef Feeds => _feeds;
 
-    internal IEntityRouter Router => Settings.SendsAgain ? new PatientRouter(new EntityRouter(Actors))
+    internal IEntityRouter Router => new StoppedRouter(
+        Settings.SendsAgain ? new PatientRouter(new EntityRouter(Actors))
         : Homes is { } homes ? new MemberRouter(new EntityRouter(Actors), homes)
-        : new EntityRouter(Actors);
+        : new EntityRouter(Actors), this);
 
     /// <summary>Opens the folder, starts the actors and the listener, and opens the books of every organization.</summary>
     /// <exception cref="UserError">The port cannot be listened on, or the journal is an old copy.</exception>
@@ -221,6 +226,7 @@ public sealed class GrowrNode : IAsyncDisposable
     {
         var folder = new NodeFolder(settings.DataFolder, settings.Database, settings.Member, settings.KeysDatabase);
         folder.Release.Log = settings.Log;
+        foreach (var database in folder.Databases) database.LogTo(settings.Log);
         UnfinishedArrival.Clear(folder, features);
         var newest = folder.Journal.NewestOffset();
         var homes = folder.Homes;
@@ -263,7 +269,7 @@ public sealed class GrowrNode : IAsyncDisposable
             if (homes is not null) node.Gossip = new MemberGossip(node, folder, newest);
             homes?.Begin(node, (MemberCoreStorage)folder.Cores);
             node._jobs = node.Get<Scheduler>()
-                .Start(node.Get<DateCheck>(), new OpenStepsJob(node), node.Tenancy.Deletions);
+                .Start(node.Get<DateCheck>(), new OpenStepsJob(node), node.Tenancy.Deletions, node.Holes);
             return node;
         }
         catch
@@ -299,7 +305,7 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Whether work for an organization is done here: in a cluster, on its home.</summary>
     internal bool Serves(TenantId tenant) =>
         Has(tenant) && Homes?.IsHome(tenant) != false && WhyStopped(tenant) is null
-        && Homes?.Lease.AwaitsStandby != true;
+        && Homes?.Lease.AwaitsStandby != true && !_folder.Journal.AwaitsStandby;
 
     internal IReadOnlyDictionary<TenantId, TenantBooks> Books => _books;
 

@@ -23,7 +23,7 @@ internal sealed class NodeBasics : IFeature
 
     private static Readiness ReadinessOf(GrowrNode node) => new(
     [
-        new NodePart("the database", () => Task.FromResult(node.Folder.Journal.NewestOffset())),
+        new NodePart("the database", () => AskDatabasesAsync(node)),
         node.Homes is { } homes
             ? new NodePart("the cluster", homes.AnswerAsync)
             : new NodePart("the loans and payments", () => AskEntityAsync(node)),
@@ -31,6 +31,12 @@ internal sealed class NodeBasics : IFeature
             node.Books.Values.FirstOrDefault(books => books.IsWritten)?.AnswerAsync() ?? Task.CompletedTask),
         .. node.Get<IEnumerable<NodePart>>(),
     ]);
+
+    private static Task AskDatabasesAsync(GrowrNode node)
+    {
+        _ = node.Folder.Journal.NewestOffset();
+        return Task.WhenAll(node.Folder.Databases.Select(database => database.RequireWritableAsync()));
+    }
 
     /// <summary>Asks an entity that never gets a command. It is made as every other one, and stays in memory.</summary>
     private static Task AskEntityAsync(GrowrNode node)

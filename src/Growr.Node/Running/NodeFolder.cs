@@ -8,6 +8,7 @@ using Growr.Actors.Identity.Custody;
 using Growr.Hypercore.Log;
 using Growr.Node.Clustering;
 using Growr.Node.Custody;
+using Growr.Node.Databases;
 using Growr.Node.Documents;
 using Growr.Node.Upgrades;
 
@@ -44,6 +45,7 @@ public sealed class NodeFolder : IDisposable
     public const string RebuiltName = "cores.rebuilt";
 
     private readonly DatabaseClaim? _claim;
+    private readonly List<DatabaseWatch> _databases = [];
 
     /// <param name="path">The folder.</param>
     /// <param name="database">Connection string of the PostgreSQL that has the events; null for a file in the folder.</param>
@@ -79,12 +81,14 @@ public sealed class NodeFolder : IDisposable
         Checkpoints = new CheckpointTables(Journal);
         try
         {
+            ServerMark.Recall(Path, database, keysDatabase);
             Release = new DataRelease((RocksCoreStorage)Cores, database, member);
             Release.CompleteMarks();
             if (database is not null)
             {
                 _claim = DatabaseClaim.Take(database, Keys.Writer("identity").KeyPair.PublicKey.ToHex(), isMember: member is not null);
                 System.IO.File.WriteAllBytes(File(DatabaseMark), []);
+                _databases.Add(DatabaseWatch.Begin(database, File(ServerMark.OfData)));
                 if (member is null) Journal = Journal.With(new() { Holder = _claim.Holder });
             }
             if (member is not null)
@@ -107,6 +111,8 @@ public sealed class NodeFolder : IDisposable
             {
                 var keys = keysDatabase is null ? shared : new PostgresDatabase(keysDatabase);
                 SharedTables.Make(shared, keys, Path, Release.BeginMember);
+                if (keysDatabase is not null && keysDatabase != database)
+                    _databases.Add(DatabaseWatch.Begin(keysDatabase, File(ServerMark.OfKeys)));
                 System.IO.File.WriteAllBytes(File(ClusterMark), []);
                 if (member is not null) Pause = SharedPause.Join(shared, Pause);
                 Organizations = new OrganizationRows(shared);
@@ -191,8 +197,14 @@ public sealed class NodeFolder : IDisposable
         System.IO.File.Delete(File(RestoredName));
     }
 
-    /// <summary>Ends when another process has taken the database; never for files.</summary>
-    internal Task DatabaseLost => _claim?.Lost ?? Never;
+    /// <summary>Its PostgreSQL databases; none with files.</summary>
+    internal IReadOnlyList<DatabaseWatch> Databases => _databases;
+
+    /// <summary>
+    /// Ends when another process has taken the database, and fails when a database has gone back; never for files.
+    /// </summary>
+    internal Task DatabaseLost => field ??=
+        _claim is null ? Never : Task.WhenAny([_claim.Lost, .. _databases.Select(watch => watch.Lost)]).Unwrap();
 
     /// <summary>Books know how far they have come. From an older journal they would leave out what comes next, as if it were written.</summary>
     /// <param name="newest">The offset of the journal's newest event, before anybody wrote another one.</param>
@@ -210,6 +222,7 @@ public sealed class NodeFolder : IDisposable
     {
         Checkpoints.Dispose();
         _claim?.Dispose();
+        _databases.ForEach(watch => watch.Dispose());
         Keys.Dispose();
         Cores.Dispose();
     }

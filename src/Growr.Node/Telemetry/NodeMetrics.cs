@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Security.Cryptography.X509Certificates;
 using Growr.Actors.Feeds;
 using Growr.Node.Clustering;
+using Growr.Node.Databases;
 using Growr.Node.Running;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -41,6 +42,10 @@ internal sealed class NodeMetrics : IDisposable
             "The most days that a business date is behind the clock.");
         _meter.CreateObservableGauge("growr.days.ahead", () => -DaysBehind(node).Min(), null,
             "The most days that a business date is ahead of the clock.");
+        _meter.CreateObservableGauge("growr.organizations.incomplete",
+            () => node.Organizations.Count(organization => node.Holes.WhyStopped(organization.Id) is not null), null,
+            "Organizations that are stopped, because their journal has a hole.");
+        DatabaseMetrics.Observe(_meter, node.Folder.Databases);
         var certificates = Certificates(node.Settings, ofApi).ToList();
         _meter.CreateObservableGauge(
             "growr.certificate.expiry",

@@ -59,7 +59,7 @@ internal sealed class ApiError : ExecutionError
         DocumentError or RequestError => new Refusal(Codes.Validation, error.Message),
         { InnerException: GraphQLParserException or GraphQLMaxDepthExceededException } =>
             new Refusal(Codes.Validation, "The document is nested too deeply."),
-        { InnerException: StorageException } => StorageException.Told,
+        _ when StorageFaults.IsOutage(error.InnerException) => StorageException.Told,
         { InnerException: DbUpdateException } => new Refusal(Codes.RateLimited,
             "Too many changes at once. Send the same request again.")
         { Retryable = true },

@@ -34,7 +34,13 @@ internal sealed class GraphQLEndpoint(GraphQLRunner runner, CallerReader callers
         AnswerForm.RequireJsonIn(http.Request);
         var form = AnswerForm.Of(http.Request);
         var asked = await GraphQLRequest.ReadAsync(http.Request);
-        var caller = await callers.ReadAsync(http);
+        Caller caller;
+        try { caller = await callers.ReadAsync(http); }
+        catch (RefusedError stopped) when (stopped.Refusal.Code == Codes.OrgStopped && IsForOneResult(http.Request))
+        {
+            await TellAsync(http, stopped.Refusal);
+            return;
+        }
         if (form == AnswerForm.EventStream)
         {
             await streams.DistinctAsync(http, asked, caller);
@@ -57,9 +63,14 @@ internal sealed class GraphQLEndpoint(GraphQLRunner runner, CallerReader callers
     private async Task<bool> TryTellTooLateAsync(HttpContext http)
     {
         if (!IsForOneResult(http.Request)) return false;
-        http.Response.ContentType = $"{AnswerForm.Of(http.Request)}; charset=utf-8";
-        var late = runner.TooLate(http.TraceIdentifier, RequestLanguage.Of(http));
-        await runner.WriteAsync(http.Response.Body, late, http.RequestAborted);
+        await TellAsync(http, ApiError.TooLate);
         return true;
+    }
+
+    private Task TellAsync(HttpContext http, Refusal refusal)
+    {
+        http.Response.ContentType = $"{AnswerForm.Of(http.Request)}; charset=utf-8";
+        var result = runner.Refused(refusal, http.TraceIdentifier, RequestLanguage.Of(http));
+        return runner.WriteAsync(http.Response.Body, result, http.RequestAborted);
     }
 }

@@ -92,9 +92,9 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
         }
     }
 
-    /// <summary>What a document gets that was not answered in time.</summary>
-    public ExecutionResult TooLate(string traceId, Translation language) =>
-        Refused(ApiError.TooLate, new Reader(traceId, language), isRun: true);
+    /// <summary>What a document gets whose request has failed as a whole, through no fault of the document.</summary>
+    public ExecutionResult Refused(Refusal why, string traceId, Translation language) =>
+        Refused(why, new Reader(traceId, language), isRun: true);
 
     public Task WriteAsync(Stream to, ExecutionResult result, CancellationToken stop) =>
         _serializer.WriteAsync(to, result, stop);

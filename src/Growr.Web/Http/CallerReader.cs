@@ -28,6 +28,7 @@ internal sealed class CallerReader(
 
     /// <exception cref="HttpProblem">401: a token was shown that opens nothing. 403: a cookie came from another site's
     /// page. 429: too many requests of this user.</exception>
+    /// <exception cref="RefusedError">The caller's organization is stopped.</exception>
     public async Task<Caller> ReadAsync(HttpContext http)
     {
         var isBearer = http.Request.Headers.Authorization.Count > 0;
@@ -54,8 +55,7 @@ internal sealed class CallerReader(
     private async Task<Caller> AdmitAsync(HttpContext http, Caller caller)
     {
         users.Take(http, caller.Actor.Value);
-        if (WhyStopped(caller.Tenant) is { } why)
-            throw new HttpProblem(StatusCodes.Status500InternalServerError, Codes.Internal, why);
+        if (WhyStopped(caller.Tenant) is not null) throw new RefusedError(StoppedRouter.Told);
         if (Gossip is not null && caller.Tenant == MembershipRules.Node) await Gossip.CatchUpAsync();
         return Completed(caller with { IsSuspended = isSuspended(caller.Tenant) }, http);
     }

@@ -74,7 +74,10 @@ internal sealed class HttpFront(AddressLimit addresses, ApiMetrics metrics, ILog
             await TellAsync(http, new HttpProblem(StatusCodes.Status503ServiceUnavailable, Codes.Timeout,
                 "There was no answer in time. Send the same request again."));
         }
-        catch (StorageException) { await TellAsync(http, new HttpProblem(StatusCodes.Status503ServiceUnavailable, StorageException.Told.Code, StorageException.Told.Message)); }
+        catch (Exception away) when (StorageFaults.IsOutage(away))
+        {
+            await TellAsync(http, HttpProblem.Of(StorageException.Told));
+        }
         catch (Exception fault) when (!http.RequestAborted.IsCancellationRequested)    // the edge: whatever else went wrong is ours
         {
             log.RequestFailed(traceId, fault);

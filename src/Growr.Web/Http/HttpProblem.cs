@@ -33,7 +33,7 @@ internal sealed class HttpProblem(int status, string code, string message) : Exc
         Codes.NotFound => StatusCodes.Status404NotFound,
         Codes.RateLimited => StatusCodes.Status429TooManyRequests,
         Codes.LimitExceeded when refusal.Retryable => StatusCodes.Status429TooManyRequests,
-        Codes.Timeout => StatusCodes.Status503ServiceUnavailable,
+        Codes.Timeout or Codes.OrgStopped => StatusCodes.Status503ServiceUnavailable,
         _ => StatusCodes.Status400BadRequest,
     }, refusal.Code, refusal.ToPhrase())
     { Field = refusal.Field };

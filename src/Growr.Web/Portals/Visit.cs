@@ -127,7 +127,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     public Refusal? RefusalOf(Exception fault) => fault switch
     {
         RefusedError refused => refused.Refusal,
-        StorageException => StorageException.Told,
+        _ when StorageFaults.IsOutage(fault) => StorageException.Told,
         Akka.Actor.AskTimeoutException or TimeoutException => ApiError.TooLate,
         Actors.Feeds.CoreOutOfServiceException =>
             new(Codes.IllegalState, Words["A book is out of service. Tell the operator of the node."]),

@@ -72,7 +72,7 @@ internal sealed class UssdEndpoint(GrowrNode node, DialIns dialIns, AccountKeys 
                 },
                 left + WayBack);
         }
-        catch (Exception fault) when (fault is AskTimeoutException or TimeoutException or StorageException)
+        catch (Exception fault) when (fault is AskTimeoutException or TimeoutException || StorageFaults.IsOutage(fault))
         {
             return Last(isAsked ? "unsure" : "err");
         }

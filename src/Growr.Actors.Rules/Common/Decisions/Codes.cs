@@ -19,6 +19,7 @@ public static class Codes
     public const string UserBlocked = "USER_BLOCKED";
     public const string OrgSuspended = "ORG_SUSPENDED";
     public const string OrgMoved = "ORG_MOVED";
+    public const string OrgStopped = "ORG_STOPPED";
     public const string NotEligible = "NOT_ELIGIBLE";
     public const string VcMissing = "VC_MISSING";
     public const string VcInvalid = "VC_INVALID";

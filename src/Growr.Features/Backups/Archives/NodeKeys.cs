@@ -2,6 +2,7 @@ using System.Text.Json;
 using Growr.Actors.Feeds;
 using Growr.Features.Accounts;
 using Growr.Node.Custody;
+using Growr.Node.Databases;
 using Growr.Node.Tenancy;
 
 namespace Growr.Features.Backups.Archives;
@@ -169,7 +170,7 @@ internal sealed class NodeKeys(DateTimeOffset at, string node, Dictionary<string
 
     private static string PathOf(string name) => $"{NodeFolder.CustodyName}/{name}";
 
-    public const string ErasuresName = "erasures.json", AcceptedName = "accepted-damage.json";
+    public const string ErasuresName = "erasures.json", AcceptedName = JournalHoles.AcceptedName;
 
     private sealed record Stored(DateTimeOffset At, string? Node, Dictionary<string, byte[]>? Files);
 }

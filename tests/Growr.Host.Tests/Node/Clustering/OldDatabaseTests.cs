@@ -36,7 +36,8 @@ public sealed class OldDatabaseTests(PostgresServer server)
         var (node, api) = await cluster.StartAsync(settings with { Database = old });
         var (stopped, sound) = (await SignInAsync(api, admins[0].Admin), await SignInAsync(api, admins[1].Admin));
         var answer = await stopped.AskAsync("{ projects { edges { cursor } } }");
-        Assert.StartsWith("The database is an old copy", answer.GetProperty("message").GetString());
+        Assert.Equal("ORG_STOPPED", $"{answer.GetProperty("errors")[0].GetProperty("extensions").GetProperty("code")}");
+        Assert.DoesNotContain("books/", $"{answer}", StringComparison.Ordinal);
         Assert.Equal((HttpStatusCode.NotFound, null), await StatusOfAsync(admins[0].Id));
         await CreateProjectAsync(sound);
         Assert.Equal((HttpStatusCode.OK, CredentialStatus.Valid), await StatusOfAsync(admins[1].Id));

@@ -1,3 +1,5 @@
+using Growr.Node.Databases;
+
 namespace Growr.Features.Backups.Archives;
 
 /// <summary>The damage of a node: one sentence for each kind and owner, however often it occurs.</summary>
@@ -11,8 +13,7 @@ internal sealed class Findings
 
     /// <summary>The same damage gives the same sentences, in whatever order it was found.</summary>
     public IEnumerable<string> Sentences => _found.Where(one => !_deleted.Contains(one.Key.Owner))
-        .Select(one => $"{one.Key.What}: {one.Value.Example}"
-            + (one.Value.Count > 1 ? $", and {one.Value.Count - 1} more." : "."))
+        .Select(one => JournalHoles.SentenceOf(one.Key.What, one.Value.Example, one.Value.Count))
         .Order(StringComparer.Ordinal);
 
     /// <summary>A restore writes new databases, so the same damage to one of them is new damage.</summary>

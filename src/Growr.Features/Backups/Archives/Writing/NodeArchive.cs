@@ -2,6 +2,7 @@ using Growr.Actors.Feeds;
 using Growr.Features.Operating;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Clustering;
+using Growr.Node.Databases;
 using Growr.Node.Hosting;
 using Microsoft.Data.Sqlite;
 using Npgsql;
@@ -65,6 +66,7 @@ internal sealed class NodeArchive(
             throw new UserError($"{node.Folder} is not the data folder of a node. Name the folder with --data, such as "
                 + "--data growr-data.");
         NodeFolder.RequireOneJournal(node.Folder, node.Database);
+        ServerMark.Recall(node.Folder, node.Database, node.KeysDatabase);
         return KeyStore.OpenFile(NodeFolder.KeyFileOf(node.Folder, node.KeyFile));
 
         bool Has(params string[] anyOf) => anyOf.Select(node.In).Any(Path.Exists);

@@ -7,6 +7,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Node.Clustering;
+using Growr.Node.Databases;
 using Growr.Node.Hosting;
 using Growr.Node.Tenancy;
 using Growr.Node.Upgrades;
@@ -118,7 +119,7 @@ internal sealed class NodeSnapshot : IDisposable
     {
         // The database counts the events of each entity, because their number has no limit.
         foreach (var entity in _events.Texts(RowBatch.Events, JournalQueries.IncompleteQuery(IsOwn)))
-            _findings.Add(entity.Split('/')[0], "Events are missing from a history", entity);
+            _findings.Add(entity.Split('/')[0], JournalHoles.Finding, entity);
     }
 
     public void Dispose()

@@ -1,0 +1,117 @@
+using Growr.Actors.Common;
+using Growr.Node.Running;
+using Microsoft.Extensions.Logging;
+using Npgsql;
+
+namespace Growr.Node.Databases;
+
+/// <summary>
+/// A running node's side of <see cref="PostgresPrimary"/>: it notes each new server in the data folder, tells the
+/// operator what is wrong with the hosts, and ends the process when the database has gone back.
+/// </summary>
+internal sealed class DatabaseWatch : IDisposable
+{
+    private readonly PostgresDatabase _database;
+    private readonly string _markPath;
+    private readonly TaskCompletionSource _lost = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly IDisposable _watching;
+    private volatile ILogger? _log;
+    private ServerMark? _mark;
+    private string? _server, _problem;
+
+    private DatabaseWatch(PostgresDatabase database, string markPath, ServerMark? mark)
+    {
+        _database = database;
+        _markPath = markPath;
+        _mark = mark;
+        _server = database.Primary.Report.HostInUse?.Name;
+        _watching = database.Primary.Watch(Hear);
+    }
+
+    /// <summary>Whether it is the separate database with the keys.</summary>
+    public bool IsOfKeys => Path.GetFileName(_markPath) == ServerMark.OfKeys;
+
+    public DatabaseHealth Health => DatabaseHealth.Of(_database.Primary.Report, _database.AwaitsStandby, IsOfKeys);
+
+    /// <summary>Fails with a <see cref="UserError"/> when the database has gone back.</summary>
+    public Task Lost => _lost.Task;
+
+    /// <summary>Call it once the database is known to be this node's.</summary>
+    /// <exception cref="UserError">The database cannot be written, or still lacks what it has lost.</exception>
+    public static DatabaseWatch Begin(string connectionString, string markPath)
+    {
+        var database = new PostgresDatabase(connectionString);
+        DatabaseWatch? watch = null;
+        try
+        {
+            var mark = ServerMark.Read(markPath);
+            database.Change(Locks.Tables, Receipts.MakeTable);
+            if (mark is not null && HasLost(database, mark))
+                throw new UserError(DatabaseAdvice.OfLoss(database.Primary.Report.HostInUse?.Name));
+            watch = new DatabaseWatch(database, markPath, mark);
+            // The first receipt tells this database from that of any other node.
+            database.Change(_ => { });
+            return watch;
+        }
+        catch (StorageException fault) when (fault.InnerException is NpgsqlException cause)
+        {
+            var problem = watch?.Health.Problem;
+            watch?.Dispose();
+            throw new UserError(problem ?? DatabaseAdvice.Of(cause));
+        }
+    }
+
+    public void LogTo(ILogger log) => _log = log;
+
+    /// <inheritdoc cref="Database.RequireWritableAsync"/>
+    public Task RequireWritableAsync() => _database.RequireWritableAsync();
+
+    public void Dispose() => _watching.Dispose();
+
+    // A database that was restored from a backup is another one, and has safeguards of its own.
+    private static bool HasLost(PostgresDatabase database, ServerMark mark) =>
+        mark.Loss is { } loss
+        && database.Primary.Report.InUse is { } server
+        && server.History.Installation == mark.History.Installation
+        && server.DatabaseNumber == loss.DatabaseNumber
+        && !database.Use(connection => Receipts.AreIn(connection, loss.Confirmed));
+
+    private void Hear(ServerReport report)
+    {
+        if (report is { WentBack: true, Known: { } known, Best.Sight: { Facts: { } behind } sight })
+        {
+            var loss = new LostReceipts(behind.DatabaseNumber, _database.Primary.Receipts!.Confirmed());
+            Store(new ServerMark(known) { Loss = loss });
+            _lost.TrySetException(new UserError(DatabaseAdvice.OfLoss(sight.Host.Name)));
+            return;
+        }
+        if (report.InUse is { } server) Store(new ServerMark(server.History));
+        if (_log is { } log) Tell(log, DatabaseHealth.Of(report, _database.AwaitsStandby, IsOfKeys));
+    }
+
+    private void Store(ServerMark mark)
+    {
+        if (mark == _mark) return;
+        try
+        {
+            mark.Write(_markPath);
+            _mark = mark;
+        }
+        // The process itself still knows, and the next report tries again.
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            _log?.LogWarning(fault, "The database's server cannot be noted in {Path}", _markPath);
+        }
+    }
+
+    private void Tell(ILogger log, DatabaseHealth health)
+    {
+        var name = IsOfKeys ? "The keys' database" : "The database";
+        if (health.Server is { } server && (server != _server || health.Problem is null && _problem is not null))
+            log.LogInformation("{Database} is at {Server}.", name, server);
+        if (health.Problem is { } problem && problem != _problem)
+            log.LogWarning("{Problem}", IsOfKeys ? $"{name}: {problem}" : problem);
+        _server = health.Server ?? _server;
+        _problem = health.Problem;
+    }
+}
