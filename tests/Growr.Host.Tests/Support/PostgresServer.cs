@@ -16,12 +16,15 @@ public sealed class PostgresServer : IAsyncDisposable
     private Process? _shell;
     private int _port;
     private int _databases;
+    private int? _primaryPort;
 
     /// <summary>Whether what it answered outlives the power; tests do not wait for that.</summary>
     public bool IsDurable { get; init; }
 
     /// <summary>Where its socket is, by which it is reached on this machine without a network.</summary>
     public string SocketFolder => _folder!.FullName;
+
+    public int Port => _port;
 
     /// <summary>The connection string of a new, empty database. Starts the server when it is asked for the first time.</summary>
     public async Task<string> NewDatabaseAsync()
@@ -64,6 +67,50 @@ public sealed class PostgresServer : IAsyncDisposable
         await SaysAsync("database system is shut down");
     }
 
+    /// <summary>Ends the server as a crash does.</summary>
+    public async Task KillAsync()
+    {
+        await _shell!.StandardInput.WriteLineAsync("kill");
+        await SaysAsync("has ended");
+    }
+
+    /// <summary>Starts a server that follows this one. Commits wait for it once that is set here.</summary>
+    public async Task<PostgresServer> NewStandbyAsync()
+    {
+        var standby = new PostgresServer { _primaryPort = _port };
+        try
+        {
+            await standby.StartAsync();
+            return standby;
+        }
+        catch
+        {
+            await standby.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>Runs statements one by one as the superuser, and returns the first value of the last.</summary>
+    public async Task<object?> RunAsync(params string[] statements)
+    {
+        await using var connection = new NpgsqlConnection($"{To("postgres")};Pooling=false");
+        await connection.OpenAsync();
+        object? last = null;
+        foreach (var statement in statements)
+        {
+            await using var command = new NpgsqlCommand(statement, connection);
+            last = await command.ExecuteScalarAsync();
+        }
+        return last;
+    }
+
+    /// <summary>Changes a setting of the running server, and waits until new sessions have it.</summary>
+    public async Task SetAsync(string name, string value)
+    {
+        await RunAsync($"ALTER SYSTEM SET {name} = '{value}'", "SELECT pg_reload_conf()");
+        await Wait.UntilAsync(async () => value.Equals(await RunAsync($"SHOW {name}")));
+    }
+
     /// <summary>Starts it again, at the same place and with the same databases.</summary>
     public async Task ContinueAsync()
     {
@@ -90,7 +137,8 @@ public sealed class PostgresServer : IAsyncDisposable
     {
         _folder = Directory.CreateTempSubdirectory("growr-postgres-");
         _port = FreePort.Find();
-        _shell = Process.Start(new ProcessStartInfo("sh", ["-c", Script, "sh", Programs, _folder.FullName, _port.ToString(CultureInfo.InvariantCulture), IsDurable ? "on" : "off"])
+        string[] arguments = [Programs, _folder.FullName, $"{_port}", IsDurable ? "on" : "off", $"{_primaryPort}"];
+        _shell = Process.Start(new ProcessStartInfo("sh", ["-c", Script, "sh", .. arguments])
         {
             RedirectStandardInput = true, RedirectStandardError = true, WorkingDirectory = "/",
         })!;
@@ -114,7 +162,7 @@ public sealed class PostgresServer : IAsyncDisposable
         }
     }
 
-    private const string Ready = "ready to accept connections";
+    private const string Ready = "database system is ready to accept";
 
     internal static string Programs => Directory.Exists("/usr/lib/postgresql")
         ? Directory.GetDirectories("/usr/lib/postgresql").Order(StringComparer.Ordinal).Last() + "/bin"
@@ -124,12 +172,15 @@ public sealed class PostgresServer : IAsyncDisposable
     private const string Script = """
         as=""
         if [ "$(id -u)" = 0 ]; then as="setpriv --reuid=postgres --regid=postgres --clear-groups"; chown postgres "$2"; chmod o+x "${2%/*}"; fi
-        $as "$1/initdb" -D "$2/data" -U growr -A trust --no-sync -E UTF8 --locale=C >/dev/null || exit 1
+        if [ -n "$5" ]; then $as "$1/pg_basebackup" -D "$2/data" -h 127.0.0.1 -p "$5" -U growr -R -N -c fast || exit 1
+        else $as "$1/initdb" -D "$2/data" -U growr -A trust --no-sync -E UTF8 --locale=C >/dev/null || exit 1; fi
         start() { $as "$1/postgres" -D "$2/data" -p "$3" -k "$2" -c listen_addresses=127.0.0.1 -c fsync=$4 -c max_connections=800 \
           -c shared_preload_libraries=pg_stat_statements </dev/null & }
         start "$@"
         while read -r word; do
-          if [ "$word" = start ]; then start "$@"; else kill -INT $!; wait $!; fi
+          if [ "$word" = start ]; then start "$@"
+          elif [ "$word" = kill ]; then kill -QUIT $!; wait $!; echo "has ended" >&2
+          else kill -INT $!; wait $!; fi
         done
         kill -QUIT $!
         wait $!

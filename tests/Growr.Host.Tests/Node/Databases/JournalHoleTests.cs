@@ -1,0 +1,44 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Features.Backups.Archives;
+using Growr.Host.Tests.Support;
+using Growr.Node.Jobs;
+using Growr.Node.Running;
+
+namespace Growr.Host.Tests.Node.Databases;
+
+public sealed class JournalHoleTests(ToldFolder told)
+{
+    [Fact]
+    public async Task An_organization_with_a_hole_is_refused_until_the_operator_accepts_the_damage()
+    {
+        using var folder = told.Copy();
+        using var journal = new SqliteDatabase(Path.Combine(folder.Path, "journal.db"), DatabaseOptions.Unpooled);
+        var entity = (string)journal.Use(connection => connection.Scalar(LongHistory))!;
+        journal.Change(connection => connection.Run(
+            "DELETE FROM journal WHERE persistence_id = @p1 AND sequence_number = 2", entity));
+        var tenant = EntityId.Parse(entity).Tenant;
+        var finding = $"Events are missing from a history: {entity}.";
+        var log = new TestLog();
+        var settings = new NodeSettings { DataFolder = folder.Path, Log = log };
+
+        await using (var node = await OwnNode.StartAsync(settings))
+        {
+            await Wait.UntilAsync(() => log.Errors.Contains($"stopped. {finding} Restore", StringComparison.Ordinal));
+            Assert.False(node.Serves(tenant));
+            var refused = Assert.IsType<Replies.Refused>(await OpenDaysAsync(node, tenant));
+            Assert.Equal(Codes.OrgStopped, refused.Refusal.Code);
+            Assert.IsNotType<Replies.Refused>(await OpenDaysAsync(node, new TenantId("another")));
+            NodeKeys.AcceptDamage(node.PersonKeys.Custody, finding);
+        }
+        await using var accepted = await OwnNode.StartAsync(settings);
+        await accepted.Holes.RunNowAsync(new WholeNode());
+        Assert.True(accepted.Serves(tenant));
+    }
+
+    private static Task<CommandReply> OpenDaysAsync(GrowrNode node, TenantId tenant) => node.Entities.Send(
+        new BusinessDayCommands.OpenDays(BusinessDay.IdOf(tenant), new("open"), ActorId.System, new(2026, 1, 12)));
+
+    private const string LongHistory =
+        "SELECT persistence_id FROM journal WHERE sequence_number = 3 AND persistence_id LIKE '%/loans/%' LIMIT 1";
+}
