@@ -196,6 +196,41 @@ groups:
           summary: "Many text messages are not sent."
           runbook: docs/operating/troubleshooting.md#people-get-no-text-messages
 
+      - alert: GrowrMailUndelivered
+        expr: max by (job) (growr_mail_undelivered) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The mail server has not taken some e-mails."
+          runbook: docs/operating/troubleshooting.md#people-get-no-e-mail
+
+      - alert: GrowrSecondPrimary
+        expr: growr_database_primaries > 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Two servers of the database take writes."
+          runbook: docs/operating/troubleshooting.md#the-database-has-two-primaries
+
+      - alert: GrowrStandbyMissing
+        expr: growr_database_standby_missing > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "No synchronous standby confirms commits."
+          runbook: docs/operating/troubleshooting.md#the-database-has-no-standby
+
+      - alert: GrowrJournalIncomplete
+        expr: growr_organizations_incomplete > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "Organizations are stopped: their journal has a hole."
+          runbook: docs/operating/troubleshooting.md#events-are-missing-from-a-history
+
       - alert: GrowrNoMajority
         expr: growr_cluster_majority == 0
         for: 1m
