@@ -217,7 +217,9 @@ const settings = settingsOf({
   initiatorName: 'sim-initiator', securityCredential: 'sim-credential',
 });
 await change('amina', 'connectRail', `provider: "MPESA", url: "${provider}", ${settings}`, 'provider');
-const control = (path, body) => fetch(`${provider}sim/${path}`, { method: 'POST', body: JSON.stringify(body) });
+// A kept connection could end unnoticed while this script waits for a program.
+const control = (path, body) =>
+  fetch(`${provider}sim/${path}`, { method: 'POST', body: JSON.stringify(body), headers: { connection: 'close' } });
 await control('pay', { ref: 'unknown', amount: 700, msisdn: '254722000000', at: '20260305110000' });
 await until(async () => (await ask('amina', '{ unmatchedRepayments { edges { cursor } } }')).edges.length);
 const { payout } = await sign(6);
@@ -233,13 +235,17 @@ await stop();
 await control('mode', { down: true });
 await start('2026-03-05T08:10:00Z', ...messaging, ...backups);
 await signIn();
+// The last backup is then a differential one, which alone has the work below.
+const earlyKey = format >= 5 ? await backUp() : undefined;
 const webhookSecret = await change('amina', 'createWebhook', `url: "${away}", topics: [PAYMENTS]`, 'secret');
 const repayment = await repay(loans[3], 1234);
 await invite('amina', 'Chege', `type: ORIGINATOR_ADMIN, ${email('chege')}`);
 await change('baraka', 'sendPayout', `key: "${payout}"`);
 if (format >= 4) await proposeUnderStrict();
+if (format >= 5) await proposeCopies();
 await pause(8000);
-const recoveryKey = format >= 4 ? await backUp() : undefined;
+if (format >= 5) await backUpAgain();
+const recoveryKey = format === 4 ? await backUp() : earlyKey;
 await stop();
 
 const write = (name, value) => fs.writeFileSync(`${here}/${name}`, `${value}\n`);
@@ -251,13 +257,13 @@ write('office-books.json', JSON.stringify(
   ['name', 'public', 'keyHex', 'length', 'treeHash'], 1));
 for (const name of format >= 4 ? ['office', 'fund'] : ['office'])
   execFileSync('tar', ['-czf', `${here}/${name}.tar.gz`, '-C', `${work}/${name}`, '--exclude=./cores', '.']);
-for (const file of fs.globSync(`${here}/office.backup*`)) fs.rmSync(file, { recursive: true });
+for (const file of fs.globSync(`${here}/office.{backup,copy}*`)) fs.rmSync(file, { recursive: true });
+if (format >= 5) backUpByHand('office.copy', '--organization', organization);
 if (format >= 4) {
   fs.cpSync(backups[1], `${here}/office.backup`, { recursive: true });
   await recordApprovals();
 } else
-  execFileSync(program, ['backup', '--data', data, '--to', `${here}/office.backup`],
-    { env: { ...environment(), GROWR_BACKUP_PASSPHRASE: 'four random words here' } });
+  backUpByHand('office.backup');
 
 // Selects every field that needs no argument, down to a depth at which only amounts are left.
 function selection(type, depth = 0) {
@@ -293,6 +299,7 @@ if (format >= 4) {
   await read('imani', 'ledgers', `capitalDues(${ofIntent})`);
   await read('ida', 'me', 'monthClosings', 'importProposals');
 }
+if (format >= 5) await record('baraka', '{ proposals { edges { node { id decision subject by at endsAt } } } }');
 for (const name of ['loans', 'payments', 'funding', 'journal']) {
   const path = `/export/${name}.csv?from=2026-01-01&until=2026-01-31`;
   answers.push({ by: 'amina', path, answer: await (await fetch(url + path, { headers: headers('amina') })).text() });
@@ -421,11 +428,28 @@ async function proposeUnderStrict() {
     { query: mutation('confirmRail', `provider: "MTN_MOMO", proposalId: "${id}"`, 'settings { name value }') });
 }
 
+// This proposal waits in the inbox's own table.
+async function proposeCopies() {
+  const { recipient } = await ask('amina', '{ newRecoveryKey { recipient } }');
+  await change('amina', 'setOrganizationBackup',
+    `recipient: "${recipient}", bucket: "${away}copies", accessKey: "access", secretKey: "secret"`, 'isDue');
+}
+
 async function backUp() {
   const { recipient, secret } = await ask('olive', '{ newRecoveryKey { recipient secret } }');
   await change('olive', 'setBackupRecipient', `recipient: "${recipient}"`, '');
   await until(async () => (await ask('olive', '{ backups { lastGoodAt } }')).lastGoodAt);
   return secret;
+}
+
+async function backUpAgain() {
+  await change('olive', 'backUpNow', '', '');
+  await until(async () => (await ask('olive', '{ backups { kept { needs } } }')).kept[0].needs);
+}
+
+function backUpByHand(name, ...options) {
+  execFileSync(program, ['backup', '--data', data, '--to', `${here}/${name}`, ...options],
+    { env: { ...environment(), GROWR_BACKUP_PASSPHRASE: 'four random words here' } });
 }
 
 // Approves each proposal, and puts the office's data back. The office is off the network, so the fund's step waits.

@@ -10,8 +10,11 @@ internal static class ReleasedProgram
     /// <summary>Release 1.2.0, the first that invests across nodes.</summary>
     public const string NetworkCommit = "75d4fdbc";
 
-    /// <summary>Release 1.3.0.</summary>
-    public const string NewestCommit = "9c5c07b9";
+    /// <summary>Release 1.3.0, the last whose organizations cannot move.</summary>
+    public const string FourthCommit = "9c5c07b9";
+
+    /// <summary>Release 1.4.0.</summary>
+    public const string NewestCommit = "92d378b2";
 
     /// <returns>The path of the executable.</returns>
     public static async Task<string> FindAsync(string commit = Commit)

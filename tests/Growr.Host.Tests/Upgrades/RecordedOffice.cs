@@ -17,6 +17,10 @@ internal sealed class RecordedOffice(string format)
 {
     public DateTimeOffset At => Json("office.json").GetProperty("at").GetDateTimeOffset();
 
+    /// <summary>The recorded requests, each with its answer.</summary>
+    public IEnumerable<JsonElement> Calls =>
+        File.ReadLines(PathOf("office-answers.jsonl")).Select(line => JsonElement.Parse(line));
+
     public string PathOf(string file) => Path.Combine(Sources.Root, "tests/Growr.Host.Tests/Golden", format, file);
 
     public JsonElement Json(string file) => JsonElement.Parse(File.ReadAllText(PathOf(file)));
@@ -54,13 +58,17 @@ internal sealed class RecordedOffice(string format)
             moves[Uri.EscapeDataString(new Uri($"{wallets}").Authority)] = Uri.EscapeDataString(nobody.Authority);
 
         using var secret = KeyStore.Open(folder.Path, mayCreate: false);
-        var keys = new AccountKeys(secret, null!);
+        var organization = Assert.Single(new OrganizationFile(folder.Path).Read());
+        var ofNode = new AccountKeys(secret, null!, KeyOwners.None with { Find = _ => organization });
+        var keys = ofNode.Of(organization.Id);
         using var tables = new SqliteConnection($"Data Source={folder.Path}/accounts.db;Pooling=False");
         tables.CreateFunction("moved", (string place, string field, string? box) =>
             box is null ? null : keys.SealAlike(place, field, Moved(keys.OpenAlike(place, field, box))));
+        tables.CreateFunction("moved_by_node", (string place, string field, string box) =>
+            ofNode.SealAlike(place, field, Moved(ofNode.OpenAlike(place, field, box))));
         tables.Open();
         using var update = new SqliteCommand($"""
-            UPDATE webhooks SET SealedUrl = moved(Id, 'webhook-url', SealedUrl);
+            UPDATE webhooks SET SealedUrl = moved_by_node(Id, 'webhook-url', SealedUrl);
             UPDATE rails SET Setup = moved('rail|' || TenantId, Provider, Setup);
             UPDATE wallets SET Setup = moved('wallet|' || TenantId, Provider, Setup);
             UPDATE wallet_proposals

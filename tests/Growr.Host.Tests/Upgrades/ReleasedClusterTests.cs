@@ -3,7 +3,7 @@ using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Upgrades;
 
-/// <summary>A cluster of the newest released program is upgraded member by member.</summary>
+/// <summary>A cluster of a released program is upgraded member by member.</summary>
 [Collection<LastRelease>]
 public sealed class ReleasedClusterTests(PostgresServer server) : IAsyncLifetime
 {
@@ -14,9 +14,27 @@ public sealed class ReleasedClusterTests(PostgresServer server) : IAsyncLifetime
     private int _repaid;
 
     [Fact]
-    public async Task Every_member_takes_repayments_at_each_step_of_the_upgrade_and_none_is_lost_or_doubled()
+    public Task Every_member_takes_repayments_at_each_step_of_the_upgrade_and_none_is_lost_or_doubled() =>
+        UpgradeAsync(ReleasedProgram.NewestCommit, answerMeanwhile: "growr_key-");
+
+    [Fact, Requires(Need.Deep)]
+    public Task A_cluster_can_skip_a_release_and_what_is_new_waits_for_its_last_member() =>
+        UpgradeAsync(ReleasedProgram.FourthCommit, answerMeanwhile: "once the upgrade");
+
+    public async ValueTask InitializeAsync() => _cluster = new(await server.NewDatabaseAsync());
+
+    public async ValueTask DisposeAsync()
     {
-        var released = await ReleasedProgram.FindAsync(ReleasedProgram.NewestCommit);
+        foreach (var member in _members.Values)
+            await member.Process.DisposeAsync();
+        await _cluster.DisposeAsync();
+    }
+
+    /// <param name="commit">The release to begin with.</param>
+    /// <param name="answerMeanwhile">The answer to a request that needs 1.4.0, while that release is a member.</param>
+    private async Task UpgradeAsync(string commit, string answerMeanwhile)
+    {
+        var released = await ReleasedProgram.FindAsync(commit);
         var setupCode = await StartAsync("kisumu", released);
         var branch = await Branch.OpenAsync(_members["kisumu"].Endpoint, setupCode!);
         await branch.FundAsync("BANK1");
@@ -31,7 +49,7 @@ public sealed class ReleasedClusterTests(PostgresServer server) : IAsyncLifetime
         await branch.ReturnAsync(_members["busia"].Endpoint);
         await branch.RepayAsync(loan, 500);
         _repaid += 500;
-        Assert.Contains("once the upgrade", $"{await branch.AskForKeyAsync("DECIDE_LOANS")}");
+        Assert.Contains(answerMeanwhile, $"{await branch.AskForKeyAsync("DECIDE_LOANS")}");
         await StartAsync("kisumu", released);
         await RepayAtEachMemberAsync(branch, loan, releases: 2);
         await StopAsync("kisumu");
@@ -45,15 +63,6 @@ public sealed class ReleasedClusterTests(PostgresServer server) : IAsyncLifetime
         var audit = await InProcess.RunAsync("book", "audit", "--data", _cluster.In("kisumu"),
             "--database", _cluster.Database, "--key-file", _cluster.KeyFile);
         Assert.True(audit.ExitCode == 0, string.Join('\n', audit.Errors));
-    }
-
-    public async ValueTask InitializeAsync() => _cluster = new(await server.NewDatabaseAsync());
-
-    public async ValueTask DisposeAsync()
-    {
-        foreach (var member in _members.Values)
-            await member.Process.DisposeAsync();
-        await _cluster.DisposeAsync();
     }
 
     /// <returns>The setup code, while there is no operator.</returns>

@@ -116,10 +116,11 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         Assert.Empty(_present.Log.Faults);
     }
 
-    [Fact]
-    public async Task The_newest_released_lender_takes_an_investment_and_the_lines_of_its_ledger()
+    [Theory]
+    [InlineData(ReleasedProgram.NewestCommit)]
+    public async Task A_later_released_lender_takes_an_investment_and_the_lines_of_its_ledger(string commit)
     {
-        _program = await ReleasedProgram.FindAsync(ReleasedProgram.NewestCommit);
+        _program = await ReleasedProgram.FindAsync(commit);
         await _released.StartAsync();
         await _present.StartAsync(
             TestNetwork.Usual with { Join = [new("127.0.0.1", _released.Port)], Trusted = [_released.Did] });
@@ -136,6 +137,14 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         await deal.IsSettledOnceAsync();
         Assert.Empty(_present.Log.Faults);
     }
+
+    [Fact, Requires(Need.Deep)]
+    public Task A_fund_of_1_3_0_does_the_same() =>
+        The_released_fund_signs_senior_terms_follows_the_loans_and_sees_its_refunds(ReleasedProgram.FourthCommit);
+
+    [Fact, Requires(Need.Deep)]
+    public Task A_lender_of_1_3_0_does_the_same() =>
+        A_later_released_lender_takes_an_investment_and_the_lines_of_its_ledger(ReleasedProgram.FourthCommit);
 
     public async ValueTask DisposeAsync()
     {

@@ -62,7 +62,7 @@ public sealed class ReleasedMonthsTests
         var recorded = Recording.Read() with { Exported = [] };
         using var folder = ReleasedDataTests.Unpacked("format-3/months");
         var settings = KilledTests.SettingsIn(folder);
-        var program = await ReleasedProgram.FindAsync(ReleasedProgram.NewestCommit);
+        var program = await ReleasedProgram.FindAsync(ReleasedProgram.FourthCommit);
         await using (var released = new NodeProcess(settings.DataFolder, words => GrowrProcess.StartOf(program, words)))
         {
             await released.StartAsync();

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
 using Growr.Actors.Payments;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Payments;
@@ -14,7 +13,9 @@ namespace Growr.Host.Tests.Upgrades;
 /// <summary>An office that a release left in the middle of its work goes on.</summary>
 public sealed class ReleasedOfficeTests
 {
-    public static TheoryData<string> Formats => ["format-3", "format-4"];
+    private const string Passphrase = "four random words here";
+
+    public static TheoryData<string> Formats => ["format-3", "format-5"];
 
     [Theory, MemberData(nameof(Formats))]
     public async Task Queries_exports_repeated_commands_and_approvals_get_the_recorded_answers(string format)
@@ -31,13 +32,13 @@ public sealed class ReleasedOfficeTests
         using TestFolder folder = new(), keys = new();
         string[] secret = office.Json("office.json").TryGetProperty("recoveryKey", out var key)
             ? ["--recovery-key-file", keys.Write("key", $"{key}")]
-            : ["--passphrase-file", keys.Write("passphrase", "four random words here")];
+            : ["--passphrase-file", keys.Write("passphrase", Passphrase)];
         var restored =
             await InProcess.RunAsync(["restore", office.PathOf("office.backup"), "--data", folder.Path, .. secret]);
         Assert.Equal(0, restored.ExitCode);
-        // A restore forgets exchange rates, because they may have been corrected since.
-        Assert.All(await ReplayAsync(office, folder), difference =>
-            Assert.True(difference.Contains("had .data.ratesToConfirm", StringComparison.Ordinal), difference));
+        // A restore forgets exchange rates and the inbox's proposals, because they may have been corrected since.
+        Assert.All(await ReplayAsync(office, folder),
+            difference => Assert.Matches(@"had \.data\.(ratesToConfirm|proposals)\b", difference));
     }
 
     [Theory, Requires(Need.Node), MemberData(nameof(Formats))]
@@ -70,6 +71,38 @@ public sealed class ReleasedOfficeTests
         Assert.Equal((6_000, 1), (paid.GetProperty("amount").GetInt32(), paid.GetProperty("requests").GetInt32()));
     }
 
+    [Fact, Slow]
+    public Task The_office_of_1_3_0_gets_its_recorded_answers() =>
+        Queries_exports_repeated_commands_and_approvals_get_the_recorded_answers("format-4");
+
+    [Fact, Requires(Need.Node, Need.Deep)]
+    public async Task The_office_of_1_3_0_is_restored_and_empties_its_queues()
+    {
+        await Its_backup_is_restored_and_gives_the_same_answers("format-4");
+        await What_waited_in_its_queues_is_delivered_and_its_payout_is_paid_once("format-4");
+    }
+
+    [Fact, Slow]
+    public async Task Its_copy_becomes_a_new_node_that_gives_the_same_answers()
+    {
+        var office = new RecordedOffice("format-5");
+        using TestFolder folder = new(), keys = new();
+        var restored = await InProcess.RunAsync("restore", office.PathOf("office.copy"), "--data", folder.Path,
+            "--passphrase-file", keys.Write("passphrase", Passphrase));
+        Assert.True(restored.ExitCode == 0, string.Join('\n', restored.Errors));
+
+        // The copy names ports of the recording, which the node must not dial.
+        var settings = office.SettingsIn(folder) with { PublicUrl = office.Fact("url"), AsksLoopback = false };
+        await using var node = await ReplayNode.StartAsync(office, settings);
+        var differences = new List<string>();
+        // The operator stays behind, and the investor is invited again.
+        foreach (var call in office.Calls.Where(call => $"{call.GetProperty("by")}" is not ("olive" or "imani")))
+            differences.AddRange(await node.DifferencesAsync(call));
+        // A move changes the organization's version, and drops proposed rates and the inbox's proposals.
+        Assert.All(differences, difference => Assert.Matches(
+            @"^\w+ \.data\.(myOrganizations\[0\]\.version|ratesToConfirm|proposals)\b", difference));
+    }
+
     /// <returns>How the answers differ from the recorded ones.</returns>
     private static async Task<List<string>> ReplayAsync(RecordedOffice office, TestFolder folder)
     {
@@ -77,8 +110,8 @@ public sealed class ReleasedOfficeTests
         await using var node =
             await ReplayNode.StartAsync(office, office.SettingsIn(folder) with { PublicUrl = office.Fact("url") });
         var differences = new List<string>();
-        foreach (var (index, line) in File.ReadLines(office.PathOf("office-answers.jsonl")).Index())
-            foreach (var difference in await node.DifferencesAsync(JsonElement.Parse(line)))
+        foreach (var (index, call) in office.Calls.Index())
+            foreach (var difference in await node.DifferencesAsync(call))
                 differences.Add($"Line {index + 1} {difference}");
         return differences;
     }

@@ -5,24 +5,25 @@ using Growr.Host.Tests.Features.Rails;
 namespace Growr.Host.Tests.Upgrades;
 
 /// <summary>
-/// Release 1.3.0 left a proposal of each workflow that keeps them in a table, at most 15 minutes before the recording's
+/// A release left a proposal of each workflow that 1.3.0 kept in a table, at most 15 minutes before the recording's
 /// time. <c>proposals.json</c> has its answers while each was waiting, to the approval, and when it had ended.
 /// </summary>
 [Slow]
 public sealed class ReleasedProposalsTests
 {
-    private static readonly RecordedOffice Office = new("format-4");
+    public static TheoryData<string> Formats => ["format-4", "format-5"];
 
     // A leap of over 31 days would make the node doubt its clock.
     private static readonly TimeSpan BeyondEveryLifetime = TimeSpan.FromDays(30);
 
-    [Fact, Requires(Need.Node)]
-    public async Task A_second_admin_can_approve_each_proposal_until_the_end_of_its_lifetime()
+    [Theory, Requires(Need.Node), MemberData(nameof(Formats))]
+    public async Task A_second_admin_can_approve_each_proposal_until_the_end_of_its_lifetime(string format)
     {
-        using var folder = Office.Unpack();
+        var office = new RecordedOffice(format);
+        using var folder = office.Unpack();
         await using var sim = await MomoSim.StartAsync();
-        Office.Redirect(folder, provider: sim.Url);
-        await using var node = await ReplayNode.StartAsync(Office, Office.SettingsIn(folder));
+        office.Redirect(folder, provider: sim.Url);
+        await using var node = await ReplayNode.StartAsync(office, office.SettingsIn(folder));
 
         await node.AgeAsync(TimeSpan.FromDays(1) - TimeSpan.FromMinutes(16));
         await ApprovesAsync(node, "reversal", "rate");
@@ -32,12 +33,13 @@ public sealed class ReleasedProposalsTests
         await ApprovesAsync(node, "spend", "wallet", "provisions", "provider");
     }
 
-    [Fact]
-    public async Task A_reversal_and_a_rate_expire_after_a_day_and_an_import_after_two_weeks()
+    [Theory, MemberData(nameof(Formats))]
+    public async Task A_reversal_and_a_rate_expire_after_a_day_and_an_import_after_two_weeks(string format)
     {
-        using var folder = Office.Unpack();
-        Office.Redirect(folder);
-        await using var node = await ReplayNode.StartAsync(Office, Office.SettingsIn(folder));
+        var office = new RecordedOffice(format);
+        using var folder = office.Unpack();
+        office.Redirect(folder);
+        await using var node = await ReplayNode.StartAsync(office, office.SettingsIn(folder));
 
         await node.AgeAsync(TimeSpan.FromDays(1));
         await HaveExpiredAsync(node, "reversal", "rate");
@@ -45,13 +47,14 @@ public sealed class ReleasedProposalsTests
         await HaveExpiredAsync(node, "import");
     }
 
-    [Fact]
-    public async Task The_second_admin_of_a_fund_can_still_sign_after_a_month()
+    [Theory, MemberData(nameof(Formats))]
+    public async Task The_second_admin_of_a_fund_can_still_sign_after_a_month(string format)
     {
-        using var folder = Office.Unpack("fund");
+        var office = new RecordedOffice(format);
+        using var folder = office.Unpack("fund");
         // The lender's signed manifest names a port of the recording, which the fund must not dial.
-        var settings = Office.SettingsIn(folder).With(new NetworkSettings("test")) with { AsksLoopback = false };
-        await using var node = await ReplayNode.StartAsync(Office, settings);
+        var settings = office.SettingsIn(folder).With(new NetworkSettings("test")) with { AsksLoopback = false };
+        await using var node = await ReplayNode.StartAsync(office, settings);
 
         await node.AgeAsync(BeyondEveryLifetime);
         await ApprovesAsync(node, "fund");
@@ -70,15 +73,15 @@ public sealed class ReleasedProposalsTests
         {
             await AnswersAsRecordedAsync(node, workflow, "ended");
             // The second admin's request decides nothing, and waits as a new proposal.
-            Assert.NotEmpty(await node.DifferencesAsync(Call(workflow, "approval")));
-            Assert.NotEmpty(await node.DifferencesAsync(Call(workflow, "ended")));
+            Assert.NotEmpty(await node.DifferencesAsync(Call(node, workflow, "approval")));
+            Assert.NotEmpty(await node.DifferencesAsync(Call(node, workflow, "ended")));
         }
     }
 
     private static async Task AnswersAsRecordedAsync(ReplayNode node, string workflow, string step) => Assert.All(
-        await node.DifferencesAsync(Call(workflow, step)),
+        await node.DifferencesAsync(Call(node, workflow, step)),
         difference => Assert.Fail($"{workflow}.{step} {difference}"));
 
-    private static JsonElement Call(string workflow, string step) =>
-        Office.Json("proposals.json").GetProperty(workflow).GetProperty(step);
+    private static JsonElement Call(ReplayNode node, string workflow, string step) =>
+        node.Office.Json("proposals.json").GetProperty(workflow).GetProperty(step);
 }

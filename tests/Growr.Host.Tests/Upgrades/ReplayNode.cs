@@ -11,6 +11,8 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
 {
     private readonly Dictionary<string, ApiClient> _sessions = [];
 
+    public RecordedOffice Office => office;
+
     public static async Task<ReplayNode> StartAsync(RecordedOffice office, NodeSettings settings)
     {
         var node = await OwnNode.StartAsync(settings);

@@ -9,6 +9,7 @@ public sealed class ReleasedSchemaTests
     [InlineData("1.0.0")]
     [InlineData("1.2.0")]
     [InlineData("1.3.0")]
+    [InlineData("1.4.0")]
     public async Task Nothing_that_a_release_offered_is_gone_or_narrower(string release)
     {
         await using var compare = JsProcess.Start(

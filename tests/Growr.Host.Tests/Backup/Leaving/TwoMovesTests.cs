@@ -114,7 +114,7 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
     /// <returns>The exports of the month that it has closed.</returns>
     private async Task<string> WorkWithReleasedProgramAsync()
     {
-        var program = await ReleasedProgram.FindAsync(ReleasedProgram.NewestCommit);
+        var program = await ReleasedProgram.FindAsync(ReleasedProgram.FourthCommit);
         GrowrProcess? process = null;
         await using var released =
             new NodeProcess(_cluster.In("kisumu"), arguments => process = GrowrProcess.StartOf(program, arguments));
