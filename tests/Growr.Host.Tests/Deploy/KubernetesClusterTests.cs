@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Growr.Host.Tests.Node.Telemetry;
 using Growr.Host.Tests.Support;
+using Npgsql;
 
 namespace Growr.Host.Tests.Deploy;
 
@@ -64,6 +65,25 @@ public sealed class KubernetesClusterTests(PostgresServer server)
         );
         Assert.Equal(settings["GROWR_SEED_DNS"], (string?)service["metadata"]!["name"]);
         Assert.Equal(settings["GROWR_SEED_DNS"], (string?)Set["serviceName"]);
+    }
+
+    [Fact]
+    public void Members_use_the_service_and_the_secrets_that_CloudNativePG_names_after_the_database()
+    {
+        var database = DeployFile.Yaml("kubernetes-database/database.yaml");
+        var name = (string?)database["metadata"]!["name"];
+        var created = database["spec"]!["bootstrap"]!["initdb"]!;
+        var pod = DeployFile.Yaml("kubernetes-database/members.yaml")["spec"]!["template"]!["spec"]!;
+        var container = pod["containers"]![0]!;
+        var secret = pod["volumes"]![0]!["secret"]!;
+        var asked = new NpgsqlConnectionStringBuilder((string?)container["env"]![1]!["value"]);
+        Assert.Equal($"{name}-rw", asked.Host);
+        Assert.Equal(((string?)created["database"], (string?)created["owner"]), (asked.Database, asked.Username));
+        Assert.Equal($"$({container["env"]![0]!["name"]})", asked.Password);
+        Assert.Equal($"{name}-app", (string?)container["env"]![0]!["valueFrom"]!["secretKeyRef"]!["name"]);
+        Assert.Equal($"{name}-ca", (string?)secret["secretName"]);
+        Assert.Equal(
+            $"{container["volumeMounts"]![0]!["mountPath"]}/{secret["items"]![0]!["path"]}", asked.RootCertificate);
     }
 
     /// <summary>The variables of a pod. Kubernetes fills in only those that are defined further up.</summary>
