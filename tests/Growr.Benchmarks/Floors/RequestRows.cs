@@ -69,6 +69,24 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
         floor.Print($"memory after this work beside {then}", ours.ResidentMegabytes, theirs.ResidentMegabytes, "MB");
     }
 
+    /// <summary>The node's own processor time, without that of the database server.</summary>
+    public static async Task OnPostgresAsync(Bench bench)
+    {
+        await using var applicants = await Applicants.StartAsync();
+        var rows = new RequestRows(bench, applicants) { WarmingBlocks = 5 };
+        Side<GrowrLender>[] sides =
+            [await StartAsync("ours", bench), await StartAsync(bench.Released, await bench.OfReleasedAsync())];
+        await new Floor(1.05, 1.0).RowAsync($"an application on PostgreSQL beside {bench.Released}", "ms",
+            () => rows.ApplicationsAsync(sides), bench.Stop);
+
+        async Task<Side<GrowrLender>> StartAsync(string name, Bench side)
+        {
+            var data = await side.CopyOnPostgresAsync(side.Small, isCluster: false);
+            string[] options = ["--database", data.Database, .. Costs.NoPatrol];
+            return await rows.StartAsync(name, data.Folder, side.Ours, options);
+        }
+    }
+
     public static async Task WithTermsAsync(Bench bench)
     {
         await using var applicants = await Applicants.StartAsync();
