@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Growr.Interop.Tests.Support;
 
 namespace Growr.Chaos.Tests.Cluster;
 
@@ -34,11 +35,13 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
 
     private static async Task<List<Finding>> RunAsync(Schedule schedule, string logs, Report report)
     {
-        await using var room = new MachineRoom(schedule.Members);
+        await using var room = new MachineRoom(schedule.Members, databaseMachines: 2);
         await room.ReadyAsync();
         await using var inbox = new SmsInbox();
         await using var providers = new Providers(room.Hub);
         await using var cluster = new ClusterUnderTest(room, logs, schedule.MovesClocks, providers.PublicUrl);
+        if (schedule.UpgradesFrom is { } commit)
+            cluster.Install((await Shell.RunAsync("bash", $"{Repository.Root}/tests/build-release", commit)).Trim());
         await Task.WhenAll(
             inbox.StartAsync(room.Machines), providers.OpenAsync(room.Machines, schedule.Members + 1),
             cluster.CreateAsync());
@@ -49,7 +52,8 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
         await using var fund = new RemoteFund(cluster, load, schedule, logs);
         var fundOpens = fund.OpenAsync();
         await EventTrap.InstallAsync(cluster.Database);
-        var runner = new FaultRunner(cluster, load, await OldBackup.TakeAsync(cluster.Database, load), report);
+        var oldBackup = await OldBackup.TakeAsync(cluster.Database, load);
+        var runner = new FaultRunner(cluster, load, oldBackup, schedule, report);
         await using var followers = new Followers(cluster, load, new LogFile(logs, "followers"));
         await followers.StartAsync();
         await Task.WhenAll([fundOpens, .. load.Offices.Select(office => office.LendAsync())]).WaitAsync(Wait.Patience);
@@ -58,6 +62,8 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
 
         load.Start(fund);
         await load.ServedAsync();
+        if (schedule.UpgradesFrom is not null)
+            await runner.UpgradeAsync();
         var (running, stop) = (Stopwatch.StartNew(), TestContext.Current.CancellationToken);
         bool GoesOn() => running.Elapsed < schedule.Duration && !stop.IsCancellationRequested;
         try

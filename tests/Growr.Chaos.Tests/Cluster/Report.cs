@@ -6,7 +6,8 @@ internal sealed class Report(ITestOutputHelper output, LogFile log)
     private readonly List<Fault> _faults = [];
 
     public sealed record Fault(
-        FaultKind Kind, string Home, TimeSpan Silence, TimeSpan SilenceInRecovery, int Restarts, TimeSpan Took);
+        FaultKind Kind, string Home, TimeSpan Silence, TimeSpan SilenceInRecovery, int Restarts, TimeSpan Took,
+        Failover? Failover = null);
 
     public int Begun { get; private set; }
 
@@ -24,21 +25,26 @@ internal sealed class Report(ITestOutputHelper output, LogFile log)
     public void Add(Fault fault)
     {
         _faults.Add(fault);
-        Print($"{_faults.Count,4} {fault.Kind,-15} {fault.Home,-11} silence {Time(fault.Silence)}, in recovery "
+        Print($"{_faults.Count,4} {fault.Kind,-17} {fault.Home,-11} silence {Time(fault.Silence)}, in recovery "
             + $"{Time(fault.SilenceInRecovery)}, {fault.Restarts} ended by themselves, took {Time(fault.Took)}");
+        if (fault.Failover is { } failover)
+            Print($"     resumed after {Time(failover.Resumed)}, later stall {Time(failover.LaterStall)}");
     }
+
+    public void PrintUpgrade(string? before, string? after, TimeSpan silence) =>
+        Print($"Rolling upgrade from {before} to {after}: silence {Time(silence)}");
 
     public void PrintSilences()
     {
         Print($"Clients: {LoadBalancer.Policy}.\nSilence: {Pulse.Definition}.");
-        Print("kind            faults  median   worst  worst in recovery  members that ended by themselves");
+        Print("kind              faults  median   worst  worst in recovery  members that ended by themselves");
         foreach (var kind in _faults.GroupBy(fault => fault.Kind).OrderBy(kind => kind.Key))
         {
             var times = kind.Select(fault => fault.Silence).Order().ToList();
-            var median = (times[times.Count / 2] + times[(times.Count - 1) / 2]) / 2;
-            Print($"{kind.Key,-15} {times.Count,6} {Time(median),7} {Time(times[^1]),7} "
+            Print($"{kind.Key,-17} {times.Count,6} {Time(Median(times)),7} {Time(times[^1]),7} "
                 + $"{Time(kind.Max(fault => fault.SilenceInRecovery)),18}  {kind.Sum(fault => fault.Restarts)}");
         }
+        PrintFailovers();
     }
 
     public void PrintVerdict(Schedule schedule, Evidence evidence, IReadOnlyList<Finding> findings)
@@ -49,6 +55,8 @@ internal sealed class Report(ITestOutputHelper output, LogFile log)
         Print($"Checked: {evidence.Commands.Count} commands, {evidence.Events.Count} events, "
             + $"{evidence.Commands.Count(command => command.Amount > 0)} payments, {evidence.Sessions.Count} sessions, "
             + $"{letters} letters (and {evidence.Letters.Count - letters} repeats under the same Idempotency-Key)");
+        Print($"Accounts: {evidence.Users.Count} in the database, for {evidence.SessionsGiven.Count} people who "
+            + $"registered and {evidence.Invited.Count} who were only added");
         Print($"Mobile money: {evidence.Transfers.Count} transfers in the provider's log for "
             + $"{evidence.TransfersDue.Count} payouts; {evidence.NewsDue.Count} messages about money");
         Print($"Sheets: {evidence.Commands.Count(command => command.Field == "submitSheet")}, each sent twice, with "
@@ -61,6 +69,26 @@ internal sealed class Report(ITestOutputHelper output, LogFile log)
         Print($"Seed {schedule.Seed}, {schedule.Members} members, {_faults.Count} faults: "
             + string.Join(", ", harms).ToLowerInvariant());
     }
+
+    private void PrintFailovers()
+    {
+        var kinds = _faults.Where(fault => fault.Failover is not null)
+            .ToLookup(fault => fault.Kind, fault => fault.Failover!);
+        if (kinds.Count == 0)
+            return;
+        Print($"Resumed: {Failover.Definition}.");
+        Print("kind              faults  resumed: median   worst  later stall: median   worst");
+        foreach (var kind in kinds.OrderBy(kind => kind.Key))
+        {
+            var resumed = kind.Select(failover => failover.Resumed).Order().ToList();
+            var stalls = kind.Select(failover => failover.LaterStall).Order().ToList();
+            Print($"{kind.Key,-17} {resumed.Count,6} {Time(Median(resumed)),16} {Time(resumed[^1]),7} "
+                + $"{Time(Median(stalls)),20} {Time(stalls[^1]),7}");
+        }
+    }
+
+    private static TimeSpan Median(List<TimeSpan> sorted) =>
+        (sorted[sorted.Count / 2] + sorted[(sorted.Count - 1) / 2]) / 2;
 
     private static string Time(TimeSpan time) => $"{time.TotalSeconds,4:0.0} s";
 }

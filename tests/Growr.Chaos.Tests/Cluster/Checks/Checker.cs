@@ -84,7 +84,8 @@ internal static class Checker
     // A gateway drops a message with a key that it knows. With another key, or another code, it is a second one.
     private static IEnumerable<Finding> Accounts(Evidence evidence) =>
     [
-        .. Compare("user", evidence.SessionsGiven.Select(session => session.User), evidence.Users),
+        .. Compare("user", [.. evidence.SessionsGiven.Select(session => session.User), .. evidence.Invited],
+            evidence.Users),
         .. Compare("open", evidence.SessionsGiven, evidence.Sessions),
         .. Compare("letter to", evidence.LettersDue,
             evidence.Letters.Distinct().Where(letter => letter.HasCode).Select(letter => letter.To)),

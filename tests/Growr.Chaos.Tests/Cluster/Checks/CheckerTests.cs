@@ -24,7 +24,8 @@ public sealed class CheckerTests
         Balances = [new("ahero", 6_000, 0, 0)],
         SessionsGiven = [new("amina", 2, 1)],
         Sessions = [new("amina", 2, 1)],
-        Users = ["amina"],
+        Invited = ["wanjiru"],
+        Users = ["amina", "wanjiru"],
         LettersDue = ["+254711"],
         Letters = [new("key", "+254711", "code 1")],
         Invested = Invested(),
@@ -85,6 +86,10 @@ public sealed class CheckerTests
     [Fact]
     public void A_second_account_is_doubled() => Finds(() => _run.Users.Add("amina-2"), Harm.Doubled);
 
+    [Fact]
+    public void A_person_who_was_added_and_has_no_account_is_lost() =>
+        Finds(() => _run.Users.Remove("wanjiru"), Harm.Lost);
+
     [Theory]
     [InlineData("key", "code 2")]
     [InlineData("other key", "code 1")]
@@ -100,6 +105,10 @@ public sealed class CheckerTests
         _run.TransfersDue.Add(new("+254711", 5_000));
         _run.Transfers.AddRange(new("+254711", 5_000) { Receipt = "A" }, new("+254711", 5_000) { Receipt = "B" });
     }, Harm.Doubled);
+
+    [Fact]
+    public void A_payout_that_the_provider_has_not_got_is_lost() =>
+        Finds(() => _run.TransfersDue.Add(new("+254711", 5_000)), Harm.Lost);
 
     [Fact]
     public void A_receipt_for_a_payment_that_was_not_made_is_doubled() =>

@@ -9,6 +9,7 @@ internal sealed record Evidence
 {
     public List<Acknowledged> Commands { get; init; } = [];
     public List<Session> SessionsGiven { get; init; } = [];
+    public List<string> Invited { get; init; } = [];
     public List<string> LettersDue { get; init; } = [];
     public List<News> NewsDue { get; init; } = [];
     public List<Transfer> TransfersDue { get; init; } = [];
@@ -88,7 +89,7 @@ internal sealed record Book(string Key, string Tenant, bool IsPublic, List<strin
 
 internal sealed record Row(string Key, JsonElement Value);
 
-internal enum Harm { Lost, Doubled, Forked, Unbalanced, Stale, Foreign, Refused }
+internal enum Harm { Lost, Doubled, Forked, Unbalanced, Stale, Foreign, Refused, Unavailable }
 
 internal sealed record Finding(Harm Harm, string What)
 {

@@ -18,6 +18,8 @@ internal static class EvidenceReader
         }
         await Wait.UntilAsync("all receipts have come", () => load.Recorder.NewsDue.CountBy(one => one)
             .All(due => load.Inbox.CountOf(due.Key) >= due.Value));
+        await Wait.UntilAsync("all codes have come", () => load.Recorder.LettersDue.All(load.Inbox.HasAny)
+            || !load.Recorder.Findings.IsEmpty);
         var balances = await Task.WhenAll(load.Offices.Select(one => one.BalancesAsync())).WaitAsync(Wait.Patience);
         var agreed = await database.RowsAsync(
             "SELECT DISTINCT encode(core, 'hex'), length::int, encode(tree_hash, 'hex') FROM book_commit "
@@ -29,6 +31,7 @@ internal static class EvidenceReader
         {
             Commands = [.. load.Recorder.Commands],
             SessionsGiven = [.. load.Recorder.People.Select(person => new Session(person.Id, person.Tokens, 1))],
+            Invited = [.. load.Recorder.Invited],
             LettersDue = [.. load.Recorder.LettersDue],
             NewsDue = [.. load.Recorder.NewsDue],
             TransfersDue = [.. load.Recorder.TransfersDue],

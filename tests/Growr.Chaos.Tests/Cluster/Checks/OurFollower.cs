@@ -3,6 +3,7 @@ using System.Text.Json;
 using Akka.Actor;
 using Growr.Actors.Feeds;
 using Growr.Actors.Swarm;
+using Growr.Hypercore;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 
@@ -58,10 +59,14 @@ internal static class OurFollower
             ReceiveAny(news =>
             {
                 if (news is SwarmEvents.CoreInConflict or SwarmEvents.CoreForked or SwarmEvents.CoreReorganized
-                    or SwarmEvents.PeerGone { Ending: PeerEnding.Violated })
+                    || (news is SwarmEvents.PeerGone { Ending: PeerEnding.Violated ended } && !IsSlow(ended.Reason)))
                     Print(new { conflict = $"{news}" });
             });
         }
+
+        // A member that is frozen or cut off has not lied.
+        private static bool IsSlow(Violation reason) =>
+            reason is Violation.PeerSilent or Violation.HandshakeTimeout or Violation.FrameTimeout;
 
         private static void Print(object news) => Console.WriteLine(JsonSerializer.Serialize(news));
     }

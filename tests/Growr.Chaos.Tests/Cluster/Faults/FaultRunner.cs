@@ -1,11 +1,27 @@
 using System.Diagnostics;
+using Growr.Actors.Common;
 
 namespace Growr.Chaos.Tests.Cluster;
 
 /// <summary>Causes one fault at a time, and brings the cluster back to all its members.</summary>
-internal sealed class FaultRunner(ClusterUnderTest cluster, Workload load, OldBackup backup, Report report)
+internal sealed class FaultRunner(
+    ClusterUnderTest cluster, Workload load, OldBackup backup, Schedule schedule, Report report)
 {
     private bool _hasShownStatus;
+
+    /// <summary>Restarts one member after another with the present program.</summary>
+    public async Task UpgradeAsync()
+    {
+        var before = await ReleasesAsync();
+        cluster.Install(Shell.Growr);
+        await (await SceneAsync(new Random(schedule.Seed))).RollAsync();
+        var after = await ReleasesAsync();
+        report.PrintUpgrade(before, after, load.TakeSilence());
+        Assert.Equal($"{Releases.Present}", after);
+
+        Task<string?> ReleasesAsync() =>
+            cluster.Database.ValueAsync<string>("SELECT string_agg(DISTINCT release, ', ') FROM growr_member");
+    }
 
     public async Task RunAsync(FaultKind kind, Random random)
     {
@@ -13,9 +29,8 @@ internal sealed class FaultRunner(ClusterUnderTest cluster, Workload load, OldBa
         _hasShownStatus |= showsStatus;
         await ShowStatusAsync("before");
         var (took, restarts) = (Stopwatch.StartNew(), cluster.Restarts);
-        var pulse = load.Pulses[random.Next(load.Pulses.Count)];
-        var home = await cluster.HomeOfAsync(pulse.Office.Id);
-        var scene = new Scene(cluster, load, random, report.Print) { Pulse = pulse, Victim = home };
+        var ends = cluster.Members.ToDictionary(member => member, member => member.OwnEnds.Count);
+        var scene = await SceneAsync(random);
         report.Begin(kind);
         await CauseAsync(kind, scene);
         if (scene.Silence is null)
@@ -24,7 +39,9 @@ internal sealed class FaultRunner(ClusterUnderTest cluster, Workload load, OldBa
         await scene.RecoverAsync();
         report.Add(new Report.Fault(
             kind, scene.Victim.Name, scene.Silence!.Value, load.TakeSilence(), cluster.Restarts - restarts,
-            took.Elapsed));
+            took.Elapsed, scene.Failover));
+        if (scene.Failover is not null || kind is FaultKind.LostStandby or FaultKind.CutConnection)
+            Judge(kind, scene, ends.SelectMany(earlier => earlier.Key.OwnEnds.Skip(earlier.Value)));
         await ShowStatusAsync("after");
         if (kind is FaultKind.OneLinkCut or FaultKind.Flap)
             Assert.True(cluster.Restarts - restarts <= 1, "One bad link has ended more than one member.");
@@ -34,6 +51,28 @@ internal sealed class FaultRunner(ClusterUnderTest cluster, Workload load, OldBa
             if (showsStatus)
                 report.Print($"growr cluster status {when} the first kill:\n{await cluster.CommandAsync("status")}");
         }
+    }
+
+    private async Task<Scene> SceneAsync(Random random)
+    {
+        var pulse = load.Pulses[random.Next(load.Pulses.Count)];
+        var home = await cluster.HomeOfAsync(pulse.Office.Id);
+        return new(cluster, load, random, report.Print)
+        {
+            Pulse = pulse,
+            Victim = home,
+            Aftermath = schedule.Aftermath,
+        };
+    }
+
+    /// <summary>No member may give up on a database that has lost nothing, or wait for a server that is gone.</summary>
+    private void Judge(FaultKind kind, Scene scene, IEnumerable<string> ends)
+    {
+        foreach (var end in ends.Where(end => end.Contains("database", StringComparison.OrdinalIgnoreCase)))
+            load.Recorder.Add(new Finding(Harm.Unavailable, $"{kind} has ended a member: {end}"));
+        if (kind is not FaultKind.MemberWithPrimary
+            && scene.Failover is { } failover && (failover.Resumed > StallMax || failover.LaterStall > StallMax))
+            load.Recorder.Add(new Finding(Harm.Unavailable, $"{kind} has kept clients waiting: {failover}"));
     }
 
     private Task CauseAsync(FaultKind kind, Scene scene) => kind switch
@@ -63,6 +102,17 @@ internal sealed class FaultRunner(ClusterUnderTest cluster, Workload load, OldBa
         FaultKind.Replace => scene.ReplaceAsync(),
         FaultKind.RollingRestart => scene.RollAsync(),
         FaultKind.OldBackup => backup.RestoreAsync(scene),
+        FaultKind.Switchover => scene.SwitchOverAsync(),
+        FaultKind.KilledPrimary => scene.KillPrimaryAsync(),
+        FaultKind.SilentPrimary => scene.SilencePrimaryAsync(),
+        FaultKind.ReturningPrimary => scene.BringPrimaryBackAsync(),
+        FaultKind.ReadOnlyPrimary => scene.TurnPrimaryReadOnlyAsync(),
+        FaultKind.MemberWithPrimary => scene.KillMemberWithPrimaryAsync(),
+        FaultKind.LostStandby => scene.LoseStandbyAsync(),
+        FaultKind.CutConnection => scene.CutConnectionsAsync(),
         _ => throw new UnreachableException($"{kind}"),
     };
+
+    // It allows for a busy machine, and is below the 15 s for which the driver waits for a silent server.
+    private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(12);
 }

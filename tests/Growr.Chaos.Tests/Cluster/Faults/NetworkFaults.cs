@@ -8,15 +8,11 @@ internal static class NetworkFaults
 
     public static Task UnplugAsync(this Scene scene) =>
         scene.ExcludeAsync(
-            () => scene.SeparateAsync([.. scene.Peers(), scene.Cluster.Room.Hub]),
+            () => scene.SeparateAsync([.. scene.Peers(), scene.Cluster.Room.Hub, .. scene.Servers()]),
             scene.Cluster.Room.ReconnectAsync);
 
     public static Task CutDatabaseAsync(this Scene scene) =>
-        scene.ExcludeAsync(
-            () => Task.WhenAll(
-                scene.Victim.Machine.DropFromPortAsync(Postgres.Port),
-                scene.Cluster.Room.Hub.DropToPortAsync(scene.Victim.Machine, Postgres.Port)),
-            scene.Cluster.Room.ReconnectAsync);
+        scene.ExcludeAsync(() => scene.SeparateAsync(scene.Servers()), scene.Cluster.Room.ReconnectAsync);
 
     /// <summary>The victim hears nobody, or nobody hears it.</summary>
     public static Task CutOneWayAsync(this Scene scene) =>
@@ -52,6 +48,8 @@ internal static class NetworkFaults
     }
 
     private static Machine[] Peers(this Scene scene) => [.. scene.Others.Select(member => member.Machine)];
+
+    private static Machine[] Servers(this Scene scene) => [.. scene.Cluster.Room.DatabaseMachines];
 
     private static Task SeparateAsync(this Scene scene, Machine[] from) =>
         Task.WhenAll(scene.Victim.Machine.DropFromAsync(from), scene.MuteAsync(from));

@@ -88,13 +88,6 @@ internal static class ProcessFaults
         scene.Victim.Name = $"spare-{scene.Load.Recorder.Next()}";
     }
 
-    public static async Task FreezeDatabaseAsync(this Scene scene)
-    {
-        await scene.Cluster.Database.SignalAsync("STOP");
-        await scene.LastAsync(1, 6);
-        await scene.Cluster.Database.SignalAsync("CONT");
-    }
-
     public static async Task BreakClockAsync(this Scene scene)
     {
         var (victim, ends) = (scene.Victim, scene.Victim.OwnEnds.Count);

@@ -8,6 +8,12 @@ internal sealed record Scene(ClusterUnderTest Cluster, Workload Load, Random Ran
 
     public required Member Victim { get; set; }
 
+    /// <summary>For how long a former primary stays silent, read-only or writable.</summary>
+    public required TimeSpan Aftermath { get; init; }
+
+    /// <summary>Null unless the primary has changed.</summary>
+    public Failover? Failover { get; set; }
+
     public List<Member> Others => [.. Cluster.Members.Where(member => member != Victim)];
 
     /// <summary>What the fault caused; null until it is measured.</summary>
@@ -23,6 +29,13 @@ internal sealed record Scene(ClusterUnderTest Cluster, Workload Load, Random Ran
     /// <summary>Lets a fault last for a time that the seed chooses.</summary>
     public Task LastAsync(double leastSeconds, double mostSeconds) =>
         Task.Delay(TimeSpan.FromSeconds(leastSeconds + ((mostSeconds - leastSeconds) * Random.NextDouble())));
+
+    /// <summary>Every office sends a payout, each at its own pace. This ends while some are on their way.</summary>
+    public Task SendPayoutsAsync()
+    {
+        Load.ReleasePayouts();
+        return LastAsync(0.45, 1.1);
+    }
 
     public StaleReader ReadFromVictim() => new(Load, Pulse, Victim);
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Growr.Interop.Tests.Support;
 
 namespace Growr.Chaos.Tests.Cluster;
 
@@ -30,6 +31,14 @@ internal enum FaultKind
     OldBackup, // the cluster starts on an old database, which it must refuse
     DamagedCheckpoint, // all checkpoints are corrupted
     KillInBackup, // SIGKILL for the member that is writing an automatic backup
+    Switchover, // the primary is stopped cleanly, and the standby is promoted
+    KilledPrimary, // SIGKILL for the primary; here and below, the standby is promoted within 4 s
+    SilentPrimary, // all packets to and from the primary are lost
+    ReturningPrimary, // the killed primary comes back writable
+    MemberWithPrimary, // it loses its power together with the primary
+    ReadOnlyPrimary, // the primary turns read-only with its connections open, and its name leads to the new one
+    LostStandby, // the standby is down for 9 to 12 s
+    CutConnection, // its connections to PostgreSQL are cut, one at a time
 }
 
 /// <summary>Which faults a run has. The seed decides their order, whose home they hit, and their sizes.</summary>
@@ -38,12 +47,14 @@ internal enum FaultKind
 /// <code>
 /// GROWR_SEED             1 by default. It does not decide the timing of processes.
 /// GROWR_CHAOS_MEMBERS    3 (the default) to 5. There is one organization more than members.
-/// GROWR_CHAOS_KINDS      "all", or a list with commas; a kind that is named twice comes twice as often.
-///                        The default is the list Few, and all in a deep run.
+/// GROWR_CHAOS_KINDS      A list with commas, in which "all" stands for every kind. A kind that is named twice comes
+///                        twice as often, and Kill:3 names it three times. By default there are a silent and a
+///                        returning primary, and the kinds whose turn it is by tests/turn; a deep run has all.
 /// GROWR_CHAOS_FAULTS     Ends the run after so many faults. By default each kind comes once.
 /// GROWR_CHAOS_MINUTES    Ends it after so many minutes. Ctrl+C ends it after the current fault.
 /// GROWR_CHAOS_RESTORE    1 ends with a restore from a backup that lacks a payout, which must not be paid twice.
 ///                        That is the default in a deep run.
+/// GROWR_CHAOS_UPGRADE    The commit of a release. The cluster begins with that one, and is upgraded under load.
 /// GROWR_CHAOS_PROGRAM    The path of another growr, such as a published one.
 /// GROWR_CHAOS_KEEP_LOGS  1 also keeps the logs of a run that passes.
 /// </code>
@@ -55,17 +66,20 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
     /// <summary>Whether it has only the few faults that CI has time for.</summary>
     public bool IsShort => Kinds.SequenceEqual(Few) && Count <= Few.Length;
 
+    /// <summary>For how long a former primary stays in the way. The driver tries it again after 10 s.</summary>
+    public TimeSpan Aftermath => TimeSpan.FromSeconds(IsShort ? 12 : 30);
+
+    /// <summary>The commit of the release with which the cluster begins; null for the present program.</summary>
+    public string? UpgradesFrom { get; init; }
+
     /// <summary>Whether the run ends with a <see cref="LostDatabase"/>.</summary>
     public bool Restores { get; init; }
 
     public static Schedule Read(Func<string, string?> variables)
     {
-        var kinds = variables("GROWR_CHAOS_KINDS") switch
-        {
-            null or "" => Usual,
-            "all" => Enum.GetValues<FaultKind>(),
-            var list => [.. list.Split(',').Select(Kind)],
-        };
+        var kinds = variables("GROWR_CHAOS_KINDS") is { Length: > 0 } list
+            ? [.. list.Split(',').SelectMany(KindsOf)]
+            : Usual;
         var minutes = Number("GROWR_CHAOS_MINUTES", 1, 100_000);
         return new Schedule(
             Number("GROWR_SEED", 0, int.MaxValue) ?? Depth.Seed,
@@ -75,6 +89,7 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
             kinds)
         {
             Restores = (Number("GROWR_CHAOS_RESTORE", 0, 1) ?? Depth.Pick(0, 0, 1)) == 1,
+            UpgradesFrom = variables("GROWR_CHAOS_UPGRADE") is { Length: > 0 } commit ? commit : null,
         };
 
         int? Number(string name, int least, int most) =>
@@ -98,7 +113,21 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
     /// <summary>The variables that repeat the first faults of this schedule.</summary>
     public string Again(int faults) =>
         $"GROWR_SEED={Seed} GROWR_CHAOS_MEMBERS={Members} GROWR_CHAOS_FAULTS={faults}"
-        + $" GROWR_CHAOS_KINDS={string.Join(',', Kinds)}";
+        + $" GROWR_CHAOS_KINDS={string.Join(',', Kinds)}"
+        + (UpgradesFrom is null ? "" : $" GROWR_CHAOS_UPGRADE={UpgradesFrom}");
+
+    /// <summary>The faults of a run of CI.</summary>
+    public static FaultKind[] OfTurn(int turn) =>
+        [FaultKind.SilentPrimary, FaultKind.ReturningPrimary, .. Turns[(turn - 1) % Turns.Length]];
+
+    private static IEnumerable<FaultKind> KindsOf(string entry) => entry.Split(':') switch
+    {
+        ["all"] => Enum.GetValues<FaultKind>(),
+        [var name] => [Kind(name)],
+        [var name, var text] when byte.TryParse(text, CultureInfo.InvariantCulture, out var times) && times > 0 =>
+            Enumerable.Repeat(Kind(name), times),
+        _ => throw new FormatException($"GROWR_CHAOS_KINDS has \"{entry}\". Write 1 to 255 times, as in Kill:3."),
+    };
 
     private static FaultKind Kind(string name) =>
         Enum.TryParse<FaultKind>(name, ignoreCase: true, out var kind) && Enum.IsDefined(kind)
@@ -108,6 +137,14 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
 
     private static FaultKind[] Usual => Depth.Pick(Few, Few, Enum.GetValues<FaultKind>());
 
-    private static readonly FaultKind[] Few =
-        [FaultKind.KillInPayout, FaultKind.Cut, FaultKind.FreezeInWrite, FaultKind.DamagedCheckpoint];
+    private static FaultKind[] Few => OfTurn(
+        int.Parse(File.ReadAllText(Path.Combine(Repository.Root, "tests", "turn")), CultureInfo.InvariantCulture));
+
+    private static readonly FaultKind[][] Turns =
+    [
+        [FaultKind.KillInPayout, FaultKind.Switchover, FaultKind.CutConnection],
+        [FaultKind.Cut, FaultKind.KilledPrimary, FaultKind.LostStandby],
+        [FaultKind.FreezeInWrite, FaultKind.MemberWithPrimary],
+        [FaultKind.DamagedCheckpoint, FaultKind.ReadOnlyPrimary],
+    ];
 }

@@ -2,7 +2,7 @@ using Growr.Actors.Common;
 
 namespace Growr.Chaos.Tests.Cluster;
 
-/// <summary>Members on machines of their own, with mutual TLS and one PostgreSQL.</summary>
+/// <summary>Members on machines of their own, with mutual TLS and a pair of PostgreSQL servers.</summary>
 internal sealed class ClusterUnderTest : IAsyncDisposable
 {
     public const string Network = "chaos";
@@ -16,6 +16,7 @@ internal sealed class ClusterUnderTest : IAsyncDisposable
             [.. OptionsOf(Names[index]), "--public-url", publicUrl, "--network-address", RemoteFund.AddressOf(index)],
             movesClocks ? new MovableClock($"{room.Folder}/{Names[index]}.clock") : null,
             new LogFile(logs, Names[index])))];
+        NameDatabase(usesOneName: false);
     }
 
     public MachineRoom Room { get; }
@@ -49,6 +50,30 @@ internal sealed class ClusterUnderTest : IAsyncDisposable
         return Task.WhenAll(Members.Select(member => member.StartedAsync()));
     }
 
+    /// <summary>
+    /// Chooses the hosts that members get at their next start. Every second member has the two servers in reverse
+    /// order, so that a server that fails is always the first host of some member.
+    /// </summary>
+    public void NameDatabase(bool usesOneName)
+    {
+        var hosts = usesOneName ? [OneName] : Room.DatabaseMachines.Select(machine => machine.Address).ToList();
+        foreach (var member in Members)
+        {
+            member.Database = Database.ForMembers(hosts);
+            hosts.Reverse();
+        }
+    }
+
+    public Task PointNameAtPrimaryAsync() =>
+        Task.WhenAll(Room.Machines.Select(machine => machine.RedirectAsync(OneName, Database.Primary.Machine)));
+
+    /// <summary>Chooses the program that members run from their next start on.</summary>
+    public void Install(string program)
+    {
+        foreach (var member in Members)
+            member.Program = program;
+    }
+
     public Task KillAllAsync() => Task.WhenAll(Members.Select(member => member.EndAsync()));
 
     /// <summary>Runs <c>growr cluster</c>.</summary>
@@ -72,12 +97,14 @@ internal sealed class ClusterUnderTest : IAsyncDisposable
 
     private string[] OptionsOf(string name) =>
     [
-        "--database", Database.ForMembers, "--key-file", KeyFile, "--share-full-books", "--sms", SmsInbox.Url,
+        "--key-file", KeyFile, "--share-full-books", "--sms", SmsInbox.Url,
         "--ask-loopback", "--http-proxy", Room.Hub.Address, "--http-rate", "0",
         "--cluster-certificate", $"{Room.Folder}/tls/{name}.pem", "--cluster-key", $"{Room.Folder}/tls/{name}.key",
         "--cluster-authority", $"{Room.Folder}/tls/members-ca.pem",
         "--network", Network, "--visit-every", "5", "--backup-to", BackupFolder, "--backup-every", "2m",
     ];
+
+    private const string OneName = "10.77.0.30";
 
     private static readonly string[] Names = ["kisumu", "busia", "siaya", "homa-bay", "kakamega"];
 }

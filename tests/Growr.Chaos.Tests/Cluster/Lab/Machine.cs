@@ -16,12 +16,17 @@ internal sealed record Machine(string Namespace, string Address, string Disk)
     public Task DropFromAsync(IEnumerable<Machine> others) =>
         NftAsync($"add rule ip cut in ip saddr {{ {string.Join(',', others.Select(other => other.Address))} }} drop");
 
-    public Task DropFromPortAsync(int port) => NftAsync($"add rule ip cut in tcp sport {port} drop");
+    /// <summary>Drops whatever arrives from other machines or leaves for them, as if it had no power.</summary>
+    public Task IsolateAsync() =>
+        NftAsync("add rule ip cut in iifname eth drop; add rule ip cut out oifname eth drop");
 
-    public Task DropToPortAsync(Machine from, int port) =>
-        NftAsync($"add rule ip cut in ip saddr {from.Address} tcp dport {port} drop");
+    public Task ReconnectAsync() => NftAsync("flush table ip cut");
 
-    public Task ReconnectAsync() => NftAsync("flush chain ip cut in");
+    /// <summary>New connections from here to an address lead to a machine. Open ones stay where they are.</summary>
+    public Task RedirectAsync(string address, Machine to) => NftAsync($$"""
+        add table ip name; add chain ip name out { type nat hook output priority -100; }; flush table ip name
+        add rule ip name out ip daddr {{address}} dnat to {{to.Address}}
+        """);
 
     private Task<string> NftAsync(string command) => Shell.RunAsync([.. Enter, "nft", command]);
 }

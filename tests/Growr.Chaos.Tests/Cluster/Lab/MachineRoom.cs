@@ -10,21 +10,26 @@ internal sealed class MachineRoom : IAsyncDisposable
 {
     private readonly Process _shell;
 
-    public MachineRoom(int machines)
+    public MachineRoom(int machines, int databaseMachines = 0)
     {
         var name = Path.GetFileName(Folder);
         Hub = new Machine($"{name}-0", "10.77.0.10", $"{Folder}/0");
-        Machines = [.. Enumerable.Range(1, machines)
+        Machine[] all = [.. Enumerable.Range(1, machines + databaseMachines)
             .Select(number => new Machine($"{name}-{number}", $"10.77.0.1{number}", $"{Folder}/{number}"))];
-        _shell = Shell.Start("sh", "-c", Script, "sh", name, Folder, $"{machines}");
+        Machines = all[..machines];
+        DatabaseMachines = all[machines..];
+        _shell = Shell.Start("sh", "-c", Script, "sh", name, Folder, $"{all.Length}");
     }
 
     public string Folder { get; } = Directory.CreateTempSubdirectory("growr-chaos-").FullName;
 
-    /// <summary>Where the database, the clients and the followers are.</summary>
+    /// <summary>Where the clients and the followers are.</summary>
     public Machine Hub { get; }
 
     public IReadOnlyList<Machine> Machines { get; }
+
+    /// <summary>Further machines, which have no members.</summary>
+    public IReadOnlyList<Machine> DatabaseMachines { get; }
 
     public async Task ReadyAsync()
     {
@@ -34,7 +39,8 @@ internal sealed class MachineRoom : IAsyncDisposable
                     + await _shell.StandardError.ReadToEndAsync());
     }
 
-    public Task ReconnectAsync() => Task.WhenAll(Machines.Append(Hub).Select(machine => machine.ReconnectAsync()));
+    public Task ReconnectAsync() =>
+        Task.WhenAll(Machines.Concat(DatabaseMachines).Append(Hub).Select(machine => machine.ReconnectAsync()));
 
     public async ValueTask DisposeAsync()
     {
@@ -69,7 +75,8 @@ internal sealed class MachineRoom : IAsyncDisposable
           ip -n "$name-$n" addr add "10.77.0.1$n/24" dev eth
           ip -n "$name-$n" link set eth up
           ip -n "$name-$n" link set lo up
-          ip netns exec "$name-$n" nft 'add table ip cut; add chain ip cut in { type filter hook input priority 0; }'
+          ip netns exec "$name-$n" nft 'add table ip cut; add chain ip cut in { type filter hook input priority 0; }
+            add chain ip cut out { type filter hook output priority 0; }'
           mkdir "$folder/$n"
           mount -t tmpfs -o size=4g growr-chaos "$folder/$n"
         done

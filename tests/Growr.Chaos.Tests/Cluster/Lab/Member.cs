@@ -20,6 +20,12 @@ internal sealed class Member(string name, Machine machine, string[] options, Mov
     /// <summary>True for a node of its own, which is in no cluster.</summary>
     public bool IsAlone { get; init; }
 
+    /// <summary>What its next start runs.</summary>
+    public string Program { get; set; } = Shell.Growr;
+
+    /// <summary>The connection string for its next start, unless its options have one.</summary>
+    public string? Database { get; set; }
+
     public Machine Machine => machine;
 
     public MovableClock? Clock => clock;
@@ -104,8 +110,9 @@ internal sealed class Member(string name, Machine machine, string[] options, Mov
             log.Write($"-- starting as {Name}");
             Errors.Clear();
             string[] cluster = IsAlone ? [] : ["--member", Name, "--cluster", $"{machine.Address}:4053"];
+            string[] database = Database is null ? [] : ["--database", Database];
             _process = Shell.Start([
-                .. machine.Enter, "env", .. clock?.Variables ?? [], Shell.Growr, "run", "--json", .. cluster,
+                .. machine.Enter, "env", .. clock?.Variables ?? [], Program, "run", "--json", .. cluster, .. database,
                 "--data", Data, "--http", Http.Authority, "--listen", Peer, .. options]);
             _process.OutputDataReceived += (_, line) => Greet(line.Data);
             _process.ErrorDataReceived += (_, line) => Note(line.Data);

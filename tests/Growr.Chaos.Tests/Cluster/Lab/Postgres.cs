@@ -1,89 +1,110 @@
 using System.Data;
-using Npgsql;
 
 namespace Growr.Chaos.Tests.Cluster;
 
-/// <summary>The cluster's database. Members reach it over TLS; the test uses its socket, which no cut hits.</summary>
-internal sealed class Postgres(MachineRoom room, string logs) : IAsyncDisposable
+/// <summary>
+/// The cluster's database: a primary and its synchronous standby, which members reach over TLS. The test's own
+/// statements go to the server that was promoted last, whatever the other one claims to be.
+/// </summary>
+internal sealed class Postgres : IAsyncDisposable
 {
-    public const int Port = 5432;
+    private readonly string _folder;
+    private readonly string _logs;
+    private readonly PostgresServer[] _servers;
 
-    private readonly string _folder = Path.Combine(room.Folder, "postgres");
+    public Postgres(MachineRoom room, string logs)
+    {
+        _folder = Path.Combine(room.Folder, "postgres");
+        _logs = logs;
+        _servers = [.. room.DatabaseMachines.Select(one => new PostgresServer(one, $"{_folder}/{one.Address}"))];
+        Primary = _servers[0];
+    }
 
-    public string ForMembers =>
-        $"Host={room.Hub.Address};Username=growr;Database=growr;SSL Mode=VerifyCA;Root Certificate={_folder}/tls.pem";
+    public PostgresServer Primary { get; private set; }
 
-    public string Local => $"Host={_folder};Username=growr;Database=growr";
+    /// <summary>The other server. From a promotion until <see cref="PairAsync"/> it is the former primary.</summary>
+    public PostgresServer Standby => _servers.Single(server => server != Primary);
+
+    public string Local => Primary.Local;
+
+    public string ForMembers(IEnumerable<string> hosts) =>
+        $"Host={string.Join(',', hosts)};Username=growr;Database=growr;SSL Mode=VerifyCA;"
+        + $"Root Certificate={_folder}/tls.pem";
 
     public async Task CreateAsync()
     {
-        await Shell.ScriptAsync("""install -d -o postgres "$1" """, _folder);
-        await AsOwnerAsync($"""
+        await Shell.ScriptAsync("""install -d -o postgres "$@" """, [_folder, .. _servers.Select(one => one.Folder)]);
+        // By default a standby waits five seconds before it looks for a primary that has restarted.
+        await Primary.RunAsync("""
             initdb -U growr -A trust --no-sync -E UTF8 --locale=C
             openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=database \
-              -keyout data/server.key -out tls.pem
-            cp tls.pem data/server.crt
-            echo 'hostssl all all samenet trust' >>data/pg_hba.conf
-            printf '%s\n' ssl=on max_connections=400 "listen_addresses='{room.Hub.Address}'" log_timezone=UTC \
-              "unix_socket_directories='$PWD'" dynamic_shared_memory_type=mmap >>data/postgresql.conf
-            pg_ctl -l log start
-            createdb growr
+              -keyout data/server.key -out ../tls.pem
+            cp ../tls.pem data/server.crt
+            printf 'hostssl %s all samenet trust\n' all replication >>data/pg_hba.conf
+            printf '%s\n' ssl=on max_connections=400 log_timezone=UTC dynamic_shared_memory_type=mmap \
+              log_lock_waits=on "log_line_prefix='%m [%p] %h '" wal_retrieve_retry_interval=500ms >>data/postgresql.conf
             """);
+        await Primary.StartAsync();
+        await Primary.RunAsync("createdb growr");
+        await PairAsync();
     }
 
-    /// <param name="mode">"fast" as an administrator does it, or "immediate" as in a crash.</param>
-    public Task RestartAsync(string mode) => AsOwnerAsync($"pg_ctl -l log -m {mode} restart");
+    /// <summary>Makes the standby the primary. It waits for no standby until <see cref="PairAsync"/>.</summary>
+    /// <inheritdoc cref="PostgresServer.PromoteAsync"/>
+    public async Task<long> PromoteAsync()
+    {
+        var writable = await Standby.PromoteAsync();
+        Primary = Standby;
+        return writable;
+    }
 
-    /// <summary>Signals all its processes. Sessions may end in between.</summary>
-    public Task SignalAsync(string signal) => AsOwnerAsync($"""
-        server=$(head -n 1 data/postmaster.pid)
-        kill -{signal} $server
-        for child in $(ps -o pid= --ppid $server); do kill -{signal} $child || [ ! -d /proc/$child ]; done
-        """);
+    /// <summary>Makes the other server a synchronous standby, as an operator does after a failover.</summary>
+    public async Task PairAsync()
+    {
+        await Standby.FollowAsync(Primary);
+        await CaughtUpAsync();
+        await Primary.SetAsync("synchronous_standby_names", "*");
+        // Commits begin to wait only when the process that makes checkpoints has read the setting.
+        await ValueAsync<object>("CHECKPOINT");
+        await CaughtUpAsync();
+    }
 
-    public Task BackUpAsync() => AsOwnerAsync("pg_dump -f backup.sql growr");
+    /// <summary>Waits until the standby has stored all that the primary has stored so far.</summary>
+    public async Task CaughtUpAsync()
+    {
+        var end = await ValueAsync<string>("SELECT pg_current_wal_flush_lsn()::text");
+        await Wait.UntilAsync($"the standby has the log up to {end}", () => ValueAsync<bool>(
+            $"SELECT EXISTS (SELECT FROM pg_stat_replication WHERE state = 'streaming' AND flush_lsn >= '{end}')"));
+    }
 
-    public Task RestoreBackupAsync() => AsOwnerAsync("""
+    /// <inheritdoc cref="PostgresServer.StopAsync"/>
+    public Task RestartAsync(string mode) => Primary.RunAsync($"pg_ctl -l log -m {mode} restart");
+
+    public Task BackUpAsync() => Primary.RunAsync("pg_dump -f ../backup.sql growr");
+
+    public Task RestoreBackupAsync() => Primary.RunAsync("""
         psql postgres -c "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = 'growr'"
         psql postgres -c 'ALTER DATABASE growr RENAME TO newest'
         createdb growr
-        psql -1 -v ON_ERROR_STOP=1 -f backup.sql growr
+        psql -1 -v ON_ERROR_STOP=1 -f ../backup.sql growr
         """);
 
-    public Task EmptyAsync() => AsOwnerAsync("dropdb --force growr; createdb growr");
+    public Task EmptyAsync() => Primary.RunAsync("dropdb --force growr; createdb growr");
 
     public Task RestoreNewestAsync() =>
-        AsOwnerAsync("dropdb --force growr; psql postgres -c 'ALTER DATABASE newest RENAME TO growr'");
+        Primary.RunAsync("dropdb --force growr; psql postgres -c 'ALTER DATABASE newest RENAME TO growr'");
 
-    public async Task<List<T>> RowsAsync<T>(string sql, Func<IDataRecord, T> read)
-    {
-        await using var connection = new NpgsqlConnection(Local);
-        await connection.OpenAsync();
-        await using var command = new NpgsqlCommand(sql, connection) { CommandTimeout = 600 };
-        await using var rows = await command.ExecuteReaderAsync();
-        return [.. rows.Cast<IDataRecord>().Select(read)];
-    }
+    public Task<List<T>> RowsAsync<T>(string sql, Func<IDataRecord, T> read) => Primary.RowsAsync(sql, read);
 
-    public async Task<T?> ValueAsync<T>(string sql) => (await RowsAsync(sql, row => (T)row[0])).FirstOrDefault();
+    public Task<T?> ValueAsync<T>(string sql) => Primary.ValueAsync<T>(sql);
 
     public async ValueTask DisposeAsync()
     {
-        if (!File.Exists($"{_folder}/data/postmaster.pid"))
-            return;
-        await SignalAsync("CONT");
-        await AsOwnerAsync("pg_ctl -m immediate stop");
-        File.Copy($"{_folder}/log", Path.Combine(logs, "postgres.txt"));
-    }
-
-    private async Task AsOwnerAsync(string script)
-    {
-        const string begin = """
-            cd "$0"
-            export PATH="$(ls -d /usr/lib/postgresql/*/bin | tail -n 1):$PATH" PGDATA="$0/data" PGHOST="$0" PGUSER=growr
-            """;
-        await Shell.RunAsync([
-            .. room.Hub.Enter, "setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups",
-            "sh", "-ec", $"{begin}\n{script}", _folder]);
-        NpgsqlConnection.ClearAllPools();
+        foreach (var server in _servers.Where(server => File.Exists($"{server.Folder}/log")))
+        {
+            await server.SignalAsync("CONT");
+            await server.StopAsync("immediate");
+            File.Copy($"{server.Folder}/log", Path.Combine(_logs, $"postgres-{server.Machine.Address}.txt"));
+        }
     }
 }

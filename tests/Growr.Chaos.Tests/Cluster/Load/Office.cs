@@ -119,6 +119,17 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
         return new(loan, borrower.Id, phone, amount);
     }
 
+    /// <summary>An account is stored outside the journal, and no later step would miss this one.</summary>
+    public async Task AddPersonAsync()
+    {
+        await RestAsync(paces: 2);
+        var phone = NewPhone();
+        var added = await Admin.ChangeAsync(
+            "addMember", $$"""member: { type: BORROWER, name: "Wanjiru", phone: "{{phone}}" }""", "user { id }");
+        recorder.Invited.Enqueue(added.Text("user.id"));
+        recorder.LettersDue.Enqueue(phone);
+    }
+
     public Task<string> OrderAsync(SignedLoan loan) => StepAsync(Admin, "addDisbursement", $"loanKey: \"{loan.Key}\"");
 
     /// <summary>The node pays a loan out, and the provider's answer confirms that.</summary>
@@ -206,13 +217,15 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
     /// <returns>The person's phone number.</returns>
     private async Task<string> InviteAsync(Person person, string type, string register)
     {
-        var phone = $"+25471{recorder.Next():0000000}";
+        var phone = NewPhone();
         await Admin.ChangeAsync(
             "addMember", $$"""member: { type: {{type}}, name: "Chebet", phone: "{{phone}}" }""", "sentBy");
         var code = await CodeAsync(phone, "invites");
         await person.RegisterAsync(register, $"phone: \"{phone}\", otp: \"{code}\", {Pin}");
         return phone;
     }
+
+    private string NewPhone() => $"+25471{recorder.Next():0000000}";
 
     private Task<string> CodeAsync(string phone, string words)
     {

@@ -17,6 +17,7 @@ internal sealed class Pulse(Office office)
 
     private readonly Stopwatch _sinceAnswer = new();
     private readonly Lock _turn = new();
+    private readonly List<long> _answers = [];
     private TimeSpan _silence;
     private volatile int _sent;
     private volatile int _acknowledged;
@@ -35,8 +36,16 @@ internal sealed class Pulse(Office office)
         {
             _silence = TimeSpan.FromTicks(Math.Max(_silence.Ticks, _sinceAnswer.Elapsed.Ticks));
             _sinceAnswer.Restart();
+            _answers.Add(Stopwatch.GetTimestamp());
             _acknowledged = _sent;
         }
+    }
+
+    /// <summary>How long after a timestamp of <see cref="Stopwatch"/> each later answer came.</summary>
+    public TimeSpan[] AnswersSince(long moment)
+    {
+        lock (_turn)
+            return [.. _answers.Where(at => at > moment).Select(at => Stopwatch.GetElapsedTime(moment, at))];
     }
 
     /// <summary>The longest gap that has ended since the previous call.</summary>

@@ -13,6 +13,9 @@ internal sealed class Recorder(Action<string> print)
 
     public ConcurrentQueue<Person> People { get; } = [];
 
+    /// <summary>The accounts of people who were added, and do not register.</summary>
+    public ConcurrentQueue<string> Invited { get; } = [];
+
     /// <summary>A phone number for each code that is due.</summary>
     public ConcurrentQueue<string> LettersDue { get; } = [];
 

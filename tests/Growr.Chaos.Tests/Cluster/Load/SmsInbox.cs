@@ -50,6 +50,8 @@ internal sealed partial class SmsInbox : IAsyncDisposable
         return Code().Match(Find()!.Text).Groups[1].Value;
     }
 
+    public bool HasAny(string phone) => !Of(phone).IsEmpty;
+
     /// <summary>How many such messages have come, repeats included.</summary>
     public int CountOf(News news) =>
         Of(news.To).Count(letter => !letter.HasCode && letter.Text.Contains(news.Words, StringComparison.Ordinal));

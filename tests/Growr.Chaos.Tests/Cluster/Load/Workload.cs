@@ -4,6 +4,7 @@ namespace Growr.Chaos.Tests.Cluster;
 internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbox inbox, IEnumerable<Paybill> paybills)
 {
     private List<Task> _working = [];
+    private List<WaitingPayouts> _payouts = [];
     private volatile bool _isFinishing;
 
     public LoadBalancer Balancer => balancer;
@@ -34,10 +35,13 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
         // Different paces, so that a fault finds each organization at another step.
         foreach (var (index, office) in Offices.Index())
             office.Pace = TimeSpan.FromMilliseconds(400 + (200 * index));
+        _payouts = [.. Offices.Select(office => new WaitingPayouts(office, recorder))];
         _working =
         [
             .. Pulses.Select(pulse => RepeatAsync(pulse.BeatAsync)),
             .. Offices.Select(office => RepeatAsync(office.LendAsync)),
+            .. Offices.Select(office => RepeatAsync(office.AddPersonAsync)),
+            .. _payouts.Select(payouts => RepeatAsync(() => payouts.PayAsync(balancer.Stopping))),
             .. Offices.Select(office => RepeatAsync(new Meetings(office, recorder).HoldAsync)),
             .. Offices.Select(office => RepeatAsync(new JointTransfers(office, recorder).DivideAsync)),
             .. fund.Investments.Select(investment => RepeatAsync(investment.GoOnAsync)),
@@ -54,6 +58,8 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
         await Task.WhenAll(_working.Where(work => work.IsFaulted));
     }
 
+    public void ReleasePayouts() => _payouts.ForEach(payouts => payouts.Release());
+
     public TimeSpan TakeSilence() => Pulses.Max(pulse => pulse.TakeSilence());
 
     /// <summary>Finishes what was begun, so that the outcome of every command is known.</summary>
@@ -62,6 +68,7 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
         _isFinishing = true;
         foreach (var office in Offices)
             office.Pace = TimeSpan.Zero;
+        ReleasePayouts();
         await Wait.UntilAsync("all that was begun is finished", () => _working.All(work => work.IsCompleted));
         await Task.WhenAll(_working);
     }
