@@ -38,6 +38,7 @@ internal sealed class Outages(
 
         var replaced = await deployment.ServerAsync(Deployment.OtherStandby);
         await replaced.SwitchOffAsync();
+        await deployment.SettledAsync();
         await deployment.ReplaceAsync(replaced);
         await whole();
         await MeasureAsync($"{replaced.Name} ({Deployment.OtherStandby}) is replaced with an empty disk");
