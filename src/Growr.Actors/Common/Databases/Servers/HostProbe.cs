@@ -130,8 +130,10 @@ internal sealed class HostProbe(DatabaseHost host, PostgresPrimary owner)
             Disconnect();
             _connection = opened;
         }
-        // A server that lets nobody else in still serves those who are connected.
-        catch (PostgresException) when (_connection is not null) { }
+        catch (NpgsqlException) when (_connection is not null)
+        {
+            // A server that is full or slow to let others in still serves the old connection, which decides the look.
+        }
     }
 
     private NpgsqlDataSource NewSource(bool isPatient)
