@@ -179,8 +179,6 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Why an organization is not served: the database lacks some of its data. Null for one that is.</summary>
     internal string? WhyStopped(TenantId tenant) => Homes?.Fence.WhyNotStored(tenant) ?? Holes.WhyStopped(tenant);
 
-    internal JournalHoles Holes { get; }
-
     /// <summary>Whether an organization only tries things out.</summary>
     public bool IsSandbox(TenantId tenant) => _folder.Organizations.Find(tenant)?.IsSandbox == true;
 
@@ -188,9 +186,9 @@ public sealed class GrowrNode : IAsyncDisposable
     internal CancellationToken Stopping => Get<IHostApplicationLifetime>().ApplicationStopping;
 
     internal NodeFolder Folder => _folder;
+    internal JournalHoles Holes { get; }
     internal KeyStore Keys => _folder.Keys;
     internal UnlockedKeys UnlockedKeys => _folder.UnlockedKeys;
-
     internal DataRelease Release => _folder.Release;
 
     /// <summary>By what the node's PostgreSQL knows this process; null with files.</summary>
@@ -214,8 +212,7 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Takes <see cref="FeedCommands"/>.</summary>
     internal IActorRef Feeds => _feeds;
 
-    internal IEntityRouter Router => new StoppedRouter(
-        Settings.SendsAgain ? new PatientRouter(new EntityRouter(Actors))
+    internal IEntityRouter Router => new StoppedRouter(Settings.SendsAgain ? new PatientRouter(new EntityRouter(Actors))
         : Homes is { } homes ? new MemberRouter(new EntityRouter(Actors), homes)
         : new EntityRouter(Actors), this);
 

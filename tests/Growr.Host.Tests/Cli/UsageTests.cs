@@ -9,8 +9,8 @@ public sealed class UsageTests
     private const string Key = "abababababababababababababababababababababababababababababababab";
 
     [Theory]
-    [InlineData("", "A command is missing. Commands: demo, run, book, network, dht, document, operator, backup, restore, cluster, ussd, sms. See growr --help.")]
-    [InlineData("lend", "Unknown command \"lend\". Commands of growr: demo, run, book, network, dht, document, operator, backup, restore, cluster, ussd, sms. See growr --help.")]
+    [InlineData("", "A command is missing. Commands: demo, run, book, network, dht, document, operator, backup, restore, cluster, database, ussd, sms. See growr --help.")]
+    [InlineData("lend", "Unknown command \"lend\". Commands of growr: demo, run, book, network, dht, document, operator, backup, restore, cluster, database, ussd, sms. See growr --help.")]
     [InlineData("book", "A command is missing. Commands: read, verify, follow, key, audit, rebuild, recover, accept-loss. See growr book --help.")]
     [InlineData("book burn", "Unknown command \"burn\". Commands of growr book: read, verify, follow, key, audit, rebuild, recover, accept-loss.")]
     [InlineData("demo --fast", "Unknown option or argument \"--fast\". See growr demo --help.")]
