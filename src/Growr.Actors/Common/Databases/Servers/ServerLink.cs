@@ -15,6 +15,9 @@ internal sealed class ServerLink(DatabaseHost host, ServerFacts facts, PostgresP
     private readonly CancellationTokenSource _cut = new();
     private readonly List<Socket> _sockets = [];
 
+    // By the connection string of a pool.
+    private readonly ConcurrentDictionary<string, SemaphoreSlim> _openers = [];
+
     public DatabaseHost Host => host;
 
     /// <summary>As they were when the server was chosen.</summary>
@@ -45,7 +48,7 @@ internal sealed class ServerLink(DatabaseHost host, ServerFacts facts, PostgresP
         using var either = stop.CanBeCanceled
             ? CancellationTokenSource.CreateLinkedTokenSource(stop, _cut.Token)
             : null;
-        try { await connection.OpenAsync(either?.Token ?? _cut.Token).WaitAsync(_cut.Token).ConfigureAwait(false); }
+        try { await OpenInTurnAsync(connection, either?.Token ?? _cut.Token).ConfigureAwait(false); }
         catch (Exception fault) when (
             fault is ObjectDisposedException || _cut.IsCancellationRequested && !stop.IsCancellationRequested)
         {
@@ -98,6 +101,19 @@ internal sealed class ServerLink(DatabaseHost host, ServerFacts facts, PostgresP
         foreach (var source in _sources.Values) source.Value.Dispose();
     }
 
+    /// <summary>
+    /// After a change of server, all waiting requests come at once, and each would make a connection of its own. When
+    /// they take turns, most of them find one that an earlier request has given back.
+    /// </summary>
+    private async Task OpenInTurnAsync(DbConnection connection, CancellationToken stop)
+    {
+        var openers = _openers.GetOrAdd(connection.ConnectionString, static _ => new SemaphoreSlim(OpenersMax));
+        if (!await openers.WaitAsync(TurnTimeMax, stop).ConfigureAwait(false))
+            throw new NpgsqlException("The server takes no new connection.", new TimeoutException());
+        try { await connection.OpenAsync(stop).WaitAsync(_cut.Token).ConfigureAwait(false); }
+        finally { openers.Release(); }
+    }
+
     private NpgsqlDataSource NewSource(ConnectionKind kind)
     {
         return new NpgsqlDataSourceBuilder($"{host.ConnectionString};{kind.Parameters}")
@@ -122,6 +138,9 @@ internal sealed class ServerLink(DatabaseHost host, ServerFacts facts, PostgresP
             if (kind.Setup is { } setup) opened.Run(setup);
         }
     }
+
+    private const int OpenersMax = 3;
+    private static readonly TimeSpan TurnTimeMax = TimeSpan.FromSeconds(15);
 }
 
 /// <summary>Connections of one kind share a pool.</summary>
