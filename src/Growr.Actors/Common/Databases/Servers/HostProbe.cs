@@ -78,8 +78,8 @@ internal sealed class HostProbe(DatabaseHost host, PostgresPrimary owner)
         var began = Stopwatch.GetTimestamp();
         try
         {
-            if (_connection is null || isNameInDoubt || Stopwatch.GetElapsedTime(_connectedAt) > ConnectionAgeMax)
-                Connect();
+            var ageMax = owner.Report.InUse is null ? SearchingAgeMax : ConnectionAgeMax;
+            if (_connection is null || isNameInDoubt || Stopwatch.GetElapsedTime(_connectedAt) > ageMax) Connect();
             return new(host) { LookedAt = began, AnsweredAt = Stopwatch.GetTimestamp(), Facts = Read(_connection!) };
         }
         catch (Exception fault)     // whatever it is, those who wait for a server are told
@@ -163,6 +163,9 @@ internal sealed class HostProbe(DatabaseHost host, PostgresPrimary owner)
     private const int AnswerSecondsMax = 2, ConnectSecondsMax = 3;
     private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan ConnectionAgeMax = TimeSpan.FromSeconds(10);
+
+    // While there is no primary, a name is about to be moved.
+    private static readonly TimeSpan SearchingAgeMax = TimeSpan.FromSeconds(1);
 
     // Long enough for a server that is only overloaded, and shorter than a statement's limit.
     private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(10);
