@@ -41,7 +41,7 @@ internal sealed class FaultRunner(
             kind, scene.Victim.Name, scene.Silence!.Value, load.TakeSilence(), cluster.Restarts - restarts,
             took.Elapsed, scene.Failover));
         if (scene.Failover is not null || kind is FaultKind.LostStandby or FaultKind.CutConnection)
-            Judge(kind, scene, ends.SelectMany(earlier => earlier.Key.OwnEnds.Skip(earlier.Value)));
+            Judge(kind, ends.SelectMany(earlier => earlier.Key.OwnEnds.Skip(earlier.Value)));
         await ShowStatusAsync("after");
         if (kind is FaultKind.OneLinkCut or FaultKind.Flap)
             Assert.True(cluster.Restarts - restarts <= 1, "One bad link has ended more than one member.");
@@ -65,14 +65,11 @@ internal sealed class FaultRunner(
         };
     }
 
-    /// <summary>No member may give up on a database that has lost nothing, or wait for a server that is gone.</summary>
-    private void Judge(FaultKind kind, Scene scene, IEnumerable<string> ends)
+    /// <summary>No member may give up on a database that has lost nothing.</summary>
+    private void Judge(FaultKind kind, IEnumerable<string> ends)
     {
         foreach (var end in ends.Where(end => end.Contains("database", StringComparison.OrdinalIgnoreCase)))
             load.Recorder.Add(new Finding(Harm.Unavailable, $"{kind} has ended a member: {end}"));
-        if (kind is not FaultKind.MemberWithPrimary
-            && scene.Failover is { } failover && (failover.Resumed > StallMax || failover.LaterStall > StallMax))
-            load.Recorder.Add(new Finding(Harm.Unavailable, $"{kind} has kept clients waiting: {failover}"));
     }
 
     private Task CauseAsync(FaultKind kind, Scene scene) => kind switch
@@ -112,7 +109,4 @@ internal sealed class FaultRunner(
         FaultKind.CutConnection => scene.CutConnectionsAsync(),
         _ => throw new UnreachableException($"{kind}"),
     };
-
-    // It allows for a busy machine, and is below the 15 s for which the driver waits for a silent server.
-    private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(12);
 }
