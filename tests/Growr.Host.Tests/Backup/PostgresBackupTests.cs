@@ -48,7 +48,7 @@ public sealed class PostgresBackupTests(PostgresServer server) : IDisposable
             DELETE FROM command_receipts WHERE "UsesId" AND "At" > (SELECT max("At") FROM command_receipts) - 3600000
             """);
         // The node makes these again.
-        original.Run("DROP TABLE IF EXISTS open_steps; DROP INDEX journal_organization");
+        original.Run("DROP TABLE IF EXISTS open_steps, growr_receipt; DROP INDEX journal_organization");
         original.Run("UPDATE growr_node SET holder = NULL");
         var (was, now) = (await DumpedAsync(from), copy[false].Where(line => line != search && !marks.Contains(line)));
         Assert.True(was.SequenceEqual(now), string.Join('\n', [.. was.Except(now), "became", .. now.Except(was)]));

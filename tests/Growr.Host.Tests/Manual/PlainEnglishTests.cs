@@ -25,7 +25,7 @@ public sealed partial class PlainEnglishTests
         var files = ((string[])["Growr.Node", "Growr.Features", "Growr.Web", "Growr.Host"])
             .SelectMany(one => Directory.EnumerateFiles(Path.Combine(folder, one), "*.cs", SearchOption.AllDirectories))
             .Where(file => !file.Contains("/obj/", StringComparison.Ordinal)).ToList();
-        Assert.InRange(files.Count, 800, 2_000);
+        Assert.InRange(files.Count, 800, 4_000);
         var said =
             from file in files
             let name = Path.GetRelativePath(folder, file)

@@ -14,6 +14,8 @@ internal static class TableContents
         var tables = connection.Rows(
             "SELECT quote_ident(tablename) FROM pg_tables WHERE schemaname = 'public' ORDER BY 1",
             row => row.GetString(0));
+        // Receipts belong to processes, and are not data.
+        tables.Remove(Receipts.Table);
         return [.. tables.Except(except).SelectMany(table => connection.Rows(
             $"SELECT concat(count(*), ' ', md5(string_agg(t::text, ',' ORDER BY t::text))) FROM {table} t",
             row => $"{table} {row.GetString(0)}"))];

@@ -25,6 +25,7 @@ internal static partial class SourceMessages
         from path in Rooms.SelectMany(room =>
                 Directory.EnumerateFiles(Path.Combine(sources, room), "*.cs", SearchOption.AllDirectories).Order())
             .Append(Path.Combine(sources, "Growr.Node/Running/RefusedError.cs"))
+            .Append(Path.Combine(sources, "Growr.Node/Running/StoppedRouter.cs"))
             .Append(Path.Combine(sources, "Growr.Actors.Rules/Accounting/ProvisionTable.cs"))
         let file = Path.GetRelativePath(sources, path).Replace('\\', '/')
         where !NotForClients.Any(part => file.Contains(part, StringComparison.Ordinal))
@@ -140,6 +141,7 @@ internal static partial class SourceMessages
         // These write for the log and the command line.
         "Backups/Age/", "Backups/Archives/", "Backups/Places/", "Backups/BackupJob", "Backups/BackupRun",
         "Backups/BackupAlert", "Backups/BackupKeeper", "Backups/Keeping/", "Copies/OrganizationCopies",
+        "Databases/Servers/", "Journal/ServerSession",
         // Letters, papers and text messages have languages of their own.
         "Delivery/Letter", "Delivery/S", "Delivery/Outbox", "Delivery/Checked", "Delivery/Delivery",
         "Features/Documents/", "Features/Texts/", "Core/Wording/", "OtherPostings", "/obj/",
