@@ -41,6 +41,7 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount NetworkFees = new(5040, "Network fees");
 
     public static readonly LedgerAccount TaxOwed = Added(2040, "Withheld tax owed", nearest: Capital);
+    public static readonly LedgerAccount Held = Added(2050, "Money held for others", nearest: Unmatched);
     public static readonly LedgerAccount BankIncome = Added(4050, "Income from banks and providers", nearest: Fees);
     public static readonly LedgerAccount Charges = Added(5050, "Charges of banks and providers", nearest: NetworkFees);
     public static readonly LedgerAccount InterestWaived = Added(5060, "Interest waived", nearest: Interest);
