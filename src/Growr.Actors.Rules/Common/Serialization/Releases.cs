@@ -25,7 +25,7 @@ public static class Releases
     public static Version Present { get; } = Version.Parse(Sixth);
 
     /// <summary>The oldest release that reads everything this program can store.</summary>
-    public static Version NewestForms { get; } = Version.Parse(Fifth);
+    public static Version NewestForms { get; } = Version.Parse(Sixth);
 
     /// <summary>The oldest release that can be a member of the same cluster.</summary>
     public static Version OldestMember { get; } = Version.Parse(Second);
