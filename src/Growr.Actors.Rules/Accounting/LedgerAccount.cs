@@ -51,6 +51,7 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount Expenses = Added(5080, "Running costs", nearest: NetworkFees);
 
     public static readonly LedgerAccount
+        CostDebt = Added(2005, "Owed to investors for costs", nearest: Capital, accrues: Capital),
         YieldOwed = Added(2030, "Yield owed to investors", nearest: Capital, accrues: Yield),
         CashBackOwed = Added(2130, "Cash-back owed to borrowers", nearest: Credit, accrues: CashBack),
         OwnCapital = Added(3100, "Own capital", nearest: Capital),
