@@ -43,12 +43,23 @@ public sealed record LoanMoney
         /// <summary>Principal of an imported loan when it was taken over.</summary>
         public Money? Imported { get; init; }
 
+        /// <summary>The part of the payout that has settled the interest and charges of a late loan.</summary>
+        public long CapitalisedMinorUnits { get; init; }
+
         internal long ImportedBack => Imported is { } lent ? Math.Max(0, Money.Min(Repaid, lent).MinorUnits) : 0;
 
         internal long Unreturned => Imported is null ? Math.Max(0, (PaidOut - Repaid).MinorUnits) : 0;
 
-        /// <summary>Nothing while the payout is still on its way here.</summary>
-        public Money Earned => PaidOut.IsPositive && Repaid > PaidOut ? Repaid - PaidOut : Money.Zero(PaidOut.Currency);
+        /// <summary>
+        /// Nothing while the payout is still on its way here. Below zero until capitalised arrears are repaid, because
+        /// the earlier loan has counted them as collected.
+        /// </summary>
+        public Money Earned => PaidOut.IsPositive
+            ? Money.Max(None, Repaid - PaidOut)
+                - Money.Max(None, new Money(CapitalisedMinorUnits, None.Currency) - Repaid)
+            : None;
+
+        private Money None => Money.Zero(PaidOut.Currency);
     }
 
     public bool IsPaidOut(LoanKey loan) => Loans.TryGetValue(loan, out var lent) && lent.PaidOut.IsPositive;
@@ -66,6 +77,13 @@ public sealed record LoanMoney
     /// <summary>What a loan had got before this account knew it.</summary>
     public LoanMoney NoteLent(LoanKey loan, Money principal) =>
         Moved(loan, principal, Money.Zero(principal.Currency), imported: principal);
+
+    public LoanMoney NoteCapitalised(LoanKey loan, Money amount)
+    {
+        var none = Money.Zero(amount.Currency);
+        var lent = Loans.GetValueOrDefault(loan, new Lent(none, none));
+        return this with { Loans = Loans.SetItem(loan, lent with { CapitalisedMinorUnits = amount.MinorUnits }) };
+    }
 
     /// <summary>The payout came back; it is held again unless the loan ended meanwhile.</summary>
     public LoanMoney TakeBack(PaymentKey payment)
@@ -99,6 +117,7 @@ public sealed record LoanMoney
         var after = new Lent(before.PaidOut + paidOut, before.Repaid + repaid)
         {
             Imported = imported ?? before.Imported,
+            CapitalisedMinorUnits = before.CapitalisedMinorUnits,
         };
         return this with
         {

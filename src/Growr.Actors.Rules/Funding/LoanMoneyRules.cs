@@ -22,6 +22,9 @@ internal static class LoanMoneyRules
         ReverseCollection reverse => Uncollect(account, reverse, meta),
         ReallocateCollection reallocate => Reallocate(account, reallocate, meta),
         NoteOverdrawn note => Note(account, note, meta),
+        NoteCapitalised note when !IsMoneyOf(account, note.Amount) || note.Amount.IsNegative => Invalid(account),
+        NoteCapitalised note =>
+            Accept<IFundingEvent>(new CapitalisedNoted(meta, account.Key, note.LoanKey, note.Amount)),
         NoteLent lent when account.Loans.IsPaidOut(lent.LoanKey) => AlreadyDone<IFundingEvent>(),
         NoteLent lent when !IsMoneyOf(account, lent.Amount) || lent.Amount.IsNegative => Invalid(account),
         NoteLent lent => Accept<IFundingEvent>(new LentNoted(meta, account.Key, lent.LoanKey, lent.Amount)),
@@ -36,6 +39,7 @@ internal static class LoanMoneyRules
             FundsDisbursed e => e.LoanKey,
             DisbursementReversed e => e.LoanKey,
             LentNoted e => e.LoanKey,
+            CapitalisedNoted e => e.LoanKey,
             CollectionRegistered e => e.LoanKey,
             CollectionReallocated e => e.LoanKey,
             CollectionReversed e => e.LoanKey,
@@ -76,6 +80,7 @@ internal static class LoanMoneyRules
             },
             CollectionReversed e => account with { Balance = balance.Uncollect(e.Parts), Loans = loans.Uncollect(e.PaymentKey) },
             OverdrawnNoted e => Noted(account, e),
+            CapitalisedNoted e => account with { Loans = loans.NoteCapitalised(e.LoanKey, e.Amount) },
             _ => throw new UnreachableException(@event.GetType().Name),
         };
     }

@@ -52,6 +52,7 @@ public sealed class FundingSamples : IJournalSamples
         new CollectionReversed(Meta, P, Loan, Payment, Parts),
         new CollectionReallocated(Meta, P, Loan, Payment, Parts, Parts with { Principal = Kes(980), Interest = Kes(200) }),
         new OverdrawnNoted(Meta, P, Loan, Kes(0), Kes(20)),
+        new CapitalisedNoted(Meta, P, Loan, Kes(20)),
         new CashBackReserved(Meta, P, Loan, Payment, Kes(40)),
         new CashBackReleased(Meta, P, Payment, Kes(40)),
         new CashBackPaid(Meta, P, Loan, Payment, Kes(40)),
