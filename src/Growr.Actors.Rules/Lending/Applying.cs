@@ -95,10 +95,7 @@ internal static class Applying
         return new(meta, loan.Key, application.ProjectKey, contract.Terms, application.Amount, application.Duration,
             loan.CriteriaVersion, application.On)
         {
-            AgreementVersion = application.Clauses is { ExplainsPrepayment: true } ? PrepaymentAgreementVersion
-                : application.Clauses is not null ? ClausedAgreementVersion
-                : !contract.HasEarlierCashBack || contract.DueDates is { MovesPeriods: true } ? LimitedAgreementVersion
-                : contract.HasEarlierRules ? AgreementVersion : CappedAgreementVersion,
+            AgreementVersion = AgreementVersions.Of(application, contract),
         };
     }
 
@@ -191,19 +188,6 @@ internal static class Applying
 
     private static CommandId StepId(Loan loan) => new($"{loan.Id.Key}:step:{loan.Steps}");
 
-    /// <summary>The first text in plain words.</summary>
-    private const int AgreementVersion = 4;
-
-    /// <summary>The same text with the cap, for loans that add interest to their balance.</summary>
-    private const int CappedAgreementVersion = 5;
-
-    /// <summary>The same text with the limits of a cash-back, and with one instalment a day at most.</summary>
-    private const int LimitedAgreementVersion = 6;
-
-    /// <summary>The text that new loans are signed with, once all members of a cluster know it.</summary>
-    private const int ClausedAgreementVersion = 7;
-
-    private const int PrepaymentAgreementVersion = 8;
     private const int DidLengthMax = 256;
     private const int FailuresMax = 64;
 }

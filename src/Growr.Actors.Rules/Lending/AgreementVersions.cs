@@ -1,0 +1,25 @@
+namespace Growr.Actors.Lending;
+
+/// <summary>Which text a new loan is signed with: the oldest one that says all that applies to it.</summary>
+internal static class AgreementVersions
+{
+    public static int Of(LoanApplication application, LoanContract contract) =>
+        application.Clauses is { ExplainsPrepayment: true } ? Prepayment
+        : application.Clauses is not null ? Claused
+        : !contract.HasEarlierCashBack || contract.DueDates is { MovesPeriods: true } ? Limited
+        : contract.HasEarlierRules ? Plain : Capped;
+
+    /// <summary>The first text in plain words.</summary>
+    private const int Plain = 4;
+
+    /// <summary>The same text with the cap, for loans that add interest to their balance.</summary>
+    private const int Capped = 5;
+
+    /// <summary>The same text with the limits of a cash-back, and with one instalment a day at most.</summary>
+    private const int Limited = 6;
+
+    /// <summary>The text that new loans are signed with, once all members of a cluster know it.</summary>
+    private const int Claused = 7;
+
+    private const int Prepayment = 8;
+}
