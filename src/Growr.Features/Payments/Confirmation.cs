@@ -36,7 +36,7 @@ internal sealed record Confirmation(
             throw new RefusedError(refusal);
         var today = await call.TodayAsync();
         var entry = new HandEntry.PaymentConfirmation(call.IdOf(Key), payment, Proof) { TransferTotal = TransferTotal };
-        (await call.Get<HandEntries>().EnterAsync(call, entry, () => Code is null
+        (await call.Get<HandEntries>().EnterAsync(call, entry with { NamedOn = ValueDate }, () => Code is null
             ? ByProofAsync(call, today, isAlone, isCashReceipt)
             : ByCodeAsync(call, loan, today, isAlone))).OrThrow();
         call.Get<PendingCodes>().Forget(Key.Value);

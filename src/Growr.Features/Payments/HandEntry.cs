@@ -11,6 +11,9 @@ internal abstract record HandEntry(EntityId Entity)
     /// <summary>The total that is given for a part of a transfer.</summary>
     public Money? TransferTotal { get; init; }
 
+    /// <summary>The day that a confirmation names.</summary>
+    public DateOnly? NamedOn { get; init; }
+
     /// <summary>The proof of the transfer whose parts it changes; null if it is not about a part.</summary>
     public EntityId? Transfer => this switch
     {
