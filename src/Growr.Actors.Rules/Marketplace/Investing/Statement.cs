@@ -153,7 +153,8 @@ public sealed record Statement
     // A reader can move such a time by zones and years.
     private static bool IsYear(int year) => year is > 1900 and < 3000;
 
-    private const int CharsMax = 1024 * 1024;
+    // It has room for the most notes of an investment, each with its entry.
+    private const int CharsMax = 8 * 1024 * 1024;
     private const int TextCharsMax = 2048;
     private const long SecondsMax = 32_503_680_000;
 
