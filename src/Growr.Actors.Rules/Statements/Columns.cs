@@ -53,6 +53,9 @@ internal sealed class Columns
     /// <summary>Whether a column has numbers in it.</summary>
     public bool IsOfNumbers(int place) => Figures.Contains(place);
 
+    /// <summary>The places of the columns that are not known.</summary>
+    public IEnumerable<int> Unknown => Enumerable.Range(0, Count).Except(_places.SelectMany(places => places));
+
     public string HeadingOf(int place) => _headings[place];
 
     /// <summary>The currency that a heading names, such as "Montant (XAF)".</summary>

@@ -11,6 +11,9 @@ public sealed record FileQuestion(int Line, string Cell, ImmutableArray<FileAnsw
     /// <summary>Of a column whose meaning is open.</summary>
     public string? Heading { get; init; }
 
+    /// <summary>Why the first answer is likely; null if none is.</summary>
+    public string? Advice { get; init; }
+
     /// <summary>True if the answers are columns, of which only one can count.</summary>
     public bool IsBetweenColumns { get; init; }
 }

@@ -10,6 +10,9 @@ namespace Growr.Actors.Statements;
 /// <param name="Rows">All that are not blank.</param>
 public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyList<ListRow> Rows)
 {
+    /// <summary>One for each column of figures that is not used or is a guess, until the sender has answered.</summary>
+    public ImmutableArray<FileQuestion> Questions { get; init; } = [];
+
     /// <summary>Reads a list.</summary>
     /// <param name="file">Can be read again from its beginning.</param>
     /// <param name="form">What it contains.</param>
@@ -22,6 +25,7 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
         var tables =
             SheetRows.IsWorkbook(bytes) ? Workbook(bytes, form, hints, missing) : Text(bytes, form, hints, missing);
         var (headings, all) = (new List<ListHeading>(), new List<ListRow>());
+        var questions = new List<FileQuestion>();
         foreach (var (table, below) in tables)
         {
             var rows = new List<Row>();
@@ -33,14 +37,16 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
                     );
                 rows.Add(row);
             }
+            table.ReviewValues(rows, form);
             table.RequireClear(rows, form);
+            questions.AddRange(table.QuestionsAbout(rows, form));
             table.Learn(rows, form);
             headings.AddRange(table.Headings);
             all.AddRange(rows.Select(row => new ListRow(table, row)));
         }
         if (headings.Count == 0)
             throw Wrong(missing.Message);
-        return new ListFile([.. headings.Distinct()], all);
+        return new ListFile([.. headings.Distinct()], all) { Questions = [.. questions] };
     }
 
     private static IEnumerable<(ListTable Table, IEnumerable<Row> Rows)> Workbook(

@@ -45,11 +45,22 @@ public sealed record ListForm(
     /// </summary>
     public Func<ListHeading[], Currency, ListHeading[]> Review { get; init; } = (headings, _) => headings;
 
+    /// <summary>The same once more, with the cells at each place.</summary>
+    public Func<ListHeading[], Func<int, IEnumerable<string>>, Currency, ListHeading[]> ReviewValues { get; init; } =
+        (headings, _, _) => headings;
+
+    /// <summary>What a sender can say that a column of figures is, if it was not understood.</summary>
+    public ImmutableArray<ListHeading> FigureReadings { get; init; } = [];
+
     /// <summary>The plain headings that a sender can choose for a column that is in doubt.</summary>
     public Func<string, IEnumerable<ListHeading>> Readings { get; init; } = _ => [];
 
     /// <summary>The heading by which a refusal names a missing column.</summary>
     public Func<string, string> HeadingOf { get; init; } = name => $"{char.ToUpperInvariant(name[0])}{name[1..]}";
+
+    /// <summary>The reading that adds amounts to a column; null if the column takes only one.</summary>
+    internal ListHeading? AdditionTo(string? column) =>
+        FigureReadings.FirstOrDefault(reading => reading.Heading == ListHeading.AddedTo(column ?? ""));
 
     internal HeadingIndex<int> Index { get; } =
         new(Columns.Select((column, place) => (place, column.Headings)), place => place, WordsMax);

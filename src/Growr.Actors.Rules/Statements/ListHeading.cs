@@ -9,7 +9,10 @@ namespace Growr.Actors.Statements;
 /// <param name="Meaning">The same in a sentence.</param>
 public sealed record ListHeading(string Heading, string? Contains, string Meaning)
 {
-    public static ListHeading Unused(string heading) => new(heading, null, "Not used.");
+    public static ListHeading Unused(string heading) => new(heading, null, NotUsed);
+
+    /// <summary>Null for a heading that is used, or is not understood.</summary>
+    internal string? ReasonForDisuse => Contains is null && Meaning != NotUsed ? Meaning : null;
 
     /// <summary>Asks which counts: this heading, or the one that was taken for a column.</summary>
     public ListHeading RivalOf(string column, string taken) => this with
@@ -30,4 +33,13 @@ public sealed record ListHeading(string Heading, string? Contains, string Meanin
     /// <summary>The column that this one could be, too.</summary>
     [JsonIgnore]
     public string? Rival { get; init; }
+
+    /// <summary>True if the column is used, although its values suggest another meaning.</summary>
+    [JsonIgnore]
+    public bool IsGuessed { get; init; }
+
+    /// <summary>The answer by which a sender adds a column to the others of its kind.</summary>
+    public static string AddedTo(string column) => $"+{column}";
+
+    private const string NotUsed = "Not used.";
 }

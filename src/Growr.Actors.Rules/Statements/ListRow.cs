@@ -40,7 +40,7 @@ public sealed class ListRow
     public string Text => string.Join(' ', _row.Cells.Where(cell => cell.Length > 0));
 
     /// <summary>Empty where there is no value, or no such column.</summary>
-    public string this[string column] => _row[_table.PlaceOf(column)];
+    public string this[string column] => _table.CellsOf(column, _row).FirstOrDefault() ?? "";
 
     /// <summary>As the file has it; empty where there is no such column.</summary>
     public string HeadingOf(string column) => _table.HeadingOf(column);
@@ -52,6 +52,12 @@ public sealed class ListRow
         from column in _table.Unused
         where _row[column.Place].Length > 0
         select (column.Heading, _row[column.Place]);
+
+    /// <summary>The figures that are not used or are a guess, except those that the sender has answered for.</summary>
+    public IEnumerable<(OpenColumn Column, string Value)> OpenFigures =>
+        from column in _table.Open
+        where _table.IsFigure(_row[column.Place])
+        select (column, _row[column.Place]);
 
     /// <summary>The value to the right of a column, if it has no heading of its own, as a unit may have.</summary>
     public string Beside(string column) => _row[_table.PlaceBeside(column)];
@@ -71,7 +77,18 @@ public sealed class ListRow
 
     /// <returns>False for anything else than an amount.</returns>
     /// <exception cref="StatementException">It can mean two amounts, and nothing in the file says which.</exception>
-    public bool TryAmount(string column, out Money amount) => _table.TryAmount(column, this[column], Line, out amount);
+    public bool TryAmount(string column, out Money amount)
+    {
+        if (!_table.TryAmount(column, this[column], Line, out amount))
+            return false;
+        foreach (var cell in _table.CellsOf(column, _row).Skip(1))
+        {
+            if (!_table.TryAmount(column, cell, Line, out var more) || more.Currency != amount.Currency)
+                return false;
+            amount += more;
+        }
+        return true;
+    }
 
     // Without those that are also names of people, such as Suma.
     private static readonly string[] Sums =

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 using Growr.Actors.Common;
 
 namespace Growr.Actors.Statements;
@@ -8,25 +9,21 @@ internal sealed class ListTable
 {
     private readonly Row _headings;
     private readonly ListHeading[] _found;
-    private readonly ListHeading[] _reviewed;
-    private readonly Dictionary<string, int> _places = [];
     private readonly StatementHints _hints;
     private readonly Amounts _amounts;
+    private ListHeading[] _reviewed;
+    private ILookup<string, int> _places;
     private Dates _dates;
 
     private ListTable(
         Row headings, ListHeading[] found, ListHeading[] reviewed, int sheet, StatementHints hints, bool isCommaDecimal)
     {
-        (_headings, _found, _reviewed, _hints, Sheet) = (headings, found, [.. reviewed], hints, sheet);
-        for (var place = 0; place < reviewed.Length; place++)
-            // Of two phones the first one counts.
-            if (reviewed[place].Contains is { } name && !_places.TryAdd(name, place))
-                _reviewed[place] = ListHeading.Unused(headings[place]);
-        Headings =
-        [
-            .. _reviewed.Select((one, place) => one with { Heading = headings[place] })
-                .Where(one => one.Heading.Length > 0),
-        ];
+        (_headings, _found, _hints, Sheet) = (headings, found, hints, sheet);
+        // Of two phones the first one counts.
+        Take([.. reviewed.Select((one, place) =>
+            one.Contains is not null && reviewed.Take(place).Any(earlier => earlier.Contains == one.Contains)
+                ? ListHeading.Unused(headings[place])
+                : one)]);
         _amounts = new Amounts(hints.Currency, hints.DecimalSeparator, isCommaDecimal);
         _dates = new Dates(hints.DateOrder, Ever);
     }
@@ -34,14 +31,25 @@ internal sealed class ListTable
     /// <summary>Of the workbook, from 1.</summary>
     public int Sheet { get; }
 
-    public ImmutableArray<ListHeading> Headings { get; }
+    public IEnumerable<ListHeading> Headings =>
+        _reviewed.Select((one, place) => one with { Heading = _headings[place] }).Where(one => one.Heading.Length > 0);
+
+    /// <summary>Known after <see cref="ReviewValues"/>.</summary>
+    public ImmutableArray<OpenColumn> Open { get; private set; } = [];
 
     /// <summary>How many columns are known.</summary>
     public int KnownCount => _places.Count;
 
-    public bool Has(string column) => _places.ContainsKey(column);
+    public bool Has(string column) => _places.Contains(column);
 
-    public int PlaceOf(string column) => _places.GetValueOrDefault(column, -1);
+    public int PlaceOf(string column) => _places[column].FirstOrDefault(-1);
+
+    /// <summary>Several if the sender has added columns together, but then only those that have a value.</summary>
+    public IEnumerable<string> CellsOf(string column, Row row) => _places[column].Count() > 1
+        ? _places[column].Select(place => row[place]).Where(cell => !Figure.IsNothing(cell))
+        : _places[column].Select(place => row[place]);
+
+    public bool IsFigure(string cell) => LooseFigure.IsIn(cell, _hints.Currency);
 
     /// <summary>As the file has it, or as its sender has answered.</summary>
     public string HeadingOf(string column) => Has(column) ? _found[PlaceOf(column)].Heading : "";
@@ -73,7 +81,12 @@ internal sealed class ListTable
             if (rest.Current.Cells.Any(IsNumber))
                 continue;
             var cells = rest.Current.Cells
-                .Select((cell, place) => hints.Renamed.GetValueOrDefault(HintOf(sheet, rest.Current, place), cell));
+                .Select((cell, place) => hints.Renamed.GetValueOrDefault(HintOf(sheet, rest.Current, place)) switch
+                {
+                    null => cell,
+                    ['+', ..] => "",
+                    var renamed => renamed,
+                });
             var found = Array.ConvertAll(cells.ToArray(), cell =>
                 form.Index.TryFind(cell.Replace("#", " no ", StringComparison.Ordinal), out var place, out _)
                 && form.Columns[place] is { Name: not null } column
@@ -89,6 +102,34 @@ internal sealed class ListTable
         rest.Dispose();
         return null;
     }
+
+    /// <summary>Takes further columns by their values and by the sender's answers, and notes those that stay open.
+    /// </summary>
+    public void ReviewValues(IReadOnlyCollection<Row> rows, ListForm form)
+    {
+        var reviewed = form.ReviewValues(_reviewed, place => rows.Select(row => row[place]), _hints.Currency);
+        Take([.. reviewed.Select((one, place) =>
+            AnswerAt(place) is ['+', .. var column] ? form.AdditionTo(column) ?? one : one)]);
+        // A rival has the values of the column that is used, or else the list is refused.
+        Open =
+        [
+            .. from place in Enumerable.Range(0, Count)
+               let heading = _reviewed[place]
+               where heading is { Contains: null, Rival: null } or { IsGuessed: true } && AnswerAt(place) is not ""
+               where OpenColumn.HasFigures(rows, place, _hints.Currency)
+               select new OpenColumn(OpenColumn.NameOf(_headings[place], place), heading.IsGuessed) { Place = place },
+        ];
+    }
+
+    public IEnumerable<FileQuestion> QuestionsAbout(IReadOnlyCollection<Row> rows, ListForm form) =>
+        from column in Open
+        let first = rows.First(row => IsFigure(row[column.Place]))
+        let answers = AnswersAt(column.Place, [ListHeading.Unused(""), .. form.FigureReadings])
+        select new FileQuestion(first.Line, first[column.Place], answers)
+        {
+            Heading = column.Name,
+            Advice = _reviewed[column.Place].ReasonForDisuse,
+        };
 
     /// <summary>Asks about headings that leave it open what these rows mean.</summary>
     /// <exception cref="StatementException">There is one, or a column that is needed cannot be used.</exception>
@@ -116,9 +157,9 @@ internal sealed class ListTable
         var past = new Dates(_hints.DateOrder, _hints.Today);
         foreach (var column in form.Columns)
         {
-            if (column.Name is null || !_places.TryGetValue(column.Name, out var place))
+            if (column.Name is not { } name)
                 continue;
-            foreach (var cell in rows.Select(row => row[place]))
+            foreach (var cell in _places[name].SelectMany(place => rows.Select(row => row[place])))
             {
                 if (column.Value == ListValue.Amount)
                     _amounts.Learn(cell);
@@ -159,18 +200,34 @@ internal sealed class ListTable
     private FileQuestion? QuestionAt(int place, Row row, ListForm form)
     {
         if (_reviewed[place].Rival is { } rival)
-            return new(row.Line, row[place], [Only(PlaceOf(rival), place), Only(place, PlaceOf(rival))])
+            return new(row.Line, row[place], [Only(PlaceOf(rival), place), Only(place, PlaceOf(rival)), .. Both(rival)])
             {
                 IsBetweenColumns = true,
             };
         if (_reviewed[place].Doubt is not var (at, column))
             return null;
-        var answers = form.Readings(column).Append(ListHeading.Unused(""))
-            .Select(one => new FileAnswer(HintOf(Sheet, _headings, at), one.Heading, one.Meaning));
-        return new(row.Line, row[at], [.. answers]) { Heading = _headings[at] };
+        var answers = AnswersAt(at, [.. form.Readings(column), ListHeading.Unused("")]);
+        return new(row.Line, row[at], answers) { Heading = _headings[at] };
+
+        IEnumerable<FileAnswer> Both(string summed) => form.AdditionTo(summed) is { } addition
+            ? AnswersAt(place, [addition with { Meaning = $"{_headings[PlaceOf(summed)]} + {_headings[place]}" }])
+            : [];
 
         FileAnswer Only(int kept, int other) =>
             new(HintOf(Sheet, _headings, other), "", $"{_headings[kept]}: {row[kept]}");
+    }
+
+    private ImmutableArray<FileAnswer> AnswersAt(int place, IEnumerable<ListHeading> readings) =>
+        [.. readings.Select(one => new FileAnswer(HintOf(Sheet, _headings, place), one.Heading, one.Meaning))];
+
+    private string? AnswerAt(int place) => _hints.Renamed.GetValueOrDefault(HintOf(Sheet, _headings, place));
+
+    [MemberNotNull(nameof(_reviewed), nameof(_places))]
+    private void Take(ListHeading[] reviewed)
+    {
+        _reviewed = reviewed;
+        _places = reviewed.Index().Where(one => one.Item.Contains is not null)
+            .ToLookup(one => one.Item.Contains!, one => one.Index);
     }
 
     private static string HintOf(int sheet, Row headings, int place) => $"{sheet}.{headings.Line}.{place}";

@@ -138,6 +138,9 @@ public sealed record StatementEntry(
     /// <summary>True if the entry takes back an earlier one.</summary>
     public bool IsReversal { get; init; }
 
+    /// <summary>The columns that have a figure in this line, but are not used. A layout can name them.</summary>
+    public ImmutableArray<string> UnusedColumns { get; init; } = [];
+
     /// <summary>Texts that may contain a reference; never in the API, since they name people.</summary>
     [JsonIgnore]
     public string Text { get; init; } = "";

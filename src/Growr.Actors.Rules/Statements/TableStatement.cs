@@ -145,6 +145,7 @@ internal sealed class TableStatement
     {
         var movements = new RowAmounts(_columns, _amounts, _currency);
         movements.Learn(_rows, _balances);
+        var unused = _columns.Unknown.Where(place => OpenColumn.HasFigures(_rows, place, _currency)).ToList();
         // Payers write "pending" too, so a status or a change of the balance overrules a text.
         var steps = new Lazy<BalanceSteps>(() =>
             BalanceSteps.Of([.. _rows.Concat(_balances).OrderBy(row => row.Line)], _columns, _amounts, _currency));
@@ -166,7 +167,7 @@ internal sealed class TableStatement
                 Skip(row, value, "moved no money.", SkippedBecause.NoMoney);
             else if (TryDay(row, out var on))
             {
-                _entries.Add(EntryOf(row, amount, on));
+                _entries.Add(EntryOf(row, amount, on) with { UnusedColumns = [.. NamesIn(row, unused)] });
                 _ends.Add(row, _entries[^1]);
             }
             else
@@ -197,6 +198,11 @@ internal sealed class TableStatement
             Text = text,
         };
     }
+
+    private IEnumerable<string> NamesIn(Row row, List<int> places) =>
+        from place in places
+        where LooseFigure.IsIn(row[place], _currency)
+        select OpenColumn.NameOf(_columns.HeadingOf(place), place);
 
     /// <summary>The value date, or where a row has none, the other one.</summary>
     private bool TryDay(Row row, out DateOnly on)

@@ -20,6 +20,12 @@ public sealed record ImportAnswer(
     IEnumerable<object> Rows
 )
 {
+    /// <summary>What a person must answer before any row is read.</summary>
+    public ImmutableArray<FileQuestion> Questions { get; private init; } = [];
+
+    internal static ImportAnswer Asking(ListFile list) =>
+        new(IsDone: false, list.Headings, ImmutableDictionary<string, int>.Empty, []) { Questions = list.Questions };
+
     /// <summary>Sent as it is written: a long list is never in memory as text.</summary>
     internal async Task WriteAsync(PipeWriter body, Translation language, CancellationToken stop)
     {
@@ -60,11 +66,15 @@ public sealed record ImportAnswer(
 
     private static object In(Translation language, object row) => row switch
     {
-        MemberImportRow member => member with { Reason = member.Reason?.In(language) },
+        MemberImportRow member => member with
+        {
+            Reason = member.Reason?.In(language),
+            Warning = OpenFigures.Behind(null, member.Listed, language),
+        },
         LoanImportRow loan => loan with
         {
             Reason = loan.Reason?.In(language),
-            Warning = loan.Warning is null ? null : language.Say(loan.Warning),
+            Warning = OpenFigures.Behind(loan.Warning, loan.Listed, language),
             InstalmentNote = loan.InstalmentNote is null ? null : language.Say(loan.InstalmentNote),
         },
         _ => row,

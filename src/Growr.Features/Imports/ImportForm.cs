@@ -29,6 +29,9 @@ internal sealed record ImportForm
     /// <inheritdoc cref="StatementHints.Renamed"/>
     public ImmutableDictionary<string, string> Renamed { get; init; } = [];
 
+    /// <summary>True for a person, who is asked about open columns of figures. A program gets warnings.</summary>
+    public bool CanAnswer { get; init; }
+
     /// <summary>Of loans: their project.</summary>
     public required ProjectKey? ProjectKey { get; init; }
 

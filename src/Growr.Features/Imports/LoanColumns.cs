@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Diagnostics;
 using Growr.Actors.Statements;
 
@@ -54,6 +55,19 @@ internal sealed class LoanColumns
         ],
         _ => [new(PlainHeadingOf(column), column, PlainMeaningOf(column))],
     };
+
+    /// <inheritdoc cref="ListForm.FigureReadings"/>
+    public static ImmutableArray<ListHeading> FigureReadings =>
+    [
+        new("Instalment amount", "instalment", "The amount of one instalment."),
+        .. ((string[])["interest", "fee", "penalty"]).Select(part => Taken(ListHeading.AddedTo(part), part)),
+        .. Readings("principal"),
+        .. Readings("total"),
+        .. Readings("rate"),
+    ];
+
+    public static ListHeading Taken(string heading, string column, LoanWord words = LoanWord.None) =>
+        new(heading, column, PlainMeaningOf(column, words));
 
     /// <summary>"Principal" is what was lent beside a balance, and what is owed beside the amount.</summary>
     private bool HasPrincipal => Has("principal") || (Has("amount") && Has("capital"));

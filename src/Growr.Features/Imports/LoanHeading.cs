@@ -21,9 +21,11 @@ internal sealed partial record LoanHeading(string? Column, int Rank = 0)
 
     /// <param name="found">With the column whose phrase it has.</param>
     /// <param name="currency">Of the project.</param>
-    public static LoanHeading Of(ListHeading found, Currency currency)
+    public static LoanHeading Of(ListHeading found, Currency currency) =>
+        Of(found, LoanWords.In(found.Heading, currency));
+
+    public static LoanHeading Of(ListHeading found, LoanWord words)
     {
-        var words = LoanWords.In(found.Heading, currency);
         var figure = Figure(found, words);
         var isFigure = figure.Column is not null && !words.HasAny(Unknown);
         var read = found.Contains switch

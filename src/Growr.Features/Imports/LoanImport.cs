@@ -38,6 +38,8 @@ internal sealed class LoanImport(
             );
         var lender = node.Organizations.First(one => one.Id == tenant);
         var list = await file.ReadListAsync(LoanList.Form, form.Hints(offer.Amount.Currency, today, lender.TimeZone));
+        if (form.CanAnswer && !list.Questions.IsEmpty)
+            return ImportAnswer.Asking(list);
         var run = new Run(
             caller,
             project.Key,
@@ -169,13 +171,17 @@ internal sealed class LoanImport(
     {
         if (loan.Earned is not { } earned)
             return loan;
-        var trial = ImportOf(run, key, With(earned.Likely), NobodysDid);
-        if (Loan.Empty(trial.EntityId).Decide(trial, Meta(trial))
-            is not Decision<ILoanEvent>.Accepted { Events: [LoanEvents.LoanImported imported, ..] })
-            return loan;
-        return earned.In(loan.Opening.Interest, imported.Outstanding - trial.Opening.Total) is { } owed
-            ? With(owed)
-            : null;
+        // Under a stated instalment the interest to come depends on what is owed now, so the first result is tried too.
+        return OwedBeside(earned.Likely) is { } first && OwedBeside(first) is { } owed ? With(owed) : null;
+
+        Money? OwedBeside(Money tried)
+        {
+            var trial = ImportOf(run, key, With(tried), NobodysDid);
+            return Loan.Empty(trial.EntityId).Decide(trial, Meta(trial))
+                is Decision<ILoanEvent>.Accepted { Events: [LoanEvents.LoanImported imported, ..] }
+                ? earned.In(loan.Opening.Interest, imported.Outstanding - trial.Opening.Total)
+                : loan.Opening.Interest;
+        }
 
         ListedLoan With(Money interest) => loan with { Opening = loan.Opening with { Interest = interest } };
     }
@@ -204,6 +210,7 @@ internal sealed class LoanImport(
             InstalmentsLeft = unpaid.Count,
             EndsOn = view.EndDate,
             Warning = WarningOf(loan) ?? loan.Warning,
+            Listed = row,
         };
     }
 

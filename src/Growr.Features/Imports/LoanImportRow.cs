@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Lending;
+using Growr.Actors.Statements;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Imports;
@@ -71,6 +72,10 @@ internal sealed record LoanImportRow(int Line, int Sheet, LoanOutcomeOfImport Ou
     /// <summary>Why it is not taken.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportFault? Reason { get; init; }
+
+    /// <summary>The row of the file, unless it is refused or ignored at once.</summary>
+    [JsonIgnore]
+    public ListRow? Listed { get; init; }
 
     public override string ToString() => $"line {Line}: {Outcome}";
 }

@@ -192,7 +192,9 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
     )
     {
         Review = LoanColumns.Review,
+        ReviewValues = FurtherColumns.Review,
         Readings = LoanColumns.Readings,
+        FigureReadings = LoanColumns.FigureReadings,
         HeadingOf = LoanColumns.PlainHeadingOf,
     };
 

@@ -7,13 +7,18 @@ namespace Growr.Features.Imports;
 internal static partial class LoanWords
 {
     /// <summary>All that a heading or a cell says.</summary>
-    public static LoanWord In(string text, Currency currency) => Known
-        .In(FrenchOwed().Replace(Spelled(text), " owed "), currency)
-        .Aggregate(LoanWord.None, (all, word) => all | word);
+    public static LoanWord In(string text, Currency currency) => In(text, currency, Known);
+
+    /// <summary>The same with the words that only <see cref="FurtherColumns"/> goes by.</summary>
+    public static LoanWord WithRareOnes(string text, Currency currency) => In(text, currency, Wider);
 
     public static bool HasAny(this LoanWord words, LoanWord some) => (words & some) != 0;
 
     public static bool HasOnly(this LoanWord words, LoanWord some) => (words & ~some) == 0;
+
+    private static LoanWord In(string text, Currency currency, Vocabulary<LoanWord> vocabulary) => vocabulary
+        .In(FrenchOwed().Replace(Spelled(text), " owed "), currency)
+        .Aggregate(LoanWord.None, (all, word) => all | word);
 
     private static string Spelled(string text) =>
         text.Replace("%", " percent ", StringComparison.Ordinal).Replace("#", " no ", StringComparison.Ordinal);
@@ -22,7 +27,30 @@ internal static partial class LoanWords
     [GeneratedRegex(@"\b(?:dûs?|dus)\b|\bdu\b(?!\s+\p{L})", RegexOptions.IgnoreCase)]
     private static partial Regex FrenchOwed();
 
-    private static readonly Vocabulary<LoanWord> Known = new(
+    private static readonly Vocabulary<LoanWord> Known = new(Usual, LoanWord.Number, LoanWord.Unknown);
+    private static readonly Vocabulary<LoanWord> Wider = new([.. Usual, .. Rare], LoanWord.Number, LoanWord.Unknown);
+
+    // APR, TEA and TEG are left out: they include fees or compound interest, so they are not the rate of a loan.
+    private static (LoanWord, string)[] Rare =>
+        [
+            (LoanWord.None, "other, autre, otro, outro, sonstige, nyingine, fixed, regular, equal, scheduled, fija"),
+            (LoanWord.Instalments, "emi, ewi, monatsrate, monatliche rate, ratenhohe, ratenbetrag, traite, rejesho"),
+            (LoanWord.Month, "emi, monatsrate, monatliche rate"),
+            (LoanWord.Week, "ewi"),
+            (LoanWord.Payment, "deduction, retenue, descuento, desconto, makato"),
+            (LoanWord.Penalty,
+                "late payment penalty, late payment charge, late payment interest, penal interest, penal charge, "
+                + "default interest, default charge, interet moratoire, interes moratorio, intereses moratorio, "
+                + "juro moratorio, interes punitorio, penalidad, faini ya kuchelewa"),
+            (LoanWord.Fee, "insurance due, insurance owed, insurance outstanding, cargo, gharama, kosten, despesa"),
+            (LoanWord.Owed,
+                "receivable, debt, payoff, pay off, insurance due, insurance owed, insurance outstanding, a recevoir, "
+                + "dette, por cobrar, deuda, a receber, divida, gesamtschuld"),
+            (LoanWord.Total, "payoff, pay off, gesamtschuld"),
+            (LoanWord.Interest | LoanWord.Rate, "roi, tna, tin, tan, sollzins"),
+        ];
+
+    private static (LoanWord, string)[] Usual =>
         [
             (LoanWord.None,
                 "of, the, a, as, at, on, in, for, to, and, is, as per, so far, to date, up to date, today, now, "
@@ -146,7 +174,5 @@ internal static partial class LoanWords
             (LoanWord.Year,
                 "year, yearly, yr, yrs, annual, annually, annum, p a, pa, an, ans, annee, annuel, annuelle, ano, "
                 + "anual, a a, jahr, jahre, jahren, jahrlich, jahrlicher, jahreszins, mwaka, miaka"),
-        ],
-        LoanWord.Number,
-        LoanWord.Unknown);
+        ];
 }

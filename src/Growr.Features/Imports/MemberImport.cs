@@ -42,6 +42,14 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportFault? Reason { get; init; }
 
+    /// <summary>The figures of the row that are not used.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Warning { get; init; }
+
+    /// <summary>The row of the file, unless it is refused or ignored at once.</summary>
+    [JsonIgnore]
+    public ListRow? Listed { get; init; }
+
     public override string ToString() => $"line {Line}: {Outcome}";
 }
 
@@ -68,6 +76,8 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, 
         var today = DateOnly.FromDateTime(node.Settings.Clock.GetUtcNow().UtcDateTime);
         var list = await file.ReadListAsync(
             MemberList.Form, form.Hints(organization.Currency, today, organization.TimeZone));
+        if (form.CanAnswer && !list.Questions.IsEmpty)
+            return ImportAnswer.Asking(list);
         var rows = Read(list, new MemberList(organization.Country), form.WithoutPhone);
         if (form.WithoutPhone)
             await FindNamesakesAsync(caller.Tenant, rows);
@@ -211,6 +221,7 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, 
             HasNoPhone = fate.HasNoPhone,
             Membership = fate.User?.Membership ?? row.Member!.Membership,
             IsInvited = fate.IsInvited,
+            Listed = row.Row,
             Group = fate.Refusal is null ? MemberList.GroupOf(row.Row) : null,
             Reason = fate.Refusal is { } refusal
                 ? new ImportFault(refusal.Code, refusal.Field!, row.Row[refusal.Field!], refusal.Message)

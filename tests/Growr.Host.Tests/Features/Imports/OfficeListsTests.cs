@@ -65,9 +65,11 @@ public sealed class OfficeListsTests(LendingHouse house)
         var page = $"office/projects/{project}/import";
         const string list = $"{Loan}Opening balance\nQ-2,24000,05/06/2025,12,12500,05/02/2026,14500";
         var asked = await admin.UploadAsync(page, "import", list, "on=2026-01-12");
+        asked.Says("Not used: it is of an earlier day than the balances.");
+        asked = await admin.PostAsync(page, asked.Form("answer", "answer-0=1.1.6="));
         var dry = await admin.PostAsync(page, asked.Form("answer", "answer=dateOrder=DayFirst"));
         dry.Says("Principal balance The principal that is still owed.");
-        dry.Says("Opening balance Not used: it is of an earlier day than the balances.");
+        dry.Says("Opening balance Not used.");
         (await admin.GetAsync($"office/projects/{project}")).Says("There are no loans to show yet.");
         Assert.Equal(303, (await admin.PostAsync(page, dry.Form("take"))).Status);
         (await admin.GetAsync($"office/projects/{project}")).Says("Peter Kamau");

@@ -25,6 +25,8 @@ public sealed class ImportPageTests(LendingHouse house)
     {
         var office = await UnchangedAsync();
         var shown = await office.CheckAsync(List(list));
+        if (list == "loans-two-balances")
+            shown = await office.ExplainAsync(Loans, shown, "Something else");
         shown = answer is null ? shown : await office.AnswerAsync(Loans, shown, answer);
         Assert.EndsWith(firstRow, RowsOf(shown)[1], StringComparison.Ordinal);
     }
@@ -64,6 +66,20 @@ public sealed class ImportPageTests(LendingHouse house)
         Assert.Equal(Right, RowsOf(shown)[1]);
         shown.Says("Processing fee Not used.");
         (await office.TakeAsync(Loans, shown)).Says("13,091.00");
+    }
+
+    [Fact]
+    public async Task Nothing_is_imported_until_each_column_of_figures_is_explained()
+    {
+        var office = await OpenAsync(house, "Figures");
+        var asked = await office.CheckAsync($"{Head}Principal owed,Fees owed,Ledger levy,Savings{Row}12500,30,700,90");
+        Assert.All(["What is in these columns?", "Ledger levy", "Line 2 has “700” there.", "Savings"], asked.Says);
+        var early = await office.Admin.PostAsync(Loans, asked.Form("answer", "form=take"));
+        early.Says("What is in these columns?");
+        (await office.Admin.GetAsync("office/loans")).Says("0 loans");
+        var shown = await office.ExplainAsync(Loans, asked, "The fees that", "Something else");
+        Assert.EndsWith("|730.00|12,500.00", RowsOf(shown)[1], StringComparison.Ordinal);
+        (await office.TakeAsync(Loans, shown)).Says("13,821.00");
     }
 
     [Fact]

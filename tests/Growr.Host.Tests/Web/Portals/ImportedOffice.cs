@@ -48,6 +48,17 @@ internal sealed record ImportedOffice(ApiClient Api, string Project)
         return Admin.PostAsync(place, asked.Form("answer", $"answer={WebUtility.HtmlDecode(chosen.Groups[1].Value)}"));
     }
 
+    /// <summary>Says of each open column of figures what it is, by the words of an answer.</summary>
+    public Task<PageClient.Shown> ExplainAsync(string place, PageClient.Shown asked, params string[] answers)
+    {
+        var fields =
+            from column in Regex.Matches(asked.Html, "(?s)<select name=\"(answer-([0-9]+))\".*?</select>")
+            let words = answers[int.Parse(column.Groups[2].Value, CultureInfo.InvariantCulture)]
+            let chosen = Regex.Match(column.Value, $"value=\"([^\"]*)\"[^>]*>[^<]*{words}")
+            select $"{column.Groups[1].Value}={WebUtility.HtmlDecode(chosen.Groups[1].Value)}";
+        return Admin.PostAsync(place, asked.Form("answer", [.. fields]));
+    }
+
     public async Task<PageClient.Shown> TakeAsync(string place, PageClient.Shown preview)
     {
         var answer = await Admin.PostAsync(place, preview.Form("take"));

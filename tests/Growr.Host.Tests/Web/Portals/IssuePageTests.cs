@@ -83,6 +83,17 @@ public sealed class IssuePageTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task A_spreadsheet_with_figures_that_are_not_used_issues_nothing_until_they_are_left_out()
+    {
+        const string page = "office/credentials/community-membership";
+        const string list = "Phone,Member since,Role,Standing,Shares\n0714910093,2024-01-31,Member,good,500";
+        await BorrowerAsync("+254714910093");
+        var asked = await Admin.UploadAsync(page, "issue", list);
+        Assert.All(["but are not used: Shares.", "Leave these columns out"], asked.Says);
+        (await Admin.UploadAsync(page, "issue", list, "leavesOut=yes")).Says("1 credential was issued.");
+    }
+
+    [Fact]
     public async Task A_credential_is_suspended_resumed_and_revoked()
     {
         var (rose, page) = await BorrowerAsync("+254714910005");

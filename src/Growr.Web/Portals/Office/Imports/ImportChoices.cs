@@ -20,7 +20,8 @@ internal sealed record ImportChoices(
         isOfLoans ? new ProjectKey(form.Id("projectKey")) : null,
         isOfLoans ? form.Day("on") : null,
         ImmutableDictionary<string, string>.Empty.SetItems(
-            from answer in $"{form["answers"]}|{form["answer"]}".Split('|')
+            from name in form.Fields.Where(name => name.Split('-')[0] == "answer").Prepend("answers")
+            from answer in form[name].Split('|')
             let parts = answer.Split('=')
             where parts.Length == 2
             select KeyValuePair.Create(parts[0], parts[1])));
@@ -41,6 +42,7 @@ internal sealed record ImportChoices(
         DateOrder = Answered<DateOrder>("dateOrder"),
         DecimalSeparator = Answered<DecimalSeparator>("decimalSeparator"),
         Renamed = Answers,
+        CanAnswer = true,
         ProjectKey = Project,
         On = On,
     };
