@@ -169,15 +169,17 @@ internal sealed class Lender(Gate gate, TenantId tenant)
 
     /// <summary>A signed loan of 6,000 over three months, whose payout by mobile money waits for a second admin.
     /// </summary>
-    public async Task<PaymentView> WaitingPayoutAsync(Member member, ProjectKey? project = null, Caller? by = null)
+    public async Task<PaymentView> WaitingPayoutAsync(
+        Member member, ProjectKey? project = null, Caller? by = null, bool isTopUp = false)
     {
-        var loan = await ApplyAsync(member, project ?? Project);
+        var loan = await ApplyAsync(member, project ?? Project, isTopUp: isTopUp);
         var agreement = await AskAsync(new GetLoanAgreement(loan.Key), member.Caller);
         await DoAsync(new SignLoan(loan.Key, agreement!.Hash, Pin), member.Caller);
         return await DoAsync(new AddDisbursement(loan.Key), by);
     }
 
-    public async Task<LoanView> ApplyAsync(Member member, ProjectKey project, string amount = "6000", int duration = 3)
+    public async Task<LoanView> ApplyAsync(
+        Member member, ProjectKey project, string amount = "6000", int duration = 3, bool isTopUp = false)
     {
         var request = await DoAsync(new CreatePresentationRequest(project), member.Caller);
         return await DoAsync(new ApplyForLoan(new()
@@ -188,6 +190,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
             RequestId = new(request.Id),
             Presentations = (await DoAsync(new CreateVCPresentation(request.Id), member.Caller)).Presentations,
             PayoutTo = new(PaymentRail.MobileMoney, member.Phone),
+            IsTopUp = isTopUp,
         }), member.Caller);
     }
 

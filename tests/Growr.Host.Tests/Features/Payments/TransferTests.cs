@@ -29,7 +29,7 @@ public sealed class TransferTests
         var member = await lender.BorrowerAsync();
         var earlier = await scene.LendAsync(member);
         var paid = await lender.DoAsync(new AddRepayment(earlier, Kes("2000"), PaymentRail.Bank, "CHEQUE1"));
-        var whole = await lender.WaitingPayoutAsync(member);
+        var whole = await lender.WaitingPayoutAsync(member, isTopUp: true);
         await lender.DoAsync(new FailPayment(whole.Key, "It is a top-up"));
         await lender.DoAsync(new AddDisbursement(whole.Facts.LoanKey, Settles: earlier));
         await lender.ReverseAsync(paid.Key, enteredWrongly: false);
@@ -65,7 +65,7 @@ public sealed class TransferTests
         var refusal = await lender.RefusalAsync(tooSmall, member.Caller);
         Assert.Contains("must pay out more", refusal.Message + string.Concat(refusal.Reasons));
         await lender.DoAsync(new AddRepayment(earlier, Kes("1000"), PaymentRail.Bank, "CHEQUE1"));
-        var whole = await lender.WaitingPayoutAsync(member);
+        var whole = await lender.WaitingPayoutAsync(member, isTopUp: true);
         await lender.DoAsync(new FailPayment(whole.Key, "It is a top-up"));
         var payout = await lender.DoAsync(new AddDisbursement(whole.Facts.LoanKey, Settles: earlier));
         await node.PassAsync(days: 35);
