@@ -52,6 +52,12 @@ public sealed record JointTransfer(
     /// <summary>Whether the holder of a proof is one of its parts.</summary>
     public bool Has(string holder) => Parts.Any(part => part.Is(holder));
 
+    /// <summary>Without a day, any transfer is meant.</summary>
+    public bool IsOn(DateOnly? day) => day is null || day == On;
+
+    internal JointTransfer After(ProofEvents.TotalSet set) =>
+        this with { Total = set.Total, IsReported = set.Meta.By == ActorId.System };
+
     /// <returns>Null once its last part is gone.</returns>
     internal JointTransfer? Without(string holder) =>
         Parts.RemoveAll(part => part.Is(holder)) is [_, ..] left ? this with { Parts = left } : null;

@@ -8,7 +8,8 @@ namespace Growr.Actors.Payments;
 /// <summary>
 /// One external proof of payment on one rail: a bank reference, a transaction. Payments and funding rows claim it
 /// before they count, so it is used once in the whole tenant (I4), unless what it proved was entered wrongly. The parts
-/// of a <see cref="JointTransfer"/> use it together. <c>ProofGuard</c> looks at the other rails.
+/// of a <see cref="JointTransfer"/> use it together, and a person can state that a bank has repeated it.
+/// <c>ProofGuard</c> looks at the other rails.
 /// </summary>
 public sealed record Proof(EntityId Id, ImmutableList<string> Holders) : IAggregate<Proof, IProofCommand, IProofEvent>
 {
@@ -17,7 +18,10 @@ public sealed record Proof(EntityId Id, ImmutableList<string> Holders) : IAggreg
 
     public string? Holder => Holders.FirstOrDefault();
 
-    public JointTransfer? Transfer { get; init; }
+    /// <summary>At most one for each day, in the order of their first parts.</summary>
+    public ImmutableList<JointTransfer> Transfers { get; init; } = [];
+
+    public JointTransfer? Transfer => Transfers.LastOrDefault();
 
     public static Proof Empty(EntityId id) => new(id, []);
 
@@ -43,6 +47,7 @@ public sealed record Proof(EntityId Id, ImmutableList<string> Holders) : IAggreg
         {
             Others = Holders.Count > 1 ? Holders.Skip(1).ToImmutableArray() : null,
             Transfer = Transfer,
+            Earlier = Transfers.Count > 1 ? Transfers.SkipLast(1).ToImmutableArray() : null,
         };
 
     public Proof Apply(IProofEvent @event) => @event switch
@@ -52,37 +57,45 @@ public sealed record Proof(EntityId Id, ImmutableList<string> Holders) : IAggreg
         ProofEvents.ProofReleased released => this with
         {
             Holders = Holders.Remove(released.Holder ?? Holder!),
-            Transfer = Transfer?.Without(released.Holder ?? Holder!),
+            Transfers = [.. Transfers.Select(transfer => transfer.Without(released.Holder ?? Holder!))
+                .OfType<JointTransfer>()],
         },
         ProofEvents.PartClaimed { Transfer: var claim } claimed => this with
         {
-            Holders = Holders.Add(claimed.Holder),
-            Transfer = Transfer is null ? claim : Transfer with { Parts = Transfer.Parts.AddRange(claim.Parts) },
+            Holders = Holders.Contains(claimed.Holder) ? Holders : Holders.Add(claimed.Holder),
+            Transfers = TransferOn(claim.On) is { } known
+                ? Transfers.Replace(known, known with { Parts = known.Parts.AddRange(claim.Parts) })
+                : Transfers.Add(claim),
         },
-        ProofEvents.TotalSet set =>
-            this with { Transfer = Transfer! with { Total = set.Total, IsReported = set.Meta.By == ActorId.System } },
+        ProofEvents.TotalSet set when TransferOn(set.On) is { } known =>
+            this with { Transfers = Transfers.Replace(known, known.After(set)) },
         _ => throw new UnreachableException(@event.GetType().Name),
     };
 
+    /// <summary>Without a day, the latest one.</summary>
+    private JointTransfer? TransferOn(DateOnly? day) => Transfers.FindLast(transfer => transfer.IsOn(day));
+
     private Decision<IProofEvent> ClaimPart(ProofCommands.ClaimProof claim, JointTransfer transfer, EventMeta meta)
     {
-        if (Holders.Contains(claim.Holder))
+        if (Transfers.Exists(known => known.Has(claim.Holder)))
             return AlreadyDone<IProofEvent>();
-        if (!claim.IsApart && Holders.Count > (Transfer?.Parts.Length ?? 0))
-            return Used;
-        return Transfer?.FaultOf(transfer) is { } fault
-            ? fault
-            : Accept<IProofEvent>(new ProofEvents.PartClaimed(meta, claim.Holder, transfer));
+        // A holder without a part was allowed to reuse the reference, and so can begin another transfer.
+        var fault = TransferOn(transfer.On) is { } same ? same.FaultOf(transfer)
+            : Holders.Contains(claim.Holder) ? null
+            : !claim.IsApart && Holders.Count > Transfers.Sum(known => known.Parts.Length) ? Used
+            : Transfer?.FaultOf(transfer);
+        return fault is null ? Accept<IProofEvent>(new ProofEvents.PartClaimed(meta, claim.Holder, transfer)) : fault;
     }
 
     private Decision<IProofEvent> SetTotal(ProofCommands.SetTotal set, EventMeta meta)
     {
-        if (Transfer is null)
+        if (TransferOn(set.On) is not { } transfer)
             return Refuse(Codes.NotFound, "No divided transfer has this reference.");
         var fault = set.By == ActorId.System ? null
-            : Transfer.IsReported
+            : transfer.IsReported
                 ? Refuse(Codes.IllegalState, "The provider has reported this total, so it cannot be changed.")
-            : JointTransfer.TotalFault(set.Total, Transfer.Total - Transfer.Rest);
-        return fault is null ? Accept<IProofEvent>(new ProofEvents.TotalSet(meta, set.Total)) : fault;
+            : JointTransfer.TotalFault(set.Total, transfer.Total - transfer.Rest);
+        var changed = new ProofEvents.TotalSet(meta, set.Total) { On = transfer == Transfer ? null : transfer.On };
+        return fault is null ? Accept<IProofEvent>(changed) : fault;
     }
 }

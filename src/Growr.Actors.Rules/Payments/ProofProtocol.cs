@@ -23,7 +23,9 @@ public static class ProofCommands
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public JointTransfer? Transfer { get; init; }
 
-        /// <summary>Its holders have other references with the same letters and digits, so it is shared with them.
+        /// <summary>
+        /// True shares it with its holders: they have other references with the same letters and digits, or a person
+        /// has stated that the bank repeated it.
         /// </summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsApart { get; init; }
@@ -39,7 +41,12 @@ public static class ProofCommands
     public sealed record ReleaseProof(EntityId EntityId, CommandId CommandId, ActorId By, string Holder) : IProofCommand;
 
     /// <summary>Gives a transfer another total. From the node, it is a provider's amount, and final.</summary>
-    public sealed record SetTotal(EntityId EntityId, CommandId CommandId, ActorId By, Money Total) : IProofCommand;
+    public sealed record SetTotal(EntityId EntityId, CommandId CommandId, ActorId By, Money Total) : IProofCommand
+    {
+        /// <summary>The day of the transfer; null for the latest one.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public DateOnly? On { get; init; }
+    }
 }
 
 public interface IProofEvent : IDomainEvent;
@@ -57,7 +64,12 @@ public static class ProofEvents
     public sealed record PartClaimed(EventMeta Meta, string Holder, JointTransfer Transfer) : IProofEvent;
 
     [Since(Releases.Fifth)]
-    public sealed record TotalSet(EventMeta Meta, Money Total) : IProofEvent;
+    public sealed record TotalSet(EventMeta Meta, Money Total) : IProofEvent
+    {
+        /// <inheritdoc cref="ProofCommands.SetTotal.On"/>
+        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public DateOnly? On { get; init; }
+    }
 
     public sealed record ProofReleased(EventMeta Meta) : IProofEvent
     {
@@ -81,6 +93,10 @@ public sealed record ProofView(string Holder) : IWire
     /// <summary>Null unless holders share it as parts.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public JointTransfer? Transfer { get; init; }
+
+    /// <summary>Transfers of other days that had the reference before; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<JointTransfer>? Earlier { get; init; }
 }
 
 /// <summary>Addresses of proofs.</summary>

@@ -2,14 +2,15 @@ using Growr.Actors.Common;
 
 namespace Growr.Actors.Statements;
 
-/// <summary>Payments that share a reference are parts of one transfer, which a statement shows as one line.</summary>
+/// <summary>Money of one reference and day is one transfer, which a statement shows as one line.</summary>
 internal static class JointMovements
 {
     /// <summary>Replaces the parts of each transfer by their sum, unless the statement lists them singly.</summary>
     public static List<BookedMovement> Of(IEnumerable<BookedMovement> booked, Statement statement)
     {
         var lines = statement.Entries.ToLookup(line => (line.IsCredit, line.Amount));
-        var mayBePart = booked.ToLookup(movement => movement is { Kind: MovementKind.Payment, Proof: not null });
+        var mayBePart = booked.ToLookup(movement =>
+            movement is { Kind: MovementKind.Payment or MovementKind.Funding, Proof: not null });
         return
         [
             .. mayBePart[true]

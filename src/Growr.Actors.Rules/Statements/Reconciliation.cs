@@ -109,12 +109,14 @@ public sealed record Reconciliation(
             new KnownMovements(booked),
             new HashSet<BookedMovement>(ReferenceEqualityComparer.Instance)
         );
-        var entries = statement.Entries.Select(entry => Reconciled(entry, known.By(entry.References), taken)).ToArray();
+        var entries = statement.Entries.Select(entry => new ReconciledEntry(entry, ReconciledAs.Unmatched, null))
+            .ToArray();
         // What is named outright goes first: a text may mention a payment that is not its own.
+        Match(entries, entry => known.By(entry.References), taken);
+        var named = Array.ConvertAll(entries, one => one.Booked is not null);
+        Match(entries, known.In, taken);
         for (var i = 0; i < entries.Length; i++)
-            if (entries[i].Booked is null)
-                entries[i] = Reconciled(entries[i].Entry, known.In(entries[i].Entry), taken);
-            else if (entries[i].Outcome == ReconciledAs.AmountMismatch && IsCharge(entries[i], taken))
+            if (named[i] && entries[i].Outcome == ReconciledAs.AmountMismatch && IsCharge(entries[i], taken))
                 entries[i] = entries[i] with { Outcome = ReconciledAs.Charge };
         var ofAccount = booked.Where(one => account is null || one.Account == account).ToList();
         if (account is not null)
@@ -171,6 +173,27 @@ public sealed record Reconciliation(
             taken.Add(sum);
     }
 
+    /// <summary>Where a reference is repeated, a movement belongs to the entry that is nearest to its day.</summary>
+    private static void Match(
+        ReconciledEntry[] entries, Func<StatementEntry, List<BookedMovement>> find, HashSet<BookedMovement> taken)
+    {
+        var open =
+            from one in entries.Index()
+            where one.Item.Booked is null
+            let entry = one.Item.Entry
+            let known = find(entry).OrderBy(movement => DaysBetween(movement, entry)).ToList()
+            orderby known.Find(movement => Fits(movement, entry)) is { } nearest ? DaysBetween(nearest, entry) : 0
+            select (one.Index, known);
+        foreach (var (place, known) in open.ToList())
+            entries[place] = Reconciled(entries[place].Entry, known, taken);
+    }
+
+    private static int DaysBetween(BookedMovement movement, StatementEntry entry) =>
+        Math.Abs(movement.On.DayNumber - entry.On.DayNumber);
+
+    private static bool Fits(BookedMovement movement, StatementEntry entry) =>
+        movement.IsIncoming == entry.IsCredit && movement.Amount == entry.Amount;
+
     private static ReconciledEntry Reconciled(
         StatementEntry entry,
         List<BookedMovement> known,
@@ -178,14 +201,13 @@ public sealed record Reconciliation(
     )
     {
         // A bank gives its charge of each month the same reference.
-        known.RemoveAll(one =>
-            one.Kind == MovementKind.Manual && Math.Abs(one.On.DayNumber - entry.On.DayNumber) > ManualWithinDays);
+        known.RemoveAll(one => one.Kind == MovementKind.Manual && DaysBetween(one, entry) > ManualWithinDays);
         if (known.Count == 0)
             return new ReconciledEntry(entry, ReconciledAs.Unmatched, null);
-        var fitting = known.FindAll(one => one.IsIncoming == entry.IsCredit && one.Amount == entry.Amount);
+        var fitting = known.FindAll(one => Fits(one, entry));
         if (fitting.Count == 0)
             return new ReconciledEntry(entry, ReconciledAs.AmountMismatch, known[0]);
-        if (fitting.OrderBy(one => one.On != entry.On).FirstOrDefault(one => !taken.Contains(one)) is not { } free)
+        if (fitting.Find(one => !taken.Contains(one)) is not { } free)
             return new ReconciledEntry(entry, ReconciledAs.Repeated, fitting[0]);
         taken.Add(free);
         return new ReconciledEntry(entry, free.Proof is null ? ReconciledAs.Awaited : ReconciledAs.Matched, free);

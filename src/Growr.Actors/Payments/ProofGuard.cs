@@ -31,10 +31,7 @@ public sealed class ProofGuard(Database journal)
         try
         {
             var holders = new ProofHolders(entities, journal);
-            var others = (await holders.OfAsync(claim.EntityId)).FindAll(one => one.Holder != claim.Holder);
-            // The proof itself decides whether its transfer takes another part.
-            if (claim.Transfer is not null && await holders.TransferAsync(claim.EntityId) is { } transfer)
-                others.RemoveAll(other => transfer.Has(other.Holder));
+            var others = await RivalsAsync(holders, claim);
             if (others is [] || await entities.HasDone(claim.EntityId, claim.CommandId))
                 return await entities.Send(claim);
             var reference = await referenceOf(holders);
@@ -49,8 +46,22 @@ public sealed class ProofGuard(Database journal)
         }
     }
 
+    private static async Task<List<(EntityId Proof, string Holder)>> RivalsAsync(ProofHolders holders, ClaimProof claim)
+    {
+        var all = await holders.OfAsync(claim.EntityId);
+        // It was allowed to reuse the reference. A float also holds the proof for slips that only look alike.
+        var isFloat = EntityId.TryParse(claim.Holder, out var holder) && holder.Kind == EntityKinds.Floats;
+        if (!isFloat && all.Contains((claim.EntityId, claim.Holder)))
+            return [];
+        // The proof itself decides whether its transfers take another part.
+        var transfers = claim.Transfer is null ? [] : await holders.TransfersAsync(claim.EntityId);
+        return transfers.Exists(transfer => transfer.On == claim.Transfer!.On)
+            ? []
+            : all.FindAll(one => one.Holder != claim.Holder && !transfers.Exists(transfer => transfer.Has(one.Holder)));
+    }
+
     // A holder that does not show the reference yet may have the same.
-    private static bool IsApart(string reference, List<(string Reference, bool Counts)> uses) =>
+    private static bool IsApart(string reference, List<ReferenceUse> uses) =>
         uses.Exists(use => Reference.Canonical(use.Reference) == Reference.Canonical(reference))
         && !uses.Exists(use => Reference.IsSame(use.Reference, reference));
 

@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Projects;
 
 namespace Growr.Actors.Payments;
 
@@ -16,12 +17,33 @@ public sealed class ProofHolders(EntityGateway entities, Database journal)
         return counting;
     }
 
-    /// <summary>Null unless payments share the proof as parts.</summary>
-    public async Task<JointTransfer?> TransferAsync(EntityId proof) =>
-        (await entities.Query<ProofView>(new GetProof(proof)))?.Transfer;
+    /// <summary>The money that is entered with a reference's letters and digits, on any rail.</summary>
+    public async Task<List<ReferenceUse>> UsesAsync(TenantId tenant, string reference, string? except = null)
+    {
+        var uses = new List<ReferenceUse>();
+        foreach (var (_, holder) in await OfAsync(ProofIds.Of(tenant, $"{PaymentRail.Bank}", reference)))
+            uses.AddRange(holder == except ? [] : await UsesAsync(holder));
+        return uses.FindAll(use => Reference.Canonical(use.Reference) == Reference.Canonical(reference));
+    }
 
-    public Task<JointTransfer?> TransferAsync(TenantId tenant, PaymentRail rail, string reference) =>
-        TransferAsync(ProofIds.Of(tenant, $"{rail}", reference));
+    /// <summary>False once an entry was reversed as a mistake. Money that has bounced keeps its proof.</summary>
+    public async Task<bool> HoldsAsync(EntityId proof, string holder) =>
+        await entities.Query<ProofView>(new GetProof(proof)) is { } held
+        && (held.Holder == holder || held.Others?.Contains(holder) == true);
+
+    /// <summary>The transfers whose parts share the proof, the latest one last.</summary>
+    public async Task<List<JointTransfer>> TransfersAsync(EntityId proof) =>
+        await entities.Query<ProofView>(new GetProof(proof)) is { Transfer: { } latest } held
+            ? [.. held.Earlier ?? [], latest]
+            : [];
+
+    /// <summary>The transfer of a day, or else the latest one; null if there is none.</summary>
+    public async Task<JointTransfer?> TransferAsync(EntityId proof, DateOnly? on = null) =>
+        (await TransfersAsync(proof)).FindLast(transfer => transfer.IsOn(on));
+
+    public Task<JointTransfer?> TransferAsync(
+        TenantId tenant, PaymentRail rail, string reference, DateOnly? on = null) =>
+        TransferAsync(ProofIds.Of(tenant, $"{rail}", reference), on);
 
     internal async Task<List<(EntityId Proof, string Holder)>> OfAsync(EntityId proof)
     {
@@ -33,7 +55,7 @@ public sealed class ProofHolders(EntityGateway entities, Database journal)
     }
 
     /// <summary>The references of a holder as they were typed. A float has many.</summary>
-    internal async Task<List<(string Reference, bool Counts)>> UsesAsync(string holder)
+    internal async Task<List<ReferenceUse>> UsesAsync(string holder)
     {
         var parts = holder.Split('/');
         if (!EntityId.TryParse(string.Join('/', parts.Take(3)), out var id))
@@ -41,17 +63,36 @@ public sealed class ProofHolders(EntityGateway entities, Database journal)
         return id.Kind switch
         {
             EntityKinds.Payments when await entities.Query<PaymentView>(new PaymentQueries.GetPayment(id))
-                is { Proof: { } proof } payment => [(proof, payment.Status == PaymentStatus.Confirmed)],
+                is { Proof: not null } payment => [UseOf(payment)],
             EntityKinds.Funding when (await entities.Query<FundingView>(new FundingQueries.GetFunding(id)))?.Rows
-                .FirstOrDefault(one => one.Row.Key.Value == parts[^1]) is { Row.Proof: { } proof } entry =>
-                [(proof, entry.Status != FundingRowStatus.Reverted)],
+                .FirstOrDefault(one => one.Row.Key.Value == parts[^1]) is { Row.Proof: not null } entry =>
+                [UseOf(new(id.Key), entry.Row, entry.Status)],
             EntityKinds.Floats when await entities.Query<CashBookView>(new CashFloatQueries.GetCashBook(id))
-                is { } book =>
-                // A manual entry must not explain away money that has left a wallet, which takes another approval.
-                [.. from entry in book.Entries
-                    where entry.HoldsReference()
-                    select (entry.Facts.Reference, !entry.Facts.IsManual())],
+                is { } book => [.. book.Entries.Where(entry => entry.HoldsReference()).Select(UseOf)],
             _ => [],
         };
     }
+
+    private static ReferenceUse UseOf(PaymentView payment) => new(payment.Proof!,
+        payment.Facts.TransferTotal ?? payment.Facts.Net(), payment.Facts.On, payment.Facts.Rail == PaymentRail.Bank)
+    {
+        Counts = payment.Status == PaymentStatus.Confirmed,
+        IsVoid = payment.Status is not (PaymentStatus.Confirmed or PaymentStatus.Pending),
+        IsPart = payment.Facts.TransferTotal is not null,
+    };
+
+    private static ReferenceUse UseOf(ProjectKey project, FundingRow row, FundingRowStatus status) =>
+        new(row.Proof!, row.Amount, row.ValueDate, row.FundingNetwork == FundingNetwork.Bank)
+        {
+            Counts = status != FundingRowStatus.Reverted,
+            IsVoid = status == FundingRowStatus.Reverted,
+            Capital = (project, row.FundingId),
+        };
+
+    // A manual entry must not explain away money that has left a wallet, which takes another approval.
+    private static ReferenceUse UseOf(CashEntry entry) => new(entry.Facts.Reference, entry.Facts.Amount, entry.Facts.On,
+        entry.Facts.Account == PaymentRail.Bank || entry.Facts.To == PaymentRail.Bank)
+    {
+        Counts = !entry.Facts.IsManual(),
+    };
 }

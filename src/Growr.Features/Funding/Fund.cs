@@ -39,7 +39,13 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
         };
         var purpose = new PlacePurpose(ProjectKey, null, Funding.SourceId, intent?.Id, IsGift: false);
         var money = new HandEntry.Incoming(
-            entry.EntityId, purpose, Funding.Amount, Funding.ValueDate, Funding.Proof, Funding.IsSeparate);
+            entry.EntityId, purpose, Funding.Amount, Funding.ValueDate, Funding.Proof, Funding.IsSeparate)
+        {
+            Reuse = Funding.ReusesReference
+                ? Reuse.OfCapital(
+                    entry.EntityId, key, Funding.SourceId, Funding.Proof, Funding.Amount, Funding.ValueDate)
+                : null,
+        };
         (await call.Get<HandEntries>().EnterAsync(call, money, () => call.Node.Funding.Fund(entry))).Reply.OrThrow();
         var shown = await call.ShownAsync(ProjectKey, key, Funding.IntentId);
         if (needsApproval)

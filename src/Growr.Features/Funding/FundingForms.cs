@@ -1,4 +1,5 @@
 using Growr.Actors.Funding;
+using Growr.Features.Payments;
 
 namespace Growr.Features.Funding;
 
@@ -31,6 +32,12 @@ internal sealed record IncomingFunding
 
     /// <summary>True if money that the node has seen in a wallet only looks like this payment.</summary>
     public bool IsSeparate { get; init; }
+
+    /// <summary>
+    /// True if other money by bank rightly has this reference, as when one transfer brings capital for two projects.
+    /// The same amount on the same day is still refused for one project and source.
+    /// </summary>
+    public bool ReusesReference { get; init; }
 
     public override string ToString() => "money that came in";
 }
@@ -66,6 +73,17 @@ internal sealed record OutgoingFunding
     /// Tax that was kept back from yield. The investor is credited with all of `amount`, and the transfer is the rest.
     /// </summary>
     public Money? WithheldTax { get; init; }
+
+    /// <inheritdoc cref="IncomingFunding.ReusesReference"/>
+    public bool ReusesReference { get; init; }
+
+    /// <summary>What guards see of it as an entry of a funding account.</summary>
+    internal HandEntry AsEntry(EntityId funds, FundingKey key) => new HandEntry.Refund(funds, Proof)
+    {
+        Reuse = ReusesReference && Proof is not null
+            ? Reuse.OfCapital(funds, key, SourceId, Proof, Amount, ValueDate)
+            : null,
+    };
 
     internal FundingRow AsRow(FundingKey key) => new()
     {

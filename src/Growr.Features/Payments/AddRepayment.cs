@@ -21,14 +21,19 @@ namespace Growr.Features.Payments;
 /// <param name="IsSeparate">True if money that the node has seen itself only looks like this payment.</param>
 /// <param name="TransferTotal">For one part of a transfer for several loans: the amount of the whole transfer. Its
 /// parts share one proof, rail and day, and together cannot exceed this.</param>
+/// <param name="ReusesReference">True if other money by bank rightly has this reference, as with a standing order or a
+/// cheque that is presented again. It needs `valueDate`. The same amount on the same day is still refused.</param>
 [Needs(Act.MoveLoans), ForKeys(ApiRight.RecordRepayments), Essential, Undated, WithoutReceipt]
 internal sealed record AddRepayment(
     LoanKey LoanKey, Money Amount, PaymentRail Rail, string Proof, DateOnly? ValueDate = null, bool IsSeparate = false,
-    Money? TransferTotal = null) : Command<PaymentView>
+    Money? TransferTotal = null, bool ReusesReference = false) : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
         var (loan, key) = (await call.LoanAsync(LoanKey), call.NewPayment());
+        if (ReusesReference && ValueDate is null)
+            throw RefusedError.Invalid("valueDate", "Give the day in the statement. It tells this payment from others "
+                + "with the same reference.");
         return await call.Get<UndatedRepayments>().EnterAsync(call, key, ValueDate,
             (today, isInDoubt) => SendAsync(call, loan, key, today, isInDoubt));
     }
@@ -47,6 +52,9 @@ internal sealed record AddRepayment(
             ValueDate ?? day, entry.Proof, IsSeparate, Rail)
         {
             TransferTotal = reported?.Total ?? TransferTotal,
+            Reuse = ReusesReference
+                ? Reuse.OfPayment(entry.EntityId, Rail, entry.Proof, Amount, TransferTotal, ValueDate ?? day)
+                : null,
         };
         return await call.Get<HandEntries>().EnterAsync(call, money, async () =>
         {

@@ -16,12 +16,14 @@ namespace Growr.Features.Payments;
 /// the business date. For payments confirmed by a proof. Not in the future, and not before the loan.</param>
 /// <param name="TransferTotal">For one part of a transfer for several loans: the amount of the whole transfer. Its
 /// parts share one proof, rail and day, and together cannot exceed this.</param>
+/// <param name="ReusesReference">True if other money by bank rightly has this reference, such as a cheque number. The
+/// same amount on the same day is still refused.</param>
 [Needs(Act.CollectCash), Essential]
 internal sealed record ConfirmDisbursement(
-    PaymentKey Key, string? Code = null, string? Proof = null, DateOnly? ValueDate = null, Money? TransferTotal = null)
-    : ApprovingCommand<PaymentView>
+    PaymentKey Key, string? Code = null, string? Proof = null, DateOnly? ValueDate = null, Money? TransferTotal = null,
+    bool ReusesReference = false) : ApprovingCommand<PaymentView>
 {
     protected override Task<PaymentView> RunAsync(Call call) =>
-        new Confirmation(Key, Code, Proof, ValueDate, TransferTotal)
+        new Confirmation(Key, Code, Proof, ValueDate, TransferTotal, ReusesReference)
             .SendAsync(call, way => way == PaymentDirection.Disbursement);
 }

@@ -9,7 +9,8 @@ namespace Growr.Features.Payments;
 
 /// <summary>What makes a payment count: the borrower's code for cash, for the rest a proof from an admin.</summary>
 internal sealed record Confirmation(
-    PaymentKey Key, string? Code, string? Proof, DateOnly? ValueDate, Money? TransferTotal = null)
+    PaymentKey Key, string? Code, string? Proof, DateOnly? ValueDate, Money? TransferTotal = null,
+    bool ReusesReference = false)
 {
     /// <param name="call">Of who confirms.</param>
     /// <param name="isMeant">Payments of other directions are not found.</param>
@@ -35,8 +36,16 @@ internal sealed record Confirmation(
         if (Code is null && Rights.RefusalOf(call.Caller.Role, Act.MoveLoans) is { } refusal)
             throw new RefusedError(refusal);
         var today = await call.TodayAsync();
-        var entry = new HandEntry.PaymentConfirmation(call.IdOf(Key), payment, Proof) { TransferTotal = TransferTotal };
-        (await call.Get<HandEntries>().EnterAsync(call, entry with { NamedOn = ValueDate }, () => Code is null
+        var entry = new HandEntry.PaymentConfirmation(call.IdOf(Key), payment, Proof)
+        {
+            TransferTotal = TransferTotal,
+            NamedOn = ValueDate,
+            Reuse = ReusesReference && Proof is not null && payment.Status == PaymentStatus.Pending
+                ? Reuse.OfPayment(call.IdOf(Key), payment.Facts.Rail, Input.Words(Proof), payment.Facts.Net(),
+                    TransferTotal, ValueDate ?? today)
+                : null,
+        };
+        (await call.Get<HandEntries>().EnterAsync(call, entry, () => Code is null
             ? ByProofAsync(call, today, isAlone, isCashReceipt)
             : ByCodeAsync(call, loan, today, isAlone))).OrThrow();
         call.Get<PendingCodes>().Forget(Key.Value);

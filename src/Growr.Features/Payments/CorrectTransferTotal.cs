@@ -8,13 +8,15 @@ namespace Growr.Features.Payments;
 /// <param name="Rail">How the money was sent.</param>
 /// <param name="Proof">Reference of the transfer.</param>
 /// <param name="TransferTotal">The new total, at least the sum of the parts.</param>
+/// <param name="ValueDate">The day of the transfer, if several have this reference; by default the latest.</param>
 [Needs(Act.MoveLoans)]
-internal sealed record CorrectTransferTotal(PaymentRail Rail, string Proof, Money TransferTotal) : Command<bool>
+internal sealed record CorrectTransferTotal(
+    PaymentRail Rail, string Proof, Money TransferTotal, DateOnly? ValueDate = null) : Command<bool>
 {
     protected override Task<bool> RunAsync(Call call)
     {
         var set = new ProofCommands.SetTotal(
-            ProofIds.Of(call.OwnTenant, $"{Rail}", Proof), call.Command, call.User, TransferTotal);
+            ProofIds.Of(call.OwnTenant, $"{Rail}", Proof), call.Command, call.User, TransferTotal) { On = ValueDate };
         return call.Get<UndividedTransfers>().ChangeAsync(set.EntityId, async () =>
         {
             (await call.Node.Entities.Send(set)).OrThrow();

@@ -20,12 +20,16 @@ internal sealed class HandEntries(IEnumerable<IEntryGuard> guards)
                 if (await guard.RefusalAsync(call, entry) is { } refusal && !await entry.IsRepeatAsync(call))
                     throw refusal;
             return await (entry.Transfer is { } transfer
-                ? call.Get<UndividedTransfers>().ChangeAsync(transfer, send)
-                : send());
+                ? call.Get<UndividedTransfers>().ChangeAsync(transfer, SendAsync)
+                : SendAsync());
         });
         foreach (var guard in guards)
             await guard.EnteredAsync(call, entry);
         return answer;
+
+        async Task<T> SendAsync() => await (entry.Reuse is { } reuse && !await entry.IsRepeatAsync(call)
+            ? call.Get<ReusedReferences>().EnterAsync(call, reuse, send)
+            : send());
     }
 
     /// <inheritdoc cref="IEntryGuard.ReportedAsync"/>

@@ -14,6 +14,9 @@ internal abstract record HandEntry(EntityId Entity)
     /// <summary>The day that a confirmation names.</summary>
     public DateOnly? NamedOn { get; init; }
 
+    /// <summary>Null unless a person has stated that other money rightly has its reference.</summary>
+    public Reuse? Reuse { get; init; }
+
     /// <summary>The proof of the transfer whose parts it changes; null if it is not about a part.</summary>
     public EntityId? Transfer => this switch
     {

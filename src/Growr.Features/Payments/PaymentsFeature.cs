@@ -10,7 +10,7 @@ internal sealed class PaymentsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<CashCodes>().Service<PayoutObstacles>()
-        .Service<HandEntries>().Service<IErasureGuard, HeldCashGuard>()
+        .Service<HandEntries>().Service<ReusedReferences>().Service<IErasureGuard, HeldCashGuard>()
         .Service<UndividedTransfers>().Service<IEntryGuard, SettlementGuard>()
         .Carried(carrying => carrying.NewKeys<PaymentEvents.PaymentAdded>("payment"))
         .Travels("undivided_transfers", "undated_repayments", "reversal_requests")

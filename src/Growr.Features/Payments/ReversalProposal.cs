@@ -95,10 +95,13 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
     private async Task DropRestAsync(Call call)
     {
         var id = ProofIds.Of(call.Tenant, $"{payment.Facts.Rail}", payment.Proof!);
-        if (await call.Node.Entities.Query<ProofView>(new GetProof(id))
-            is not { Transfer: { IsReported: false, Rest.IsPositive: true } transfer })
+        if (await call.Node.ProofHolders.TransferAsync(id, payment.Facts.On)
+            is not { IsReported: false, Rest.IsPositive: true } transfer)
             return;
-        var set = new ProofCommands.SetTotal(id, call.Command, call.User, transfer.Total - transfer.Rest);
+        var set = new ProofCommands.SetTotal(id, call.Command, call.User, transfer.Total - transfer.Rest)
+        {
+            On = call.Node.Release.Needs(Releases.Sixth) ? transfer.On : null,
+        };
         (await call.Node.Entities.Send(set)).OrThrow();
     }
 

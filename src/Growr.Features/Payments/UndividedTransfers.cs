@@ -31,18 +31,18 @@ internal sealed class UndividedTransfers(GrowrNode node, AccountsStore store)
     public async Task<IEnumerable<JointTransfer>> OfAsync(TenantId tenant)
     {
         var proofs = await store.ReadAsync(new(Select, tenant.Value), row => EntityId.Parse(row.GetString(0)));
-        return (await Task.WhenAll(proofs.Select(FindAsync))).OfType<JointTransfer>();
+        return (await Task.WhenAll(proofs.Select(FindAsync))).SelectMany(transfers => transfers);
     }
 
     private async Task ForgetIfDividedAsync(EntityId proof)
     {
-        if (await FindAsync(proof) is null)
+        if (await FindAsync(proof) is [])
             await store.WriteAsync(new Sql(Delete, $"{proof}"));
     }
 
     // The rest of reported money is on the list of mobile money.
-    private async Task<JointTransfer?> FindAsync(EntityId proof) =>
-        await node.ProofHolders.TransferAsync(proof) is { Rest.IsPositive: true, IsReported: false } open ? open : null;
+    private async Task<List<JointTransfer>> FindAsync(EntityId proof) => (await node.ProofHolders.TransfersAsync(proof))
+        .FindAll(transfer => transfer is { Rest.IsPositive: true, IsReported: false });
 
     private const string Select = """SELECT "Id" FROM undivided_transfers WHERE "TenantId" = @p1""";
     private const string Delete = """DELETE FROM undivided_transfers WHERE "Id" = @p1""";

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Growr.Actors.Accounting;
+using Growr.Actors.Funding;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
@@ -128,23 +129,26 @@ internal sealed class StatementDesk(GrowrNode node)
         var payments = (await node.ListsAsync(tenant))
             .Payments(new() { Status = PaymentStatus.Reversed }, PaymentOrder.On).ToList();
         var capital = node.BooksOf(tenant).Read("funding").Rows("f/").Select(row => row.Value).ToList();
-        return
-        [
-            .. from payment in Netted(payments)
-               where payment.Rail != PaymentRail.Cash
-               let events = node.Journal.ReadOf([PaymentGateway.IdOf(tenant, payment.Key)], long.MaxValue)
-                   .Select(stored => stored.Event).ToList()
-               let reversal = events.OfType<PaymentEvents.ReversalBegun>().Last()
-               select new Bounce(Of(payment), reversal.On ?? dayOf(reversal.Meta.At))
-               {
-                   IsPart = !reversal.EnteredWrongly
-                       && events[^1] is PaymentEvents.PaymentReversed { Facts.TransferTotal: not null },
-               },
-            .. from row in capital
-               join back in capital on Text(row, "key") equals Text(back, "reverts")
-               where Text(row, "status") == "REVERTED"
-               select new Bounce(Of(row), Of(back).On),
-        ];
+        var bounces = new List<Bounce>();
+        foreach (var payment in Netted(payments).Where(payment => payment.Rail != PaymentRail.Cash))
+        {
+            var id = PaymentGateway.IdOf(tenant, payment.Key);
+            var reversal = node.Journal.ReadOf([id], long.MaxValue).Select(stored => stored.Event)
+                .OfType<PaymentEvents.ReversalBegun>().Last();
+            await AddAsync(Of(payment), reversal.On ?? dayOf(reversal.Meta.At), $"{id}");
+        }
+        foreach (var (row, back) in capital.Where(row => Text(row, "status") == "REVERTED")
+            .Join(capital, row => Text(row, "key"), back => Text(back, "reverts"), (row, back) => (row, back)))
+            await AddAsync(Of(row), Of(back).On,
+                $"{FundingGateway.IdOf(tenant, new(Text(row, "projectKey")!))}/{Text(row, "key")}");
+        return bounces;
+
+        async Task AddAsync(BookedMovement movement, DateOnly backOn, string holder) =>
+            bounces.Add(new(movement, backOn)
+            {
+                KeepsReference = movement is { Account: { } rail, Proof: { } proof }
+                    && await node.ProofHolders.HoldsAsync(ProofIds.Of(tenant, $"{rail}", proof), holder),
+            });
     }
 
     /// <summary>Of a top-up, the bank has seen only the payout less its settlement.</summary>

@@ -29,7 +29,7 @@ public sealed class JointMovementTests
     public void A_transfer_can_bounce_whole_or_in_part(int daysLater)
     {
         var back = Line with { IsCredit = false, On = Day.AddDays(daysLater) };
-        var bounce = new Bounce(First, back.On) { IsPart = true };
+        var bounce = new Bounce(First, back.On) { KeepsReference = true };
 
         AssertAgrees([Line, back], [], bounce, bounce with { Movement = Second });
         AssertAgrees([Line, back with { Amount = First.Amount }], [Second], bounce, new(Second, Day));

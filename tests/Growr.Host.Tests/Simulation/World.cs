@@ -20,15 +20,16 @@ internal sealed class World
     /// <summary>Days on which nobody can pay.</summary>
     public SortedSet<DateOnly> Holidays { get; } = [];
 
-    public Slip Receive(Purse purse, decimal amount, DateOnly on) => Move(null, purse, amount, on);
+    public Slip Receive(Purse purse, decimal amount, DateOnly on, string? reference = null) =>
+        Move(null, purse, amount, on, reference);
 
     public Slip Pay(Purse purse, decimal amount, DateOnly on) => Move(purse, null, amount, on);
 
-    public Slip Move(Purse? from, Purse? to, decimal amount, DateOnly on)
+    public Slip Move(Purse? from, Purse? to, decimal amount, DateOnly on, string? reference = null)
     {
         // Real references differ in more characters than a typing error does.
         var number = $"{_movements.Count:D3}";
-        var slip = new Slip(amount, on, $"SLIP{number}A{number}B{number}X");
+        var slip = new Slip(amount, on, reference ?? $"SLIP{number}A{number}B{number}X");
         if (from is { } source)
             _movements.Add((source, slip with { Amount = -amount }));
         if (to is { } target)
@@ -39,6 +40,9 @@ internal sealed class World
     /// <summary>The bank takes a transfer back, under the same reference.</summary>
     public void Bounce(Slip slip, DateOnly on) =>
         _movements.Add((Purse.Bank, slip with { Amount = -slip.Amount, On = on }));
+
+    public bool HasLine(string reference, DateOnly on) =>
+        SlipsOf(Purse.Bank).Any(slip => slip.Reference == reference && slip.On == on);
 
     public decimal In(Purse purse, DateOnly on) => SlipsOf(purse).Where(one => one.On <= on).Sum(one => one.Amount);
 

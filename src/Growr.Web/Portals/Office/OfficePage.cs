@@ -22,13 +22,16 @@ public abstract class OfficePage : PortalPage
 
     /// <summary>Confirms a payment that waits, in whichever direction it goes.</summary>
     internal async Task<PaymentView> ConfirmAsync(
-        PaymentKey key, string? code, string? proof, DateOnly? on, int? row = null, Money? transferTotal = null) =>
-        await Visit.DoAsync<PaymentView>((await Visit.AskAsync(new GetPayment(key)))?.Facts.Direction switch
+        PaymentKey key, string? code, string? proof, DateOnly? on, int? row = null, Money? transferTotal = null)
+    {
+        var isReused = Parts.ReuseTick.IsSet(Visit.Form);
+        return await Visit.DoAsync<PaymentView>((await Visit.AskAsync(new GetPayment(key)))?.Facts.Direction switch
         {
-            PaymentDirection.Disbursement => new ConfirmDisbursement(key, code, proof, on, transferTotal),
+            PaymentDirection.Disbursement => new ConfirmDisbursement(key, code, proof, on, transferTotal, isReused),
             PaymentDirection.Repayment => new ConfirmRepayment(key, code, proof),
-            _ => new ConfirmReturn(key, code, proof, on, transferTotal),
+            _ => new ConfirmReturn(key, code, proof, on, transferTotal, isReused),
         }, row);
+    }
 
     internal Task<PaymentView> RepayAsync(
         LoanKey loan, Money amount, PaymentRail rail, string proof, DateOnly on, int? row = null) =>

@@ -30,7 +30,7 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
         "cash" => RepayAsync(new RequestPaymentCode(Key, Amount, ValueDate, Visit.DecidesAlone), proof: null),
         "transfer" => RepayAsync(
             new AddRepayment(Key, Amount, form.Choice<PaymentRail>("rail"), form.Text("proof"), form.Day("valueDate"),
-                form["isSeparate"] == "yes"),
+                form["isSeparate"] == "yes", ReusesReference: Parts.ReuseTick.IsSet(form)),
             form.Text("proof")),
         "link" => LinkAsync(),
         "refund" => ReturnAsync(PaymentDirection.Refund),

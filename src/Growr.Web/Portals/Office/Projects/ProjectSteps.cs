@@ -36,6 +36,7 @@ internal static class ProjectSteps
         Amount = form.Amount("amount", currency),
         Proof = form.Text("proof"),
         IsSeparate = form["isSeparate"] == "yes",
+        ReusesReference = Parts.ReuseTick.IsSet(form),
         ValueDate = form.Day("valueDate"),
     };
 

@@ -56,7 +56,7 @@ internal sealed class DailyTasks : IFeature
         var transfers = await inbox.Visit.AskAsync(new ListUndividedTransfers { First = InboxItems.KindMax });
         foreach (var transfer in inbox.Some(transfers))
             inbox.Add(T["{0} of a transfer of {1} is not divided yet", transfer.Rest, transfer.Total],
-                TransferPage.PathOf(transfer.Rail, transfer.Proof));
+                TransferPage.PathOf(transfer.Rail, transfer.Proof, transfer.On));
     }
 
     private static async Task FindCapitalAsync(InboxItems inbox)

@@ -1,0 +1,52 @@
+using Growr.Actors.Payments;
+
+namespace Growr.Features.Payments;
+
+/// <summary>
+/// Admits money under a reference that other money has, once a person has stated that the bank repeated it. The entry
+/// becomes a holder of the proof beforehand, so its own claim is granted as usual.
+/// </summary>
+/// <remarks>An entry that is refused afterwards stays a holder. It has no money, and at worst makes a person state the
+/// reuse once more.</remarks>
+internal sealed class ReusedReferences(GrowrNode node)
+{
+    private readonly KeyedLock _turns = new();
+
+    /// <summary>Checks and sends in one turn for each reference, so that two equal entries cannot both pass.</summary>
+    /// <exception cref="RefusedError">VALIDATION, DUPLICATE.</exception>
+    public Task<T> EnterAsync<T>(Call call, Reuse reuse, Func<Task<T>> send)
+    {
+        var proof = ProofIds.Of(call.OwnTenant, reuse.Rail, reuse.Use.Reference);
+        return _turns.RunAsync([$"{call.Tenant}/{Reference.Canonical(reuse.Use.Reference)}"], async () =>
+        {
+            // A float has other entries, and any other holder is this entry itself.
+            var own = reuse.Rail == ProofIds.CashDeposit ? null : reuse.Holder;
+            var others = await node.ProofHolders.UsesAsync(call.Tenant, reuse.Use.Reference, except: own);
+            if (reuse.Use.FaultBeside(others) is { } fault)
+                throw new RefusedError(fault);
+            node.Release.Require(Releases.Sixth);
+            var share = new ProofCommands.ClaimProof(proof, new(Ids.NewRandom()), call.User, reuse.Holder);
+            (await node.Entities.Send(share with { IsApart = true })).OrThrow();
+            return await send();
+        });
+    }
+}
+
+/// <summary>An entry that may have the reference of other money.</summary>
+/// <param name="Holder">The payment, entry of capital or float that will claim the proof.</param>
+/// <param name="Use">Its money.</param>
+internal sealed record Reuse(string Holder, ReferenceUse Use)
+{
+    /// <summary>The rail on which it claims the proof.</summary>
+    public string Rail { get; init; } = $"{PaymentRail.Bank}";
+
+    public static Reuse OfPayment(
+        EntityId payment, PaymentRail rail, string proof, Money amount, Money? transferTotal, DateOnly on) => new(
+        $"{payment}",
+        new(proof, transferTotal ?? amount, on, rail == PaymentRail.Bank) { IsPart = transferTotal is not null });
+
+    /// <remarks>Capital of another network claims another proof than the bank's, and so gains nothing.</remarks>
+    public static Reuse OfCapital(
+        EntityId funds, FundingKey key, string? source, string proof, Money amount, DateOnly on) =>
+        new($"{funds}/{key}", new(proof, amount, on, IsAtBank: true) { Capital = (new(funds.Key), source) });
+}

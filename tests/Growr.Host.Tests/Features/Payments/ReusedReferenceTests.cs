@@ -1,0 +1,86 @@
+using Growr.Actors.Common;
+using Growr.Actors.Statements;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Payments;
+using Growr.Features.Statements;
+using Growr.Host.Tests.Features.Accounting;
+using static Growr.Host.Tests.Features.Accounting.LedgerHouse;
+using static Growr.Host.Tests.Support.Lender;
+
+namespace Growr.Host.Tests.Features.Payments;
+
+[Collection(nameof(LedgerHouse))]
+public sealed class ReusedReferenceTests(LedgerHouse house)
+{
+    [Fact]
+    public async Task A_cheque_is_presented_again_and_another_bank_has_its_number()
+    {
+        var (lender, first) = (await house.FoundAsync(), house.Today);
+        var loan = await lender.LendAsync(await lender.BorrowerAsync());
+        var cheque = new AddRepayment(loan, Kes("2120"), PaymentRail.Bank, "000977", first);
+        var bounced = await lender.DoAsync(cheque);
+        await house.PassDayAsync();
+        foreach (var admin in (Caller[])[lender.Admin, lender.SecondAdmin])
+            await lender.DoAsync(new ReversePayment(bounced.Key, "Bounced"), admin);
+        await house.PassDayAsync();
+        var again = cheque with { ValueDate = house.Today, ReusesReference = true };
+        await RefusesAsync(Codes.Duplicate, lender.DoAsync(again with { ReusesReference = false }));
+        await RefusesAsync(Codes.Validation, lender.DoAsync(again with { ValueDate = null }));
+        await RefusesAsync(Codes.Validation, lender.DoAsync(again with { Rail = PaymentRail.MobileMoney }));
+
+        await lender.DoAsync(again);
+        await lender.DoAsync(again with { Amount = Kes("700") });
+
+        await RefusesAsync(Codes.Duplicate, lender.DoAsync(again));
+        Assert.Equal(Kes("2820"), (await lender.LoanAsync(loan)).RepaidAmount);
+        await AssertMatchesAsync(
+            "000977", (first, 2120), (first.AddDays(1), -2120), (house.Today, 2120), (house.Today, 700));
+    }
+
+    [Fact]
+    public async Task A_standing_order_for_two_loans_is_divided_each_time()
+    {
+        var (lender, first) = (await house.FoundAsync(), house.Today);
+        var part = new AddRepayment(await lender.LendAsync(await lender.BorrowerAsync()), Kes("500"), PaymentRail.Bank,
+            "PAYROLL7", first, TransferTotal: Kes("1000"));
+        var other = part with { LoanKey = await lender.LendAsync(await lender.BorrowerAsync()) };
+        await lender.DoAsync(part);
+        await house.PassDayAsync();
+        await RefusesAsync(Codes.Duplicate, lender.DoAsync(part with { ValueDate = house.Today }));
+
+        await lender.DoAsync(part with { ValueDate = house.Today, ReusesReference = true });
+        await lender.DoAsync(other with { ValueDate = house.Today });
+        await lender.DoAsync(other);
+
+        await RefusesAsync(Codes.Duplicate, lender.DoAsync(other with { ReusesReference = true }));
+        await AssertMatchesAsync("PAYROLL7", (first, 1000), (house.Today, 1000));
+    }
+
+    [Fact]
+    public async Task One_transfer_brings_capital_for_two_projects()
+    {
+        var lender = await house.FoundAsync();
+        var half = new IncomingFunding
+        {
+            SourceId = "own", Amount = Kes("50000"), Proof = "FT2702", ValueDate = house.Today,
+        };
+        var second = new Fund(await lender.ProjectAsync("Laying hens"), half with { ReusesReference = true });
+        await lender.DoAsync(new Fund(lender.Project, half));
+
+        await lender.DoAsync(second);
+
+        await RefusesAsync(Codes.Duplicate, lender.DoAsync(second));
+        await AssertMatchesAsync("FT2702", (house.Today, 100_000));
+    }
+
+    private async Task AssertMatchesAsync(string reference, params (DateOnly On, int Amount)[] lines)
+    {
+        var statement = string.Concat(lines.Select(line => $"\n{line.On:O},{line.Amount}.00,{reference}"));
+        var found = await house.Lender.AskAsync(
+            new Reconcile($"Date,Amount,Reference{statement}", Account: PaymentRail.Bank));
+        Assert.Equal(lines.Select(_ => (ReconciledAs.Matched, 0)),
+            found.Entries.Select(entry => (entry.Outcome, entry.DaysApart)));
+        Assert.DoesNotContain(found.Missing, movement => movement.Proof == reference);
+    }
+}
