@@ -11,9 +11,9 @@ namespace Growr.Actors.Accounting;
 /// </summary>
 /// <param name="loan">Before its first day.</param>
 /// <param name="calendar">Of its organization.</param>
-/// <param name="wayOf">How a payment travelled, and its reference.</param>
+/// <param name="wayOf">How a payment travelled, and its reference. Money that was only moved has no rail.</param>
 public sealed class LoanPostings(
-    PastLoan loan, BookingCalendar calendar, Func<PaymentKey, (PaymentRail Rail, string? Proof)> wayOf)
+    PastLoan loan, BookingCalendar calendar, Func<PaymentKey, (PaymentRail? Rail, string? Proof)> wayOf)
 {
     private PostingLine[] _balances = [];
     private Valuation? _valued, _imported;
@@ -44,7 +44,8 @@ public sealed class LoanPostings(
         if (MoneyOf(@event) is var (payment, amount))
         {
             var (rail, proof) = wayOf(payment);
-            lines.Insert(amount.IsPositive ? 0 : Math.Min(1, lines.Count), new(LedgerAccount.Of(rail), amount));
+            var account = rail is { } way ? LedgerAccount.Of(way) : LedgerAccount.Held;
+            lines.Insert(amount.IsPositive ? 0 : Math.Min(1, lines.Count), new(account, amount));
             yield return Posted(TextOf(@event, state), payment.Value, lines) with { Reference = proof };
         }
         else if (lines is not [])

@@ -10,8 +10,8 @@ public static class OfficePostings
     /// <summary>An entry of the cash book and, on the same day, its reversal.</summary>
     public static IEnumerable<Posting> Of(CashEntry entry)
     {
-        // Agents and the office share the account of cash.
-        if (entry.Facts.Kind == CashEntryKind.Handover)
+        // Agents and the office share the account of cash, and a repayment is posted by its loan.
+        if (entry.Facts.Kind is CashEntryKind.Handover or CashEntryKind.HeldRepayment)
             return [];
         var (text, against) = entry.Facts.Kind switch
         {
@@ -24,18 +24,43 @@ public static class OfficePostings
             CashEntryKind.Shortage => ("Money stolen or missing", LedgerAccount.CashDifferences),
             CashEntryKind.Surplus => ("Money found or made good", LedgerAccount.CashDifferences),
             CashEntryKind.Expense => ("Running costs", LedgerAccount.Expenses),
+            CashEntryKind.Held => ("Money received for others", LedgerAccount.Held),
+            CashEntryKind.HeldPayout => ("Held money paid out", LedgerAccount.Held),
             _ => ("Opening balance", LedgerAccount.Opening),
         };
         var lines = entry.Facts.Changes().OrderBy(one => one.Account != PaymentRail.Bank)
             .Select(one => new PostingLine(LedgerAccount.Of(one.Account), one.Amount)).ToList();
         if (against is not null)
             lines.Add(new(against, -lines[0].Amount));
-        var posting = Posting.Of(entry.Facts.On, text, entry.Key, lines) with { Reference = entry.Facts.Reference };
+        // It takes the place of a transfer's rest, so under one document a closed month needs no correction.
+        var document =
+            entry.Facts.IsOfTransfer ? ProofIds.KeyOf(entry.Facts.Account, entry.Facts.Reference) : entry.Key;
+        var posting = Posting.Of(entry.Facts.On, text, document, lines) with { Reference = entry.Facts.Reference };
         return entry.Status switch
         {
             CashEntryStatus.Posted => [posting],
             CashEntryStatus.Reversed => [posting, posting.Reversed(posting.On, $"Taken back: {text}")],
             _ => [],
+        };
+    }
+
+    /// <summary>The money of an incoming transfer that is not divided yet, and that which has bounced undivided.
+    /// </summary>
+    public static IEnumerable<Posting> Of(JointTransfer transfer)
+    {
+        if (transfer.Rest.IsPositive)
+            yield return Came(transfer.Rest);
+        if (transfer.Bounced is not { } bounced)
+            yield break;
+        var came = Came(bounced.Amount);
+        yield return came;
+        yield return came.Reversed(bounced.On, $"Taken back: {came.Text}");
+
+        Posting Came(Money amount) => Posting.Of(
+            transfer.On, "Rest of a transfer", ProofIds.KeyOf(transfer.Rail, transfer.Proof),
+            new PostingLine(LedgerAccount.Of(transfer.Rail), amount), new PostingLine(LedgerAccount.Held, -amount)) with
+        {
+            Reference = transfer.Proof,
         };
     }
 

@@ -21,7 +21,7 @@ public sealed class PortfolioPostings(BookingCalendar calendar, DateOnly from, D
     public PortfolioSums Sums { get; init; } = new();
 
     /// <summary>Takes a loan from its beginning to the last day, or to today.</summary>
-    public List<Posting> Of(PastLoan loan, Func<PaymentKey, (PaymentRail Rail, string? Proof)> wayOf)
+    public List<Posting> Of(PastLoan loan, Func<PaymentKey, (PaymentRail? Rail, string? Proof)> wayOf)
     {
         var postings = Through(DaysFrom(loan.Events[0].On), loan, wayOf);
         loan.GoTo(_last);
@@ -30,7 +30,7 @@ public sealed class PortfolioPostings(BookingCalendar calendar, DateOnly from, D
     }
 
     /// <summary>Takes a loan that has ended through the ends of its years, whatever the period is.</summary>
-    public List<Posting> ByYear(PastLoan loan, Func<PaymentKey, (PaymentRail Rail, string? Proof)> wayOf)
+    public List<Posting> ByYear(PastLoan loan, Func<PaymentKey, (PaymentRail? Rail, string? Proof)> wayOf)
     {
         var years = Enumerable.Sequence(loan.Events[0].On.Year, loan.Events[^1].On.Year, 1);
         var postings = Through(years.Select(year => new DateOnly(year, 12, 31)), loan, wayOf);
@@ -49,7 +49,7 @@ public sealed class PortfolioPostings(BookingCalendar calendar, DateOnly from, D
         .Concat(Capital?.Postings(Sums, DaysFrom).Where(posting => posting.On <= until) ?? []);
 
     private List<Posting> Through(
-        IEnumerable<DateOnly> days, PastLoan loan, Func<PaymentKey, (PaymentRail Rail, string? Proof)> wayOf)
+        IEnumerable<DateOnly> days, PastLoan loan, Func<PaymentKey, (PaymentRail? Rail, string? Proof)> wayOf)
     {
         var (books, postings) = (new LoanPostings(loan, calendar, wayOf), new List<Posting>());
         var funds = default(LoanFunds);

@@ -26,7 +26,8 @@ public sealed record CashEntry(
 
     /// <summary>True if its reference proves this movement only. A charge can share that of its payment.</summary>
     public bool HoldsReference() => Status is CashEntryStatus.Proposed or CashEntryStatus.Posted
-        && Facts.Kind is CashEntryKind.Deposit or CashEntryKind.Withdrawal or CashEntryKind.Transfer;
+        && Facts.Kind is CashEntryKind.Deposit or CashEntryKind.Withdrawal or CashEntryKind.Transfer
+            or CashEntryKind.Held;
 }
 
 /// <summary>What an entry of the cash book says.</summary>
@@ -39,13 +40,26 @@ public sealed record CashEntry(
 public sealed record CashFacts(
     CashEntryKind Kind, PaymentRail Account, PaymentRail? To, Money Amount, string Reference, DateOnly On)
 {
+    /// <summary>Why the money of a HELD entry is held; null for other entries.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public HeldFor? HeldFor { get; init; }
+
+    /// <summary>True for held money that came in one transfer with repayments, and lowers its rest.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOfTransfer { get; init; }
+
+    /// <summary>For HELD_PAYOUT and HELD_REPAYMENT: key of the HELD entry whose money it is.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? HeldKey { get; init; }
+
     /// <summary>What each account gains, or below zero loses.</summary>
     public (PaymentRail Account, Money Amount)[] Changes() => To is { } to
         ? [(to, Amount), (Account, -Amount)]
         : [(Account, IsGain() ? Amount : -Amount)];
 
     /// <summary>True if the money comes from outside.</summary>
-    public bool IsGain() => Kind is CashEntryKind.Income or CashEntryKind.OpeningBalance or CashEntryKind.Surplus;
+    public bool IsGain() =>
+        Kind is CashEntryKind.Income or CashEntryKind.OpeningBalance or CashEntryKind.Surplus or CashEntryKind.Held;
 
     /// <summary>True for the manual entries that can also be about the cash of a person.</summary>
     public bool CanHaveHolder() => Kind is CashEntryKind.Shortage or CashEntryKind.Surplus or CashEntryKind.Expense;
@@ -104,6 +118,35 @@ public enum CashEntryKind
     /// <summary>Tax that was withheld from yield was paid to the tax authority.</summary>
     [Since(Releases.Fifth)]
     TaxPayment,
+
+    /// <summary>Money came that belongs to somebody else.</summary>
+    [Since(Releases.Sixth)]
+    Held,
+
+    /// <summary>Held money was sent back or passed on.</summary>
+    [Since(Releases.Sixth)]
+    HeldPayout,
+
+    /// <summary>Held money has repaid a loan. The entry has the key of that payment, and follows it.</summary>
+    [Since(Releases.Sixth)]
+    HeldRepayment,
+}
+
+/// <summary>Why money is held for others.</summary>
+[JsonConverter(typeof(CodeEnumConverter<HeldFor>))]
+public enum HeldFor
+{
+    /// <summary>Nobody knows yet who has paid it, or for what.</summary>
+    UnknownPayer,
+
+    /// <summary>It is the savings of members.</summary>
+    Savings,
+
+    /// <summary>It has to go back to its payer.</summary>
+    SendingBack,
+
+    /// <summary>It has to be passed on to somebody else.</summary>
+    PassingOn,
 }
 
 /// <summary>Whether an entry of the cash book counts.</summary>

@@ -31,6 +31,7 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
         CashFloatCommands.WithdrawCash withdrawal => Withdraw(withdrawal, meta),
         CashFloatCommands.HandOverCash handover => HandOver(handover, meta),
         CashFloatCommands.ConfirmDeposit seen => Confirm(seen, meta),
+        CashFloatCommands.UseHeld or CashFloatCommands.RestoreHeld => HeldMoney.Decide(this, command, meta),
         _ => CashProposals.Decide(this, command, meta),
     };
 

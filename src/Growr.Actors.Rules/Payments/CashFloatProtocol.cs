@@ -78,8 +78,24 @@ public static class CashFloatCommands
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? Collected { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { Today = default, Collected = null };
+        /// <summary>True if held money may have the reference of another entry.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool SharesReference { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with
+        {
+            Today = default, Collected = null, SharesReference = false, Facts = Facts with { IsOfTransfer = false },
+        };
     }
+
+    /// <summary>An approved repayment takes held money. VALIDATION for more than is left. Its key counts once.
+    /// </summary>
+    public sealed record UseHeld(EntityId EntityId, CommandId CommandId, ActorId By, string Key, CashFacts Facts)
+        : ICashFloatCommand;
+
+    /// <summary>Undoes <see cref="UseHeld"/>, if that counts.</summary>
+    public sealed record RestoreHeld(EntityId EntityId, CommandId CommandId, ActorId By, string Key)
+        : ICashFloatCommand;
 
     /// <summary>Proposes to reverse an entry that counts.</summary>
     public sealed record ProposeReversal(

@@ -21,6 +21,8 @@ public static class CashFloatWire
         new("floats.reversal-proposed", typeof(CashFloatEvents.ReversalProposed)),
         new("floats.decide", typeof(CashFloatCommands.DecideProposal)),
         new("floats.decided", typeof(CashFloatEvents.ProposalDecided)),
+        new("floats.use-held", typeof(CashFloatCommands.UseHeld)),
+        new("floats.restore-held", typeof(CashFloatCommands.RestoreHeld)),
         new("floats.get-book", typeof(CashFloatQueries.GetCashBook)),
         new("floats.book", typeof(CashBookView)),
         new("floats.get", typeof(CashFloatQueries.GetCashFloat)),

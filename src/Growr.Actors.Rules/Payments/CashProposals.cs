@@ -16,8 +16,8 @@ public static class CashProposals
     internal static Decision<ICashFloatEvent> Decide(CashFloat book, ICashFloatCommand command, EventMeta meta) =>
         command switch
         {
-            ProposeEntry entry when (FaultOf(entry.Facts, entry.Today) ?? IfKnown(book, entry.Facts)) is { } fault =>
-                fault,
+            ProposeEntry entry when (FaultOf(entry.Facts, entry.Today) ?? IfKnown(book, entry)
+                ?? HeldMoney.FaultOf(book.Entries, entry.Facts)) is { } fault => fault,
             ProposeEntry { Collected: { } collected } entry
                 when HolderFault(entry.Facts, book.HeldOf(collected)) is { } fault => fault,
             ProposeEntry entry => Accept<ICashFloatEvent>(new EntryProposed(meta, entry.Key, entry.Facts)),
@@ -26,12 +26,16 @@ public static class CashProposals
                 not { Status: Posted } => Refuse(Codes.IllegalState, "Only an entry that counts can be reversed."),
                 { Proposal.DecidedBy: null } => Refuse(Codes.IllegalState,
                     "The reversal of this entry is proposed already. Confirm or reject that proposal."),
+                var entry when HeldMoney.ReversalFault(book.Entries, entry) is { } fault => fault,
                 _ => Accept<ICashFloatEvent>(new ReversalProposed(meta, wanted.Key, wanted.ProposalId, wanted.Reason)),
             },
-            DecideProposal verdict => book.Entries.Find(entry => entry.Proposal?.Id == verdict.ProposalId)
-                is { Proposal.DecidedBy: null } waiting
-                ? Accept<ICashFloatEvent>(new ProposalDecided(meta, waiting.Key, verdict.IsConfirmed))
-                : Gone,
+            DecideProposal verdict => book.Entries.Find(entry => entry.Proposal?.Id == verdict.ProposalId) switch
+            {
+                not { Proposal.DecidedBy: null } => Gone,
+                { Status: Posted } entry when verdict.IsConfirmed
+                    && HeldMoney.ReversalFault(book.Entries, entry) is { } fault => fault,
+                var entry => Accept<ICashFloatEvent>(new ProposalDecided(meta, entry.Key, verdict.IsConfirmed)),
+            },
             _ => throw new UnreachableException(command.GetType().Name),
         };
 
@@ -71,11 +75,12 @@ public static class CashProposals
         : null;
 
     // A bank gives its monthly charge the same reference each time.
-    private static Refusal? IfKnown(CashFloat book, CashFacts facts) =>
-        facts.Kind == CashEntryKind.Transfer ? book.IfUsed(facts.Reference)
+    private static Refusal? IfKnown(CashFloat book, ProposeEntry entry) =>
+        entry is { Facts.Kind: CashEntryKind.Transfer } or { Facts.Kind: CashEntryKind.Held, SharesReference: false }
+            ? book.IfUsed(entry.Facts.Reference)
         : book.Entries.Exists(known => known.Status is Proposed or Posted
-            && known.Facts with { Reference = facts.Reference } == facts
-            && Reference.IsSame(known.Facts.Reference, facts.Reference))
+            && known.Facts with { Reference = entry.Facts.Reference } == entry.Facts
+            && Reference.IsSame(known.Facts.Reference, entry.Facts.Reference))
             ? Refuse(Codes.Duplicate, "The cash book has this entry already. Give a second one its own reference.")
         : null;
 }

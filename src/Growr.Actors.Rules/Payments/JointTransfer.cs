@@ -21,12 +21,34 @@ public sealed record JointTransfer(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsReported { get; init; }
 
-    /// <summary>What no loan has yet. It is below zero if a provider has reported less than the parts.</summary>
+    /// <summary>What the cash book holds of it for others; null if it holds nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? Held { get; init; }
+
+    /// <summary>The rest that went back when a part bounced. `total` no longer includes it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public BouncedRest? Bounced { get; init; }
+
+    /// <summary>What is neither a part nor `held`. It is below zero if a provider has reported less.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWriting)]
-    public Money Rest => Parts.Aggregate(Total, (rest, part) => rest - part.Amount);
+    public Money Rest => Parts.Aggregate(Total - Held ?? Total, (rest, part) => rest - part.Amount);
+
+    /// <summary>The same, with what some entries of the cash book hold of it.</summary>
+    public JointTransfer Less(IEnumerable<CashEntry> entries) => this with
+    {
+        Held = entries.Select(entry => entry.Facts)
+            .Where(facts => IsIncoming && facts.IsOfTransfer && facts.Account == Rail && facts.On == On
+                && facts.Amount.Currency == Total.Currency && Reference.IsSame(facts.Reference, Proof))
+            .Aggregate((Money?)null, (sum, facts) => sum + facts.Amount ?? facts.Amount),
+    };
+
+    /// <summary>Why an amount cannot be taken from its rest.</summary>
+    public Refusal? RestFault(Money amount) => amount.Currency != Total.Currency || amount > Rest
+        ? Refuse(Codes.Duplicate, $"Only {Rest} of this transfer is left. Check its other parts.")
+        : null;
 
     /// <summary>Why an amount cannot be a part of a total; null also if there is no total.</summary>
-    internal static Refusal? TotalFault(Money? total, Money amount) =>
+    public static Refusal? TotalFault(Money? total, Money amount) =>
         total is { } whole && (whole.Currency != amount.Currency || whole < amount)
             ? Refusal.Invalid("transferTotal",
                 $"A transfer of {whole} cannot contain {amount}. Check both amounts on the statement.")
@@ -44,9 +66,7 @@ public sealed record JointTransfer(
         if (Parts.Any(other => other.LoanKey == part.LoanKey))
             return Refuse(Codes.Duplicate, "This loan already has a part of this transfer. To change it, reverse it "
                 + "as entered wrongly.");
-        return part.Amount > Rest
-            ? Refuse(Codes.Duplicate, $"Only {Rest} of this transfer is left. Check its other parts.")
-            : null;
+        return RestFault(part.Amount);
     }
 
     /// <summary>Whether the holder of a proof is one of its parts.</summary>
@@ -55,13 +75,22 @@ public sealed record JointTransfer(
     /// <summary>Without a day, any transfer is meant.</summary>
     public bool IsOn(DateOnly? day) => day is null || day == On;
 
-    internal JointTransfer After(ProofEvents.TotalSet set) =>
-        this with { Total = set.Total, IsReported = set.Meta.By == ActorId.System };
+    internal JointTransfer After(ProofEvents.TotalSet set) => this with
+    {
+        Total = set.Total,
+        IsReported = set.Meta.By == ActorId.System,
+        Bounced = set.BouncedOn is { } day ? new((Total + Bounced?.Amount ?? Total) - set.Total, day) : Bounced,
+    };
 
     /// <returns>Null once its last part is gone.</returns>
     internal JointTransfer? Without(string holder) =>
         Parts.RemoveAll(part => part.Is(holder)) is [_, ..] left ? this with { Parts = left } : null;
 }
+
+/// <summary>The undivided money of a transfer that has bounced.</summary>
+/// <param name="Amount">The amount.</param>
+/// <param name="On">The day on which it went back.</param>
+public sealed record BouncedRest(Money Amount, DateOnly On);
 
 /// <summary>What one loan has of a transfer.</summary>
 /// <param name="PaymentKey">Key of the payment.</param>

@@ -49,7 +49,9 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
     /// <summary>The command whose answer waits for the open steps.</summary>
     public CommandId Began { get; init; }
     public ActorId? ConfirmedBy { get; init; }
-    public ConfirmationMethod? Method { get; init; }
+
+    /// <summary>A move has its method from the start, so that nobody takes it for money that is awaited.</summary>
+    public ConfirmationMethod? Method { get => Facts?.Move is null ? field : ConfirmationMethod.Moved; init; }
     public string? Proof { get; init; }
     public RepaymentAllocation? Allocation { get; init; }
     public Money? OutstandingAfter { get; init; }
@@ -72,6 +74,9 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
         AddDisbursement or AddReturn or RequestPaymentCode or AddRepayment =>
             PaymentAddition.Decide(this, command, meta),
         AddSheetPayment line => PaymentAddition.FromSheet(this, line, meta),
+        AddMove move => PaymentAddition.Move(this, move.Facts, meta),
+        AddSettlement { Facts.Move: not null } add =>
+            PaymentAddition.Confirmed(this, add.Facts, ConfirmationMethod.Moved, meta),
         AddSettlement add => PaymentAddition.Confirmed(this, add.Facts, ConfirmationMethod.TopUp, meta, add.TopUp),
         _ when Facts is null => Refuse(Codes.NotFound, $"There is no payment with the key {Key}."),
         HandToRail hand => HandOver(hand, Facts, meta),
@@ -130,7 +135,8 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
     private Decision<IPaymentEvent> Reverse(ReversePayment reverse, PaymentFacts facts, EventMeta meta)
     {
         // Its sheet or payout may ask again after the command has been forgotten.
-        if (Status == PaymentStatus.Reversed && Method is ConfirmationMethod.Sheet or ConfirmationMethod.TopUp)
+        if (Status == PaymentStatus.Reversed
+            && Method is ConfirmationMethod.Sheet or ConfirmationMethod.TopUp or ConfirmationMethod.Moved)
             return AlreadyDone<IPaymentEvent>();
         if (Status != PaymentStatus.Confirmed || Stage != PaymentStage.Idle) return IllegalIn("reversed");
         var isByTwo = reverse.ApprovedBy is { } second && second != reverse.By;
@@ -197,6 +203,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
             Began = e.Meta.CommandId,
             Facts = Facts! with { On = e.On ?? Facts.On, TransferTotal = e.TransferTotal ?? Facts.TransferTotal },
             Stage = Facts.Settles is not null ? PaymentStage.SettlementCheck
+                : Facts is { Move: not null, Direction: PaymentDirection.Repayment } ? PaymentStage.SourceEntry
                 : e.Proof is null && Facts.Reentry is null ? PaymentStage.LoanEntry
                 : PaymentStage.ProofClaim,
         },

@@ -55,7 +55,17 @@ internal static class PaymentAddition
         return Confirmed(payment, facts, ConfirmationMethod.Sheet, meta);
     }
 
-    /// <summary>A repayment that another entity has checked, and may send again after a long time.</summary>
+    public static Decision<IPaymentEvent> Move(Payment payment, PaymentFacts facts, EventMeta meta)
+    {
+        if (payment.Facts is not null)
+            return AlreadyDone<IPaymentEvent>();
+        return facts.Amount.IsPositive
+            ? Accept<IPaymentEvent>(
+                new PaymentEvents.PaymentAdded(meta, payment.Key, facts, null, null) { IsDated = true })
+            : Invalid("amount", $"{facts.Amount} cannot be paid. Give an amount above zero.");
+    }
+
+    /// <summary>A payment that another entity has checked, and may send again after a long time.</summary>
     public static Decision<IPaymentEvent> Confirmed(
         Payment payment, PaymentFacts facts, ConfirmationMethod method, EventMeta meta, TopUpLink? topUp = null)
     {

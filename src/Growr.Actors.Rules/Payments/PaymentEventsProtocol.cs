@@ -52,6 +52,15 @@ public enum PaymentStage
 
     /// <summary>It takes that repayment back.</summary>
     [Since(Releases.Fifth)] SettlementReversal,
+
+    /// <summary>It takes the held money or the overpayment that it moves.</summary>
+    [Since(Releases.Sixth)] SourceEntry,
+
+    /// <summary>It puts that money back, because the payment was reversed.</summary>
+    [Since(Releases.Sixth)] SourceReversal,
+
+    /// <summary>It puts that money back, because the loan has refused the payment.</summary>
+    [Since(Releases.Sixth)] SourceRelease,
 }
 
 public interface IPaymentEvent : IDomainEvent

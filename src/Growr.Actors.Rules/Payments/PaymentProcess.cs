@@ -33,7 +33,8 @@ internal static class PaymentProcess
         var taken = reply as LoanReplies.RepaymentTaken;
         if (taken is not null && taken.Allocation.Total != facts.Amount)
             throw new UnreachableException($"Loan {facts.LoanKey} took {taken.Allocation.Total} of {facts.Amount}.");
-        var hasArrived = facts is { Direction: PaymentDirection.Repayment, Proof: not null, NeedsChecker: false };
+        var hasArrived = facts is { Direction: PaymentDirection.Repayment, NeedsChecker: false }
+            and ({ Proof: not null } or { Move: not null });
         return Accept(
             place + 1 < list.Length ? GoTo(list[place + 1].Stage)
             : list == steps.Confirmation
@@ -50,10 +51,14 @@ internal static class PaymentProcess
     }
 
     /// <summary>Where a payment goes on that has come to nothing. Payments of old journals held no loan.</summary>
-    public static PaymentStage AfterFailure(Payment payment) => payment.Stage == PaymentStage.LoanCheck
-        ? PaymentStage.Idle
-        : PaymentSteps.Of(payment.Facts!).Release.Select(step => step.Stage)
-            .FirstOrDefault(stage => payment.HasHeldLoan || stage != PaymentStage.LoanRelease, PaymentStage.Idle);
+    public static PaymentStage AfterFailure(Payment payment) => payment switch
+    {
+        // A move takes nothing before it is confirmed.
+        { Stage: PaymentStage.LoanCheck } or { Facts.Move: not null, Stage: not PaymentStage.LoanEntry } =>
+            PaymentStage.Idle,
+        _ => PaymentSteps.Of(payment.Facts!).Release.Select(step => step.Stage)
+            .FirstOrDefault(stage => payment.HasHeldLoan || stage != PaymentStage.LoanRelease, PaymentStage.Idle),
+    };
 
     /// <summary>Whether cash is more than 10 % above the payoff.</summary>
     public static bool IsTooMuch(Money amount, Money payoff)
@@ -103,7 +108,7 @@ internal static class PaymentProcess
             return ValueDate.TooEarly(facts.On, payoff.DisbursedOn,
                 payoff.IsImported ? "the loan was imported with its balance" : "the loan was paid out");
         // What has arrived already is taken, however much it is.
-        if (facts.Proof is not null || facts.Reentry is not null)
+        if (facts is { Proof: not null, Move: null } or { Reentry: not null })
             return null;
         if (!payoff.Payoff.IsPositive)
             return Refuse(Codes.IllegalState, "This loan is repaid: nothing is owed any more.");

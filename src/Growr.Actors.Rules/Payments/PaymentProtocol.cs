@@ -65,6 +65,9 @@ public enum ConfirmationMethod
 
     /// <summary>By the payout of a new loan, from which it was kept back. No money has moved.</summary>
     [Since(Releases.Fifth)] TopUp,
+
+    /// <summary>It moves money that the organization had already; see `move`. No account of money changes.</summary>
+    [Since(Releases.Sixth)] Moved,
 }
 
 /// <summary>What is known about a payment from the start.</summary>
@@ -108,6 +111,10 @@ public sealed record PaymentFacts(PaymentDirection Direction, LoanKey LoanKey, P
     [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WasNeverPaid { get; init; }
 
+    /// <summary>For a payment that moves money within the organization: its other side.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public MoneyMove? Move { get; init; }
+
     /// <summary>The money that changes hands.</summary>
     public Money Net() => Amount - Settles?.Amount ?? Amount;
 
@@ -133,6 +140,12 @@ public sealed record Settlement(LoanKey LoanKey, ProjectKey ProjectKey, Money Am
     /// <summary>The key of the repayment that a payout makes.</summary>
     public static PaymentKey KeyOf(PaymentKey payout) => new($"s{payout}");
 }
+
+/// <summary>The other side of a payment that `moveToLoan` has made.</summary>
+/// <param name="HeldKey">Key of the entry of held money that it takes; null if it moves an overpayment.</param>
+/// <param name="LoanKey">Key of the borrower's other loan; null for held money.</param>
+/// <param name="ProjectKey">Key of that loan's project.</param>
+public sealed record MoneyMove(string? HeldKey, LoanKey? LoanKey = null, ProjectKey? ProjectKey = null);
 
 /// <summary>The second entry of cash whose first entry was reversed.</summary>
 /// <param name="Replaces">Key of the reversed payment.</param>
@@ -251,7 +264,14 @@ public static class PaymentCommands
             this with { On = default, AwaitsDate = false, IsDoubted = false, ReportedTotal = null };
     }
 
-    /// <summary>The repayment that a <see cref="Settlement"/> is. It counts at once, and claims no proof.</summary>
+    /// <summary>A repayment with a <see cref="PaymentFacts.Move"/>. VALIDATION above the payoff plus 10 %.</summary>
+    public sealed record AddMove(EntityId EntityId, CommandId CommandId, ActorId By, PaymentFacts Facts)
+        : IPaymentCommand
+    {
+        IEntityCommand IEntityCommand.AsMeant => this with { Facts = Facts with { On = default } };
+    }
+
+    /// <summary>The other half of a top-up or of a moved overpayment. It counts at once, and claims no proof.</summary>
     public sealed record AddSettlement(EntityId EntityId, CommandId CommandId, ActorId By, PaymentFacts Facts)
         : IPaymentCommand
     {

@@ -28,6 +28,8 @@ internal sealed record PaymentStep(PaymentStage Stage, string Name, Func<Payment
 
         public EntityId SettlementId => Payment.Id with { Key = Settlement.KeyOf(Key).Value };
 
+        public EntityId Office => CashFloat.IdOf(Payment.Id.Tenant, CashFloat.Office);
+
         public EntityId Proof => Facts.Reentry is { } reentry
             ? ProofIds.OfReversedCash(Payment.Id.Tenant, reentry.Replaces)
             : ProofIds.Of(Payment.Id.Tenant, Facts.Rail.ToString(), Payment.Proof ?? Facts.Proof!);

@@ -21,6 +21,7 @@ internal sealed record PaymentSteps(
 
     public static PaymentSteps Of(PaymentFacts facts) => facts.Direction switch
     {
+        PaymentDirection.Repayment when facts.Move is { } move => move.HeldKey is null ? FromCredit : FromHeld,
         PaymentDirection.Repayment => Repayment,
         PaymentDirection.Disbursement when facts.Settles is not null =>
             facts.Rail == PaymentRail.Cash ? CashTopUp : TopUp,
@@ -35,6 +36,10 @@ internal sealed record PaymentSteps(
         Reversal: [UndoCollect, MustFollow(UndoRepayLoan)],
         Release: [])
     { Reallocation = [MustFollow(Recollect)] };
+
+    private static readonly PaymentSteps FromHeld = Moving(UseHeld, RestoreHeld);
+
+    private static readonly PaymentSteps FromCredit = Moving(UseCredit, RestoreCredit);
 
     // Its money stays held for the loan when it comes to nothing.
     private static readonly PaymentSteps Disbursement = new(
@@ -67,6 +72,35 @@ internal sealed record PaymentSteps(
         Release: [MustFollow(FreeLoan)]);
 
     private static PaymentStep MustFollow(PaymentStep step) => step with { MustFollow = true };
+
+    private static PaymentSteps Moving(PaymentStep take, PaymentStep putBack) => Repayment with
+    {
+        Confirmation = [take, RepayLoan, MustFollow(Collect)],
+        Reversal = [.. Repayment.Reversal, MustFollow(putBack)],
+        Release = [MustFollow(putBack with { Stage = SourceRelease })],
+    };
+
+    private static PaymentStep UseHeld => new(SourceEntry, "take the held money", p => new CashFloatCommands.UseHeld(
+        p.Office, p.Id("source"), p.Facts.By, p.Key.Value, HeldMoney.UseBy(p.Facts)));
+
+    private static PaymentStep RestoreHeld => new(SourceReversal, "hold the money again", p =>
+        new CashFloatCommands.RestoreHeld(p.Office, p.BackId("source"), p.Facts.By, p.Key.Value));
+
+    private static PaymentStep UseCredit => new(SourceEntry, "take the overpayment", p =>
+        new PaymentCommands.AddSettlement(p.SettlementId, p.Id("source"), Node, p.Facts with
+        {
+            Direction = PaymentDirection.Refund,
+            LoanKey = p.Facts.Move!.LoanKey!.Value,
+            ProjectKey = p.Facts.Move.ProjectKey!.Value,
+            Move = new(HeldKey: null, p.Facts.LoanKey, p.Facts.ProjectKey),
+        }));
+
+    private static PaymentStep RestoreCredit => new(SourceReversal, "give the overpayment back to its loan", p =>
+        new PaymentCommands.ReversePayment(
+            p.SettlementId, p.BackId("source"), Node, null, p.Payment.ReversalReason ?? "Not moved")
+        {
+            On = p.Payment.ReversalOn ?? p.Facts.On,
+        });
 
     private static PaymentStep AskPayoff => new(LoanCheck, "ask for the payoff", p =>
         new LoanQueries.GetPayoff(p.Loan, p.Facts.On));

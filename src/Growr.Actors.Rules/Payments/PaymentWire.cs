@@ -13,6 +13,7 @@ public static class PaymentWire
         new("payments.add-repayment", typeof(PaymentCommands.AddRepayment)),
         new("payments.add-sheet-payment", typeof(PaymentCommands.AddSheetPayment)),
         new("payments.add-settlement", typeof(PaymentCommands.AddSettlement)),
+        new("payments.add-move", typeof(PaymentCommands.AddMove)),
         new("payments.confirm-by-code", typeof(PaymentCommands.ConfirmByCode)),
         new("payments.confirm-by-proof", typeof(PaymentCommands.ConfirmByProof)),
         new("payments.hand-to-rail", typeof(PaymentCommands.HandToRail)),

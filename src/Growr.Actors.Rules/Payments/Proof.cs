@@ -95,7 +95,11 @@ public sealed record Proof(EntityId Id, ImmutableList<string> Holders) : IAggreg
             : transfer.IsReported
                 ? Refuse(Codes.IllegalState, "The provider has reported this total, so it cannot be changed.")
             : JointTransfer.TotalFault(set.Total, transfer.Total - transfer.Rest);
-        var changed = new ProofEvents.TotalSet(meta, set.Total) { On = transfer == Transfer ? null : transfer.On };
+        var changed = new ProofEvents.TotalSet(meta, set.Total)
+        {
+            On = transfer == Transfer ? null : transfer.On,
+            BouncedOn = set.BouncedOn,
+        };
         return fault is null ? Accept<IProofEvent>(changed) : fault;
     }
 }

@@ -46,6 +46,10 @@ public static class ProofCommands
         /// <summary>The day of the transfer; null for the latest one.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public DateOnly? On { get; init; }
+
+        /// <summary>The day on which the difference went back; null if the total was mistyped.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public DateOnly? BouncedOn { get; init; }
     }
 }
 
@@ -69,6 +73,10 @@ public static class ProofEvents
         /// <inheritdoc cref="ProofCommands.SetTotal.On"/>
         [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public DateOnly? On { get; init; }
+
+        /// <inheritdoc cref="ProofCommands.SetTotal.BouncedOn"/>
+        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public DateOnly? BouncedOn { get; init; }
     }
 
     public sealed record ProofReleased(EventMeta Meta) : IProofEvent
@@ -119,10 +127,16 @@ public static class ProofIds
         Rails.Select(rail => proof with { Key = rail + proof.Key[proof.Key.IndexOf(':', StringComparison.Ordinal)..] });
 
     /// <summary>The entity that earlier releases gave a proof: one for each way of typing it.</summary>
-    internal static EntityId AsTyped(TenantId tenant, string rail, string proof)
+    internal static EntityId AsTyped(TenantId tenant, string rail, string proof) =>
+        EntityId.Of(tenant, EntityKinds.Proofs, KeyOf(rail, proof));
+
+    /// <summary>The key of the entity of a transfer's reference.</summary>
+    internal static string KeyOf(PaymentRail rail, string proof) => KeyOf($"{rail}", Reference.Canonical(proof));
+
+    private static string KeyOf(string rail, string proof)
     {
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes(proof.Trim()));
-        return EntityId.Of(tenant, EntityKinds.Proofs, $"{rail}:{Convert.ToHexStringLower(hash.AsSpan(0, HashBytes))}");
+        return $"{rail}:{Convert.ToHexStringLower(hash.AsSpan(0, HashBytes))}";
     }
 
     /// <summary>What is wrong with a proof that somebody enters; null when it can be used.</summary>

@@ -10,7 +10,7 @@ internal static class JointMovements
     {
         var lines = statement.Entries.ToLookup(line => (line.IsCredit, line.Amount));
         var mayBePart = booked.ToLookup(movement =>
-            movement is { Kind: MovementKind.Payment or MovementKind.Funding, Proof: not null });
+            movement is { Kind: MovementKind.Payment or MovementKind.Funding or MovementKind.Held, Proof: not null });
         return
         [
             .. mayBePart[true]

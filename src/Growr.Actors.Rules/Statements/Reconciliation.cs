@@ -19,6 +19,9 @@ public enum MovementKind
 
     /// <summary>A manual entry of the cash book.</summary>
     Manual,
+
+    /// <summary>Money that is held for others, such as the rest of a transfer.</summary>
+    Held,
 }
 
 /// <summary>Whether the books contain an entry of a statement.</summary>
@@ -45,7 +48,8 @@ public enum ReconciledAs
 }
 
 /// <summary>A movement of money that the books contain. Cash is left out until it reaches the bank.</summary>
-/// <param name="Kind">Whether it is a borrower's payment, capital, cash at the bank, or a manual entry.</param>
+/// <param name="Kind">Whether it is a borrower's payment, capital, cash at the bank, a manual entry, or held
+/// money.</param>
 /// <param name="Key">Key of the payment, the entry of capital, or the entry of the cash book.</param>
 /// <param name="IsIncoming">True if money came in.</param>
 /// <param name="Amount">The amount, always above zero. For a divided transfer it is the sum of the parts, and `key` is
@@ -121,7 +125,8 @@ public sealed record Reconciliation(
         var ofAccount = booked.Where(one => account is null || one.Account == account).ToList();
         if (account is not null)
             MatchManual(entries, ofAccount.FindAll(one =>
-                one.Kind == MovementKind.Manual && statement.Periods.Any(period => period.Has(one.On))), taken);
+                one.Kind is MovementKind.Manual or MovementKind.Held
+                && statement.Periods.Any(period => period.Has(one.On))), taken);
         return new Reconciliation(
             [.. entries],
             [
@@ -169,7 +174,8 @@ public sealed record Reconciliation(
                 entries[i] = new(entry, ReconciledAs.Matched, same);
         var fees = entries.Where(one => one.Outcome == ReconciledAs.Charge)
             .Sum(one => (decimal)one.Entry.Amount.MinorUnits);
-        if (manual.Find(one => !one.IsIncoming && one.Amount.MinorUnits == fees && !taken.Contains(one)) is { } sum)
+        if (manual.Find(one => one is { Kind: MovementKind.Manual, IsIncoming: false }
+            && one.Amount.MinorUnits == fees && !taken.Contains(one)) is { } sum)
             taken.Add(sum);
     }
 

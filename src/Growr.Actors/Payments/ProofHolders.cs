@@ -41,9 +41,8 @@ public sealed class ProofHolders(EntityGateway entities, Database journal)
     public async Task<JointTransfer?> TransferAsync(EntityId proof, DateOnly? on = null) =>
         (await TransfersAsync(proof)).FindLast(transfer => transfer.IsOn(on));
 
-    public Task<JointTransfer?> TransferAsync(
-        TenantId tenant, PaymentRail rail, string reference, DateOnly? on = null) =>
-        TransferAsync(ProofIds.Of(tenant, $"{rail}", reference), on);
+    public Task<JointTransfer?> TransferAsync(TenantId tenant, PaymentRail rail, string reference) =>
+        TransferAsync(ProofIds.Of(tenant, $"{rail}", reference));
 
     internal async Task<List<(EntityId Proof, string Holder)>> OfAsync(EntityId proof)
     {
@@ -93,6 +92,8 @@ public sealed class ProofHolders(EntityGateway entities, Database journal)
     private static ReferenceUse UseOf(CashEntry entry) => new(entry.Facts.Reference, entry.Facts.Amount, entry.Facts.On,
         entry.Facts.Account == PaymentRail.Bank || entry.Facts.To == PaymentRail.Bank)
     {
-        Counts = !entry.Facts.IsManual(),
+        Counts = !entry.Facts.IsManual()
+            || entry is { Facts: { Kind: CashEntryKind.Held, Account: PaymentRail.MobileMoney } },
+        IsPart = entry.Facts.IsOfTransfer,
     };
 }

@@ -60,10 +60,12 @@ internal sealed class Ledger(
     private async Task<OtherPostings> OthersAsync(
         Organization organization, PastLoans loans, List<PlacedPosting> closed)
     {
+        var cash = await CashBook.AllAsync(node, organization.Id);
         var others = new OtherPostings(loans, await node.Dates.DaysOfAsync(organization))
         {
             Funding = node.BooksOf(organization.Id).Read("funding"),
-            Cash = await CashBook.AllAsync(node, organization.Id),
+            Cash = cash,
+            Transfers = await node.Get<UndividedTransfers>().IncomingAsync(organization.Id, cash),
             Closed = closed,
         };
         foreach (var source in sources)

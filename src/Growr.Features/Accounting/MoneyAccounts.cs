@@ -20,7 +20,13 @@ internal sealed class MoneyAccounts : IMoneyAccounts
                 .SumsIn(await call.Node.ListsAsync(call.OwnTenant))
             select new PostingLine(LedgerAccount.Of(sum.Rail), sum.Direction.Signed(sum.Amount));
         var others = await call.Get<Ledger>().OthersAsync(call.Organization);
-        return ofLoans.Concat(
+        // Repayments with held money are in the sums, but have brought nothing.
+        var moved =
+            from entry in others.Cash
+            where entry is { Status: CashEntryStatus.Posted, Facts.Kind: CashEntryKind.HeldRepayment }
+                && !(entry.Facts.On > until)
+            select new PostingLine(LedgerAccount.Of(entry.Facts.Account), -entry.Facts.Amount);
+        return ofLoans.Concat(moved).Concat(
             others.Present().Where(placed => !(placed.Posting.On > until)).SelectMany(placed => placed.Posting.Lines));
     }
 }

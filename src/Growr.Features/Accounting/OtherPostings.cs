@@ -9,7 +9,7 @@ using Growr.Features.Registers;
 namespace Growr.Features.Accounting;
 
 /// <summary>
-/// The postings that belong to no loan: capital, the cash book, and mobile money that waits. Their sources keep no
+/// The postings that belong to no loan: capital, the cash book, and money that waits. Their sources keep no
 /// history, so a closed month stores them. What has changed since then is booked on the day of the change.
 /// </summary>
 /// <param name="loans">Of the same moment.</param>
@@ -25,6 +25,9 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
     public ulong FundingBlocks { get; private init; }
 
     public required List<CashEntry> Cash { get; init; }
+
+    /// <summary>Incoming transfers that are not wholly divided.</summary>
+    public required List<JointTransfer> Transfers { get; init; }
 
     public OrderedDictionary<EntityId, WaitingMoney> Waiting { get; } = [];
 
@@ -87,7 +90,7 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
             .Concat(Capital.GroupBy(row => row.Text("projectKey"), LedgerRows.CapitalOf)
                 .SelectMany(project =>
                     CapitalPostings.Of(new ProjectKey(project.Key), [.. project], loans.Calendar.PresentRulesFrom)))
-            .Concat(Fees).Select(PlacedPosting.Of),
+            .Concat(Fees).Concat(Transfers.SelectMany(OfficePostings.Of)).Select(PlacedPosting.Of),
         .. Waiting.Values.SelectMany(one => one.Postings()).Select(posting => new PlacedPosting(posting, Waits)),
     ];
 
@@ -103,12 +106,15 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
             return day < last ? day : last;
         }
         var holder = Cash.Find(entry => entry.Key == document)?.AgentId ?? CashFloat.Office;
-        var events = one.Place == Waits
-            ? loans.EventsOf(new(loans.Tenant, EntityKinds.Arrivals, document))
+        var events = one.Place == Waits ? loans.EventsOf(new(loans.Tenant, EntityKinds.Arrivals, document))
+            : IsOfTransfer(one.Posting) ? loans.EventsOf(new(loans.Tenant, EntityKinds.Proofs, document))
             : loans.EventsOf(CashFloat.IdOf(loans.Tenant, holder))
                 .Where(stored => CashFloatEvents.PostedBy(stored.Event) == document);
         return loans.Calendar.LateOn(events.LastOrDefault()?.Offset ?? 0);
     }
+
+    private bool IsOfTransfer(Posting posting) => posting.Lines.Any(line => line.Account == LedgerAccount.Held)
+        && !Cash.Exists(entry => entry.Key == posting.Document);
 
     private IEnumerable<(string Key, JsonObject Value)> Rows(string prefix) =>
         Funding.Changes(prefix, 0, FundingBlocks).Select(row => (row.Key, row.Value!));

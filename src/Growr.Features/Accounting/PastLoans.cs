@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using Growr.Actors.Accounting;
 using Growr.Actors.Books;
 using Growr.Actors.Lending;
@@ -77,11 +78,14 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
     public IReadOnlyList<StoredEvent> EventsOf(EntityId entity) => journal.ReadOf([entity], offset);
 
     /// <summary>How each payment of a loan travelled, and its reference.</summary>
-    public Func<PaymentKey, (PaymentRail, string?)> WaysOf(LoanKey loan)
+    public Func<PaymentKey, (PaymentRail?, string?)> WaysOf(LoanKey loan)
     {
         var ways = Payments(BookKeys.PaymentsOf(loan)).ToDictionary(
-            row => row.Value.Text("key"), row => (row.Value.Code<PaymentRail>("rail"), row.Value.TextOrNull("proof")));
+            row => row.Value.Text("key"), row => (RailIn(row.Value), row.Value.TextOrNull("proof")));
         return payment => ways.TryGetValue(payment.Value, out var way) ? way : (RailOf(payment), null);
+
+        static PaymentRail? RailIn(JsonObject row) =>
+            row.TextOrNull("method") == "MOVED" ? null : row.Code<PaymentRail>("rail");
     }
 
     private IEnumerable<PastLoan> Of(
@@ -105,11 +109,12 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
         .OrderBy(row => row.Id, StringComparer.Ordinal).Select(row => row.Key);
 
     /// <summary>A loan takes a payment a moment before the book has its row.</summary>
-    private PaymentRail RailOf(PaymentKey payment)
+    private PaymentRail? RailOf(PaymentKey payment)
     {
         var id = PaymentGateway.IdOf(Tenant, payment);
-        return EventsOf(id).Aggregate(Payment.Empty(id), (state, one) => state.Apply((IPaymentEvent)one.Event))
-            .Facts!.Rail;
+        var facts = EventsOf(id).Aggregate(Payment.Empty(id), (state, one) => state.Apply((IPaymentEvent)one.Event))
+            .Facts!;
+        return facts.Move is null ? facts.Rail : null;
     }
 
     private static IEnumerable<(long, DateOnly)> DayBegunBy(StoredEvent stored) => stored.Event switch

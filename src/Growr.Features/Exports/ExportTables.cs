@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Accounting;
 using Growr.Actors.Books;
+using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
 using Growr.Features.Registers;
@@ -143,7 +144,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     TimeOf(row.Value),
                     row.Value.Text("direction"),
                     row.Status,
-                    row.Value.Text("rail"),
+                    row.Value.Text(entry.Method == ConfirmationMethod.Moved ? "method" : "rail"),
                     entry.Amount,
                     split?.Principal,
                     split?.Interest,

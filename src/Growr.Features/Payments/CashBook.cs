@@ -43,16 +43,20 @@ internal static class CashBook
 
     /// <summary>The rule for an entry's proposal.</summary>
     public static ApprovalRule Rule(this CashEntry entry) =>
-        entry.Proposal!.Reason is not null || entry.Facts.IsManual() ? ApprovalRule.ChangingCashBook
+        entry is { Facts.Kind: CashEntryKind.HeldPayout, Proposal.Reason: null } ? ApprovalRule.RecordingPayout
+        : entry.Proposal!.Reason is not null || entry.Facts.IsManual() ? ApprovalRule.ChangingCashBook
         : entry.Facts.Kind == CashEntryKind.Handover ? ApprovalRule.ReceivingCash : ApprovalRule.BackdatingCash;
 
     /// <summary>Decides an entry's proposal. What no longer counts gives up its reference.</summary>
     public static async Task<CashEntry> DecideAsync(Call call, CashEntry entry, bool isConfirmed)
     {
         var id = call.FloatOf(entry.AgentId);
-        (await call.Node.Entities.Send(
-            new CashFloatCommands.DecideProposal(id, call.Command, call.User, entry.Proposal!.Id, isConfirmed)))
-            .OrThrow();
+        var verdict =
+            new CashFloatCommands.DecideProposal(id, call.Command, call.User, entry.Proposal!.Id, isConfirmed);
+        (await (entry.Facts is { IsOfTransfer: true } held
+            ? call.Get<UndividedTransfers>().ChangeAsync(
+                ProofIds.Of(call.Tenant, $"{held.Account}", held.Reference), () => call.Node.Entities.Send(verdict))
+            : call.Node.Entities.Send(verdict))).OrThrow();
         await ReleaseIfUnusedAsync(call, id, entry.Facts.Reference);
         return await EntryAsync(call, id, entry.Key);
     }
@@ -87,7 +91,9 @@ internal static class CashBook
         // One slip belongs to one float, which knows whether it has had it before. A repeat claims nothing, because
         // its entry may have been reversed since.
         if (!await node.Entities.HasDone(command.EntityId, command.CommandId))
-            (await node.ProofGuard.ClaimAsync(node.Entities, claim, reference)).OrThrow();
+            (await (command is CashFloatCommands.ProposeEntry { SharesReference: true }
+                ? node.Entities.Send(claim with { IsApart = true })
+                : node.ProofGuard.ClaimAsync(node.Entities, claim, reference))).OrThrow();
         var reply = await node.Entities.Send(command);
         if (reply is Replies.Refused)
             await ReleaseIfUnusedAsync(call, command.EntityId, reference);

@@ -3,11 +3,13 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Payments;
 
-/// <summary>Changes the total of a transfer that was mistyped, or whose rest is not for loans. It posts nothing.
+/// <summary>
+/// Changes the total of a transfer that was mistyped. Its rest changes with it, also in the ledger. For a
+/// rest that is not for loans, propose a HELD entry with the transfer's reference and day instead.
 /// </summary>
 /// <param name="Rail">How the money was sent.</param>
 /// <param name="Proof">Reference of the transfer.</param>
-/// <param name="TransferTotal">The new total, at least the sum of the parts.</param>
+/// <param name="TransferTotal">The new total, at least the sum of the parts and of what is held.</param>
 /// <param name="ValueDate">The day of the transfer, if several have this reference; by default the latest.</param>
 [Needs(Act.MoveLoans)]
 internal sealed record CorrectTransferTotal(
@@ -19,6 +21,10 @@ internal sealed record CorrectTransferTotal(
             ProofIds.Of(call.OwnTenant, $"{Rail}", Proof), call.Command, call.User, TransferTotal) { On = ValueDate };
         return call.Get<UndividedTransfers>().ChangeAsync(set.EntityId, async () =>
         {
+            if (await call.Get<UndividedTransfers>().FindAsync(set.EntityId, ValueDate) is { Held: not null } transfer
+                && JointTransfer.TotalFault(TransferTotal, transfer.Total - transfer.Rest) is { } fault
+                && !await call.Node.Entities.HasDone(set.EntityId, call.Command))
+                throw new RefusedError(fault);
             (await call.Node.Entities.Send(set)).OrThrow();
             return true;
         });

@@ -11,5 +11,5 @@ namespace Growr.Features.Payments;
 internal sealed record GetTransfer(PaymentRail Rail, string Proof, DateOnly? ValueDate = null) : Query<JointTransfer?>
 {
     protected override Task<JointTransfer?> RunAsync(Call call) =>
-        call.Node.ProofHolders.TransferAsync(call.OwnTenant, Rail, Proof, ValueDate);
+        call.Get<UndividedTransfers>().FindAsync(ProofIds.Of(call.OwnTenant, $"{Rail}", Proof), ValueDate);
 }

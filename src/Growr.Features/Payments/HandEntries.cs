@@ -27,9 +27,16 @@ internal sealed class HandEntries(IEnumerable<IEntryGuard> guards)
             await guard.EnteredAsync(call, entry);
         return answer;
 
-        async Task<T> SendAsync() => await (entry.Reuse is { } reuse && !await entry.IsRepeatAsync(call)
-            ? call.Get<ReusedReferences>().EnterAsync(call, reuse, send)
-            : send());
+        async Task<T> SendAsync()
+        {
+            if (entry is { Part: null, Reuse: null } || await entry.IsRepeatAsync(call))
+                return await send();
+            if (entry is { Part: var (typed, amount), Transfer: { } proof })
+                await call.Get<UndividedTransfers>().RequireRestAsync(proof, typed, amount);
+            return entry.Reuse is { } reuse
+                ? await call.Get<ReusedReferences>().EnterAsync(call, reuse, send)
+                : await send();
+        }
     }
 
     /// <inheritdoc cref="IEntryGuard.ReportedAsync"/>

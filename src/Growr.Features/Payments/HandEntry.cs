@@ -29,6 +29,16 @@ internal abstract record HandEntry(EntityId Entity)
         _ => null,
     };
 
+    /// <summary>For a part that comes in: its transfer as it was typed, without parts, and its own amount.</summary>
+    public (JointTransfer Transfer, Money Amount)? Part => this switch
+    {
+        Incoming { TransferTotal: { } total, Rail: { } rail } money =>
+            (new(money.Proof, rail, IsIncoming: true, money.On, total, []), money.Amount),
+        PaymentConfirmation { Payment.Facts: { TransferTotal: { } total, Proof: { } proof } facts } =>
+            (new(proof, facts.Rail, IsIncoming: true, facts.On, total, []), facts.Amount),
+        _ => null,
+    };
+
     /// <summary>Whether the entity has had this entry, so that sending it again books nothing.</summary>
     public virtual Task<bool> IsRepeatAsync(Call call) => call.Node.Entities.HasDone(Entity, call.Command);
 
@@ -40,6 +50,9 @@ internal abstract record HandEntry(EntityId Entity)
         public override Task<bool> IsRepeatAsync(Call call) =>
             For.LoanKey is null ? base.IsRepeatAsync(call) : HasPaymentAsync(call);
     }
+
+    /// <summary>Money that has arrived for others.</summary>
+    public sealed record Held(EntityId Entity, string Proof) : HandEntry(Entity);
 
     /// <summary>An order to pay a borrower.</summary>
     public sealed record Outgoing(EntityId Entity, LoanView Loan, PaymentDirection Direction) : HandEntry(Entity)

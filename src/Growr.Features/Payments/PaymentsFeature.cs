@@ -1,6 +1,7 @@
 using Growr.Actors.Payments;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
+using Growr.Features.Tenancy;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Payments;
@@ -12,6 +13,7 @@ internal sealed class PaymentsFeature : IFeature
         .Service<CashCodes>().Service<PayoutObstacles>()
         .Service<HandEntries>().Service<ReusedReferences>().Service<IErasureGuard, HeldCashGuard>()
         .Service<UndividedTransfers>().Service<IEntryGuard, SettlementGuard>()
+        .Service<IDeletionGuard, HeldMoneyGuard>()
         .Carried(carrying => carrying.NewKeys<PaymentEvents.PaymentAdded>("payment"))
         .Travels("undivided_transfers", "undated_repayments", "reversal_requests")
         .Table<UndividedRow>("undivided_transfers", TableOwner.Organization, table => table.HasKey(row => row.Id))

@@ -10,19 +10,33 @@ namespace Growr.Features.Payments;
 /// <param name="Kind">What happened. Deposits and withdrawals have their own commands.</param>
 /// <param name="Account">The account; for a transfer, the one that the money has left.</param>
 /// <param name="Amount">The amount, more than zero.</param>
-/// <param name="Reference">The reference in the statement. That of a transfer counts once.</param>
+/// <param name="Reference">The reference in the statement. That of a TRANSFER or of HELD money counts once.
+/// HELD money with the reference, account and day of a divided transfer is taken from its rest.</param>
 /// <param name="ValueDate">The day in the statement. Not in the future.</param>
 /// <param name="To">Only for a transfer: the account that the money has reached.</param>
 /// <param name="HolderId">For a SHORTAGE, SURPLUS or EXPENSE of cash: the person who held it, also one who has left.
 /// By default it is the office.</param>
+/// <param name="HeldFor">Only for HELD: why the money is held.</param>
+/// <param name="HeldKey">Only for HELD_PAYOUT: key of the entry in `heldMoney` whose money has left.</param>
+/// <param name="ReusesReference">Only for HELD: true if other money by bank rightly has this reference. The same amount
+/// on the same day is still refused.</param>
 [Needs(Act.MoveLoans)]
 internal sealed record ProposeManualEntry(
     CashEntryKind Kind, PaymentRail Account, Money Amount, string Reference, DateOnly ValueDate, PaymentRail? To = null,
-    ActorId? HolderId = null) : Command<CashEntry>
+    ActorId? HolderId = null, HeldFor? HeldFor = null, string? HeldKey = null, bool ReusesReference = false)
+    : Command<CashEntry>
 {
     protected override async Task<CashEntry> RunAsync(Call call)
     {
-        var facts = new CashFacts(Kind, Account, To, Amount, Input.Words(Reference), ValueDate);
+        var facts = new CashFacts(Kind, Account, To, Amount, Input.Words(Reference), ValueDate)
+        {
+            HeldFor = HeldFor,
+            HeldKey = HeldKey,
+        };
+        if (ReusesReference && Kind != CashEntryKind.Held)
+            throw RefusedError.Invalid("reusesReference", "Leave this out: it is only for money that is held.");
+        if (Kind >= CashEntryKind.Held || HeldFor is not null || HeldKey is not null)
+            call.Node.Release.Require(Releases.Sixth);
         if (facts.CanHaveHolder() || HolderId is not null)
             call.Node.Release.Require(Releases.Fifth);
         var propose = new CashFloatCommands.ProposeEntry(
@@ -34,7 +48,9 @@ internal sealed record ProposeManualEntry(
             await Shortages.RequireHeldAsync(call, facts, HolderId);
         if (Kind == CashEntryKind.TaxPayment && !await call.Node.Entities.HasDone(propose.EntityId, call.Command))
             await WithheldTax.RequireOwedAsync(call, Amount);
-        if (Kind == CashEntryKind.Transfer)
+        if (Kind == CashEntryKind.Held)
+            await Holding.ProposeAsync(call, propose, ReusesReference);
+        else if (Kind == CashEntryKind.Transfer)
             await call.EnterSlipAsync(facts.Reference, propose);
         else
             (await call.Node.Entities.Send(propose)).OrThrow();

@@ -78,7 +78,7 @@ internal sealed record RequestPaymentCode(
             select paid.PaymentKey;
         foreach (var key in nearestFirst)
             if (await call.Node.Payments.Find(call.Tenant, key) is { Facts.Rail: PaymentRail.Cash } cash
-                && cash.Method is not (ConfirmationMethod.Sheet or ConfirmationMethod.TopUp)
+                && cash.Method is not (ConfirmationMethod.Sheet or ConfirmationMethod.TopUp or ConfirmationMethod.Moved)
                 && ValueDates.IsSameCash(cash, dayOf(cash.AddedAt), ValueDate, today)
                 && await call.Node.Entities.Query<ProofView>(new GetProof(ProofIds.OfReversedCash(call.Tenant, key)))
                     is null)

@@ -57,7 +57,7 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
         if (wasWrong)
             await call.ReleaseProofAsync($"{payment.Facts.Rail}", payment.Proof, $"{id}");
         else if (payment.Facts is { Direction: PaymentDirection.Repayment, TransferTotal: not null })
-            await DropRestAsync(call);
+            await DropRestAsync(call, day);
     }
 
     public override async Task<Proposal<AskedReversal>?> ReadAsync(AccountsDb db, Call call, string subject)
@@ -92,16 +92,16 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
     }
 
     // The rest of a transfer has bounced with its part, so the office must not be asked to post it.
-    private async Task DropRestAsync(Call call)
+    private async Task DropRestAsync(Call call, DateOnly day)
     {
         var id = ProofIds.Of(call.Tenant, $"{payment.Facts.Rail}", payment.Proof!);
-        if (await call.Node.ProofHolders.TransferAsync(id, payment.Facts.On)
+        if (await call.Get<UndividedTransfers>().FindAsync(id, payment.Facts.On)
             is not { IsReported: false, Rest.IsPositive: true } transfer)
             return;
-        var set = new ProofCommands.SetTotal(id, call.Command, call.User, transfer.Total - transfer.Rest)
-        {
-            On = call.Node.Release.Needs(Releases.Sixth) ? transfer.On : null,
-        };
+        var set = new ProofCommands.SetTotal(id, call.Command, call.User, transfer.Total - transfer.Rest);
+        // During an upgrade the rest only disappears, as in the previous release.
+        if (call.Node.Release.TryRequire(Releases.Sixth))
+            set = set with { On = transfer.On, BouncedOn = day };
         (await call.Node.Entities.Send(set)).OrThrow();
     }
 
@@ -111,7 +111,8 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
         var wasWrong = reversal.EnteredWrongly == true;
         // Cash does not bounce, and money that was reported stays where it is until it is assigned again.
         var stays = reversal.ValueDate is null
-            && (payment.Facts.Rail == PaymentRail.Cash || Arrival.Behind(call.IdOf(payment.Key)) is not null
+            && (payment.Facts is { Rail: PaymentRail.Cash } or { Move: not null }
+                || Arrival.Behind(call.IdOf(payment.Key)) is not null
                 || payment.Facts is { Rail: not PaymentRail.Bank, Proof: not null, TransferTotal: not null });
         return ValueDate.ReversalFault(payment.Facts.On, today, wasWrong, reversal.ValueDate) is { } fault
             ? throw new RefusedError(fault)

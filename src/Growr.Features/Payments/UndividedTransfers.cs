@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Payments;
 using Growr.Features.Core.Store;
 
@@ -28,21 +29,58 @@ internal sealed class UndividedTransfers(GrowrNode node, AccountsStore store)
         }
     });
 
-    public async Task<IEnumerable<JointTransfer>> OfAsync(TenantId tenant)
+    /// <summary>Those that have a rest to divide.</summary>
+    public async Task<IEnumerable<JointTransfer>> OfAsync(TenantId tenant) =>
+        (await AllAsync(tenant, await OfficeBookAsync(tenant))).Where(transfer => transfer.Rest.IsPositive);
+
+    /// <summary>Those whose rest is in the accounts, or was until it bounced.</summary>
+    public async Task<List<JointTransfer>> IncomingAsync(TenantId tenant, IReadOnlyCollection<CashEntry> book) =>
+        [.. (await AllAsync(tenant, book)).Where(transfer => transfer.IsIncoming)];
+
+    /// <summary>A transfer with what is held of it, or is proposed to be held.</summary>
+    public async Task<JointTransfer> WithHeldAsync(TenantId tenant, JointTransfer transfer) => transfer.Less(
+        (await OfficeBookAsync(tenant)).Where(entry => entry.HoldsReference()));
+
+    /// <summary>The transfer of a day or else the latest one, as <see cref="WithHeldAsync"/> gives it.</summary>
+    public async Task<JointTransfer?> FindAsync(EntityId proof, DateOnly? on) =>
+        await node.ProofHolders.TransferAsync(proof, on) is { } transfer
+            ? await WithHeldAsync(proof.Tenant, transfer)
+            : null;
+
+    /// <summary>The proof knows only parts, so this keeps a new one out of what is held. Call it in a change.</summary>
+    /// <param name="proof">Of the transfer.</param>
+    /// <param name="typed">The transfer as its new part describes it, without parts.</param>
+    /// <param name="amount">Of that part.</param>
+    /// <exception cref="RefusedError">DUPLICATE.</exception>
+    public async Task RequireRestAsync(EntityId proof, JointTransfer typed, Money amount)
+    {
+        var transfer = await FindAsync(proof, typed.On) ?? await WithHeldAsync(proof.Tenant, typed);
+        if (transfer.Held is not null && transfer.RestFault(amount) is { } fault)
+            throw new RefusedError(fault);
+    }
+
+    private async Task<IEnumerable<JointTransfer>> AllAsync(TenantId tenant, IReadOnlyCollection<CashEntry> book)
     {
         var proofs = await store.ReadAsync(new(Select, tenant.Value), row => EntityId.Parse(row.GetString(0)));
-        return (await Task.WhenAll(proofs.Select(FindAsync))).SelectMany(transfers => transfers);
+        return (await Task.WhenAll(proofs.Select(proof => OpenAsync(proof, book)))).SelectMany(open => open);
     }
 
     private async Task ForgetIfDividedAsync(EntityId proof)
     {
-        if (await FindAsync(proof) is [])
+        if (await OpenAsync(proof, await OfficeBookAsync(proof.Tenant)) is [])
             await store.WriteAsync(new Sql(Delete, $"{proof}"));
     }
 
     // The rest of reported money is on the list of mobile money.
-    private async Task<List<JointTransfer>> FindAsync(EntityId proof) => (await node.ProofHolders.TransfersAsync(proof))
-        .FindAll(transfer => transfer is { Rest.IsPositive: true, IsReported: false });
+    private async Task<List<JointTransfer>> OpenAsync(EntityId proof, IEnumerable<CashEntry> book) =>
+    [
+        .. (await node.ProofHolders.TransfersAsync(proof))
+            .Select(transfer => transfer.Less(book.Where(entry => entry.Status == CashEntryStatus.Posted)))
+            .Where(transfer => !transfer.IsReported && (transfer.Rest.IsPositive || transfer.Bounced is not null)),
+    ];
+
+    private Task<ImmutableArray<CashEntry>> OfficeBookAsync(TenantId tenant) =>
+        CashBook.OfAsync(node, CashFloat.IdOf(tenant, CashFloat.Office));
 
     private const string Select = """SELECT "Id" FROM undivided_transfers WHERE "TenantId" = @p1""";
     private const string Delete = """DELETE FROM undivided_transfers WHERE "Id" = @p1""";

@@ -55,7 +55,7 @@ internal sealed class AlikeRepayments(GrowrNode node, RailReports reports, LoanL
         return
             from payment in await Task.WhenAll(posted.Union(waiting).Select(key => node.Payments.Find(tenant, key)))
             where payment is { Facts.Proof: not null, Status: PaymentStatus.Pending or PaymentStatus.Confirmed }
-            where payment.Method != ConfirmationMethod.TopUp
+            where payment.Method is not (ConfirmationMethod.TopUp or ConfirmationMethod.Moved)
             let facts = payment.Facts
             where SameMoney.IsAlike(facts.TransferTotal ?? facts.Amount, facts.On, amount, day)
             select facts;

@@ -37,6 +37,9 @@ internal sealed class DividedArrivals(GrowrNode node, RailReports reports, Undiv
             foreach (var part in transfer.Parts)
                 if (await FollowPartAsync(proof, part.PaymentKey, isGone))
                     sum = sum + part.Amount ?? part.Amount;
+            // The rest may have been held before the provider reported the transfer.
+            if ((await undivided.WithHeldAsync(id.Tenant, transfer)).Held is { } held)
+                sum = sum + held ?? held;
             // A wallet's arrival counts in satoshis or dollars, and its parts in the currency of their loans.
             if (sum is { } posted)
                 sum = (facts.Amount.Exact() * posted.Exact() / total.Exact())

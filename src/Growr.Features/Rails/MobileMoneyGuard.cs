@@ -13,8 +13,8 @@ internal sealed class MobileMoneyGuard(RailReports reports, RailAccounts account
         HandEntry.Incoming { For.LoanKey: not null } money
             when await reports.FindAsync(call.Tenant, money.Proof) is { } arrival
             && !(money is { TransferTotal: not null, Rail: PaymentRail.MobileMoney } && arrival.TakesParts()) =>
-            new RefusedError(Codes.Duplicate,
-                "A provider has reported this payment already. Look for it under mobile money.", "proof"),
+            Reported("proof"),
+        HandEntry.Held held when await reports.FindAsync(call.Tenant, held.Proof) is not null => Reported("reference"),
         HandEntry.Outgoing { Direction: PaymentDirection.Disbursement, Loan: { Status: LoanStatus.Approved } loan } =>
             await PaidAfterAllAsync(call, loan.Key),
         _ => null,
@@ -48,4 +48,7 @@ internal sealed class MobileMoneyGuard(RailReports reports, RailAccounts account
                     "The provider has paid an earlier payout of this loan. Look at it under mobile money first.");
         return null;
     }
+
+    private static RefusedError Reported(string field) =>
+        new(Codes.Duplicate, "A provider has reported this payment already. Look for it under mobile money.", field);
 }

@@ -28,6 +28,9 @@ internal sealed record ProposeMonthClosing(DateOnly Month) : Command<MonthClosin
         call.Node.Release.Require(Releases.Fourth);
         await call.Get<ICashSharing>().ShareAsync(call.Tenant);
         var count = await call.Get<PeriodCounts>().CountAsync(call, first, last, isToClose: true);
+        // Older releases would export this account in the basic chart too.
+        if (count.Postings.Any(placed => placed.Posting.Lines.Any(line => line.Account == LedgerAccount.Held)))
+            call.Node.Release.Require(Releases.Sixth);
         var proposal = await call.Get<AccountsStore>().DoAsync(async db =>
         {
             var isRepeat =

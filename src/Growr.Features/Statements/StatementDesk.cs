@@ -50,10 +50,12 @@ internal sealed class StatementDesk(GrowrNode node)
         {
             var statement = await read(hints);
             var skipped = statement.Skipped.Select(line => line with { Reason = caller.Language.Say(line.Reason) });
-            var booked = await BookedAsync(caller.Tenant, statement);
+            var cash = await CashBook.AllAsync(node, caller.Tenant);
+            var transfers = await node.Get<UndividedTransfers>().IncomingAsync(caller.Tenant, cash);
+            var booked = await BookedAsync(caller.Tenant, statement, cash, transfers);
             // The check after a restore names no account, and must not take a reversed payout for a known one.
-            if (wishes.Account is not null)
-                booked = [.. booked, .. Bounce.MovementsOf(await BouncesAsync(organization), booked, statement)];
+            var bounces = wishes.Account is null ? [] : await BouncesAsync(organization, transfers);
+            booked = [.. booked, .. Bounce.MovementsOf(bounces, booked, statement)];
             var found = Reconciliation.Of(statement with { Skipped = [.. skipped] }, booked, wishes.Account);
             var mayConfirm = caller.Key is null && !Rights.OnlyReads(caller.Role, Act.MoveLoans);
             if (organization.AgentCashMax is not null && mayConfirm)
@@ -104,14 +106,15 @@ internal sealed class StatementDesk(GrowrNode node)
             .Aggregate(Money.Zero(currency), (sum, day) => sum + day.Value));
     }
 
-    private async Task<IReadOnlyCollection<BookedMovement>> BookedAsync(TenantId tenant, Statement statement)
+    private async Task<IReadOnlyCollection<BookedMovement>> BookedAsync(
+        TenantId tenant, Statement statement, List<CashEntry> cash, List<JointTransfer> transfers)
     {
         var (books, lists) = (node.BooksOf(tenant), await node.ListsAsync(tenant));
-        var cash = await CashBook.AllAsync(node, tenant);
         return
         [
             .. await Task.WhenAll(Netted([.. PaymentsOf(statement, lists)]).Select(NetIfWaitingAsync)),
             .. cash.Where(entry => entry.Status == CashEntryStatus.Posted).SelectMany(MovementsOf),
+            .. transfers.Where(transfer => transfer.Rest.IsPositive).Select(transfer => Of(transfer, transfer.Rest)),
             .. from row in books.Read("funding").Rows("f/").Select(row => row.Value)
             where row["reverts"] is null && Text(row, "status") is "CONFIRMED" or "UNMATCHED"
             select Of(row),
@@ -123,7 +126,7 @@ internal sealed class StatementDesk(GrowrNode node)
                 : Of(payment);
     }
 
-    private async Task<List<Bounce>> BouncesAsync(Organization organization)
+    private async Task<List<Bounce>> BouncesAsync(Organization organization, List<JointTransfer> transfers)
     {
         var (tenant, dayOf) = (organization.Id, await node.Dates.DaysOfAsync(organization));
         var payments = (await node.ListsAsync(tenant))
@@ -141,6 +144,9 @@ internal sealed class StatementDesk(GrowrNode node)
             .Join(capital, row => Text(row, "key"), back => Text(back, "reverts"), (row, back) => (row, back)))
             await AddAsync(Of(row), Of(back).On,
                 $"{FundingGateway.IdOf(tenant, new(Text(row, "projectKey")!))}/{Text(row, "key")}");
+        foreach (var transfer in transfers)
+            if (transfer.Bounced is { } rest)
+                bounces.Add(new(Of(transfer, rest.Amount), rest.On) { KeepsReference = true });
         return bounces;
 
         async Task AddAsync(BookedMovement movement, DateOnly backOn, string holder) =>
@@ -151,13 +157,14 @@ internal sealed class StatementDesk(GrowrNode node)
             });
     }
 
-    /// <summary>Of a top-up, the bank has seen only the payout less its settlement.</summary>
+    /// <summary>Of a top-up, the bank has seen only the payout less its settlement, and of a move nothing.
+    /// </summary>
     private static IEnumerable<PaymentEntry> Netted(List<PaymentEntry> payments)
     {
         var kept = payments.Where(payment => payment.Method == ConfirmationMethod.TopUp)
             .ToDictionary(payment => payment.Key, payment => payment.Amount);
-        return payments.Where(payment => !kept.ContainsKey(payment.Key)).Select(payment =>
-            kept.TryGetValue(Settlement.KeyOf(payment.Key), out var amount)
+        return payments.Where(payment => payment.Method is not (ConfirmationMethod.TopUp or ConfirmationMethod.Moved))
+            .Select(payment => kept.TryGetValue(Settlement.KeyOf(payment.Key), out var amount)
                 ? payment with { Amount = payment.Amount - amount }
                 : payment);
     }
@@ -177,12 +184,24 @@ internal sealed class StatementDesk(GrowrNode node)
     private static IEnumerable<BookedMovement> MovementsOf(CashEntry entry) =>
         from change in entry.Facts.Changes()
         where change.Account != PaymentRail.Cash
-            && entry.Facts.Kind is not (CashEntryKind.OpeningBalance or CashEntryKind.OpeningOverdraft)
-        select new BookedMovement(entry.Facts.IsManual() ? MovementKind.Manual : MovementKind.Cash, entry.Key,
+            && entry.Facts.Kind
+                is not (CashEntryKind.OpeningBalance or CashEntryKind.OpeningOverdraft or CashEntryKind.HeldRepayment)
+        select new BookedMovement(KindOf(entry.Facts), entry.Key,
             change.Amount.IsPositive, entry.Facts.Amount, entry.Facts.On, entry.Facts.Reference)
         {
             Account = change.Account,
         };
+
+    private static MovementKind KindOf(CashFacts facts) =>
+        facts.Kind is CashEntryKind.Held or CashEntryKind.HeldPayout ? MovementKind.Held
+        : facts.IsManual() ? MovementKind.Manual
+        : MovementKind.Cash;
+
+    private static BookedMovement Of(JointTransfer transfer, Money rest) => new(
+        MovementKind.Held, transfer.Parts[0].PaymentKey.Value, IsIncoming: true, rest, transfer.On, transfer.Proof)
+    {
+        Account = transfer.Rail,
+    };
 
     private static BookedMovement Of(PaymentEntry one) => new(
         MovementKind.Payment, one.Key.Value, one.Direction == PaymentDirection.Repayment, one.Amount, one.On, one.Proof)

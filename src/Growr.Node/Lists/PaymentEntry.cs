@@ -23,7 +23,7 @@ public sealed record PaymentEntry(
     /// <summary>Whose cash it changes; null for that of the office, out of which loans are paid out.</summary>
     public ActorId? CashHolder => this switch
     {
-        { Method: ConfirmationMethod.TopUp } => null,
+        { Method: ConfirmationMethod.TopUp or ConfirmationMethod.Moved } => null,
         _ when By == CashFloat.Office => null,
         { Direction: PaymentDirection.Repayment } => By,
         // Whoever entered the borrower's code has handed the money over.
@@ -53,10 +53,13 @@ public sealed record PaymentEntry(
     internal static string ScopeOf(ActorId collector) => $"by {collector}";
 
     // Another person who hands out a return takes it from their own cash.
-    private static ActorId CollectorOf(PaymentView payment) => payment.Facts.IsOfficeCash
-        && (payment.Facts.Direction == PaymentDirection.Repayment || payment.ConfirmedBy == payment.Facts.By)
-            ? CashFloat.Office
-            : payment.Facts.By;
+    private static ActorId CollectorOf(PaymentView payment) => payment.Facts switch
+    {
+        { Move: not null, Rail: PaymentRail.Cash } => CashFloat.Office,
+        { IsOfficeCash: true } facts
+            when facts.Direction == PaymentDirection.Repayment || payment.ConfirmedBy == facts.By => CashFloat.Office,
+        var facts => facts.By,
+    };
 
     /// <summary>What somebody took, and gave back.</summary>
     private Share[] Cash() =>

@@ -30,7 +30,7 @@ internal sealed class BookedLoan(DateOnly first)
 
     /// <summary>The postings of a loan's events up to a day after all its plans, without valuations.</summary>
     public static List<Posting> AllOf(
-        Loan loan, IEnumerable<ILoanEvent> events, Func<PaymentKey, (PaymentRail, string?)> wayOf)
+        Loan loan, IEnumerable<ILoanEvent> events, Func<PaymentKey, (PaymentRail?, string?)> wayOf)
     {
         var calendar = new BookingCalendar([(0, new(2026, 1, 12))], [], ProvisionTable.Kenya);
         var past = new PastLoan(loan.Id, BookedEvent.Of(events.Select(one => (1L, one)), calendar));

@@ -112,7 +112,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
         if (isLast)
         {
             await ClosedCheck.RunAsync(this);
-            await WorldCheck.StatementAsync(this);
+            await BothAsync(office => WorldCheck.StatementAsync(this, office));
         }
     });
 

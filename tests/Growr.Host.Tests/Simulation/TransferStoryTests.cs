@@ -15,6 +15,27 @@ public sealed class TransferStoryTests
             words => Assert.Contains(words, told, StringComparison.Ordinal));
     }
 
+    [Fact, Slow]
+    public async Task Held_money_and_repeated_references_agree_with_the_bank()
+    {
+        await using var node = new SimulatedNode();
+
+        var plays = await node.PlayAsync([.. Enumerable.Range(1, 2).Select(HeldStoryOf)]);
+
+        var told = string.Join("\n\n", plays);
+        Assert.True(plays.TrueForAll(play => play.Failure is null), told);
+        Assert.All(
+            ["of savings", "are sent on", "her new loan", "reports it late", "standing order", "presented again"],
+            words => Assert.Contains(words, told, StringComparison.Ordinal));
+    }
+
+    private static Story HeldStoryOf(int seed) => Story.Of(seed,
+        (1, 2, LendingMoves.LendAsync), (1, 15, HeldMoves.ReceiveFromStrangerAsync),
+        (1, 16, ReferenceMoves.PayByStandingOrderAsync), (1, 25, RepaymentMoves.TransferAsync),
+        (1, 26, ReferenceMoves.PresentAgainAsync), (2, 15, ReferenceMoves.PayByStandingOrderAsync),
+        (2, 16, HeldMoves.MoveOverpaymentAsync), (2, 25, HeldMoves.RepayWithSavingsAsync),
+        (3, 1, OfficeMoves.CloseMonthAsync), (3, 2, HeldMoves.SaveByPhoneAsync));
+
     private static Story StoryOf(int seed) => Story.Of(seed,
         (1, 2, CapitalMoves.InvestAsync), (1, 14, TransferMoves.PayOutJointlyAsync),
         (1, 26, TransferMoves.RepayJointlyAsync), (2, 7, TransferMoves.RepayJointlyByPhoneAsync),

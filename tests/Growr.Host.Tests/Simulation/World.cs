@@ -16,6 +16,7 @@ internal sealed record Slip(decimal Amount, DateOnly On, string Reference)
 internal sealed class World
 {
     private readonly List<(Purse Purse, Slip Slip)> _movements = [];
+    private readonly List<(decimal Amount, DateOnly On)> _held = [];
 
     /// <summary>Days on which nobody can pay.</summary>
     public SortedSet<DateOnly> Holidays { get; } = [];
@@ -40,6 +41,11 @@ internal sealed class World
     /// <summary>The bank takes a transfer back, under the same reference.</summary>
     public void Bounce(Slip slip, DateOnly on) =>
         _movements.Add((Purse.Bank, slip with { Amount = -slip.Amount, On = on }));
+
+    /// <summary>Notes that money in the purses belongs to others, or below zero that it no longer does.</summary>
+    public void Hold(decimal amount, DateOnly on) => _held.Add((amount, on));
+
+    public decimal HeldOn(DateOnly day) => _held.Where(change => change.On <= day).Sum(change => change.Amount);
 
     public bool HasLine(string reference, DateOnly on) =>
         SlipsOf(Purse.Bank).Any(slip => slip.Reference == reference && slip.On == on);

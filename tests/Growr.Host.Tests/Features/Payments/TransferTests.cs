@@ -92,6 +92,7 @@ public sealed class TransferTests
         var scene = await new Scene(walk, node, await FoundAsync(node.Api.Gate)).OpenAsync();
         await DivideAsync(scene);
         await PayOutJointlyAsync(scene);
+        await HoldAsync(scene);
         await TopUpAsync(scene);
     }
 
@@ -117,6 +118,34 @@ public sealed class TransferTests
         await scene.SendAsync(scene.Admin, page, "divide");
         Assert.Empty((await lender.AskAsync(new ListUndividedTransfers())).Edges);
         Assert.Equal(ReconciledAs.Matched, await OutcomeAsync(scene, due + due, "FT2601"));
+    }
+
+    private static async Task HoldAsync(Scene scene)
+    {
+        var lender = scene.Lender;
+        var member = await lender.BorrowerAsync("Wanjiru Kamau");
+        var (paid, running) = (await lender.LendAsync(member), await lender.LendAsync(member));
+        await lender.DoAsync(
+            new AddRepayment(paid, Kes("6700"), PaymentRail.Bank, "FT2602", TransferTotal: Kes("8220")));
+        await scene.SendAsync(scene.Admin, $"office/loans/{paid}", "moveCredit");
+        var browser = await scene.BrowserAsync();
+        var transfer = (await browser.GetAsync("office/money/others")).LinkTo("office/money/transfer");
+        var entry = await scene.SendAsync(
+            scene.Admin, (await browser.GetAsync(transfer)).LinkTo("office/money/others?"), "hold", "heldFor=Savings");
+        await lender.DoAsync(new ConfirmCashEntry(entry.Split('/')[^1]), lender.SecondAdmin);
+        (await browser.GetAsync("office/money")).Says("Of that, held for others");
+
+        await scene.SendAsync(scene.Admin, $"{entry}?search=Wanjiru", "move", "amount=20");
+        await scene.SendAsync(scene.Admin, entry, "payOut", "amount=1000", "reference=FT2603");
+        await lender.DoAsync(new MoveToLoan(running, Kes("500"), entry.Split('/')[^1]));
+        await scene.SendAsync(scene.Admin, $"office/loans/{running}", "confirm");
+
+        Assert.Equal(Kes("1200"), (await lender.LoanAsync(running)).RepaidAmount);
+        Assert.Equal(Kes("-1020"), await lender.BalanceAsync(LedgerAccount.Held));
+        string[] again = ["rail=Bank", "amount=300", "proof=FT2602", $"valueDate={scene.Today:O}"];
+        (await browser.PostAsync($"office/loans/{running}", "transfer", again)).Says("more than once");
+        await browser.DoAsync($"office/loans/{running}", "transfer", [.. again, "reusesReference=yes"]);
+        Assert.Equal(Kes("1500"), (await lender.LoanAsync(running)).RepaidAmount);
     }
 
     private static async Task PayOutJointlyAsync(Scene scene)

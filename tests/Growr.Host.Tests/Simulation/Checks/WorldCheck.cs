@@ -1,6 +1,7 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
+using Growr.Features.Accounting;
 using Growr.Features.Reports;
 using Growr.Features.Statements;
 
@@ -22,19 +23,28 @@ internal static class WorldCheck
     };
 
     public static void Accounts(Play play, PeriodFigures report, DateOnly day) => FailedCheckException.ThrowIfAny(Name,
-        from account in Purses
-        let real = account.Value.Sum(purse => play.World.In(purse, day))
-        where report.Balance(account.Key) != real
-        select $"on {day:O} the account {account.Key.Name} has {report.Balance(account.Key):N2} instead of {real:N2}");
+        from account in Purses.Select(pair => (pair.Key, Real: pair.Value.Sum(purse => play.World.In(purse, day))))
+            .Append((Key: LedgerAccount.Held, Real: -play.World.HeldOn(day)))
+        let booked = report.Balance(account.Key)
+        where booked != account.Real
+        select $"on {day:O} the account {account.Key.Name} has {booked:N2} instead of {account.Real:N2}");
 
-    /// <summary>Reconciliation raises no false alarm.</summary>
-    public static async Task StatementAsync(Play play) =>
-        FailedCheckException.ThrowIfAny(Name, await FindingsAsync(play));
-
-    /// <summary>What reconciliation finds in the careless office.</summary>
-    public static async Task<List<string>> FindingsAsync(Play play)
+    /// <summary>The bank account has each line of the world's statement on its day, no other, and its balance.
+    /// </summary>
+    public static async Task StatementAsync(Play play, Office office)
     {
-        var found = await play.Careless.AskAsync(new Reconcile(play.World.BankStatement(), Account: PaymentRail.Bank));
+        FailedCheckException.ThrowIfAny(Name, await FindingsAsync(play, office));
+        var shown = (await office.AskAsync(new ListMoneyBalances()))
+            .Single(money => money.Account == LedgerAccount.Bank.Number).Balance.Units();
+        if (play.World.In(Purse.Bank, play.Today) is var real && shown != real)
+            throw new FailedCheckException(Name, $"the bank account shows {shown:N2} instead of {real:N2}");
+    }
+
+    /// <summary>What reconciliation finds in an office, by default in the careless one.</summary>
+    public static async Task<List<string>> FindingsAsync(Play play, Office? office = null)
+    {
+        var found = await (office ?? play.Careless)
+            .AskAsync(new Reconcile(play.World.BankStatement(), Account: PaymentRail.Bank));
         return
         [
             .. found.Entries.Where(one => one is not { Outcome: ReconciledAs.Matched, DaysApart: 0 })

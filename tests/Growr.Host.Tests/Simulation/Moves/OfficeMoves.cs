@@ -63,6 +63,7 @@ internal static class OfficeMoves
             await hasty.DoAsync(new RejectMonthClosing(early.Id), hasty.Second);
         }
         await play.Careless.CorrectAsync();
+        await WorldCheck.StatementAsync(play, play.Careless);
         while (play.FirstOpenDay is var month && month.LastDay() < play.Today)
         {
             play.Tell($"{month:yyyy-MM} is closed.");

@@ -28,6 +28,8 @@ public sealed class ForeignIdTests
         "confirmRail", "rejectRail", "orderRefund", "raiseFee", "renewPayout", "submitSigned", "sendPayouts",
         // These are asked in CashBookTests.
         "cashEntries", "reverseCashEntry", "confirmCashEntry", "rejectCashEntry",
+        // These are asked in HeldMoneyTests.
+        "heldMoney", "moveToLoan",
         // These are asked in SheetBookingTests.
         "sheet", "groups", "sheets", "approveSheet", "cancelSheet", "correctSheet", "openSheet", "saveGroup",
         "submitSheet", "confirmDeposit", "receiveCash",

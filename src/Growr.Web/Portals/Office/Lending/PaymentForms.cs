@@ -34,6 +34,8 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
             form.Text("proof")),
         "link" => LinkAsync(),
         "refund" => ReturnAsync(PaymentDirection.Refund),
+        "moveCredit" => DoAsync(
+            new MoveToLoan(new(form.Id("loanKey")), Amount, FromLoanKey: Key), T["The overpayment is moved."]),
         "cashBack" => ReturnAsync(PaymentDirection.CashBack),
         "returnDeposit" => ReturnAsync(PaymentDirection.DepositReturn),
         "confirm" => ConfirmAsync(),

@@ -1,0 +1,84 @@
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Features.Loans;
+
+namespace Growr.Features.Payments;
+
+/// <summary>
+/// Repays a loan with money that the organization has already. Held money waits until a second admin confirms it with
+/// `confirmRepayment` and its reference. The overpayment of the same borrower's other loan counts at once. Reversing
+/// the repayment puts the money back.
+/// </summary>
+/// <param name="LoanKey">Key of the loan that is repaid.</param>
+/// <param name="Amount">More than zero, and at most 10 % above the payoff.</param>
+/// <param name="HeldKey">Key of an entry in `heldMoney`. Give either this or `fromLoanKey`.</param>
+/// <param name="FromLoanKey">Key of the loan whose `creditBalance` is moved.</param>
+/// <param name="ValueDate">Only for held money: the day from which it counts. By default it is the day on which the
+/// money came, or on which the loan began if that is later. An overpayment counts from the business date.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record MoveToLoan(
+    LoanKey LoanKey, Money Amount, string? HeldKey = null, LoanKey? FromLoanKey = null, DateOnly? ValueDate = null)
+    : Command<PaymentView>
+{
+    protected override async Task<PaymentView> RunAsync(Call call)
+    {
+        var (loan, key) = (await call.LoanAsync(LoanKey), call.NewPayment());
+        call.Node.Release.Require(Releases.Sixth);
+        // A repeat is not checked again, because the first command may have taken the money.
+        var facts = (await call.Node.Payments.Find(call.Tenant, key))?.Facts ?? await FactsAsync(call, loan);
+        (await call.Node.Payments.Send(new PaymentCommands.AddMove(call.IdOf(key), call.Command, call.User, facts)))
+            .OrThrow();
+        await call.ShownAsync(LoanKey);
+        if (facts.Move?.LoanKey is { } source)
+        {
+            await call.ShownAsync(source);
+            await call.ShownAsync(Settlement.KeyOf(key));
+        }
+        return await call.ShownAsync(key);
+    }
+
+    private async Task<PaymentFacts> FactsAsync(Call call, LoanView loan)
+    {
+        var repayment = new PaymentFacts(PaymentDirection.Repayment, LoanKey, loan.ProjectKey, PaymentRail.Bank, Amount,
+            await call.TodayAsync(), call.User, Target: null, Proof: null, NeedsChecker: false);
+        return (HeldKey, FromLoanKey) switch
+        {
+            (not null, null) => await FromHeldAsync(call, loan, repayment),
+            (null, { } source) => await FromCreditAsync(call, loan, source, repayment),
+            _ => throw RefusedError.Invalid("heldKey", "Name either held money or another loan of the borrower."),
+        };
+    }
+
+    private async Task<PaymentFacts> FromHeldAsync(Call call, LoanView loan, PaymentFacts repayment)
+    {
+        var book = await CashBook.OfAsync(call.Node, call.FloatOf(null));
+        var held = book.FirstOrDefault(entry => entry.Key == HeldKey)?.Facts
+            ?? throw new RefusedError(HeldMoney.NotFound);
+        var facts = repayment with
+        {
+            Rail = held.Account,
+            On = ValueDate ?? (loan.StartDate > held.On ? loan.StartDate.Value : held.On),
+            Proof = held.Reference,
+            NeedsChecker = true,
+            Move = new(HeldKey),
+        };
+        var fault = ValueDates.Fault(facts.On, repayment.On) ?? HeldMoney.UseFault(book, HeldMoney.UseBy(facts));
+        return fault is null ? facts : throw new RefusedError(fault);
+    }
+
+    private async Task<PaymentFacts> FromCreditAsync(Call call, LoanView loan, LoanKey from, PaymentFacts repayment)
+    {
+        if (ValueDate is not null)
+            throw RefusedError.Invalid("valueDate", "Leave the day out: an overpayment moves today.");
+        await call.Node.Payments.Lapse(await call.LoanAsync(from));
+        var (source, lookup) = (await call.LoanAsync(from), call.Get<LoanLookup>());
+        if (from == LoanKey || await lookup.BorrowerOfAsync(call.Tenant, source) is not { } borrower
+            || (await lookup.BorrowerOfAsync(call.Tenant, loan))?.Id != borrower.Id)
+            throw RefusedError.Invalid("loanKey", "An overpayment can move only to another loan of the same borrower.");
+        return source.PayoutUnderWay is null
+            ? repayment with { Move = new(HeldKey: null, from, source.ProjectKey) }
+            : throw new RefusedError(Codes.IllegalState,
+                "Money of this loan is on its way to the borrower. Confirm or stop that payment first.");
+    }
+}
