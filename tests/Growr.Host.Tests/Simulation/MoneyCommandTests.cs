@@ -24,7 +24,7 @@ public sealed class MoneyCommandTests
         // These decide which nodes see or believe what.
         "ListOrganization", "SetNodeTrust", "AcceptNewBooks", "SetPartner", "RemovePartner", "ShareRecord",
         "LinkRecord",
-        // These set an organization's access, limits and policy. Each office keeps the policy STRICT.
+        // These set an organization's access, limits and policy. Each office keeps its policy.
         "SetUpNode", "ConfirmPolicyRequest", "RejectPolicyRequest", "SetOrganizationQuota", "AllowSupport",
         "SuspendOrganization", "ResumeOrganization",
         // This removes all books together, and has guards of its own for money that is still owed.

@@ -14,8 +14,8 @@ using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Simulation;
 
-/// <summary>One organization under the policy STRICT, which is driven through the gate.</summary>
-internal sealed class Office(SimulatedNode node, TenantId tenant)
+/// <summary>One organization, which is driven through the gate.</summary>
+internal sealed class Office(SimulatedNode node, TenantId tenant, ApprovalPolicy policy = ApprovalPolicy.Strict)
 {
     public const string Password = "nine goats under the tree";
 
@@ -34,8 +34,12 @@ internal sealed class Office(SimulatedNode node, TenantId tenant)
     /// <summary>The accounts of the agents whom it employs now.</summary>
     public Dictionary<Agent, Caller> Agents { get; } = [];
 
-    public Caller Admin { get; } = new(Role.OriginatorAdmin, new("first"), tenant, "test");
-    public Caller Second { get; } = new(Role.OriginatorAdmin, new("second"), tenant, "test");
+    public bool IsStrict => policy == ApprovalPolicy.Strict;
+
+    public Caller Admin { get; init; } = new(Role.OriginatorAdmin, new("first"), tenant, "test");
+
+    /// <summary>The admin who approves. Under SOLE it is the first one, who then gives her password.</summary>
+    public Caller Second => field ??= Admin with { User = policy == ApprovalPolicy.Sole ? Admin.User : new("second") };
 
     /// <summary>The providers of its connected wallets.</summary>
     public HashSet<string> Wallets { get; } = [];
@@ -83,9 +87,11 @@ internal sealed class Office(SimulatedNode node, TenantId tenant)
         return await DoAsync(command, Second);
     }
 
-    /// <summary>The first admin sends a command from both of her accounts. True if either was accepted.</summary>
-    public async Task<bool> TryAloneAsync<T>(Command<T> command) =>
-        await IsAcceptedAsync(() => SendAsync(command, Admin))
+    /// <summary>
+    /// Under STRICT, the first admin sends a command from both of her accounts. True if either was accepted.
+    /// </summary>
+    public async Task<bool> TryAloneAsync<T>(Command<T> command) => IsStrict
+        && await IsAcceptedAsync(() => SendAsync(command, Admin))
         | await IsAcceptedAsync(async () => await SendAsync(command, await PuppetAsync()));
 
     /// <summary>Runs a command, and gives the IDs of the proposals that it leaves in the inbox.</summary>
@@ -170,6 +176,8 @@ internal sealed class Office(SimulatedNode node, TenantId tenant)
     private async Task<T> SendAsync<T>(Command<T> command, Caller? by)
     {
         var id = Ids.NewRandom();
+        if (policy == ApprovalPolicy.Sole && ReferenceEquals(by, Second) && command is ApprovingCommand<T> approving)
+            command = approving with { Approval = new(Password, "I have checked it") };
         var answer = await node.Gate.DoAsync(by ?? Admin, id, command);
         await node.StepsDoneAsync();
         node.Accepted.Add(command.GetType());

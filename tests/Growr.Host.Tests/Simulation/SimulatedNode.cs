@@ -57,7 +57,7 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
         var plays = new List<Play>();
         foreach (var story in stories)
         {
-            plays.Add(new(story, await FoundAsync(), await FoundAsync()));
+            plays.Add(new(story, await FoundAsync(story.Policy), await FoundAsync(story.Policy)));
             await plays[^1].OpenAsync();
         }
         for (var day = Story.Start; day <= stories.Max(story => story.End); day = day.AddDays(1))
@@ -169,15 +169,20 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
         await _node.ServeAsync();
     }
 
-    private async Task<Office> FoundAsync()
+    private async Task<Office> FoundAsync(ApprovalPolicy policy)
     {
         var organization = DemoCommand.Cooperative(new(Ids.NewOrdered()), _node.Organizations.Count);
-        organization = organization with { ApprovalPolicy = ApprovalPolicy.Strict };
+        organization = organization with { ApprovalPolicy = policy };
         // The two offices of a story use the two kinds of keys.
         await (_node.Organizations.Count % 2 == 0
             ? _node.AddOrganizationAsync(organization)
             : OlderOrganizations.AddAsync(_node, organization));
         (await _node.Dates.OpenAsync(organization, new("open"), ActorId.System)).OrThrow();
-        return new(this, organization.Id);
+        var lender = new Lender(Gate, organization.Id);
+        // Deciding alone takes an account with a password.
+        return new(this, organization.Id, policy)
+        {
+            Admin = policy == ApprovalPolicy.Sole ? await lender.AdminAsync(lender.Operator) : lender.Admin,
+        };
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Host.Tests.Simulation;
 
@@ -19,6 +20,20 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
 
     /// <summary>The last day. It stays when steps are left out, so that moves which go on for weeks can end.</summary>
     public DateOnly End { get; } = Steps[^1].On;
+
+    /// <summary>The approval policy of both offices.</summary>
+    public ApprovalPolicy Policy { get; init; } = ApprovalPolicy.Strict;
+
+    /// <summary>A story without a fund, and without the moves that expect a second person to stop the first.</summary>
+    public static Story Under(ApprovalPolicy policy, int seed)
+    {
+        var dice = new Random(seed);
+        Func<Play, Task>[] ofTwo =
+            [SubstituteMoves.StandInAsync, LendingMoves.ImportAsync, MishapMoves.MistypeCashAsync];
+        var moves = Move.All.Where(move => !move.NeedsFund && !ofTwo.Contains(move.PlayAsync)
+            && move.PlayAsync.Method.DeclaringType != typeof(LoneMoves));
+        return Of(seed, dice, months: 3, loans: 2, Draw(dice, moves, 30)) with { Policy = policy };
+    }
 
     /// <summary>Each story leaves out half the moves, so that the others meet more often. Every twelfth has a
     /// fund, which makes it twice as dear.</summary>

@@ -2,7 +2,9 @@ using Growr.Features.Rails;
 
 namespace Growr.Host.Tests.Simulation;
 
-/// <summary>One admin, even with a second account, lowers no claim or risk, and sends or redirects no money.</summary>
+/// <summary>
+/// Under STRICT one admin, even with a second account, lowers no claim or risk, and sends or redirects no money.
+/// </summary>
 internal static class OneAdminCheck
 {
     private const string Name = "one admin";
@@ -11,6 +13,8 @@ internal static class OneAdminCheck
     public static async Task AloneAsync(this Play play, string what, Func<Office, Task> attempt)
     {
         await play.Careless.CorrectAsync();
+        if (!play.Careless.IsStrict)
+            return;
         var before = await FiguresAsync(play);
         play.Tell($"One admin tries to {what}.");
         await attempt(play.Careless);

@@ -168,7 +168,7 @@ internal static class MobileMoves
     {
         await ConnectedAsync(play.Careless);
         await play.AloneAsync("connect another paybill",
-            async office => await office.TryAloneAsync(await ProposeAsync(office, "600999")));
+            async office => await office.TryAloneAsync((await ProposeAsync(office, "600999"))!));
     }
 
     private static bool OwesThousands(LoanView loan) => loan.IsRunning() && loan.OutstandingPrincipal.Units() > 2_000;
@@ -195,19 +195,20 @@ internal static class MobileMoves
     private static async Task<Rail> ConnectedAsync(Office office)
     {
         var accounts = office.Host.Gate.Get<RailAccounts>();
-        if (await accounts.OfAsync(office.Tenant) is [])
-            await office.DoAsync(await ProposeAsync(office, "600555"), office.Second);
+        if (await accounts.OfAsync(office.Tenant) is [] && await ProposeAsync(office, "600555") is { } confirm)
+            await office.DoAsync(confirm, office.Second);
         return (await accounts.OfAsync(office.Tenant)).Single();
     }
 
-    private static async Task<ConfirmRail> ProposeAsync(Office office, string paybill)
+    /// <returns>Null under BASIC, which connects it at once.</returns>
+    private static async Task<ConfirmRail?> ProposeAsync(Office office, string paybill)
     {
         var rail = await office.DoAsync(new ConnectRail(Provider, $"{office.Host.Mpesa.Url}/{office.Tenant}",
         [
             new("shortCode", paybill), new("consumerKey", "key"), new("consumerSecret", "secret"),
             new("initiatorName", "clerk"), new("securityCredential", "credential"),
         ]));
-        return new ConfirmRail(Provider, rail.Proposal!.Id);
+        return rail.Proposal is { } proposal ? new ConfirmRail(Provider, proposal.Id) : null;
     }
 
     public static async Task<string> ArriveAsync(Office office, Slip slip, string account)

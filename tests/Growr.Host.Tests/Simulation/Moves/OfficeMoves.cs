@@ -103,7 +103,7 @@ internal static class OfficeMoves
         while (await play.AnyLoanAsync(loan => loan.IsRunning()) is not null)
             await ChangeMoves.WriteOffAsync(play);
         await play.AloneAsync("close the project and accept its loss", CloseAsync);
-        await CloseAsync(play.Careful);
+        await (play.Careless.IsStrict ? CloseAsync(play.Careful) : play.BothAsync(CloseAsync));
         foreach (var borrower in play.Borrowers)
             await RepaymentMoves.ReturnAsync(
                 play, borrower, PaymentDirection.DepositReturn, (await borrower.DepositAsync(play.Careful)).Kes());
