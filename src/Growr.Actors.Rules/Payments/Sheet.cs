@@ -68,6 +68,7 @@ public sealed record Sheet(EntityId Id, SheetView? View) : IAggregate<Sheet, ISh
         {
             Lines = [.. sheet.Lines.Select(one => one with { Paid = one.Booked, PaidBefore = null, Problem = null })],
             Status = SheetStatus.Cancelled,
+            MovedTo = e.MovedTo,
             Reason = e.Reason,
         },
         LineBooked e => With(sheet, [e.LoanKey], line => line with { Booked = line.Paid, PaymentKey = e.PaymentKey }),

@@ -119,6 +119,11 @@ public static class SheetCommands
     public sealed record CancelSheet(
         EntityId EntityId, CommandId CommandId, ActorId By, string Reason, long? ApprovedVersion = null) : ISheetCommand
     {
+        /// <summary>The day to which the meeting is moved. Such a cancellation has no reason, and needs an open sheet.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public DateOnly? MovedTo { get; init; }
+
         IEntityCommand IEntityCommand.AsMeant => this with { ApprovedVersion = null };
     }
 }
@@ -163,7 +168,11 @@ public static class SheetEvents
     public sealed record CancellationProposed(EventMeta Meta, string Reason) : ISheetEvent;
 
     [Since(Releases.Fourth)]
-    public sealed record SheetCancelled(EventMeta Meta, string Reason) : ISheetEvent;
+    public sealed record SheetCancelled(EventMeta Meta, string Reason) : ISheetEvent
+    {
+        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public DateOnly? MovedTo { get; init; }
+    }
 
     [Since(Releases.Fourth)]
     public sealed record LineBooked(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey) : ISheetEvent;

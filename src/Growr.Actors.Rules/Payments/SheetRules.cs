@@ -39,6 +39,9 @@ public static class SheetRules
                 },
             CorrectSheet correct => Correct(sheet, correct, meta),
             ApproveSheet approve => Approve(sheet, approve, meta),
+            CancelSheet { MovedTo: { } day } => sheet.Status == SheetStatus.Open
+                ? Accept<ISheetEvent>(new SheetCancelled(meta, Reason: "") { MovedTo = day })
+                : Refuse(Codes.IllegalState, "Only the meeting of an open sheet can be moved."),
             CancelSheet cancel => Cancel(sheet, cancel, meta),
             _ => throw new UnreachableException(command.GetType().Name),
         };

@@ -42,6 +42,10 @@ public sealed record SheetView(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Reopenings { get; init; }
 
+    /// <summary>The day to which its meeting was moved.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? MovedTo { get; init; }
+
     /// <summary>True if no amounts were ever entered on it.</summary>
     [JsonIgnore]
     public bool IsBlank => SentBy is null && Lines.All(line => line.Number == 0);

@@ -5,9 +5,9 @@ using Growr.Features.Accounts.Approving;
 namespace Growr.Features.Sheets;
 
 /// <summary>
-/// Cancels a sheet while nothing of it is booked. Members who had something due are told that no payment was recorded.
-/// If the agent is charged with cash on it, this is a proposal until a second admin sends it too. `approveSheet` and
-/// `correctSheet` end the proposal.
+/// Cancels a sheet while nothing of it is booked. Unless its day is still to come, members who had something due are
+/// told that no payment was recorded. If the agent is charged with cash on it, this is a proposal until a second admin
+/// sends it too. `approveSheet` and `correctSheet` end the proposal.
 /// </summary>
 /// <param name="Id">ID of the sheet.</param>
 /// <param name="Reason">The reason in words, up to 500 characters. It is kept for good, so name no borrower.</param>

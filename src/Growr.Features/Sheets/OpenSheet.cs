@@ -20,8 +20,18 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
     protected override Task<ShownSheet> RunAsync(Call call) =>
         call.Get<Groups>().Turns.RunAsync([$"{call.Tenant}/{GroupId}"], () => OpenAsync(call));
 
-    protected override async Task<ShownSheet> RepeatAsync(Call call) =>
+    protected override Task<ShownSheet> RepeatAsync(Call call) => ShownAsync(call);
+
+    internal async Task<ShownSheet> ShownAsync(Call call) =>
         await ShownSheet.OfAsync(call, await call.SheetAsync(SheetId(call)));
+
+    /// <exception cref="RefusedError">This sheet could not be opened even if the other one were cancelled.</exception>
+    internal async Task RequirePossibleInsteadOfAsync(Call call, SheetView other)
+    {
+        await RequirePossibleAsync(call, await GroupAsync(call), await call.TodayAsync(), except: other.Id);
+        if (await call.Get<SheetIndex>().FindAsync(call.Tenant, SheetId(call)) is { CanReopen: false })
+            throw new RefusedError(Codes.IllegalState, "The group already has a sheet for this day.", "on");
+    }
 
     internal static void Carry(Carrying carrying)
     {
@@ -34,10 +44,13 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
     private static string IdOf(OrganizationKeys keys, TenantId tenant, string group, DateOnly day) =>
         keys.CarriedId("sheet", new(tenant.Value), new($"{group}/{day.DayNumber}"));
 
-    private async Task<ShownSheet> OpenAsync(Call call)
+    private async Task<GroupView> GroupAsync(Call call) =>
+        (await call.Get<Groups>().OfAsync(call, Input.Id(GroupId))).FirstOrDefault() ?? throw Groups.Unknown;
+
+    /// <summary>The caller holds the group's turn.</summary>
+    internal async Task<ShownSheet> OpenAsync(Call call)
     {
-        var group = (await call.Get<Groups>().OfAsync(call, Input.Id(GroupId))).FirstOrDefault()
-            ?? throw Groups.Unknown;
+        var group = await GroupAsync(call);
         var id = SheetId(call);
         var index = call.Get<SheetIndex>();
         if (await index.FindAsync(call.Tenant, id) is { } known && !await ReopensAsync(call, known))
@@ -66,7 +79,7 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
         && call.Node.Release.TryRequire(Releases.Fifth);
 
     /// <returns>The agent whose cash it will be.</returns>
-    private async Task<ActorId> RequirePossibleAsync(Call call, GroupView group, DateOnly today)
+    private async Task<ActorId> RequirePossibleAsync(Call call, GroupView group, DateOnly today, string? except = null)
     {
         if (call.Organization.AgentCashMax is not { } max)
             throw new RefusedError(Codes.IllegalState, "Collection sheets are off. An admin turns them on by setting "
@@ -81,7 +94,7 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
             || (On >= today && await call.Get<UserAccounts>().FindAsync(agent) is not { Status: UserStatus.Active }))
             throw new RefusedError(Codes.IllegalState, "This group has no active agent. An admin must give it one.");
         var sheets = await call.Get<SheetIndex>().UnsettledAsync(call.Tenant);
-        var open = sheets.FindAll(sheet => sheet.Status == SheetStatus.Open);
+        var open = sheets.FindAll(sheet => sheet.Status == SheetStatus.Open && sheet.Id != except);
         if (open.Find(sheet => sheet.GroupId == GroupId) is { } other)
             throw new RefusedError(Codes.IllegalState, $"The sheet of this group for {ValueDate.Text(other.On)} is "
                 + $"still open. Send it first, or have an admin cancel it.");

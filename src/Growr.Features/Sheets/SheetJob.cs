@@ -51,10 +51,11 @@ internal sealed partial class SheetJob(
         await MeetingDays.FollowAsync(node, tenant, sheet);
         var (today, told) = (await node.TodayAsync(tenant), row.Told.Split(' ', StringSplitOptions.RemoveEmptyEntries));
         var news = SheetNews.Of(sheet, today).Where(one => !told.Contains(one.Id)).ToList();
-        foreach (var one in news)
+        var isCalledOff = SheetNews.IsCalledOff(sheet, today);
+        foreach (var one in isCalledOff ? [] : news)
             await TellAsync(tenant, sheet, one);
         var ids = told.Concat(news.Select(one => one.Id)).ToList();
-        if (!SheetNews.IsAwaited(sheet, today) && !told.Contains(Drawn))
+        if (!SheetNews.IsAwaited(sheet, today) && !isCalledOff && !told.Contains(Drawn))
         {
             await visits.DrawAsync(tenant, sheet, await UnreachedAsync(tenant, sheet));
             ids.Add(Drawn);
@@ -72,7 +73,8 @@ internal sealed partial class SheetJob(
             return;
         if (news.Kind == SheetNewsKind.Short)
         {
-            await visits.AddShortAsync(sheet, to, news.Turn, texts.Reaches(to));
+            if (news.Line.Paid < news.Line.Sent || !HasPaidOtherwise(loan, sheet.On))
+                await visits.AddShortAsync(sheet, to, news.Turn, texts.Reaches(to));
             return;
         }
         // A borrower who has paid in another way that day has its receipt, and would be misled.
@@ -84,6 +86,10 @@ internal sealed partial class SheetJob(
             outbox.NameOf(tenant), [("inst", news.Line.Paid), ("due", sheet.On), ("office", office)]);
         await texts.AddAsync(to, $"{sheet.Id}:{news.Id}", MessageKind.News, text, isAwaited: false);
     }
+
+    // A payment after the meeting must not hide one that the agent has kept.
+    private static bool HasPaidOtherwise(LoanView loan, DateOnly meetingOn) =>
+        loan.Schedule.All(line => line.Due > meetingOn || line.SettledOn <= meetingOn);
 
     private async Task<List<User>> UnreachedAsync(TenantId tenant, SheetView sheet)
     {

@@ -23,6 +23,10 @@ internal sealed record SheetNews(int Place, SheetLine Line, SheetNewsKind Kind, 
     public static bool IsAwaited(SheetView sheet, DateOnly today) =>
         sheet.Status == SheetStatus.Open && !SheetRules.IsLate(sheet.On, today);
 
+    /// <summary>Whether the meeting was moved, or was cancelled before its day. Nobody can have paid at it.</summary>
+    public static bool IsCalledOff(SheetView sheet, DateOnly today) =>
+        sheet.CanReopen && (sheet.MovedTo is not null || today < sheet.On);
+
     private static IEnumerable<SheetNews> Of(SheetView sheet, int place, SheetLine line)
     {
         var isWaiting = sheet.Status == SheetStatus.Waiting;

@@ -38,6 +38,9 @@ internal sealed record ShownSheet(
     /// <summary>Why it was cancelled, or is proposed to be; otherwise null.</summary>
     public string? Reason { get; init; }
 
+    /// <summary>The day to which its meeting was moved; otherwise null.</summary>
+    public DateOnly? MovedTo { get; init; }
+
     /// <summary>Version of the sheet, to send as `expectedVersion` with `approveSheet`.</summary>
     public long Version { get; init; }
 
@@ -69,9 +72,10 @@ internal sealed record ShownSheet(
             EnteredBy = sheet.EnteredBy,
             Conflicts = sheet.Conflicts,
             CancelProposedBy = sheet.CancelProposedBy,
-            Reason = sheet is { Status: SheetStatus.Cancelled } or { CancelProposedBy: not null }
+            Reason = sheet is { Status: SheetStatus.Cancelled, MovedTo: null } or { CancelProposedBy: not null }
                 ? call.Get<AccountKeys>().OpenReason(call.Tenant, sheet.Reason!)
                 : null,
+            MovedTo = sheet.MovedTo,
             Version = sheet.Version,
         };
 

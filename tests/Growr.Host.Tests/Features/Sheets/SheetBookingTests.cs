@@ -171,6 +171,7 @@ public sealed class SheetBookingTests(CashPhoneHouse house) : SheetStory(house),
             other.DoAsync(new OpenSheet(group, await Meeting.TodayAsync())), other.DoAsync(Meeting.Filled(sheet, 1)),
             other.DoAsync(new CorrectSheet(sheet.Id, Meeting.Loans[0], Kes("1"), "Less.")),
             other.DoAsync(new ApproveSheet(sheet.Id)), other.DoAsync(new CancelSheet(sheet.Id, "Rain.")),
+            other.DoAsync(new MoveMeeting(sheet.Id, sheet.On.AddDays(1))),
             other.DoAsync(new ConfirmDeposit(Meeting.Agent.User, "SLIP")),
         ];
         Assert.All(await Task.WhenAll(tried.Select(CodeOfAsync)), code => Assert.Equal(Codes.NotFound, code));

@@ -50,7 +50,16 @@ internal static class GroupMoves
         if (play.Group is not { IsRepaid: false, IsOnSchedule: true })
             return;
         play.Tell("From now on the group meets two days later in the week.");
-        await PostponeAsync(play, days: 2);
+        var group = play.Group;
+        var day = group.NextMeeting.AddDays(2);
+        if (day > play.Today.AddDays(7))
+        {
+            await PostponeAsync(play, days: 2);
+            return;
+        }
+        await play.BothAsync(office => office.DoAsync(new MoveMeeting(group.Sheet[office].Id, day)));
+        group.IsOnSchedule = false;
+        await PlanMeetingAsync(play, day);
     }
 
     private static async Task PostponeAsync(Play play, int days)
