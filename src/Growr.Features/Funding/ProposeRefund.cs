@@ -23,7 +23,7 @@ internal sealed record ProposeRefund(ProjectKey ProjectKey, OutgoingFunding Fund
         await call.CheckValueDateAsync(Funding.ValueDate);
         if (Funding.WithheldTax is not null)
             call.Node.Release.Require(Releases.Fifth);
-        var entry = new HandEntry.Refund(call.FundsOf(ProjectKey), Funding.Proof);
+        var entry = Funding.AsEntry(call.FundsOf(ProjectKey), key);
         return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, key));
     }
 

@@ -23,7 +23,7 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
         var rule = approved is null ? await RuleAsync(call, account, row) : null;
         if (Funding.WithheldTax is not null)
             call.Node.Release.Require(Releases.Fifth);
-        var entry = new HandEntry.Refund(call.FundsOf(ProjectKey), Funding.Proof);
+        var entry = Funding.AsEntry(call.FundsOf(ProjectKey), row.Key);
         var shown = await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, row, rule));
         if (rule is not null)
             await call.TellAsync(rule, account, row);

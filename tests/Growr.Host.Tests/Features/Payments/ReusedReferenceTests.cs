@@ -72,6 +72,11 @@ public sealed class ReusedReferenceTests(LedgerHouse house)
 
         await RefusesAsync(Codes.Duplicate, lender.DoAsync(second));
         await AssertMatchesAsync("FT2702", (house.Today, 100_000));
+        var back =
+            new OutgoingFunding { SourceId = "own", Amount = Kes("400"), Proof = "FT9", ValueDate = house.Today };
+        await lender.DoAsync(new Refund(lender.Project, back));
+        await lender.DoAsync(new Refund(second.ProjectKey, back with { ReusesReference = true }));
+        await AssertMatchesAsync("FT9", (house.Today, -800));
     }
 
     private async Task AssertMatchesAsync(string reference, params (DateOnly On, int Amount)[] lines)
