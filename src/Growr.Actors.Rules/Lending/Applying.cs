@@ -126,12 +126,15 @@ internal static class Applying
     /// </summary>
     private static bool MayBeDecided(FailedCheck failure) => failure.Code == Codes.StatusUnavailable;
 
-    /// <summary>Unknown debts wait for an admin in any project, or one silent partner would decline all.</summary>
+    /// <summary>
+    /// Unknown debts wait for an admin in any project, or one silent partner would decline all, and one borrower all
+    /// namesakes.
+    /// </summary>
     private static ApprovalMode ModeOf(Loan loan, ProjectReplies.LoanReserved held) =>
         Failures(loan).Exists(IsUnknownDebt) ? ApprovalMode.Manual : held.ApprovalMode;
 
     private static bool IsUnknownDebt(FailedCheck failure) =>
-        failure.Check is Checks.OtherLoans or Checks.Affordable && MayBeDecided(failure);
+        failure.Check is Checks.OtherLoans or Checks.Affordable or Checks.OtherAccounts && MayBeDecided(failure);
 
     /// <summary>What verification found, and what its result cannot be used for.</summary>
     private static ImmutableList<FailedCheck> Failures(Loan loan)

@@ -53,6 +53,7 @@ internal sealed partial class CriteriaReader
             Affordability = root.Member("affordability") is { } terms ? Affordability(terms, credentials) : null,
             DebtsElsewhere = asksPartners,
             DeclineTexts = Texts(root),
+            IsOfProject = true,
             Json = json,
         };
     }

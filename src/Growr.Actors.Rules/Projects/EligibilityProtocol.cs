@@ -25,6 +25,9 @@ public sealed record EligibilityCriteria
     /// <summary>Whether the lender's partners are asked what the borrower owes them.</summary>
     public bool DebtsElsewhere { get; init; }
 
+    /// <summary>False for what a verifier elsewhere asks of a record.</summary>
+    public bool IsOfProject { get; init; }
+
     /// <summary>Text ids for the borrower, by reason code.</summary>
     public ImmutableDictionary<string, string> DeclineTexts { get; init; } = ImmutableDictionary<string, string>.Empty;
 

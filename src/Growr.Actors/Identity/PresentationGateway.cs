@@ -95,7 +95,8 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
                 value = null;
             switch (value is null or CredentialStatus.Superseded ? await AnewAsync(id.Tenant, one) ?? value : value)
             {
-                case null when !unproven.Any(check => (check.CredentialId ?? one.CredentialId) == one.CredentialId):
+                case null when !unproven.Any(check =>
+                    check.Check == Checks.Status && (check.CredentialId ?? one.CredentialId) == one.CredentialId):
                     unknown = Decision.Refuse(Codes.StatusUnavailable,
                         "The issuer of a credential that this loan was approved for cannot be asked whether it is "
                             + "still valid. Try again later, or cancel the loan.",

@@ -20,6 +20,9 @@ internal static class CarriedAccounts
             (keys, number) => MemberImports.NumberHash(keys, tenant, number) ?? "");
         carrying.Rehash("identities", nameof(IdentityRow.Hash), KeptIdentities(carrying),
             (keys, identity) => Identities.HashOf(keys, tenant, identity));
+        // Not every name can be hashed again, so the next host notes them all anew.
+        carrying.Data.Tables.Run("""DELETE FROM identities WHERE "Hash" LIKE @p1 OR "Hash" LIKE @p2""",
+            $"{IdentityMarks.ProvenName}%", $"{IdentityMarks.AccountName}%");
         carrying.Rehash("subjects", nameof(SubjectRow.Hash), carrying.Applications(),
             (keys, application) => Subjects.HashOf(keys, tenant, application.SubjectDid));
         foreach (var row in carrying.Rows<SubjectRow>())
@@ -67,7 +70,7 @@ internal static class CarriedAccounts
         select JsonSerializer.Deserialize<Membership>(membership)!.Number;
 
     // What only a person's own wallet has shown is noted again when it is next shown.
-    private static IEnumerable<string> KeptIdentities(Carrying carrying)
+    private static IEnumerable<IdentityKey> KeptIdentities(Carrying carrying)
     {
         foreach (var person in carrying.Rows<IdentityRow>().Select(row => new ActorId(row.UserId)).Distinct())
         {
@@ -76,7 +79,11 @@ internal static class CarriedAccounts
                 || !OpenRecord.TryOpen(id, record, KeysOf(carrying, person), out var opened)) continue;
             using (opened)
                 foreach (var identity in opened.Credentials.SelectMany(held => KycIdentity.Of(held.Content)))
+                {
                     yield return identity;
+                    // Releases up to 1.4.0 have noted names like documents.
+                    yield return identity with { Kind = IdentityKind.Document };
+                }
         }
     }
 

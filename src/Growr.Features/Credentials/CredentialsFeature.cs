@@ -9,12 +9,12 @@ namespace Growr.Features.Credentials;
 internal sealed class CredentialsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<CreditHistories>().Service<PassphraseWork>().Service<WaitingCredentials>()
+        .Service<CreditHistories>().Service<PassphraseWork>().Service<WaitingCredentials>().Service<IdentityNotes>()
         .Table<WaitingCredentialRow>(
             "waiting_credentials", TableOwner.Organization, table => table.HasKey(row => new { row.UserId, row.Id }))
         .Travels("waiting_credentials")
         .DeletedWithAccount(WaitingCredentials.RowsOf)
         .DeletedAfter(TimeSpan.Zero, (db, now) => db.Set<WaitingCredentialRow>().Where(row => row.ExpiresAt < now))
         .Carried(CreditHistories.Carry)
-        .Job<WalletDefaults>().Cursor(WalletDefaults.Cursor);
+        .Job<EarlierIdentities>().Job<WalletDefaults>().Cursor(WalletDefaults.Cursor);
 }

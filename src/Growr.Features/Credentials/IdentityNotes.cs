@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Eligibility;
@@ -21,18 +23,27 @@ internal sealed class IdentityNotes(GrowrNode node, Identities identities)
         IEnumerable<HeldCredential> kept) =>
         await identities.NoteAsync(person, await HashesAsync(tenant, project, answer, kept));
 
-    /// <summary>What <see cref="NoteAsync"/> would note.</summary>
+    /// <summary>Notes whom the organization has vouched for. A mistyped number must not decline anybody.</summary>
+    public Task NoteIssuedAsync(TenantId tenant, ActorId person, string category, JsonObject claims) =>
+        category != "kyc" ? Task.CompletedTask : identities.NoteAsync(person,
+            KycIdentity.Of(JsonSerializer.SerializeToElement(claims))
+                .Where(identity => identity.Kind != IdentityKind.Document)
+                .Select(identity => identities.HashOf(tenant, identity)));
+
+    /// <summary>What <see cref="NoteAsync"/> would note. Without an answer, only what is kept counts.</summary>
     public async Task<List<string>> HashesAsync(
-        TenantId tenant, ProjectKey project, ShownCredentials answer, IEnumerable<HeldCredential> kept)
+        TenantId tenant, ProjectKey project, ShownCredentials? answer, IEnumerable<HeldCredential> kept)
     {
         var verifiers = node.Verifiers.For(tenant);
         var trusted = verifiers.Of(tenant).Environment.Issuers;
         var now = node.Now;
-        var named = answer.Criteria.Credentials.Where(one => one.Types.Contains(CredentialCategory.VctOf("kyc"))).SelectMany(one => one.Issuers).ToHashSet(StringComparer.Ordinal);
+        var named = (answer?.Criteria.Credentials ?? [])
+            .Where(one => one.Types.Contains(CredentialCategory.VctOf("kyc")))
+            .SelectMany(one => one.Issuers).ToHashSet(StringComparer.Ordinal);
         // What came in with a wallet's file nobody has checked yet.
         var own = kept.Where(held => IsTrusted(held.Content) && KycIdentity.Of(held.Content).Count > 0).ToList();
         await Task.WhenAll(own.Select(held => verifiers.LearnKeyAsync(held.Content.KeyId)));
-        return [.. answer.Presentations.Select(shown => shown.Read()?.Content).OfType<PresentedCredential>()
+        return [.. (answer?.Presentations ?? []).Select(shown => shown.Read()?.Content).OfType<PresentedCredential>()
             .Where(IsTrusted).Concat(own.Where(held => held.IsIssued(verifiers)).Select(held => held.Content))
             .SelectMany(KycIdentity.Of).Select(identity => identities.HashOf(tenant, identity)).Distinct()];
 

@@ -41,6 +41,7 @@ internal sealed record IssueVC(NewCredential Credential, bool WaitsForWallet = f
         var issued = record.Custodian == Custodian.Self
             ? await call.Get<WaitingCredentials>().IssueAsync(id, order)
             : await RecordIssuance.IssueAsync(call.Node, id, order);
+        await call.Get<IdentityNotes>().NoteIssuedAsync(call.Tenant, order.Person, order.Category, order.Claims);
         // If the borrower was waiting for such a credential, that is over.
         (await call.Node.Entities.Send(new IssuerCommands.AnswerWish(
             call.IssuerId(), new($"{call.Command}:answer"), call.User, Credential.BorrowerId, Credential.Category)))

@@ -22,6 +22,7 @@ internal sealed record OfferCredential(NewCredential Credential) : Command<Crede
         await call.Get<Borrowers>().OfAsync(call, Credential.BorrowerId);
         var terms = TermsOf(call, call.NewId("offer"));
         var (link, expiresAt) = issuance.Offer(terms);
+        await call.Get<IdentityNotes>().NoteIssuedAsync(call.Tenant, terms.Person, terms.Category, terms.Claims);
         // Where the borrower can be sent the code, the issuer does not see it, and so cannot take up the offer.
         var borrower = (await call.Get<UserAccounts>().FindAsync(Credential.BorrowerId))!;
         var letter = Letter.Credential(borrower.Locale, Sender.Of(call.Organization), terms.TransactionCode);

@@ -6,9 +6,9 @@ using Growr.Features.Loans;
 namespace Growr.Features.OpenId;
 
 /// <summary>What fields of the API and the places of wallets share.</summary>
-internal sealed class OpenIdDesks(GrowrNode node, Identities identities, LoanLookup loans) : IBorrowerData
+internal sealed class OpenIdDesks(GrowrNode node, IdentityNotes identities, LoanLookup loans) : IBorrowerData
 {
-    public WalletDesk Wallets { get; } = new(node, new IdentityNotes(node, identities), loans, node.Settings.PublicUrl);
+    public WalletDesk Wallets { get; } = new(node, identities, loans, node.Settings.PublicUrl);
 
     public IssuanceDesk Issuance { get; } = new(node, node.Settings.PublicUrl);
 

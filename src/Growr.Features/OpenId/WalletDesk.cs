@@ -77,6 +77,7 @@ internal sealed class WalletDesk(GrowrNode node, IdentityNotes identities, LoanL
         {
             VerifierName = node.FindOrganization(id.Tenant)?.Name,
             AsksPartners = CriteriaOf(id, request).DebtsElsewhere,
+            ComparesIdentity = KycIdentity.AskedIn(CriteriaOf(id, request)).Any(),
         }.Sign(node.Settings.Clock.GetUtcNow(), request.ExpiresAt, signer);
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Identity;
+using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
@@ -20,7 +21,7 @@ namespace Growr.Features.Origination;
 /// </summary>
 internal sealed class Applications(
     GrowrNode node, Identities holders, Subjects subjects, ApplicantLocks applicants, LoanLookup lookup,
-    AccountsStore store, FreeCapital capital)
+    AccountsStore store, FreeCapital capital, IdentityNotes notes)
 {
     /// <param name="call">Of whom applies.</param>
     /// <param name="borrower">For whom.</param>
@@ -49,8 +50,7 @@ internal sealed class Applications(
         };
         await borrower.NoteProjectAsync();
         // Hashes of who she is, as credentials say that the node keeps for her or that she shows.
-        var proven = await new IdentityNotes(node, holders)
-            .HashesAsync(tenant, project.Key, shown, await borrower.CredentialsAsync());
+        var proven = await notes.HashesAsync(tenant, project.Key, shown, await borrower.CredentialsAsync());
         var known = await holders.OfAsync(borrower.Id);
         var identities = known.Union(proven).ToList();
         var answer = await applicants.RunAsync([borrower.Id.Value, .. identities], () =>
@@ -68,15 +68,18 @@ internal sealed class Applications(
 
         async Task<CommandReply> DecideAsync(Money? tooLittle)
         {
-            var failures = await FailuresAsync(tenant, borrower, project, tooLittle, identities,
+            var failures = await FailuresAsync(tenant, borrower, project, tooLittle,
                 shown.Criteria.Affordability is null ? null : application.Verification, application.IsTopUp);
+            if (await DuplicateAsync(call, borrower, new(identities), application, shown) is { } duplicate)
+                failures.Add(duplicate);
             if (application.IsTopUp && await TopUpFailureAsync(call, borrower, project, application) is { } tooSmall)
                 failures.Add(tooSmall);
             if (RateCap.FailureOf(call.Organization, project.Offer, application) is { } tooDear) failures.Add(tooDear);
             if (SeniorChecks.FailureOf(senior, project.Offer, application, isFree: tooLittle is null) is { } kept)
                 failures.Add(kept);
             // Before the loan, so that no crash leaves one that the next application would not find.
-            await store.WriteAsync([subjects.Noting(tenant, borrower.Subject, borrower.Id, failures is [] ? key : null),
+            var mayBegin = failures.TrueForAll(failure => failure.Code == Codes.StatusUnavailable);
+            await store.WriteAsync([subjects.Noting(tenant, borrower.Subject, borrower.Id, mayBegin ? key : null),
                 .. Identities.Noting(borrower.Id, proven.Except(known))]);
             var reply = await ApplyAsync(With(application.Verification, [.. failures]));
             // A repeat finds other things by now. It says what was said first, so that it gets the first answer.
@@ -89,6 +92,17 @@ internal sealed class Applications(
 
         Task<CommandReply> ApplyAsync(VerificationOutcome verification) => node.Lending.Send(new LoanCommands.Apply(
             id, call.Command, call.ActorAs(application.SubjectDid), application with { Verification = verification }));
+    }
+
+    /// <summary>The other accounts with one of these marks that have a loan or an open application.</summary>
+    public async IAsyncEnumerable<ActorId> BorrowingAsync(TenantId tenant, ActorId person, IReadOnlyList<string> marks)
+    {
+        foreach (var other in await holders.OthersAsync(person, marks))
+        {
+            using var names = await NamesAsync(tenant, other);
+            if (names is not null && (await LoansAsync(tenant, other, names)).AreAny)
+                yield return other;
+        }
     }
 
     /// <summary>Whether what was shown is signed by who it says, and not only whether it is enough.</summary>
@@ -105,7 +119,7 @@ internal sealed class Applications(
         failures.IsEmpty ? outcome : outcome with { IsEligible = false, Failures = [.. outcome.Failures, .. failures] };
 
     private async Task<List<FailedCheck>> FailuresAsync(TenantId tenant, Applicant borrower, ProjectView project,
-        Money? tooLittle, List<string> identities, VerificationOutcome? ofIncome, bool isTopUp)
+        Money? tooLittle, VerificationOutcome? ofIncome, bool isTopUp)
     {
         var failures = new List<FailedCheck>();
         if (tooLittle is { } free)
@@ -120,15 +134,22 @@ internal sealed class Applications(
         if (own.Running > 0 && ofIncome is not null && await HasBorrowedSinceAsync(tenant, names, ofIncome))
             failures.Add(new FailedCheck(Checks.Result, Codes.NotEligible,
                 "the borrower has signed another loan since the income was checked; apply again."));
-        foreach (var other in await holders.OthersAsync(borrower.Id, identities))
-        {
-            using var others = await NamesAsync(tenant, other);
-            if (others is null || !(await LoansAsync(tenant, other, others)).AreAny) continue;
-            failures.Add(new FailedCheck(Checks.OtherAccounts, Codes.NotEligible,
-                "somebody with the same identity has a loan under another account."));
-            break;
-        }
         return failures;
+    }
+
+    /// <summary>Check 16. Only the same document declines, and any doubt goes to an admin.</summary>
+    private async Task<FailedCheck?> DuplicateAsync(
+        Call call, Applicant borrower, IdentityMarks marks, LoanApplication application, ShownCredentials shown)
+    {
+        if (await BorrowingAsync(call.Tenant, borrower.Id, marks.OfSamePerson).AnyAsync())
+            return IdentityMarks.SamePerson;
+        if (await BorrowingAsync(call.Tenant, borrower.Id, marks.OfNamesakes).AnyAsync())
+            return IdentityMarks.Namesake;
+        if (marks.AreIdentifying || KycIdentity.AskedIn(shown.Criteria).ToList() is not [_, ..] asked)
+            return null;
+        // The criteria may also accept other credentials in its place.
+        var result = (await call.FindRequestAsync(application.Verification.ResultId!))!.Result!;
+        return result.Checks.Any(check => asked.Contains(check.CredentialId!)) ? IdentityMarks.Unidentified : null;
     }
 
     /// <summary>The office chooses the loan to settle only at the payout, so the smallest payoff counts.</summary>

@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tests.Support;
@@ -86,6 +87,9 @@ public sealed class LoanApplicationTests
         Assert.Equal(unknown, Assert.Single(Assert.IsType<LoanView>(Settled(ApprovalMode.Manual, unknown).Answer(new LoanQueries.GetLoan(Id))).Unproven));
         Assert.Equal(["STATUS_UNAVAILABLE: kyc: ListUnavailable"], Settled(ApprovalMode.Auto, unknown).Declined!.Reasons);
         Assert.True(Assert.IsType<LoanEvents.ApplicationDeclined>(_stories.Events[^1]).IsHeld);
+        Assert.Equal(LoanStatus.Draft, Settled(ApprovalMode.Auto, IdentityMarks.Namesake).Status);
+        Assert.Equal(LoanStatus.Draft, Settled(ApprovalMode.Auto, IdentityMarks.Unidentified).Status);
+        Assert.NotNull(Settled(ApprovalMode.Manual, IdentityMarks.SamePerson).Declined);
         Assert.Equal(2, Settled(ApprovalMode.Manual, unknown, new FailedCheck(9, Codes.VcRevoked, "mem: Revoked")).Declined!.Reasons.Length);
 
         Loan Settled(ApprovalMode mode, params FailedCheck[] failures)

@@ -52,8 +52,9 @@ internal sealed class Applicants(WebApplication server) : IAsyncDisposable
         using var person = new Person("Achieng");
         string[] wallet =
         [
-            Issue(0, "kyc", person, """
-                { "given_name": "Achieng", "family_name": "Demo", "birthdate": "1990-04-02", "kyc_level": "STANDARD",
+            Issue(0, "kyc", person, $$"""
+                { "given_name": "Achieng", "family_name": "{{person.Signer.Key.Thumbprint()}}",
+                  "birthdate": "1990-04-02", "kyc_level": "STANDARD",
                   "aml_clear": true, "checked_at": "2025-09-01", "address": { "country": "KE", "region": "Kisumu" } }
                 """),
             Issue(1, "community-membership", person, $$"""

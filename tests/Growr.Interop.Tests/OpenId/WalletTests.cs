@@ -21,7 +21,8 @@ public sealed class WalletTests(LendingNode node) : IClassFixture<LendingNode>
         Assert.True(result.GetProperty("isEligible").GetBoolean(), result.ToString());
         var disclosed = string.Join('\n', shown.GetProperty("shown").GetProperty("kyc")[0].GetString()!.Split('~')[1..^1].Select(part => Encoding.UTF8.GetString(System.Buffers.Text.Base64Url.DecodeFromChars(part))));
         Assert.Contains("aml_clear", disclosed, StringComparison.Ordinal);
-        Assert.DoesNotContain("Amina", disclosed, StringComparison.Ordinal);
+        Assert.Contains("Amina", disclosed, StringComparison.Ordinal);
+        Assert.DoesNotContain("checked_at", disclosed, StringComparison.Ordinal);
         InteropCase.Tell($"Disclosed: {disclosed.Replace('\n', ' ')}");
     }
 

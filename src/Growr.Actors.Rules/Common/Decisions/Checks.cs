@@ -42,6 +42,7 @@ public static class Checks
             + "written-off one, and fewer running loans than `openLoansPerBorrowerMax`", Codes.NotEligible,
             Codes.StatusUnavailable),
         new(Affordable, "the instalment is affordable, where the criteria ask for that", Codes.NotEligible),
-        new(OtherAccounts, "the same person does not have such loans under another account", Codes.NotEligible),
+        new(OtherAccounts, "the same person does not have such loans under another account", Codes.NotEligible,
+            Codes.StatusUnavailable),
     ];
 }

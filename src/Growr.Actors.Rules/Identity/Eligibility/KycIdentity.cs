@@ -1,29 +1,63 @@
+using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Schemas;
+using Growr.Actors.Projects;
 
 namespace Growr.Actors.Identity.Eligibility;
 
-/// <summary>
-/// By what two identity credentials are known to be of one person: the digest of her national id, or else names and date of birth. Personal data: to be
-/// hashed with a key at once, never stored, never logged.
-/// </summary>
+/// <summary>What identity credentials are compared by, to find one person's several accounts.</summary>
 public static class KycIdentity
 {
-    /// <summary>
-    /// Empty when it is no identity credential, or does not show enough. Two when the name has accents: earlier releases noted it in the letters in which it
-    /// was typed, composed or not.
-    /// </summary>
-    public static IReadOnlyList<string> Of(PresentedCredential credential)
+    /// <summary>What a wallet must show. A number adds nothing, because a wallet can claim to have none.</summary>
+    public static IReadOnlyList<ClaimPath> Claims { get; } =
+        [ClaimPath.Of("given_name"), ClaimPath.Of("family_name"), ClaimPath.Of("birthdate")];
+
+    /// <summary>The IDs under which a project asks for an identity credential, and for no other kind.</summary>
+    public static IEnumerable<string> AskedIn(EligibilityCriteria criteria) => criteria.Credentials
+        .Where(wanted => criteria.IsOfProject && wanted.Types.All(type => type == Type)).Select(wanted => wanted.Id);
+
+    /// <summary>Empty if it is not an identity credential, or does not show enough.</summary>
+    public static IReadOnlyList<IdentityKey> Of(PresentedCredential credential) =>
+        credential.Type == Type ? Of(credential.ShownClaims()) : [];
+
+    /// <summary>The keys in the claims of an identity credential.</summary>
+    public static IReadOnlyList<IdentityKey> Of(JsonElement claims) => [.. OfNumber(claims), .. OfNames(claims)];
+
+    /// <summary>The key of a borrower of whom only the account's name is known.</summary>
+    public static IdentityKey OfAccount(string name) => new(IdentityKind.AccountName, $"words\0{Words(name)}");
+
+    private static IEnumerable<IdentityKey> OfNumber(JsonElement claims)
     {
-        if (credential.Type != CredentialCategory.VctOf("kyc")) return [];
-        var claims = credential.ShownClaims();
-        if (claims.Text("national_id_digest") is { } digest) return [$"id\0{claims.Text("national_id_type")}\0{digest}"];
-        if (claims.Text("given_name") is not { } given || claims.Text("family_name") is not { } family || claims.Text("birthdate") is not { } birthdate) return [];
-        var name = $"name\0{Plain(given)}\0{Plain(family)}\0{birthdate}";
-        return [.. new[] { TypedText.Composed(name), TypedText.Decomposed(name) }.Distinct()];
+        if (claims.Text("national_id_digest") is not { } digest)
+            yield break;
+        yield return new(IdentityKind.Document, $"id\0{claims.Text("national_id_type")}\0{digest}");
+        yield return new(IdentityKind.Likeness, $"number\0{digest}");
     }
 
-    // The same name, however it was typed.
-    private static string Plain(string name) => string.Join(' ', name.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).ToUpperInvariant();
+    private static IEnumerable<IdentityKey> OfNames(JsonElement claims)
+    {
+        if (claims.Text("given_name") is not { } given || claims.Text("family_name") is not { } family
+            || claims.Text("birthdate") is not { } birthdate)
+            yield break;
+        // Releases up to 1.4.0 have noted this form, with accents composed or not.
+        var typed = $"name\0{Plain(given)}\0{Plain(family)}\0{birthdate}";
+        foreach (var form in new[] { TypedText.Composed(typed), TypedText.Decomposed(typed) }.Distinct())
+            yield return new(IdentityKind.Likeness, form);
+        yield return new(IdentityKind.Likeness, $"person\0{Words($"{given} {family}")}\0{birthdate}");
+        yield return OfAccount($"{given} {family}") with { Kind = IdentityKind.ProvenName };
+    }
+
+    private static string Plain(string name) =>
+        string.Join(' ', name.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).ToUpperInvariant();
+
+    // The same name in any order, and without accents, apostrophes and hyphens.
+    private static string Words(string name)
+    {
+        var letters = TypedText.Decomposed(Plain(name.Replace('-', ' ')))
+            .Where(sign => char.IsLetterOrDigit(sign) || sign == ' ');
+        return string.Join(' ', string.Concat(letters).Split(' ').Order(StringComparer.Ordinal));
+    }
+
+    private static readonly string Type = CredentialCategory.VctOf("kyc");
 }

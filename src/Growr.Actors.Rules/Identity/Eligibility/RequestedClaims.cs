@@ -5,7 +5,10 @@ using Growr.Actors.Projects;
 
 namespace Growr.Actors.Identity.Eligibility;
 
-/// <summary>Which claims of which credential a request asks for: those the criteria name and those their rules read, no others.</summary>
+/// <summary>
+/// Which claims of which credential a request asks for: those that the criteria name, that their rules read, and that
+/// checks 15 and 16 need.
+/// </summary>
 public static class RequestedClaims
 {
     public static ImmutableArray<ClaimPath> Of(EligibilityCriteria criteria, CriteriaCredential credential) =>
@@ -14,6 +17,7 @@ public static class RequestedClaims
             .Concat(credential.EqualTo.Select(entry => entry.Path))
             .Concat(RulesOf(criteria).SelectMany(ReadsOf).Select(path => Below(credential, path)).OfType<ClaimPath>())
             .Concat(criteria.Affordability?.CredentialId == credential.Id ? Affordability : [])
+            .Concat(KycIdentity.AskedIn(criteria).Contains(credential.Id) ? KycIdentity.Claims : [])
             .Distinct(),
     ];
 

@@ -22,6 +22,10 @@ public sealed record WalletRequest(string VerifierDid, string ResponseUri, strin
     /// <summary>Whether the wallet is also asked for a consent to ask partners for debts.</summary>
     public bool AsksPartners { get; init; }
 
+    /// <summary>Whether name and birth date are asked for to find other accounts, so that a wallet can say so.
+    /// </summary>
+    public bool ComparesIdentity { get; init; }
+
     /// <summary>How a verifier is named to wallets, which is also what they make presentations for.</summary>
     public static string ClientIdOf(string did) => $"decentralized_identifier:{did}";
 
@@ -49,6 +53,7 @@ public sealed record WalletRequest(string VerifierDid, string ResponseUri, strin
         };
         if (VerifierName is not null) payload["client_metadata"]!["client_name"] = VerifierName;
         if (AsksPartners) payload["growr_debts"] = true;
+        if (ComparesIdentity) payload["growr_identity"] = true;
         return Jws.Sign(header, payload, verifier);
     }
 

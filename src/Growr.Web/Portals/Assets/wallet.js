@@ -317,7 +317,7 @@ async function start () {
     const empty = await emptyWalletOf(me)
     step = !empty ? 'prepare' : hasSurvived(empty) ? 'move' : 'trial'
   } else if (!rows.some(({ did }) => !record || did === record.did)) step = record ? 'lost' : 'none'
-  display(step, asked?.growr_debts && 'debts')
+  display(step, asked?.growr_debts && 'debts', asked?.growr_identity && 'identity')
 
   $('prepare').onclick = () => attempt(() => prepare(me), 'failed')
   const work = async () => {

@@ -48,7 +48,7 @@ public sealed class WalletChoiceTests
         var made = PresentationRequest.ToDcql(new Scene().Criteria);
         var paths = made["credentials"]!.AsArray().ToDictionary(
             one => one!["id"]!.GetValue<string>(), one => string.Join(' ', one!["claims"]!.AsArray().Select(claim => string.Join('.', claim!["path"]!.AsArray().Select(name => name!.ToString())))));
-        Assert.Equal("kyc_level aml_clear address.country birthdate", paths["kyc"]);
+        Assert.Equal("kyc_level aml_clear address.country birthdate given_name family_name", paths["kyc"]);
         Assert.Equal("standing", paths["mem"]);
         Assert.Equal("strength", paths["end"]);
         Assert.Equal("avg_monthly_inflow account_age_months currency avg_monthly_outflow", paths["fin"]);
@@ -72,7 +72,8 @@ public sealed class WalletChoiceTests
     {
         var shown = new Scene().Present().Single(one => one.CredentialId == "kyc").Text.Split('~')[1..^1]
             .Select(text => Growr.Actors.Identity.Credentials.Disclosure.TryParse(text, out var one) ? one.Name : null);
-        Assert.Equal(["address", "aml_clear", "birthdate", "country", "kyc_level"], shown.Order(StringComparer.Ordinal));
+        Assert.Equal(["address", "aml_clear", "birthdate", "country", "family_name", "given_name", "kyc_level"],
+            shown.Order(StringComparer.Ordinal));
     }
 
     [Fact]
@@ -123,6 +124,7 @@ public sealed class WalletChoiceTests
             ["credentials"] = new JsonArray([.. credentials]),
             ["sets"] = JsonArray.Create(query.GetProperty("credential_sets")),
             ["rule"] = new JsonObject { ["=="] = new JsonArray(1, 1) },
-        }.ToJsonString());
+        }.ToJsonString()) with
+        { IsOfProject = false };
     }
 }

@@ -128,14 +128,20 @@ public sealed class AnsweredApplicationTests(LendingHouse house)
     }
 
     [Fact]
-    public async Task Who_is_shown_by_a_wallet_to_have_a_loan_under_another_account_gets_none()
+    public async Task Somebody_whose_wallet_shows_the_name_of_another_borrower_waits_for_an_admin()
     {
-        var project = await house.ProjectAsync("Names by wallet", criteria: LendingHouse.NamedCriteria);
-        var ((first, one), (second, two)) = (await house.BorrowerAsync("+254734000012"), await house.BorrowerAsync("+254734000013"));
-        async Task<object> AnsweredFormAsync(ApiClient borrower, Person person) =>
-            new { projectKey = project, amount = LendingHouse.Kes("20000"), duration = 6, requestId = await AnsweredAsync(borrower, person, project: project, criteriaJson: LendingHouse.NamedCriteria) };
-        await first.DataAsync(LendingHouse.Apply, new { id = house.NewCommand(), application = await AnsweredFormAsync(first, one) });
-        Assert.Equal("NOT_ELIGIBLE: somebody with the same identity has a loan under another account.", (await RefusedAsync(second, house.NewCommand(), await AnsweredFormAsync(second, two))).Reason);
+        var project = await house.ProjectAsync("Names by wallet", "AUTO");
+        Assert.Equal("APPROVED", await StatusAsync("+254734000012"));
+        Assert.Equal("DRAFT", await StatusAsync("+254734000013"));
+
+        async Task<string> StatusAsync(string phone)
+        {
+            var (borrower, person) = await house.BorrowerAsync(phone, provenName: "Twice By Wallet");
+            var requestId = await AnsweredAsync(borrower, person, project: project);
+            var application = new { projectKey = project, amount = LendingHouse.Kes("20000"), duration = 6, requestId };
+            var loan = await borrower.DataAsync(LendingHouse.Apply, new { id = house.NewCommand(), application });
+            return LendingHouse.TextOf(loan, "applyForLoan", "status");
+        }
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
+using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Lending;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
@@ -77,7 +78,7 @@ public sealed class BorrowerCheckTests(LendingHouse house)
             """;
         var project = await house.ProjectAsync("By name", criteria: criteria);
         Assert.Empty(ReasonsOf(await ApplyNamedAsync(first, one)));
-        Assert.Equal(["NOT_ELIGIBLE: somebody with the same identity has a loan under another account."], ReasonsOf(await ApplyNamedAsync(second, other)));
+        Assert.True(await HasNamesakeAsync(await ApplyNamedAsync(second, other)));
 
         async Task<JsonElement> ApplyNamedAsync(ApiClient borrower, Person person) =>
             await borrower.AskAsync(LendingHouse.Apply, new { id = house.NewCommand(), application = await house.ApplicationAsync(borrower, person, project, criteriaJson: criteria) });
@@ -118,13 +119,16 @@ public sealed class BorrowerCheckTests(LendingHouse house)
     [Theory]
     [InlineData("+254749000004", "Wanjiru", "+254749000005", " wanjiru ")]
     [InlineData("+254749000024", "José Ñandú", "+254749000025", "Jose\u0301 N\u0303andu\u0301")]
-    public async Task Somebody_with_a_loan_under_another_account_is_declined_until_it_is_settled(string phone, string name, string otherPhone, string otherName)
+    public async Task Somebody_with_a_loan_under_another_account_is_a_namesake_until_it_is_settled(
+        string phone, string name, string otherPhone, string otherName)
     {
         var (first, second) = (await house.KeptBorrowerAsync(phone, name), await house.KeptBorrowerAsync(otherPhone, otherName));
         var loan = LendingHouse.TextOf(await ApplyKeptAsync(first), "data", "applyForLoan", "key");
-        Assert.Equal(["NOT_ELIGIBLE: somebody with the same identity has a loan under another account."], ReasonsOf(await ApplyKeptAsync(second)));
+        var waiting = await ApplyKeptAsync(second);
+        Assert.True(await HasNamesakeAsync(waiting));
+        await CancelAsync(second, LendingHouse.TextOf(waiting, "data", "applyForLoan", "key"));
         await CancelAsync(first, loan);
-        Assert.Empty(ReasonsOf(await ApplyKeptAsync(second)));
+        Assert.False(await HasNamesakeAsync(await ApplyKeptAsync(second)));
     }
 
     [Fact]
@@ -133,7 +137,7 @@ public sealed class BorrowerCheckTests(LendingHouse house)
         var borrower = await house.KeptBorrowerAsync("+254749000008", "Njeri");
         var id = LendingHouse.TextOf(await borrower.DataAsync("{ me { id } }"), "me", "id");
         await CancelAsync(borrower, LendingHouse.TextOf(await ApplyKeptAsync(borrower), "data", "applyForLoan", "key"));
-        Assert.Equal(1, await IdentitiesAsync(id));
+        Assert.NotEqual(0, await IdentitiesAsync(id));
         await borrower.DataAsync($$"""mutation { eraseUser(commandId: "{{house.NewCommand()}}", secret: "{{ApiClient.Pin}}") { userId } }""");
         Assert.Equal(0, await IdentitiesAsync(id));
     }
@@ -181,6 +185,12 @@ public sealed class BorrowerCheckTests(LendingHouse house)
     /// <summary>Applies with what the node keeps of the borrower.</summary>
     private async Task<JsonElement> ApplyKeptAsync(ApiClient borrower) =>
         await borrower.AskAsync(LendingHouse.Apply, new { id = house.NewCommand(), application = await house.KeptApplicationAsync(borrower, house.Project) });
+
+    private async Task<bool> HasNamesakeAsync(JsonElement answer)
+    {
+        var key = new LoanKey(LendingHouse.TextOf(answer, "data", "applyForLoan", "key"));
+        return (await house.Node.Lending.Find(new(house.Organization), key))!.Unproven.Contains(IdentityMarks.Namesake);
+    }
 
     private async Task<long> IdentitiesAsync(string user)
     {

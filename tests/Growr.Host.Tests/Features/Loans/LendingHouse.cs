@@ -160,10 +160,11 @@ public sealed class LendingHouse : IAsyncLifetime
     }
 
     /// <summary>A borrower who has registered, with a wallet that meets the criteria of projects here.</summary>
-    internal async Task<(ApiClient Client, Person Person)> BorrowerAsync(string phone, string standing = "GOOD", string name = "Some One")
+    internal async Task<(ApiClient Client, Person Person)> BorrowerAsync(
+        string phone, string standing = "GOOD", string name = "Some One", string? provenName = null)
     {
         _shared.Wait();
-        var person = _cast.Member("Some One", Clock.GetUtcNow(), standing);
+        var person = _cast.Member(provenName ?? $"Some One {phone}", Clock.GetUtcNow(), standing);
         _people.Add(person);
         return (await MemberAsync("BORROWER", phone, name), person);
     }
@@ -252,9 +253,6 @@ public sealed class LendingHouse : IAsyncLifetime
     }
 
     internal const string Apply = "mutation($id: ID!, $application: LoanFormInput!) { applyForLoan(commandId: $id, application: $application) { key status loanRef userDid payoutAmount { amount } } }";
-
-    /// <summary>Criteria that ask for names, too. Everybody with a wallet of her own has the same here.</summary>
-    internal static string NamedCriteria => Cast.Criteria.Replace("\"categories\": [\"kyc\"]", "\"categories\": [\"kyc\"], \"claims\": [[\"given_name\"], [\"family_name\"]]", StringComparison.Ordinal);
 
     /// <summary>A loan that waits as DRAFT.</summary>
     internal async Task<string> AppliedAsync(ApiClient borrower, Person person, string amount = "20000") =>

@@ -22,7 +22,7 @@ public sealed class CredentialApiTests(ApiNode node)
         var result = await ValidateAsync("ok", id, request, presentations);
         Assert.True(result.GetProperty("isEligible").GetBoolean(), result.ToString());
         Assert.DoesNotContain("Amina", result.ToString(), StringComparison.Ordinal);
-        Assert.DoesNotContain("Amina", Claims(presentations), StringComparison.Ordinal);
+        Assert.DoesNotContain("checked_at", Claims(presentations), StringComparison.Ordinal);
         var used = Assert.Single((await borrower.DataAsync("{ creditRecord { uses { audience types } } }")).GetProperty("creditRecord").GetProperty("uses").EnumerateArray());
         Assert.Equal("kyc", used.GetProperty("types")[0].GetString());
     }

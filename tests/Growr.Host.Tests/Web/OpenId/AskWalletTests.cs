@@ -41,7 +41,10 @@ public sealed class AskWalletTests(ApiNode node)
         using var wallet = new TestWallet(node, 12);
         var (_, _, request) = await AskedAsync(wallet, "+254731000002");
         Assert.Equal(("vp_token", "direct_post"), (TestWallet.Text(request, "response_type"), TestWallet.Text(request, "response_mode")));
-        Assert.Equal("""[["aml_clear"]]""", JsonSerializer.Serialize(request.GetProperty("dcql_query").GetProperty("credentials")[0].GetProperty("claims").EnumerateArray().Select(claim => claim.GetProperty("path"))));
+        var claims = request.GetProperty("dcql_query").GetProperty("credentials")[0].GetProperty("claims");
+        Assert.Equal("""[["aml_clear"],["given_name"],["family_name"],["birthdate"]]""",
+            JsonSerializer.Serialize(claims.EnumerateArray().Select(claim => claim.GetProperty("path"))));
+        Assert.True(request.GetProperty("growr_identity").GetBoolean());
         Assert.True(request.GetProperty("exp").GetInt64() - request.GetProperty("iat").GetInt64() <= 600);
     }
 

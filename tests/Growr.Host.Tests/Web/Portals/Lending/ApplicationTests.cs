@@ -76,6 +76,7 @@ public sealed class ApplicationTests(LendingHouse house)
         var early = await borrower.PostAsync(asked, "apply");
         (await borrower.GetAsync(asked)).Omits("name=\"consent\"");
         early.Says("Your wallet has not answered");
+        early.Says("The lender uses your name and birth date to check");
         using var wallet = new TestWallet(member.Endpoint, house.Clock, person.Signer);
         var request = await wallet.ReadAsync(early.LinkTo("openid4vp:"));
         WalletChoice.TryChoose(Presenting.CriteriaOf(Cast.Criteria), person.Wallet, wallet.Now, out var chosen, out _);
