@@ -30,13 +30,13 @@ public static class IdentityLimits
     /// <summary>A status list unpacked: a million entries of 8 bits.</summary>
     public const int StatusListBytesMax = 1024 * 1024;
 
-    /// <summary>Entries of the status list an organization keeps: enough that an index tells nobody whose it is.</summary>
+    /// <summary>Entries of each status list: enough that an index tells nobody whose it is.</summary>
     public const int StatusEntries = 131_072;
 
     /// <summary>How many of them are given out: with a free one in four a place is found in a few steps.</summary>
     public const int StatusEntriesUsedMax = StatusEntries * 3 / 4;
 
-    /// <summary>Keys an issuer has had, retired ones included: its document, with a quarter of a kilobyte for each, stays below what others read.</summary>
+    /// <summary>The newest keys of an issuer, which its DID document lists. Others read 64 KiB of it.</summary>
     public const int IssuerKeysMax = 100;
 
     /// <summary>Borrowers who wait for credentials of one issuer, nine each at most; all of them are one answer.</summary>

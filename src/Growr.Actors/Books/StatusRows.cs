@@ -19,15 +19,17 @@ public static class StatusRows
             new JsonObject { ["index"] = set.StatusIndex, ["value"] = set.ListValue(), ["v"] = 1 });
     }
 
-    /// <summary>The whole list as a book has it now; null when the book holds something else under these keys.</summary>
-    public static StatusList? ListOf(BookReader book)
+    /// <summary>One whole list as a book has it now; null if the book has something else under these keys.</summary>
+    public static StatusList? ListOf(BookReader book, int list = 0)
     {
         var values = new int[IdentityLimits.StatusEntries];
         foreach (var (key, row) in book.Rows(BookKeys.AllStatus))
         {
-            if (!int.TryParse(key.AsSpan(BookKeys.AllStatus.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var index) || index >= values.Length) return null;
+            var digits = key.AsSpan(BookKeys.AllStatus.Length);
+            if (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var place)) return null;
+            if (StatusAddress.ListOf(place) != list) continue;
             if (row["value"] is not JsonValue told || !told.TryGetValue<int>(out var value) || value is < 0 or > 3) return null;
-            values[index] = value;
+            values[StatusAddress.IndexOf(place)] = value;
         }
         return StatusList.Of(bits: 2, values);
     }

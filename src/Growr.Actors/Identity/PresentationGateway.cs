@@ -118,7 +118,9 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
     /// <summary>The status of the newest copy, if an organization of this node has issued it.</summary>
     private async Task<int?> AnewAsync(TenantId asker, ReliedOnCredential replaced) =>
         verifiers.For(asker).IssuerHere(replaced.Issuer) is { } issuer
-        && await _gateway.Query<IssuedPage>(new IssuerQueries.GetIssuedAt(IssuingGateway.IdOf(issuer), (int)replaced.Status.Index) { IsNewest = true }) is { Items: [var newest] }
+        && new IssuerQueries.GetIssuedAt(IssuingGateway.IdOf(issuer), StatusAddress.PlaceOf(replaced.Status))
+            is var find
+        && await _gateway.Query<IssuedPage>(find with { IsNewest = true }) is { Items: [var newest] }
             ? Issuer.ValueOf(newest.State)
             : null;
 

@@ -1,5 +1,6 @@
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
+using Growr.Actors.Identity.Status;
 
 namespace Growr.Features.Credentials;
 
@@ -32,6 +33,6 @@ internal static class RecordIssuance
 
         bool IsOver(HeldCredential one) =>
             node.Identities.OrganizationOf(one.Content.Issuer, order.Tenant) == order.Tenant
-            && one.Content.Status is { Index: var index } && ended.Contains((int)index);
+            && one.Content.Status is { } status && ended.Contains(StatusAddress.PlaceOf(status));
     }
 }

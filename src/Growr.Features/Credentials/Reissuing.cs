@@ -5,6 +5,7 @@ using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
+using Growr.Actors.Identity.Status;
 
 namespace Growr.Features.Credentials;
 
@@ -24,7 +25,7 @@ internal static class Reissuing
     public static async Task EndReplacedAsync(this GrowrNode node, TenantId tenant, ActorId holder, HeldCredential held)
     {
         var ended = await node.Issuing.EndReplacedAsync(
-            tenant, new CommandId($"ended:{Short(held.Id)}"), holder, (int)held.Content.Status!.Index);
+            tenant, new CommandId($"ended:{Short(held.Id)}"), holder, StatusAddress.PlaceOf(held.Content.Status!));
         // What was revoked meanwhile has ended, too.
         if (ended is Replies.Refused { Refusal: { Code: not Codes.IllegalState } why })
             throw new RefusedError(why);
@@ -57,7 +58,7 @@ internal static class Reissuing
             Claims = held.Content.CategoryClaims(),
             Person = new(record.Key),
             Holder = key,
-            InPlaceOf = (int)held.Content.Status!.Index,
+            InPlaceOf = StatusAddress.PlaceOf(held.Content.Status!),
         };
 
     /// <summary>Ends the copies of a move that was never finished.</summary>

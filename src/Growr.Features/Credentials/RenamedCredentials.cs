@@ -1,6 +1,7 @@
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
+using Growr.Actors.Identity.Status;
 
 namespace Growr.Features.Credentials;
 
@@ -16,7 +17,8 @@ internal static class RenamedCredentials
         var tenant = record.Tenant;
         using var opened = node.Identities.WebNameOf(tenant) is null ? null : await node.Wallets.OpenAsync(record);
         foreach (var held in opened?.Credentials ?? [])
-            if (held.Content.Status?.Uri != node.StatusLists.UriOf(tenant) && node.CanReissue(tenant, held))
+            if (held.Content.Status is { Uri: var uri }
+                && StatusAddress.Split(uri).FirstUri != node.StatusLists.UriOf(tenant) && node.CanReissue(tenant, held))
                 await ReplaceAsync(node, record, held, VerificationKey.Of(opened!.Holder.PublicKey));
     }
 
@@ -25,7 +27,7 @@ internal static class RenamedCredentials
         var tenant = record.Tenant;
         var id = Reissuing.Short($"{held.Id}\0{node.StatusLists.UriOf(tenant)}");
         var order = Reissuing.OrderOf(record, held, holder, id, ActorId.System);
-        // A credential that has ended, or finds no room, stays as it is. Its own organization still reads it.
+        // A credential that has ended stays as it is. Its own organization still reads it.
         if (await node.Issuing.IssueAsync(order) is not IssueOutcome.Issued issued
             || !HeldCredential.TryRead(issued.Text, out var next)
             || await node.Wallets.StoreAsync(record, order.CommandId, order.By, next) is Replies.Refused) return;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Trust;
@@ -13,18 +12,15 @@ internal sealed record IssuerFacts(TrustList Trust)
     [
         typeof(IssuerEvents.KeyRotated),
         typeof(IssuerEvents.CredentialStateSet),
+        typeof(IssuerEvents.StatusListOpened),
         typeof(TrustEvents.TrustedIssuerSet),
     ];
 
     public IssuerKeys Keys { get; private init; } = new([]);
 
-    public StatusEntries Status => new([.. Marked.Select(one => new StatusEntry(one.Key, one.Value))], Changes);
+    public StatusMarks Status { get; private init; } = new();
 
     public TrustView Trusted => (TrustView)Trust.Answer(new TrustQueries.GetTrustedIssuers(Trust.Id));
-
-    private ImmutableSortedDictionary<int, int> Marked { get; init; } = ImmutableSortedDictionary<int, int>.Empty;
-
-    private long Changes { get; init; }
 
     public static IssuerFacts Empty(TenantId tenant) => new(TrustList.Empty(TrustList.IdOf(tenant)));
 
@@ -32,14 +28,8 @@ internal sealed record IssuerFacts(TrustList Trust)
         @event switch
         {
             IssuerEvents.KeyRotated rotated => this with { Keys = new(Keys.RetiredAt.Add(rotated.Meta.At)) },
-            IssuerEvents.CredentialStateSet set => this with
-            {
-                Marked =
-                    set.State == CredentialState.Valid
-                        ? Marked.Remove(set.StatusIndex)
-                        : Marked.SetItem(set.StatusIndex, set.ListValue()),
-                Changes = Changes + 1,
-            },
+            IssuerEvents.CredentialStateSet set => this with { Status = Status.After(set) },
+            IssuerEvents.StatusListOpened => this with { Status = Status.WithNextList() },
             _ => this with { Trust = Trust.Apply((ITrustEvent)@event) },
         };
 }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
+using Growr.Actors.Identity;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
@@ -82,7 +83,8 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl, Func<Ten
             || !_retiredAt.ContainsKey(tenant))
             return null;
         var retired = RetiredAt(tenant);
-        return new DidDocument(did, [.. Enumerable.Range(0, retired.Length + 1).Select(number =>
+        var listed = Enumerable.Range(0, retired.Length + 1).TakeLast(IdentityLimits.IssuerKeysMax);
+        return new DidDocument(did, [.. listed.Select(number =>
             new VerificationMethod(MethodId(did, number), VerificationKey.Of(keys.Writer(KeyName(tenant, number)).KeyPair.PublicKey), number < retired.Length ? After(retired[number]) : null, IsForAssertions: true))]);
     }
 

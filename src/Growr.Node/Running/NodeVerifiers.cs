@@ -134,8 +134,9 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
 
     // Credentials of this node's organizations stand as their index says, also those that name a place where the node was reached before.
     StatusList? IStatusListSource.FindInBook(string uri, string issuer) =>
-        IssuerHere(issuer) is { } own ? _own?.ListOf(own)
-        : _statusBooks.TryGetValue((uri, issuer), out var book) ? StatusRows.ListOf(book)
+        IssuerHere(issuer) is { } own ? _own?.ListOf(own, StatusAddress.Split(uri).List)
+        : _statusBooks.TryGetValue((uri, issuer), out var book)
+            ? StatusRows.ListOf(book, StatusAddress.Split(uri).List)
         : null;
 
     private TrustRegistry RegistryOf(TenantId tenant) => new(

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
+using Growr.Actors.Identity.Status;
 using Growr.Web.Api;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
@@ -18,7 +19,7 @@ internal sealed class IssuerEndpoint(GrowrNode node) : IEndpoint
     [
         new("/status-lists/{tenant}/{list}", http => ServeAsync(http, ListAt(http), "application/statuslist+jwt"))
         {
-            When = (_, value) => value("list") is "1" or "2",
+            When = (_, value) => StatusAddress.Split(value("list") ?? "").FirstUri is "1" or "2",
             Name = "/status-lists",
         },
         HttpRoute.NothingBelow("/status-lists"),

@@ -29,6 +29,14 @@ public sealed class StatusRowsTests
     }
 
     [Fact]
+    public void Each_list_has_only_its_own_rows()
+    {
+        const int place = 131_072 + 5;
+        var book = BookOf(Issued("a", place), Set("a", place, CredentialState.Revoked));
+        Assert.Equal((0, 1), (StatusRows.ListOf(book)![5], StatusRows.ListOf(book, 1)![5]));
+    }
+
+    [Fact]
     public void A_row_says_an_index_and_a_value_and_nothing_else()
     {
         var row = Assert.Single(BookOf(Issued("a", 5), Set("a", 5, CredentialState.Revoked)).Rows(BookKeys.AllStatus));

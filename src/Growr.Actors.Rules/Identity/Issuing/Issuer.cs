@@ -16,9 +16,7 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
 {
     private IssuedCredentials Credentials { get; init; } = new();
 
-    private ImmutableSortedDictionary<int, int> Marked { get; init; } = ImmutableSortedDictionary<int, int>.Empty;
-
-    private long Changes { get; init; }
+    private StatusMarks Marks { get; init; } = new();
 
     private ImmutableArray<DateTimeOffset> KeysRetiredAt { get; init; } = [];
 
@@ -51,9 +49,9 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         IssuerCommands.DeclineWish decline => Wishes.Exists(one => one.Id == decline.WishId)
             ? Accept<IIssuerEvent>(new IssuerEvents.WishAnswered(meta, decline.WishId, IsIssued: false))
             : Refuse(Codes.NotFound, "There is no open request for a credential with this ID."),
-        IssuerCommands.RotateKey when KeysRetiredAt.Length + 1 >= IdentityLimits.IssuerKeysMax =>
-            Refuse(Codes.LimitExceeded, $"This issuer has used {IdentityLimits.IssuerKeysMax} keys, and its DID "
-                + $"document cannot hold more."),
+        IssuerCommands.RotateKey when new IssuerKeys(KeysRetiredAt).LeftAt(meta.At) == 0 =>
+            Refuse(Codes.LimitExceeded, $"This issuer has used {IdentityLimits.IssuerKeysMax} keys within five years. "
+                + $"It can have another one when the oldest of them has been out of use for five years."),
         IssuerCommands.RotateKey => Accept<IIssuerEvent>(new IssuerEvents.KeyRotated(meta)),
         _ => throw new UnreachableException(command.GetType().Name),
     };
@@ -71,11 +69,9 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         {
             Credentials =
                 Credentials.With(Credentials[set.CredentialId] with { State = set.State, Reason = set.Reason }),
-            Marked = set.State == CredentialState.Valid
-                ? Marked.Remove(set.StatusIndex)
-                : Marked.SetItem(set.StatusIndex, set.ListValue()),
-            Changes = Changes + 1,
+            Marks = Marks.After(set),
         },
+        IssuerEvents.StatusListOpened => this with { Marks = Marks.WithNextList() },
         IssuerEvents.CredentialAskedFor asked => this with { Wishes = Wishes.Add(new CredentialWish(asked.WishId, asked.Borrower, asked.Category, asked.Meta.At)) },
         IssuerEvents.OfferSet set => this with { Offers = Offers.SetItem(set.Offer.Category, set.Offer) },
         IssuerEvents.WishAnswered answered => this with { Wishes = Wishes.RemoveAll(one => one.Id == answered.WishId) },
@@ -99,7 +95,7 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         IssuerQueries.GetOffers => new CategoryOffers([.. CredentialCategory.All.Select(category => OfferOf(category.Name))]),
         IssuerQueries.GetWishes => new CredentialWishes([.. Wishes]),
         IssuerQueries.GetKeys => new IssuerKeys(KeysRetiredAt),
-        IssuerQueries.GetStatusEntries => new StatusEntries([.. Marked.Select(entry => new StatusEntry(entry.Key, entry.Value))], Changes),
+        IssuerQueries.GetStatusEntries entries => Marks.EntriesOf(entries.List),
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };
 
@@ -127,22 +123,29 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
                 "credentialId");
         if (Credentials.Find(reserve.CredentialId) is not null)
             return Refuse(Codes.Duplicate, "This credential has already been issued.");
-        if (Credentials.Count >= IdentityLimits.StatusEntriesUsedMax)
-            return Refuse(Codes.LimitExceeded, "The status list of this issuer is full, so it cannot issue more "
-                + "credentials.");
         var old = reserve.InPlaceOf is { } before ? Credentials.At(before) : null;
         if (reserve.InPlaceOf is not null && (old is null || old.Category != reserve.Category))
             return Refuse(Codes.NotFound, "Your organization has not issued a credential with this ID.");
         if (old is { State: not (CredentialState.Valid or CredentialState.Suspended) } || old?.ExpiresAt <= meta.At)
             return Refuse(Codes.IllegalState, "This credential has expired, or was revoked or replaced. Issue a new "
                 + "one instead.");
-        var place = reserve.IndexFrom;
-        while (Credentials.Uses(place)) place = (place + 1) % IdentityLimits.StatusEntries;
+        var place = FreePlace(reserve.IndexFrom);
         var issued = new IssuerEvents.CredentialIssued(meta, reserve.CredentialId, reserve.Category, reserve.HolderThumbprint,
             reserve.ContentTag, place, old?.ExpiresAt ?? meta.At.AddMonths(reserve.ValidityMonths)) { Replaces = old?.Id, SubjectTag = old is null ? reserve.SubjectTag : Credentials.SubjectOf(old.Id) ?? reserve.SubjectTag };
-        return old is { State: CredentialState.Suspended, Reason: { } reason }
-            ? Accept<IIssuerEvent>(issued, new IssuerEvents.CredentialStateSet(meta, reserve.CredentialId, place, CredentialState.Suspended, reason))
-            : Accept<IIssuerEvent>(issued);
+        List<IIssuerEvent> events = StatusAddress.ListOf(place) < Marks.ListCount
+            ? [issued]
+            : [new IssuerEvents.StatusListOpened(meta), issued];
+        if (old is { State: CredentialState.Suspended, Reason: { } reason })
+            events.Add(new IssuerEvents.CredentialStateSet(meta, issued.CredentialId, place, old.State, reason));
+        return Accept([.. events]);
+    }
+
+    /// <summary>The first free place from an index on, in the first list that is not full.</summary>
+    private int FreePlace(int index)
+    {
+        var start = Credentials.Count / IdentityLimits.StatusEntriesUsedMax * IdentityLimits.StatusEntries;
+        while (Credentials.Uses(start + index)) index = (index + 1) % IdentityLimits.StatusEntries;
+        return start + index;
     }
 
     private Decision<IIssuerEvent> Ask(IssuerCommands.AskForCredential ask, EventMeta meta) =>
@@ -182,7 +185,7 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
             {
                 IsCopySuspended = isSuspended && StateOf(one) == CredentialState.Superseded,
             };
-            if (changed.Contains(one) || next.ListValue() != Marked.GetValueOrDefault(one.StatusIndex))
+            if (changed.Contains(one) || next.ListValue() != Marks.ValueAt(one.StatusIndex))
                 yield return next;
         }
 

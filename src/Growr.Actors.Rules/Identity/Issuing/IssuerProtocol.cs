@@ -55,7 +55,7 @@ public enum StatusReason
 /// <param name="Id">ID of the credential.</param>
 /// <param name="Category">Category of the credential, such as kyc.</param>
 /// <param name="HolderThumbprint">Thumbprint of the holder's key.</param>
-/// <param name="StatusIndex">Place of the credential in the issuer's status list.</param>
+/// <param name="StatusIndex">Place of the credential in the issuer's status lists, of which each has 131,072.</param>
 /// <param name="IssuedAt">When it was issued.</param>
 /// <param name="ExpiresAt">When it expires.</param>
 /// <param name="State">Status of the credential.</param>
@@ -93,7 +93,7 @@ public interface IIssuerCommand : IEntityCommand;
 /// <summary>Entity: <c>tenant/issuers/main</c>, the organization as an issuer: what it issued and how that stands.</summary>
 public static class IssuerCommands
 {
-    /// <summary>Reserves a place for a credential. LIMIT_EXCEEDED when the list is full.</summary>
+    /// <summary>Reserves a place for a credential, in a new list if the last one is full.</summary>
     /// <param name="EntityId">The issuer.</param>
     /// <param name="CommandId">Same for a retry.</param>
     /// <param name="By">Who acts.</param>
@@ -161,6 +161,10 @@ public static class IssuerEvents
         public int ListValue() => Issuer.ValueOf(IsCopySuspended ? CredentialState.Suspended : State);
     }
 
+    /// <summary>The last status list is full, and the next one is published from now on.</summary>
+    [Since(Releases.Sixth)]
+    public sealed record StatusListOpened(EventMeta Meta) : IIssuerEvent;
+
     public sealed record KeyRotated(EventMeta Meta) : IIssuerEvent;
 
     public sealed record CredentialAskedFor(EventMeta Meta, string WishId, ActorId Borrower, string Category) : IIssuerEvent;
@@ -189,7 +193,11 @@ public static class IssuerQueries
     }
 
     /// <summary>Answered with <see cref="StatusEntries"/>.</summary>
-    public sealed record GetStatusEntries(EntityId EntityId) : IEntityQuery;
+    public sealed record GetStatusEntries(EntityId EntityId) : IEntityQuery
+    {
+        /// <summary>The number of the list, from 0.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public int List { get; init; }
+    }
 
     /// <summary>The credential of a place in the status list; answered with <see cref="IssuedPage"/>, empty when there is none.</summary>
     public sealed record GetIssuedAt(EntityId EntityId, int StatusIndex) : IEntityQuery
@@ -222,11 +230,21 @@ public sealed record IssuedPage(ImmutableArray<IssuedCredential> Items, bool Has
 
 /// <param name="Entries">All that are not 0, by index.</param>
 /// <param name="Changes">How often an entry was changed: a higher number is a later list.</param>
-public sealed record StatusEntries(ImmutableArray<StatusEntry> Entries, long Changes) : IWire;
+public sealed record StatusEntries(ImmutableArray<StatusEntry> Entries, long Changes) : IWire
+{
+    /// <summary>The changes of each list after the first; null for an issuer with one list.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<long>? FurtherChanges { get; init; }
+}
 
 /// <summary>How long each key of an issuer was used; the keys themselves are the node's.</summary>
 /// <param name="RetiredAt">The end of each key but the newest, oldest first.</param>
-public sealed record IssuerKeys(ImmutableArray<DateTimeOffset> RetiredAt) : IWire;
+public sealed record IssuerKeys(ImmutableArray<DateTimeOffset> RetiredAt) : IWire
+{
+    /// <summary>How many new keys it can have. A retired key counts while a credential of it can be valid.</summary>
+    public int LeftAt(DateTimeOffset now) => Math.Max(0, IdentityLimits.IssuerKeysMax - 1
+        - RetiredAt.Count(end => now <= end.AddMonths(IdentityLimits.ValidityMonthsMax)));
+}
 
 /// <param name="Waiting">Oldest first.</param>
 public sealed record CredentialWishes(ImmutableArray<CredentialWish> Waiting) : IWire;

@@ -22,6 +22,7 @@ public static class IssuerWire
         new("issuers.offers", typeof(CategoryOffers)),
         new("issuers.credential-issued", typeof(IssuerEvents.CredentialIssued)),
         new("issuers.credential-state-set", typeof(IssuerEvents.CredentialStateSet)),
+        new("issuers.status-list-opened", typeof(IssuerEvents.StatusListOpened)),
         new("issuers.key-rotated", typeof(IssuerEvents.KeyRotated)),
         new("issuers.list-issued", typeof(IssuerQueries.ListIssued)),
         new("issuers.get-status-entries", typeof(IssuerQueries.GetStatusEntries)),

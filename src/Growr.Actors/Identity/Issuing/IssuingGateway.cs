@@ -8,6 +8,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Schemas;
+using Growr.Actors.Identity.Status;
 
 namespace Growr.Actors.Identity.Issuing;
 
@@ -36,8 +37,11 @@ public sealed class IssuingGateway(IEntityRouter router, IIssuerSource issuers, 
         if (reply is Replies.Refused no) return new IssueOutcome.Refused(no.Refusal);
         if (reply is not IssuerReplies.Issued { Credential: var issued })
             return new IssueOutcome.Refused(RepeatedCommand.AlreadyDone);
+        // A credential must not name a list that is not served yet.
+        if (StatusAddress.ListOf(issued.StatusIndex) is > 0 and var list && list >= lists.CountOf(order.Tenant))
+            await lists.RefreshAsync(order.Tenant);
         var content = new CredentialOrder(category, order.Claims, order.Holder, issued.IssuedAt, issued.ExpiresAt,
-            new StatusReference(lists.UriOf(order.Tenant), issued.StatusIndex))
+            StatusAddress.ReferenceTo(lists.UriOf(order.Tenant), issued.StatusIndex))
         {
             IsSandbox = issuers.IsSandbox(order.Tenant),
         };

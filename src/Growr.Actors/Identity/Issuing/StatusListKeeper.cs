@@ -25,32 +25,42 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
     /// <summary>Whose list may lack revocations, and is neither published nor believed.</summary>
     public Func<TenantId, bool> IsWithheld { get; init; } = _ => false;
 
-    /// <summary>The address that new credentials of an organization point to.</summary>
+    /// <summary>The address of an organization's first list, under the name that new credentials have.</summary>
     public string UriOf(TenantId tenant) => placesOf(tenant)[^1].Uri;
 
-    /// <summary>Takes over what the organization's index says now.</summary>
+    /// <summary>Takes over what the organization's index says now. Unchanged further lists are not read.</summary>
     public async Task RefreshAsync(TenantId tenant)
     {
-        var entries = await _gateway.Query<StatusEntries>(new IssuerQueries.GetStatusEntries(IssuingGateway.IdOf(tenant))) ?? new StatusEntries([], 0);
-        Use(tenant, entries);
-    }
-
-    /// <summary>Takes over entries that were read elsewhere, unless newer ones are known.</summary>
-    public void Use(TenantId tenant, StatusEntries entries)
-    {
-        var list = new Lazy<StatusList>(() => entries.Entries.IsEmpty ? Empty : ListOf(entries));
-        foreach (var place in placesOf(tenant))
+        var first = await EntriesAsync(tenant, 0);
+        Keep(tenant, 0, new(() => ListOf(first)), first.Changes);
+        foreach (var (index, changes) in (first.FurtherChanges ?? []).Index())
         {
-            var next = Signed(tenant, place, list, entries.Changes);
-            lock (_forgotten)
-                if (!_forgotten.Contains(tenant))
-                    _kept.AddOrUpdate(place.Uri, next, (_, known) => known.Changes > next.Changes ? known : next);
+            var number = index + 1;
+            // It is signed again all the same, because the key may be a new one.
+            if (KeptOf(tenant, number) is { } known && known.Changes >= changes)
+            {
+                Keep(tenant, number, known.List, known.Changes);
+                continue;
+            }
+            var entries = await EntriesAsync(tenant, number);
+            Keep(tenant, number, new(() => ListOf(entries)), entries.Changes);
         }
     }
 
-    /// <summary>How credentials of an organization stand, wherever they say that its list is; null before its first <see cref="RefreshAsync"/>.</summary>
-    public StatusList? ListOf(TenantId tenant) =>
-        !IsWithheld(tenant) && _kept.TryGetValue(UriOf(tenant), out var kept) ? kept.List.Value : null;
+    /// <summary>Takes over lists that were read elsewhere, unless newer ones are known.</summary>
+    public void Use(TenantId tenant, StatusMarks marks)
+    {
+        foreach (var number in Enumerable.Range(0, marks.ListCount))
+            Keep(tenant, number, new(() => ListOf(marks.EntriesOf(number))), marks.ChangesOf(number));
+    }
+
+    /// <summary>One list of an organization, under whichever name; null if it is not known here.</summary>
+    public StatusList? ListOf(TenantId tenant, int number = 0) =>
+        IsWithheld(tenant) ? null : KeptOf(tenant, number)?.List.Value;
+
+    /// <summary>How many lists of an organization are known here.</summary>
+    public int CountOf(TenantId tenant) =>
+        Enumerable.Range(0, int.MaxValue).First(number => KeptOf(tenant, number) is null);
 
     /// <summary>Whose list is at an address; null when there is none.</summary>
     public TenantId? OwnerOf(string uri) => _kept.TryGetValue(uri, out var kept) ? kept.Tenant : null;
@@ -72,8 +82,26 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
         return next.Token.Value;
     }
 
+    private async Task<StatusEntries> EntriesAsync(TenantId tenant, int number) => await _gateway.Query<StatusEntries>(
+        new IssuerQueries.GetStatusEntries(IssuingGateway.IdOf(tenant)) { List = number }) ?? new StatusEntries([], 0);
+
+    private Kept? KeptOf(TenantId tenant, int number) =>
+        _kept.GetValueOrDefault(StatusAddress.Of(UriOf(tenant), number));
+
+    private void Keep(TenantId tenant, int number, Lazy<StatusList> list, long changes)
+    {
+        foreach (var first in placesOf(tenant))
+        {
+            var next = Signed(tenant, first with { Uri = StatusAddress.Of(first.Uri, number) }, list, changes);
+            lock (_forgotten)
+                if (!_forgotten.Contains(tenant))
+                    _kept.AddOrUpdate(next.Place.Uri, next, (_, known) => known.Changes > next.Changes ? known : next);
+        }
+    }
+
     private static StatusList ListOf(StatusEntries entries)
     {
+        if (entries.Entries.IsEmpty) return Empty;
         var values = new int[IdentityLimits.StatusEntries];
         foreach (var entry in entries.Entries) values[entry.Index] = entry.Value;
         return StatusList.Of(Bits, values);
@@ -89,7 +117,7 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
     private sealed record Kept(TenantId Tenant, StatusPlace Place, Lazy<StatusList> List, long Changes, DateTimeOffset SignedAt, Lazy<string> Token);
 
     private const int Bits = 2;
-    private static readonly StatusList Empty = ListOf(new StatusEntries([], 0));
+    private static readonly StatusList Empty = StatusList.Of(Bits, new int[IdentityLimits.StatusEntries]);
     private static readonly TimeSpan SignedAgain = TimeSpan.FromDays(1);
     private static readonly TimeSpan Lifetime = TimeSpan.FromDays(30);
 }

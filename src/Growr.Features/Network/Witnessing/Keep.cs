@@ -9,11 +9,13 @@ namespace Growr.Features.Network.Witnessing;
 /// <param name="FullBooks">The keys of its encrypted books.</param>
 /// <param name="Manifests">The next manifests of the node's organizations, after an answer that wants them.</param>
 /// <param name="StatusLists">Its status lists, which a mirror cannot fetch from a node without an address.</param>
+/// <param name="FurtherList">One more of them. It fills a call, so nothing is copied or signed for it.</param>
 internal sealed record Keep(
     string Organization,
     IReadOnlyList<CoreKey>? FullBooks = null,
     IReadOnlyList<string>? Manifests = null,
-    IReadOnlyList<string>? StatusLists = null) : PeerCall<Kept>
+    IReadOnlyList<string>? StatusLists = null,
+    string? FurtherList = null) : PeerCall<Kept>
 {
     protected override async Task<Kept> RunAsync(Call call)
     {
@@ -23,7 +25,10 @@ internal sealed record Keep(
         if (await call.Get<KnownOrganizations>().FindAsync(Organization) is not { IsListed: true } organization
             || organization.Node.Did != lender.Did)
             throw RefusedError.NotFound("No such organization.");
-        await call.Get<WitnessedLists>().TakeAsync(organization, StatusLists ?? []);
+        await call.Get<WitnessedLists>()
+            .TakeAsync(organization, FurtherList is null ? StatusLists ?? [] : [FurtherList]);
+        if (FurtherList is not null)
+            return new();
 
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(call.Stop);
         patience.CancelAfter(call.Get<Mirror>().CallTimeMax);

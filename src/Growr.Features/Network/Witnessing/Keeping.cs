@@ -71,6 +71,8 @@ internal sealed class Keeping(
             throw Cosigning.OtherHistory;
         }
         await store.DoAsync(db => Cosignatures.KeepAsync(db, signed, own.Tenant));
+        await foreach (var token in lists.SignFurtherAsync(own.Tenant).Where(token => token.Length <= CharsMax))
+            await visit.CallAsync<Kept>("keep", new Keep(own.Did, FurtherList: token));
         _kept[(visit.Node.Did, own.Did)] = state;
     }
 

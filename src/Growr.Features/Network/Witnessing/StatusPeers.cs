@@ -43,7 +43,7 @@ internal sealed class StatusPeers(
         if (await nodes.TrustAsync(did) == NodeTrust.Blocked) return null;
         try
         {
-            return await visits.RunAsync(did, request.AskAsync, stop);
+            return (await visits.RunAsync(did, request.AskAsync, stop))?.Token;
         }
         catch (Exception fault) when (fault is PeerLostException or OperationCanceledException)
         {

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Growr.Actors.Books;
 using Growr.Actors.Feeds;
-using Growr.Actors.Identity;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
@@ -42,7 +41,7 @@ internal sealed class CopyGuard(NodeFeatures features, TenantId tenant)
     public void Require(StoredEvent stored)
     {
         if (stored.Event.Meta.TenantId != tenant
-            || stored.Event is IssuerEvents.CredentialStateSet { StatusIndex: < 0 or >= IdentityLimits.StatusEntries })
+            || stored.Event is IssuerEvents.CredentialStateSet { StatusIndex: < 0 })
             throw Foreign($"Event {stored.Seq} of {stored.Entity}");
     }
 

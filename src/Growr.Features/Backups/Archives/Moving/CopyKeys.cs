@@ -42,7 +42,7 @@ internal static class CopyKeys
             .Concat(keys.Erasures.Concat(RepeatedErasures.In(keys)).Select(erasure => erasure.Tenant))
             .Concat(RepeatedMoves.In(keys).Select(move => move.Record.Tenant));
         if (owners.Any(owner => owner != tenant) || ring.Destroyed.Any()
-            || !seeds.IsSubsetOf(OrganizationSeeds.NamesOf(tenant, IdentityLimits.IssuerKeysMax))
+            || !seeds.IsSubsetOf(OrganizationSeeds.NamesOf(tenant, IdentityLimits.IssuerKeysMax + seeds.Count))
             || !keys.Files.Keys.All(path => IsOwn(path, tenant)))
             throw new InvalidDataException("It has keys that are not the organization's.");
         if (!seeds.IsSupersetOf(OrganizationSeeds.NamesOf(tenant, issuerKeys: 1))
