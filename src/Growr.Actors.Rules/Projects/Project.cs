@@ -135,9 +135,7 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
     {
         if (Status == ProjectStatus.Deactivated) return IllegalIn("get new funding sources");
         if (ProjectValidation.Faults(add.Source, offer) is { IsEmpty: false } faults) return Refusal.Invalid(faults);
-        if (Sources.All.Count >= ProjectValidation.FundingSourcesMax)
-            return Refuse(Codes.LimitExceeded, $"This project has {ProjectValidation.FundingSourcesMax} funding "
-                + $"sources, and more are not possible.");
+        if (Sources.LimitFault() is { } full) return full;
         if (Sources.Clashes(add.Source))
             return Refuse(Codes.Duplicate, "This project already has a funding source with this ID or address. Choose "
                 + "another ID, or another address.");
@@ -153,8 +151,10 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
             return Refuse(Codes.NotFound, $"There is no funding source {set.FundingId} in this project.");
         if (Status == ProjectStatus.Draft && set.Status == FundingStatus.Active)
             return IllegalIn("have active funding sources");
-        return Sources.StatusToBe(set.FundingId) == set.Status
-            ? AlreadyDone<IProjectEvent>()
+        if (Sources.StatusToBe(set.FundingId) == set.Status) return AlreadyDone<IProjectEvent>();
+        var isReopened = set.Status == FundingStatus.Active && Sources.Find(set.FundingId)!.IsRegistered;
+        return isReopened && Sources.LimitFault() is { } full
+            ? full
             : Accept<IProjectEvent>(new FundingChangeBegun(meta, Key, set.FundingId, set.Status));
     }
 

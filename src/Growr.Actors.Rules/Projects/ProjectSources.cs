@@ -32,6 +32,14 @@ public sealed record ProjectSources(ImmutableList<ProjectSources.Source> All, Im
     /// <summary>What a source will be when Funding has heard of every change.</summary>
     public FundingStatus StatusToBe(string id) => Pending.FindLast(change => change.FundingId == id)?.Status ?? Find(id)!.Status;
 
+    /// <summary>Why no further source can open; null if one can. Those of a draft open with their project.</summary>
+    public Refusal? LimitFault() =>
+        All.Count(source => !source.IsRegistered || StatusToBe(source.Terms.Id) == FundingStatus.Active)
+            < ProjectValidation.FundingSourcesMax
+            ? null
+            : Decision.Refuse(Codes.LimitExceeded, $"This project has {ProjectValidation.FundingSourcesMax} sources "
+                + $"that take capital, and more are not possible. Take no more capital at one of them first.");
+
     public bool Clashes(FundingSource source) => All.Any(other =>
         other.Terms.Id == source.Id || FundingSource.IsSameAddress(other.Terms.FundingAddress, source.FundingAddress));
 

@@ -26,7 +26,9 @@ public sealed class PublicProjectBook : IBook
     }
 
     /// <summary>The public form of a row of the full book.</summary>
-    public static JsonObject Sanitized(JsonObject record)
+    /// <param name="record">The row.</param>
+    /// <param name="neededSources">IDs of the sources that the reader needs even if they are inactive.</param>
+    public static JsonObject Sanitized(JsonObject record, params string?[] neededSources)
     {
         var shown = record.Only(
             "key", "status", "profileUrl", "bannerUrl", "startDate", "endDate", "amount", "currency", "loanType", "repaymentModel",
@@ -36,9 +38,15 @@ public sealed class PublicProjectBook : IBook
         shown["description"] = Cleaned(record, "description");
         if (record["impact"] is JsonObject impact) shown["impact"] = impact.Only("sdg", "sector", "borrowersTarget", "region");
         if (record["eligibilityCriteria"] is JsonObject criteria) shown["eligibilityCriteria"] = CriteriaShape.Of(criteria);
-        shown["funding"] = new JsonArray([.. record["funding"]!.AsArray().Select(source => SourceShape(source!.AsObject()))]);
+        shown["funding"] = new JsonArray([.. Listed(record["funding"]!.AsArray(), neededSources).Select(SourceShape)]);
         return shown;
     }
+
+    // Other nodes drop a project with more sources, so the oldest inactive ones are left out.
+    private static IEnumerable<JsonObject> Listed(JsonArray sources, string?[] needed) => sources
+        .Select(source => source!.AsObject())
+        .OrderBy(source => (needed.Contains((string?)source["id"]), (string?)source["status"] == "ACTIVE"))
+        .TakeLast(ProjectValidation.FundingSourcesMax).OrderBy(source => source.GetElementIndex());
 
     private static JsonObject SourceShape(JsonObject source)
     {
