@@ -19,8 +19,8 @@ public sealed class CapitalAccruals(
     private readonly Dictionary<ProjectKey, SharingDays?> _shared =
         invested.ToDictionary(one => one.Key, one => SharingDays.Of(one.Value));
 
-    /// <summary>The changes of each project's lost cash that count for a day, in the same way.</summary>
-    public Func<DateOnly, ILookup<ProjectKey, DatedAmount>>? LostCashOn { get; init; }
+    /// <summary>Gives an account the lost cash and its write-offs that count for a day, in the same way.</summary>
+    public Func<FundingView, DateOnly, FundingView>? WithLostCashOn { get; init; }
 
     /// <summary>All that the sums of loans depend on: the projects with investors, and their days of sharing.</summary>
     public Dictionary<ProjectKey, DateOnly[]> Basis =>
@@ -103,11 +103,8 @@ public sealed class CapitalAccruals(
             return null;
         var counting = countingOn(day);
         var rows = account.Rows.Where(one => one.Row.Reverts is null && counting.Contains(one.Row.Key));
-        return account with
-        {
-            Rows = [.. rows.Select(one => one with { Status = FundingRowStatus.Confirmed })],
-            Missing = MissingCash.None(account.Currency).Plus(LostCashOn?.Invoke(day)[project] ?? []),
-        };
+        var then = account with { Rows = [.. rows.Select(one => one with { Status = FundingRowStatus.Confirmed })] };
+        return WithLostCashOn?.Invoke(then, day) ?? then;
     }
 
     private void Add((ProjectKey, Currency, DateOnly) key, long own = 0, long used = 0)

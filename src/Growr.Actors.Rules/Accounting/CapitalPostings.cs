@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
-using Growr.Actors.Projects;
 
 namespace Growr.Actors.Accounting;
 
@@ -54,7 +53,7 @@ public static class CapitalPostings
         };
 
     /// <summary>Junior capital without a contract is the organization's own.</summary>
-    public static bool IsOwn(FundingRow row) => row is { Tranche: Tranche.Junior, IntentId: null };
+    public static bool IsOwn(FundingRow row) => row.IsOwn();
 
     private static LedgerAccount AccountOf(FundingRow row, FundingRowStatus status, bool isEquity) =>
         row.FundingId is null || status == FundingRowStatus.Unmatched

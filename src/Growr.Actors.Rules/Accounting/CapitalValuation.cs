@@ -10,7 +10,8 @@ namespace Growr.Actors.Accounting;
 /// <param name="CashBack">Earned by borrowers and not paid.</param>
 /// <param name="Own">The organization's own capital that its entries have left among the liabilities.</param>
 /// <param name="Deposits">Risk deposits that cover losses, and that no entry has used yet.</param>
-internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack, Money Own, Money Deposits)
+/// <param name="Debt">Investors' principal that has covered costs, and is still owed.</param>
+internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack, Money Own, Money Deposits, Money Debt)
 {
     /// <param name="account">With the entries that count for the day; null for a project without investors.</param>
     /// <param name="loans">All of the project.</param>
@@ -24,16 +25,20 @@ internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack,
         var (none, cashBack) = (In(0), In(loans.CashBackAccrued));
         var deposits = In(Math.Min(loans.Lost, loans.Deposits) - used);
         if (account is null)
-            return new(none, none, cashBack, own, deposits);
+            return new(none, none, cashBack, own, deposits, none);
         var (then, sums) = loans.AsSums(on, own.Currency).Rewind(account);
         sums = sums with { Past = shared?.Sums };
         // A junior investor's profit is owed even while it is lent again.
         var lines = RepaymentPlan.AtBookValue(then, on, sums).Lines
-            .Zip(RepaymentPlan.Of(then, on, sums).Lines, (book, line) => book with { Lost = line.Lost })
+            .Zip(CostDebt.PlanOf(then, on, sums).Lines,
+                (book, line) => line with { PrincipalNow = book.PrincipalNow, YieldNow = book.YieldNow })
             .Where(line => line.Tranche == Tranche.Senior || line.IntentId is not null).ToList();
         var lost = Sum(lines.Select(line => Money.Min(line.Lost, line.Principal)));
         var yield = Sum(lines.Select(line => line.Expected - line.Principal)) + lost;
-        return new(yield, lost, cashBack, own + Sum(Passed(then, on)), deposits);
+        // The rest of the debt is yield. LIMIT: cash that other projects have used has no days, and stays in capital.
+        var debt = Sum(lines.Select(line =>
+            Money.Min(line.CostDebt ?? none, Money.Max(none, line.Principal - line.Lost))));
+        return new(yield, lost, cashBack, own + Sum(Passed(then, on)), deposits, debt);
 
         Money In(long minorUnits) => new(minorUnits, own.Currency);
 
@@ -43,7 +48,7 @@ internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack,
     public CapitalValuation Since(CapitalValuation? before) => before is null
         ? this
         : new(Yield - before.Yield, Lost - before.Lost, CashBack - before.CashBack, Own - before.Own,
-            Deposits - before.Deposits);
+            Deposits - before.Deposits, Debt - before.Debt);
 
     public IEnumerable<Posting> Postings(DateOnly on, string document) =>
     [
@@ -57,6 +62,8 @@ internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack,
             [new(LedgerAccount.Capital, Own), new(LedgerAccount.OwnCapital, -Own)]),
         Posting.Of(on, "Change of risk deposits that cover losses", document,
             [new(LedgerAccount.Deposits, Deposits), new(LedgerAccount.Recoveries, -Deposits)]),
+        Posting.Of(on, "Change of investors' capital that has covered costs", document,
+            [new(LedgerAccount.Capital, Debt), new(LedgerAccount.CostDebt, -Debt)]),
     ];
 
     /// <summary>The parts of refunds that were posted as own capital, and have reached contracts.</summary>

@@ -31,6 +31,9 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
     /// <summary>Null if no cash was ever missing.</summary>
     public MissingCash? Missing { get; init; }
 
+    /// <summary>Null unless lost cash was written off.</summary>
+    public ImmutableArray<DatedAmount>? CostWriteOffs { get; init; }
+
     public bool IsClosed { get; init; }
     public long Version { get; init; }
 
@@ -58,6 +61,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         MissingCashCommands.NoteMissingCash note => note.Missing.Since(View().MissingOrNone()) is { } difference
             ? Accept<IFundingEvent>(new MissingCashEvents.MissingCashNoted(meta, Key, difference))
             : AlreadyDone<IFundingEvent>(),
+        MissingCashCommands.WriteOffLostCash writeOff => CostDebt.WriteOff(this, writeOff, meta),
         CloseAccount close => Close(close, Capital, meta),
         ReserveCashBack or ReleaseCashBack or ConfirmCashBack or ReverseCashBack => CashBacks.Decide(this, command, meta),
         _ => LoanMoneyRules.Decide(this, command, meta),
@@ -118,6 +122,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         Proposed = Proposed.IsEmpty ? null : Proposed.ToImmutableArray(),
         Senior = Senior,
         Missing = Missing,
+        CostWriteOffs = CostWriteOffs,
     };
 
     /// <summary>
@@ -210,6 +215,8 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
             this with { Proposed = Proposed.RemoveAll(one => one.Row.Key == e.FundingKey) },
         DepositsUsed e => this with { Balance = Balance with { DepositsUsed = e.Amount } },
         MissingCashEvents.MissingCashNoted e => this with { Missing = e.Difference.Plus(Missing?.Changes ?? []) },
+        MissingCashEvents.LostCashWrittenOff e =>
+            this with { CostWriteOffs = [.. CostWriteOffs ?? [], new(e.On, e.LostCash)] },
         AccountClosed => this with
         {
             IsClosed = true,

@@ -93,7 +93,7 @@ public sealed record AgreedCapital(string? SourceId, Money Amount);
 public sealed record OutOfOrderRefund(FundingRow Row, string Reason, ActorId ProposedBy, ActorId? ConfirmedBy,
     ImmutableArray<InvestorLoss> Losses);
 
-/// <summary>Money that was due to an investor and went to another one.</summary>
+/// <summary>An investor's share of the cash that went to another one.</summary>
 /// <param name="SourceId">ID of the source that the investor's capital came through.</param>
 /// <param name="IntentId">ID of the intent; null for capital that came without one.</param>
 /// <param name="Amount">How much less the repayment plan gave them afterwards.</param>
@@ -325,8 +325,8 @@ public static class FundingQueries
 }
 
 /// <summary>
-/// An account as it stands. <c>Available</c> is free to lend or give back and never below zero; <c>Reserved</c> is held for
-/// payouts; <c>Income</c> is what borrowers paid beyond what they got, less yield and cash-back paid.
+/// An account as it stands. <c>Available</c> is the capital that is not lent, and never below zero; <c>Reserved</c>
+/// is held for payouts; <c>Income</c> is what borrowers paid beyond what they got, less yield and cash-back paid.
 /// </summary>
 public sealed record FundingView(ProjectKey ProjectKey, Currency Currency, Money Available, Money Reserved, Money Income, Money JuniorInPlace,
     Money SeniorInPlace, ImmutableArray<FundingSourceView> Sources, ImmutableArray<FundingRowView> Rows, bool IsClosed, long Version) : IWire
@@ -354,9 +354,13 @@ public sealed record FundingView(ProjectKey ProjectKey, Currency Currency, Money
     /// <summary>Null without senior terms.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public SeniorStanding? Senior { get; init; }
 
-    /// <summary>Null if no cash was ever missing. It is not taken off what is free to lend.</summary>
+    /// <summary>Null if no cash was ever missing. It is not taken off <c>Available</c> and <c>Income</c>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public MissingCash? Missing { get; init; }
+
+    /// <summary>Each write-off with all lost cash that it covers, oldest first; null without any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<DatedAmount>? CostWriteOffs { get; init; }
 }
 
 /// <summary>A movement of capital, and whether it counts.</summary>

@@ -76,6 +76,8 @@ public static class FundingWire
         new("funding.breach-waived", typeof(SeniorEvents.BreachWaived)),
         new("funding.note-missing-cash", typeof(MissingCashCommands.NoteMissingCash)),
         new("funding.missing-cash-noted", typeof(MissingCashEvents.MissingCashNoted)),
+        new("funding.write-off-lost-cash", typeof(MissingCashCommands.WriteOffLostCash)),
+        new("funding.lost-cash-written-off", typeof(MissingCashEvents.LostCashWrittenOff)),
         new("funding.recorded", typeof(FundingReplies.Recorded)),
         new("funding.get", typeof(FundingQueries.GetFunding)),
         new("funding.view", typeof(FundingView)),

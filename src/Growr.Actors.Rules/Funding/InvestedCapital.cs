@@ -21,8 +21,11 @@ public static class InvestedCapital
             .Select(one => one.Row.Key).ToHashSet();
         counted.AddRange(InvestorClaim.Of(account, asOf).Where(claim => claim.IntentId == intent.Value)
             .SelectMany(claim => claim.Entries).Where(row => unnamed.Contains(row.Key)));
-        var isOwed = (loans is null ? RepaymentPlan.Of(account, asOf) : RepaymentPlan.AtBookValue(account, asOf, loans))
-            .Lines.Any(line => line.IntentId == intent.Value && line.Expected.IsPositive);
+        var lines = loans is null
+            ? RepaymentPlan.Of(account, asOf).Lines
+            : RepaymentPlan.AtBookValue(account, asOf, loans).Lines
+                .Concat(CostDebt.PlanOf(account, asOf, loans).Lines.Where(line => line.CostDebt is not null));
+        var isOwed = lines.Any(line => line.IntentId == intent.Value && line.Expected.IsPositive);
         var funded = Sum(FundingDirection.Incoming, FundingKind.Principal);
         return new IntentCapital(account.Version, funded, Sum(FundingDirection.Outgoing, FundingKind.Principal), Sum(FundingDirection.Outgoing, FundingKind.Yield), funded.IsPositive && !isOwed);
 

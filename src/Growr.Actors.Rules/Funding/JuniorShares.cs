@@ -14,13 +14,15 @@ internal sealed class JuniorShares
     private readonly List<InvestorClaim> _claims;
     private readonly Money _none;
     private readonly Money[] _lostCash;
+    private readonly bool _isCashOwed;
     private Money[] _worth = [];
     private Money? _lost;
 
-    private JuniorShares(List<InvestorClaim> claims, Money none)
+    private JuniorShares(List<InvestorClaim> claims, Money none, bool isCashOwed)
     {
         _claims = claims.ConvertAll(claim => new InvestorClaim(claim.Source, claim.IntentId, none));
         _none = none;
+        _isCashOwed = isCashOwed;
         _lostCash = [.. claims.Select(_ => none)];
     }
 
@@ -41,15 +43,17 @@ internal sealed class JuniorShares
     /// <param name="whole">What they are worth together now.</param>
     /// <param name="lostCash">What lost and spent cash has taken off that.</param>
     /// <param name="loans">Its loans.</param>
-    /// <returns>Null for a project that neither shares by time nor has a contract to spare.</returns>
-    public static Money[]? Of(
+    /// <returns>Each claim's worth, and the lost cash that it bears. Null for a project that neither shares by time
+    /// nor has a contract to spare.</returns>
+    public static (Money[] Worth, Money[] LostCash)? Of(
         FundingView account, List<InvestorClaim> claims, Money whole, Money lostCash, LoanSums? loans)
     {
         var sparesContract = lostCash.IsPositive && claims.Exists(claim => claim.IntentId is not null);
         if (loans is null || (loans.Past is null && !sparesContract)) return null;
         var days = claims.SelectMany((claim, at) => claim.Entries.Where(IsJunior).Select(row => (At: at, Row: row)))
             .OrderBy(one => one.Row.PaymentType).GroupBy(one => InvestorClaim.DayOf(one.Row)).OrderBy(day => day.Key);
-        var (shares, imported) = (new JuniorShares(claims, Money.Zero(whole.Currency)), Money.Zero(whole.Currency));
+        var imported = Money.Zero(whole.Currency);
+        var shares = new JuniorShares(claims, Money.Zero(whole.Currency), account.MissingOrNone().IsOwedOn(loans.On));
         foreach (var day in days)
         {
             if (loans.Past is { } past && (shares._lost is not null || day.Any(one => one.Row.SharesByTime)))
@@ -65,11 +69,12 @@ internal sealed class JuniorShares
             }
             foreach (var (at, row) in day)
                 shares.Take(at, row);
+            shares.RepayContracts();
         }
         if (shares._lost is null && !sparesContract) return null;
         shares.Import(claims[^1].Principal - shares._claims[^1].Principal);
         shares.Revalue(whole, loans.Lost - loans.DepositsUsed, lostCash);
-        return shares._worth;
+        return (shares._worth, shares._lostCash);
     }
 
     private static bool IsJunior(FundingRow row) => row is { Tranche: Tranche.Junior, Kind: not FundingKind.Donation };
@@ -90,7 +95,12 @@ internal sealed class JuniorShares
 
     private void Add(int at, Money amount)
     {
-        if (_lost is not null) _worth[at] = Money.Max(_none, _worth[at] + amount);
+        if (_lost is null) return;
+        var worth = _worth[at] + amount;
+        _worth[at] = Money.Max(_none, worth);
+        // An investor who was repaid from the organization's other money is not owed that again.
+        if (_isCashOwed && worth.IsNegative && _claims[at].IntentId is not null)
+            _lostCash[at] = Money.Max(_none, _lostCash[at] + worth);
     }
 
     private void Revalue(Money whole, Money lost, Money lostCash)
@@ -100,6 +110,15 @@ internal sealed class JuniorShares
         // Own capital is the first to lose cash, and the last to get it back.
         foreach (var isOwn in (bool[])[change.IsPositive, !change.IsPositive])
             change -= Bear(change, isOwn);
+        RepayContracts();
+    }
+
+    /// <summary>Own capital that has come since, and its profit, take over the lost cash that contracts bear.</summary>
+    private void RepayContracts()
+    {
+        var owed = Sum(_lostCash.Where((_, at) => _claims[at].IntentId is not null));
+        if (_isCashOwed && owed.IsPositive)
+            Bear(-Bear(owed, isOwn: true), isOwn: false);
     }
 
     /// <returns>The part of a change of lost cash that own capital, or else the contracts, could take.</returns>

@@ -99,9 +99,10 @@ internal static class LoanMoneyRules
             return Refuse(Codes.IllegalState, "This loan has already been paid out.");
         if (account.Senior is { State: HealthState.Stopped }) return SeniorRules.Stopped;
         var reserved = new FundsReserved(meta, account.Key, reserve.LoanKey, reserve.Amount);
-        return reserve.Amount > account.Balance.Available
+        var free = MissingCashShares.FreeToLend(account.Balance.Available, account.Balance.Income, account.Missing);
+        return reserve.Amount > free
             ? Refuse(Codes.InsufficientFunds, $"The project has too little free capital "
-                + $"for {reserve.Amount}: {account.Balance.Available} is free.")
+                + $"for {reserve.Amount}: {free} is free.")
             : account.Senior is { } terms ? SeniorRules.Reserve(terms, reserved, reserve.Plan ?? [])
             : Accept<IFundingEvent>(reserved);
     }

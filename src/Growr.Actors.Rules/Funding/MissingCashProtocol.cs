@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
 namespace Growr.Actors.Funding;
@@ -11,15 +12,27 @@ public sealed record DatedAmount(DateOnly On, Money Amount);
 /// not there, but not lost.</param>
 public sealed record MissingCash(ImmutableArray<DatedAmount> Changes, Money UsedByOthers)
 {
+    /// <summary>
+    /// From this day on, what investors' cash has covered is a <see cref="CostDebt"/>. Months that release 1.4.0 has
+    /// closed show it as their loss. Null until cash is missing, and any project has had investors.
+    /// </summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? OwedFrom { get; init; }
+
     public static MissingCash None(Currency currency) => new([], Money.Zero(currency));
 
     public Money Lost() => Changes.Aggregate(Money.Zero(UsedByOthers.Currency), (sum, change) => sum + change.Amount);
 
     public Money Total() => Lost() + UsedByOthers;
 
+    public bool IsOwedOn(DateOnly day) => day >= OwedFrom;
+
     /// <summary>What was lost by the end of a day.</summary>
-    public MissingCash Until(DateOnly day) =>
-        new(Changes.RemoveAll(change => change.On > day), Money.Zero(UsedByOthers.Currency));
+    public MissingCash Until(DateOnly day) => this with
+    {
+        Changes = Changes.RemoveAll(change => change.On > day),
+        UsedByOthers = Money.Zero(UsedByOthers.Currency),
+    };
 
     public MissingCash Plus(IEnumerable<DatedAmount> more) => this with
     {
@@ -38,7 +51,8 @@ public sealed record MissingCash(ImmutableArray<DatedAmount> Changes, Money Used
     public MissingCash? Since(MissingCash earlier)
     {
         var difference = Plus(earlier.Changes.Select(change => change with { Amount = -change.Amount }));
-        return difference.Changes.IsEmpty && UsedByOthers == earlier.UsedByOthers ? null : difference;
+        var isSame = difference.Changes.IsEmpty && (UsedByOthers, OwedFrom) == (earlier.UsedByOthers, earlier.OwedFrom);
+        return isSame ? null : difference;
     }
 }
 
@@ -47,6 +61,17 @@ public static class MissingCashCommands
     /// <summary>States all missing cash of the project, so sending it twice changes nothing.</summary>
     public sealed record NoteMissingCash(EntityId EntityId, CommandId CommandId, ActorId By, MissingCash Missing)
         : IFundingCommand;
+
+    /// <summary>
+    /// Makes the project's lost cash, up to an amount, a loss of the investors who have covered it. ILLEGAL_STATE if
+    /// that lowers no debt.
+    /// </summary>
+    public sealed record WriteOffLostCash(
+        EntityId EntityId, CommandId CommandId, ActorId By, Money LostCash, string Reason, LoanSums? Loans)
+        : IFundingCommand
+    {
+        IEntityCommand IEntityCommand.AsMeant => this with { Loans = null };
+    }
 }
 
 public static class MissingCashEvents
@@ -55,4 +80,10 @@ public static class MissingCashEvents
     [Since(Releases.Fifth)]
     public sealed record MissingCashNoted(EventMeta Meta, ProjectKey ProjectKey, MissingCash Difference)
         : IFundingEvent;
+
+    /// <summary><c>LostCash</c> is all that is written off from now on, and <c>Debt</c> what investors lose by it.
+    /// </summary>
+    [Since(Releases.Sixth)]
+    public sealed record LostCashWrittenOff(
+        EventMeta Meta, ProjectKey ProjectKey, DateOnly On, Money LostCash, Money Debt, string Reason) : IFundingEvent;
 }

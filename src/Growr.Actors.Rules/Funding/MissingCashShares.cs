@@ -1,12 +1,14 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
+using Growr.Actors.Projects;
 
 namespace Growr.Actors.Funding;
 
 /// <summary>
 /// Projects keep their cash in the same bank account and the same bags, so money that is stolen or spent belongs to
 /// none of them in particular. The <i>shortfall</i> is what is gone beyond the office's own money. Each day's rise is
-/// shared by the cash that the projects had at the end of that day, and each fall by what they have borne.
+/// shared by the cash that the projects had at the end of that day, and each fall by what they have borne. What a
+/// project's own capital cannot bear moves to other projects, as soon as the organization's own cash is free there.
 /// </summary>
 public static class MissingCashShares
 {
@@ -15,10 +17,21 @@ public static class MissingCashShares
 
     /// <param name="Account">The project's.</param>
     /// <param name="Payments">What its loans have brought, and below zero taken, by value date.</param>
-    public sealed record Project(FundingView Account, IEnumerable<DatedAmount> Payments);
+    public sealed record Project(FundingView Account, IEnumerable<DatedAmount> Payments)
+    {
+        /// <summary>Null for a project that has had no investors.</summary>
+        public InvestorStakes? Stakes { get; init; }
+    }
 
     public static MissingCash MissingOrNone(this FundingView account) =>
         account.Missing ?? MissingCash.None(account.Currency);
+
+    /// <summary>The capital that is not lent, less the missing cash that income does not cover.</summary>
+    public static Money FreeToLend(this FundingView account) =>
+        FreeToLend(account.Available, account.Income, account.Missing);
+
+    internal static Money FreeToLend(Money capital, Money income, MissingCash? missing) =>
+        AtLeastZero(Money.Min(capital, capital + income - (missing?.Total() ?? Money.Zero(capital.Currency))));
 
     /// <param name="projects">All of one currency; at least one.</param>
     /// <param name="shortfall">Its changes.</param>
@@ -34,16 +47,37 @@ public static class MissingCashShares
         {
             tallies.ForEach(tally => tally.GoTo(day));
             unshared = Sum(changes[day].Append(unshared));
-            if (unshared.IsZero)
-                continue;
-            var parts = PartsOf(unshared, tallies);
-            foreach (var (tally, part) in tallies.Zip(parts))
-                tally.Bear(day, part);
-            unshared -= Sum(parts);
+            if (!unshared.IsZero)
+                unshared -= Bear(tallies, day, PartsOf(unshared, tallies));
+            Repay(tallies, day);
         }
+        DateOnly? owedFrom = projects.Exists(project => project.Stakes is not null) ? firstOpenOn : null;
+        return [.. tallies.Zip(UsedByOthers(tallies), (tally, used) => tally.Result(used, owedFrom))];
+    }
+
+    private static Money Bear(List<Tally> tallies, DateOnly day, IReadOnlyList<Money> parts)
+    {
+        foreach (var (tally, part) in tallies.Zip(parts))
+            tally.Bear(day, part);
+        return Sum(parts);
+    }
+
+    /// <summary>Moves what investors have covered to the organization's own cash in other projects.</summary>
+    private static void Repay(List<Tally> tallies, DateOnly day)
+    {
+        var owed = tallies.ConvertAll(tally => tally.CoveredByInvestors);
+        if (!owed.Exists(amount => amount.IsPositive))
+            return;
+        var taken = SplitUpTo(Sum(owed), tallies.ConvertAll(tally => tally.OwnPartOf(tally.Cash)));
+        Bear(tallies, day, [.. taken.Zip(Split(Sum(taken), owed), (more, less) => more - less)]);
+    }
+
+    private static List<Money> UsedByOthers(List<Tally> tallies)
+    {
         var overdrawn = Sum(tallies.Select(tally => AtLeastZero(-tally.CashToday)));
-        var used = SplitUpTo(overdrawn, tallies.ConvertAll(tally => tally.CashToday));
-        return [.. tallies.Zip(used, (tally, part) => new MissingCash([.. tally.Shares], part))];
+        var own = SplitUpTo(overdrawn, tallies.ConvertAll(tally => tally.OwnPartOf(tally.CashToday)));
+        var rest = SplitUpTo(overdrawn - Sum(own), [.. tallies.Zip(own, (tally, used) => tally.CashToday - used)]);
+        return [.. own.Zip(rest, (first, second) => first + second)];
     }
 
     // What exceeds all cash is shared by capital. Without capital, it waits for the first project that gets some.
@@ -63,7 +97,9 @@ public static class MissingCashShares
         FairShares.Of(amount, [.. weights.Select(weight => (weight, Money.Zero(amount.Currency)))]);
 
     private static ILookup<DateOnly, Money> ByOpenDay(IEnumerable<DatedAmount> changes, DateOnly firstOpenOn) =>
-        changes.ToLookup(change => change.On < firstOpenOn ? firstOpenOn : change.On, change => change.Amount);
+        changes.ToLookup(change => OpenDay(change.On, firstOpenOn), change => change.Amount);
+
+    private static DateOnly OpenDay(DateOnly day, DateOnly firstOpenOn) => day < firstOpenOn ? firstOpenOn : day;
 
     private static Money AtLeastZero(Money amount) => Money.Max(amount, Money.Zero(amount.Currency));
 
@@ -73,24 +109,25 @@ public static class MissingCashShares
     private sealed class Tally
     {
         private readonly FundingView _account;
-        private readonly ILookup<DateOnly, Money> _entries, _payments;
-        private Money _fromLoans;
+        private readonly InvestorStakes? _stakes;
+        private readonly ILookup<DateOnly, FundingRow> _entries;
+        private readonly ILookup<DateOnly, Money> _payments;
+        private readonly DateOnly _lastOfInvestorsOn;
+        private readonly List<DatedAmount> _shares;
+        private Money _fromLoans, _own, _invested;
+        private bool _hadInvestors, _hadSenior, _hasInvestors;
 
         public Tally(Project project, DateOnly firstOpenOn)
         {
-            _account = project.Account;
-            var entries =
-                from row in _account.Rows.Where(InvestorClaim.Counts).Select(entry => entry.Row)
-                let amount = row.PaymentType == FundingDirection.Incoming ? row.Amount : -row.Amount
-                select new DatedAmount(InvestorClaim.DayOf(row), amount);
-            _entries = ByOpenDay(entries, firstOpenOn);
+            (_account, _stakes) = (project.Account, project.Stakes);
+            _entries = _account.Rows.Where(InvestorClaim.Counts).Select(entry => entry.Row)
+                .ToLookup(row => OpenDay(InvestorClaim.DayOf(row), firstOpenOn));
             _payments = ByOpenDay(project.Payments, firstOpenOn);
-            _fromLoans = Capital = Money.Zero(_account.Currency);
-            Shares = [.. _account.MissingOrNone().Changes.Where(change => change.On < firstOpenOn)];
-            Borne = Shares.Aggregate(Money.Zero(_account.Currency), (sum, share) => sum + share.Amount);
+            _lastOfInvestorsOn = InvestorStakes.EntriesOf(_account).Select(InvestorClaim.DayOf).DefaultIfEmpty().Max();
+            _fromLoans = _own = _invested = Capital = None;
+            _shares = [.. _account.MissingOrNone().Changes.Where(change => change.On < firstOpenOn)];
+            Borne = _shares.Aggregate(None, (sum, share) => sum + share.Amount);
         }
-
-        public List<DatedAmount> Shares { get; }
 
         public Money Borne { get; private set; }
 
@@ -100,19 +137,55 @@ public static class MissingCashShares
 
         public Money CashToday => RepaymentPlan.BookedCashOf(_account) + _account.Reserved - Borne;
 
-        public IEnumerable<DateOnly> Days => _entries.Concat(_payments).Select(day => day.Key);
+        public IEnumerable<DateOnly> Days => _entries.Select(day => day.Key).Concat(_payments.Select(day => day.Key));
+
+        /// <summary>What the project has borne beyond its own capital, while it has investors.</summary>
+        public Money CoveredByInvestors => _hasInvestors ? AtLeastZero(Borne - OwnCapital) : None;
+
+        private Money OwnCapital => AtLeastZero(_own - _stakes!.OwnLoss);
+
+        private Money None => Money.Zero(_account.Currency);
+
+        /// <summary>
+        /// The part of its cash that no investor has a claim on. Senior contracts promise their cover, and that their
+        /// project bears only its share by cash.
+        /// </summary>
+        public Money OwnPartOf(Money cash) =>
+            !_hasInvestors ? cash : _hadSenior ? None : Money.Min(OwnCapital - Borne, cash - _invested);
 
         public void GoTo(DateOnly day)
         {
-            Capital = Sum(_entries[day].Append(Capital));
+            foreach (var row in _entries[day])
+                Take(row);
             _fromLoans = Sum(_payments[day].Append(_fromLoans));
+            _hasInvestors = _hadInvestors && _stakes is { } stakes && (stakes.AreOwed || day < _lastOfInvestorsOn);
         }
 
         public void Bear(DateOnly day, Money share)
         {
-            if (!share.IsZero)
-                Shares.Add(new(day, share));
+            _shares.Add(new(day, share));
             Borne += share;
+        }
+
+        public MissingCash Result(Money usedByOthers, DateOnly? owedFrom)
+        {
+            var missing = new MissingCash([], usedByOthers).Plus(_shares);
+            var isAnyMissing = !missing.Changes.IsEmpty || usedByOthers.IsPositive;
+            return missing with { OwedFrom = _account.Missing?.OwedFrom ?? (isAnyMissing ? owedFrom : null) };
+        }
+
+        private void Take(FundingRow row)
+        {
+            var amount = row.PaymentType == FundingDirection.Incoming ? row.Amount : -row.Amount;
+            Capital += amount;
+            if (row.Kind != FundingKind.Principal || row.OfImportedLoans)
+                return;
+            if (row.IsOwn())
+                _own += amount;
+            else
+                _invested += amount;
+            _hadInvestors |= !row.IsOwn();
+            _hadSenior |= row.Tranche == Tranche.Senior;
         }
     }
 }

@@ -65,6 +65,8 @@ internal static class OutOfOrderRefunds
     {
         if (account.Rows.Find(row.Key) is not null) return FundingRowRules.KeyIsTaken;
         var cash = account.Balance.Available + account.Balance.Income;
+        if (RefundRules.IsLimitedByCosts(account, row))
+            cash -= Money.Min(cash, account.Missing!.Total());
         return FundingRowRules.RowFault(account.Capital!, row)
             ?? HeldRefunds.Clash(account, row)
             ?? RefundRules.OwnerFault(account, account.Plan(row.ValueDate), row)

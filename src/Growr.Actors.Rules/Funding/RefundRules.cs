@@ -23,7 +23,8 @@ internal static class RefundRules
         var plan = RepaymentPlan.Of(view, day, loans);
         if (OwnerFault(account, plan, row) is { } fault) return fault;
         // The organization may make up for missing cash from elsewhere, as long as no other investor has to.
-        if (account.Missing is not null && !HasOtherInvestors(RepaymentPlan.AtBookValue(view, day, loans), row)
+        if (account.Missing is not null && !IsLimitedByCosts(account, row)
+            && !HasOtherInvestors(RepaymentPlan.AtBookValue(view, day, loans), row)
             && OrderFault(account with { Missing = null }, row, told) is null)
             return null;
         if (row.Tranche == Tranche.Junior && account.Senior is { } terms
@@ -34,8 +35,8 @@ internal static class RefundRules
             ? OwnIncome.Max(view, plan, loans, shared => Max(shared, row))
             : Max(plan, row);
         if (row.Amount > max)
-            return Refuse(Codes.InsufficientFunds, $"{row.Amount} is more than is due to this capital now. Give at "
-                + $"most {max}. If the money has already left, enter it with a reason (proposeRefund).");
+            return Refuse(Codes.InsufficientFunds, $"{row.Amount} is more than this capital's share of the cash. Give "
+                + $"at most {max}. If the money has already left, enter it with a reason (proposeRefund).");
         var leaving = RepaymentPlan.HasLosses(view, loans) ? row.Amount + plan.JuniorLost : row.Amount;
         return row is { Kind: FundingKind.Principal, Tranche: Tranche.Junior, OfImportedLoans: false }
             && !account.Capital!.CoversSenior(leaving)
@@ -73,6 +74,13 @@ internal static class RefundRules
     public static RepaymentLine? LineOf(RepaymentPlan plan, FundingRow row) => row.OfImportedLoans
         ? plan.Imported
         : plan.Lines.FirstOrDefault(line => line.SourceId == row.FundingId && line.IntentId == row.IntentId);
+
+    /// <summary>Junior capital without a contract is the organization's own.</summary>
+    public static bool IsOwn(this FundingRow row) => row is { Tranche: Tranche.Junior, IntentId: null };
+
+    /// <summary>Where an organization has investors, own money beyond the cash would be theirs.</summary>
+    public static bool IsLimitedByCosts(FundingAccount account, FundingRow row) =>
+        row.IsOwn() && account.Missing?.OwedFrom is not null;
 
     private static bool HasOtherInvestors(RepaymentPlan plan, FundingRow row) => plan.Lines.Any(line =>
         line != LineOf(plan, row) && !OwnIncome.IsOwn(line) && line.Expected.IsPositive);

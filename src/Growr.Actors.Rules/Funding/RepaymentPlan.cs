@@ -20,7 +20,18 @@ public sealed record RepaymentLine(string SourceId, string? IntentId, Tranche Tr
     Money PrincipalNow, Money YieldNow, Money Lost)
 {
     /// <summary>Principal and yield without what is lost. For junior capital it includes `yieldNow`.</summary>
-    public Money Expected => Principal + (Tranche == Tranche.Junior ? YieldNow : Yield) - Lost;
+    public Money Expected => Principal + (Tranche == Tranche.Junior ? YieldNow : Yield) - Lost
+        + (ProfitOwed ?? Money.Zero(Principal.Currency));
+
+    /// <summary>The part of `expected` that has covered the organization's costs or missing cash, and that the
+    /// organization owes from its own money; null for none.</summary>
+    public Money? CostDebt { get; init; }
+
+    /// <summary>The part of that debt which has come out of a junior investor's profit.</summary>
+    internal Money? ProfitOwed { get; init; }
+
+    /// <summary>What lost cash has taken from a junior claim; null unless claims are shared by their worth.</summary>
+    internal Money? LostCash { get; init; }
 }
 
 /// <summary>Who would be paid what, were all cash of a project given back on a day: tranche after tranche, and within one in proportion to what each is owed.</summary>
@@ -40,6 +51,13 @@ public sealed record RepaymentPlan(DateOnly AsOf, Money Cash, Waterfall Waterfal
     public Money JuniorLost => Lines.Where(line => line.Tranche == Tranche.Junior)
         .Aggregate(Money.Zero(Cash.Currency), (sum, line) => sum + line.Lost);
 
+    /// <summary>What the organization owes for costs; zero unless this is <see cref="Funding.CostDebt.PlanOf"/>.
+    /// </summary>
+    public Money CostDebt =>
+        Lines.Select(line => line.CostDebt).OfType<Money>()
+            .Aggregate(Money.Zero(Cash.Currency), (sum, debt) => sum + debt);
+
+    /// <summary>Missing cash counts as lost in it.</summary>
     /// <param name="account">The project's.</param>
     /// <param name="asOf">The day.</param>
     /// <param name="loans">Without them nothing is set aside, and nothing is lost.</param>
@@ -90,15 +108,15 @@ public sealed record RepaymentPlan(DateOnly AsOf, Money Cash, Waterfall Waterfal
         var lostCash = account.MissingOrNone().Lost();
         var lostByJunior = loans is null || lostCash.IsZero ? Money.Zero(account.Currency)
             : Divide(account, claims, asOf, AssetsOf(account, loans) + lostCash).ForJunior - book.ForJunior;
-        return JuniorShares.Of(account, junior, book.ForJunior, lostByJunior, loans) is { } worth
-            ? (cash.ByWorth(junior, worth), book.ByWorth(junior, worth))
+        return JuniorShares.Of(account, junior, book.ForJunior, lostByJunior, loans) is var (worth, lost)
+            ? (cash.ByWorth(junior, worth, lost), book.ByWorth(junior, worth, lost))
             : (cash, book);
     }
 
     private Money ForJunior => Waterfall.JuniorPrincipal + Waterfall.JuniorYield;
 
     /// <summary>Shares the junior part again: first the principal that each has left, then each one's profit.</summary>
-    private RepaymentPlan ByWorth(List<InvestorClaim> claims, Money[] worth)
+    private RepaymentPlan ByWorth(List<InvestorClaim> claims, Money[] worth, Money[] lostCash)
     {
         var byTranche = Lines.Append(Imported).ToLookup(line => line.Tranche);
         var left = byTranche[Tranche.Junior].Zip(worth, (line, all) => Money.Min(line.Principal, all)).ToList();
@@ -106,8 +124,8 @@ public sealed record RepaymentPlan(DateOnly AsOf, Money Cash, Waterfall Waterfal
         var principals = FairShares.Of(principal, [.. claims.Select((one, at) => (left[at] + one.Ahead, one.Ahead))]);
         var yields = FairShares.Of(ForJunior - principal,
             [.. claims.Select((one, at) => (worth[at] - left[at] + one.YieldPaid, one.YieldPaid))]);
-        var lines = byTranche[Tranche.Junior]
-            .Select((line, at) => line with { PrincipalNow = principals[at], YieldNow = yields[at] }).ToList();
+        var lines = byTranche[Tranche.Junior].Select((line, at) =>
+            line with { PrincipalNow = principals[at], YieldNow = yields[at], LostCash = lostCash[at] }).ToList();
         return this with
         {
             Waterfall = Waterfall with { JuniorPrincipal = principal, JuniorYield = ForJunior - principal },
@@ -137,6 +155,7 @@ public sealed record RepaymentPlan(DateOnly AsOf, Money Cash, Waterfall Waterfal
     private static RepaymentLine WithLoss(RepaymentLine line, RepaymentLine covered) => line with
     {
         Lost = line.Principal - covered.PrincipalNow + line.Yield - Money.Min(line.Yield, covered.YieldNow),
+        LostCash = covered.LostCash,
     };
 
     private static RepaymentPlan Divide(FundingView account, List<InvestorClaim> claims, DateOnly asOf, Money money)

@@ -47,6 +47,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         // Whoever signs a contract vouches for the account in it, also after the admin who entered it has left.
         NamingAccount = new(Approvers.OneAdmin) { IfGone = null },
         RefundingOutOfOrder = new(Approvers.TwoAccounts),
+        WritingOffCosts = new(Approvers.TwoAccounts),
         ConfirmingAccount = new(Approvers.OneAdmin),
         SendingCopies = new(Approvers.TwoPersons),
         MovingOrganization = new(Approvers.TwoPersons),

@@ -28,9 +28,6 @@ public static class BookKeys
     /// <summary>Before the keys of all changes of the deposits that cover losses.</summary>
     public const string AllDepositsUsed = "d/";
 
-    /// <summary>Before the keys of all changes of the cash that projects have lost.</summary>
-    public const string AllLostCash = "g/";
-
     /// <summary>Before the keys of all payments.</summary>
     public const string AllPayments = "pay/";
 
@@ -47,8 +44,13 @@ public static class BookKeys
     public static string FundingOf(ProjectKey project) => $"f/{project}/";
     public static string Funding(ProjectKey project, long seq) => $"f/{project}/{Padded(seq)}";
     public static string DepositsUsed(ProjectKey project, long seq) => $"{AllDepositsUsed}{project}/{Padded(seq)}";
+    public static string LostCashOf(ProjectKey project) => $"g/{project}/";
     public static string LostCash(ProjectKey project, long seq, DateOnly on) =>
-        $"{AllLostCash}{project}/{Padded(seq)}/{on:O}";
+        $"{LostCashOf(project)}{Padded(seq)}/{on:O}";
+
+    public static string CashOwedFrom(ProjectKey project) => $"o/{project}/from";
+    public static string CostWriteOffsOf(ProjectKey project) => $"w/{project}/";
+    public static string CostWriteOff(ProjectKey project, long seq) => $"{CostWriteOffsOf(project)}{Padded(seq)}";
 
     public static string IntentsOf(ProjectKey project) => $"{AllIntents}{project}/";
     public static string Intent(ProjectKey project, IntentId intent) => $"{AllIntents}{project}/{intent}";

@@ -13,8 +13,9 @@ public sealed class FundingBook : IBook
     {
         FundingEvents.DepositsUsed used =>
             [new(BookKeys.DepositsUsed(used.ProjectKey, entry.Seq), Record(used, used.Amount - used.From, used.On))],
-        MissingCashEvents.MissingCashNoted noted => noted.Difference.Changes.Select(change => new BookRow(
-            BookKeys.LostCash(noted.ProjectKey, entry.Seq, change.On), Record(noted, change.Amount, change.On))),
+        MissingCashEvents.MissingCashNoted noted => RowsOf(noted, entry.Seq),
+        MissingCashEvents.LostCashWrittenOff written =>
+            [new(BookKeys.CostWriteOff(written.ProjectKey, entry.Seq), Record(written, written.LostCash, written.On))],
         IFundingEvent { ProjectKey: var project } => Touched(entry).Select(touched => new BookRow(BookKeys.Funding(project, touched.Seq), Record(project, touched))),
         IIntentEvent { IntentId: var intent } => IntentRows.Of(entry, intent),
         _ => [],
@@ -22,6 +23,14 @@ public sealed class FundingBook : IBook
 
     // Its rows depend on the entry alone.
     public void Replay(JournalEntry entry) { }
+
+    private static IEnumerable<BookRow> RowsOf(MissingCashEvents.MissingCashNoted noted, long seq)
+    {
+        foreach (var (on, amount) in noted.Difference.Changes)
+            yield return new(BookKeys.LostCash(noted.ProjectKey, seq, on), Record(noted, amount, on));
+        if (noted.Difference.OwedFrom is { } from)
+            yield return new(BookKeys.CashOwedFrom(noted.ProjectKey), new() { ["on"] = Rows.Value(from), ["v"] = 1 });
+    }
 
     /// <summary>A movement of capital as the full book stores it.</summary>
     private static JsonObject Record(ProjectKey project, TouchedRow touched)

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Growr.Actors.Accounting;
 using Growr.Actors.Books;
 using Growr.Actors.Funding;
@@ -25,12 +26,24 @@ internal sealed class PastCapital(BookingCalendar calendar, OtherPostings others
 
     public bool IsOwn(Posting posting) => _own.Contains(posting.Document);
 
-    public CapitalAccruals Accruals() => new(calendar, _invested, CountingOn) { LostCashOn = LostCashOn };
+    public CapitalAccruals Accruals() => new(calendar, _invested, CountingOn) { WithLostCashOn = WithLostCashOn };
 
-    private ILookup<ProjectKey, DatedAmount> LostCashOn(DateOnly day) => others.Funding
-        .Changes(BookKeys.AllLostCash, 0, BlocksOn(day)).Select(row => row.Value!)
-        .ToLookup(row => new ProjectKey(row.Text("projectKey")),
-            row => new DatedAmount(row.Day("on"), row.Amount("amount", Currency.Parse(row.Text("currency")))));
+    private FundingView WithLostCashOn(FundingView account, DateOnly day)
+    {
+        var project = account.ProjectKey;
+        var lost = MissingCash.None(account.Currency).Plus(Amounts(BookKeys.LostCashOf(project)));
+        return account with
+        {
+            Missing = lost with { OwedFrom = Rows(BookKeys.CashOwedFrom(project)).LastOrDefault()?.Day("on") },
+            CostWriteOffs = [.. Amounts(BookKeys.CostWriteOffsOf(project))],
+        };
+
+        IEnumerable<JsonObject> Rows(string prefix) =>
+            others.Funding.Changes(prefix, 0, BlocksOn(day)).Select(row => row.Value!);
+
+        IEnumerable<DatedAmount> Amounts(string prefix) =>
+            Rows(prefix).Select(row => new DatedAmount(row.Day("on"), row.Amount("amount", account.Currency)));
+    }
 
     private ulong BlocksOn(DateOnly day) => (ulong?)calendar.ClosingOf(day)?.FundingBlocks ?? others.FundingBlocks;
 

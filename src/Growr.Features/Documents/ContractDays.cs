@@ -6,11 +6,13 @@ namespace Growr.Features.Documents;
 /// <summary>The sections of <see cref="PlainInvestorContract"/> for senior terms. Their text never changes.</summary>
 internal static class ContractDays
 {
-    /// <summary>Only revised terms have this heading, so a fund's node knows them by it.</summary>
+    /// <summary>Of all contracts with terms, only revised ones have this heading. A fund's node knows them by it.
+    /// </summary>
     public const string RevisedHeading = "If cash is lost or spent";
 
-    public static void Write(PdfDocument pdf, SeniorTerms terms, Money amount, string payingBack, bool isRevised)
+    public static void Write(PdfDocument pdf, SeniorTerms terms, Money amount, string payingBack, int version)
     {
+        var isRevised = version >= PlainInvestorContract.RevisedVersion;
         pdf.Keep(lines: 10);
         pdf.Heading("When and how you get money back");
         pdf.Paragraph("On each of these days, we owe you this part of what you paid in, and the yield that your money "
@@ -32,7 +34,7 @@ internal static class ContractDays
             pdf.Section("The limits that we keep", limits);
         if (isRevised && terms.CoverMin is not null)
             pdf.Section("When we can take income", Income);
-        if (isRevised)
+        if (isRevised && version < PlainInvestorContract.CostsVersion)
             pdf.Section(RevisedHeading, "If money is stolen, lost or spent on our costs, and the money that we keep "
                 + "outside our projects does not cover it, the projects share the rest by their cash. This lowers "
                 + "the cover, and junior capital loses first.");

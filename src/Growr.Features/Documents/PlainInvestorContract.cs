@@ -16,7 +16,7 @@ namespace Growr.Features.Documents;
 /// </summary>
 internal static class PlainInvestorContract
 {
-    /// <summary>Of the text that new contracts have.</summary>
+    /// <summary>The first text in plain words.</summary>
     public const int Version = 3;
 
     /// <summary>The same with a section on rates and confirmations, where the node finds the money itself.</summary>
@@ -37,6 +37,14 @@ internal static class PlainInvestorContract
     /// <summary>Versions 8 and 9 with revised senior terms.</summary>
     public const int RevisedVersion = Commitment.RevisedTermsVersion, WatchedRevisedVersion = 13;
 
+    /// <summary>Versions 3, 5, 6 and 7 under which costs are a debt, with or without revised terms or a name.</summary>
+    public const int CostsVersion = 14, WatchedCostsVersion = 15,
+        CostsByTimeVersion = 16, WatchedCostsByTimeVersion = 17;
+
+    public static int CostsVersionFor(bool isWatched, bool sharesByTime) => sharesByTime
+        ? isWatched ? WatchedCostsByTimeVersion : CostsByTimeVersion
+        : isWatched ? WatchedCostsVersion : CostsVersion;
+
     public static int RevisedVersionFor(bool isWatched) => isWatched ? WatchedRevisedVersion : RevisedVersion;
 
     public static int VersionFor(bool isWatched, bool sharesByTime, bool hasTermsOrName) =>
@@ -49,7 +57,8 @@ internal static class PlainInvestorContract
         };
 
     public static bool SharesByTime(int? version) =>
-        version is ByTimeVersion or WatchedByTimeVersion or NamedByTimeVersion or WatchedNamedByTimeVersion;
+        version is ByTimeVersion or WatchedByTimeVersion or NamedByTimeVersion or WatchedNamedByTimeVersion
+            or CostsByTimeVersion or WatchedCostsByTimeVersion;
 
     /// <param name="version">Of the text, as the contract has it.</param>
     /// <param name="contract">Who gives how much.</param>
@@ -60,7 +69,7 @@ internal static class PlainInvestorContract
     public static SignableDocument Of(int version, InvestorContract contract, Organization taker, string takerDid,
         ProjectView project, FundingSource source)
     {
-        if (version is < Version or > WatchedRevisedVersion)
+        if (version is < Version or > WatchedCostsByTimeVersion)
             throw new UnreachableException($"There is no investor contract of version {version}.");
         var names = $"{taker.LegalName}{taker.Name}{taker.HelpContact}{project.Offer.Name}{source.Terms}"
             + $"{source.Bank?.Name}{source.Bank?.Account}{source.FundingAddress}{source.TokenName}"
@@ -85,9 +94,11 @@ internal static class PlainInvestorContract
             pdf.Section("What you can earn", earning);
         Ranks(pdf, contract.Amount.Currency, project, source);
         if (contract.Terms is { } days)
-            ContractDays.Write(pdf, days, contract.Amount, PayingBack(contract), isRevised: version >= RevisedVersion);
+            ContractDays.Write(pdf, days, contract.Amount, PayingBack(contract), version);
         else
             pdf.Section("When and how you get money back", Returning(project.Offer, PayingBack(contract)));
+        if (version >= CostsVersion)
+            pdf.Section(ContractDays.RevisedHeading, Costs);
         Terms(pdf, source.Terms);
         pdf.Section("Questions and complaints",
             "You can ask us about your money or complain at any time. " + (taker.HelpContact is { } help
@@ -103,7 +114,7 @@ internal static class PlainInvestorContract
 
     private static bool IsWatched(int? version) =>
         version is FirstWatchedVersion or WatchedVersion or WatchedByTimeVersion or WatchedTermsVersion
-            or WatchedNamedByTimeVersion or WatchedRevisedVersion;
+            or WatchedNamedByTimeVersion or WatchedRevisedVersion or WatchedCostsVersion or WatchedCostsByTimeVersion;
 
     private static void Facts(PdfDocument pdf, InvestorContract contract, ProjectOffer offer, FundingSource source)
     {
@@ -263,6 +274,18 @@ internal static class PlainInvestorContract
             payingBack,
         ];
     }
+
+    private static IReadOnlyList<string> Costs =>
+    [
+        "We bear our own costs, such as wages and bank charges, and any cash that is stolen or missing. They come "
+            + "first from the money that we keep outside our projects, and then from our own capital and income in "
+            + "them. This can lower our junior capital in this project, and so the cover of senior capital.",
+        "If your money has covered any of it, we owe you that amount, and you can see this debt. It does not count "
+            + "as cash or as cover. Until it is repaid or written off, we take no capital or income out of any "
+            + "project.",
+        "We can write this debt off. You then see it as a loss, and junior capital loses first. Our cash in projects "
+            + "without investors still goes to make up for it.",
+    ];
 
     private static string PayingBack(InvestorContract contract) => contract.Creditor is null
         ? "We pay to the account or address that you gave us with your amount. It is not on this paper."

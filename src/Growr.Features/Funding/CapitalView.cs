@@ -7,7 +7,7 @@ namespace Growr.Features.Funding;
 /// <summary>The capital of a project.</summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="Currency">Currency of all amounts.</param>
-/// <param name="Available">Free to lend or to pay back; never below zero.</param>
+/// <param name="Available">Free to lend, without missing cash; never below zero.</param>
 /// <param name="Reserved">Reserved for payouts.</param>
 /// <param name="Income">What borrowers paid beyond what they received, less the yield and cash-back that was
 /// paid, and less losses that no deposit covers; never below zero.</param>
@@ -20,19 +20,20 @@ namespace Growr.Features.Funding;
 /// <param name="DepositsUsed">Risk deposits of borrowers that cover this loss.</param>
 /// <param name="CashBackSetAside">Cash-back that was earned and not paid, or is promised to running loans.</param>
 /// <param name="OutOfOrderRefunds">Money that went back in another order than the plan's, oldest first.</param>
-/// <param name="MissingCash">Its cash that the organization has lost, spent or used for other projects. It is not
-/// taken off `available`.</param>
+/// <param name="MissingCash">Its cash that the organization has lost, spent or used for other projects.</param>
+/// <param name="CostDebt">What investors' money has covered of that, and the organization owes them.</param>
 internal sealed record CapitalView(ProjectKey ProjectKey, Currency Currency, Money Available, Money Reserved, Money Income, Money JuniorInPlace, Money SeniorInPlace,
     ImmutableArray<FundingSourceView> Sources, bool IsClosed, long Version, Money Lost, Money DepositsUsed,
-    Money CashBackSetAside, ImmutableArray<OutOfOrderRefund> OutOfOrderRefunds, Money MissingCash)
+    Money CashBackSetAside, ImmutableArray<OutOfOrderRefund> OutOfOrderRefunds, Money MissingCash, Money CostDebt)
 {
     public static async Task<CapitalView> OfAsync(Call call, FundingView account)
     {
         var loans = await call.Get<FundedLoans>().SumsAsync(call.Tenant, account);
         var missing = account.MissingOrNone();
         var income = account.Income - Money.Min(account.Income, loans.Lost - loans.DepositsUsed + missing.Lost());
-        return new(account.ProjectKey, account.Currency, account.Available, account.Reserved, income,
+        return new(account.ProjectKey, account.Currency, account.FreeToLend(), account.Reserved, income,
             account.JuniorInPlace, account.SeniorInPlace, account.Sources, account.IsClosed, account.Version,
-            loans.Lost, loans.DepositsUsed, loans.CashBack, account.OutOfOrder ?? [], missing.Total());
+            loans.Lost, loans.DepositsUsed, loans.CashBack, account.OutOfOrder ?? [], missing.Total(),
+            Actors.Funding.CostDebt.Of(account, loans));
     }
 }

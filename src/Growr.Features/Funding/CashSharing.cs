@@ -9,10 +9,11 @@ using Growr.Features.Payments;
 namespace Growr.Features.Funding;
 
 /// <summary>
-/// Stores the <see cref="MissingCashShares"/> in the funding accounts, when a manual entry is confirmed and before a
-/// month is closed. Each new day makes up for network fees, late payments, and a crash between two accounts.
+/// Stores the <see cref="MissingCashShares"/> in the funding accounts, when a manual entry is confirmed, and before a
+/// month is closed or own money is taken out. Each new day makes up for network fees, payments, and a crash between
+/// two accounts.
 /// </summary>
-internal sealed class CashSharing(GrowrNode node, Months months, IEnumerable<ILedgerSource> sources)
+internal sealed class CashSharing(GrowrNode node, Months months, FundedLoans loans, IEnumerable<ILedgerSource> sources)
     : Job<TenantId>("missing-cash"), ICashSharing
 {
     private readonly KeyedLock _turns = new();
@@ -58,14 +59,25 @@ internal sealed class CashSharing(GrowrNode node, Months months, IEnumerable<ILe
         foreach (var alike in accounts.OfType<FundingView>()
             .OrderBy(account => account.Rows.FirstOrDefault()?.RecordedAt).GroupBy(account => account.Currency))
         {
-            var shares = MissingCashShares.Of(
-                [.. alike.Select(account => new MissingCashShares.Project(account, PaymentsOf(account, lists)))],
-                CashShortfall.ChangesOf(postings, alike.Key), firstOpenOn);
+            var shortfall = CashShortfall.ChangesOf(postings, alike.Key).ToList();
+            var projects = new List<MissingCashShares.Project>();
+            foreach (var account in alike)
+                projects.Add(new(account, PaymentsOf(account, lists))
+                {
+                    Stakes = shortfall is [] && account.Missing is null ? null : await StakesAsync(tenant, account),
+                });
+            var shares = MissingCashShares.Of(projects, shortfall, firstOpenOn);
             foreach (var (account, missing) in alike.Zip(shares))
                 if (missing.Since(account.MissingOrNone()) is not null && node.Release.TryRequire(Releases.Fifth))
                     await NoteAsync(FundingGateway.IdOf(tenant, account.ProjectKey), missing);
         }
     }
+
+    // Until all members of a cluster are upgraded, they share alike: as if no project had investors.
+    private async Task<InvestorStakes?> StakesAsync(TenantId tenant, FundingView account) =>
+        InvestorStakes.AreIn(account) && node.Release.TryRequire(Releases.Sixth)
+            ? InvestorStakes.Of(account, await loans.SumsAsync(tenant, account))
+            : null;
 
     private async Task NoteAsync(EntityId funds, MissingCash missing)
     {

@@ -23,6 +23,8 @@ internal sealed record ConfirmRefund(ProjectKey ProjectKey, FundingKey FundingKe
         var proposal = (account.OutOfOrder ?? []).FirstOrDefault(one => one.Row.Key == FundingKey);
         if (proposal is null)
             throw RefusedError.NotFound("No such refund waits for a second admin.");
+        if (proposal.ConfirmedBy is null)
+            await call.RequireNoCostDebtAsync(account, proposal.Row);
         Approved? approved = proposal.ConfirmedBy is null
             ? await call.Get<Approvals>().RequireAsync(call, ApprovalRule.RefundingOutOfOrder, proposal.ProposedBy)
             : null;

@@ -60,6 +60,6 @@ internal sealed class FundedLoans(GrowrNode node, Months months, SharingHistory 
     public async Task<RepaymentPlan> PlanAsync(TenantId tenant, FundingView account)
     {
         var loans = await SumsAsync(tenant, account);
-        return RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, loans.On), loans);
+        return CostDebt.PlanOf(account, RepaymentPlan.LastDay(account, loans.On), loans);
     }
 }

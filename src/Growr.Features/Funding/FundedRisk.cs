@@ -31,5 +31,5 @@ internal sealed class FundedRisk(
     }
 
     public RepaymentPlan ImpairedPlan(FundingView account) =>
-        RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, today), Impaired());
+        CostDebt.PlanOf(account, RepaymentPlan.LastDay(account, today), Impaired());
 }

@@ -8,7 +8,7 @@ internal sealed class FundingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<FundedLoans>().Made<IFundedLoans>(running => running.Get<FundedLoans>())
-        .Service<JuniorSharing>().Service<SharingHistory>()
+        .Service<JuniorSharing>().Service<SharingHistory>().Add(CostDebtProposal.Kind)
         .Job<CashSharing>().Made<ICashSharing>(running => running.Get<CashSharing>())
         .Service<HealthLetters>().Made<IHealthLetters>(running => running.Get<HealthLetters>());
 }

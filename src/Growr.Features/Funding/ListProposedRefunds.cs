@@ -16,7 +16,7 @@ internal sealed record ListProposedRefunds : ListQuery<Page<ProposedRefund>>
         var waiting = from account in accounts.OfType<FundingView>()
                       from refund in account.OutOfOrder ?? []
                       where refund.ConfirmedBy is null
-                      select new ProposedRefund(account.ProjectKey, refund, account.Available);
+                      select new ProposedRefund(account.ProjectKey, refund, account.FreeToLend());
         return this.PageOf(waiting, "proposed/", one => $"{one.Refund.Row.ValueDate:O}/{one.Refund.Row.Key}");
     }
 }

@@ -44,6 +44,7 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
         var later = RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, ahead)).Lines
             .ToDictionary(line => (line.SourceId, line.IntentId), line => line.Yield);
         var owed = Own(line => line.Expected);
+        var debt = Own(line => line.CostDebt ?? none);
         var risk = await call.Get<FundedLoans>().RiskAsync(tenant, account);
         var worth = Money.Min(owed,
             Total(risk.ImpairedPlan(account).Lines.Select(line => OwnOf(line.SourceId, line.IntentId, line.Expected))));
@@ -59,6 +60,8 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
             Lost = Own(line => line.Lost),
             Impairment = owed - worth,
             Covered = Own(line => line.PrincipalNow + line.YieldNow),
+            CostDebt = debt.IsPositive ? debt : null,
+            LastCostOn = account.Missing?.Changes.LastOrDefault(change => change.Amount.IsPositive)?.On,
             ExpectedOn = ahead,
             OwedThen = owed + Own(line =>
                 account.IsClosed || line.Lost.IsPositive ? none : later[(line.SourceId, line.IntentId)] - line.Yield),
@@ -107,7 +110,7 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
 
 /// <summary>A payment in another order than your contract says, by which you get less or wait longer.</summary>
 /// <param name="On">The day on which the money left.</param>
-/// <param name="Amount">How much of it was due to you.</param>
+/// <param name="Amount">How much of it was your share of the cash.</param>
 /// <param name="Reason">The reason that the organization gave.</param>
 internal sealed record PaymentToOthers(DateOnly On, Money Amount, string Reason);
 
@@ -158,7 +161,16 @@ internal sealed record ProjectReturn
     /// </summary>
     public Money? Covered { get; init; }
 
-    /// <summary>Money that was due to you and that the organization paid to others first, oldest first.</summary>
+    /// <summary>
+    /// The part of `owed` that has covered the lender's costs or missing cash. The lender owes it from its own money,
+    /// and takes nothing out until it is repaid. Null for none, and if a lender on another node does not state it.
+    /// </summary>
+    public Money? CostDebt { get; init; }
+
+    /// <summary>The last day on which the project has lost cash; null if it has not, or is on another node.</summary>
+    internal DateOnly? LastCostOn { get; init; }
+
+    /// <summary>Your share of the cash that the organization paid to others first, oldest first.</summary>
     public required ImmutableArray<PaymentToOthers> PaidToOthers { get; init; }
 
     /// <summary>A year from today, or the end of the project if that is sooner; never before today.</summary>

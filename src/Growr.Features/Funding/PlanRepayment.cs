@@ -24,9 +24,12 @@ internal sealed record PlanRepayment(ProjectKey ProjectKey, DateOnly? AsOf = nul
     private async Task<RepaymentPlanView> OfOfficeAsync(Call call, FundingView account)
     {
         var loans = await call.Get<FundedLoans>().SumsAsync(call.Tenant, account);
+        var income = OwnIncome.ToTake(account, await call.WithIncomeClauseAsync(account, loans));
         return RepaymentPlanView.Of(ProjectKey, PlanOf(account, loans)) with
         {
-            IncomeToTake = OwnIncome.ToTake(account, await call.WithIncomeClauseAsync(account, loans)),
+            IncomeToTake = income.IsPositive && await call.CostDebtAsync() is null
+                ? income
+                : Money.Zero(account.Currency),
         };
     }
 
@@ -35,7 +38,7 @@ internal sealed record PlanRepayment(ProjectKey ProjectKey, DateOnly? AsOf = nul
         var today = loans.On;
         return AsOf < today.AddYears(-YearsMax) || AsOf > today.AddYears(YearsMax)
             ? throw RefusedError.Invalid("asOf", $"The day can be at most {YearsMax} years from today.")
-            : RepaymentPlan.Of(account, AsOf ?? today, loans);
+            : CostDebt.PlanOf(account, AsOf ?? today, loans);
     }
 
     private const int YearsMax = 50;

@@ -21,6 +21,8 @@ internal sealed record ProposeRefund(ProjectKey ProjectKey, OutgoingFunding Fund
         var (account, key) = (await call.AccountAsync(ProjectKey), call.NewEntry());
         await call.IntentOfAsync(account, Funding.IntentId);
         await call.CheckValueDateAsync(Funding.ValueDate);
+        if ((account.OutOfOrder ?? []).All(refund => refund.Row.Key != key))
+            await call.RequireNoCostDebtAsync(account, Funding.AsRow(key));
         if (Funding.WithheldTax is not null)
             call.Node.Release.Require(Releases.Fifth);
         var entry = Funding.AsEntry(call.FundsOf(ProjectKey), key);

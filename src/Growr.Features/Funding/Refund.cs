@@ -7,7 +7,8 @@ namespace Growr.Features.Funding;
 /// <summary>
 /// Enters money that was paid back to an investor, up to what `planRepayment` gives them. For money that has left in
 /// another order there is `proposeRefund`. Except under the approval policy BASIC, an investor's refund needs its
-/// `intentId` and a `proof`, and `confirmFunding` if it is dated over 35 days back.
+/// `intentId` and a `proof`, and `confirmFunding` if it is dated over 35 days back. The organization's own money
+/// is refused while it has a `costDebt` in any project.
 /// </summary>
 [Needs(Act.HandleFunding), Essential]
 internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : Command<FundingRowView>
@@ -20,6 +21,8 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
         var (account, row) = (await call.AccountAsync(ProjectKey), Funding.AsRow(approved ?? call.NewEntry()));
         await call.IntentOfAsync(account, Funding.IntentId);
         await call.CheckValueDateAsync(Funding.ValueDate);
+        if (account.Rows.All(entry => entry.Row.Key != row.Key))
+            await call.RequireNoCostDebtAsync(account, row);
         var rule = approved is null ? await RuleAsync(call, account, row) : null;
         if (Funding.WithheldTax is not null)
             call.Node.Release.Require(Releases.Fifth);

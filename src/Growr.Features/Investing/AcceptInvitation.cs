@@ -51,13 +51,9 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
             ? new Creditor(company.LegalName, company.RegistrationNumber, company.Country, form.InvestorAddress.Trim())
             : null;
         // A repeat gives the text that was offered, also after an update.
-        var text = isRepeat ? intent.Contract?.Commitment.TextVersion
-            : days is not null && node.Release.TryRequire(Releases.Fifth)
-                ? PlainInvestorContract.RevisedVersionFor(sources.IsWatched(source))
-            : PlainInvestorContract.VersionFor(sources.IsWatched(source), source.Tranche == Tranche.Junior
-                && await call.Get<JuniorSharing>()
-                    .AreByTimeAsync(id.Tenant, (await node.Funding.Find(id.Tenant, project.Key))!, IntentId),
-                days is not null || creditor is not null);
+        var text = isRepeat
+            ? intent.Contract?.Commitment.TextVersion
+            : await NewTextAsync(call, id.Tenant, project.Key, source, days is not null, creditor is not null);
         if (text == PlainInvestorContract.WatchedVersion)
             node.Release.Require(Releases.Fourth);
         var contract = new InvestorContract(IntentId.Value, did, form.Amount, today)
@@ -78,6 +74,20 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
         if (counts.Commitment.Hash == contract.Hash)
             node.Documents.Keep(id.Tenant, contract, () => []);
         return call.Shown(id.Tenant, counts);
+    }
+
+    /// <summary>The newest version of the text that all members of a cluster know.</summary>
+    private async Task<int> NewTextAsync(
+        Call call, TenantId lender, ProjectKey project, FundingSource source, bool hasTerms, bool hasName)
+    {
+        var isWatched = call.Get<IWatchedSources>().IsWatched(source);
+        var sharesByTime = source.Tranche == Tranche.Junior && await call.Get<JuniorSharing>()
+            .AreByTimeAsync(lender, (await call.Node.Funding.Find(lender, project))!, IntentId);
+        if (call.Node.Release.TryRequire(Releases.Sixth))
+            return PlainInvestorContract.CostsVersionFor(isWatched, sharesByTime);
+        return hasTerms && call.Node.Release.TryRequire(Releases.Fifth)
+            ? PlainInvestorContract.RevisedVersionFor(isWatched)
+            : PlainInvestorContract.VersionFor(isWatched, sharesByTime, hasTerms || hasName);
     }
 
     private static bool IsPossible(IntentCommands.AcceptInvitation accept, Intent intent, DateTimeOffset now) =>

@@ -65,7 +65,8 @@ internal sealed class IntentDesk(
     {
         var account = (await Node.Funding.Find(tenant, project))!;
         return !account.IsClosed || (await funded.PlanAsync(tenant, account)).Lines
-            .Any(line => line.IntentId == intent.Value && (line.PrincipalNow + line.YieldNow).IsPositive);
+            .Any(line => line.IntentId == intent.Value
+                && ((line.PrincipalNow + line.YieldNow).IsPositive || line.CostDebt is not null));
     }
 
     public async Task<IntentView> CurrentAsync(Call call, IntentId id)

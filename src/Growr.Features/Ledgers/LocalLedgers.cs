@@ -87,7 +87,7 @@ internal sealed class LocalLedgers(
             ? await history.AtEndOfAsync(tenant, account, day)
             : (account, await loans.SumsAsync(tenant, account));
         var share = new InvestorShare(
-            then, RepaymentPlan.Of(then, RepaymentPlan.LastDay(then, sums.On), sums), call.User);
+            then, CostDebt.PlanOf(then, RepaymentPlan.LastDay(then, sums.On), sums), call.User);
         return Earned.Of(EntriesOf(then, call.User), share.Of(line => line.Expected), share.Of(line => line.Lost));
     }
 

@@ -49,12 +49,11 @@ internal sealed class FreeCapital(GrowrNode node)
         // Cash-back is far below half of all money that has come in, which spares most applications the loans' sums.
         var came = account.Rows.Where(one => one.Row.PaymentType == FundingDirection.Incoming)
             .Sum(one => (decimal)one.Row.Amount.MinorUnits) + (account.ImportedBack?.MinorUnits ?? 0);
-        if ((account.Available - payout).MinorUnits - aheadMinorUnits > came / 2)
+        if ((account.FreeToLend() - payout).MinorUnits - aheadMinorUnits > came / 2)
             return null;
         var cashBack = (await ProjectCapital.OfAsync(node, tenant, project)).SumsIn(account.Currency, default).CashBack;
         // Income covers cash-back first.
-        var free = Money.Max(
-            Money.Zero(account.Currency), Money.Min(account.Available, account.Available + account.Income - cashBack));
+        var free = (account with { Income = account.Income - cashBack }).FreeToLend();
         return (free - payout).MinorUnits < aheadMinorUnits ? free : null;
     }
 

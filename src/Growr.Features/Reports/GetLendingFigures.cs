@@ -1,3 +1,4 @@
+using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
 using Growr.Features.Loans;
 
@@ -36,6 +37,6 @@ internal sealed record GetLendingFigures(
         var projects = ProjectKey is { } only ? [only] : call.Get<LoanLookup>().ProjectKeys(call.Tenant);
         var found = await Task.WhenAll(projects.Select(key => call.Node.Funding.Find(call.Tenant, key)));
         return found.Where(funds => funds is { IsClosed: false })
-            .ToLookup(funds => funds!.Currency, funds => funds!.Available);
+            .ToLookup(funds => funds!.Currency, funds => funds!.FreeToLend());
     }
 }

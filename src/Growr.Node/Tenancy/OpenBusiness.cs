@@ -65,14 +65,14 @@ internal sealed class OpenBusiness(TenantId tenant, JournalReader journal)
         depositLeft.IsPositive || (loan.CashBackDue.IsPositive && loan.CashBackDue <= account.Available
             + account.Income);
 
-    // What a closed project has lost is never paid; the cash that it still has is.
+    // What a closed project has lost is never paid; the cash that it still has is, and so is a debt for costs.
     private static bool OwesCapital(FundingView account, IReadOnlyList<LoanPosition> loans, DateOnly today) =>
         account.Rows.Any(row => row.Status is FundingRowStatus.Detected or FundingRowStatus.Unmatched)
-        || RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, today),
+        || CostDebt.PlanOf(account, RepaymentPlan.LastDay(account, today),
             LoanPosition.Sum(loans, account.Currency, today))
-            .Lines.Any(line => ((line.Principal + line.Yield).IsPositive
+            .Lines.Any(line => line.CostDebt is not null || (((line.Principal + line.Yield).IsPositive
                 || (MayBeInvestors(account, line) && line.YieldNow.IsPositive))
-                && (!account.IsClosed || (line.PrincipalNow + line.YieldNow).IsPositive));
+                && (!account.IsClosed || (line.PrincipalNow + line.YieldNow).IsPositive)));
 
     // Without the loans' history, it is not known whose profit is left.
     private static bool MayBeInvestors(FundingView account, RepaymentLine line) =>

@@ -30,11 +30,11 @@ public sealed class MissingCashTests
     }
 
     [Fact]
-    public void Lending_the_missing_cash_is_possible_and_restores_no_cover()
+    public void Missing_cash_that_was_paid_out_all_the_same_restores_no_cover()
     {
         var project = Lent(RateE4.FromPercent(115));
-        project.Miss(40_000);
         project.Lend(45_000, backOn: 90);
+        project.Miss(40_000);
         project.GoTo(1);
 
         Assert.Equal(Kes(40_000), SeniorRules.OverdraftOf(project.View, project.Sums));
@@ -98,6 +98,11 @@ public sealed class MissingCashTests
         own.Miss(35);
         own.Do(own.Refund(null, Kes(100_000)));
         Assert.Equal(Kes(0), own.View.JuniorInPlace);
+
+        var sole = Lent();
+        sole.Miss(35);
+        sole.Do(sole.Refund("fund", Kes(45_000)));
+        Assert.Equal(Kes(55_000), sole.View.SeniorInPlace);
     }
 
     [Fact]

@@ -26,6 +26,9 @@ public sealed class FairnessTests
             Story.Of(11, (1, 2, TransferMoves.PayOutJointlyAsync), (1, 15, MobileMoves.MistypeReceiptAsync),
                 (1, 19, MobileMoves.PayTwiceAsync), (1, 25, WalletMoves.RepayTwoLoansAsync),
                 (2, 2, LendingMoves.AbandonPayoutAsync), (2, 16, SheetMoves.MeetWithoutSheetAsync)),
+            Story.Of(12, (1, 15, CapitalMoves.InvestAsync), (1, 15, LendingMoves.LendAsync),
+                (1, 19, GroupMoves.FormAsync), (1, 25, CostMoves.OverspendAsync), (1, 25, CostMoves.WriteOffAsync),
+                (2, 2, OfficeMoves.CloseMonthAsync)),
         ];
         await using var node = new SimulatedNode();
         var failed = (await node.PlayAsync(stories)).FindAll(play => play.Failure is not null);

@@ -67,6 +67,7 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         var theft = await lender.DoAsync(
             new ProposeManualEntry(CashEntryKind.Shortage, PaymentRail.Bank, Lender.Kes("900"), "OB 17", today));
         await lender.DoAsync(new ConfirmCashEntry(theft.Key), lender.SecondAdmin);
+        await SeesDebtForCostsAsync(deal, lender, today);
         await deal.GoAsync(Move.RepayPart, Move.RepayPart);
         Assert.Equal(warnings, deal.Warnings);
 
@@ -151,6 +152,20 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         await _released.DisposeAsync();
         await _present.DisposeAsync();
         _folder.Dispose();
+    }
+
+    /// <summary>With the theft, these costs are 1,000 more than the lender's own capital. They are then reversed.
+    /// </summary>
+    private static async Task SeesDebtForCostsAsync(Investment deal, Lender lender, DateOnly today)
+    {
+        var costs = await lender.DoAsync(
+            new ProposeManualEntry(CashEntryKind.Expense, PaymentRail.Bank, Lender.Kes("100000100"), "Pay", today));
+        await lender.DoAsync(new ConfirmCashEntry(costs.Key), lender.SecondAdmin);
+        await deal.UntilAsync(async () =>
+            (await deal.Investor.ListAsync("returns(network: true)", "paidToOthers { amount { amount } }"))[0]
+                .GetRawText() == """{"paidToOthers":[{"amount":{"amount":"1000.00"}}]}""");
+        var reversal = await lender.DoAsync(new ReverseCashEntry(costs.Key, "Mistyped"));
+        await lender.DoAsync(new ConfirmCashEntry(reversal.Proposal!.Id), lender.SecondAdmin);
     }
 
     /// <summary>The released program then only ever sees a manifest with fields that it does not know.</summary>

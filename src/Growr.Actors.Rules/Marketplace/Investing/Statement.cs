@@ -91,8 +91,8 @@ public sealed record Statement
 
     private JsonElement Timeless() => JsonSerializer.SerializeToElement<object?[]>(
         [
-            this with { IssuedAtSeconds = 0, Returns = null, Risk = null, Health = null }, Returns?.PaidToOthers,
-            Returns?.Lost.IsPositive, Risk?.AtRiskPercent,
+            this with { IssuedAtSeconds = 0, Returns = null, Risk = null, Health = null }, Returns?.PaidOutOfOrder(),
+            Returns?.Lost.IsPositive, Returns?.CostDebt() is not null, Risk?.AtRiskPercent,
             Health is null ? null : Health with { Cash = Health.SeniorPrincipal, Overdraft = null },
         ],
         PeerJson.Options);

@@ -101,6 +101,12 @@ public sealed record StatedReturns(DateOnly On, Money Owed, Money Lost, DateOnly
     /// <summary>The part of what is owed that the project's cash covers.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? Covered { get; init; }
+
+    /// <summary>The part of what is owed that has covered the lender's costs; null for none.</summary>
+    public Money? CostDebt() => PaidToOthers.FirstOrDefault(payment => payment.IsCostDebt)?.Amount;
+
+    /// <summary>The payments to other capital, without the debt for costs.</summary>
+    public IEnumerable<StatedPaymentToOthers> PaidOutOfOrder() => PaidToOthers.Where(payment => !payment.IsCostDebt);
 }
 
 /// <summary>How the whole project stands, in the lender's word.</summary>
@@ -133,5 +139,13 @@ public sealed record StatedHealth(
     public Money? Overdraft { get; init; }
 }
 
-/// <summary>Money that was due to the investor, and was paid to others first.</summary>
-public sealed record StatedPaymentToOthers(DateOnly On, Money Amount, string Reason);
+/// <summary>The investor's share of the cash, which was paid to others first.</summary>
+public sealed record StatedPaymentToOthers(DateOnly On, Money Amount, string Reason)
+{
+    /// <summary>True for the lender's debt for costs. It is stated here, so that older programs show it too.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsCostDebt { get; init; }
+
+    public static StatedPaymentToOthers OfCostDebt(DateOnly on, Money amount) =>
+        new(on, amount, "It has covered our costs or missing cash, and we owe it to you.") { IsCostDebt = true };
+}

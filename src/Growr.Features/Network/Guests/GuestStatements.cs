@@ -37,8 +37,9 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
                 Investor = investorDid,
                 IssuedAtSeconds = call.Now.ToUnixTimeSeconds(),
                 Version = view.Version,
-                Project = JsonSerializer.SerializeToElement(
-                    PublicProjectBook.Sanitized(call.Books.Read("projects").Row(BookKeys.Project(project))!)),
+                Project = JsonSerializer.SerializeToElement(PublicProjectBook.Sanitized(
+                    call.Books.Read("projects").Row(BookKeys.Project(project))!,
+                    [.. shown.Select(intent => intent.SourceId)])),
                 Approvals = call.Organization.ForInvestors(),
                 Actions = InvestCall.NewActions,
                 Intents = shown,
@@ -97,11 +98,18 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
                     Impairment = one.Impairment,
                     Covered = one.Covered,
                     HasYearlyReturn = one.YearlyReturn is not null,
-                    PaidToOthers =
-                        [.. one.PaidToOthers.Select(to => new StatedPaymentToOthers(to.On, to.Amount, to.Reason))],
+                    PaidToOthers = [.. PaidToOthers(one, today)],
                 };
             list = page.PageInfo.HasNextPage ? list with { After = page.PageInfo.EndCursor } : null;
         }
         return all;
+    }
+
+    private static IEnumerable<StatedPaymentToOthers> PaidToOthers(ProjectReturn returns, DateOnly today)
+    {
+        foreach (var (on, amount, reason) in returns.PaidToOthers)
+            yield return new(on, amount, reason);
+        if (returns.CostDebt is { } debt)
+            yield return StatedPaymentToOthers.OfCostDebt(returns.LastCostOn ?? today, debt);
     }
 }

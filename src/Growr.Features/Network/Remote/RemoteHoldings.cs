@@ -127,7 +127,9 @@ internal sealed class RemoteHoldings(
             Covered = stated.Covered,
             ExpectedOn = stated.ExpectedOn,
             OwedThen = stated.OwedThen,
-            PaidToOthers = [.. stated.PaidToOthers.Select(one => new PaymentToOthers(one.On, one.Amount, one.Reason))],
+            CostDebt = stated.CostDebt(),
+            PaidToOthers =
+                [.. stated.PaidOutOfOrder().Select(one => new PaymentToOthers(one.On, one.Amount, one.Reason))],
             YearlyReturn = stated.HasYearlyReturn
                 ? ListReturns.YearlyReturn([.. flows.Select(flow => (flow.On, flow.Amount)), (stated.On, worth)])
                 : null,

@@ -63,7 +63,7 @@ internal static partial class DocumentSamples
         {
             TextVersion = version,
             Creditor = creditor,
-            Terms = version is not (8 or 9 or 12 or 13) ? null : new SeniorTerms(
+            Terms = version is not (8 or 9 or (>= 12 and <= 15)) ? null : new SeniorTerms(
                 [new(new(2026, 8, 1), RateE4.FromPercent(25)), new(new(2027, 2, 1), RateE4.FromPercent(75))], 30,
                 RateE4.FromPercent(15), RateE4.FromPercent(110)),
         }.Write(to ?? Organization, Lender.Did(), view with { Offer = view.Offer with { Name = project } },

@@ -54,6 +54,10 @@ public sealed partial class PlainContractTests
     [InlineData(11, "50fdabdad2e1b49aaf0d0d39407f15a9")]
     [InlineData(12, "bde9360e21a2b4355e174e4ba72266a5")]
     [InlineData(13, "1ebc3707c89ea9798286baa21eb0f4d2")]
+    [InlineData(14, "137db40f99d3ecd432dbd4c886443f4a")]
+    [InlineData(15, "eed9cc51708b79948d6f9cddd10fadb7")]
+    [InlineData(16, "49d6c5584eebdcfd3f12fac36cd41e74")]
+    [InlineData(17, "dfb2a601efdca69c3ded61227a3c07e8")]
     public void Later_versions_keep_theirs(int version, string hash)
     {
         var source = version % 2 == 1 ? Chain : Senior;
@@ -72,6 +76,8 @@ public sealed partial class PlainContractTests
     [InlineData(9)]
     [InlineData(12)]
     [InlineData(13)]
+    [InlineData(14)]
+    [InlineData(15)]
     public void A_contract_with_senior_terms_has_their_days_limits_and_audit(int version)
     {
         var text = TextOf(Contract(version % 2 == 0 ? Senior : Chain, version));
@@ -92,10 +98,23 @@ public sealed partial class PlainContractTests
     [InlineData(3, false, false)]
     [InlineData(6, true, false)]
     [InlineData(7, true, true)]
+    [InlineData(14, false, false)]
+    [InlineData(16, true, false)]
+    [InlineData(17, true, true)]
     public void The_version_says_how_junior_capital_shares(int version, bool isByTime, bool isWatched)
     {
         var text = TextOf(Contract(Junior, version));
         Assert.Equal((isByTime, isWatched), (text.Contains("You share only"), text.Contains("your payment counts")));
+    }
+
+    [Theory]
+    [InlineData(12, false)]
+    [InlineData(14, true)]
+    [InlineData(16, true)]
+    public void The_version_says_whether_costs_are_a_debt(int version, bool isDebt)
+    {
+        var text = TextOf(Contract(version == 16 ? Junior : Senior, version));
+        Assert.Equal((isDebt, !isDebt), (text.Contains("we owe you that amount"), text.Contains("share the rest")));
     }
 
     /// <summary>What others got wrong: a rate in large letters, and the loss in small ones at the end.</summary>

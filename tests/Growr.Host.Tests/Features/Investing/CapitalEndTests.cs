@@ -55,7 +55,7 @@ public sealed class CapitalEndTests(LendingHouse house)
         Assert.Equal("21160.00", await ReturnAsync(senior, "owed"));
         Assert.Equal(303, (await PageClient.Of(second).PostAsync(capital, "confirm:")).Status);
         var portfolio = await PageClient.Of(senior).GetAsync("invest/portfolio");
-        portfolio.Says("KES 3,000.00 that was due to you was paid to others.");
+        portfolio.Says("KES 3,000.00 of your share of the cash was paid to others.");
         portfolio.Says("Paid by mistake");
         Assert.Equal("18160.00", await ReturnAsync(senior, "owed"));
         Assert.Empty((await ReturnsAsync(junior, "paidToOthers { reason }")).GetProperty("paidToOthers")

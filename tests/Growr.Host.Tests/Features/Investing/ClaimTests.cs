@@ -122,7 +122,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
 
         await _office.DoAsync(new AddRepayment(loan, Kes(53_000), PaymentRail.Bank, "RF18 FORGOTTEN"));
         Assert.Equal(Kes(450_000 + share), (await ReturnAsync()).Owed);
-        Assert.Equal(version ?? 6, (await IntentAsync()).Contract!.Commitment.TextVersion);
+        Assert.Equal(version is null ? 16 : 14, (await IntentAsync()).Contract!.Commitment.TextVersion);
     }
 
     [Fact]

@@ -73,7 +73,7 @@ public sealed class ContractApiTests(LendingHouse house) : IDisposable
     {
         var (investor, project) = (await house.MemberAsync("INVESTOR", "before@funds.example"), await house.ProjectAsync("Before"));
         var (intent, tenant, command) = (await house.InvitedAsync(investor, project), new TenantId(house.Organization), house.NewCommand());
-        Assert.Contains("growr-investor-contract/6", TextOf(await house.AcceptedAsync(investor, intent)));
+        Assert.Contains("growr-investor-contract/16", TextOf(await house.AcceptedAsync(investor, intent)));
         var (known, view) = ((await house.Node.Intents.Find(tenant, new IntentId(intent)))!, (await house.Node.Projects.Find(tenant, new ProjectKey(project)))!);
         var (terms, source) = (known.Contract!.Commitment, view.Funding.Single(one => one.Source.Id == "own").Source);
         var amount = Money.Parse("6000.00", terms.Amount.Currency);

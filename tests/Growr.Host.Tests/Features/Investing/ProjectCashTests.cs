@@ -64,7 +64,8 @@ public sealed class ProjectCashTests : IAsyncLifetime
         await ShowsAsync(cash: "5000", cover: 85);
         Assert.Equal(Kes("0"), (await Lender.AskAsync(new ListCashFloats())).Edges[0].Node.Held);
         Assert.Empty((await Lender.AskAsync(new ListCashBoxLines())).Edges);
-        await LendAsync(await Lender.BorrowerAsync(), "45000", months: 3);
+        await RefusesAsync(Codes.InsufficientFunds, LendAsync(await Lender.BorrowerAsync(), "45000", months: 3));
+        await LendAsync(await Lender.BorrowerAsync(), "5000", months: 3);
         await ShowsAsync(cash: "0", cover: 85);
         await Lender.DoAsync(new WithdrawCash(Kes("1"), "CHQ 1"));
         await RefusesAsync(Codes.Validation, Lender.DoAsync(new ConfirmCashEntry(waiting.Key), Lender.SecondAdmin));
@@ -74,13 +75,13 @@ public sealed class ProjectCashTests : IAsyncLifetime
         Assert.Equal([BreachReason.Cover], (await HealthAsync()).Reasons);
         var closing = await Lender.DoAsync(new ProposeMonthClosing(monthEnd));
         await Lender.DoAsync(new ConfirmMonthClosing(closing.Id), Lender.SecondAdmin);
-        var lost = await InvestorLossesAsync(monthEnd);
-        Assert.InRange(lost, 15_000, 16_200);
+        var debt = await CostDebtAsync(monthEnd);
+        Assert.InRange(debt, 15_000, 16_200);
         var reversal = await Lender.DoAsync(new ReverseCashEntry(entry, "The bag was in the safe."));
         await Lender.DoAsync(new ConfirmCashEntry(reversal.Proposal!.Id), Lender.SecondAdmin);
-        await ShowsAsync(cash: "1200", cover: 126);
-        Assert.Equal(lost, await InvestorLossesAsync(monthEnd));
-        Assert.Equal(0, await InvestorLossesAsync(_scene.Today));
+        await ShowsAsync(cash: "41200", cover: 126);
+        Assert.Equal(debt, await CostDebtAsync(monthEnd));
+        Assert.Equal(0, await CostDebtAsync(_scene.Today));
         Assert.Empty(_scene.Walk.Faults);
     }
 
@@ -215,9 +216,9 @@ public sealed class ProjectCashTests : IAsyncLifetime
 
     private Task PassMonthAsync() => _node.PassAsync(_scene.Today.AddMonths(1).DayNumber - _scene.Today.DayNumber);
 
-    private async Task<decimal> InvestorLossesAsync(DateOnly until) => (await Lender.JournalAsync())
+    private async Task<decimal> CostDebtAsync(DateOnly until) => (await Lender.JournalAsync())
         .Where(posting => posting.On <= until).SelectMany(posting => posting.Lines)
-        .Where(line => line.Account == LedgerAccount.InvestorLosses).Sum(line => line.Amount.MinorUnits / -100m);
+        .Where(line => line.Account == LedgerAccount.CostDebt).Sum(line => line.Amount.MinorUnits / -100m);
 
     private async Task ShowsAsync(string cash, int cover)
     {

@@ -87,6 +87,9 @@ public sealed class SeniorTermsTests
         var (capital, own) = ($"office/projects/{_key}/capital", $"invest/projects/{_key}/intent");
         Assert.Equal([new(dueOn, Kes("36000"), Kes("1600"), Kes("37600"), 0)],
             await Lender.AskAsync(new ListCapitalDues(intent), investor));
+        var card = await (await _scene.BrowserAsync()).GetAsync($"office/projects/{_key}/investors");
+        card.Says("Due by the contract today KES 0.00");
+        card.Says("Capital that the cash could repay KES 36,000.00");
         Assert.Null(await Lender.AskAsync(new GetProjectHealth(_key), stranger));
         Assert.Equal(Codes.NotFound, (await RefusalAsync(Lender.AskAsync(new ListCapitalDues(intent), stranger))).Code);
         Assert.Equal(dueOn, (await Lender.AskAsync(new GetSeniorTerms(_key), Caller.Public))!.FirstPrincipalOn());
@@ -191,7 +194,7 @@ public sealed class SeniorTermsTests
         await ChangeUnseenAsync(terms);
         await Lender.DoAsync(sign, investor);
         var signed = (await Lender.Gate.Node.Intents.Find(Lender.Tenant, id))!.Contract!.Commitment;
-        Assert.Equal((12, terms), (signed.TextVersion, signed.Terms));
+        Assert.Equal((14, terms), (signed.TextVersion, signed.Terms));
         await PayInAsync("senior", "36000", id.Value);
         return id;
     }

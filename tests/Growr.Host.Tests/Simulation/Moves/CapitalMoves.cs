@@ -115,7 +115,9 @@ internal static class CapitalMoves
     public static async Task RepayOutOfOrderAsync(Play play)
     {
         var amount = play.Dice.Hundreds(5, 50);
-        if (await LendingMoves.FreeAsync(play.Careful) < amount)
+        await play.Careless.CorrectAsync();
+        await play.BothAsync(SpendingMoves.ShareAsync);
+        if (await LendingMoves.FreeAsync(play.Careful) < amount || await CostCheck.ShownAsync(play.Careful) > 0)
             return;
         var slip = play.World.Pay(Purse.Bank, amount, play.Today);
         await play.AloneAsync($"take {amount:N2} of the office's capital out of order", async office =>

@@ -42,12 +42,14 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
     // A backdated holiday or meeting needs days to pass, and is in CalendarTests.
     // Cancelling a paid loan is in ReentryTests, and returning alike money in ArrivalTests.
     // A new account of an investor is in NewAccountTests. A fund's decisions need two nodes, and are in FundTests.
+    // Writing off costs needs an investor, and is in CostDebtTests.
     // Copies and moves need a bucket, and are in AutomaticCopyTests.
     [Fact]
     public void Every_rule_has_a_row() => Assert.Equal(
         [ApprovalRule.ConnectingProvider, ApprovalRule.ResumingWithoutProof, ApprovalRule.BackdatingHoliday,
             ApprovalRule.BackdatingMeeting, ApprovalRule.CancellingPaidLoan, ApprovalRule.ReturningAlikeMoney,
             ApprovalRule.RefundingWithoutProof, ApprovalRule.ImportingLoans, ApprovalRule.NamingAccount,
+            ApprovalRule.WritingOffCosts,
             ApprovalRule.ConfirmingAccount, ApprovalRule.SendingCopies, ApprovalRule.MovingOrganization,
             ApprovalRule.SigningInvestment, ApprovalRule.ChangingAccount, ApprovalRule.RelaxingPolicy],
         typeof(ApprovalRule).GetFields().Select(field => (ApprovalRule)field.GetValue(null)!)

@@ -31,6 +31,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await using (var node = await PortalNode.StartAsync(clock: new TestClock()))
             await SheetPageTests.PlayAsync(walk, node);
         await new SeniorTermsTests().PlayAsync(walk);
+        await new CostDebtTests().PlayAsync(walk);
         await new CashHolderTests().PlayAsync(walk);
         await using (var nodes = new TwoNodes())
             await FundScenes.PlayAsync(walk, nodes);
