@@ -135,6 +135,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
         WorldCheck.Accounts(this, reports[careless], Today);
         await TwinCheck.RunAsync(this, reports);
         await BothAsync(office => CashCheck.RunAsync(this, office));
+        await CostCheck.RunAsync(this);
         await BothAsync(office => LoanCashCheck.RunAsync(office, Today));
         await OneFigureCheck.TodayAsync(this, reports[careless]);
     }
