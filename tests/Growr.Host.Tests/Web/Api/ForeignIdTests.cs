@@ -32,7 +32,7 @@ public sealed class ForeignIdTests
         "heldMoney", "moveToLoan",
         // These are asked in SheetBookingTests.
         "sheet", "groups", "sheets", "approveSheet", "cancelSheet", "correctSheet", "openSheet", "saveGroup",
-        "submitSheet", "confirmDeposit", "receiveCash",
+        "submitSheet", "moveMeeting", "confirmDeposit", "receiveCash",
         // It finds a project as the query of projects does, and is null without terms.
         "seniorTerms",
         // It takes two IDs, and is asked in ProjectPageTests.
