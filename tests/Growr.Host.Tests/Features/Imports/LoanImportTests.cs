@@ -101,19 +101,6 @@ public sealed class LoanImportTests(LendingHouse house)
     }
 
     [Fact]
-    public async Task A_program_is_warned_in_each_row_that_has_a_figure_in_an_unused_column()
-    {
-        var admin = await MembersAsync();
-        var list = Encoding.UTF8.GetBytes(
-            "member no,loan amount,paid out on,instalments,principal owed,next due date,surcharge\n"
-            + "K-1,21000,2025-08-15,12,12000,2026-01-15,700\nK-2,21000,2025-08-15,12,12000,2026-01-15,0");
-        var answer = await SendAsync(admin, list, $"?projectKey={await house.ProjectAsync("Surcharges")}");
-        Assert.Equal(
-            ["These figures are not used: 700 (\"surcharge\").", null],
-            Rows(answer, "NEW").Select(row => row.TryGetProperty("warning", out var said) ? said.GetString() : null));
-    }
-
-    [Fact]
     public async Task An_imported_loan_is_repaid_stated_and_booked_like_others()
     {
         var admin = await MembersAsync();

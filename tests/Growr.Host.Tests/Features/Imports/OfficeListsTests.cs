@@ -76,6 +76,19 @@ public sealed class OfficeListsTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task A_program_is_warned_in_each_row_that_has_a_figure_in_an_unused_column()
+    {
+        var loans = await SendAsync(house.Admin, $"loans?projectKey={await ProjectAsync("Lists of surcharges")}",
+            $"{Loan}Surcharge\nQ-1,24011,2025-06-15,12,12500,2026-01-15,700\nQ-2,24012,2025-06-15,12,12500,2026-01-15");
+        Assert.Equal(["These figures are not used: 700 (\"Surcharge\").", null], Warnings(loans));
+        var members = await SendAsync(house.Admin, "members", "Name,Phone,Shares\nRose Auma,0713600019,500");
+        Assert.Equal(["These figures are not used: 500 (\"Shares\")."], Warnings(members));
+
+        static IEnumerable<string?> Warnings(JsonElement told) => told.GetProperty("rows").EnumerateArray()
+            .Select(row => row.TryGetProperty("warning", out var warning) ? warning.GetString() : null);
+    }
+
+    [Fact]
     public async Task Only_loans_whose_status_is_running_become_debts()
     {
         string[] states = ["Active", "Declined", "Pending disbursement", "Closed (written off)", "Pending"];
