@@ -14,8 +14,8 @@ namespace Growr.Actors.Investing;
 /// </summary>
 public sealed record ProjectInvestor(EntityId Id, ImmutableArray<Intent> Intents, long Version) : IAggregate<ProjectInvestor, IIntentCommand, IIntentEvent>
 {
-    /// <summary>A statement repeats each of them, and must fit into one answer.</summary>
-    public const int LinesMax = 500;
+    /// <summary>Two a week last 38 years. A statement repeats each of them, and must not exceed its size.</summary>
+    public const int LinesMax = 4_000;
 
     public ImmutableArray<SealedLine> Lines { get; init; } = [];
 

@@ -18,10 +18,10 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
 {
     public const string Kind = "remote";
 
-    public const int LinesMax = 2000;
+    public const int LinesMax = 2 * ProjectInvestor.LinesMax;
 
     /// <summary>A lender could otherwise invent rounds until the entity fills the memory.</summary>
-    public const int PromisesMax = 200;
+    public const int PromisesMax = 2_000;
 
     public RemoteStep? Step { get; init; }
 

@@ -112,7 +112,9 @@ public static class StatementCheck
         Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(value, PeerJson.WithoutNulls)));
 
     private const int ReceiptCharsMax = 8 * 1024;
-    private const int IntentsMax = 200;
+
+    // A round each week lasts 38 years.
+    private const int IntentsMax = 2_000;
 
     // A portfolio of nine thousand such projects can still be added up.
     private const long MinorUnitsMax = 1_000_000_000_000_000;

@@ -13,11 +13,11 @@ public static class ForeignRows
 {
     public const int RowBytesMax = 64 * 1024;
 
-    /// <summary>Of one organization.</summary>
-    public const int RowsMax = 50_000;
+    /// <summary>Of one organization. A new public project each month makes 65,000 in thirty years.</summary>
+    public const int RowsMax = 100_000;
 
-    /// <summary>Of one organization: room for 50,000 ordinary months. As many of the largest rows are 3 GB.</summary>
-    public const long BytesMax = 32L * 1024 * 1024;
+    /// <summary>Of one organization: room for 100,000 ordinary months. As many of the largest are 6 GB.</summary>
+    public const long BytesMax = 64L * 1024 * 1024;
 
     /// <summary>Of one organization's sums in one currency, so that those of 10,000 and our own fit in 63 bits.
     /// </summary>

@@ -5,8 +5,6 @@ namespace Growr.Actors.Marketplace.Witnessing;
 /// <summary>What a mirror copies, and what it signs.</summary>
 public static class MirrorRules
 {
-    public const long OrganizationBytesMax = 1L << 30;
-
     /// <summary>Books are never removed, so an organization that keeps naming new ones is stopped.</summary>
     public const int OrganizationBooksMax = 2 * OrganizationManifest.BooksMax;
 
@@ -15,7 +13,10 @@ public static class MirrorRules
         (long)UInt128.Min(head.SizeBytes + ((UInt128)head.LengthBlocks * TreeBytesPerBlock), 1UL << 60);
 
     public static bool HasRoom(long moreBytes, long organizationBytes, long allBytes, long allBytesMax) =>
-        organizationBytes + moreBytes <= OrganizationBytesMax && allBytes + moreBytes <= allBytesMax;
+        organizationBytes + moreBytes <= ShareOf(allBytesMax) && allBytes + moreBytes <= allBytesMax;
+
+    /// <summary>The most that one organization gets. It grows with the mirror, because books only grow.</summary>
+    public static long ShareOf(long allBytesMax) => Math.Max(1L << 30, allBytesMax / 10);
 
     /// <summary>The head that may be signed for a copy: the blocks that it holds without a gap.</summary>
     /// <returns>Null if these do not begin with the head that was signed last.</returns>

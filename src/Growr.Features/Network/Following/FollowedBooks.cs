@@ -12,7 +12,8 @@ namespace Growr.Features.Network.Following;
 /// <summary>The loans that our investors have funded on other nodes. The caller checks who may see them.</summary>
 internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
 {
-    /// <summary>A lender begins a new book after each restore. Without a limit it could fill our disk.</summary>
+    /// <summary>A lender begins a new book after each restore. Without a limit it could fill our disk. A book that
+    /// was last read over a year ago no longer counts.</summary>
     public const int BooksOfProjectMax = 16;
 
     private long _loansRead;
@@ -128,7 +129,8 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
         {
             var books = await BooksAsync(db, organizationDid, project);
             if (books is [.., var last] && last.Book == key.ToId()) return last;
-            if (books.Count < BooksOfProjectMax)
+            var yearAgo = clock.GetUtcNow().AddYears(-1);
+            if (books.Count(book => !(book.HeardAt < yearAgo)) < BooksOfProjectMax)
                 return db.Add(new FollowedBookRow
                 {
                     OrganizationDid = organizationDid,

@@ -9,7 +9,8 @@ namespace Growr.Features.Network.Guests;
 
 /// <summary>Answers investors on other nodes, on the home of the organization.</summary>
 internal sealed class GuestDesk(
-    Gate gate, GuestAccounts guests, GuestSteps steps, GuestStatements statements, InvestorsBooks books)
+    Gate gate, GuestAccounts guests, GuestSteps steps, GuestStatements statements, InvestorsBooks books,
+    LongAnswers answers)
 {
     public async Task<GuestAnswer> AnswerAsync(GuestCall sent)
     {
@@ -44,11 +45,14 @@ internal sealed class GuestDesk(
                         "There is no contract yet. The investor must accept the invitation first."));
             case InvestAction.FollowLoans:
                 return await FollowAsync(request.Call, request.Arguments<Followed>().ProjectKey);
+            case InvestAction.Statements when request.Arguments<WantedPart>() is { PartOf: { } id } wanted:
+                return AnswerOf(new StatementPart(answers.PartOf(request.Call.User, id, wanted.Number)));
             case not InvestAction.Statements:
                 await steps.TakeAsync(request);
                 break;
         }
-        return AnswerOf(new { Statements = await statements.SignAsync(request.Call, request.Signed.Investor) });
+        var signed = await statements.SignAsync(request.Call, request.Signed.Investor);
+        return AnswerOf(answers.Fit(request.Call.User, signed));
     }
 
     private async Task<GuestAnswer> FollowAsync(Call call, ProjectKey project)
@@ -66,6 +70,8 @@ internal sealed class GuestDesk(
     private static GuestAnswer AnswerOf(object value) => new(JsonSerializer.Serialize(value, PeerJson.Options));
 
     private sealed record Followed(ProjectKey ProjectKey);
+
+    private sealed record WantedPart(string? PartOf = null, int Number = 0);
 
     private static readonly Access Handling = Access.To(Act.HandleIntents);
 }

@@ -9,7 +9,7 @@ internal sealed class GuestsFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Messages(GuestWire.Types).Service<GuestRelay>().Hosted<GuestRelay>()
         .Service<GuestDesk>().Service<GuestSteps>().Service<GuestLimits>().Service<GuestStatements>()
-        .Service<InvestorsBooks>().Service<BookGrants>()
+        .Service<InvestorsBooks>().Service<BookGrants>().Service<LongAnswers>()
         .Travels("guest_requests")
         .StaysBehind("investors_books")
         .Table<GuestRequestRow>("guest_requests", TableOwner.Organization,

@@ -44,7 +44,7 @@ internal sealed record AnnounceRemoteFunding(string Id, Money? Amount = null) : 
         {
             await call.Get<Visits>().RunAsync(deal.NodeDid, async visit =>
             {
-                await call.Get<LenderCalls>().CallAsync<SentStatements>(
+                await call.Get<LenderCalls>().StatementsAsync(
                     visit, deal.Investor, deal.OrganizationDid, InvestAction.AnnounceFunding, arguments, call.Command);
                 // Statements are taken only in the visits' turns, which keep them in order.
                 return await call.Get<LenderVisit>().VisitAsync(visit, met);

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace.Investing;
@@ -20,7 +21,26 @@ internal sealed class LenderCalls(GrowrNode node)
         var call = new InvestCall(key.Did(), organizationDid, node.Peers!.OwnKey, action, command, arguments);
         return visit.CallAsync<T>("invest", new { Call = call.Sign(key) });
     }
-}
 
-/// <summary>A lender's answer to a step or to <c>statements</c>. Nothing in it is checked yet.</summary>
-internal sealed record SentStatements(IReadOnlyList<string> Statements);
+    /// <summary>Takes a step, or only asks. Long statements are fetched in parts.</summary>
+    /// <inheritdoc cref="NodeVisit.CallAsync"/>
+    public async Task<SentStatements> StatementsAsync(
+        NodeVisit visit, ActorId investor, string organizationDid, InvestAction action, JsonObject arguments,
+        CommandId? command = null)
+    {
+        var answer = await CallAsync<SentStatements>(visit, investor, organizationDid, action, arguments, command);
+        if (answer.Parts is not { Count: > 0 and <= StatementParts.CountMax } parts)
+            return answer;
+        var text = new StringBuilder();
+        for (var number = 0; number < parts.Count; number++)
+        {
+            var part = await CallAsync<StatementPart>(visit, investor, organizationDid, InvestAction.Statements,
+                new() { ["partOf"] = parts.Id, ["number"] = number });
+            text.Append(part.Text);
+        }
+        return new(text.ToString().Split(StatementParts.Separator, StatementsMax));
+    }
+
+    // So many are refused anyway, and a text of separators must not become millions of strings.
+    private const int StatementsMax = 100_000;
+}

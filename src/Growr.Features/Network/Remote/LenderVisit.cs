@@ -68,7 +68,7 @@ internal sealed class LenderVisit(
             else if (await DeliverAsync(visit, deal, investor!) is { } answer)
                 intake |= await statements.TakeAsync(visit, met, answer, deal);
         }
-        var all = await calls.CallAsync<SentStatements>(
+        var all = await calls.StatementsAsync(
             visit, new(met.HolderId), met.OrganizationDid, InvestAction.Statements, []);
         intake |= await statements.TakeAsync(visit, met, all, stepped: null);
         // An earlier try may have arrived, which only good statements can show.
@@ -92,7 +92,7 @@ internal sealed class LenderVisit(
         var step = deal.State.Step!;
         try
         {
-            return await calls.CallAsync<SentStatements>(
+            return await calls.StatementsAsync(
                 visit, deal.Investor, deal.OrganizationDid, Enum.Parse<InvestAction>($"{step.Action}"),
                 ArgumentsOf(step, intents.Open<JsonObject>(deal.Id, step.Arguments), investor), step.Id);
         }

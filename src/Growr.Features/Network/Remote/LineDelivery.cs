@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Ledgers;
 
 namespace Growr.Features.Network.Remote;
@@ -36,7 +37,7 @@ internal sealed class LineDelivery(
         foreach (var line in unsent)
             try
             {
-                answer = await calls.CallAsync<SentStatements>(visit, deal.Investor, deal.OrganizationDid,
+                answer = await calls.StatementsAsync(visit, deal.Investor, deal.OrganizationDid,
                     line.Action()!.Value, line.ArgumentsIn(deal.ProjectKey), new(line.Id));
             }
             catch (RefusedError refused)

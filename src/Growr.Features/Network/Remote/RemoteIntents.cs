@@ -1,6 +1,7 @@
 using System.Linq.Expressions;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Growr.Actors.Investing;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Remote;
 using Growr.Features.Core.Store;
@@ -13,8 +14,10 @@ internal sealed class RemoteIntents(
     AccountsStore store, EntityGateway entities, KnownOrganizations organizations, AccountKeys keys, Holders holders,
     TimeProvider clock)
 {
-    /// <summary>The most projects of one investor at one lender, who could otherwise invent any number.</summary>
+    /// <summary>The most open or new projects of one investor at one lender, who could invent any number.</summary>
     public const int ProjectsMax = 100;
+
+    private const int NewForDays = 30;
 
     /// <exception cref="RefusedError">NOT_FOUND, also for somebody else's.</exception>
     public async Task<RemoteDeal> OwnAsync(Call call, string id)
@@ -60,12 +63,15 @@ internal sealed class RemoteIntents(
     public async Task<RemoteDeal?> OpenAsync(MetLenderRow met, ProjectKey project, string name, Currency currency)
     {
         var id = IdOf(new(met.HolderId), met.OrganizationDid, project);
+        if (await store.DoAsync(db => db.RemoteIntents.FindAsync(id).AsTask()) is { } known)
+            return await DealAsync(known);
+        var ended = (await OfAsync(met)).Count(deal => !Counts(deal));
         var row = await store.DoAsync(async db => await db.RemoteIntents.FindAsync(id) ?? await AddAsync(db));
         return row is null ? null : await DealAsync(row);
 
         async Task<RemoteIntentRow?> AddAsync(AccountsDb db) => await db.RemoteIntents
             .CountAsync(one => one.HolderId == met.HolderId && one.OrganizationDid == met.OrganizationDid)
-                >= ProjectsMax
+                >= ProjectsMax + ended
             ? null
             : db.RemoteIntents.Add(new()
             {
@@ -78,6 +84,11 @@ internal sealed class RemoteIntents(
                 CreatedAt = clock.GetUtcNow(),
             }).Entity;
     }
+
+    /// <summary>Whether the investor has 80 % of the projects that they can have at the lender of a deal.</summary>
+    public async Task<bool> HasManyAsync(RemoteDeal deal) =>
+        (await WhereAsync(row => row.HolderId == deal.Row.HolderId && row.OrganizationDid == deal.OrganizationDid))
+            .Count(Counts) >= ProjectsMax * 4 / 5;
 
     public Task<bool> HasDoneAsync(string id, CommandId command) => entities.HasDone(RemoteDeal.EntityOf(id), command);
 
@@ -94,6 +105,11 @@ internal sealed class RemoteIntents(
 
     public T Open<T>(string id, string box) =>
         JsonSerializer.Deserialize<T>(keys.OpenAlike(id, RemoteIntent.Kind, box), PeerJson.Options)!;
+
+    // A new one counts for a while in any case, or a lender could invent ended ones without end.
+    private bool Counts(RemoteDeal deal) =>
+        deal.State.Step is not null || deal.State.Binds || (deal.Status is { } status && Intent.MayEnd(status))
+        || deal.Row.CreatedAt > clock.GetUtcNow().AddDays(-NewForDays);
 
     private async Task<List<RemoteDeal>> WhereAsync(Expression<Func<RemoteIntentRow, bool>> isWanted)
     {

@@ -10,7 +10,7 @@ namespace Growr.Features.Network.Remote;
 /// <summary>Keeps the lines of an investment's ledger and the entries that they are compared with.</summary>
 internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemotePapers papers, FollowedBooks books)
 {
-    /// <summary>A lender could otherwise change its entries until the entity fills the memory.</summary>
+    /// <summary>Of entries that have changed or gone. A lender could otherwise fill the memory with them.</summary>
     public const int VersionsMax = 10_000;
 
     /// <param name="deal">The investment.</param>
@@ -65,7 +65,7 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
             .. statement.Echoed().ExceptBy((deal.State.Lines ?? []).Select(line => line.Id), line => line.Id)
                 .Select(line => Seal(deal, line)),
         ];
-        if (known.Union(news).Union(EntryHistory.VersionsIn(statement.Entries)).Count() > VersionsMax)
+        if (known.Union(news).Except(EntryHistory.VersionsIn(statement.Entries)).Count() > VersionsMax)
             return false;
         if ((news is not [] || !lost.IsEmpty) && node.Release.TryRequire(Releases.Fourth))
             await intents.SendAsync(new RemoteIntentCommands.Learn(deal.Entity, new(Ids.NewRandom()), ActorId.System,

@@ -110,6 +110,8 @@ internal sealed class RemoteViews(
                     || await MisstatesDaysAsync(deal, kept)))),
             ("BAD_ANSWER", (await lenders.FindAsync(deal.OrganizationDid, deal.Investor))!.HasBadAnswer
                 || (place is { To: not null, Quote: null } && kept!.Current().Quote is not null)),
+            ("MANY_PROJECTS", deal.Status is IntentStatus.Requested or IntentStatus.Invited
+                && await intents.HasManyAsync(deal)),
             (PoorRate, await HasPoorRateAsync(place.Quote)),
         ];
         return all.Where(one => one.Applies).Select(one => one.Code).Concat(

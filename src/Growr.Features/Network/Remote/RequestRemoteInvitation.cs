@@ -41,7 +41,7 @@ internal sealed record RequestRemoteInvitation(
         var met = await call.Get<MetLenders>().MeetAsync(holder, lender);
         return await call.Get<RemoteIntents>().OpenAsync(met, ProjectKey, project.Name, project.Currency)
             ?? throw new RefusedError(Codes.LimitExceeded,
-                $"You can invest in at most {RemoteIntents.ProjectsMax} projects of one lender.");
+                $"You can have at most {RemoteIntents.ProjectsMax} open investments at one lender.");
     }
 
     private void CheckAmount(Currency currency)

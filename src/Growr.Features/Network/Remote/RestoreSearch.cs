@@ -43,7 +43,7 @@ internal sealed class RestoreSearch(
     {
         try
         {
-            var sent = await calls.CallAsync<SentStatements>(visit, investor, lender.Did, InvestAction.Statements, []);
+            var sent = await calls.StatementsAsync(visit, investor, lender.Did, InvestAction.Statements, []);
             if (sent.Statements.Count > 0)
                 await lenderVisit.VisitAsync(visit, await lenders.MeetAsync(investor, lender));
             return true;

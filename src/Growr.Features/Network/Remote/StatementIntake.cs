@@ -25,7 +25,8 @@ internal sealed class StatementIntake(
     {
         var (did, intake) = (calls.KeyOf(new(met.HolderId), met.OrganizationDid).Did(), Intake.None);
         var stated = new HashSet<ProjectKey>();
-        if (sent.Statements.Count > RemoteIntents.ProjectsMax)
+        if (sent.Statements.Count > RemoteIntents.ProjectsMax
+            && sent.Statements.Count > RemoteIntents.ProjectsMax + (await intents.OfAsync(met)).Count)
             return Refused();
         foreach (var text in sent.Statements)
             intake |= StatementCheck.Read(text, met.OrganizationDid, did) is { } read && stated.Add(read.ProjectKey)
@@ -51,7 +52,8 @@ internal sealed class StatementIntake(
             facts = facts with { Intent = facts.Intent with { Promise = null } };
         var isNew = facts != deal.State.Latest;
         // A busy lender's statement changes with every payment, and the room for its papers must last the day.
-        if (isNew && deal.State.Step is null && deal.Row.HeardAt > clock.GetUtcNow() - SlowStep
+        var pause = text.Length > StatementParts.CharsMax ? LongStep : SlowStep;
+        if (isNew && deal.State.Step is null && deal.Row.HeardAt > clock.GetUtcNow() - pause
             && await papers.IsHalfFullAsync(deal))
             return Intake.None;
         // One in another currency is not believed, but it is signed, and so it is evidence too.
@@ -98,7 +100,7 @@ internal sealed class StatementIntake(
     // Visits for an open page follow each other closely, and need not each write to the disk.
     private static readonly TimeSpan HeardStep = TimeSpan.FromSeconds(10);
 
-    private static readonly TimeSpan SlowStep = TimeSpan.FromHours(1);
+    private static readonly TimeSpan SlowStep = TimeSpan.FromHours(1), LongStep = TimeSpan.FromDays(1);
 }
 
 /// <summary>What the answers of a lender have brought.</summary>

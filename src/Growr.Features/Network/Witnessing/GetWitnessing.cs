@@ -21,7 +21,16 @@ internal sealed record WitnessingStatus(
 /// <param name="BytesMax">The size at which copying stops.</param>
 /// <param name="Organizations">How many organizations have books here.</param>
 /// <param name="StoppedOrganizations">How many have a book that is not copied for lack of room.</param>
-internal sealed record MirrorUse(long UsedBytes, long BytesMax, int Organizations, int StoppedOrganizations);
+internal sealed record MirrorUse(long UsedBytes, long BytesMax, int Organizations, int StoppedOrganizations)
+{
+    /// <summary>The size of the books of the largest organization.</summary>
+    internal long LargestBytes { get; init; }
+
+    /// <summary>Whether 80 % of the space, or of one organization's share, are used.</summary>
+    internal bool IsNearlyFull => UsedBytes >= BytesMax / 5 * 4 || LargestBytes >= ShareBytes / 5 * 4;
+
+    internal long ShareBytes => Actors.Marketplace.Witnessing.MirrorRules.ShareOf(BytesMax);
+}
 
 /// <summary>A mirror that is asked to keep this node's books.</summary>
 /// <param name="Did">The DID of its node.</param>

@@ -45,7 +45,11 @@ internal sealed class MirrorSpace(GrowrNode node, OwnNetwork network, AccountsSt
         await db.MirroredBooks.SumAsync(row => row.SizeBytes),
         network.Settings.MirrorBytesMax,
         await db.MirroredBooks.Where(row => row.IsKept).Select(row => row.Organization).Distinct().CountAsync(),
-        await db.MirroredBooks.Where(row => row.IsStopped).Select(row => row.Organization).Distinct().CountAsync()));
+        await db.MirroredBooks.Where(row => row.IsStopped).Select(row => row.Organization).Distinct().CountAsync())
+    {
+        LargestBytes = await db.MirroredBooks.GroupBy(row => row.Organization)
+            .Select(books => books.Sum(row => row.SizeBytes)).OrderByDescending(bytes => bytes).FirstOrDefaultAsync(),
+    });
 
     /// <summary>Removes what is kept of blocked nodes. Rows go last, so it is finished after a crash.</summary>
     public Task DropBlockedAsync() => InTurnAsync(async db =>

@@ -42,11 +42,11 @@ public sealed class ForeignRowsTests
     public void A_month_of_the_future_is_refused() => Assert.Null(ForeignRows.Read(Real, Now.AddMonths(-13)));
 
     [Theory]
-    [InlineData(50_000, 0, true)]
-    [InlineData(50_001, 0, false)]
+    [InlineData(100_000, 0, true)]
+    [InlineData(100_001, 0, false)]
     [InlineData(1, 65_536, true)]
     [InlineData(1, 65_537, false)]
-    [InlineData(512, 65_536, false)]
+    [InlineData(1_024, 65_536, false)]
     public void Rows_are_limited_in_number_and_size(int count, int bytes, bool isRead)
     {
         var rows = Enumerable.Range(0, count)

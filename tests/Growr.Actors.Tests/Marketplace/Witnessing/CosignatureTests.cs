@@ -71,4 +71,11 @@ public sealed class CosignatureTests
         var size = MirrorRules.BytesOf(LogHead.Empty with { LengthBlocks = blocks, SizeBytes = bytes });
         Assert.Equal(fits, MirrorRules.HasRoom(size, 0, 0, 10L << 30));
     }
+
+    [Fact]
+    public void An_organizations_share_grows_with_the_mirror()
+    {
+        Assert.True(MirrorRules.HasRoom(5L << 30, 0, 0, 50L << 30));
+        Assert.False(MirrorRules.HasRoom(1, 5L << 30, 5L << 30, 50L << 30));
+    }
 }

@@ -24,11 +24,12 @@ public sealed class LoanIntakeTests(PostgresServer server) : IAsyncLifetime
     private static readonly ProjectKey Project = new("goats");
     private readonly TestFolder _folder = new();
     private readonly NetworkMetrics _metrics = new(Gauges.Unread);
+    private readonly Growr.Host.Demo.DemoClock _clock = new(TimeProvider.System.GetUtcNow());
     private FeedWriter _writer = NewWriter();
     private LonePeer _lender = null!, _fund = null!;
     private AccountsStore _store = null!;
 
-    private FollowedBooks Books => new(_store, TimeProvider.System);
+    private FollowedBooks Books => new(_store, _clock);
 
     public async ValueTask InitializeAsync() => (_lender, _fund, _store) = (
         await LonePeer.StartAsync(new(IPAddress.Loopback, 0)), await LonePeer.StartAsync(),
@@ -55,7 +56,7 @@ public sealed class LoanIntakeTests(PostgresServer server) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_new_book_is_shown_as_a_restart_and_there_is_an_end_to_them()
+    public async Task A_new_book_is_shown_as_a_restart_and_there_is_an_end_to_them_for_a_year()
     {
         for (var number = 1; number <= FollowedBooks.BooksOfProjectMax + 1; number++)
         {
@@ -65,6 +66,10 @@ public sealed class LoanIntakeTests(PostgresServer server) : IAsyncLifetime
         }
         Assert.Equal("n16 1.00 KES, RESTARTED, UNREADABLE", await ShownAsync());
         Assert.Null(await _fund.Copies.OpenAsync(_writer.CoreKey));
+
+        _clock.Advance(TimeSpan.FromDays(370));
+        await TakeAsync(("n17", "1.00"));
+        Assert.Equal("n17 1.00 KES, RESTARTED", await ShownAsync());
     }
 
     [Fact, Requires(Need.PostgreSql)]
