@@ -2,6 +2,9 @@ namespace Growr.Features.Core;
 
 internal static class MovedOrganizations
 {
+    /// <summary>Whether its books are here. Those of one that has moved stay as they were, for its investors.</summary>
+    public static bool Keeps(this GrowrNode node, TenantId tenant) => node.Books.ContainsKey(tenant);
+
     /// <exception cref="RefusedError">ORG_MOVED, with the new address.</exception>
     public static void RequireNotMoved(this GrowrNode node, TenantId tenant)
     {

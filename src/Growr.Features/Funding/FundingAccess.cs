@@ -27,7 +27,7 @@ internal static class FundingAccess
         this Call call, ProjectKey project)
     {
         call.Needs(Scope.ReadOwn);
-        foreach (var organization in call.Node.Organizations.Where(one => call.Node.Has(one.Id)))
+        foreach (var organization in call.Node.Organizations.Where(one => call.Node.Keeps(one.Id)))
             if (call.Caller.DealsWith(organization.Id)
                 && await call.Node.Funding.Find(organization.Id, project) is { } account)
                 return (organization.Id, account);

@@ -11,7 +11,7 @@ internal sealed record GetReceipt(FundingKey FundingKey) : Query<ReceiptView?>
     {
         call.Needs(Scope.OwnOrganization, Scope.ReadOwn);
         var isAdmin = call.Scope == Scope.OwnOrganization;
-        foreach (var lender in call.Node.Organizations.Where(one => call.Node.Has(one.Id)))
+        foreach (var lender in call.Node.Organizations.Where(one => call.Node.Keeps(one.Id)))
         {
             if (isAdmin && lender.Id != call.Tenant)
                 continue;

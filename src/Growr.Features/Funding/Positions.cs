@@ -26,7 +26,7 @@ internal static class Positions
     /// <summary>LIMIT: reads every movement of capital on the node; many of these need an index by investor.</summary>
     private static IEnumerable<(Organization Lender, ProjectKey Key)> Projects(Call call) =>
         from organization in call.Node.Organizations
-        where call.Node.Has(organization.Id) && call.Caller.DealsWith(organization.Id)
+        where call.Node.Keeps(organization.Id) && call.Caller.DealsWith(organization.Id)
         from project in call.Node.BooksOf(organization.Id).Read("funding").Rows("f/").Select(row => row.Value)
             .Where(row => (string?)row["investorRef"] == call.User.Value).Select(row => row.Text("projectKey"))
             .Distinct()

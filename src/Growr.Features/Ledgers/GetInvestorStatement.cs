@@ -28,7 +28,7 @@ internal sealed record GetInvestorStatement(int Year, bool Network = false) : Qu
         if (currencies.Count + investments.Count == 0)
             pdf.Row("Investments", "none");
         foreach (var investment in investments)
-            Describe(pdf, investment);
+            Describe(pdf, investment, Year);
         foreach (var all in currencies)
         {
             var flows = all.Where(flow => flow.On.Year == Year).ToList();
@@ -60,10 +60,13 @@ internal sealed record GetInvestorStatement(int Year, bool Network = false) : Qu
         return DocumentView.Of(new SignableDocument(title, pdf.Write(title, call.Now)));
     }
 
-    private static void Describe(PdfDocument pdf, InvestmentYear one)
+    private static void Describe(PdfDocument pdf, InvestmentYear one, int calendarYear)
     {
         var year = one.Figures;
         pdf.Heading($"{one.Investment.Project}, {one.Investment.Organization}");
+        if (one.Investment.Move is { } left && left.At.UtcDateTime.Year <= calendarYear)
+            pdf.Row($"Known here until {LoanAgreement.Day(DateOnly.FromDateTime(left.At.UtcDateTime))}",
+                $"The lender has moved to {left.To}");
         (string Name, Money Amount)[] rows =
         [
             ("Opening value", year.Opening), ("Paid in", year.PaidIn), ("Received and confirmed", -year.Received),

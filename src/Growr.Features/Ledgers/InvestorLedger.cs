@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Marketplace.Ledgers;
+using Growr.Actors.Tenancy;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
 
@@ -27,6 +28,10 @@ public sealed record InvestorLedger(ProjectKey ProjectKey, string Project, strin
     /// <summary>Whether the organization is a sandbox, which moves no real money.</summary>
     public bool IsSandbox { get; init; }
 
+    /// <summary>Where a lender of this node has moved; null if it has not. Its figures are those of that day.
+    /// </summary>
+    public OrganizationMove? Move { get; init; }
+
     /// <summary>Your warnings, also those that have ended, oldest first: up to 20 of each kind. Null except in
     /// `ledgers`.</summary>
     public ImmutableArray<WarningPeriod>? WarningHistory { get; init; }
@@ -37,7 +42,7 @@ public sealed record InvestorLedger(ProjectKey ProjectKey, string Project, strin
     /// <summary>The caller's, as an investor. With a DID, only those at that lender of another node.</summary>
     internal static async Task<List<InvestorLedger>> OfAsync(Call call, bool network, string? organizationDid = null)
     {
-        call.Needs(Actors.Tenancy.Scope.ReadOwn);
+        call.Needs(Scope.ReadOwn);
         if (organizationDid is not null)
             return await call.Get<ILedgersElsewhere>().OfAsync(call.Caller, organizationDid);
         var all = new List<InvestorLedger>();
@@ -45,7 +50,10 @@ public sealed record InvestorLedger(ProjectKey ProjectKey, string Project, strin
         var signed = (await call.Get<IntentDesk>().OwnAsync(call))
             .Where(one => one.Intent.Contract?.Investor is not null).Select(one => (one.Tenant, one.Intent.ProjectKey));
         foreach (var (tenant, project) in paid.Union(signed))
-            all.Add(await call.Get<LocalLedgers>().OfAsync(tenant, call.User, project));
+        {
+            var ledger = await call.Get<LocalLedgers>().OfAsync(tenant, call.User, project);
+            all.Add(ledger with { Move = call.Node.MoveOf(tenant) });
+        }
         return network ? [.. all, .. await call.Get<ILedgersElsewhere>().OfAsync(call.Caller)] : all;
     }
 

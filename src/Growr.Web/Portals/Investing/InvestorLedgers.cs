@@ -18,6 +18,7 @@ internal static class InvestorLedgers
     public static string Page(this InvestorLedger ledger) => ledger switch
     {
         { RemoteId: { } id } => $"invest/remote/{id}",
+        { Move.To: var host } => host,
         { IntentId: null } => $"invest/projects/{ledger.ProjectKey}",
         _ => $"invest/projects/{ledger.ProjectKey}/intent",
     };
