@@ -247,37 +247,6 @@ public sealed record LoanAccount
         return Payoff.Of(account, on) + account.DepositUnpaid - account.DepositOverdrawn;
     }
 
-    /// <summary>Days an instalment is late on a day, pauses taken off.</summary>
-    public int DaysLate(DateOnly dueOn, DateOnly asOf)
-    {
-        var days = asOf.DayNumber - dueOn.DayNumber;
-        var countedUntil = dueOn.DayNumber;
-        foreach (var pause in Pauses.OrderBy(one => one.FromOn))
-        {
-            var from = Math.Max(pause.FromOn.DayNumber, countedUntil);
-            var until = Math.Min(pause.UntilOn.DayNumber, asOf.DayNumber);
-            if (until <= from) continue;
-            days -= until - from;
-            countedUntil = until;
-        }
-        return days;
-    }
-
-    /// <summary>The first day, as a day number, on which an instalment is late by some days, pauses taken off.</summary>
-    internal long LateByOn(DateOnly dueOn, long days)
-    {
-        var (on, countedUntil) = (dueOn.DayNumber + days, (long)dueOn.DayNumber);
-        foreach (var pause in Pauses.OrderBy(one => one.FromOn))
-        {
-            var from = Math.Max(pause.FromOn.DayNumber, countedUntil);
-            if (from >= on) break;
-            if (pause.UntilOn.DayNumber <= from) continue;
-            on += pause.UntilOn.DayNumber - from;
-            countedUntil = pause.UntilOn.DayNumber;
-        }
-        return on;
-    }
-
     /// <summary>
     /// The one meaning of late, for days past due, late fees, cash-back, credit histories and reports: how many days more of an instalment
     /// than the tolerance is unpaid, or was, without pauses and the days of tolerance.
@@ -287,7 +256,7 @@ public sealed record LoanAccount
         var until = one.PaidOn ?? (IsBeyondTolerance(one) ? asOf : one.PayBy);
         return one.Total.IsZero || until <= one.PayBy || until <= this.OnTimeUntil(one)
             ? 0
-            : Math.Max(0, DaysLate(one.PayBy, until) - Contract.Terms.ToleranceDays);
+            : Math.Max(0, this.DaysLate(one.PayBy, until) - Contract.Terms.ToleranceDays);
     }
 
     /// <summary>Every instalment was paid on time, and no new plan or waiver of principal was needed.</summary>
