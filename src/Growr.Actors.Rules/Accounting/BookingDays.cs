@@ -53,7 +53,8 @@ internal sealed class BookingDays(BookingCalendar calendar)
             // The payment counts until today, and would count twice if it were entered again for an earlier day.
             case RepaymentReversed or DisbursementReversed or ReturnReversed or ImportTakenBack:
                 return _earliest = Today(offset);
-            case LoanRecounted { GivesRebate: true } or MeetingNoted or MeetingStatusSet or RefinancingCorrected:
+            case LoanRecounted { GivesRebate: true } or LoanRecounted { RaisesUntil: not null }:
+            case MeetingNoted or MeetingStatusSet or RefinancingCorrected:
                 return FirstOpenDay(offset);
             case LoanWrittenOff { DecidedOn: not null } lost:
                 return ReplaceWriteOffs(Later(lost.On, FirstOpenDay(offset)));

@@ -29,6 +29,7 @@ internal static class Importing
             Opening = opening,
             HasEarlierRules = true,
             AllowsPyramiding = true,
+            RaisesUntil = DateOnly.MaxValue,
             ShortPayoffs = ShortPayoffRule.NoRebate,
         };
 

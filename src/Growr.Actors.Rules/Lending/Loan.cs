@@ -128,6 +128,9 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         EndDay day when HasMissedRebate => Recounting.Before(this, day, day.On, meta, givesRebate: true),
         ConfirmProposal confirm when HasMissedRebate =>
             Recounting.Before(this, confirm, confirm.On, meta, givesRebate: true),
+        EndDay day when RaisedInstalments.MustEnd(this) => RaisedInstalments.End(this, day, day.On, meta),
+        RegisterRepayment paid when RaisedInstalments.ArePossible(this) =>
+            RaisedInstalments.End(this, paid, paid.On, meta),
         Approve or Decline or Sign or Cancel => Agreeing.Decide(this, command, meta),
         BeginPayout or EndPayout => HandingOver.Decide(this, command, meta),
         RegisterDisbursement or ReverseDisbursement => PayingOut.Decide(this, command, meta),

@@ -101,6 +101,12 @@ public sealed record LoanAccount
     /// <summary>A <see cref="ShortPayoff"/> has got no rebate, so the loan must be counted again.</summary>
     internal bool HasMissedRebate { get; init; }
 
+    /// <summary>That of the last prepayment under the plan in force.</summary>
+    internal InstalmentCeiling? Ceiling { get; init; }
+
+    /// <summary>A prepayment before <see cref="LoanContract.RaisesUntil"/> has raised an instalment.</summary>
+    internal bool HasRaisedInstalment { get; init; }
+
     public Currency Currency => Contract.Amount.Currency;
     public Money Zero => Money.Zero(Currency);
 
@@ -218,8 +224,7 @@ public sealed record LoanAccount
     internal LoanAccount WithMeetings(ImmutableList<DateOnly> cancelled, ImmutableList<DateOnly> inserted) =>
         (this with { CancelledMeetings = cancelled, InsertedMeetings = inserted }).Replay(Facts, Pauses);
 
-    internal LoanAccount WithRefinanced(Lateness? earlier) =>
-        (this with { Contract = Contract with { Refinanced = earlier } }).Replay(Facts, Pauses);
+    internal LoanAccount Under(LoanContract contract) => (this with { Contract = contract }).Replay(Facts, Pauses);
 
     public LoanAccount WithDayOff(AccountFact.DayOff off) =>
         Meetings.IsEmpty ? Add(off) : AdvanceTo(off.On).Replay(Facts.Add(off), Pauses);
@@ -244,6 +249,7 @@ public sealed record LoanAccount
         if (Recounting.MayMatter(account, on)) account = account.Recounted();
         if (account.IsPyramiding) account = account.WithoutPyramiding();
         if (account.HasMissedRebate) account = account.WithMissedRebate();
+        account = RaisedInstalments.Ended(account);
         return Payoff.Of(account, on) + account.DepositUnpaid - account.DepositOverdrawn;
     }
 
@@ -347,6 +353,7 @@ public sealed record LoanAccount
         {
             PenaltiesCaughtUpMinorUnits = Sum(one => one.PaidPenalty).MinorUnits,
             Replaced = this,
+            Ceiling = null,
         },
         // No instalment is waived when a payment was taken back since: then more than a rest is unpaid.
         AccountFact.RestWaived when StrandedRest(fact.On).IsZero => this with { IsRestWaived = true },

@@ -33,6 +33,9 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     /// </summary>
     public bool HasEarlierCashBack { get; init; }
 
+    /// <summary>Prepayments before this day have no <see cref="InstalmentCeiling"/>, as in release 1.4.0.</summary>
+    public DateOnly RaisesUntil { get; init; }
+
     public ShortPayoffRule ShortPayoffs { get; init; } = ShortPayoffRule.RestDueNext;
 
     /// <summary>

@@ -14,6 +14,7 @@ public static class LoanDays
         LoanStatus.Draft or LoanStatus.Approved => AnyDay,
         _ when loan.Services.Exists(request => request.CodeHash is not null) => AnyDay,
         _ when loan.IsPyramiding || loan.HasMissedRebate || Recounting.IsNeeded(loan.Account!) => AnyDay,
+        _ when RaisedInstalments.MustEnd(loan) => AnyDay,
         LoanStatus.WrittenOff => null,
         _ => OfRunning(loan, loan.Account!),
     };

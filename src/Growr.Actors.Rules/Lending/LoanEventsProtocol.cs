@@ -180,6 +180,10 @@ public static class LoanEvents
         /// <summary>The rule that ends is <see cref="ShortPayoffRule.NoRebate"/>.</summary>
         [Since(Releases.Fifth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool GivesRebate { get; init; }
+
+        /// <summary>The rule that ends is that a prepayment can raise an instalment. It ends from this day on.</summary>
+        [Since(Releases.Sixth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? RaisesUntil { get; init; }
     }
 
     /// <summary>Something is owed again after a reversal.</summary>

@@ -26,6 +26,7 @@ internal static class LoanHistory
                 IsAsReleased = !e.IsByBalance,
                 HasEarlierRules = !e.CapsCapitalised,
                 AllowsPyramiding = true,
+                RaisesUntil = DateOnly.MaxValue,
                 HasEarlierCashBack = !e.LimitsCashBack,
                 ShortPayoffs = loan.Application.Clauses is { ExplainsPrepayment: true } && e.Terms.GivesRebate()
                     ? ShortPayoffRule.RestDueNext

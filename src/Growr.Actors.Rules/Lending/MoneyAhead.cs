@@ -26,6 +26,7 @@ internal static class MoneyAhead
             >= account.Held.Owed(terms)
                 + account.Sum(one => one.DueOn > on ? one.UnpaidPenalty + one.UnpaidFee : account.Zero);
         // A payoff, and money that changes the plan, is booked with the running instalment; else the next ones are paid in order.
+        var ceiling = InstalmentCeiling.Of(account, on);
         var isInOrder = !isPayoff && (terms.PrepaymentMode == PrepaymentMode.NextInstalment || terms.IsOneInstalment);
         for (var at = from; at < before.Length && rest.IsPositive; at++)
         {
@@ -44,13 +45,44 @@ internal static class MoneyAhead
                 Instalments = account.Instalments.SetItem(at, one.Pay(line, on)),
             };
         }
-        account = Foresee(account, before, from, on, isInOrder);
-        return isInOrder ? account : WithoutEmptyEnd(account, from);
+        return isInOrder
+            ? Foresee(account, before, from, on, plan: null)
+            : WithoutEmptyEnd(Replan(account with { Ceiling = ceiling }, before, from, on), from);
     }
 
     /// <summary>After the balance fell without a payment, the instalments stay the same and end sooner.</summary>
     public static LoanAccount Shorten(LoanAccount account, DateOnly on) =>
-        Foresee(account, account.Instalments, FirstNotBefore(account, on.AddDays(1)), on, isInOrder: true);
+        Foresee(account, account.Instalments, FirstNotBefore(account, on.AddDays(1)), on, plan: null);
+
+    /// <summary>Plans the instalments after the running one again, as the terms say.</summary>
+    private static LoanAccount Replan(LoanAccount account, ImmutableArray<Instalment> before, int from, DateOnly on)
+    {
+        var (terms, ceiling, last) = (account.Terms, account.Ceiling!, account.Instalments.Length - 1);
+        var isLowered = terms.PrepaymentMode == PrepaymentMode.ReduceInstalment && Asked(account, before, from).IsZero;
+        var planned = WithLevel(isLowered ? null : account.Level);
+        if (on < account.Contract.RaisesUntil)
+            return Enumerable.Range(from + 1, Math.Max(0, last - from - 1)).Any(at => ceiling.IsExceeded(planned, at))
+                ? planned with { HasRaisedInstalment = true }
+                : planned;
+        if (planned.Level is not { } low || account.Level is not { } high || low == high)
+            return planned;
+        if (low > high)
+            return WithLevel(high);
+        if (!ceiling.IsExceeded(planned, last))
+            return planned;
+
+        // The last instalment takes what the others leave, so they fall only as far as it does not rise.
+        var step = terms.InstalmentMultiple ?? terms.CurrencyMultiple;
+        while ((high - low).MinorUnits / step / 2 is > 0 and var steps)
+        {
+            var middle = low + new Money(steps * step, low.Currency);
+            (low, high) = ceiling.IsExceeded(WithLevel(middle), last) ? (middle, high) : (low, middle);
+        }
+        return WithLevel(high);
+
+        LoanAccount WithLevel(Money? level) =>
+            Foresee(account, before, from, on, new(terms, last - account.NumberOffset + 1) { Level = level });
+    }
 
     /// <summary>Index of the first instalment of the plan in force that is due on a day or later; below zero after the last.</summary>
     private static int FirstNotBefore(LoanAccount account, DateOnly on)
@@ -61,21 +93,20 @@ internal static class MoneyAhead
         return -1;
     }
 
-    /// <summary>Goes through the days to come and lets each instalment ask for its part of what will be owed then; the last one asks for all.</summary>
+    /// <summary>
+    /// Goes through the days to come and lets each instalment ask for its part of what will be owed then; the last one
+    /// asks for all. Without a plan, the others keep their amounts.
+    /// </summary>
     private static LoanAccount Foresee(
         LoanAccount account,
         ImmutableArray<Instalment> before,
         int from,
         DateOnly on,
-        bool isInOrder
+        BalancePlan? plan
     )
     {
         var (terms, held, last) = (account.Terms, account.Held, account.Instalments.Length - 1);
-        var isCovered = Asked(from).IsZero;
-        var plan = new BalancePlan(terms, last - account.NumberOffset + 1)
-        {
-            Level = terms.PrepaymentMode == PrepaymentMode.ReduceInstalment && isCovered ? null : account.Level,
-        };
+        var ceiling = plan is null || on < account.Contract.RaisesUntil ? null : account.Ceiling;
         var factors = account.Instalments[(from + 1)..].Select(one => terms.Factor(one.Period)).ToList();
         var instalments = account.Instalments.ToBuilder();
         for (var at = from; at <= last; at++)
@@ -90,7 +121,7 @@ internal static class MoneyAhead
             var asked =
                 one.DueOn <= on ? account.Zero
                 : at == last ? owed
-                : at == from || isInOrder ? Asked(at)
+                : at == from || plan is null ? Asked(account, before, at)
                 : interest
                     + plan.Principal(
                         at - account.NumberOffset + 1,
@@ -99,8 +130,10 @@ internal static class MoneyAhead
                         factors,
                         at - from - 1
                     );
-            if (!isInOrder && at > from && at < last && HeldBalance.IsInGrace(account, at))
+            if (plan is not null && at > from && at < last && HeldBalance.IsInGrace(account, at))
                 asked = account.Zero;
+            if (ceiling is not null && at < last)
+                asked = Money.Min(asked, ceiling.LeftOf(account, at));
             asked = Money.Min(asked, owed);
             interest = Money.Min(asked, interest);
             held = held.Pay(terms, asked);
@@ -112,17 +145,14 @@ internal static class MoneyAhead
                 }
             ).SettledIfPaid(on);
         }
-        return account with { Instalments = instalments.ToImmutable(), Level = plan.Level ?? account.Level };
-
-        Money Asked(int at) =>
-            Money.Max(
-                account.Zero,
-                before[at].Principal
-                    + before[at].Interest
-                    - account.Instalments[at].PaidPrincipal
-                    - account.Instalments[at].PaidInterest
-            );
+        return account with { Instalments = instalments.ToImmutable(), Level = plan?.Level ?? account.Level };
     }
+
+    /// <summary>What is left to pay of the interest and principal that an instalment had before the payment.</summary>
+    private static Money Asked(LoanAccount account, ImmutableArray<Instalment> before, int at) => Money.Max(
+        account.Zero,
+        before[at].Principal + before[at].Interest
+            - account.Instalments[at].PaidPrincipal - account.Instalments[at].PaidInterest);
 
     private static LoanAccount WithoutEmptyEnd(LoanAccount account, int from)
     {

@@ -19,7 +19,7 @@ public static class PausedDays
         return days;
     }
 
-    /// <summary>The first day, as a day number, on which an instalment is late by some days, pauses taken off.</summary>
+    /// <summary>The first day, as a day number, on which an instalment is late by some days.</summary>
     internal static long LateByOn(this LoanAccount account, DateOnly dueOn, long days)
     {
         var (on, countedUntil) = (dueOn.DayNumber + days, (long)dueOn.DayNumber);

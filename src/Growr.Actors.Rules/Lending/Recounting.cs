@@ -37,13 +37,14 @@ internal static class Recounting
     /// <summary>The loan is counted again, and then a command is decided on.</summary>
     public static Decision<ILoanEvent> Before(
         Loan loan, ILoanCommand command, DateOnly on, EventMeta meta, bool endsPyramiding = false,
-        bool givesRebate = false)
+        bool givesRebate = false, DateOnly? raisesUntil = null)
     {
         var account = loan.Account!;
         var recount = new LoanRecounted(meta, loan.Key, on, account.Zero, account.Zero)
         {
             EndsPyramiding = endsPyramiding,
             GivesRebate = givesRebate,
+            RaisesUntil = raisesUntil,
         };
         var after = After(account, recount);
         var lowered = Money.Max(account.Zero, Owed(account) - Owed(after));
@@ -58,7 +59,8 @@ internal static class Recounting
     }
 
     public static LoanAccount After(LoanAccount account, LoanRecounted recount) =>
-        recount.GivesRebate ? account.WithMissedRebate()
+        recount.RaisesUntil is { } day ? RaisedInstalments.RaisingUntil(account, day)
+        : recount.GivesRebate ? account.WithMissedRebate()
         : recount.EndsPyramiding ? account.WithoutPyramiding()
         : account.Recounted();
 }

@@ -49,7 +49,7 @@ internal static class Refinancing
 
     public static Loan Apply(Loan loan, Lateness? refinanced) => loan with
     {
-        Account = loan.Account!.WithRefinanced(refinanced),
+        Account = loan.Account!.Under(loan.Account.Contract with { Refinanced = refinanced }),
         RescheduledCount = loan.Account.ScheduleVersion - (refinanced is null ? 1 : 0),
         CuresWhenDue = true,
     };
