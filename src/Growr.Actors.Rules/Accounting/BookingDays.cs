@@ -54,7 +54,7 @@ internal sealed class BookingDays(BookingCalendar calendar)
             case RepaymentReversed or DisbursementReversed or ReturnReversed or ImportTakenBack:
                 return _earliest = Today(offset);
             case LoanRecounted { GivesRebate: true } or LoanRecounted { RaisesUntil: not null }:
-            case MeetingNoted or MeetingStatusSet or RefinancingCorrected:
+            case MeetingNoted or MeetingStatusSet or RefinancingCorrected or ArrearsCapitalised:
                 return FirstOpenDay(offset);
             case LoanWrittenOff { DecidedOn: not null } lost:
                 return ReplaceWriteOffs(Later(lost.On, FirstOpenDay(offset)));

@@ -30,6 +30,9 @@ internal static class LoanBalances
         var grown = owed + principal + account.WaivedPrincipal - lent;
         var (waivedInterest, waivedPenalties) =
             (Waived(account, WaivedCharge.Interest), Waived(account, WaivedCharge.Penalty));
+
+        // The valuation suspends capitalised arrears as interest, also the penalties among them.
+        var unpaidPenalties = account.Contract.Arrears?.PenaltyLeft(principal + account.WaivedPrincipal) ?? none;
         return
         [
             new(LedgerAccount.Losses,
@@ -42,6 +45,7 @@ internal static class LoanBalances
             new(LedgerAccount.Penalties, -penalties),
             new(LedgerAccount.InterestWaived, waivedInterest), new(LedgerAccount.Interest, -waivedInterest),
             new(LedgerAccount.PenaltiesWaived, waivedPenalties), new(LedgerAccount.Penalties, -waivedPenalties),
+            new(LedgerAccount.Penalties, unpaidPenalties), new(LedgerAccount.Interest, -unpaidPenalties),
             new(LedgerAccount.Recoveries, -recovered),
             new(LedgerAccount.Deposits, account.DepositReturned - account.Deposited),
             new(LedgerAccount.Credit, account.CreditReturned + account.CashBackOwed - account.Credited),

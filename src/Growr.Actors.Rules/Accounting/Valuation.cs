@@ -19,7 +19,8 @@ public sealed record Valuation(Money Accrued, Money Ahead, Money Suspended, Mone
         var (interest, isSuspended) = (account.InterestOn(loan.On), days >= table.SuspendFromDays);
         var accrued = Money.Max(account.Zero, interest);
         var capitalised = loan.On < calendar.PresentRulesFrom ? account.Zero : account.CapitalisedOn(loan.On);
-        return new(accrued, accrued - interest, isSuspended ? accrued + capitalised : account.Zero,
+        var suspended = isSuspended ? accrued + capitalised : Money.Min(capitalised, account.ArrearsCapitalised());
+        return new(accrued, accrued - interest, suspended,
             table.ProvisionOf(account.PrincipalOn(loan.On), capitalised, days));
     }
 

@@ -7,7 +7,8 @@ namespace Growr.Actors.Funding;
 /// <summary>What one loan means for the capital of its project.</summary>
 /// <param name="Key">The loan.</param>
 /// <param name="Status">As it stands.</param>
-/// <param name="Payout">What it took from the project's capital; zero for an imported loan.</param>
+/// <param name="Payout">What it took from the project's capital: without capitalised arrears, and zero for an
+/// imported loan.</param>
 /// <param name="OutstandingPrincipal">Still owed of it.</param>
 /// <param name="CashBackPromised">What it earns if every instalment is paid on time; zero once that is over.</param>
 /// <param name="CashBackDue">Earned and not paid.</param>
@@ -35,7 +36,8 @@ public sealed record LoanPosition(LoanKey Key, LoanStatus Status, Money Payout, 
         var none = Money.Zero(loan.ContractAmount.Currency);
         var returned = loan.Returns.Where(one =>
             one is { Direction: PaymentDirection.DepositReturn, IsReversed: false });
-        return new(loan.Key, loan.Status, loan.Opening is null ? loan.PayoutAmount : none, loan.OutstandingPrincipal,
+        var payout = loan.Opening is null ? loan.PayoutAmount - (loan.CapitalisedArrears ?? none) : none;
+        return new(loan.Key, loan.Status, payout, loan.OutstandingPrincipal,
             loan.PromisedCashBack(), loan.CashBackDue, loan.RiskDeposit,
             returned.Aggregate(none, (sum, one) => sum + one.Amount), SharesDeposit: loan.AgreementVersion is not null)
         {

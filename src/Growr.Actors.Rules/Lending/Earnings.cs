@@ -23,9 +23,13 @@ public static class Earnings
     {
         var lent = account.Replaced is { } before
             ? before.PrincipalOn(before.AsOf) - before.CapitalisedOn(before.AsOf)
-            : account.Contract.Opening?.Principal ?? account.Contract.Principal;
+            : account.Contract.Opening?.Principal ?? account.Contract.Principal - account.ArrearsCapitalised();
         return Money.Max(account.Zero, account.PrincipalOn(on) - lent);
     }
+
+    /// <summary>The interest and penalties of an earlier loan with which the principal began.</summary>
+    public static Money ArrearsCapitalised(this LoanAccount account) =>
+        account.Contract.Arrears is { } arrears ? arrears.Interest + arrears.Penalty : account.Zero;
 
     /// <summary>Interest that is earned and not paid, as a new plan would take it over.</summary>
     /// <returns>Below zero where more was paid ahead.</returns>

@@ -23,4 +23,18 @@ public sealed record TopUpLink(LoanKey LoanKey, PaymentKey Payout, Lateness? Ref
     /// <summary>The day from which the settlement counts for the debt; null for the day of the payout.</summary>
     [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateOnly? QuotedOn { get; init; }
+
+    /// <summary>The top-up is told its <see cref="CapitalisedArrears"/>. Release 1.4.0 took them as income.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool TellsArrears { get; init; }
 }
+
+/// <summary>
+/// What a top-up has settled of a late loan beyond the money that was lent. No cash came for it, so it becomes income
+/// only as the top-up's principal is repaid.
+/// </summary>
+/// <param name="Interest">Interest, also that which had become principal, and fees that were due with it.</param>
+/// <param name="Penalty">Late fees and penalty interest.</param>
+/// <param name="Fee">The fee that was part of the principal. The ledger took it as income at that loan's payout.
+/// </param>
+public sealed partial record CapitalisedArrears(Money Interest, Money Penalty, Money Fee);

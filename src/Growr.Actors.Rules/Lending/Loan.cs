@@ -81,6 +81,11 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     /// <summary>What was taken off the debt when the loan was counted again; null for nothing.</summary>
     public Money? Lowered { get; init; }
     internal ImmutableList<(PaymentKey Settlement, TopUpLink Link)> TopUps { get; init; } = [];
+    internal ImmutableList<TopUpSettlement> Settlements { get; init; } = [];
+
+    /// <summary>What was told for a payout that has not reached this loan yet.</summary>
+    internal ArrearsCapitalised? ArrearsUnderWay { get; init; }
+
     public ImmutableList<LoanNotice> Notices { get; init; } = [];
     public int NoticesMade { get; init; }
     public int OverdrawnNoticesMade { get; init; }
@@ -140,6 +145,7 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         NoteMeeting note => Excusing.Decide(this, note, meta),
         SetMeetingStatus set => Excusing.Decide(this, set, meta),
         CorrectRefinancing correct => Refinancing.Decide(this, correct, meta),
+        CapitaliseArrears told => CapitalisedArrears.Decide(this, told, meta),
         RequestService or ConfirmService => Servicing.Decide(this, command, meta),
         RegisterReturn or ReverseReturn => Returning.Decide(this, command, meta),
         ProposeWriteOff or ProposeReschedule or ProposeCorrection or PauseDelinquency or ConfirmProposal
@@ -226,11 +232,13 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         _ => [],
     };
 
-    internal Loan Tell(NoticeKind kind, Reallocation? moved = null, TopUpLink? topUp = null) => this with
-    {
-        Notices = Notices.Add(new(NoticesMade, kind, moved) { TopUp = topUp }),
-        NoticesMade = NoticesMade + 1,
-    };
+    internal Loan Tell(
+        NoticeKind kind, Reallocation? moved = null, TopUpLink? topUp = null, CapitalisedArrears? arrears = null) =>
+        this with
+        {
+            Notices = Notices.Add(new(NoticesMade, kind, moved) { TopUp = topUp, Arrears = arrears }),
+            NoticesMade = NoticesMade + 1,
+        };
 
     /// <summary>These notices count below zero: journals from before there were any know the others by their numbers.</summary>
     internal Loan TellOverdrawn(Money sum, Money cashBack) => this with

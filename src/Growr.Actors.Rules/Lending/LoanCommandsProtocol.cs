@@ -98,6 +98,11 @@ public static class LoanCommands
     public sealed record CorrectRefinancing(
         EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey Payout, Lateness? Refinanced) : ILoanCommand;
 
+    /// <summary>What a payout has settled of a late loan; null if that loan was not late after all.</summary>
+    public sealed record CapitaliseArrears(
+        EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey Payout, CapitalisedArrears? Arrears)
+        : ILoanCommand;
+
     /// <summary>A repayment bounced: the loan is replayed without it.</summary>
     public sealed record ReverseRepayment(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, string Reason)
         : ILoanCommand

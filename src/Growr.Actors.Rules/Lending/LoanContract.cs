@@ -43,6 +43,9 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     /// </summary>
     public Lateness? Refinanced { get; init; }
 
+    /// <summary>The part of the principal that has settled what such a loan owed beyond its money.</summary>
+    public CapitalisedArrears? Arrears { get; init; }
+
     /// <summary>A limit for the interest of the plan beside the cap; null for none.</summary>
     public Money? InterestLimit { get; init; }
 

@@ -181,7 +181,7 @@ public static class LoanEvents
         [Since(Releases.Fifth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool GivesRebate { get; init; }
 
-        /// <summary>The rule that ends is that a prepayment can raise an instalment. It ends from this day on.</summary>
+        /// <summary>The rule that ends, from this day on, is that a prepayment can raise an instalment.</summary>
         [Since(Releases.Sixth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? RaisesUntil { get; init; }
     }
@@ -244,6 +244,10 @@ public static class LoanEvents
 
     [Since(Releases.Fifth)]
     public sealed record RefinancingCorrected(EventMeta Meta, LoanKey LoanKey, Lateness? Refinanced) : ILoanEvent;
+
+    [Since(Releases.Sixth)]
+    public sealed record ArrearsCapitalised(
+        EventMeta Meta, LoanKey LoanKey, PaymentKey Payout, CapitalisedArrears? Arrears) : ILoanEvent;
 
     public sealed record DelinquencyPaused(EventMeta Meta, LoanKey LoanKey, DateOnly FromOn, DateOnly UntilOn, string Reason,
         ImmutableArray<Reallocation> Reallocated) : ILoanEvent;

@@ -10,8 +10,11 @@ namespace Growr.Actors.Lending;
 /// change of the arithmetic that would move money of the past stops the loan instead.</summary>
 internal static class LoanHistory
 {
-    public static Loan Apply(Loan loan, ILoanEvent @event) =>
-        Refinancing.TellTopUps(loan, TellOverdrawn(loan, TellMoved(loan, After(loan, @event))), @event);
+    public static Loan Apply(Loan loan, ILoanEvent @event)
+    {
+        var after = CapitalisedArrears.TellFunds(loan, CapitalisedArrears.TellTopUps(loan, After(loan, @event)));
+        return Refinancing.TellTopUps(loan, TellOverdrawn(loan, TellMoved(loan, after)), @event);
+    }
 
     /// <summary>The same without telling payments and funds what has moved.</summary>
     public static Loan After(Loan loan, ILoanEvent @event) => @event switch
@@ -59,7 +62,8 @@ internal static class LoanHistory
             ApprovedOn = loan.Disbursement!.On,
             MisenteredPayout = e.EnteredWrongly ? loan.Disbursement : null,
         }).Tell(NoticeKind.Reserved),
-        RepaymentRegistered e => Repay(e.IsCorrected ? Corrected(loan) : loan, e.PaymentKey, e.Amount, e.On,
+        RepaymentRegistered e => Repay(
+            CapitalisedArrears.WithSettlement(e.IsCorrected ? Corrected(loan) : loan, e), e.PaymentKey, e.Amount, e.On,
             e.Allocation, e.OutstandingAfter, isRecovery: false, e.IsInDayOrder, e.TopUp?.QuotedOn),
         RecoveryReceived e => Repay(loan, e.PaymentKey, e.Amount, e.On, e.Allocation, e.OutstandingAfter, isRecovery: true),
         RepaymentReversed e => Reverse(loan, e),
@@ -85,6 +89,7 @@ internal static class LoanHistory
         MeetingNoted e => loan with { Account = loan.Account!.WithMeeting(e.Meeting) },
         MeetingStatusSet e => loan with { Account = loan.Account!.WithMeetingStatus(e) },
         RefinancingCorrected e => Refinancing.Apply(loan, e.Refinanced),
+        ArrearsCapitalised e => CapitalisedArrears.Apply(loan, e),
         DueDateMoved e => loan with { Account = loan.Account!.WithDayOff(new(e.On, e.NextOn)) },
         DelinquencyPaused e => loan with
         {
@@ -187,7 +192,11 @@ internal static class LoanHistory
     {
         if (e.Refinanced is not null)
             loan = loan with { RescheduledCount = 1, CuresWhenDue = true };
-        var contract = SignedTable.Within(loan.Contract!, e.InterestLimit) with { Refinanced = e.Refinanced };
+        var contract = SignedTable.Within(loan.Contract!, e.InterestLimit) with
+        {
+            Refinanced = e.Refinanced,
+            Arrears = loan.ArrearsUnderWay?.Payout == e.PaymentKey ? loan.ArrearsUnderWay.Arrears : null,
+        };
         var account = LoanAccount.Open(contract, e.On);
         MustBe(loan, account.Commitment == e.CommitmentAmount, e.PaymentKey);
         return (loan with

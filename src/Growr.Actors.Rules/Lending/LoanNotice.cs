@@ -10,7 +10,7 @@ namespace Growr.Actors.Lending;
 public enum NoticeKind
 {
     ReleaseFunds, ReleaseAmount, Reserved, Disbursed, Defaulted, Ended, Reallocated, Overdrawn, Imported, Lent,
-    Refinanced,
+    Refinanced, Arrears, Capitalised,
 }
 
 /// <summary>A notice that waits to be taken. Notices are delivered in order, each until it is answered.</summary>
@@ -23,14 +23,19 @@ public sealed record LoanNotice(int Number, NoticeKind Kind, Reallocation? Moved
     /// <inheritdoc cref="FundingCommands.NoteOverdrawn.CashBack"/>
     public Money? CashBack { get; init; }
 
-    /// <summary>Only with <see cref="NoticeKind.Refinanced"/>.</summary>
+    /// <summary>Only with <see cref="NoticeKind.Refinanced"/> and <see cref="NoticeKind.Arrears"/>.</summary>
     public TopUpLink? TopUp { get; init; }
+
+    /// <summary>Only with <see cref="NoticeKind.Arrears"/> and <see cref="NoticeKind.Capitalised"/>.</summary>
+    public CapitalisedArrears? Arrears { get; init; }
 
     internal ProcessStep Step(Loan loan)
     {
         var id = new CommandId($"{loan.Id.Key}:notice:{Number}");
         // Whoever erases a borrower asks the project for loans: an import is done when the project knows of it.
-        return new ProcessStep($"tell {Kind}", Message(loan, id)) { InBackground = Kind != NoticeKind.Imported };
+        // A top-up knows its arrears before its payout counts, so that they are never income.
+        var isAwaited = Kind is NoticeKind.Imported or NoticeKind.Arrears;
+        return new ProcessStep($"tell {Kind}", Message(loan, id)) { InBackground = !isAwaited };
     }
 
     private IEntityMessage Message(Loan loan, CommandId id) => Kind switch
@@ -50,6 +55,10 @@ public sealed record LoanNotice(int Number, NoticeKind Kind, Reallocation? Moved
             new(loan.Id.Tenant, EntityKinds.Payments, Moved!.PaymentKey.Value), id, ActorId.System, Moved.Allocation),
         NoticeKind.Refinanced => new LoanCommands.CorrectRefinancing(
             loan.Id with { Key = TopUp!.LoanKey.Value }, id, ActorId.System, TopUp.Payout, TopUp.Refinanced),
+        NoticeKind.Arrears => new LoanCommands.CapitaliseArrears(
+            loan.Id with { Key = TopUp!.LoanKey.Value }, id, ActorId.System, TopUp.Payout, Arrears),
+        NoticeKind.Capitalised => new NoteCapitalised(
+            loan.FundsId, id, ActorId.System, loan.Key, Arrears?.Total ?? Money.Zero(loan.Contract!.Amount.Currency)),
         NoticeKind.Overdrawn => new FundingCommands.NoteOverdrawn(
             loan.FundsId, id, ActorId.System, loan.Key, Overdrawn!.Value)
         {

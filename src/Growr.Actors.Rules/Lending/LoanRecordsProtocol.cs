@@ -10,7 +10,13 @@ namespace Growr.Actors.Lending;
 /// <param name="On">The day from which the money counts.</param>
 /// <param name="IsReversed">True if the payment was taken back.</param>
 /// <param name="IsRecovery">True if the money came after the loan was written off.</param>
-public sealed record LoanPayment(PaymentKey PaymentKey, Money Amount, DateOnly On, bool IsReversed, bool IsRecovery);
+public sealed record LoanPayment(PaymentKey PaymentKey, Money Amount, DateOnly On, bool IsReversed, bool IsRecovery)
+{
+    /// <summary>True if it was kept back from a top-up while the loan was late. It does not count as collected.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRefinanced { get; init; }
+}
 
 /// <summary>A delivery that a loan pays for.</summary>
 /// <param name="Key">Key of the delivery.</param>

@@ -16,6 +16,7 @@ public static class LoanViews
         var unpaid = loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted
             ? account!.Instalments.Where(one => one.Outstanding.IsPositive)
             : null;
+        var refinanced = CapitalisedArrears.SettlementsOf(loan).ToList();
         return new LoanView
         {
             AmountDue = unpaid is null ? null : DueToday(account!),
@@ -69,8 +70,10 @@ public static class LoanViews
             Disbursement = loan.Disbursement,
             MisenteredPayout = loan.Status == LoanStatus.Approved ? loan.MisenteredPayout : null,
             IsTopUp = application.IsTopUp,
+            CapitalisedArrears = account?.Contract.Arrears?.Total,
             PayoutUnderWay = loan.PayoutUnderWay,
             Payments = [.. loan.Receipts.Values.Select(receipt => receipt.Payment)
+                .Select(payment => refinanced.Contains(payment) ? payment with { IsRefinanced = true } : payment)
                 .OrderBy(payment => payment.On).ThenBy(payment => payment.PaymentKey.Value, StringComparer.Ordinal)],
             Services = [.. loan.Services.Select(request => request.Service)],
             Returns = [.. loan.Returns.Values.OrderBy(one => one.On)
@@ -97,10 +100,13 @@ public static class LoanViews
     public static LoanOutcome OutcomeOf(Loan loan, LoanAccount account)
     {
         var settled = account.Instalments.Where(one => one.Total.IsPositive && one.SettledOn is not null).ToArray();
+        var repaid = CapitalisedArrears.SettlementsOf(loan)
+            .SelectMany(payment => account.Allocations[payment.PaymentKey].Lines)
+            .Aggregate(account.Sum(one => one.PaidPrincipal), (rest, line) => rest - line.Principal);
         return new LoanOutcome(
             loan.Status!.Value, account.IsRepaid && account.IsOnTime,
             loan.DefaultedOn is not null || loan.Status == LoanStatus.WrittenOff,
-            Arrears.DaysPastDueMax(account), account.Sum(one => one.PaidPrincipal),
+            Arrears.DaysPastDueMax(account), repaid,
             loan.Status == LoanStatus.Repaid ? settled.Max(one => one.SettledOn) : null);
     }
 

@@ -208,6 +208,12 @@ public sealed record LoanView : IWire
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsTopUp { get; init; }
 
+    /// <summary>
+    /// For the top-up of a late loan: the interest and charges of that loan that it has settled. Otherwise null.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? CapitalisedArrears { get; init; }
+
     /// <summary>Key of the payment that is bringing money to the borrower now; null if there is none.</summary>
     public PaymentKey? PayoutUnderWay { get; init; }
 
@@ -302,7 +308,7 @@ public sealed record DueInstalment(int N, DateOnly On, Money Amount);
 /// <param name="IsOnTime">Repaid, every instalment by its day and the tolerance.</param>
 /// <param name="HasDefaulted">Also when its arrears were paid later, or it was written off early.</param>
 /// <param name="DaysPastDueMax">Of its latest instalment; days of a pause do not count.</param>
-/// <param name="PrincipalRepaid">Of what was lent.</param>
+/// <param name="PrincipalRepaid">Of what was lent, without what a top-up has settled while it was late.</param>
 /// <param name="RepaidOn">When it was repaid.</param>
 public sealed record LoanOutcome(
     LoanStatus Status,

@@ -53,7 +53,9 @@ internal static class Repaying
             return Refuse(Codes.Validation, $"{register.Amount} cannot be a repayment. Give an amount above zero "
                 + $"in {account.Currency}.") with { Field = "amount" };
         if (register.On < account.BeganOn) return TooEarly(register.On, account.BeganOn, account.IsImported);
-        var topUp = Refinancing.LinkOf(account, register);
+        var topUp = Refinancing.LinkOf(account, register) is { } link
+            ? link with { TellsArrears = !loan.AwaitsUpgrade }
+            : null;
         var paid = new AccountFact.Repaid(topUp?.QuotedOn ?? register.On, register.PaymentKey, register.Amount)
         {
             IsInDayOrder = register.On == loan.WrittenOffOn && !loan.AwaitsUpgrade,

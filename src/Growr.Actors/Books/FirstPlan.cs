@@ -9,6 +9,12 @@ namespace Growr.Actors.Books;
 /// </summary>
 internal static class FirstPlan
 {
+    /// <summary>A top-up of a late loan pays none of what was due, and its own plan replaces the rest.</summary>
+    public static ImmutableArray<PublicLoan.Line> LinesOf(LoanAccount account, LoanView loan) =>
+        loan.Payments.LastOrDefault(payment => payment.IsRefinanced) is { } settlement
+            ? LinesOf(account.Reverse(settlement.PaymentKey)).RemoveAll(line => line.Due >= settlement.On)
+            : LinesOf(account);
+
     public static ImmutableArray<PublicLoan.Line> LinesOf(LoanAccount account)
     {
         account = Lateness.Unforgiven(account, account.Waivers);

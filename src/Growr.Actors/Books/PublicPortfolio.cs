@@ -43,7 +43,7 @@ internal sealed class PublicPortfolio
         var row = PublicLoanRow.Of(loan, _servedBy[loan.VerifierDid].HidesOne, events.Length);
         _loans = _loans.SetItem(loan.Key,
             new(row, events, writtenOff, LoanShare.Of(loan, state, writtenOff), PublicLoan.ScheduleOf(loan),
-                state.Account is { } account ? FirstPlan.LinesOf(account) : [], Exposure.Of(state.Account)));
+                state.Account is { } account ? FirstPlan.LinesOf(account, loan) : [], Exposure.Of(state.Account)));
         // A row that says nothing new would still say that something happened.
         if (row != known?.Row) _queue.Add(loan.LoanRef, @event.Meta.At, row);
     }

@@ -70,6 +70,7 @@ internal static class WebhookEvents
             [typeof(MeetingNoted)] = (WebhookTopic.Loans, "loan.recounted"),
             [typeof(MeetingStatusSet)] = (WebhookTopic.Loans, "loan.recounted"),
             [typeof(RefinancingCorrected)] = (WebhookTopic.Loans, "loan.recounted"),
+            [typeof(ArrearsCapitalised)] = (WebhookTopic.Loans, "loan.recounted"),
             [typeof(DelinquencyPaused)] = (WebhookTopic.Loans, "loan.paused"),
             [typeof(LoanDefaulted)] = (WebhookTopic.Loans, "loan.defaulted"),
             [typeof(LoanCured)] = (WebhookTopic.Loans, "loan.cured"),

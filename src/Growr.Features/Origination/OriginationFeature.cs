@@ -1,4 +1,5 @@
 using Growr.Actors.Lending;
+using Growr.Features.Payments;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Origination;
@@ -8,5 +9,5 @@ internal sealed class OriginationFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Carried(carrying => carrying.NewKeys<LoanEvents.ApplicationReceived>("loan"))
-        .Service<Applications>();
+        .Service<Applications>().Service<IEntryGuard, LateTopUpGuard>();
 }

@@ -88,6 +88,8 @@ internal sealed record AddDisbursement(
             && await call.Node.Payments.Find(call.Tenant, wrong.PaymentKey) is { Facts.Settles: { } kept }
             && kept.LoanKey == earlier.Key)
             return kept;
+        if (await call.Get<LateTopUps>().ObstacleAsync(call.Tenant, loan.ProjectKey, earlier.Key, on) is { } obstacle)
+            throw new RefusedError(obstacle);
         return await call.Node.Entities.Query<TopUpRisk>(new LoanQueries.GetTopUpRisk(call.IdOf(earlier.Key), on))
             is { Payoff: { IsPositive: true } payoff }
             ? new(earlier.Key, earlier.ProjectKey, Settlement.AmountOf(payoff, loan.PayoutTo.Rail)) { QuotedOn = on }

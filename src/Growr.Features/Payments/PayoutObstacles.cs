@@ -12,7 +12,7 @@ namespace Growr.Features.Payments;
 /// step asks.
 /// </summary>
 internal sealed class PayoutObstacles(
-    GrowrNode node, PayoutTargets targets, Approvals approvals, LoanLookup lookup)
+    GrowrNode node, PayoutTargets targets, Approvals approvals, LoanLookup lookup, LateTopUps topUps)
 {
     /// <summary>The borrower must still have what the loan was approved for, and the phone it is to go to.</summary>
     public async Task<Refusal?> OfLoanAsync(LoanView loan) =>
@@ -29,7 +29,8 @@ internal sealed class PayoutObstacles(
             _ when !await approvals.CountsAsync(payment.Facts.By) => ApprovalRule.OrdererIsGone,
             { Direction: PaymentDirection.Disbursement } when await OfReentryAsync(payment, loan) is { } twice => twice,
             { Direction: PaymentDirection.Disbursement } =>
-                await OfLoanAsync(loan) ?? await OfSettlementAsync(loan.OrganizationId, payment.Facts),
+                await OfLoanAsync(loan) ?? await OfLatenessAsync(loan.OrganizationId, payment.Facts)
+                    ?? await OfSettlementAsync(loan.OrganizationId, payment.Facts),
             { Rail: PaymentRail.Cash } => null,
             _ => await OfBorrowerAsync(loan),
         };
@@ -51,6 +52,10 @@ internal sealed class PayoutObstacles(
         return payout.Facts.WasNeverPaid ? null : new(Codes.IllegalState, "The borrower may already have this money. "
             + "If so, only confirm the payout. If not, stop it, and order it again as never paid.");
     }
+
+    private async Task<Refusal?> OfLatenessAsync(TenantId tenant, PaymentFacts payout) => payout.Settles is { } kept
+        ? await topUps.ObstacleAsync(tenant, payout.ProjectKey, kept.LoanKey, await node.TodayAsync(tenant))
+        : null;
 
     private async Task<Refusal?> OfSettlementAsync(TenantId tenant, PaymentFacts payout) => payout.Settles is { } kept
         && (await node.Lending.PayoffOn(tenant, kept.LoanKey, await node.TodayAsync(tenant)) is not { } owed

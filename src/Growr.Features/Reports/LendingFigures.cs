@@ -29,7 +29,7 @@ internal sealed record LendingFigures
     /// <summary>What is unpaid of all instalments up to `dueUntil`, with the penalties charged so far.</summary>
     public required Money Due { get; init; }
 
-    /// <summary>Repayments with the value date `collectedOn`, without those that were taken back.</summary>
+    /// <summary>Repayments with the value date `collectedOn`, without reversed and refinanced ones.</summary>
     public required Money Collected { get; init; }
 
     /// <summary>

@@ -125,7 +125,8 @@ public sealed record LoanEntry(
         var none = Money.Zero(entry.ContractAmount.Currency);
         var collected = (state.Account?.Allocations.Values ?? []).SelectMany(one => one.Lines)
             .Aggregate(none, (sum, line) => sum + line.Principal + line.Interest + line.Fee + line.Penalty);
-        return new(entry.IsPaidOut ? entry.Position.Payout : none, state.Returns.Values
+        var paidOut = entry is { IsPaidOut: true, IsImported: false } ? state.Disbursement!.Amount : none;
+        return new(paidOut, state.Returns.Values
             .Where(one => one is { Direction: PaymentDirection.CashBack, IsReversed: false })
             .Aggregate(collected, (sum, one) => sum - one.Amount));
     }

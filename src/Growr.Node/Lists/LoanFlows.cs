@@ -73,10 +73,13 @@ internal static class LoanFlows
         yield return (SumKind.Waived, MonthOf(loan.StartDate ?? default), loan.WaivedPrincipal());
         // The first line of an imported loan is what was repaid before it came here.
         var before = loan.Opening is { } rest && loan.ContractAmount > rest.Principal ? 1 : 0;
+        var refinancedOn = loan.Status == LoanStatus.Repaid
+            ? loan.Payments.LastOrDefault(payment => payment.IsRefinanced)?.On
+            : null;
         foreach (var line in loan.Schedule.Skip(before))
-            if (loan.StartDate is not null && !(line.Due > loan.WrittenOffOn))
+            if (loan.StartDate is not null && !(line.Due > loan.WrittenOffOn) && !(line.Due >= refinancedOn))
                 yield return (SumKind.DueInMonth, MonthOf(line.Due), line.Total());
-        foreach (var payment in loan.Payments.Where(payment => !payment.IsReversed))
+        foreach (var payment in loan.Payments.Where(payment => !payment.IsReversed && !payment.IsRefinanced))
         {
             yield return (SumKind.Paid, payment.On.DayNumber, payment.Amount);
             yield return (SumKind.PaidInMonth, MonthOf(payment.On), payment.Amount);
