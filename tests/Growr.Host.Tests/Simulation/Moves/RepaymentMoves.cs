@@ -17,6 +17,15 @@ internal static class RepaymentMoves
             await TransferAsync(play, borrower, AnyAmount(play, loan));
     }
 
+    [Move(3)]
+    public static async Task PayEarlyAsync(Play play)
+    {
+        if (await play.AnyLoanAsync(loan => loan.NextDue?.On > play.Today) is not var (borrower, loan))
+            return;
+        play.Tell($"{borrower.Name} pays early.");
+        await TransferAsync(play, borrower, Math.Ceiling(loan.NextDue!.Amount.Units()) + play.Dice.Pick(0, 0, 100));
+    }
+
     [Move(2)]
     public static async Task PayOffAsync(Play play)
     {
@@ -115,7 +124,9 @@ internal static class RepaymentMoves
         play.Tell($"{borrower.Name} sends {amount:N2} by bank.");
         var slip = play.World.Receive(Purse.Bank, amount, play.Today);
         var other = play.Borrowers.Find(one => one != borrower) ?? borrower;
+        var before = await play.Careful.LoanAsync(borrower);
         borrower.Transfers.Push((slip, await play.EnterAsync(slip,
             (office, typed) => EnterAsync(office, typed.IsMisplaced ? other : borrower, typed), ReverseAsync)));
+        PrepaymentCheck.Run(borrower, before, await play.Careful.LoanAsync(borrower), play.Today);
     }
 }

@@ -74,6 +74,11 @@ internal static class TransferMoves
     {
         if (await play.AnyLoanAsync(loan => loan.Status == LoanStatus.Disbursed) is not var (earlier, running))
             return;
+
+        // A late loan that was imported is the office's own risk, which investors do not take over.
+        if (running.Opening is not null
+            && (running.RescheduledCount > 0 || running.NextDue?.On < play.Today || running.Waivers is not null))
+            return;
         // The office checks a loan before it tells the borrower what settles it.
         await play.Careless.CorrectAsync();
         var payoff = (await play.Careful.AskAsync(new GetPayoff(running.Key)))!.Amount.Units();
