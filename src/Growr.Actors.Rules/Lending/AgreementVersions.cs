@@ -4,7 +4,8 @@ namespace Growr.Actors.Lending;
 internal static class AgreementVersions
 {
     public static int Of(LoanApplication application, LoanContract contract) =>
-        application.Clauses is { ExplainsPrepayment: true } ? Prepayment
+        application.Settles is not null ? TopUp
+        : application.Clauses is { ExplainsPrepayment: true } ? Prepayment
         : application.Clauses is not null ? Claused
         : !contract.HasEarlierCashBack || contract.DueDates is { MovesPeriods: true } ? Limited
         : contract.HasEarlierRules ? Plain : Capped;
@@ -22,4 +23,7 @@ internal static class AgreementVersions
     private const int Claused = 7;
 
     private const int Prepayment = 8;
+
+    /// <summary>Names the loan that a top-up settles.</summary>
+    private const int TopUp = 9;
 }

@@ -22,6 +22,7 @@ public static class LoanCommands
                 Language = null,
                 HasSeniorTerms = false,
                 Clauses = null,
+                Settles = null,
             },
         };
     }

@@ -280,7 +280,16 @@ public sealed record LoanApplication(string LoanRef, ProjectKey ProjectKey, Mone
     /// <inheritdoc cref="LoanView.IsTopUp"/>
     [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsTopUp { get; init; }
+
+    /// <inheritdoc cref="LoanView.Settles"/>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public EarlierLoan? Settles { get; init; }
 }
+
+/// <summary>The loan that a top-up settles, as its agreement names it.</summary>
+/// <param name="LoanKey">Key of that loan.</param>
+/// <param name="Payoff">What settled it on the day of the application.</param>
+public sealed record EarlierLoan(LoanKey LoanKey, Money Payoff);
 
 /// <summary>Which of its optional clauses a loan agreement has. They are fixed when the borrower applies.</summary>
 /// <param name="NamesAuditor">An auditor whom the lender and the investors accept may learn who the borrower is.

@@ -70,6 +70,7 @@ public static class LoanViews
             Disbursement = loan.Disbursement,
             MisenteredPayout = loan.Status == LoanStatus.Approved ? loan.MisenteredPayout : null,
             IsTopUp = application.IsTopUp,
+            Settles = application.Settles,
             CapitalisedArrears = account?.Contract.Arrears?.Total,
             PayoutUnderWay = loan.PayoutUnderWay,
             Payments = [.. loan.Receipts.Values.Select(receipt => receipt.Payment)

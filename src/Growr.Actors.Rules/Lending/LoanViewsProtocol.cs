@@ -66,7 +66,7 @@ public sealed record LoanView : IWire
     /// <summary>Fee for paying out the loan.</summary>
     public required Money DisbursementFee { get; init; }
 
-    /// <summary>What the borrower receives.</summary>
+    /// <summary>What the borrower receives, together with what a top-up keeps back (see `topUp`).</summary>
     public required Money PayoutAmount { get; init; }
 
     /// <summary>How and to whom the loan is paid out.</summary>
@@ -207,6 +207,10 @@ public sealed record LoanView : IWire
     /// <summary>True if the borrower has applied for it to settle a running loan out of its payout.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsTopUp { get; init; }
+
+    /// <summary>The loan that it settles; null unless it is a top-up with an agreement of version 9.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public EarlierLoan? Settles { get; init; }
 
     /// <summary>
     /// For the top-up of a late loan: the interest and charges of that loan that it has settled. Otherwise null.

@@ -47,8 +47,8 @@ internal static class LoanRows
         RowForm.Leave(form, "services", "payoutUnderWay", "resultId", "approvedBy", "agreementVersion");
         // The schedule has the dates that follow from them.
         RowForm.Leave(form, "dueDates", "amountDue", "nextDue");
-        // An old number can lead to a person.
-        RowForm.Leave(form, "reference");
+        // An old number can lead to a person, and an earlier loan to their other projects.
+        RowForm.Leave(form, "reference", "settles");
         // The events have them, and rows that were signed before do not.
         RowForm.Leave(form, "planOffer", "planTerms", "writtenOffPrincipal", "waivers", "version");
 

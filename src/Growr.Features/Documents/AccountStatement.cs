@@ -20,6 +20,9 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
 
     public required string Project { get; init; }
 
+    /// <summary>For a top-up that was paid out: what was kept back, for which loan, and the rest.</summary>
+    public (Money Payoff, string Number, Money PaidOut)? Settled { get; init; }
+
     /// <summary>Everything that changed what is owed, oldest first.</summary>
     public IReadOnlyList<AccountMovement> Movements { get; init; } = [];
 
@@ -53,6 +56,8 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
             yield return loan.Opening is null
                 ? words["The loan was not paid out. Nothing is owed."]
                 : words["This loan was entered by mistake. Nothing is owed on it."];
+        if (Settled is var (payoff, number, rest))
+            yield return words["{0} are kept back to settle loan {1}, so {2} are paid out.", payoff, number, rest];
         if (loan.Status == LoanStatus.Repaid)
             yield return words["The loan is repaid. Thank you."];
         if (loan.WrittenOffOn is { } on)

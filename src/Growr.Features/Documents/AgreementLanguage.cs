@@ -5,7 +5,7 @@ namespace Growr.Features.Documents;
 
 /// <summary>
 /// The sentences, dates and numbers of a borrower's papers in one language. They are signed, so they depend on neither
-/// the wording of the pages nor the machine's cultures. The files in Texts serve versions 4 to 8 of the agreement and
+/// the wording of the pages nor the machine's cultures. The files in Texts serve versions 4 to 9 of the agreement and
 /// version 1 of a new plan. A released sentence never changes: a correction is a new sentence of a new version.
 /// </summary>
 internal sealed class AgreementLanguage

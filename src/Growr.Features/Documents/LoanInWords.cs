@@ -39,11 +39,9 @@ internal sealed class LoanInWords
     public string CurrencyCode => None.Currency.Code;
 
     /// <summary>The figures to look at first, each with its name.</summary>
-    public IEnumerable<(string Name, string Value)> Facts()
+    public IEnumerable<(string Name, string Value)> Facts(EarlierLoan? earlier = null)
     {
-        yield return (Say("You get"), Fee.IsPositive && Terms.FeeMode == FeeMode.Deduct
-            ? Say($"{Text(_contract.Payout)}: the loan of {Text(_contract.Amount)} less a fee of {Text(Fee)}")
-            : Text(_contract.Payout));
+        yield return (Say("You get"), Received(earlier?.Payoff));
         yield return (Say("You pay back"), Text(_plan.Total));
         yield return (Say("It costs you"), CostInParts());
         var cost = CostDisclosure.Of(_plan, deposit: Deposit);
@@ -61,6 +59,17 @@ internal sealed class LoanInWords
                 + $"payment on time") + (_contract.HasEarlierCashBack ? ""
                 : Say(". You never get back more than the loan has cost you. If one of your payments is reversed "
                     + "afterwards, you owe this money again.")));
+    }
+
+    /// <summary>What a top-up keeps back, as it was known on a day; nothing for other loans.</summary>
+    public IEnumerable<string> TopUp(EarlierLoan? earlier, DateOnly on)
+    {
+        if (earlier is not var (key, payoff)) yield break;
+        yield return Say($"This loan settles your earlier loan {key.Value}. We keep back what settles that loan, and "
+            + $"you get the rest. On {Day(on)} we would keep back {Text(payoff)}, and you would get "
+            + $"{Text(_contract.Payout - payoff)}.");
+        yield return Say("Until the payout, interest and late charges on the earlier loan make the rest smaller, and "
+            + "your payments on it make the rest larger. We tell you the exact amounts at the payout.");
     }
 
     /// <summary>How interest and the fee are counted, and what is special about the first and last payments.</summary>
@@ -218,6 +227,20 @@ internal sealed class LoanInWords
                 + "have not begun.")
             : Say("If you pay less than one payment between two payment days, only your next payment and your last "
                 + "one become smaller.");
+    }
+
+    private string Received(Money? payoff)
+    {
+        var (amount, hasFee) = (Text(_contract.Amount), Fee.IsPositive && Terms.FeeMode == FeeMode.Deduct);
+        if (payoff is not { } kept)
+            return hasFee
+                ? Say($"{Text(_contract.Payout)}: the loan of {amount} less a fee of {Text(Fee)}")
+                : Text(_contract.Payout);
+        var rest = Text(_contract.Payout - kept);
+        return hasFee
+            ? Say($"About {rest}: the loan of {amount} less a fee of {Text(Fee)} and {Text(kept)} for your earlier "
+                + $"loan")
+            : Say($"About {rest}: the loan of {amount} less {Text(kept)} for your earlier loan");
     }
 
     private string CostInParts()

@@ -24,6 +24,9 @@ internal static class PlainLoanAgreement
     /// <summary>Adds the clause <see cref="AgreementClauses.ExplainsPrepayment"/>.</summary>
     public const int PrepaymentVersion = 8;
 
+    /// <summary>Adds what a top-up keeps back.</summary>
+    public const int TopUpVersion = 9;
+
     /// <param name="version">Of the text, as the loan has it.</param>
     /// <param name="lender">The organization.</param>
     /// <param name="lenderDid">What it signs with.</param>
@@ -31,11 +34,12 @@ internal static class PlainLoanAgreement
     /// <param name="loan">Applied for or approved.</param>
     public static SignableDocument Of(int version, Organization lender, string lenderDid, string project, LoanView loan)
     {
-        if (version is not (4 or CappedVersion or LimitedVersion or ClausedVersion or PrepaymentVersion))
+        if (version is < 4 or > TopUpVersion)
             throw new UnreachableException($"There is no loan agreement of version {version}.");
         return Write(lender, lenderDid, project, new(loan.AgreementLanguage), new(
             version, LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan), loan.AppliedOn, loan.PayoutTo,
-            loan.Key.Value, loan.ProjectKey.Value, loan.UserDid, loan.VerificationResultHash, loan.AgreementClauses));
+            loan.Key.Value, loan.ProjectKey.Value, loan.UserDid, loan.VerificationResultHash, loan.AgreementClauses,
+            loan.Settles));
     }
 
     /// <summary>The agreement of an invented loan whose terms call for most of the sentences.</summary>
@@ -68,12 +72,15 @@ internal static class PlainLoanAgreement
         pdf.Paragraph(language.Say($"{lender.LegalName} (\"we\") lends money to you, the borrower. This paper says "
             + $"what you get, what you pay and when. If anything is unclear, ask us before you sign."));
         pdf.Heading(language.Say("The main facts"));
-        foreach (var (name, value) in words.Facts()) pdf.Row(name, value);
+        foreach (var (name, value) in words.Facts(loan.Settles)) pdf.Row(name, value);
         foreach (var line in words.Interest()) pdf.Paragraph(line);
         Payments(pdf, words, loan.TableDay, language);
         pdf.Section(language.Say("How you get the money"),
+        [
+            .. words.TopUp(loan.Settles, loan.AppliedOn),
             HandedOver(loan.PayoutTo, language),
-            language.Say("You can cancel free of charge until we start to pay the money out."));
+            language.Say("You can cancel free of charge until we start to pay the money out."),
+        ]);
         pdf.Section(language.Say("How to pay"), [.. WaysToPay(loan, language)]);
         pdf.Section(language.Say("If you pay late"), [.. words.Late()]);
         pdf.Section(language.Say("If you pay early"),
@@ -172,5 +179,5 @@ internal static class PlainLoanAgreement
 
     private sealed record Particulars(
         int Version, LoanContract Contract, DateOnly TableDay, DateOnly AppliedOn, PayoutTo PayoutTo, string Key,
-        string ProjectKey, string UserDid, string ResultHash, AgreementClauses? Clauses);
+        string ProjectKey, string UserDid, string ResultHash, AgreementClauses? Clauses, EarlierLoan? Settles = null);
 }

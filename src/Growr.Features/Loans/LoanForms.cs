@@ -46,6 +46,9 @@ internal sealed record LoanForm
     /// <summary>True if its payout is to settle one of your running loans, whose place it then takes.</summary>
     public bool IsTopUp { get; init; }
 
+    /// <summary>For a top-up: the loan that it settles; by default the smallest one that it can settle.</summary>
+    public LoanKey? Settles { get; init; }
+
     public override string ToString() => $"application for {ProjectKey}";
 }
 

@@ -9,6 +9,6 @@ internal sealed class LoansFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .CarriedAnywhere(BorrowerTexts.Carry).Carried(ImportedKeys.Carry)
         .Service<LoanLookup>().Service<ApplicantLocks>().Service<PendingCodes>()
-        .Service<FreeCapital>().Service<LateTopUps>().Add(CancellationProposal.Kind)
+        .Service<FreeCapital>().Service<LateTopUps>().Service<TopUpQuotes>().Add(CancellationProposal.Kind)
         .Service<ILoanReasons, BorrowerTexts>().Service<PayoutTargets>();
 }

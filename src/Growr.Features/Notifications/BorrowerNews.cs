@@ -11,7 +11,8 @@ namespace Growr.Features.Notifications;
 
 /// <summary>What a borrower is told of their loan: for an event, or as a reminder.</summary>
 internal sealed class BorrowerNews(
-    GrowrNode node, Outbox outbox, LoanLookup lookup, IPaybills paybills, DeliverySettings delivery)
+    GrowrNode node, Outbox outbox, LoanLookup lookup, IPaybills paybills, DeliverySettings delivery,
+    TopUpQuotes topUps)
 {
     public static bool IsTold(IDomainEvent happened) => happened is ApplicationDeclined or LoanApproved
         or LoanCancelled { Cause: CancelCause.Declined } or LoanDisbursed or RepaymentRegistered or RecoveryReceived
@@ -35,11 +36,14 @@ internal sealed class BorrowerNews(
         if (subject is null || await lookup.BorrowerOfAsync(tenant, subject) is not { Phone: not null } to)
             return null;
         var (texts, from) = (PhoneTexts.Of(to.Locale), outbox.NameOf(tenant));
+        var topUp = stored.Event is LoanApproved or LoanDisbursed ? await topUps.OfAsync(loan!) : null;
         var text = stored.Event switch
         {
             ApplicationDeclined declined => Say(
                 "sms.declined", [("reason", texts.Reason(declined.Refusal.Code))], Dial("add.record")),
             LoanCancelled => Say("sms.declined", [("reason", texts.Say("reason.office"))]),
+            LoanApproved when loan is { Status: LoanStatus.Approved, Signature: null } && topUp is not null =>
+                Say("sms.approved.topup", TermsOf(QuoteOf(loan), topUp), Dial("add.sign") ?? "add.sign.plain"),
             LoanApproved when loan is { Status: LoanStatus.Approved, Signature: null } => Say("sms.approved",
                 [.. TermsOf(loan), ("hash", await NumberAsync(tenant, loan))], Dial("add.sign") ?? "add.sign.plain"),
             AgreementRenewed when loan is { Status: LoanStatus.Approved, Signature: null } =>
@@ -54,6 +58,8 @@ internal sealed class BorrowerNews(
             ChargeWaived less => Say("sms.lowered", [("inst", less.Amount), ("bal", less.OutstandingAfter)]),
             WaiverUndone back => Say("sms.waiver.undone", [("inst", back.Amount), ("bal", back.OutstandingAfter)]),
             LoanRecounted less => Say("sms.lowered", [("inst", less.Lowered), ("bal", less.OutstandingAfter)]),
+            LoanDisbursed when loan is { NextDue: { } first } && topUp is not null =>
+                Say("sms.paidout.topup", [.. SplitOf(topUp), ("inst", first.Amount), ("due", first.On)]),
             LoanDisbursed paid when loan is { NextDue: { } first } => Say("sms.paidout",
             [
                 ("amt", paid.Amount), ("inst", first.Amount), ("due", first.On), ("total", paid.CommitmentAmount),
@@ -123,11 +129,15 @@ internal sealed class BorrowerNews(
     ];
 
     /// <inheritdoc cref="TermsOf(LoanView)"/>
-    public static (string, object?)[] TermsOf(LoanQuote quote) =>
+    public static (string, object?)[] TermsOf(LoanQuote quote, TopUp? topUp = null) =>
     [
-        ("amt", quote.Payout), ("n", quote.Schedule.Length), ("inst", quote.Instalment), ("total", quote.Total),
+        .. topUp is null ? [("amt", quote.Payout)] : SplitOf(topUp),
+        ("n", quote.Schedule.Length), ("inst", quote.Instalment), ("total", quote.Total),
         ("apr", quote.YearlyRateWithoutCashBack), ("due", quote.Schedule.First(row => row.Total.IsPositive).Due),
     ];
+
+    public static (string, object?)[] SplitOf(TopUp topUp) =>
+        [("amt", topUp.Rest), ("bal", topUp.Payoff), ("ref", Gsm.Plain(topUp.EarlierNumber, 10))];
 
     // News of money is known by its receipt, so that it has the same ID when it is booked again after a restore. Other
     // news is known by its event, with the time: after a restore another event may get the same number.

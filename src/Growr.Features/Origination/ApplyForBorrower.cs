@@ -15,10 +15,11 @@ namespace Growr.Features.Origination;
 /// <param name="PayoutTo">How the loan is paid out: in cash (default), or by mobile money to the borrower's own number.
 /// Other ways are open only to borrowers who apply themselves.</param>
 /// <param name="IsTopUp">True if its payout is to settle a running loan, whose place it then takes.</param>
+/// <param name="Settles">For a top-up: the loan that it settles; by default the smallest one that it can.</param>
 [Needs(Act.ApplyForLoans)]
 internal sealed record ApplyForBorrower(
-    ActorId BorrowerId, [property: Id] string Key, string Otp, PayoutTo? PayoutTo = null, bool IsTopUp = false)
-    : Command<LoanView>
+    ActorId BorrowerId, [property: Id] string Key, string Otp, PayoutTo? PayoutTo = null, bool IsTopUp = false,
+    LoanKey? Settles = null) : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)
     {
@@ -43,8 +44,10 @@ internal sealed record ApplyForBorrower(
             PayoutTargets.Sealed(call, applicant, loan, payoutTo), today)
         {
             DueDates = planned.DueDates,
-            IsTopUp = IsTopUp,
+            IsTopUp = IsTopUp || Settles is not null,
         };
+        application = await new TopUpApplication(call, applicant, loan, project.Offer.LoanTerms)
+            .NamedAsync(application, Settles);
         var reply = await call.Get<Applications>()
             .SendAsync(call, applicant, loan, project, application, new ShownCredentials(shown.Criteria, []));
         return reply is Replies.Refused declined

@@ -47,8 +47,10 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
             LoanEvidence.Of(result, criteria), PayoutTargets.Sealed(call, applicant, key, payoutTo), today)
         {
             DueDates = planned.DueDates,
-            IsTopUp = form.IsTopUp,
+            IsTopUp = form.IsTopUp || form.Settles is not null,
         };
+        application = await new TopUpApplication(call, applicant, key, project.Offer.LoanTerms)
+            .NamedAsync(application, form.Settles);
         var shown = new ShownCredentials(criteria, Applications.AreProven(result) ? form.Presentations : []);
         var reply = await call.Get<Applications>().SendAsync(call, applicant, key, project, application, shown);
         return reply is Replies.Refused { Refusal: var no }

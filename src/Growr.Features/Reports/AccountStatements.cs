@@ -28,6 +28,9 @@ internal static class AccountStatements
             where movement is not null
             select movement with { Receipt = ShortNumber.Of(payment.Key.Value) };
         var movements = new List<AccountMovement>();
+        var topUp = loan.Disbursement is null
+            ? null
+            : await call.Get<TopUpQuotes>().OfAsync(loan, call.Caller.KnowsPeople);
         // A payout that was taken back is followed by another one, or there is none.
         var paidOut = events.LastOrDefault(one => one.Text("type") == "DISBURSED")?["data"]!.AsObject();
         if (loan is { Opening: { } opening, Disbursement: not null })
@@ -45,7 +48,7 @@ internal static class AccountStatements
         else if (loan.Disbursement is { } payout)
         {
             var agreed = paidOut!.Amount("commitmentAmount", payout.Amount.Currency);
-            movements.Add(new(payout.On, MovementKind.Payout, payout.Amount, agreed)
+            movements.Add(new(payout.On, MovementKind.Payout, topUp?.Rest ?? payout.Amount, agreed)
             {
                 Receipt = ShortNumber.Of(payout.PaymentKey.Value),
             });
@@ -63,6 +66,7 @@ internal static class AccountStatements
             MemberNumber = borrower is null ? null : ShortNumber.Of(borrower),
             LoanNumber = await call.Get<BorrowerTexts>().NumberAsync(loan),
             Project = project!.Offer.Name,
+            Settled = topUp is null ? null : (topUp.Payoff, topUp.EarlierNumber, topUp.Rest),
             Movements = [.. movements.OrderBy(movement => movement.On)],
         }.Write(call.Now);
     }

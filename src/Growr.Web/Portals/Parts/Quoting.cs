@@ -1,4 +1,6 @@
 using System.Globalization;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Features.Credentials;
 using Growr.Features.Loans;
@@ -32,6 +34,9 @@ public sealed class Quoting
     /// <summary>Null in the first step.</summary>
     internal LoanQuote? Quote { get; private set; }
 
+    /// <summary>The loans that a top-up could settle, the smallest first; empty in the first step.</summary>
+    internal List<RunningLoan> Running { get; private set; } = [];
+
     internal ProjectOffer Offer => Project.Offer;
 
     internal static async Task<Quoting> OpenAsync(Visit visit, string key, ActorId? borrower = null)
@@ -47,8 +52,14 @@ public sealed class Quoting
         var quote = isOpen ? null : await made.QuoteAsync(wish);
         if (quote is null || (quote.Amount, quote.Duration) == (wish.Amount, wish.Duration))
             (made.Wish, made.Quote) = (wish, quote is { IsAboveCap: true } ? null : quote);
+        if (made.Quote is not null)
+            made.Running = await made.RunningAsync(loans.Items());
         return made;
     }
+
+    /// <summary>The loan that the form of a top-up names; null where there was nothing to choose.</summary>
+    internal static LoanKey? SettlesIn(SentForm form) =>
+        form["isTopUp"] == "yes" && form.Optional("settles") is not null ? new(form.Id("settles")) : null;
 
     /// <summary>Takes the form of the first step.</summary>
     internal async Task SendAsync(SentForm form)
@@ -93,6 +104,16 @@ public sealed class Quoting
         $"{_visit.Path}?amount={wish.Amount.ToDecimalString()}&duration={wish.Duration}"
         + (wish.FirstDueOn is { } first ? $"&first={first:O}" : "");
 
+    private async Task<List<RunningLoan>> RunningAsync(IEnumerable<LoanView> loans)
+    {
+        var running = new List<RunningLoan>();
+        foreach (var loan in loans.Where(loan => loan.AmountDue?.Currency == Offer.Amount.Currency))
+            if (await _visit.AskAsync(new GetPayoff(loan.Key)) is { Amount: var payoff })
+                running.Add(
+                    new(loan.Key, await _visit.NumberAsync(loan), Settlement.AmountOf(payoff, PaymentRail.Cash)));
+        return [.. running.OrderBy(loan => loan.Payoff.MinorUnits)];
+    }
+
     private Task<LoanQuote> QuoteAsync(LoanWish wish) =>
         _visit.AskAsync(new QuoteLoan(Project.Key, wish.Amount, wish.Duration, wish.FirstDueOn));
 
@@ -106,3 +127,6 @@ public sealed class Quoting
                 : null;
     }
 }
+
+/// <summary>A loan of the applicant, and what settles it today.</summary>
+internal sealed record RunningLoan(LoanKey Key, string Number, Money Payoff);

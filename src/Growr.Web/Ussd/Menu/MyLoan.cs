@@ -43,23 +43,27 @@ internal static class MyLoan
     public static Money NextPayment(this LoanView loan) =>
         loan.AmountDue is { IsPositive: true } due ? due : loan.NextDue?.Amount ?? loan.OutstandingAmount;
 
-    public static (string, object?)[] TermsOf(this Dialogue d, LoanQuote quote, LoanTerms terms) =>
-        [.. BorrowerNews.TermsOf(quote), ("pays", d.Texts.Payments(quote, terms))];
+    public static (string, object?)[] TermsOf(
+        this Dialogue d, LoanQuote quote, LoanTerms terms, TopUp? topUp = null) =>
+        [.. BorrowerNews.TermsOf(quote, topUp), ("pays", d.Texts.Payments(quote, terms))];
 
     public static async Task<Step> SignAsync(this Dialogue d, LoanView loan)
     {
-        var (key, payout) = (loan.Key, loan.PayoutAmount);
+        var (key, topUp) = (loan.Key, await d.AskAsync(new GetTopUp(loan.Key)));
         var hash = (await d.AskAsync(new GetLoanAgreement(key)))!.Hash;
         var (fee, rate) = (loan.Terms.Penalty.LateFee, loan.Terms.Penalty.InterestRate);
         var asking = fee is { IsPositive: true }
             ? rate.IsZero ? "sign.pin.fee" : "sign.pin.both"
             : rate.IsZero ? "sign.pin" : "sign.pin.rate";
-        return d.Ask("sign", d.TermsOf(BorrowerNews.QuoteOf(loan), loan.Terms), choice => choice switch
+        var terms = d.TermsOf(BorrowerNews.QuoteOf(loan), loan.Terms, topUp);
+        return topUp is null ? Sign() : d.Read("sign.topup", terms, Sign);
+
+        Step Sign() => d.Ask("sign", terms, choice => choice switch
         {
             "1" => d.Pin(asking, [("fee", fee), ("apr", rate)], async pin =>
             {
                 await d.DoAsync(new SignLoan(key, hash, pin));
-                return d.End("sign.ok", ("amt", payout));
+                return d.End(topUp is null ? "sign.ok" : "sign.ok.topup", terms);
             }, d.MainAsync),
             "2" => d.Cancel(key),
             "0" => d.MainAsync(),
@@ -95,8 +99,11 @@ internal static class MyLoan
             ("count", d.Texts.Payments(loan.Schedule.Count(line => line.DaysPastDue > 0 && line.Unpaid().IsPositive))),
             ("amt", loan.Status == LoanStatus.Draft ? loan.ContractAmount : loan.PayoutAmount),
         ];
+        var topUp = loan.Status == LoanStatus.Approved ? await d.AskAsync(new GetTopUp(key)) : null;
+        var waiting = loan.Status == LoanStatus.Draft ? "loan.asked"
+            : topUp is null ? "loan.signed" : "loan.signed.topup";
         if (loan.Status is LoanStatus.Draft or LoanStatus.Approved)
-            return d.Ask(loan.Status == LoanStatus.Draft ? "loan.asked" : "loan.signed", values, choice =>
+            return d.Ask(waiting, topUp is null ? values : BorrowerNews.SplitOf(topUp), choice =>
                 choice == "2" ? d.Cancel(key) : choice == "4" ? ServiceAsync()
                 : choice == "0" ? d.MainAsync() : Step.NotUnderstood).Offering(4, hasService);
         if (loan.DaysPastDue > 0 && !wantsDetails)
@@ -124,6 +131,10 @@ internal static class MyLoan
 
         async Task<Step> ServiceAsync() => d.ServiceCode(await d.LoanAsync(key)) ?? d.Empty(BackAsync);
     }
+
+    /// <summary>Something that the borrower must read before signing.</summary>
+    private static Step Read(this Dialogue d, string id, (string, object?)[] values, Func<Step> next) =>
+        d.Ask(id, values, choice => choice == "1" ? next() : choice == "0" ? d.MainAsync() : Step.NotUnderstood);
 
     private static Step Cancel(this Dialogue d, LoanKey key) => d.Pin("sign.cancel", [], async pin =>
     {

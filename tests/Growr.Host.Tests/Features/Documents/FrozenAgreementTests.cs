@@ -35,7 +35,7 @@ public sealed class FrozenAgreementTests
         var sixth = EnglishOf(6, null) + string.Concat(PrepaidPapers(6, null).Select(TextOf));
         var later = EnglishOf(7, AllClauses[^1]) + string.Concat(PrepaidPapers(8, null).Select(TextOf));
         var frozen = texts.Where(text => sixth.Contains(text.Key) || !later.Contains(text.Key))
-            .Select(text => text.Key + text.Value).Order(StringComparer.Ordinal);
+            .Where(text => !IsOfVersion9(text.Key)).Select(text => text.Key + text.Value).Order(StringComparer.Ordinal);
         Assert.Equal(hash, HashOf(frozen.Concat(papers.Select(paper => paper.Hash))));
 
         static IEnumerable<string> Holes(string text) => Catalog.Hole().Matches(text).Select(one => one.Value).Order();
@@ -75,6 +75,29 @@ public sealed class FrozenAgreementTests
         var papers = new[] { null, "fr", "es", "sw" }.SelectMany(code => PrepaidPapers(8, code));
         Assert.Equal("17fd1a691dc0296551ab017634e17a1c", HashOf(papers.Select(paper => paper.Hash)));
     }
+
+    [Fact]
+    public void Version_9_names_the_earlier_loan_and_keeps_its_bytes()
+    {
+        var papers = (
+            from code in new[] { null, "fr", "es", "sw" }
+            from percent in new[] { 0, 2 }
+            let loan = Loan(6)
+            let terms = loan.Terms with { DisbursementFeeRate = RateE4.FromPercent(percent), FeeMode = FeeMode.Deduct }
+            select LoanAgreement.Of(Organization, Lender.Did(), "Maji", loan with
+            {
+                Terms = terms,
+                AgreementVersion = 9,
+                AgreementLanguage = code,
+                Settles = new(new("earlier"), Shillings(1_766_00)),
+            })).ToList();
+
+        Assert.Contains("About 17,834.00 KES: the loan of 20,000.00 KES less a fee of 400.00", TextOf(papers[1]));
+        Assert.Contains("This loan settles your earlier loan earlier.", TextOf(papers[1]));
+        Assert.Equal("HASH9", HashOf(papers.Select(paper => paper.Hash)));
+    }
+
+    private static bool IsOfVersion9(string sentence) => sentence.Contains("earlier loan");
 
     private static IEnumerable<SignableDocument> PrepaidPapers(int version, string? code) =>
         from type in new[] { LoanType.Flat, LoanType.Declining }

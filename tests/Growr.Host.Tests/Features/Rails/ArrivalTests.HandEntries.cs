@@ -51,12 +51,9 @@ public sealed partial class ArrivalTests
     public async Task The_provider_sends_only_the_difference_of_a_top_up()
     {
         var (member, earlier) = await LoanAsync();
-        var plain = await Lender.WaitingPayoutAsync(member);
-        await Lender.DoAsync(new FailPayment(plain.Key, "It is a top-up"));
-        var order = new AddDisbursement(plain.Facts.LoanKey, Settles: earlier);
-        await RefusesAsync(Codes.Validation, Lender.DoAsync(order));
         await Lender.DoAsync(new AddRepayment(earlier, Kes("1000"), PaymentRail.Bank, "TOPUP1"));
-        var stale = await Lender.DoAsync(order);
+        var stale = await Lender.WaitingPayoutAsync(member, isTopUp: true);
+        var order = new AddDisbursement(stale.Facts.LoanKey, Settles: earlier);
         await Lender.DoAsync(new AddRepayment(earlier, Kes("500.40"), PaymentRail.Bank, "TOPUP2"));
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new SendPayout(stale.Key), Lender.SecondAdmin));
         await Lender.DoAsync(new FailPayment(stale.Key, "The payoff has changed"));

@@ -161,10 +161,8 @@ public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), ICl
     {
         await GatherAsync(members: 1, days: 9);
         var paid = await Lender.DoAsync(new AddRepayment(Meeting.Loans[0], Lender.Kes("6000"), PaymentRail.Bank, "C1"));
-        var whole = await Lender.WaitingPayoutAsync(Meeting.Members[0]);
-        await Lender.DoAsync(new FailPayment(whole.Key, "It is a top-up"));
-        var topUp = whole.Facts.LoanKey;
-        var payout = await Lender.DoAsync(new AddDisbursement(topUp, Settles: Meeting.Loans[0]));
+        var payout = await Lender.WaitingPayoutAsync(Meeting.Members[0], isTopUp: true);
+        var topUp = payout.Facts.LoanKey;
         await Lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: "TOPUP1"), Lender.SecondAdmin);
         Assert.False((await Lender.LoanAsync(topUp)).IsRescheduledNotCured);
 

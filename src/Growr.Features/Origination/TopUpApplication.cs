@@ -1,0 +1,50 @@
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Features.Loans;
+
+namespace Growr.Features.Origination;
+
+/// <summary>Names the loan that a top-up settles, so that its agreement can say what the borrower gets.</summary>
+internal sealed class TopUpApplication(Call call, Applicant borrower, LoanKey key, LoanTerms terms)
+{
+    /// <param name="application">As it came in.</param>
+    /// <param name="chosen">Null for the smallest loan that can be settled.</param>
+    /// <exception cref="RefusedError">VALIDATION: the chosen loan is not a running one of this borrower.</exception>
+    public async Task<LoanApplication> NamedAsync(LoanApplication application, LoanKey? chosen)
+    {
+        if (!application.IsTopUp)
+            return application;
+        var loans = await call.Get<LoanLookup>().UnrepaidAsync(call.Tenant, borrower.Names);
+        var settlements = await call.Get<TopUpQuotes>().SettlementsAsync(
+            loans.Where(loan => chosen is null || loan.Key == chosen), application.Amount.Currency,
+            application.PayoutTo.Rail, application.On);
+        if (settlements is [])
+            return chosen is null || await call.FindApplicationAsync(key) is not null
+                ? application
+                : throw RefusedError.Invalid(
+                    "settles", "Name the running loan of this borrower that is to be settled.");
+
+        call.Node.Release.Require(Releases.Sixth);
+        var failures = await Task.WhenAll(settlements.Select(settlement => FailureAsync(application, settlement)));
+        var place = Math.Max(0, Array.IndexOf(failures, null));
+        var verification = application.Verification;
+        return application with
+        {
+            Settles = new(settlements[place].LoanKey, settlements[place].Amount),
+            Verification = failures[place] is { } failure
+                ? verification with { IsEligible = false, Failures = [.. verification.Failures, failure] }
+                : verification,
+        };
+    }
+
+    private async Task<FailedCheck?> FailureAsync(LoanApplication application, Settlement earlier)
+    {
+        if (new LoanContract(terms, application.Amount, application.Duration).Payout <= earlier.Amount)
+            return new(Checks.OtherLoans, Codes.NotEligible,
+                $"a top-up must pay out more than the {earlier.Amount} that settle the earlier loan.");
+        return await call.Get<LateTopUps>()
+            .ObstacleAsync(call.Tenant, application.ProjectKey, earlier.LoanKey, application.On) is { } obstacle
+            ? new(Checks.OtherLoans, Codes.NotEligible, obstacle.Message)
+            : null;
+    }
+}

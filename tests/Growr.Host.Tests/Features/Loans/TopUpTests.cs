@@ -1,0 +1,110 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Growr.Actors.Accounting;
+using Growr.Actors.Common;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Registers;
+using Growr.Features.Reports;
+using Growr.Host.Tests.Features.Documents;
+using Growr.Host.Tests.Features.Payments;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Host.Tests.Web.Ussd;
+using static Growr.Host.Tests.Support.Lender;
+
+namespace Growr.Host.Tests.Features.Loans;
+
+/// <summary>What a borrower is told about the money of a loan.</summary>
+public sealed class TopUpTests(CashPhoneHouse house) : IClassFixture<CashPhoneHouse>
+{
+    private Lender Lender => house.Lender;
+
+    [Theory]
+    [InlineData(FeeMode.Deduct, false, 24_500)]
+    [InlineData(FeeMode.Add, false, 25_000)]
+    [InlineData(FeeMode.Finance, false, 25_000)]
+    [InlineData(FeeMode.Deduct, true, 22_734)]
+    [InlineData(FeeMode.Add, true, 23_234)]
+    [InlineData(FeeMode.Finance, true, 23_234)]
+    public async Task A_borrower_is_told_the_amount_that_leaves(FeeMode mode, bool isTopUp, int expected)
+    {
+        var member = await Lender.BorrowerAsync();
+        var project = await Lender.ProjectAsync($"Fee {mode} {isTopUp}",
+            terms => terms with { DisbursementFeeRate = RateE4.FromPercent(2), FeeMode = mode });
+        var earlier = isTopUp ? ShortNumber.Of((await Owing1766Async(member)).Value) : null;
+        var browser = await new Scene(new(), house.Portal, Lender).BrowserAsync(member.Caller);
+        var told = new List<(string Where, decimal Amount)>();
+
+        Note("the offer", await PageAsync($"my/offers/{project}?amount=25000&duration=3"), "(?:and you|You) get");
+        var key = (await Lender.ApplyAsync(member, project, "25000", isTopUp: isTopUp)).Key;
+        Note("the approval", await house.TextAsync(member, isTopUp ? "you get" : "approved"), "(?:get about|: loan)");
+        Note("the agreement", TextOf((await Lender.AskAsync(new GetLoanAgreement(key)))!), "You get(?: About)?");
+        Note("the signing page", await PageAsync($"my/sign/{key}"), "You get");
+        var phone = await house.DialAsync(member, isTopUp ? ["1", await PlaceAsync()] : ["1"]);
+        Note("the first screen", phone.Screen, "(?:would|You) get");
+        if (isTopUp)
+            Note("the terms", await phone.TypeAsync("1"), "You get", namesLoan: false);
+        Note("the last screen", await phone.TypeAsync("1", Pin), isTopUp ? "You get about" : "Signed.");
+        Note("the signed loan", await PageAsync($"my/loans/{key}"), "will pay out");
+        var before = await Lender.BalanceAsync(LedgerAccount.MobileMoney);
+        var payout = await Lender.DoAsync(new AddDisbursement(key));
+        await Lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: $"T{mode}{isTopUp}"), Lender.SecondAdmin);
+        var left = (before - await Lender.BalanceAsync(LedgerAccount.MobileMoney)).MinorUnits / 100m;
+        Note("the payout", await house.TextAsync(member, $"{expected:N2} paid out"), isTopUp ? "," : "Growers:");
+        Note("the receipt", await PageAsync($"receipts/{payout.Key}"), ShortNumber.Of(payout.Key.Value));
+        Note("the payments", await PageAsync($"my/loans/{key}"), "(?:Payout|settled loan \\S+)");
+        Note("the statement", TextOf(await Lender.AskAsync(new GetAccountStatement(key))), "Payout");
+
+        Assert.Equal(expected, left);
+        Assert.All(told, one => Assert.Equal(left, one.Amount));
+
+        void Note(string where, string text, string words, bool namesLoan = true)
+        {
+            var found = Regex.Matches(text, $@"{words}\s+(?:KES\s)?([\d,]+\.\d\d)");
+            Assert.True(found.Count > 0, $"No amount in {where}: {text}");
+            told.Add((where, decimal.Parse(found[^1].Groups[1].Value, CultureInfo.InvariantCulture)));
+            if (earlier is not null && namesLoan)
+                Assert.All([earlier[..4], "1,766.00"], part => Assert.Contains(part, text.ToUpperInvariant()));
+        }
+
+        async Task<string> PageAsync(string path) => (await browser.GetAsync(path)).Text;
+
+        async Task<string> PlaceAsync() =>
+            (await house.DialAsync(member, "1")).Screen.Split('\n').Single(line => line.Contains("Fee"))[..1];
+    }
+
+    [Fact]
+    public async Task Only_the_loan_that_the_agreement_names_is_settled()
+    {
+        var member = await Lender.BorrowerAsync();
+        var small = await Owing1766Async(member);
+        var plain = await Lender.WaitingPayoutAsync(member);
+        var large = (await Lender.DoAsync(new FailPayment(plain.Key, "Not yet"))).Facts.LoanKey;
+        Assert.Equal("settles", (await Lender.RefusalAsync(new AddDisbursement(large, Settles: small))).Field);
+        var whole = await Lender.DoAsync(new AddDisbursement(large));
+        await Lender.DoAsync(new ConfirmDisbursement(whole.Key, Proof: "WHOLE1"), Lender.SecondAdmin);
+
+        var scene = await new Scene(new(), house.Portal, Lender).OpenAsync();
+        var applied = await scene.SendAsync(member.Caller, $"my/offers/{Lender.Project}?amount=25000&duration=3",
+            "apply", "isTopUp=yes", $"settles={large}", "rail=Cash");
+        var key = new LoanKey(applied.Split('/')[^1]);
+        (await (await scene.BrowserAsync()).GetAsync($"office/loans/{key}"))
+            .Says($"6,000.00 are kept back to settle loan {ShortNumber.Of(large.Value)}");
+        var agreement = await Lender.AskAsync(new GetLoanAgreement(key));
+        await Lender.DoAsync(new SignLoan(key, agreement!.Hash, Pin), member.Caller);
+
+        Assert.Equal("settles", (await Lender.RefusalAsync(new AddDisbursement(key, Settles: small))).Field);
+        Assert.Equal(Kes("19000"), (await Lender.DoAsync(new AddDisbursement(key))).Facts.Net());
+    }
+
+    private async Task<LoanKey> Owing1766Async(Member member)
+    {
+        var key = await Lender.LendAsync(member);
+        await Lender.DoAsync(new AddRepayment(key, Kes("4234"), PaymentRail.Bank, $"B{key.Value[..8]}"));
+        return key;
+    }
+
+    private static string TextOf(DocumentView paper) =>
+        DocumentSamples.TextOf(new(paper.Title, Convert.FromBase64String(paper.Content)));
+}
