@@ -53,6 +53,7 @@ public sealed record BookedEvent(DateOnly On, ILoanEvent Event)
         RestWaived e => e.On,
         ChargeWaived e => e.On,
         WaiverUndone e => e.On,
+        BounceFeeCharged e => e.On,
         LoanRecounted e => e.On,
         LoanRescheduled e => e.On,
         LoanWrittenOff e => e.On,

@@ -63,6 +63,11 @@ internal sealed class BookingDays(BookingCalendar calendar)
             case PauseUndone undone:
                 return Undo(earlier => earlier is DelinquencyPaused pause
                     && pause.FromOn == undone.FromOn && pause.UntilOn == undone.UntilOn, offset);
+            case BounceFeeCharged fee:
+                return Later(Booked.First(booked => PaymentOf(booked.Event) == fee.Bounced).On, DayOf(fee, offset));
+            case BounceFeeRemoved removed:
+                return Undo(
+                    earlier => earlier is BounceFeeCharged charged && charged.Bounced == removed.Bounced, offset);
             case LoanReopened:
                 return _statusOn = Later(_statusOn, Booked[^1].On);
             case LoanDefaulted or LoanCured or LoanRepaid:

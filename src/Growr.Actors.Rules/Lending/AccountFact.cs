@@ -49,6 +49,9 @@ public abstract record AccountFact(DateOnly On)
         public bool IsOfUnpaidOnly { get; init; }
     }
 
+    /// <summary>The fee for a payment that has bounced, as far as the caps allow it.</summary>
+    public sealed record Charged(DateOnly On, PaymentKey Payment, Money Amount) : AccountFact(On);
+
     /// <summary>The day became a day off after the plan was made: what was to be paid by it has more time.</summary>
     public sealed record DayOff(DateOnly On, DateOnly NextOn) : AccountFact(On);
 }

@@ -4,7 +4,7 @@ namespace Growr.Actors.Lending;
 internal static class AgreementVersions
 {
     public static int Of(LoanApplication application, LoanContract contract) =>
-        application.Settles is not null ? TopUp
+        application.Settles is not null || contract.Terms.Penalty.BounceFee is { IsPositive: true } ? TopUp
         : application.Clauses is { ExplainsPrepayment: true } ? Prepayment
         : application.Clauses is not null ? Claused
         : !contract.HasEarlierCashBack || contract.DueDates is { MovesPeriods: true } ? Limited
@@ -24,6 +24,6 @@ internal static class AgreementVersions
 
     private const int Prepayment = 8;
 
-    /// <summary>Names the loan that a top-up settles.</summary>
+    /// <summary>Names the loan that a top-up settles, and the fee for a bounced payment.</summary>
     private const int TopUp = 9;
 }

@@ -24,6 +24,7 @@ internal static class Correcting
         { Kind: CorrectionKind.UndoPause, FromOn: { } fromOn, UntilOn: { } untilOn } =>
             Undoing.PauseFault(loan, new(fromOn, untilOn)),
         { Kind: CorrectionKind.UndoPlan } => Undoing.PlanFault(loan, on),
+        { Kind: CorrectionKind.ChargeBounceFee, Payment: { } payment } => BounceFees.Fault(loan, payment, on),
         _ => Refuse(Codes.Validation, "A waiver needs a charge and an amount, and a pause needs its two days."),
     };
 
@@ -45,6 +46,8 @@ internal static class Correcting
                 return Undoing.Plan(loan, proposal, on, meta);
             case CorrectionKind.UndoPause:
                 return Undoing.Pause(loan, proposal, new(correction.FromOn!.Value, correction.UntilOn!.Value), meta);
+            case CorrectionKind.ChargeBounceFee:
+                return [BounceFees.Charge(loan, proposal, on, meta)];
             case CorrectionKind.Pause:
                 var pause = new DelinquencyPause(correction.FromOn!.Value, correction.UntilOn!.Value);
                 var paused = account.Pause(pause);

@@ -83,7 +83,7 @@ internal static class LateCharges
         account.Sum(one => one.IsSettled ? account.Zero : one.UnpaidPrincipal - one.Penalty);
 
     /// <summary>What the caps still allow to charge. What was waived makes no room.</summary>
-    private static Money Room(LoanAccount account)
+    public static Money Room(LoanAccount account)
     {
         var room = Money.Min(
             account.Contract.PenaltyMax - account.Penalties - account.WaivedOf(WaivedCharge.Penalty), account.CostLeft);

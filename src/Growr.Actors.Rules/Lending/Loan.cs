@@ -136,6 +136,8 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         EndDay day when RaisedInstalments.MustEnd(this) => RaisedInstalments.End(this, day, day.On, meta),
         RegisterRepayment paid when RaisedInstalments.ArePossible(this) =>
             RaisedInstalments.End(this, paid, paid.On, meta),
+        RegisterRepayment paid when BounceFees.RemovedBy(this, paid, meta) is { } removed =>
+            Then([removed], paid, meta),
         Approve or Decline or Sign or Cancel => Agreeing.Decide(this, command, meta),
         BeginPayout or EndPayout => HandingOver.Decide(this, command, meta),
         RegisterDisbursement or ReverseDisbursement => PayingOut.Decide(this, command, meta),

@@ -212,6 +212,9 @@ public sealed record LoanAccount
     public LoanAccount UndoWaiver(int number) =>
         Replay(Facts.RemoveAll(fact => fact is AccountFact.Waived waived && waived.Number == number), Pauses);
 
+    internal LoanAccount WithoutFee(PaymentKey bounced) =>
+        Replay(Facts.RemoveAll(fact => fact is AccountFact.Charged fee && fee.Payment == bounced), Pauses);
+
     public Money WaivedOf(WaivedCharge charge) =>
         Waivers.Aggregate(Zero, (sum, one) => one.Charge == charge ? sum + one.Applied : sum);
 
@@ -361,6 +364,7 @@ public sealed record LoanAccount
         AccountFact.WrittenOff when Contract.HasEarlierRules => this with { IsStopped = true },
         AccountFact.WrittenOff => Payoff.Freeze(this, fact.On) with { IsStopped = true },
         AccountFact.Waived waived => Pyramiding.Prevent(Waiver.Apply(this, waived), fact.On),
+        AccountFact.Charged fee => BounceFees.Apply(this, fee),
         AccountFact.DayOff off => this with
         {
             Instalments = [.. Instalments.Select(one => one.PayBy == off.On

@@ -352,6 +352,16 @@ public static class LoanEvents
     public sealed record WaiverUndone(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On, int Number,
         Money Amount, string Reason, Money OutstandingAfter) : ILoanEvent;
 
+    [Since(Releases.Sixth)]
+    public sealed record BounceFeeCharged(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On,
+        PaymentKey Bounced, Money Amount, string Reason, Money OutstandingAfter) : ILoanEvent;
+
+    /// <summary>The payment has not bounced after all. The day and the amount are those of the fee.</summary>
+    [Since(Releases.Sixth)]
+    public sealed record BounceFeeRemoved(
+        EventMeta Meta, LoanKey LoanKey, DateOnly On, PaymentKey Bounced, Money Amount, Money OutstandingAfter)
+        : ILoanEvent;
+
     public sealed record LoanRescheduled(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On, LoanTerms Terms, int Duration,
         string Reason, DateOnly EndsOn) : ILoanEvent
     {

@@ -98,6 +98,9 @@ public enum CorrectionKind
 
     /// <summary>The days of a pause count as late again.</summary>
     [Since(Releases.Fifth)] UndoPause,
+
+    /// <summary>The fee for a bounced payment is charged.</summary>
+    [Since(Releases.Sixth)] ChargeBounceFee,
 }
 
 /// <summary>What can be waived.</summary>
@@ -146,6 +149,10 @@ public sealed record LoanCorrection(CorrectionKind Kind)
     /// <summary>Number of the waiver; null unless `kind` is UNDO_WAIVER.</summary>
     [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Waiver { get; init; }
+
+    /// <summary>Key of the payment that has bounced; null unless `kind` is CHARGE_BOUNCE_FEE.</summary>
+    [Since(Releases.Sixth)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public PaymentKey? Payment { get; init; }
 }
 
 /// <summary>Who entered the borrower's code for a delivery.</summary>

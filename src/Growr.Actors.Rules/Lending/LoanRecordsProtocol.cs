@@ -16,6 +16,10 @@ public sealed record LoanPayment(PaymentKey PaymentKey, Money Amount, DateOnly O
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRefinanced { get; init; }
+
+    /// <summary>The fee that was charged because it has bounced; null if none was.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? BounceFee { get; init; }
 }
 
 /// <summary>A delivery that a loan pays for.</summary>

@@ -88,6 +88,8 @@ public static class LoanWire
         new("loans.write-off-undone", typeof(LoanEvents.WriteOffUndone)),
         new("loans.charge-waived", typeof(LoanEvents.ChargeWaived)),
         new("loans.waiver-undone", typeof(LoanEvents.WaiverUndone)),
+        new("loans.bounce-fee-charged", typeof(LoanEvents.BounceFeeCharged)),
+        new("loans.bounce-fee-removed", typeof(LoanEvents.BounceFeeRemoved)),
         new("loans.rescheduled", typeof(LoanEvents.LoanRescheduled)),
         new("loans.plan-undone", typeof(LoanEvents.PlanUndone)),
         new("loans.pause-undone", typeof(LoanEvents.PauseUndone)),

@@ -80,6 +80,8 @@ public sealed class LoanBook : IBook
         LoanEvents.RestWaived => "REST_WAIVED",
         LoanEvents.ChargeWaived => "WAIVED",
         LoanEvents.WaiverUndone => "WAIVER_UNDONE",
+        LoanEvents.BounceFeeCharged => "BOUNCE_FEE",
+        LoanEvents.BounceFeeRemoved => "BOUNCE_FEE_REMOVED",
         LoanEvents.LoanRecounted { Lowered.IsPositive: true } => "LOWERED",
         LoanEvents.LoanDefaulted => "DEFAULTED",
         LoanEvents.LoanCured => "CURED",

@@ -152,6 +152,10 @@ internal sealed class LoanInWords
             yield return Say($"A payment that comes up to {Days(Terms.ToleranceDays, _language)} later still counts as "
                 + $"on time.");
         foreach (var line in LateCosts(_contract, Terms.Penalty, _language)) yield return line;
+        if (Terms.Penalty.BounceFee is { IsPositive: true } fee)
+            yield return Say($"If a cheque or transfer of yours bounces, we can charge you a fee of {Text(fee)}, "
+                + $"once for each such payment. You pay it with your next payment. It counts as a late charge, and all "
+                + $"of those together are never more than {Text(_contract.PenaltyMax)}.");
         if (HasInterest && (Terms.GraceMode != GraceMode.Capitalise || !_contract.HasEarlierRules))
             yield return Say($"Interest and late charges together are never more than {Text(_contract.CostMax)}, also "
                 + $"with a new plan.");

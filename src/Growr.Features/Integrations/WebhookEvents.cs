@@ -66,6 +66,8 @@ internal static class WebhookEvents
             [typeof(RestWaived)] = (WebhookTopic.Loans, "loan.rest_waived"),
             [typeof(ChargeWaived)] = (WebhookTopic.Loans, "loan.charge_waived"),
             [typeof(WaiverUndone)] = (WebhookTopic.Loans, "loan.waiver_undone"),
+            [typeof(BounceFeeCharged)] = (WebhookTopic.Loans, "loan.fee_charged"),
+            [typeof(BounceFeeRemoved)] = (WebhookTopic.Loans, "loan.recounted"),
             [typeof(DueDateMoved)] = (WebhookTopic.Loans, "loan.due_date_moved"),
             [typeof(MeetingNoted)] = (WebhookTopic.Loans, "loan.recounted"),
             [typeof(MeetingStatusSet)] = (WebhookTopic.Loans, "loan.recounted"),

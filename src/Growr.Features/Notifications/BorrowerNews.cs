@@ -18,13 +18,13 @@ internal sealed class BorrowerNews(
         or LoanCancelled { Cause: CancelCause.Declined } or LoanDisbursed or RepaymentRegistered or RecoveryReceived
         or AgreementRenewed or PlanOffered or LoanRescheduled or ChargeWaived or WaiverUndone
         or LoanRecounted { Lowered.IsPositive: true }
-        or PlanUndone or PauseUndone
+        or PlanUndone or PauseUndone or BounceFeeCharged or BounceFeeRemoved
         or RepaymentReversed or LoanRepaid or ExpectedEvents.Announced { Facts.WantsPrompt: false };
 
     /// <summary>False for what the office or a provider does at an hour of its own.</summary>
     public static bool IsAwaited(IDomainEvent happened) => happened is not (LoanCancelled or RepaymentReversed
         or AgreementRenewed or PlanOffered or LoanRescheduled or ChargeWaived or WaiverUndone or LoanRecounted
-        or PlanUndone or PauseUndone);
+        or PlanUndone or PauseUndone or BounceFeeCharged or BounceFeeRemoved);
 
     /// <returns>With what tells the message apart; null if nobody is to be told, or it is no longer true.</returns>
     public async Task<(User To, string Text, string Id)?> OfAsync(StoredEvent stored)
@@ -57,6 +57,9 @@ internal sealed class BorrowerNews(
                     [("bal", loan.OutstandingAmount), ("next", coming.Amount), ("due", coming.On)]),
             ChargeWaived less => Say("sms.lowered", [("inst", less.Amount), ("bal", less.OutstandingAfter)]),
             WaiverUndone back => Say("sms.waiver.undone", [("inst", back.Amount), ("bal", back.OutstandingAfter)]),
+            BounceFeeCharged fee when loan is { NextDue: { } coming } =>
+                Say("sms.bounce.fee", [("fee", fee.Amount), ("next", coming.Amount)]),
+            BounceFeeRemoved fee => Say("sms.lowered", [("inst", fee.Amount), ("bal", loan!.OutstandingAmount)]),
             LoanRecounted less => Say("sms.lowered", [("inst", less.Lowered), ("bal", less.OutstandingAfter)]),
             LoanDisbursed when loan is { NextDue: { } first } && topUp is not null =>
                 Say("sms.paidout.topup", [.. SplitOf(topUp), ("inst", first.Amount), ("due", first.On)]),

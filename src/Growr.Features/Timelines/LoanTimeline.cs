@@ -81,6 +81,8 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
             RestWaived e => Of(Waived, e.On, e.Amount),
             ChargeWaived e => Of(Waived, e.On, e.Amount, e.Reason, e.ProposedBy),
             WaiverUndone e => Of(OwedAgain, null, e.Amount, e.Reason, e.ProposedBy),
+            BounceFeeCharged e => Of(FeeCharged, e.On, e.Amount, e.Reason, e.ProposedBy),
+            BounceFeeRemoved e => Of(FeeRemoved, null, e.Amount) with { First = null },
             LoanRecounted { Lowered.IsPositive: true } e => Of(Lowered, e.On, e.Lowered) with { First = null },
             LoanDefaulted e => Of(Defaulted, e.On),
             LoanCured e => Of(Cured, e.On) with { First = null },

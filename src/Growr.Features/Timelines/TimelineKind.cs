@@ -122,4 +122,10 @@ internal enum TimelineKind
 
     /// <summary>The borrower's group meets after a due date, and a payment by then is on time.</summary>
     LaterMeeting,
+
+    /// <summary>The fee for a bounced payment was charged.</summary>
+    FeeCharged,
+
+    /// <summary>That fee was removed, because the payment counts again.</summary>
+    FeeRemoved,
 }

@@ -16,7 +16,7 @@ public sealed class LoanSamples : IJournalSamples
     internal static IEnumerable<IReadOnlyList<ILoanEvent>> Lives =>
         [WrittenOff(), Repaid(), Returned(), Rescheduled(), Refinanced(), Declined(), NotFunded(), Cancelled(),
             Served(), NotMet(), Waived(), Imported(), Corrected(), Renewed(), TakenBack(), Recounted(), Unwaived(),
-            Undone()];
+            Undone(), Charged()];
 
     private static List<ILoanEvent> WrittenOff()
     {
@@ -137,6 +137,17 @@ public sealed class LoanSamples : IJournalSamples
         var pause = new LoanCorrection(CorrectionKind.Pause) { FromOn = PaidOutOn, UntilOn = on };
         loan = stories.Agree(loan, stories.Correct(pause, on), on);
         _ = stories.Agree(loan, stories.Correct(pause with { Kind = CorrectionKind.UndoPause }, on), on);
+        return stories.Events;
+    }
+
+    private static List<ILoanEvent> Charged()
+    {
+        var (stories, on) = (new LoanStories(), new DateOnly(2026, 2, 15));
+        var loan = stories.DisbursedUnder(Terms with { Penalty = new() { BounceFee = Kesh("5.00") } });
+        loan = stories.Do(loan, stories.Repay("cheque", "109.00", on));
+        loan = stories.Do(loan, new ReverseRepayment(Id, stories.NextId, Admin, new("cheque"), "bounced"));
+        var fee = new LoanCorrection(CorrectionKind.ChargeBounceFee) { Payment = new("cheque") };
+        _ = stories.Do(stories.Agree(loan, stories.Correct(fee, on), on), stories.Repay("again", "109.00", on));
         return stories.Events;
     }
 

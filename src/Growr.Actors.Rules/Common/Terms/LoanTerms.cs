@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Growr.Actors.Common;
 
@@ -184,6 +185,10 @@ public sealed record PenaltyTerms
     /// <summary>Interest on overdue principal, in percent a year. There is no interest on overdue interest.</summary>
     public RateE4 InterestRate { get; init; }
 
+    /// <summary>Fee that two admins can charge for a repayment that bounces; null for none. It is a penalty.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? BounceFee { get; init; }
+
     /// <summary>Limit for all penalties together, in percent of the amount.</summary>
     public RateE4 Cap { get; init; } = RateE4.FromPercent(10);
 
@@ -191,6 +196,8 @@ public sealed record PenaltyTerms
     {
         if (LateFee is { } fee && (fee.IsNegative || fee.Currency != currency))
             yield return new("penalty.lateFee", $"{fee} is not possible. Give 0 or more in {currency}.");
+        if (BounceFee is { } bounce && (bounce.IsNegative || bounce.Currency != currency))
+            yield return new("penalty.bounceFee", $"{bounce} is not possible. Give 0 or more in {currency}.");
         if (AfterDays is < 0 or > LoanTerms.DaysMax)
             yield return new("penalty.afterDays", $"{AfterDays} is not possible. Give 0 to {LoanTerms.DaysMax}.");
         if (InterestRate < RateE4.Zero || InterestRate > LoanTerms.InterestRateMax)

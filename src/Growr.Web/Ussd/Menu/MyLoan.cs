@@ -56,7 +56,11 @@ internal static class MyLoan
             ? rate.IsZero ? "sign.pin.fee" : "sign.pin.both"
             : rate.IsZero ? "sign.pin" : "sign.pin.rate";
         var terms = d.TermsOf(BorrowerNews.QuoteOf(loan), loan.Terms, topUp);
-        return topUp is null ? Sign() : d.Read("sign.topup", terms, Sign);
+        return topUp is null ? Fees() : d.Read("sign.topup", terms, Fees);
+
+        Step Fees() => loan.Terms.Penalty.BounceFee is { IsPositive: true } bounceFee
+            ? d.Read("sign.bounce", [("fee", bounceFee)], Sign)
+            : Sign();
 
         Step Sign() => d.Ask("sign", terms, choice => choice switch
         {

@@ -77,7 +77,7 @@ public sealed class FrozenAgreementTests
     }
 
     [Fact]
-    public void Version_9_names_the_earlier_loan_and_keeps_its_bytes()
+    public void Version_9_names_the_earlier_loan_and_the_fee_for_a_bounce_and_keeps_its_bytes()
     {
         var papers = (
             from code in new[] { null, "fr", "es", "sw" }
@@ -86,7 +86,7 @@ public sealed class FrozenAgreementTests
             let terms = loan.Terms with { DisbursementFeeRate = RateE4.FromPercent(percent), FeeMode = FeeMode.Deduct }
             select LoanAgreement.Of(Organization, Lender.Did(), "Maji", loan with
             {
-                Terms = terms,
+                Terms = terms with { Penalty = new() { BounceFee = Shillings(percent * 250_00) } },
                 AgreementVersion = 9,
                 AgreementLanguage = code,
                 Settles = new(new("earlier"), Shillings(1_766_00)),
@@ -97,7 +97,8 @@ public sealed class FrozenAgreementTests
         Assert.Equal("HASH9", HashOf(papers.Select(paper => paper.Hash)));
     }
 
-    private static bool IsOfVersion9(string sentence) => sentence.Contains("earlier loan");
+    private static bool IsOfVersion9(string sentence) =>
+        sentence.Contains("earlier loan") || sentence.Contains("bounces");
 
     private static IEnumerable<SignableDocument> PrepaidPapers(int version, string? code) =>
         from type in new[] { LoanType.Flat, LoanType.Declining }

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
+using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
@@ -67,6 +68,8 @@ internal static class RepaymentMoves
         var day = play.Today;
         await play.SoonerOrLaterAsync(
             office => office.AgreeAsync(new ReversePayment(transfer.Key[office], "Bounced", false, day)));
+        if (play.Dice.Next(2) == 0)
+            await ChargeAsync(play, borrower, transfer.Key);
     }
 
     [Move(3)]
@@ -115,6 +118,20 @@ internal static class RepaymentMoves
     public static async Task<PaymentKey> EnterAsync(Office office, Borrower from, Slip slip) =>
         (await office.DoAsync(new AddRepayment(
             from.Loan[office], slip.Amount.Kes(), PaymentRail.Bank, slip.Reference, slip.On, IsSeparate: true))).Key;
+
+    /// <summary>The fee is refused where the agreement names none, or a cap is reached.</summary>
+    private static async Task ChargeAsync(Play play, Borrower borrower, Dictionary<Office, PaymentKey> bounced)
+    {
+        await play.Careless.CorrectAsync();
+        if (await play.Careful.TryAsync(FeeOf(play.Careful)) is not { Proposal: { } proposal } loan)
+            return;
+        play.Tell("  Two admins charge the fee for that.");
+        await play.Careful.DoAsync(new ConfirmLoanChange(loan.Key, proposal.Number), play.Careful.Second);
+        await ChangeMoves.DecideAsync(play.Careless, FeeOf(play.Careless));
+
+        Command<LoanView> FeeOf(Office office) =>
+            new ChargeBounceFee(borrower.Loan[office], bounced[office], "Bounced");
+    }
 
     public static Task ReverseAsync(Office office, PaymentKey key) =>
         office.AgreeAsync(new ReversePayment(key, "Mistyped", EnteredWrongly: true));

@@ -25,6 +25,7 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
             Key, form.Choice<WaivedCharge>("charge"), form.Amount("amount", loan.ContractAmount.Currency), Reason,
             form.OptionalDay("valueDate"))),
         "undoWaiver" => ChangeAsync(new UndoWaiver(Key, form.Number("waiver"), Reason)),
+        "bounceFee" => ChangeAsync(new ChargeBounceFee(Key, new(form.Id("payment")), Reason)),
         "pause" => ChangeAsync(new PauseDelinquency(Key, form.Day("fromOn"), form.Day("untilOn"), Reason)),
         "undoPause" => ChangeAsync(new UndoPause(Key, form.Day("fromOn"), form.Day("untilOn"), Reason)),
         "undoPlan" => ChangeAsync(new UndoPlan(Key, Reason)),

@@ -37,6 +37,8 @@ internal static class TimelineWords
         LateCharges => T["{0} charged for lateness", entry.Amount],
         Waived => T["{0} waived", entry.Amount],
         OwedAgain => T["Waiver of {0} undone", entry.Amount],
+        FeeCharged => T["{0} charged for a bounced payment", entry.Amount],
+        FeeRemoved => T["Fee of {0} removed, because the payment counts again", entry.Amount],
         Lowered => T["The debt was lowered by {0}, because it was more than the agreement allows.", entry.Amount],
         Defaulted => T["In default"],
         Cured => T["No longer in default"],

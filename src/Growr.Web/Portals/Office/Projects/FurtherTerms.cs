@@ -56,6 +56,8 @@ internal sealed class FurtherTerms(Words words, LoanTerms terms, Currency curren
             (all, days) => all with { Penalty = all.Penalty with { AfterDays = days ?? 0 } }),
         Percent("penalty.interestRate", words["Interest on overdue principal, in percent a year"],
             terms.Penalty.InterestRate, (all, rate) => all with { Penalty = all.Penalty with { InterestRate = rate } }),
+        Amount("bounceFee", words["Fee for a bounced payment, {0}", currency], terms.Penalty.BounceFee?.MinorUnits,
+            (all, fee) => all with { Penalty = all.Penalty with { BounceFee = fee } }),
         Percent("cap", words["Limit for penalties, in percent of the loan"], terms.Penalty.Cap,
             (all, cap) => all with { Penalty = all.Penalty with { Cap = cap } }),
         Number("defaultAfterDays", words["Days late until a loan is in default"], terms.DefaultAfterDays,

@@ -163,9 +163,15 @@ internal sealed class OppositeStories : IAsyncLifetime
 
     public async Task CorrectionsAsync()
     {
-        var loan = await _lender.LendAsync(_member);
+        var project =
+            await _lender.ProjectAsync("Cheques", terms => terms with { Penalty = new() { BounceFee = Kes("50") } });
+        var loan = await _lender.LendAsync(_member, project);
         await ConfirmAsync(new WaiveCharges(loan, WaivedCharge.Principal, Kes("100"), "Illness"));
         await ConfirmAsync(new UndoWaiver(loan, 1, "Wrong loan"));
+        var cheque = await DoAsync(new AddRepayment(loan, Kes("700"), PaymentRail.Bank, "000977"));
+        await DoAsync(new ReversePayment(cheque.Key, "Bounced"));
+        await DoAsync(new ReversePayment(cheque.Key, "Bounced"), _lender.SecondAdmin);
+        await ConfirmAsync(new ChargeBounceFee(loan, cheque.Key, "Bounced"));
         await DoAsync(new WriteOffLoan(loan, "Has died", IsEarly: true));
         await DoAsync(new RejectLoanChange(loan));
         await ConfirmAsync(new WriteOffLoan(loan, "Has died", IsEarly: true));

@@ -5,6 +5,7 @@ using Growr.Features.Backups.Places;
 using Growr.Features.Loans;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Integrations;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Web.Portals;
@@ -29,6 +30,7 @@ internal static class OfficeScenes
         await MoneyScenes.CashLoanAsync(scene);
         await MoneyScenes.OverpaidLoanAsync(scene);
         await MoneyScenes.LateLoanAsync(scene);
+        await BounceFeeTests.PlayAsync(scene);
         await MoneyScenes.CashBookAsync(scene);
         await MoneyScenes.MonthAsync(scene);
         await walk.FromAsync(await scene.BrowserAsync(), "office");

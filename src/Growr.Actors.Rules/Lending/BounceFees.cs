@@ -1,0 +1,77 @@
+using Growr.Actors.Common;
+using static Growr.Actors.Common.Decision;
+using static Growr.Actors.Lending.LoanCommands;
+using static Growr.Actors.Lending.LoanEvents;
+
+namespace Growr.Actors.Lending;
+
+/// <summary>
+/// The fee that an agreement names for a repayment that bounces. It is a late charge of the oldest unpaid instalment,
+/// so the caps and waivers of penalties apply. It goes when that money counts again from its own day.
+/// </summary>
+public static class BounceFees
+{
+    internal static Refusal? Fault(Loan loan, PaymentKey payment, DateOnly on)
+    {
+        if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted))
+            return Refuse(Codes.IllegalState, "Only a running loan can be charged a fee.");
+        if (loan.Contract is not { Opening: null, Terms.Penalty.BounceFee.IsPositive: true })
+            return Refuse(Codes.IllegalState, "This loan's agreement names no fee for a bounced payment.");
+        if (loan.Receipts.GetValueOrDefault(payment)?.Payment is not { IsReversed: true } bounced
+            || Payments(loan).Any(other => !other.IsReversed && IsSameMoney(bounced, other.Amount, other.On)))
+            return NotBounced;
+        if (Payments(loan).Any(other => other.BounceFee is not null && IsSameMoney(bounced, other.Amount, other.On)))
+            return Refuse(Codes.Duplicate, "The fee for this payment was already charged.") with { Field = "payment" };
+        return AmountOn(loan.Account!, on).IsPositive
+            ? null
+            : Refuse(Codes.LimitExceeded, "The charges of this loan have reached the limit of its agreement.");
+    }
+
+    public static Refusal NotBounced =>
+        Refuse(Codes.Validation, "This is not a repayment of this loan that has bounced.") with { Field = "payment" };
+
+    internal static BounceFeeCharged Charge(Loan loan, LoanProposal proposal, DateOnly on, EventMeta meta)
+    {
+        var fee = new AccountFact.Charged(on, proposal.Correction!.Payment!.Value, AmountOn(loan.Account!, on));
+        var after = loan.Account!.Add(fee);
+        return new(meta, loan.Key, proposal.By, on, fee.Payment, fee.Amount, proposal.Reason, after.Outstanding);
+    }
+
+    /// <returns>Null unless the repayment is one that had bounced, and was charged for.</returns>
+    internal static BounceFeeRemoved? RemovedBy(Loan loan, RegisterRepayment paid, EventMeta meta) =>
+        loan.Account?.Facts.OfType<AccountFact.Charged>()
+            .FirstOrDefault(fee => IsSameMoney(loan.Receipts[fee.Payment].Payment, paid.Amount, paid.On)) is { } charged
+            ? new(meta, loan.Key, charged.On, charged.Payment, charged.Amount,
+                loan.Account.WithoutFee(charged.Payment).Outstanding)
+            : null;
+
+    internal static Loan Noted(Loan loan, PaymentKey payment, Money? fee) => loan with
+    {
+        Receipts = loan.Receipts.SetItem(payment, loan.Receipts[payment] with
+        {
+            Payment = loan.Receipts[payment].Payment with { BounceFee = fee },
+        }),
+    };
+
+    internal static LoanAccount Apply(LoanAccount account, AccountFact.Charged fee)
+    {
+        if (OwingOf(account) is not { } row)
+            return account;
+        var charged = row with { Penalty = row.Penalty + Money.Min(fee.Amount, LateCharges.Room(account)) };
+        return account with { Instalments = account.Instalments.Replace(row, charged) };
+    }
+
+    private static Money AmountOn(LoanAccount account, DateOnly on) => OwingOf(account) is null
+        ? account.Zero
+        : Money.Min(account.Contract.Terms.Penalty.BounceFee!.Value, LateCharges.Room(account.AdvanceTo(on)));
+
+    // An instalment that counts as paid would become late again by the fee.
+    private static Instalment? OwingOf(LoanAccount account) => account.IsStopped
+        ? null
+        : account.Instalments.FirstOrDefault(row => !row.IsSettled && row.PaidOn is null);
+
+    private static IEnumerable<LoanPayment> Payments(Loan loan) => loan.Receipts.Values.Select(paid => paid.Payment);
+
+    private static bool IsSameMoney(LoanPayment bounced, Money amount, DateOnly on) =>
+        (bounced.Amount, bounced.On) == (amount, on);
+}

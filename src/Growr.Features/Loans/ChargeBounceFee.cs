@@ -1,0 +1,33 @@
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Loans;
+
+/// <summary>
+/// Proposes to charge the `bounceFee` that a loan's agreement names; another admin must confirm it. The fee counts as a
+/// penalty. It goes if the payment is entered again with its own amount and day.
+/// </summary>
+/// <param name="Key">Key of the loan.</param>
+/// <param name="Payment">Key of a repayment that was reversed because it bounced. Cash cannot bounce.</param>
+/// <param name="Reason">The reason in words, up to 500 characters.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record ChargeBounceFee(LoanKey Key, PaymentKey Payment, string Reason) : Command<LoanView>
+{
+    public static bool HasBounced(PaymentView? payment) => payment is
+    {
+        Status: PaymentStatus.Reversed,
+        EnteredWrongly: false,
+        Method: not ConfirmationMethod.TopUp,
+        Facts: { Direction: PaymentDirection.Repayment, Rail: not PaymentRail.Cash },
+    };
+
+    protected override async Task<LoanView> RunAsync(Call call)
+    {
+        await call.LoanAsync(Key);
+        if (!HasBounced(await call.Node.Payments.Find(call.Tenant, Payment)))
+            throw new RefusedError(BounceFees.NotBounced);
+        call.Node.Release.Require(Releases.Sixth);
+        return await call.ProposeAsync(Key, new(CorrectionKind.ChargeBounceFee) { Payment = Payment }, Reason);
+    }
+}
