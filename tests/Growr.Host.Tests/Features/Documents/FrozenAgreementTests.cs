@@ -94,7 +94,7 @@ public sealed class FrozenAgreementTests
 
         Assert.Contains("About 17,834.00 KES: the loan of 20,000.00 KES less a fee of 400.00", TextOf(papers[1]));
         Assert.Contains("This loan settles your earlier loan earlier.", TextOf(papers[1]));
-        Assert.Equal("HASH9", HashOf(papers.Select(paper => paper.Hash)));
+        Assert.Equal("d3dcdf9167ceac2c993eef1b691df006", HashOf(papers.Select(paper => paper.Hash)));
     }
 
     private static bool IsOfVersion9(string sentence) =>

@@ -78,13 +78,13 @@ public sealed class LateTopUpTests : IAsyncLifetime
     [Fact]
     public async Task Within_its_project_the_arrears_become_income_only_as_cash_comes()
     {
-        await LendAsync("10000");
+        var earlier = await LendAsync("10000");
         await _node.PassAsync(days: 75);
 
         var topUp = await LendAsync("12000", isTopUp: true);
 
         var arrears = (await _lender.LoanAsync(topUp)).CapitalisedArrears!.Value;
-        Assert.InRange(arrears.MinorUnits, 1_000_00, 1_300_00);
+        Assert.Equal((await _lender.LoanAsync(earlier)).RepaidAmount - Kes("10000"), arrears);
         Assert.Equal([Kes("0"), Kes("0"), Kes("0")], await IncomesAsync());
         Assert.Equal(Kes("0"), (await _lender.AskAsync(new GetLendingFigures())).Single().Collected);
         await _lender.DoAsync(new AddRepayment(topUp, Kes("300"), PaymentRail.Bank, "FIRST"));

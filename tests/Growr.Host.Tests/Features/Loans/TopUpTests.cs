@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
@@ -35,14 +34,14 @@ public sealed class TopUpTests(CashPhoneHouse house) : IClassFixture<CashPhoneHo
             terms => terms with { DisbursementFeeRate = RateE4.FromPercent(2), FeeMode = mode });
         var earlier = isTopUp ? ShortNumber.Of((await Owing1766Async(member)).Value) : null;
         var browser = await new Scene(new(), house.Portal, Lender).BrowserAsync(member.Caller);
-        var told = new List<(string Where, decimal Amount)>();
+        var told = new List<(string Where, string Text, string Words, bool NamesLoan)>();
 
         Note("the offer", await PageAsync($"my/offers/{project}?amount=25000&duration=3"), "(?:and you|You) get");
         var key = (await Lender.ApplyAsync(member, project, "25000", isTopUp: isTopUp)).Key;
         Note("the approval", await house.TextAsync(member, isTopUp ? "you get" : "approved"), "(?:get about|: loan)");
         Note("the agreement", TextOf((await Lender.AskAsync(new GetLoanAgreement(key)))!), "You get(?: About)?");
         Note("the signing page", await PageAsync($"my/sign/{key}"), "You get");
-        var phone = await house.DialAsync(member, isTopUp ? ["1", await PlaceAsync()] : ["1"]);
+        var phone = await house.DialAsync(member);
         Note("the first screen", phone.Screen, "(?:would|You) get");
         if (isTopUp)
             Note("the terms", await phone.TypeAsync("1"), "You get", namesLoan: false);
@@ -52,27 +51,24 @@ public sealed class TopUpTests(CashPhoneHouse house) : IClassFixture<CashPhoneHo
         var payout = await Lender.DoAsync(new AddDisbursement(key));
         await Lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: $"T{mode}{isTopUp}"), Lender.SecondAdmin);
         var left = (before - await Lender.BalanceAsync(LedgerAccount.MobileMoney)).MinorUnits / 100m;
-        Note("the payout", await house.TextAsync(member, $"{expected:N2} paid out"), isTopUp ? "," : "Growers:");
+        Note("the payout", await house.TextAsync(member, $"{expected:N2} paid out"), "[,:]");
         Note("the receipt", await PageAsync($"receipts/{payout.Key}"), ShortNumber.Of(payout.Key.Value));
         Note("the payments", await PageAsync($"my/loans/{key}"), "(?:Payout|settled loan \\S+)");
         Note("the statement", TextOf(await Lender.AskAsync(new GetAccountStatement(key))), "Payout");
 
         Assert.Equal(expected, left);
-        Assert.All(told, one => Assert.Equal(left, one.Amount));
-
-        void Note(string where, string text, string words, bool namesLoan = true)
+        Assert.All(told, one =>
         {
-            var found = Regex.Matches(text, $@"{words}\s+(?:KES\s)?([\d,]+\.\d\d)");
-            Assert.True(found.Count > 0, $"No amount in {where}: {text}");
-            told.Add((where, decimal.Parse(found[^1].Groups[1].Value, CultureInfo.InvariantCulture)));
-            if (earlier is not null && namesLoan)
-                Assert.All([earlier[..4], "1,766.00"], part => Assert.Contains(part, text.ToUpperInvariant()));
-        }
+            var found = Regex.Matches(one.Text, $@"{one.Words}(?:\s*KES)?\s+([\d,]+\.\d\d)").LastOrDefault();
+            Assert.True(found?.Groups[1].Value == $"{left:N2}", $"In {one.Where}: {one.Text}");
+            if (earlier is not null && one.NamesLoan)
+                Assert.All([earlier[..4], "1,766.00"], part => Assert.Contains(part, one.Text.ToUpperInvariant()));
+        });
+
+        void Note(string where, string text, string words, bool namesLoan = true) =>
+            told.Add((where, text, words, namesLoan));
 
         async Task<string> PageAsync(string path) => (await browser.GetAsync(path)).Text;
-
-        async Task<string> PlaceAsync() =>
-            (await house.DialAsync(member, "1")).Screen.Split('\n').Single(line => line.Contains("Fee"))[..1];
     }
 
     [Fact]
