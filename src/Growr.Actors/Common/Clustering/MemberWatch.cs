@@ -49,6 +49,7 @@ public sealed class MemberWatch : ReceiveActor, IWithTimers
         Context.System.EventStream.Subscribe<DisassociatedEvent>(Self);
         Context.System.EventStream.Subscribe<AssociationErrorEvent>(Self);
         _cluster.Subscribe(Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.UnreachableMember));
+        Context.ActorOf(Props.Create<LateWatchActor>());
     }
 
     protected override void PostStop()
