@@ -1,9 +1,7 @@
 using System.Text.RegularExpressions;
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
-using Growr.Features.Credentials;
 using Growr.Features.Loans;
-using Growr.Features.Origination;
 using Growr.Features.Payments;
 using Growr.Features.Registers;
 using Growr.Features.Reports;
@@ -83,18 +81,9 @@ public sealed class TopUpTests(CashPhoneHouse house) : IClassFixture<CashPhoneHo
         await Lender.DoAsync(new ConfirmDisbursement(whole.Key, Proof: "WHOLE1"), Lender.SecondAdmin);
 
         var scene = await new Scene(new(), house.Portal, Lender).OpenAsync();
-        var request = await Lender.DoAsync(new CreatePresentationRequest(Lender.Project), member.Caller);
-        var shown = await Lender.DoAsync(new CreateVCPresentation(request.Id), member.Caller);
-        var key = (await Lender.DoAsync(new ApplyForLoan(new()
-        {
-            ProjectKey = Lender.Project,
-            Amount = Kes("25000"),
-            Duration = 3,
-            RequestId = new(request.Id),
-            Presentations = shown.Presentations,
-            IsTopUp = true,
-            Settles = large,
-        }), member.Caller)).Key;
+        var applied = await scene.SendAsync(member.Caller, $"my/offers/{Lender.Project}?amount=25000&duration=3",
+            "apply", "isTopUp=yes", $"settles={large}", "rail=Cash");
+        var key = new LoanKey(applied.Split('/')[^1]);
         (await (await scene.BrowserAsync()).GetAsync($"office/loans/{key}"))
             .Says($"6,000.00 are kept back to settle loan {ShortNumber.Of(large.Value)}");
         var agreement = await Lender.AskAsync(new GetLoanAgreement(key));
