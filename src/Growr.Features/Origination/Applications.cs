@@ -72,8 +72,6 @@ internal sealed class Applications(
                 shown.Criteria.Affordability is null ? null : application.Verification, application.IsTopUp);
             if (await DuplicateAsync(call, borrower, new(identities), application, shown) is { } duplicate)
                 failures.Add(duplicate);
-            if (application.IsTopUp && await TopUpFailureAsync(call, borrower, project, application) is { } tooSmall)
-                failures.Add(tooSmall);
             if (RateCap.FailureOf(call.Organization, project.Offer, application) is { } tooDear) failures.Add(tooDear);
             if (SeniorChecks.FailureOf(senior, project.Offer, application, isFree: tooLittle is null) is { } kept)
                 failures.Add(kept);
@@ -150,23 +148,6 @@ internal sealed class Applications(
         // The criteria may also accept other credentials in its place.
         var result = (await call.FindRequestAsync(application.Verification.ResultId!))!.Result!;
         return result.Checks.Any(check => asked.Contains(check.CredentialId!)) ? IdentityMarks.Unidentified : null;
-    }
-
-    /// <summary>The office chooses the loan to settle only at the payout, so the smallest payoff counts.</summary>
-    private async Task<FailedCheck?> TopUpFailureAsync(
-        Call call, Applicant borrower, ProjectView project, LoanApplication application)
-    {
-        var payout = new LoanContract(project.Offer.LoanTerms, application.Amount, application.Duration).Payout;
-        var payoffs = new List<Money>();
-        foreach (var loan in await lookup.UnrepaidAsync(call.Tenant, borrower.Names))
-            if (loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted
-                && await node.Lending.PayoffOn(call.Tenant, loan.Key, application.On) is { Payoff: var payoff }
-                && payoff.Currency == payout.Currency)
-                payoffs.Add(Settlement.AmountOf(payoff, application.PayoutTo.Rail));
-        return payoffs is not [] && payoffs.Aggregate(Money.Min) is var least && payout <= least
-            ? new FailedCheck(Checks.OtherLoans, Codes.NotEligible,
-                $"a top-up must pay out more than the {least} that settle the earlier loan.")
-            : null;
     }
 
     /// <summary>
