@@ -122,7 +122,12 @@ internal static class OfficeMoves
         DisbursementFeeRate = RateE4.FromPercent(dice.Pick(0, 2)),
         FeeMode = dice.Pick(Enum.GetValues<FeeMode>()),
         CashBackRate = RateE4.FromPercent(dice.Pick(0, 1)),
-        Penalty = new() { LateFee = 100m.Kes(), InterestRate = RateE4.FromPercent(dice.Pick(0, 12)) },
+        Penalty = new()
+        {
+            LateFee = 100m.Kes(),
+            InterestRate = RateE4.FromPercent(dice.Pick(0, 12)),
+            BounceFee = 200m.Kes(),
+        },
         EarlySettlementRebate = dice.Pick(Enum.GetValues<EarlySettlementRebate>()),
         PrepaymentMode = dice.Pick(Enum.GetValues<PrepaymentMode>()),
     };
