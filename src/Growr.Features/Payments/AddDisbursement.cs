@@ -11,9 +11,9 @@ namespace Growr.Features.Payments;
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the business date of the
 /// confirmation. Not in the future, and not before the loan.</param>
-/// <param name="Settles">For a loan with `isTopUp`: the running loan that it settles; by default the one that its
-/// agreement names, or else the only one. Its payoff is kept back and repays it, and only the difference is sent. If it
-/// is late or at risk, the new loan counts as rescheduled.</param>
+/// <param name="Settles">For a top-up: a running loan of the same borrower, and the one that its agreement names, if
+/// any. Its payoff is kept back and repays it, and only the difference is sent. If it is late or at risk, the new loan
+/// counts as rescheduled. For a loan with `isTopUp`, the default is the named or the only running loan.</param>
 /// <param name="WasNeverPaid">For a loan with a `misenteredPayout`: true states that the borrower never got that money.
 /// Otherwise this payout only records it again, and `sendPayout` is refused.</param>
 [Needs(Act.MoveLoans), ForKeys(ApiRight.RecordPayouts)]
@@ -65,7 +65,7 @@ internal sealed record AddDisbursement(
     /// <returns>Null if the borrower has repaid everything since the application.</returns>
     private async Task<LoanView?> EarlierAsync(Call call, LoanView loan)
     {
-        if (!IsAgreed(loan))
+        if (loan.Settles is { } agreed && (Settles ?? agreed.LoanKey) != agreed.LoanKey)
             throw RefusedError.Invalid("settles", "The borrower's agreement does not say that this loan is settled. "
                 + "Pay out as agreed, or let the borrower apply for a top-up of that loan.");
         if (loan.Settles is { LoanKey: var named })
@@ -88,11 +88,6 @@ internal sealed record AddDisbursement(
             _ => throw RefusedError.Invalid("settles", "Name the running loan of this borrower that is to be settled."),
         };
     }
-
-    // A payout of release 1.4.0 could settle any loan, and may have to be entered again.
-    private bool IsAgreed(LoanView loan) => loan.Settles is { LoanKey: var named }
-        ? Settles is null || Settles == named
-        : loan.IsTopUp || (loan.MisenteredPayout is not null && !WasNeverPaid);
 
     private async Task<Settlement> SettlementAsync(Call call, LoanView loan, LoanView earlier, DateOnly on)
     {

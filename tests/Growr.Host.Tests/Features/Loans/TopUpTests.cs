@@ -76,7 +76,10 @@ public sealed class TopUpTests(CashPhoneHouse house) : IClassFixture<CashPhoneHo
         var small = await Owing1766Async(member);
         var plain = await Lender.WaitingPayoutAsync(member);
         var large = (await Lender.DoAsync(new FailPayment(plain.Key, "Not yet"))).Facts.LoanKey;
-        Assert.Equal("settles", (await Lender.RefusalAsync(new AddDisbursement(large, Settles: small))).Field);
+        // Released programs settle a loan without applying for a top-up.
+        var unnamed = await Lender.DoAsync(new AddDisbursement(large, Settles: small));
+        Assert.Equal(small, unnamed.Facts.Settles?.LoanKey);
+        await Lender.DoAsync(new FailPayment(unnamed.Key, "Not agreed"));
         var whole = await Lender.DoAsync(new AddDisbursement(large));
         await Lender.DoAsync(new ConfirmDisbursement(whole.Key, Proof: "WHOLE1"), Lender.SecondAdmin);
 
