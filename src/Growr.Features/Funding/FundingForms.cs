@@ -74,7 +74,8 @@ internal sealed record OutgoingFunding
     /// </summary>
     public Money? WithheldTax { get; init; }
 
-    /// <inheritdoc cref="IncomingFunding.ReusesReference"/>
+    /// <summary>True if other money by bank rightly has this reference, as when one transfer repays two sources.
+    /// </summary>
     public bool ReusesReference { get; init; }
 
     /// <summary>What guards see of it as an entry of a funding account.</summary>

@@ -3,7 +3,6 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
-using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;

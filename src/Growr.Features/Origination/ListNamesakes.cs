@@ -7,8 +7,8 @@ using Growr.Features.Registers;
 namespace Growr.Features.Origination;
 
 /// <summary>
-/// The other accounts that may belong to the borrower of a loan, and have a loan or an open application. Compare the
-/// identity documents before you approve it.
+/// The other accounts that may belong to the borrower of a loan, and have a loan or an open application; at most 50.
+/// Compare the identity documents before you approve it.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 [Named("namesakes"), Needs(Act.ReadLoans)]
@@ -27,6 +27,8 @@ internal sealed record ListNamesakes(LoanKey LoanKey) : Query<IReadOnlyList<Borr
         await foreach (var other in call.Get<Applications>().BorrowingAsync(call.Tenant, borrower, marks.OfNamesakes))
             if (await call.Get<UserAccounts>().FindAsync(other) is { } user)
                 found.Add(new(other, user.Name));
-        return found;
+        return [.. found.Take(CountMax)];
     }
+
+    private const int CountMax = 50;
 }

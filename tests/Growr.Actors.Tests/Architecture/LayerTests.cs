@@ -68,7 +68,10 @@ public sealed class LayerTests
     {
         // These end what has never counted, move money within one account, or finish what has passed the guards.
         string[] enterNothing =
-            ["CashCodes", "DepositUse", "PaymentAccess", "RejectRefund", "ReversalProposal", "UndatedRepayments"];
+        [
+            "CashCodes", "DepositUse", "MoveToLoan", "PaymentAccess", "RejectRefund", "ReversalProposal",
+            "UndatedRepayments",
+        ];
         var unguarded =
             from pair in References.Of(Named("Growr.Features"))
             where FeatureOf(pair.User.Namespace) is { } feature && !AddOns.Contains(feature)

@@ -43,7 +43,9 @@ public sealed class WalletGatewayTests : IAsyncDisposable
         var shown = Assert.IsType<PresentOutcome.Shown>(await PresentAsync());
         var verified = SdJwtVerifier.Verify(Assert.Single(shown.Presentations).Text, Samples.Terms(), Vectors.Dids);
         Assert.True(verified.IsValid, string.Join(", ", verified.Failures.Select(failure => failure.Reason)));
-        Assert.Equal(["kyc_level"], verified.Credential!.CategoryClaims().Select(claim => claim.Key));
+        // The duplicate check needs the name and the birth date.
+        Assert.Equal(["kyc_level", "birthdate", "family_name", "given_name"],
+            verified.Credential!.CategoryClaims().Select(claim => claim.Key));
         Assert.Equal(["kyc"], Assert.Single((await _wallets.Find(Id))!.Uses).Types);
     }
 

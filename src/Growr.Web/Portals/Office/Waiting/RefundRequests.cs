@@ -20,7 +20,8 @@ internal sealed class RefundRequests : IFeature
         {
             var (amount, project) = (refund.Row.Amount, (await visit.AskAsync(new GetProject(key)))?.Offer.Name);
             var details = new InboxDetails(
-                T["This is more than was due. Confirm it only if the money has left."], refund.Reason,
+                T["This is more than its share of the cash. Confirm it only if the money has left."],
+                refund.Reason,
                 refund.Row.Kind == FundingKind.Principal ? [AmountChange.Less(T["Free to lend"], free, amount)] : []);
             await inbox.AddAsync(ApprovalRule.RefundingOutOfOrder, refund.ProposedBy,
                 T["An investor repayment of {0} from {1} is proposed", amount, project],

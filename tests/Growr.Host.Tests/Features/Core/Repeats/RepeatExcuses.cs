@@ -7,7 +7,6 @@ internal static class RepeatExcuses
     {
         [("confirmSecondFactor", Repeat.AtOnce)] = "It is refused, because only hashes of its recovery codes are kept.",
         [("collectHistory", Repeat.Later)] = "It answers with the current history, which is issued when it is read.",
-        [("addRepayment", Repeat.Altered)] = "It has no receipt, and the payment does not compare isSeparate.",
     };
 
     /// <summary>A repeated sign-in returns the same tokens, and counts as an attempt. A later one is new.</summary>
