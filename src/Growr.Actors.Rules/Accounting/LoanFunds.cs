@@ -29,8 +29,10 @@ public readonly record struct LoanFunds(
         // Cash-back follows the money. The event that states it comes later if the loan was in default meanwhile.
         var position = LoanPosition.Of(
             LoanViews.Of(state with { Account = account.AdvanceTo(loan.On), CashBack = account.CashBack }));
+        // Held money becomes the project's cash when it repays a loan.
         var moved = postings.SelectMany(posting => posting.Lines)
-            .Where(line => line.Account.Number < LedgerAccount.Loans.Number).Sum(line => line.Amount.MinorUnits);
+            .Where(line => line.Account.Number < LedgerAccount.Loans.Number || line.Account == LedgerAccount.Held)
+            .Sum(line => line.Amount.MinorUnits);
         var imported = (account.Contract.Opening?.Principal - account.OutstandingPrincipal)?.MinorUnits ?? 0;
         var deposit = Math.Max(0, position.Deposit.MinorUnits);
         return new(accrued, moved - Math.Max(0, account.CreditBalance.MinorUnits) - deposit, position.Lent.MinorUnits,

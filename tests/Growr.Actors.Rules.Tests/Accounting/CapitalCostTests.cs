@@ -36,6 +36,18 @@ public sealed class CapitalCostTests
     }
 
     [Fact]
+    public void Held_money_that_repays_a_loan_is_cash_of_the_project()
+    {
+        var loan = Lent().On(June);
+        loan.Pay("moved", "60000");
+        var past = loan.Past();
+        var postings = new LoanPostings(
+            past, loan.Calendar, payment => (payment.Value == "moved" ? null : PaymentRail.Bank, null)).Until(June);
+        Assert.Contains(postings.SelectMany(posting => posting.Lines), line => line.Account == LedgerAccount.Held);
+        Assert.Equal(-65_000_00, LoanFunds.Of(past, postings, hasInvestors: true).Cash);
+    }
+
+    [Fact]
     public void A_junior_contract_is_owed_the_profit_that_senior_capital_leaves()
     {
         var loan = Lent(juniorIntent: "j").On(First.AddYears(1));
