@@ -52,7 +52,7 @@ public sealed class BounceFeeTests(CashPhoneHouse house) : IClassFixture<CashPho
         var key = await lender.LendAsync(await lender.BorrowerAsync(), await ProjectAsync(lender));
         var cheque = await lender.DoAsync(new AddRepayment(key, Kes("2000"), PaymentRail.Bank, "000977"));
         await lender.ReverseAsync(cheque.Key, enteredWrongly: false);
-        await scene.SendAsync(scene.Admin, $"office/loans/{key}", "bounceFee");
+        await scene.SendAsync(scene.Admin, $"office/loans/{key}", "bounceFee", "reason=No funds");
     }
 
     private static Task<ProjectKey> ProjectAsync(Lender lender) =>
