@@ -18,7 +18,8 @@ internal sealed record CorrectTransferTotal(
     protected override Task<bool> RunAsync(Call call)
     {
         var set = new ProofCommands.SetTotal(
-            ProofIds.Of(call.OwnTenant, $"{Rail}", Proof), call.Command, call.User, TransferTotal) { On = ValueDate };
+            ProofIds.Of(call.OwnTenant, $"{Rail}", Proof), call.Command, call.User, TransferTotal)
+        { On = ValueDate };
         return call.Get<UndividedTransfers>().ChangeAsync(set.EntityId, async () =>
         {
             if (await call.Get<UndividedTransfers>().FindAsync(set.EntityId, ValueDate) is { Held: not null } transfer

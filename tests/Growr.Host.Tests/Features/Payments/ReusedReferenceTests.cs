@@ -63,7 +63,10 @@ public sealed class ReusedReferenceTests(LedgerHouse house)
         var lender = await house.FoundAsync();
         var half = new IncomingFunding
         {
-            SourceId = "own", Amount = Kes("50000"), Proof = "FT2702", ValueDate = house.Today,
+            SourceId = "own",
+            Amount = Kes("50000"),
+            Proof = "FT2702",
+            ValueDate = house.Today,
         };
         var second = new Fund(await lender.ProjectAsync("Laying hens"), half with { ReusesReference = true });
         await lender.DoAsync(new Fund(lender.Project, half));
