@@ -159,10 +159,11 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
         {
             var (row, place) = (await NewestAsync(db, book), book.Place());
             if (row.LengthBlocks >= lengthBlocks) return row;
+            // The totals may load loans that another visit has just stored, which must then be among the known ones.
+            var totals = await TotalsAsync(db, row) with { LengthBlocks = lengthBlocks };
             var all = db.Set<FollowedLoanRow>().Where(one => one.Place == place);
             var references = changed.Select(loan => loan.LoanRef).ToList();
             var known = await all.Where(one => references.Contains(one.LoanRef)).ToDictionaryAsync(one => one.LoanRef);
-            var totals = await TotalsAsync(db, row) with { LengthBlocks = lengthBlocks };
             foreach (var loan in changed)
                 totals = totals.Replace(known.TryGetValue(loan.LoanRef, out var old) ? Read(old.Loan) : null, loan);
             if (totals.IsTooLarge())
