@@ -171,6 +171,23 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
     }
 
     [Fact]
+    public async Task A_statement_is_settled_only_after_its_unread_columns_were_looked_at()
+    {
+        const string page = "office/money/statement";
+        var loan = await RunningAsync("+254761000071");
+        var admin = PageClient.Of(house.Admin);
+        var found = await admin.UploadAsync(page, "upload", "Date,Reference,Amount,Excise\n2026-01-12,DUTY-71,700,20");
+        found.Says("These columns have figures that were not read: Excise");
+
+        var refused = await admin.PostAsync(page, found.Form("settle", "who1=0761 000 071", "rail=Bank", "leftOut="));
+
+        Assert.Equal(422, refused.Status);
+        (await admin.GetAsync(loan)).Says("Paid KES 0.00 of");
+        await admin.PostAsync(page, refused.Form("settle", "who1=0761 000 071", "rail=Bank", "leftOut=yes"));
+        (await admin.GetAsync(loan)).Says("Paid KES 700.00 of");
+    }
+
+    [Fact]
     public async Task The_office_enters_cash_that_it_draws_from_the_bank_and_brings_back()
     {
         const string page = "office/money";
