@@ -37,7 +37,10 @@ public enum ReconciledAs
     /// <summary>They contain its reference, but with another amount or in the other direction.</summary>
     AmountMismatch,
 
-    /// <summary>They contain it once, but the statement has another entry for it.</summary>
+    /// <summary>
+    /// They contain it once, but the statement has another entry for it. Or they contain it by bank, before the
+    /// statement's days and more than four days earlier, as happens with a standing order.
+    /// </summary>
     Repeated,
 
     /// <summary>They do not contain it.</summary>
@@ -116,9 +119,9 @@ public sealed record Reconciliation(
         var entries = statement.Entries.Select(entry => new ReconciledEntry(entry, ReconciledAs.Unmatched, null))
             .ToArray();
         // What is named outright goes first: a text may mention a payment that is not its own.
-        Match(entries, entry => known.By(entry.References), taken);
+        Match(entries, entry => known.By(entry.References), taken, statement);
         var named = Array.ConvertAll(entries, one => one.Booked is not null);
-        Match(entries, known.In, taken);
+        Match(entries, known.In, taken, statement);
         for (var i = 0; i < entries.Length; i++)
             if (named[i] && entries[i].Outcome == ReconciledAs.AmountMismatch && IsCharge(entries[i], taken))
                 entries[i] = entries[i] with { Outcome = ReconciledAs.Charge };
@@ -181,7 +184,8 @@ public sealed record Reconciliation(
 
     /// <summary>Where a reference is repeated, a movement belongs to the entry that is nearest to its day.</summary>
     private static void Match(
-        ReconciledEntry[] entries, Func<StatementEntry, List<BookedMovement>> find, HashSet<BookedMovement> taken)
+        ReconciledEntry[] entries, Func<StatementEntry, List<BookedMovement>> find, HashSet<BookedMovement> taken,
+        Statement statement)
     {
         var open =
             from one in entries.Index()
@@ -191,7 +195,7 @@ public sealed record Reconciliation(
             orderby known.Find(movement => Fits(movement, entry)) is { } nearest ? DaysBetween(nearest, entry) : 0
             select (one.Index, known);
         foreach (var (place, known) in open.ToList())
-            entries[place] = Reconciled(entries[place].Entry, known, taken);
+            entries[place] = Reconciled(entries[place].Entry, known, taken, statement);
     }
 
     private static int DaysBetween(BookedMovement movement, StatementEntry entry) =>
@@ -203,21 +207,28 @@ public sealed record Reconciliation(
     private static ReconciledEntry Reconciled(
         StatementEntry entry,
         List<BookedMovement> known,
-        HashSet<BookedMovement> taken
+        HashSet<BookedMovement> taken,
+        Statement statement
     )
     {
         // A bank gives its charge of each month the same reference.
-        known.RemoveAll(one => one.Kind == MovementKind.Manual && DaysBetween(one, entry) > ManualWithinDays);
+        known.RemoveAll(one => one.Kind == MovementKind.Manual && DaysBetween(one, entry) > NearDaysMax);
         if (known.Count == 0)
             return new ReconciledEntry(entry, ReconciledAs.Unmatched, null);
         var fitting = known.FindAll(one => Fits(one, entry));
         if (fitting.Count == 0)
             return new ReconciledEntry(entry, ReconciledAs.AmountMismatch, known[0]);
-        if (fitting.Find(one => !taken.Contains(one)) is not { } free)
+        if (fitting.Find(one => !taken.Contains(one) && !IsOfEarlierStatement(one, entry, statement)) is not { } free)
             return new ReconciledEntry(entry, ReconciledAs.Repeated, fitting[0]);
         taken.Add(free);
         return new ReconciledEntry(entry, free.Proof is null ? ReconciledAs.Awaited : ReconciledAs.Matched, free);
     }
+
+    // Only banks repeat references. A payment that still waits has none yet.
+    private static bool IsOfEarlierStatement(BookedMovement movement, StatementEntry entry, Statement statement) =>
+        movement is { Account: PaymentRail.Bank, Proof: not null }
+        && entry.On.DayNumber - movement.On.DayNumber > NearDaysMax
+        && !statement.Periods.Any(period => period.Has(movement.On));
 
     private static bool IsCharge(ReconciledEntry one, HashSet<BookedMovement> taken) =>
         taken.Contains(one.Booked!)
@@ -226,5 +237,5 @@ public sealed record Reconciliation(
         && one.Entry.Amount < one.Booked.Amount
         && Headings.Words(one.Entry.Text).Any(word => Headings.Of(word, out _) == StatementColumn.Fee);
 
-    private const int ManualWithinDays = 4;
+    private const int NearDaysMax = 4;
 }

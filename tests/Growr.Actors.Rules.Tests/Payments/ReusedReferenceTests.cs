@@ -84,6 +84,22 @@ public sealed class ReusedReferenceTests
         Assert.Equal([Repeated, Matched], found.Entries.Select(entry => entry.Outcome));
     }
 
+    [Theory]
+    [InlineData(30, PaymentRail.Bank, Repeated)]
+    [InlineData(5, PaymentRail.Bank, Repeated)]
+    [InlineData(4, PaymentRail.Bank, Matched)]
+    [InlineData(-30, PaymentRail.Bank, Matched)]
+    [InlineData(30, PaymentRail.MobileMoney, Matched)]
+    public void A_standing_order_does_not_match_the_payment_of_an_earlier_statement(
+        int daysBefore, PaymentRail account, ReconciledAs outcome)
+    {
+        var entered = Paid with { On = Today.AddDays(-daysBefore), Account = account };
+
+        var found = Reconciliation.Of(new([Line], [], [new(Today, Today)]), [entered]);
+
+        Assert.Equal(outcome, found.Entries.Single().Outcome);
+    }
+
     [Fact]
     public void Capital_for_two_projects_matches_one_line()
     {
