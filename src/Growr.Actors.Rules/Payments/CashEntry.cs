@@ -57,6 +57,9 @@ public sealed record CashFacts(
         ? [(to, Amount), (Account, -Amount)]
         : [(Account, IsGain() ? Amount : -Amount)];
 
+    /// <summary>How it uses its reference.</summary>
+    public ReferenceUse Use() => new(Reference, Amount, On, Account == PaymentRail.Bank || To == PaymentRail.Bank);
+
     /// <summary>True if the money comes from outside.</summary>
     public bool IsGain() =>
         Kind is CashEntryKind.Income or CashEntryKind.OpeningBalance or CashEntryKind.Surplus or CashEntryKind.Held;

@@ -78,7 +78,8 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
                 ? AlreadyDone<ICashFloatEvent>()
                 : Refuse(Codes.Conflict, $"Deposit {deposit.Key} was entered with another amount, reference or day. "
                     + $"Enter a new one.");
-        if ((FaultOf(deposit.Amount, deposit.Reference, on, wanted.On) ?? IfUsed(deposit.Reference)) is { } fault)
+        var used = wanted.SharesReference ? null : IfUsed(deposit.Reference);
+        if ((FaultOf(deposit.Amount, deposit.Reference, on, wanted.On) ?? used) is { } fault)
             return fault;
         var held = HeldOf(wanted.Collected);
         return deposit.Amount > held
@@ -92,7 +93,8 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
     private Decision<ICashFloatEvent> Withdraw(CashFloatCommands.WithdrawCash wanted, EventMeta meta)
     {
         var slip = new CashDeposit(wanted.Key, wanted.Amount, wanted.Reference.Trim(), wanted.ValueDate ?? wanted.On);
-        if ((FaultOf(slip.Amount, slip.Reference, slip.On, wanted.On) ?? IfUsed(slip.Reference)) is { } fault)
+        var used = wanted.SharesReference ? null : IfUsed(slip.Reference);
+        if ((FaultOf(slip.Amount, slip.Reference, slip.On, wanted.On) ?? used) is { } fault)
             return fault;
         return Accept<ICashFloatEvent>(wanted.NeedsApproval
             ? new CashFloatEvents.EntryProposed(meta, slip.Key, FromBank(slip))
@@ -111,11 +113,20 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
                 wanted.NeedsApproval ? new CashFloatEvents.EntryProposed(meta, given.Key, ToOffice(given)) : given);
     }
 
-    private Decision<ICashFloatEvent> Confirm(CashFloatCommands.ConfirmDeposit seen, EventMeta meta) =>
-        Deposits.FirstOrDefault(one => Reference.IsSame(one.Reference, seen.Reference)) is not { Key: var key }
-            ? new Refusal(Codes.NotFound, "This person has no deposit with this reference.") { Field = "reference" }
-            : Entries.Exists(entry => entry.Key == key && entry.SeenBy is not null) ? AlreadyDone<ICashFloatEvent>()
-            : Accept<ICashFloatEvent>(new CashFloatEvents.DepositConfirmed(meta, key));
+    private Decision<ICashFloatEvent> Confirm(CashFloatCommands.ConfirmDeposit seen, EventMeta meta)
+    {
+        var named = Entries.FindAll(entry =>
+            entry is { Status: CashEntryStatus.Posted, Facts.Kind: CashEntryKind.Deposit }
+            && Reference.IsSame(entry.Facts.Reference, seen.Reference) && entry.Key == (seen.Key ?? entry.Key));
+        if (named.IsEmpty)
+            return new Refusal(Codes.NotFound, "This person has no deposit with this reference.")
+            {
+                Field = "reference",
+            };
+        return named.Find(entry => entry.SeenBy is null) is { } unseen
+            ? Accept<ICashFloatEvent>(new CashFloatEvents.DepositConfirmed(meta, unseen.Key))
+            : AlreadyDone<ICashFloatEvent>();
+    }
 
     /// <summary>What is left to deposit, hand over or lose. What is proposed to leave cannot leave twice.</summary>
     internal Money HeldOf(Money collected) => Entries

@@ -29,6 +29,9 @@ public static class CashFloatCommands
         /// <summary>True if it is only proposed.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool NeedsApproval { get; init; }
 
+        /// <inheritdoc cref="ProposeEntry.SharesReference"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool SharesReference { get; init; }
+
         IEntityCommand IEntityCommand.AsMeant =>
             this with { On = default, Collected = Money.Zero(Collected.Currency), NeedsApproval = false };
     }
@@ -49,6 +52,9 @@ public static class CashFloatCommands
         /// <summary>True if it is only proposed.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool NeedsApproval { get; init; }
 
+        /// <inheritdoc cref="ProposeEntry.SharesReference"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool SharesReference { get; init; }
+
         IEntityCommand IEntityCommand.AsMeant => this with { On = default, NeedsApproval = false };
     }
 
@@ -67,7 +73,11 @@ public static class CashFloatCommands
 
     /// <summary>An admin has seen a deposit at the bank. NOT_FOUND unless one with this reference counts.</summary>
     public sealed record ConfirmDeposit(EntityId EntityId, CommandId CommandId, ActorId By, string Reference)
-        : ICashFloatCommand;
+        : ICashFloatCommand
+    {
+        /// <summary>Which of several with this reference; by default the oldest that nobody has seen.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Key { get; init; }
+    }
 
     /// <summary>Proposes a manual entry. Its key is also the ID of the proposal.</summary>
     public sealed record ProposeEntry(
@@ -78,7 +88,7 @@ public static class CashFloatCommands
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? Collected { get; init; }
 
-        /// <summary>True if held money may have the reference of another entry.</summary>
+        /// <summary>True if it may have the reference of another entry.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool SharesReference { get; init; }
 

@@ -76,7 +76,7 @@ public static class CashProposals
 
     // A bank gives its monthly charge the same reference each time.
     private static Refusal? IfKnown(CashFloat book, ProposeEntry entry) =>
-        entry is { Facts.Kind: CashEntryKind.Transfer } or { Facts.Kind: CashEntryKind.Held, SharesReference: false }
+        entry is { Facts.Kind: CashEntryKind.Transfer or CashEntryKind.Held, SharesReference: false }
             ? book.IfUsed(entry.Facts.Reference)
         : book.Entries.Exists(known => known.Status is Proposed or Posted
             && known.Facts with { Reference = entry.Facts.Reference } == entry.Facts

@@ -89,8 +89,7 @@ public sealed class ProofHolders(EntityGateway entities, Database journal)
         };
 
     // A manual entry must not explain away money that has left a wallet, which takes another approval.
-    private static ReferenceUse UseOf(CashEntry entry) => new(entry.Facts.Reference, entry.Facts.Amount, entry.Facts.On,
-        entry.Facts.Account == PaymentRail.Bank || entry.Facts.To == PaymentRail.Bank)
+    private static ReferenceUse UseOf(CashEntry entry) => entry.Facts.Use() with
     {
         Counts = !entry.Facts.IsManual()
             || entry is { Facts: { Kind: CashEntryKind.Held, Account: PaymentRail.MobileMoney } },

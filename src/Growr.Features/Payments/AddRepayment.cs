@@ -31,9 +31,6 @@ internal sealed record AddRepayment(
     protected override async Task<PaymentView> RunAsync(Call call)
     {
         var (loan, key) = (await call.LoanAsync(LoanKey), call.NewPayment());
-        if (ReusesReference && ValueDate is null)
-            throw RefusedError.Invalid("valueDate", "Give the day in the statement. It tells this payment from others "
-                + "with the same reference.");
         return await call.Get<UndatedRepayments>().EnterAsync(call, key, ValueDate,
             (today, isInDoubt) => SendAsync(call, loan, key, today, isInDoubt));
     }
@@ -53,7 +50,7 @@ internal sealed record AddRepayment(
         {
             TransferTotal = reported?.Total ?? TransferTotal,
             Reuse = ReusesReference
-                ? Reuse.OfPayment(entry.EntityId, Rail, entry.Proof, Amount, TransferTotal, ValueDate ?? day)
+                ? Reuse.OfPayment(entry.EntityId, Rail, entry.Proof, Amount, TransferTotal, Reuse.DayOf(ValueDate))
                 : null,
         };
         return await call.Get<HandEntries>().EnterAsync(call, money, async () =>

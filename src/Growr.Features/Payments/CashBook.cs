@@ -66,21 +66,31 @@ internal static class CashBook
     /// <param name="call">The call.</param>
     /// <param name="reference">The bank's.</param>
     /// <param name="valueDate">The day that the caller has named.</param>
+    /// <param name="reusing">The amount, if other money rightly has this reference; otherwise null.</param>
     /// <param name="command">Gets the business date, and whether the entry needs approval.</param>
     /// <returns>The ID of its proposal while that waits, or else null.</returns>
     public static async Task<string?> EnterDatedAsync(
-        this Call call, string reference, DateOnly? valueDate, Func<DateOnly, bool, ICashFloatCommand> command)
+        this Call call, string reference, DateOnly? valueDate, Money? reusing,
+        Func<DateOnly, bool, ICashFloatCommand> command)
     {
         var today = await call.TodayAsync();
         var isOld = ValueDates.IsOldForCash(valueDate, today);
         var entry = command(today, isOld && call.Organization.ApprovalPolicy != ApprovalPolicy.Basic);
-        await call.EnterSlipAsync(reference, entry);
+        await (reusing is { } amount
+            ? call.ReuseSlipAsync(new(reference, amount, Reuse.DayOf(valueDate), IsAtBank: true), entry)
+            : call.EnterSlipAsync(reference, entry));
         if (!isOld)
             return null;
         await call.Get<Approvals>().TellAsync(call, ApprovalRule.BackdatingCash, Affected.Only([]));
         return (await OfAsync(call.Node, entry.EntityId)).LastOrDefault(one =>
             one.Status == CashEntryStatus.Proposed && !one.Facts.IsManual() && one.Facts.Reference == reference)?.Key;
     }
+
+    /// <summary>Proposes a manual entry that holds its reference.</summary>
+    public static Task ProposeSlipAsync(this Call call, CashFloatCommands.ProposeEntry entry, bool reusesReference) =>
+        reusesReference
+            ? call.ReuseSlipAsync(entry.Facts.Use(), entry with { SharesReference = true })
+            : call.EnterSlipAsync(entry.Facts.Reference, entry);
 
     /// <summary>Claims a reference for a float, and sends the command that uses it.</summary>
     /// <exception cref="RefusedError">DUPLICATE, or as the float refuses.</exception>
@@ -94,10 +104,28 @@ internal static class CashBook
             (await (command is CashFloatCommands.ProposeEntry { SharesReference: true }
                 ? node.Entities.Send(claim with { IsApart = true })
                 : node.ProofGuard.ClaimAsync(node.Entities, claim, reference))).OrThrow();
-        var reply = await node.Entities.Send(command);
+        await SendAsync(call, reference, command);
+    }
+
+    /// <summary>The same for a command that shares its reference, because a person has stated that the bank does.
+    /// </summary>
+    /// <exception cref="RefusedError">VALIDATION, DUPLICATE, or as the float refuses.</exception>
+    private static async Task ReuseSlipAsync(this Call call, ReferenceUse use, ICashFloatCommand command)
+    {
+        var reuse = new Reuse($"{command.EntityId}", use) { Rail = ProofIds.CashDeposit };
+        // A repeat would find its own entry.
+        if (await call.Node.Entities.HasDone(command.EntityId, command.CommandId))
+            await SendAsync(call, use.Reference, command);
+        else
+            await call.Get<ReusedReferences>().EnterAsync(call, reuse, () => SendAsync(call, use.Reference, command));
+    }
+
+    private static async Task<CommandReply> SendAsync(Call call, string reference, ICashFloatCommand command)
+    {
+        var reply = await call.Node.Entities.Send(command);
         if (reply is Replies.Refused)
             await ReleaseIfUnusedAsync(call, command.EntityId, reference);
-        reply.OrThrow();
+        return reply.OrThrow();
     }
 
     private static async Task ReleaseIfUnusedAsync(Call call, EntityId id, string reference)

@@ -8,8 +8,11 @@ namespace Growr.Features.Payments;
 /// <param name="Reference">The bank's reference for the deposit. Each counts once.</param>
 /// <param name="AgentId">The person whose cash it was, also one who has left; by default yourself.</param>
 /// <param name="ValueDate">The day of the deposit; by default the business date. Not in the future.</param>
+/// <param name="ReusesReference">True if other money by bank rightly has this reference. It needs `valueDate`. The same
+/// amount on the same day is still refused.</param>
 [Needs(Act.CollectCash), Essential]
-internal sealed record DepositCash(Money Amount, string Reference, ActorId? AgentId = null, DateOnly? ValueDate = null)
+internal sealed record DepositCash(
+    Money Amount, string Reference, ActorId? AgentId = null, DateOnly? ValueDate = null, bool ReusesReference = false)
     : Command<CashFloatOf>
 {
     protected override async Task<CashFloatOf> RunAsync(Call call)
@@ -23,12 +26,14 @@ internal sealed record DepositCash(Money Amount, string Reference, ActorId? Agen
             && !await call.Node.Entities.HasDone(call.FloatOf(person), call.Command))
             throw new RefusedError(fault);
         var collected = (await CashMovements.ReadAsync(call)).NetOf(person, Amount.Currency);
-        var proposal = await call.EnterDatedAsync(reference, ValueDate, (today, needsApproval) =>
+        Money? reusing = ReusesReference ? Amount : null;
+        var proposal = await call.EnterDatedAsync(reference, ValueDate, reusing, (today, needsApproval) =>
             new CashFloatCommands.DepositCash(CashFloat.IdOf(tenant, person), call.Command, call.User,
                 call.NewId("deposit"), Amount, reference, today, collected)
             {
                 ValueDate = ValueDate,
                 NeedsApproval = needsApproval,
+                SharesReference = ReusesReference,
             });
         var floats = await (await CashMovements.ReadAsync(call)).OfAsync(person);
         return floats.First(one => one.Held.Currency == Amount.Currency) with { ProposalId = proposal };

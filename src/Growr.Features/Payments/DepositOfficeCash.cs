@@ -7,9 +7,11 @@ namespace Growr.Features.Payments;
 /// <param name="Amount">The amount, more than zero and at most what the office has got and not brought back.</param>
 /// <param name="Reference">The bank's reference for the deposit. Each counts once.</param>
 /// <param name="ValueDate">The day of the deposit; by default the business date. Not in the future.</param>
+/// <param name="ReusesReference">True if other money by bank rightly has this reference. It needs `valueDate`. The same
+/// amount on the same day is still refused.</param>
 [Needs(Act.MoveLoans)]
-internal sealed record DepositOfficeCash(Money Amount, string Reference, DateOnly? ValueDate = null)
-    : Command<OfficeCash>
+internal sealed record DepositOfficeCash(
+    Money Amount, string Reference, DateOnly? ValueDate = null, bool ReusesReference = false) : Command<OfficeCash>
 {
     protected override async Task<OfficeCash> RunAsync(Call call)
     {
@@ -24,12 +26,14 @@ internal sealed record DepositOfficeCash(Money Amount, string Reference, DateOnl
         foreach (var sum in collected.SumsIn(await call.Node.ListsAsync(call.OwnTenant)))
             if (sum.Amount.Currency == Amount.Currency)
                 got += sum.Direction.Signed(sum.Amount);
-        var proposal = await call.EnterDatedAsync(reference, ValueDate, (today, needsApproval) =>
+        Money? reusing = ReusesReference ? Amount : null;
+        var proposal = await call.EnterDatedAsync(reference, ValueDate, reusing, (today, needsApproval) =>
             new CashFloatCommands.DepositCash(
                 call.FloatOf(null), call.Command, call.User, call.NewId("deposit"), Amount, reference, today, got)
             {
                 ValueDate = ValueDate,
                 NeedsApproval = needsApproval,
+                SharesReference = ReusesReference,
             });
         return await OfficeCash.ReadAsync(call, Amount.Currency) with { ProposalId = proposal };
     }

@@ -18,8 +18,8 @@ namespace Growr.Features.Payments;
 /// By default it is the office.</param>
 /// <param name="HeldFor">Only for HELD: why the money is held.</param>
 /// <param name="HeldKey">Only for HELD_PAYOUT: key of the entry in `heldMoney` whose money has left.</param>
-/// <param name="ReusesReference">Only for HELD: true if other money by bank rightly has this reference. The same amount
-/// on the same day is still refused.</param>
+/// <param name="ReusesReference">Only for TRANSFER and HELD: true if other money by bank rightly has this reference.
+/// The same amount on the same day is still refused.</param>
 [Needs(Act.MoveLoans)]
 internal sealed record ProposeManualEntry(
     CashEntryKind Kind, PaymentRail Account, Money Amount, string Reference, DateOnly ValueDate, PaymentRail? To = null,
@@ -33,8 +33,8 @@ internal sealed record ProposeManualEntry(
             HeldFor = HeldFor,
             HeldKey = HeldKey,
         };
-        if (ReusesReference && Kind != CashEntryKind.Held)
-            throw RefusedError.Invalid("reusesReference", "Leave this out: it is only for money that is held.");
+        if (ReusesReference && Kind is not (CashEntryKind.Transfer or CashEntryKind.Held))
+            throw RefusedError.Invalid("reusesReference", "Leave this out: it is only for transfers and held money.");
         if (Kind >= CashEntryKind.Held || HeldFor is not null || HeldKey is not null)
             call.Node.Release.Require(Releases.Sixth);
         if (facts.CanHaveHolder() || HolderId is not null)
@@ -51,7 +51,7 @@ internal sealed record ProposeManualEntry(
         if (Kind == CashEntryKind.Held)
             await Holding.ProposeAsync(call, propose, ReusesReference);
         else if (Kind == CashEntryKind.Transfer)
-            await call.EnterSlipAsync(facts.Reference, propose);
+            await call.ProposeSlipAsync(propose, ReusesReference);
         else
             (await call.Node.Entities.Send(propose)).OrThrow();
         return await CashBook.EntryAsync(call, propose.EntityId, propose.Key);

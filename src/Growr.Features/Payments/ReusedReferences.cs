@@ -40,6 +40,10 @@ internal sealed record Reuse(string Holder, ReferenceUse Use)
     /// <summary>The rail on which it claims the proof.</summary>
     public string Rail { get; init; } = $"{PaymentRail.Bank}";
 
+    /// <exception cref="RefusedError">VALIDATION: no day was named.</exception>
+    public static DateOnly DayOf(DateOnly? valueDate) => valueDate ?? throw RefusedError.Invalid(
+        "valueDate", "Give the day in the statement. It tells this payment from others with the same reference.");
+
     public static Reuse OfPayment(
         EntityId payment, PaymentRail rail, string proof, Money amount, Money? transferTotal, DateOnly on) => new(
         $"{payment}",

@@ -7,17 +7,22 @@ namespace Growr.Features.Payments;
 /// <param name="Amount">The amount, more than zero.</param>
 /// <param name="Reference">The bank's reference for the withdrawal. Each counts once.</param>
 /// <param name="ValueDate">The day it was drawn; by default the business date. Not in the future.</param>
+/// <param name="ReusesReference">True if other money by bank rightly has this reference. It needs `valueDate`. The same
+/// amount on the same day is still refused.</param>
 [Needs(Act.MoveLoans)]
-internal sealed record WithdrawCash(Money Amount, string Reference, DateOnly? ValueDate = null) : Command<OfficeCash>
+internal sealed record WithdrawCash(
+    Money Amount, string Reference, DateOnly? ValueDate = null, bool ReusesReference = false) : Command<OfficeCash>
 {
     protected override async Task<OfficeCash> RunAsync(Call call)
     {
         var reference = Input.Words(Reference);
-        var proposal = await call.EnterDatedAsync(reference, ValueDate, (today, needsApproval) =>
+        Money? reusing = ReusesReference ? Amount : null;
+        var proposal = await call.EnterDatedAsync(reference, ValueDate, reusing, (today, needsApproval) =>
             new CashFloatCommands.WithdrawCash(call.FloatOf(null), call.Command, call.User, call.NewId("withdrawal"),
                 Amount, reference, today, ValueDate)
             {
                 NeedsApproval = needsApproval,
+                SharesReference = ReusesReference,
             });
         return await OfficeCash.ReadAsync(call, Amount.Currency) with { ProposalId = proposal };
     }

@@ -79,10 +79,15 @@ internal sealed class StatementDesk(GrowrNode node)
     {
         var matched = found.Entries.Where(one => one.Outcome == ReconciledAs.Matched).Select(one => one.Booked!.Key)
             .ToHashSet();
-        foreach (var entry in await CashBook.AllAsync(node, caller.Tenant))
-            if (entry.IsUnseen() && entry.By != caller.User && matched.Contains(entry.Key))
-                (await node.Entities.Send(new CashFloatCommands.ConfirmDeposit(CashFloat.IdOf(caller.Tenant, entry.By),
-                    new(Ids.NewRandom()), caller.User, entry.Facts.Reference))).OrThrow();
+        var book = await CashBook.AllAsync(node, caller.Tenant);
+        foreach (var entry in book.Where(one => one.IsUnseen() && one.By != caller.User && matched.Contains(one.Key)))
+        {
+            var seen = new CashFloatCommands.ConfirmDeposit(
+                CashFloat.IdOf(caller.Tenant, entry.By), new(Ids.NewRandom()), caller.User, entry.Facts.Reference);
+            // Older members of a cluster know no key, and no two deposits with one reference.
+            (await node.Entities.Send(node.Release.Needs(Releases.Sixth) ? seen with { Key = entry.Key } : seen))
+                .OrThrow();
+        }
     }
 
     private async Task<ImmutableArray<BalanceCheck>> BalancesAsync(

@@ -60,6 +60,21 @@ public sealed class ReusedReferenceTests
         };
     }
 
+    [Theory]
+    [InlineData(null, "first")]
+    [InlineData("second", "second")]
+    public void Of_two_deposits_with_one_reference_only_one_is_confirmed(string? key, string seen)
+    {
+        var id = CashFloat.IdOf(new TenantId("coop"), new ActorId("agent"));
+        var first = new CashFloatCommands.DepositCash(id, Next(), Admin, "first", Kes(300), "CASH", Today, Kes(900));
+        var second = first with { CommandId = Next(), DepositKey = "second", SharesReference = true };
+
+        var book = CashFloat.Empty(id).After(first).After(second)
+            .After(new CashFloatCommands.ConfirmDeposit(id, Next(), Admin, "CASH") { Key = key });
+
+        Assert.Equal(seen, book.Entries.Single(entry => entry.SeenBy is not null).Key);
+    }
+
     [Fact]
     public void A_cheque_that_bounces_and_is_presented_again_matches_three_lines()
     {

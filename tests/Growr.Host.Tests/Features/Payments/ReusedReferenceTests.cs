@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Payments;
 using Growr.Actors.Statements;
 using Growr.Features.Core;
 using Growr.Features.Funding;
@@ -80,6 +81,30 @@ public sealed class ReusedReferenceTests(LedgerHouse house)
         await lender.DoAsync(new Refund(lender.Project, back));
         await lender.DoAsync(new Refund(second.ProjectKey, back with { ReusesReference = true }));
         await AssertMatchesAsync("FT9", (house.Today, -800));
+    }
+
+    [Fact]
+    public async Task Cash_and_the_offices_own_transfers_repeat_a_reference_but_not_with_one_amount_and_day()
+    {
+        var lender = await house.FoundAsync();
+        var today = house.Today;
+        var withdrawal = new WithdrawCash(Kes("900"), "COUNTER1", today);
+        var deposit = new DepositOfficeCash(Kes("300"), "COUNTER1", today, ReusesReference: true);
+        var sweep = new ProposeManualEntry(
+            CashEntryKind.Transfer, PaymentRail.MobileMoney, Kes("70"), "COUNTER1", today, PaymentRail.Bank);
+        await lender.DoAsync(withdrawal);
+        await RefusesAsync(Codes.Duplicate, lender.DoAsync(deposit with { ReusesReference = false }));
+        await RefusesAsync(Codes.Validation, lender.DoAsync(deposit with { ValueDate = null }));
+        await RefusesAsync(Codes.Duplicate, lender.DoAsync(sweep));
+
+        await lender.DoAsync(withdrawal with { Amount = Kes("500"), ReusesReference = true });
+        await lender.DoAsync(deposit);
+        var proposed = await lender.DoAsync(sweep with { ReusesReference = true });
+        await lender.DoAsync(new ConfirmCashEntry(proposed.Key), lender.SecondAdmin);
+
+        await RefusesAsync(Codes.Duplicate, lender.DoAsync(deposit));
+        await RefusesAsync(Codes.Duplicate, lender.DoAsync(sweep with { ReusesReference = true }));
+        await AssertMatchesAsync("COUNTER1", (today, -900), (today, -500), (today, 300), (today, 70));
     }
 
     private async Task AssertMatchesAsync(string reference, params (DateOnly On, int Amount)[] lines)

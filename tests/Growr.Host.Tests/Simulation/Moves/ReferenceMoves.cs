@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Payments;
 using Growr.Features.Payments;
 
 namespace Growr.Host.Tests.Simulation;
@@ -38,6 +39,22 @@ internal static class ReferenceMoves
             await office.AgreeAsync(new ReversePayment(cheque.Key[office], "Bounced", false, again.On));
             await office.DoAsync(EntryOf(office, borrower, again));
         });
+    }
+
+    [Move]
+    public static async Task FillPaybillByStandingOrderAsync(Play play)
+    {
+        const string Order = "SWEEP77X";
+        if (play.World.HasLine(Order, play.Today))
+            return;
+        var slip = play.World.Move(Purse.Bank, Purse.Paybill, 1_000, play.Today, Order);
+        play.Tell($"A standing order moves {slip.Amount:N2} from the bank to the paybill.");
+        var transfer = new ProposeManualEntry(CashEntryKind.Transfer, PaymentRail.Bank, slip.Amount.Kes(), Order,
+            slip.On, PaymentRail.MobileMoney, ReusesReference: true);
+        await play.BothAsync(async office =>
+            await office.DoAsync(new ConfirmCashEntry((await office.DoAsync(transfer)).Key), office.Second));
+        if (await play.Careless.TryAsync(transfer) is not null)
+            throw new FailedCheckException("a duplicate", $"{Order} of {slip.On:O} counts twice");
     }
 
     private static AddRepayment EntryOf(Office office, Borrower from, Slip slip) => new(
