@@ -45,6 +45,12 @@ internal enum Notice
     /// <summary>To an organization's admins: it has stopped here, to go on at another node.</summary>
     OrganizationMoved,
 
+    /// <summary>To an organization's admins: it gets no more copies.</summary>
+    CopiesStopped,
+
+    /// <summary>To its admins and the operators: an organization seems to work at another node too.</summary>
+    LaterHostSeen,
+
     /// <summary>To an organization's admins and investors: its approval policy is weaker than before.</summary>
     PolicyRelaxed,
 
