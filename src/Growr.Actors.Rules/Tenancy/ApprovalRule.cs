@@ -19,7 +19,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         DismissingSpend = new(Approvers.TwoPersons),
         ConnectingWallet = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
         ConnectingProvider = new(Approvers.OneAdmin),
-        // The other policies refuse it, and want a confirmation that the statement is complete.
+        // Only the sole decisions of earlier releases have it.
         ResumingWithoutProof = new(Approvers.OneAdmin),
         AssigningArrival = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
         SettingRate = new(Approvers.TwoPersons),
@@ -51,6 +51,8 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         ConfirmingAccount = new(Approvers.OneAdmin),
         SendingCopies = new(Approvers.TwoPersons),
         MovingOrganization = new(Approvers.TwoPersons),
+        StoppingCopies = new(Approvers.TwoPersons),
+        StayingAtHost = new(Approvers.TwoPersons),
         SigningInvestment = new(Approvers.TwoPersons),
         ChangingAccount = new(Approvers.TwoPersons),
         RelaxingPolicy = new(Approvers.TwoPersons);
