@@ -9,7 +9,8 @@ namespace Growr.Features.Payments;
 /// <summary>
 /// Enters money that has arrived, with its proof. It counts at once, from its value date; for a date in the past, late
 /// charges since then are taken back. By BITCOIN, LIGHTNING or ROOTSTOCK it counts once a second admin has confirmed it
-/// with `confirmRepayment`. So does an entry that looks like mobile money that the node has posted.
+/// with `confirmRepayment`. So does an entry that looks like mobile money that the node has posted. Except under BASIC,
+/// so does money of a divided transfer whose first part another person has entered, or is over 12 hours old.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Amount">The amount, more than zero.</param>
@@ -55,7 +56,8 @@ internal sealed record AddRepayment(
         };
         return await call.Get<HandEntries>().EnterAsync(call, money, async () =>
         {
-            var isDoubted = await call.Get<HandEntries>().IsDoubtedAsync(call, money);
+            var isDoubted = await call.Get<HandEntries>().IsDoubtedAsync(call, money)
+                || (reported is null && await call.Get<UndividedTransfers>().NeedsApprovalAsync(call, money));
             if (isDoubted)
                 call.Node.Release.Require(Releases.Fifth);
             (await call.Node.Payments.Send(

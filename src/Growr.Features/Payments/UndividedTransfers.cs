@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 
 namespace Growr.Features.Payments;
@@ -59,6 +60,25 @@ internal sealed class UndividedTransfers(GrowrNode node, AccountsStore store)
             throw new RefusedError(fault);
     }
 
+    /// <summary>
+    /// Whether a repayment takes what a finished division has left, which is held for others. Under BASIC that needs
+    /// no approval, because released programs do it, and one person can hold both accounts there anyway.
+    /// </summary>
+    public async Task<bool> NeedsApprovalAsync(Call call, HandEntry.Incoming money)
+    {
+        if (call.Organization.ApprovalPolicy == ApprovalPolicy.Basic || money is { TransferTotal: null, Reuse: null })
+            return false;
+        if (await FindAsync(ProofIds.Of(call.Tenant, $"{money.Rail}", money.Proof), money.On)
+            is not { IsIncoming: true, IsReported: false } transfer)
+            return false;
+        // A part that does not fit is refused at once.
+        if (money.TransferTotal is { } total && (total != transfer.Total || transfer.RestFault(money.Amount) is not null
+            || transfer.Parts.Any(part => part.LoanKey == money.For.LoanKey)))
+            return false;
+        var first = (await node.Payments.Find(call.Tenant, transfer.Parts[0].PaymentKey))!;
+        return first.Facts.By != call.User || call.Now - first.AddedAt > DivisionLength;
+    }
+
     private async Task<IEnumerable<JointTransfer>> AllAsync(TenantId tenant, IReadOnlyCollection<CashEntry> book)
     {
         var proofs = await store.ReadAsync(new(Select, tenant.Value), row => EntityId.Parse(row.GetString(0)));
@@ -81,6 +101,8 @@ internal sealed class UndividedTransfers(GrowrNode node, AccountsStore store)
 
     private Task<ImmutableArray<CashEntry>> OfficeBookAsync(TenantId tenant) =>
         CashBook.OfAsync(node, CashFloat.IdOf(tenant, CashFloat.Office));
+
+    private static readonly TimeSpan DivisionLength = TimeSpan.FromHours(12);
 
     private const string Select = """SELECT "Id" FROM undivided_transfers WHERE "TenantId" = @p1""";
     private const string Delete = """DELETE FROM undivided_transfers WHERE "Id" = @p1""";

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
+using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
 using Growr.Features.Core;
 using Growr.Features.Exports;
@@ -8,6 +9,7 @@ using Growr.Features.Funding;
 using Growr.Features.Payments;
 using Growr.Features.Statements;
 using Growr.Host.Tests.Features.Accounting;
+using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Support;
 using Growr.Web.Portals;
 using static Growr.Actors.Accounting.LedgerAccount;
@@ -49,6 +51,28 @@ public sealed class HeldMoneyTests(LedgerHouse house)
 
         async Task<IEnumerable<object?>> AccountsAsync(ExportForm form) =>
             (await house.ExportAsync("balances", first, house.MonthEnd, form)).Intersect([2020, 2050]);
+    }
+
+    [Fact]
+    public async Task Under_STRICT_one_admin_cannot_give_the_rest_of_a_finished_division_to_a_loan()
+    {
+        var part = await DivideAsync() with { Amount = Kes("1000") };
+        var second = part with { LoanKey = await Lender.LendAsync(await Lender.BorrowerAsync()) };
+        var friends = part with { LoanKey = await Lender.LendAsync(await Lender.BorrowerAsync()) };
+        await Lender.ChooseAsync(ApprovalPolicy.Strict);
+        Assert.Equal(PaymentStatus.Confirmed, (await Lender.DoAsync(second)).Status);
+
+        var ofAnotherAdmin = await Lender.DoAsync(friends, Lender.SecondAdmin);
+        await house.PassDayAsync();
+        var ofNextDay = await Lender.DoAsync(friends);
+        var withoutTotal = await Lender.DoAsync(friends with { TransferTotal = null, ReusesReference = true });
+
+        Assert.All([ofAnotherAdmin, ofNextDay, withoutTotal], paid => Assert.Equal(PaymentStatus.Pending, paid.Status));
+        await RefusesAsync(Codes.Duplicate, Lender.DoAsync(friends with { Amount = Kes("4761") }));
+        await RefusesAsync(Codes.Forbidden, Lender.DoAsync(new ConfirmRepayment(ofNextDay.Key, Proof: "FT1")));
+        Assert.Equal(-4_760, await house.BalanceAsync(Held, house.Today));
+        await Lender.DoAsync(new ConfirmRepayment(ofNextDay.Key, Proof: "FT1"), Lender.SecondAdmin);
+        Assert.Equal(-3_760, await house.BalanceAsync(Held, house.Today));
     }
 
     [Fact]

@@ -34,7 +34,9 @@ internal static class TransferMoves
             await RepaymentMoves.ReverseAsync(careless, wrong.Key);
             Assert.Contains((await careless.AskAsync(new ListUndividedTransfers())).Edges,
                 edge => edge.Node.Proof == slip.Reference && edge.Node.Rest == secondShare.Kes());
-            await careless.DoAsync(PartOf(careless, second, secondShare, slip));
+            var part = await careless.DoAsync(PartOf(careless, second, secondShare, slip));
+            if (part.Status == PaymentStatus.Pending)
+                await careless.DoAsync(new ConfirmRepayment(part.Key, Proof: slip.Reference), careless.Second);
         });
     }
 
