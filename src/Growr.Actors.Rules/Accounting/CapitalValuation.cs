@@ -26,7 +26,7 @@ internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack,
         var deposits = In(Math.Min(loans.Lost, loans.Deposits) - used);
         if (account is null)
             return new(none, none, cashBack, own, deposits, none);
-        var (then, sums) = loans.AsSums(on, own.Currency).Rewind(account);
+        var (then, sums) = loans.AsSums(on, own.Currency).Rewind(account with { Missing = account.Missing?.Gone() });
         sums = sums with { Past = shared?.Sums };
         // A junior investor's profit is owed even while it is lent again.
         var lines = RepaymentPlan.AtBookValue(then, on, sums).Lines
@@ -35,7 +35,7 @@ internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack,
             .Where(line => line.Tranche == Tranche.Senior || line.IntentId is not null).ToList();
         var lost = Sum(lines.Select(line => Money.Min(line.Lost, line.Principal)));
         var yield = Sum(lines.Select(line => line.Expected - line.Principal)) + lost;
-        // The rest of the debt is yield. LIMIT: cash that other projects have used has no days, and stays in capital.
+        // The rest of the debt is yield.
         var debt = Sum(lines.Select(line =>
             Money.Min(line.CostDebt ?? none, Money.Max(none, line.Principal - line.Lost))));
         return new(yield, lost, cashBack, own + Sum(Passed(then, on)), deposits, debt);

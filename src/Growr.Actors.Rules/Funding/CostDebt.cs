@@ -15,10 +15,9 @@ public static class CostDebt
     public static RepaymentPlan PlanOf(FundingView account, DateOnly asOf, LoanSums loans)
     {
         var plan = RepaymentPlan.Of(account, asOf, loans);
-        if (account.Missing is not { } missing || !missing.IsOwedOn(loans.On) || !missing.Total().IsPositive)
+        if (account.Missing?.Gone() is not { } missing || !missing.IsOwedOn(loans.On) || !missing.Lost().IsPositive)
             return plan;
-        // Cash that other projects have used is not there either.
-        var gone = LinesWith(missing.Changes.Add(new(loans.On, missing.UsedByOthers)));
+        var gone = LinesWith(missing.Changes);
         var writtenOff = LinesWith(WrittenOff(account, loans.On));
         return plan with { Lines = [.. plan.Lines.Select((line, at) => WithDebt(line, gone[at], writtenOff[at]))] };
 
@@ -40,14 +39,14 @@ public static class CostDebt
         return Of(account, loans) - Of(after, loans);
     }
 
-    public static Refusal NothingToWriteOff => Refuse(Codes.IllegalState,
-        "This project has no debt for costs that can be written off. Cash that other projects have used is not lost.");
+    public static Refusal NothingToWriteOff => Refuse(Codes.IllegalState, "This project has no debt for costs.");
 
     internal static Decision<IFundingEvent> WriteOff(
         FundingAccount account, MissingCashCommands.WriteOffLostCash command, EventMeta meta)
     {
-        var (view, loans) = (account.View(), command.Loans!);
-        var lostCash = Money.Min(command.LostCash, view.MissingOrNone().Lost());
+        var view = account.View();
+        var loans = command.Loans!;
+        var lostCash = Money.Min(command.LostCash, view.MissingOrNone().Gone().Lost());
         var debt = ToWriteOff(view, loans, lostCash);
         return debt.IsPositive
             ? Accept<IFundingEvent>(
@@ -62,7 +61,7 @@ public static class CostDebt
             yield break;
         var lost = Money.Zero(account.Currency);
         var written = lost;
-        foreach (var change in account.MissingOrNone().Changes)
+        foreach (var change in account.MissingOrNone().Gone().Changes)
         {
             lost += change.Amount;
             var now = Money.Min(lost, change.On <= writtenOn ? limit : written);
@@ -76,8 +75,10 @@ public static class CostDebt
         var debt = line.Tranche == Tranche.Senior
             ? gone.Lost - writtenOff.Lost
             : (gone.LostCash - writtenOff.LostCash) ?? gone.LostCash;
-        if (OwnIncome.IsOwn(line) || debt is not { IsPositive: true } owed)
+        if (OwnIncome.IsOwn(line))
             return line;
+        if (debt is not { IsPositive: true } owed)
+            return line with { Lost = Money.Max(line.Lost, gone.Lost) };
         var notLost = Money.Min(owed, gone.Lost);
         return line with { Lost = gone.Lost - notLost, CostDebt = owed, ProfitOwed = owed - notLost };
     }

@@ -214,7 +214,8 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         ProposedEntryEvents.EntryRejected e =>
             this with { Proposed = Proposed.RemoveAll(one => one.Row.Key == e.FundingKey) },
         DepositsUsed e => this with { Balance = Balance with { DepositsUsed = e.Amount } },
-        MissingCashEvents.MissingCashNoted e => this with { Missing = e.Difference.Plus(Missing?.Changes ?? []) },
+        MissingCashEvents.MissingCashNoted e =>
+            this with { Missing = e.Difference.Plus(Missing?.Changes ?? []).PlusUses(Missing?.Uses ?? []) },
         MissingCashEvents.LostCashWrittenOff e =>
             this with { CostWriteOffs = [.. CostWriteOffs ?? [], new(e.On, e.LostCash)] },
         AccountClosed => this with

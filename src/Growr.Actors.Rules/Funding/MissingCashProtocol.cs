@@ -19,11 +19,24 @@ public sealed record MissingCash(ImmutableArray<DatedAmount> Changes, Money Used
     [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateOnly? OwedFrom { get; init; }
 
+    /// <summary>
+    /// The days on which other projects have used its cash for their missing cash, and below zero have brought it
+    /// back. Null for none, and for a project that has had no investors.
+    /// </summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<DatedAmount>? Uses { get; init; }
+
     public static MissingCash None(Currency currency) => new([], Money.Zero(currency));
 
     public Money Lost() => Changes.Aggregate(Money.Zero(UsedByOthers.Currency), (sum, change) => sum + change.Amount);
 
     public Money Total() => Lost() + UsedByOthers;
+
+    /// <summary>As the debt for costs counts it: cash that other projects have used is gone too.</summary>
+    public MissingCash Gone() => None(UsedByOthers.Currency).Plus(Changes.Concat(Uses ?? [])) with
+    {
+        OwedFrom = OwedFrom,
+    };
 
     public bool IsOwedOn(DateOnly day) => day >= OwedFrom;
 
@@ -34,26 +47,31 @@ public sealed record MissingCash(ImmutableArray<DatedAmount> Changes, Money Used
         UsedByOthers = Money.Zero(UsedByOthers.Currency),
     };
 
-    public MissingCash Plus(IEnumerable<DatedAmount> more) => this with
-    {
-        Changes =
-        [
-            .. from change in Changes.Concat(more)
-               group change.Amount by change.On into day
-               let sum = day.Aggregate((total, amount) => total + amount)
-               where !sum.IsZero
-               orderby day.Key
-               select new DatedAmount(day.Key, sum),
-        ],
-    };
+    public MissingCash Plus(IEnumerable<DatedAmount> more) => this with { Changes = ByDay(Changes.Concat(more)) };
+
+    public MissingCash PlusUses(IEnumerable<DatedAmount> more) =>
+        this with { Uses = ByDay(more.Concat(Uses ?? [])) is [_, ..] some ? some : null };
 
     /// <summary>The changes that lead from an earlier state to this one; null if the two are the same.</summary>
     public MissingCash? Since(MissingCash earlier)
     {
-        var difference = Plus(earlier.Changes.Select(change => change with { Amount = -change.Amount }));
-        var isSame = difference.Changes.IsEmpty && (UsedByOthers, OwedFrom) == (earlier.UsedByOthers, earlier.OwedFrom);
+        var difference = Plus(earlier.Changes.Select(Undone)).PlusUses((earlier.Uses ?? []).Select(Undone));
+        var isSame = difference is { Changes.IsEmpty: true, Uses: null }
+            && UsedByOthers == earlier.UsedByOthers && OwedFrom == earlier.OwedFrom;
         return isSame ? null : difference;
     }
+
+    private static DatedAmount Undone(DatedAmount change) => change with { Amount = -change.Amount };
+
+    private static ImmutableArray<DatedAmount> ByDay(IEnumerable<DatedAmount> changes) =>
+    [
+        .. from change in changes
+           group change.Amount by change.On into day
+           let sum = day.Aggregate((total, amount) => total + amount)
+           where !sum.IsZero
+           orderby day.Key
+           select new DatedAmount(day.Key, sum),
+    ];
 }
 
 public static class MissingCashCommands
@@ -76,7 +94,7 @@ public static class MissingCashCommands
 
 public static class MissingCashEvents
 {
-    /// <summary>The changes are added to the earlier ones; the cash that others use replaces theirs.</summary>
+    /// <summary>Changes and uses are added to the earlier ones; the other fields replace theirs.</summary>
     [Since(Releases.Fifth)]
     public sealed record MissingCashNoted(EventMeta Meta, ProjectKey ProjectKey, MissingCash Difference)
         : IFundingEvent;

@@ -50,9 +50,12 @@ public static class MissingCashShares
             if (!unshared.IsZero)
                 unshared -= Bear(tallies, day, PartsOf(unshared, tallies));
             Repay(tallies, day);
+            NoteUses(tallies, day);
         }
         DateOnly? owedFrom = projects.Exists(project => project.Stakes is not null) ? firstOpenOn : null;
-        return [.. tallies.Zip(UsedByOthers(tallies), (tally, used) => tally.Result(used, owedFrom))];
+        var overdrawn = Sum(tallies.Select(tally => AtLeastZero(-tally.CashToday)));
+        var usedToday = UsedByOthers(overdrawn, tallies, tally => tally.CashToday);
+        return [.. tallies.Zip(usedToday, (tally, used) => tally.Result(used, owedFrom))];
     }
 
     private static Money Bear(List<Tally> tallies, DateOnly day, IReadOnlyList<Money> parts)
@@ -72,11 +75,20 @@ public static class MissingCashShares
         Bear(tallies, day, [.. taken.Zip(Split(Sum(taken), owed), (more, less) => more - less)]);
     }
 
-    private static List<Money> UsedByOthers(List<Tally> tallies)
+    // A bounce or a late entry of capital can overdraw a past day too, but that is not a cost.
+    private static void NoteUses(List<Tally> tallies, DateOnly day)
     {
-        var overdrawn = Sum(tallies.Select(tally => AtLeastZero(-tally.CashToday)));
-        var own = SplitUpTo(overdrawn, tallies.ConvertAll(tally => tally.OwnPartOf(tally.CashToday)));
-        var rest = SplitUpTo(overdrawn - Sum(own), [.. tallies.Zip(own, (tally, used) => tally.CashToday - used)]);
+        var overdrawn = Sum(tallies.Select(tally => AtLeastZero(Money.Min(-tally.Cash, tally.Borne))));
+        foreach (var (tally, used) in tallies.Zip(UsedByOthers(overdrawn, tallies, one => one.Cash)))
+            tally.NoteUsed(day, used);
+    }
+
+    private static List<Money> UsedByOthers(Money overdrawn, List<Tally> tallies, Func<Tally, Money> cashOf)
+    {
+        if (overdrawn.IsZero)
+            return tallies.ConvertAll(_ => overdrawn);
+        var own = SplitUpTo(overdrawn, tallies.ConvertAll(tally => tally.OwnPartOf(cashOf(tally))));
+        var rest = SplitUpTo(overdrawn - Sum(own), [.. tallies.Zip(own, (tally, used) => cashOf(tally) - used)]);
         return [.. own.Zip(rest, (first, second) => first + second)];
     }
 
@@ -114,12 +126,14 @@ public static class MissingCashShares
         private readonly ILookup<DateOnly, Money> _payments;
         private readonly DateOnly _lastOfInvestorsOn;
         private readonly List<DatedAmount> _shares;
-        private Money _fromLoans, _own, _invested;
+        private readonly List<DatedAmount> _uses;
+        private Money _fromLoans, _own, _invested, _used;
         private bool _hadInvestors, _hadSenior, _hasInvestors;
 
         public Tally(Project project, DateOnly firstOpenOn)
         {
-            (_account, _stakes) = (project.Account, project.Stakes);
+            _account = project.Account;
+            _stakes = project.Stakes;
             _entries = _account.Rows.Where(InvestorClaim.Counts).Select(entry => entry.Row)
                 .ToLookup(row => OpenDay(InvestorClaim.DayOf(row), firstOpenOn));
             _payments = ByOpenDay(project.Payments, firstOpenOn);
@@ -127,6 +141,8 @@ public static class MissingCashShares
             _fromLoans = _own = _invested = Capital = None;
             _shares = [.. _account.MissingOrNone().Changes.Where(change => change.On < firstOpenOn)];
             Borne = _shares.Aggregate(None, (sum, share) => sum + share.Amount);
+            _uses = [.. (_account.Missing?.Uses ?? []).Where(use => use.On < firstOpenOn)];
+            _used = _uses.Aggregate(None, (sum, use) => sum + use.Amount);
         }
 
         public Money Borne { get; private set; }
@@ -167,10 +183,18 @@ public static class MissingCashShares
             Borne += share;
         }
 
+        /// <summary>Notes all of its cash that other projects are using at the end of a day.</summary>
+        public void NoteUsed(DateOnly day, Money used)
+        {
+            if (_stakes is not null && used != _used)
+                _uses.Add(new(day, used - _used));
+            _used = used;
+        }
+
         public MissingCash Result(Money usedByOthers, DateOnly? owedFrom)
         {
-            var missing = new MissingCash([], usedByOthers).Plus(_shares);
-            var isAnyMissing = !missing.Changes.IsEmpty || usedByOthers.IsPositive;
+            var missing = new MissingCash([], usedByOthers).Plus(_shares).PlusUses(_uses);
+            var isAnyMissing = !missing.Changes.IsEmpty || missing.Uses is not null || usedByOthers.IsPositive;
             return missing with { OwedFrom = _account.Missing?.OwedFrom ?? (isAnyMissing ? owedFrom : null) };
         }
 

@@ -48,6 +48,10 @@ public static class BookKeys
     public static string LostCash(ProjectKey project, long seq, DateOnly on) =>
         $"{LostCashOf(project)}{Padded(seq)}/{on:O}";
 
+    public static string UsedCashOf(ProjectKey project) => $"u/{project}/";
+    public static string UsedCash(ProjectKey project, long seq, DateOnly on) =>
+        $"{UsedCashOf(project)}{Padded(seq)}/{on:O}";
+
     public static string CashOwedFrom(ProjectKey project) => $"o/{project}/from";
     public static string CostWriteOffsOf(ProjectKey project) => $"w/{project}/";
     public static string CostWriteOff(ProjectKey project, long seq) => $"{CostWriteOffsOf(project)}{Padded(seq)}";

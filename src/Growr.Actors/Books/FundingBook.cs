@@ -28,6 +28,8 @@ public sealed class FundingBook : IBook
     {
         foreach (var (on, amount) in noted.Difference.Changes)
             yield return new(BookKeys.LostCash(noted.ProjectKey, seq, on), Record(noted, amount, on));
+        foreach (var (on, amount) in noted.Difference.Uses ?? [])
+            yield return new(BookKeys.UsedCash(noted.ProjectKey, seq, on), Record(noted, amount, on));
         if (noted.Difference.OwedFrom is { } from)
             yield return new(BookKeys.CashOwedFrom(noted.ProjectKey), new() { ["on"] = Rows.Value(from), ["v"] = 1 });
     }

@@ -31,7 +31,8 @@ internal sealed class PastCapital(BookingCalendar calendar, OtherPostings others
     private FundingView WithLostCashOn(FundingView account, DateOnly day)
     {
         var project = account.ProjectKey;
-        var lost = MissingCash.None(account.Currency).Plus(Amounts(BookKeys.LostCashOf(project)));
+        var lost = MissingCash.None(account.Currency).Plus(Amounts(BookKeys.LostCashOf(project)))
+            .PlusUses(Amounts(BookKeys.UsedCashOf(project)));
         return account with
         {
             Missing = lost with { OwedFrom = Rows(BookKeys.CashOwedFrom(project)).LastOrDefault()?.Day("on") },

@@ -35,7 +35,7 @@ internal static class CostDebts
     }
 
     private static bool MayHaveDebt(FundingView account) =>
-        account.Missing is { OwedFrom: not null } missing && missing.Total().IsPositive;
+        account.Missing is { OwedFrom: not null } missing && missing.Gone().Lost().IsPositive;
 
     // A refund without an intent reaches the contracts of its source once the own capital there is used up.
     private static bool IsPartlyOwn(FundingView account, FundingRow refund) =>

@@ -19,7 +19,7 @@ internal sealed record WriteOffCostDebt(ProjectKey ProjectKey, string Reason) : 
         await call.AccountAsync(ProjectKey);
         var reason = Input.Words(Reason);
         await call.Get<ICashSharing>().ShareAsync(call.Tenant);
-        var lostCash = (await call.AccountAsync(ProjectKey)).MissingOrNone().Lost();
+        var lostCash = (await call.AccountAsync(ProjectKey)).MissingOrNone().Gone().Lost();
         await call.Get<Proposals>()
             .SubmitAsync(call, CostDebtProposal.Kind, ProjectKey.Value, new CostWriteOff(ProjectKey, lostCash, reason));
         return await RepeatAsync(call);

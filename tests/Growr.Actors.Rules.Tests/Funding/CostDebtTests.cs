@@ -68,13 +68,31 @@ public sealed class CostDebtTests
     }
 
     [Fact]
-    public void Cash_that_other_projects_have_used_is_owed_and_cannot_be_written_off()
+    public void Cash_that_other_projects_have_used_is_a_debt_in_the_accounts_and_can_be_written_off()
     {
         var project = Shared();
-        Spend(project, 0, usedByOthers: 6_000);
+        var missing = new MissingCash([], Kes(6_000)) { OwedFrom = On(0), Uses = [new(On(0), Kes(6_000))] };
+        project.Do(new MissingCashCommands.NoteMissingCash(Funds, Next(), ActorId.System, missing));
+        Assert.Equal((Kes(5_000), Kes(0)), (Plan(project).CostDebt, Plan(project).Lines[1].Lost));
+        Assert.Equal((Kes(5_000), Kes(0)), (Value().Debt, Value().Lost));
 
-        Assert.Equal(Kes(5_000), Plan(project).CostDebt);
-        Assert.Equal(Codes.IllegalState, project.CodeOf(WriteOff(project, 6_000)));
+        project.Do(WriteOff(project, 6_000));
+
+        Assert.Equal((Kes(0), Kes(5_000)), (Plan(project).CostDebt, Plan(project).Lines[1].Lost));
+        Assert.Equal((Kes(0), Kes(5_000)), (Value().Debt, Value().Lost));
+
+        CapitalValuation Value() => CapitalValuation.Of(project.View, default, Kes(0), 0, On(0), null);
+    }
+
+    [Fact]
+    public void Cash_is_used_from_the_day_of_an_overdraft_until_it_comes_back()
+    {
+        DatedAmount[] payments = [new(On(2), Kes(-100_000)), new(On(5), Kes(12_000))];
+
+        var shares = Shares(20_000, new(new TermsProject(Terms((360, 100))).View, payments), Of(Shared()));
+
+        Assert.Null(shares[0].Uses);
+        Assert.Equal([new(On(2), Kes(19_000)), new(On(5), Kes(-12_000))], shares[1].Uses!.Value);
     }
 
     [Theory]
@@ -127,7 +145,7 @@ public sealed class CostDebtTests
         Spend(project, 20_000);
         project.Do(WriteOff(project, 20_000));
         project.GoTo(2);
-        Note(project, Kes(0), new(On(0), Kes(20_000)), new(On(1), Kes(-15_000)), new(On(2), Kes(7_000)));
+        Note(project, new(On(0), Kes(20_000)), new(On(1), Kes(-15_000)), new(On(2), Kes(7_000)));
 
         Assert.Equal((Kes(7_000), Kes(4_000)), (Plan(project).CostDebt, Plan(project).Lines[1].Lost));
     }
@@ -246,12 +264,12 @@ public sealed class CostDebtTests
     }
 
     /// <summary>States all cash that is missing, as lost on day 0.</summary>
-    private static void Spend(TermsProject project, long shillings, long usedByOthers = 0) =>
-        Note(project, Kes(usedByOthers), new DatedAmount(On(0), Kes(shillings)));
+    private static void Spend(TermsProject project, long shillings) =>
+        Note(project, new DatedAmount(On(0), Kes(shillings)));
 
-    private static void Note(TermsProject project, Money usedByOthers, params DatedAmount[] changes) =>
+    private static void Note(TermsProject project, params DatedAmount[] changes) =>
         project.Do(new MissingCashCommands.NoteMissingCash(
-            Funds, Next(), ActorId.System, new([.. changes], usedByOthers) { OwedFrom = On(0) }));
+            Funds, Next(), ActorId.System, new([.. changes], Kes(0)) { OwedFrom = On(0) }));
 
     private static MissingCashCommands.WriteOffLostCash WriteOff(TermsProject project, long lostCash) =>
         new(Funds, Next(), Admin, Kes(lostCash), "We cannot pay.", project.Sums);

@@ -60,6 +60,8 @@ public sealed class FundingSamples : IJournalSamples
         new AccountClosed(Meta, P, Kes(0)),
         new MissingCashEvents.MissingCashNoted(Meta, P, new([new(new(2026, 7, 1), Kes(300))], Kes(20))),
         new MissingCashEvents.MissingCashNoted(Meta, P, new([], Kes(0)) { OwedFrom = new(2026, 7, 1) }),
+        new MissingCashEvents.MissingCashNoted(
+            Meta, P, new([], Kes(20)) { OwedFrom = new(2026, 7, 1), Uses = [new(new(2026, 7, 2), Kes(20))] }),
         new MissingCashEvents.LostCashWrittenOff(Meta, P, new(2026, 7, 9), Kes(300), Kes(200), "We cannot pay."),
         new SeniorEvents.SeniorTermsSet(
             Meta, P, new([new(new(2026, 7, 1), RateE4.OneHundredPercent)], 30, RateE4.FromPercent(10)), new(2026, 1, 5),

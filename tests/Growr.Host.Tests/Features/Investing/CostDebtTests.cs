@@ -71,6 +71,36 @@ public sealed class CostDebtTests
         Assert.Empty(walk.Faults);
     }
 
+    [Fact]
+    public async Task What_an_overdraft_has_used_of_an_investors_cash_is_in_the_accounts_and_can_be_written_off()
+    {
+        await using var node = await PortalNode.StartAsync(clock: new TestClock());
+        await OpenAsync(new(), node);
+        await Lender.DoAsync(new AddRepayment(_loans[0], Kes("17000"), PaymentRail.Bank, "FT 1"));
+        await Lender.DoAsync(new AddRepayment(_loans[1], Kes("2000"), PaymentRail.Bank, "FT 2"));
+        await Lender.Gate.Get<ICashSharing>().ShareAsync(Lender.Tenant);
+        await InvestorSeesAsync(debt: null, lost: "0", covered: "50000");
+        var monthEnd = BookingCalendar.EndOfMonth(_scene.Today);
+        await node.PassAsync(monthEnd.DayNumber - _scene.Today.DayNumber + 1);
+        var closing = await Lender.DoAsync(new ProposeMonthClosing(monthEnd));
+        await Lender.DoAsync(new ConfirmMonthClosing(closing.Id), Lender.SecondAdmin);
+
+        // The closed month keeps the costs in the lender's own project, whose cash for them now goes back.
+        var cheque = new ReversePayment((await Lender.LoanAsync(_loans[0])).Payments.Single().PaymentKey, "Bounced");
+        await Lender.DoAsync(cheque);
+        await Lender.DoAsync(cheque, Lender.SecondAdmin);
+        await Lender.Gate.Get<ICashSharing>().ShareAsync(Lender.Tenant);
+
+        await InvestorSeesAsync(debt: "17000", lost: "0", covered: "33000");
+        await AccountsHaveAsync(debt: "17000", lost: "0");
+        await Lender.DoAsync(new WriteOffCostDebt(_shared, "Drought"));
+        var proposal = Assert.Single((await Lender.AskAsync(new ListProposals())).Edges).Node;
+        await Lender.DoAsync(new ConfirmProposal(proposal.Id), Lender.SecondAdmin);
+        await InvestorSeesAsync(debt: null, lost: "17000", covered: "33000");
+        await AccountsHaveAsync(debt: "0", lost: "17000");
+        await AccountsHaveAsync(debt: "0", lost: "0", monthEnd);
+    }
+
     internal async Task PlayAsync(FormWalk walk)
     {
         await using var node = await PortalNode.StartAsync(clock: new TestClock());

@@ -34,12 +34,8 @@ internal static class CostMoves
         await play.BothAsync(SpendingMoves.ShareAsync);
         if (await CostCheck.ShownAsync(play.Careful) == 0)
             return;
-        // Cash that another project has used cannot be written off.
-        if (await Office.IsAcceptedAsync(() => DecideAsync(play.Careful)))
-        {
-            play.Tell(WrittenOff);
-            await DecideAsync(play.Careless);
-        }
+        play.Tell(WrittenOff);
+        await play.BothAsync(DecideAsync);
 
         static Task DecideAsync(Office office) =>
             office.DecideInInboxAsync(new WriteOffCostDebt(office.Project, "We cannot pay"));
