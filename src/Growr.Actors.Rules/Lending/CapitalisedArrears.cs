@@ -13,9 +13,13 @@ public sealed partial record CapitalisedArrears
     /// <summary>Repaid principal pays the penalties first, as any payment does.</summary>
     internal Money PenaltyLeft(Money repaid) => Penalty - Money.Min(Penalty, repaid);
 
-    /// <summary>The repayments that were kept back from a top-up while the loan was late or at risk.</summary>
-    public static IEnumerable<LoanPayment> SettlementsOf(Loan loan) => Standing(loan)
-        .Select(settled => loan.Receipts[settled.Payment].Payment).Where(payment => WasLate(loan.Account!, payment));
+    /// <summary>The repayments that were kept back from a top-up, apart from those of release 1.4.0.</summary>
+    internal static IEnumerable<LoanPayment> SettlementsOf(Loan loan) =>
+        Standing(loan).Select(settled => loan.Receipts[settled.Payment].Payment);
+
+    /// <summary>Those of them that found the loan late or at risk.</summary>
+    internal static IEnumerable<LoanPayment> LateSettlementsOf(Loan loan) =>
+        SettlementsOf(loan).Where(payment => WasLate(loan.Account!, payment));
 
     internal static Loan WithSettlement(Loan loan, RepaymentRegistered paid) => paid.TopUp is { TellsArrears: true }
         ? loan with { Settlements = loan.Settlements.Add(new(paid.PaymentKey, paid.TopUp, Told: null)) }

@@ -12,8 +12,7 @@ namespace Growr.Actors.Lending;
 /// <param name="IsRecovery">True if the money came after the loan was written off.</param>
 public sealed record LoanPayment(PaymentKey PaymentKey, Money Amount, DateOnly On, bool IsReversed, bool IsRecovery)
 {
-    /// <summary>True if it was kept back from a top-up while the loan was late. It does not count as collected.
-    /// </summary>
+    /// <summary>True if it was kept back from a top-up. It does not count as collected.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRefinanced { get; init; }
 

@@ -101,7 +101,7 @@ public static class LoanViews
     public static LoanOutcome OutcomeOf(Loan loan, LoanAccount account)
     {
         var settled = account.Instalments.Where(one => one.Total.IsPositive && one.SettledOn is not null).ToArray();
-        var repaid = CapitalisedArrears.SettlementsOf(loan)
+        var repaid = CapitalisedArrears.LateSettlementsOf(loan)
             .SelectMany(payment => account.Allocations[payment.PaymentKey].Lines)
             .Aggregate(account.Sum(one => one.PaidPrincipal), (rest, line) => rest - line.Principal);
         return new LoanOutcome(

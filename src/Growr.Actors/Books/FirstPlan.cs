@@ -9,7 +9,7 @@ namespace Growr.Actors.Books;
 /// </summary>
 internal static class FirstPlan
 {
-    /// <summary>A top-up of a late loan pays none of what was due, and its own plan replaces the rest.</summary>
+    /// <summary>A top-up pays none of what was due, and its own plan replaces the rest.</summary>
     public static ImmutableArray<PublicLoan.Line> LinesOf(LoanAccount account, LoanView loan) =>
         loan.Payments.LastOrDefault(payment => payment.IsRefinanced) is { } settlement
             ? LinesOf(account.Reverse(settlement.PaymentKey)).RemoveAll(line => line.Due >= settlement.On)

@@ -12,7 +12,7 @@ namespace Growr.Actors.Books;
 /// <param name="Loans">Number of loans that were paid out.</param>
 /// <param name="Borrowers">Number of people who got them.</param>
 /// <param name="Disbursed">Sum of these loans.</param>
-/// <param name="Repaid">Everything that was repaid: principal, interest and charges.</param>
+/// <param name="Repaid">Principal, interest and charges that were repaid, also by top-ups.</param>
 /// <param name="OutstandingPrincipal">Principal that is still owed.</param>
 /// <param name="WrittenOff">Principal that was written off.</param>
 /// <param name="RepaymentRatePercent">How many percent of what was due so far is paid.</param>

@@ -42,7 +42,7 @@ internal sealed record Position(TenantId OrganizationId, string Organization, Pr
 /// <param name="ContractAmount">Amount of the loan.</param>
 /// <param name="Duration">Number of instalment periods.</param>
 /// <param name="PaidOutIn">Month of the payout, such as 2026-01; null before it.</param>
-/// <param name="Repaid">Everything that was repaid so far.</param>
+/// <param name="Repaid">Everything that was repaid so far, also by a top-up.</param>
 /// <param name="OutstandingPrincipal">Principal that is still owed.</param>
 /// <param name="Bucket">Days past due: CURRENT, 1-30, 31-60, 61-90, 91-180, 181-365 or &gt;365.</param>
 internal sealed record FundedLoan(string LoanRef, string Status, Money ContractAmount, int Duration, string? PaidOutIn, Money Repaid, Money OutstandingPrincipal, string Bucket)

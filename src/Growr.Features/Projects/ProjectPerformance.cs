@@ -12,7 +12,7 @@ namespace Growr.Features.Projects;
 /// <param name="AsOf">The day of the figures; for published ones the last day of the month.</param>
 /// <param name="Loans">Number of loans that were paid out.</param>
 /// <param name="Disbursed">Sum of all loans that were paid out.</param>
-/// <param name="Repaid">Everything that was repaid: principal, interest and charges.</param>
+/// <param name="Repaid">Principal, interest and charges that were repaid, also by top-ups.</param>
 /// <param name="OutstandingPrincipal">Principal that is still owed on running and defaulted loans: the gross
 /// portfolio.</param>
 /// <param name="WrittenOff">Principal that was written off, also what has come back since.</param>

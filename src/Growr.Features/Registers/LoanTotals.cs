@@ -5,7 +5,7 @@ namespace Growr.Features.Registers;
 /// <summary>Sums of the loans on a list that have the same currency.</summary>
 /// <param name="Count">Number of loans.</param>
 /// <param name="ContractAmount">Sum of the contract amounts.</param>
-/// <param name="RepaidAmount">Everything that was repaid: principal, interest and charges.</param>
+/// <param name="RepaidAmount">Principal, interest and charges that were repaid, also by top-ups.</param>
 /// <param name="OutstandingAmount">Everything that is owed.</param>
 /// <param name="OutstandingPrincipal">Principal that is still owed.</param>
 /// <param name="RunningAmount">Everything that is owed on the loans that are DISBURSED or DEFAULTED.</param>

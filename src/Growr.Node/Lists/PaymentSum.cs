@@ -3,7 +3,7 @@ using Growr.Actors.Payments;
 
 namespace Growr.Node.Lists;
 
-/// <summary>Payments that are alike in currency, status, direction, rail and need of a checker, added up.</summary>
+/// <summary>Payments that are alike in currency, status, direction, rail, approval and source, added up.</summary>
 public sealed class PaymentSum(RowSum sum)
 {
     public int Count => sum.Count;
@@ -18,10 +18,18 @@ public sealed class PaymentSum(RowSum sum)
 
     public bool NeedsChecker => Traits.At(sum.Key.Traits, 3) != 0;
 
+    /// <summary>True for what top-ups have settled.</summary>
+    public bool IsKeptBack => Traits.At(sum.Key.Traits, 4) != 0;
+
+    /// <summary>True for held money and overpayments that have moved to a loan.</summary>
+    public bool IsMoved => Traits.At(sum.Key.Traits, 5) != 0;
+
     public static PaymentSum Of(PaymentEntry payment) => new(RowSum.Of(ShareOf(payment)));
 
     internal static Share ShareOf(PaymentEntry payment) => new(
         new(SumKind.All, 0, payment.ProjectKey.Value, payment.Amount.Currency.Code,
-            Traits.Of((int)payment.Status, (int)payment.Direction, (int)payment.Rail, payment.NeedsChecker ? 1 : 0)),
+            Traits.Of((int)payment.Status, (int)payment.Direction, (int)payment.Rail, payment.NeedsChecker ? 1 : 0,
+                payment.Method == ConfirmationMethod.TopUp ? 1 : 0,
+                payment.Method == ConfirmationMethod.Moved ? 1 : 0)),
         payment.Amount.MinorUnits);
 }

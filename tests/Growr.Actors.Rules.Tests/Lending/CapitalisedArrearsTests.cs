@@ -52,7 +52,8 @@ public sealed class CapitalisedArrearsTests
         var topUp = TopUp(_earlier, PaidOutOn.AddMonths(1));
 
         Assert.Equal((100, 0), IncomeOf(_earlier, topUp));
-        Assert.False(LoanViews.Of(_earlier.Loan).Payments.Single().IsRefinanced);
+        Assert.True(LoanViews.Of(_earlier.Loan).Payments.Single().IsRefinanced);
+        Assert.Equal(Kesh("10000"), LoanViews.OutcomeOf(_earlier.Loan, _earlier.Loan.Account!).PrincipalRepaid);
     }
 
     [Fact]

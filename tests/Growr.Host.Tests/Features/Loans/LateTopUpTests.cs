@@ -2,6 +2,7 @@ using System.Text;
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Features.Funding;
 using Growr.Features.Imports;
@@ -89,6 +90,23 @@ public sealed class LateTopUpTests : IAsyncLifetime
         Assert.Equal(Kes("0"), (await _lender.AskAsync(new GetLendingFigures())).Single().Collected);
         await _lender.DoAsync(new AddRepayment(topUp, Kes("300"), PaymentRail.Bank, "FIRST"));
         Assert.Equal([Kes("300"), Kes("300"), Kes("300")], await IncomesAsync());
+    }
+
+    [Fact]
+    public async Task What_a_top_up_settles_on_time_is_neither_collected_nor_money_in()
+    {
+        var earlier = await LendAsync("10000");
+        await _node.PassAsync(days: 5);
+        await _lender.DoAsync(new AddRepayment(earlier, Kes("300"), PaymentRail.Bank, "FIRST"));
+
+        await LendAsync("12000", isTopUp: true);
+
+        var today = _node.Clock.Today;
+        var totals = (await _lender.AskAsync(new ListPayments(Direction: PaymentDirection.Repayment))).Totals.Single();
+        Assert.Equal((await _lender.LoanAsync(earlier)).RepaidAmount - Kes("300"), totals.KeptBack);
+        Assert.Equal(Kes("300"), totals.Paid);
+        Assert.Equal(Kes("300"), (await _lender.AskAsync(new GetLendingFigures())).Single().Collected);
+        Assert.Equal(Kes("300"), (await _lender.AskAsync(new ListCollectionsByMonth(today, today))).Single().Paid);
     }
 
     [Fact]

@@ -191,6 +191,9 @@ public sealed class TransferTests
         Assert.Equal(-net, await lender.BalanceAsync(LedgerAccount.Cash));
         Assert.Empty((await lender.AskAsync(new ListCashFloats())).Edges);
         Assert.Equal(Kes("30000"), (await lender.AskAsync(new GetLendingFigures())).Single().Risk.AtRisk);
+        var browser = await scene.BrowserAsync();
+        Assert.DoesNotContain("Cash collected today", (await browser.GetAsync("office/round")).Text);
+        (await browser.GetAsync("office/money/payments?way=Cash")).Reads("Money in KES 0.00", "Kept back from top-ups");
         var alone = await lender.RefusalAsync(new ReversePayment(Settlement.KeyOf(payout), "Wrong"));
         Assert.Equal(Codes.IllegalState, alone.Code);
         await lender.ReverseAsync(payout);
