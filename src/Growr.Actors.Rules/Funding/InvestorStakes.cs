@@ -11,7 +11,8 @@ public sealed record InvestorStakes(bool AreOwed, Money OwnLoss)
 
     public static InvestorStakes Of(FundingView account, LoanSums loans)
     {
-        var (day, none) = (RepaymentPlan.LastDay(account, loans.On), Money.Zero(account.Currency));
+        var day = RepaymentPlan.LastDay(account, loans.On);
+        var none = Money.Zero(account.Currency);
         var areOwed = RepaymentPlan.AtBookValue(account, day, loans).Lines
             .Any(line => !OwnIncome.IsOwn(line) && (line.Expected + (line.LostCash ?? none)).IsPositive);
         var withAllCash = RepaymentPlan.AtBookValue(account with { Missing = null }, day, loans);

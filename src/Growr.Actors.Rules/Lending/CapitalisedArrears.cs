@@ -65,8 +65,10 @@ public sealed partial record CapitalisedArrears
 
     private static CapitalisedArrears In(LoanAccount account, LoanPayment settlement)
     {
-        var (before, none) = (Before(account, settlement), account.Zero);
-        var (contract, lines) = (account.Contract, account.Allocations[settlement.PaymentKey].Lines);
+        var before = Before(account, settlement);
+        var none = account.Zero;
+        var contract = account.Contract;
+        var lines = account.Allocations[settlement.PaymentKey].Lines;
         var principal = Sum(line => line.Principal);
         var capitalised = Money.Min(principal, before.CapitalisedOn(settlement.On));
         var repaid = before.Sum(row => row.PaidPrincipal);

@@ -57,7 +57,9 @@ internal static class MoneyAhead
     /// <summary>Plans the instalments after the running one again, as the terms say.</summary>
     private static LoanAccount Replan(LoanAccount account, ImmutableArray<Instalment> before, int from, DateOnly on)
     {
-        var (terms, ceiling, last) = (account.Terms, account.Ceiling!, account.Instalments.Length - 1);
+        var terms = account.Terms;
+        var ceiling = account.Ceiling!;
+        var last = account.Instalments.Length - 1;
         var isLowered = terms.PrepaymentMode == PrepaymentMode.ReduceInstalment && Asked(account, before, from).IsZero;
         var planned = WithLevel(isLowered ? null : account.Level);
         if (on < account.Contract.RaisesUntil)

@@ -22,7 +22,8 @@ public static class PausedDays
     /// <summary>The first day, as a day number, on which an instalment is late by some days.</summary>
     internal static long LateByOn(this LoanAccount account, DateOnly dueOn, long days)
     {
-        var (on, countedUntil) = (dueOn.DayNumber + days, (long)dueOn.DayNumber);
+        var on = dueOn.DayNumber + days;
+        var countedUntil = (long)dueOn.DayNumber;
         foreach (var pause in account.Pauses.OrderBy(one => one.FromOn))
         {
             var from = Math.Max(pause.FromOn.DayNumber, countedUntil);

@@ -18,7 +18,10 @@ internal sealed class ListTable
     private ListTable(
         Row headings, ListHeading[] found, ListHeading[] reviewed, int sheet, StatementHints hints, bool isCommaDecimal)
     {
-        (_headings, _found, _hints, Sheet) = (headings, found, hints, sheet);
+        _headings = headings;
+        _found = found;
+        _hints = hints;
+        Sheet = sheet;
         // Of two phones the first one counts.
         Take([.. reviewed.Select((one, place) =>
             one.Contains is not null && reviewed.Take(place).Any(earlier => earlier.Contains == one.Contains)

@@ -235,7 +235,8 @@ internal sealed class LoanInWords
 
     private string Received(Money? payoff)
     {
-        var (amount, hasFee) = (Text(_contract.Amount), Fee.IsPositive && Terms.FeeMode == FeeMode.Deduct);
+        var amount = Text(_contract.Amount);
+        var hasFee = Fee.IsPositive && Terms.FeeMode == FeeMode.Deduct;
         if (payoff is not { } kept)
             return hasFee
                 ? Say($"{Text(_contract.Payout)}: the loan of {amount} less a fee of {Text(Fee)}")

@@ -9,7 +9,8 @@ internal sealed class TopUpQuotes(GrowrNode node, LoanLookup lookup, BorrowerTex
     /// <returns>Null if the borrower gets, or got, the whole payout.</returns>
     public async Task<TopUp?> OfAsync(LoanView loan, bool mayShowReference = true)
     {
-        var (tenant, today) = (loan.OrganizationId, await node.TodayAsync(loan.OrganizationId));
+        var tenant = loan.OrganizationId;
+        var today = await node.TodayAsync(loan.OrganizationId);
         var payout = loan.Disbursement?.PaymentKey ?? loan.PayoutUnderWay ?? loan.MisenteredPayout?.PaymentKey;
         var kept = payout is { } key ? (await node.Payments.Find(tenant, key))?.Facts.Settles
             : loan.Status is LoanStatus.Draft or LoanStatus.Approved ? await OfTodayAsync(loan, today)

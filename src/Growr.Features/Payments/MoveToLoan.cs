@@ -23,7 +23,8 @@ internal sealed record MoveToLoan(
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
-        var (loan, key) = (await call.LoanAsync(LoanKey), call.NewPayment());
+        var loan = await call.LoanAsync(LoanKey);
+        var key = call.NewPayment();
         call.Node.Release.Require(Releases.Sixth);
         // A repeat is not checked again, because the first command may have taken the money.
         var facts = (await call.Node.Payments.Find(call.Tenant, key))?.Facts ?? await FactsAsync(call, loan);
@@ -72,7 +73,8 @@ internal sealed record MoveToLoan(
         if (ValueDate is not null)
             throw RefusedError.Invalid("valueDate", "Leave the day out: an overpayment moves today.");
         await call.Node.Payments.Lapse(await call.LoanAsync(from));
-        var (source, lookup) = (await call.LoanAsync(from), call.Get<LoanLookup>());
+        var source = await call.LoanAsync(from);
+        var lookup = call.Get<LoanLookup>();
         if (from == LoanKey || await lookup.BorrowerOfAsync(call.Tenant, source) is not { } borrower
             || (await lookup.BorrowerOfAsync(call.Tenant, loan))?.Id != borrower.Id)
             throw RefusedError.Invalid("loanKey", "An overpayment can move only to another loan of the same borrower.");

@@ -142,7 +142,8 @@ public sealed class LoanSamples : IJournalSamples
 
     private static List<ILoanEvent> Charged()
     {
-        var (stories, on) = (new LoanStories(), new DateOnly(2026, 2, 15));
+        var stories = new LoanStories();
+        var on = new DateOnly(2026, 2, 15);
         var loan = stories.DisbursedUnder(Terms with { Penalty = new() { BounceFee = Kesh("5.00") } });
         loan = stories.Do(loan, stories.Repay("cheque", "109.00", on));
         loan = stories.Do(loan, new ReverseRepayment(Id, stories.NextId, Admin, new("cheque"), "bounced"));

@@ -125,7 +125,8 @@ public sealed class FullStatusListTests : IAsyncDisposable
         await lender.IssueAsync(member);
         var renewed = await HeldAsync();
         await lender.DoAsync(new RotateHolderKey(), member.Caller);
-        var (reissued, list) = (await HeldAsync(), _issuer.Node.StatusLists.ListOf(_tenant, 1)!);
+        var reissued = await HeldAsync();
+        var list = _issuer.Node.StatusLists.ListOf(_tenant, 1)!;
         Assert.Equal(
             (CredentialStatus.Superseded, CredentialStatus.Valid), (list[renewed.Index], list[reissued.Index]));
 
@@ -153,7 +154,8 @@ public sealed class FullStatusListTests : IAsyncDisposable
     private async Task<List<string?>> VerifyAsync(ApiClient @operator, Func<ApiClient> node, string[] credentials)
     {
         var office = await Office.OpenAsync(@operator, node, Clock);
-        var (project, borrower) = (await office.ProjectAsync(), await BorrowerAsync(office, node, "+254733000003"));
+        var project = await office.ProjectAsync();
+        var borrower = await BorrowerAsync(office, node, "+254733000003");
         await office.Admin.DoAsync("setTrustedIssuer", $$"""
             issuer: { did: "{{_issuer.Node.Identities.WebNameOf(_tenant)}}", categories: ["kyc"],
               since: "2020-01-01T00:00:00Z" }

@@ -40,7 +40,8 @@ public sealed record StatusMarks
 
     public StatusMarks After(IssuerEvents.CredentialStateSet set)
     {
-        var (number, word) = (StatusAddress.ListOf(set.StatusIndex), WordOf(set.StatusIndex));
+        var number = StatusAddress.ListOf(set.StatusIndex);
+        var word = WordOf(set.StatusIndex);
         // A copy from another host can lack the events that open lists, and must not stop this node.
         var lists = Lists.AddRange(Enumerable.Repeat(Unmarked, Math.Max(0, number + 1 - Lists.Count)));
         var shift = set.StatusIndex % EntriesPerWord * Bits;

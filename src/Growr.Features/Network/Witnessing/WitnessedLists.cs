@@ -57,7 +57,8 @@ internal sealed class WitnessedLists(GrowrNode node, OwnNetwork network, Account
     private async Task<bool> StoreAsync(AccountsDb db, KnownOrganization organization, string issuer, HandedList list)
     {
         var rows = await db.WitnessedLists.Where(row => row.Organization == organization.Did).ToListAsync();
-        var (name, number) = (NameOf(issuer, list.Uri), StatusAddress.Split(list.Uri).List);
+        var name = NameOf(issuer, list.Uri);
+        var number = StatusAddress.Split(list.Uri).List;
         var byIssuer = rows.ToLookup(row => row.Issuer.Split(' ')[0]);
         db.RemoveRange(byIssuer.ExceptBy(IssuersOf(organization), same => same.Key).SelectMany(same => same));
         // No two further lists that are kept are that far apart, so an issuer cannot fill the table.

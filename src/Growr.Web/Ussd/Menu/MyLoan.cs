@@ -49,7 +49,8 @@ internal static class MyLoan
 
     public static async Task<Step> SignAsync(this Dialogue d, LoanView loan)
     {
-        var (key, topUp) = (loan.Key, await d.AskAsync(new GetTopUp(loan.Key)));
+        var key = loan.Key;
+        var topUp = await d.AskAsync(new GetTopUp(loan.Key));
         var hash = (await d.AskAsync(new GetLoanAgreement(key)))!.Hash;
         var (fee, rate) = (loan.Terms.Penalty.LateFee, loan.Terms.Penalty.InterestRate);
         var asking = fee is { IsPositive: true }

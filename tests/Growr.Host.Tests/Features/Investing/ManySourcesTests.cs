@@ -16,7 +16,8 @@ public sealed class ManySourcesTests
     {
         await using var node = await PortalNode.StartAsync();
         var scene = await new Scene(new(), node, await Lender.FoundAsync(node.Api.Gate)).OpenAsync();
-        var (lender, project) = (scene.Lender, scene.Lender.Project);
+        var lender = scene.Lender;
+        var project = scene.Lender.Project;
         foreach (var number in Enumerable.Range(1, 33))
         {
             await lender.DoAsync(

@@ -44,7 +44,8 @@ public sealed class SecondAccountTests(LendingHouse house) : IAsyncLifetime
     public async Task A_move_to_a_wallet_that_hides_the_name_gets_the_same_person_no_loan()
     {
         await _lender.LendAsync(await MemberAsync("NATIONAL_ID", "123"));
-        var (declined, cautious) = (await MemberAsync("NATIONAL_ID", "123"), await MemberAsync("NATIONAL_ID", "123"));
+        var declined = await MemberAsync("NATIONAL_ID", "123");
+        var cautious = await MemberAsync("NATIONAL_ID", "123");
         var first = await Assert.ThrowsAsync<RefusedError>(() => _lender.ApplyAsync(declined, _lender.Project));
         var second = await Assert.ThrowsAsync<RefusedError>(() => ApplyHidingAsync(declined));
         Assert.All([first, second], no => Assert.Equal([IdentityMarks.SamePerson], no.Refusal.FailedChecks!.Value));
@@ -56,7 +57,8 @@ public sealed class SecondAccountTests(LendingHouse house) : IAsyncLifetime
     [InlineData("PASSPORT", "A77")]
     public async Task A_namesake_waits_for_an_admin_who_sees_the_other_account(string? type, string? number)
     {
-        var (first, second) = (await MemberAsync("NATIONAL_ID", "123"), await MemberAsync(type, number));
+        var first = await MemberAsync("NATIONAL_ID", "123");
+        var second = await MemberAsync(type, number);
         await _lender.LendAsync(first);
         var loan = await _lender.ApplyAsync(second, _lender.Project);
         Assert.Equal([IdentityMarks.Namesake], Waiting(loan));

@@ -26,7 +26,8 @@ public sealed class HeldMoneyTests(LedgerHouse house)
     [Fact]
     public async Task The_rest_of_a_transfer_is_in_the_bank_account_and_its_month_stays_as_it_was_closed()
     {
-        var (part, first) = (await DivideAsync(), house.Today);
+        var part = await DivideAsync();
+        var first = house.Today;
         var other = part with { LoanKey = await Lender.LendAsync(await Lender.BorrowerAsync()) };
         await house.PassMonthEndAsync();
         await house.CloseMonthAsync();
@@ -92,7 +93,8 @@ public sealed class HeldMoneyTests(LedgerHouse house)
     [Fact]
     public async Task The_rest_of_a_transfer_that_bounces_goes_back_on_that_day()
     {
-        var (part, first) = (await DivideAsync(), house.Today);
+        var part = await DivideAsync();
+        var first = house.Today;
         await house.PassMonthEndAsync();
 
         await ReverseAsync((await Lender.LoanAsync(part.LoanKey)).Payments.Single().PaymentKey);
@@ -105,7 +107,9 @@ public sealed class HeldMoneyTests(LedgerHouse house)
     [Fact]
     public async Task An_unknown_payers_money_is_not_lent_and_leaves_only_with_a_second_admin()
     {
-        var (stranger, lender, first) = (await house.FoundAsync(), await house.FoundAsync(), house.Today);
+        var stranger = await house.FoundAsync();
+        var lender = await house.FoundAsync();
+        var first = house.Today;
         var loan = await lender.LendAsync(await lender.BorrowerAsync());
         var free = (await lender.AskAsync(new GetFunding(lender.Project)))!.Available;
         var held = await ApproveAsync(Hold("5000", "FT2", first));
@@ -160,7 +164,8 @@ public sealed class HeldMoneyTests(LedgerHouse house)
     {
         var lender = await house.FoundAsync();
         var member = await lender.BorrowerAsync();
-        var (paid, running) = (await lender.LendAsync(member), await lender.LendAsync(member));
+        var paid = await lender.LendAsync(member);
+        var running = await lender.LendAsync(member);
         var strangers = await lender.LendAsync(await lender.BorrowerAsync());
         await lender.DoAsync(new AddRepayment(paid, Kes("6700"), PaymentRail.Bank, "FT4"));
         var move = new MoveToLoan(running, Kes("700"), FromLoanKey: paid);

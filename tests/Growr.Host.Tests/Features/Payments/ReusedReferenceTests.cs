@@ -17,7 +17,8 @@ public sealed class ReusedReferenceTests(LedgerHouse house)
     [Fact]
     public async Task A_cheque_is_presented_again_and_another_bank_has_its_number()
     {
-        var (lender, first) = (await house.FoundAsync(), house.Today);
+        var lender = await house.FoundAsync();
+        var first = house.Today;
         var loan = await lender.LendAsync(await lender.BorrowerAsync());
         var cheque = new AddRepayment(loan, Kes("2120"), PaymentRail.Bank, "000977", first);
         var bounced = await lender.DoAsync(cheque);
@@ -42,7 +43,8 @@ public sealed class ReusedReferenceTests(LedgerHouse house)
     [Fact]
     public async Task A_standing_order_for_two_loans_is_divided_each_time()
     {
-        var (lender, first) = (await house.FoundAsync(), house.Today);
+        var lender = await house.FoundAsync();
+        var first = house.Today;
         var part = new AddRepayment(await lender.LendAsync(await lender.BorrowerAsync()), Kes("500"), PaymentRail.Bank,
             "PAYROLL7", first, TransferTotal: Kes("1000"));
         var other = part with { LoanKey = await lender.LendAsync(await lender.BorrowerAsync()) };

@@ -124,7 +124,8 @@ public sealed class TransferTests
     {
         var lender = scene.Lender;
         var member = await lender.BorrowerAsync("Wanjiru Kamau");
-        var (paid, running) = (await lender.LendAsync(member), await lender.LendAsync(member));
+        var paid = await lender.LendAsync(member);
+        var running = await lender.LendAsync(member);
         await lender.DoAsync(
             new AddRepayment(paid, Kes("6700"), PaymentRail.Bank, "FT2602", TransferTotal: Kes("8220")));
         await scene.SendAsync(scene.Admin, $"office/loans/{paid}", "moveCredit");

@@ -25,7 +25,8 @@ internal static class HeldMoves
     {
         if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, loan))
             return;
-        var (share, savings) = (RepaymentMoves.AnyAmount(play, loan), play.Dice.Hundreds(1, 15));
+        var share = RepaymentMoves.AnyAmount(play, loan);
+        var savings = play.Dice.Hundreds(1, 15);
         var slip = play.World.Receive(Purse.Bank, share + savings, play.Today);
         play.World.Hold(savings, play.Today);
         play.Tell($"An employer sends {share:N2} for {borrower.Name}'s loan, and {savings:N2} of savings.");
@@ -43,7 +44,8 @@ internal static class HeldMoves
     {
         if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, loan))
             return;
-        var (share, savings) = (RepaymentMoves.AnyAmount(play, loan), play.Dice.Hundreds(1, 15));
+        var share = RepaymentMoves.AnyAmount(play, loan);
+        var savings = play.Dice.Hundreds(1, 15);
         var slip = play.World.Receive(Purse.Paybill, share + savings, play.Today);
         play.World.Hold(savings, play.Today);
         play.Tell($"{borrower.Name} pays {share:N2} and saves {savings:N2} by phone. M-Pesa reports it late.");

@@ -61,7 +61,8 @@ internal static class TopUpMoves
     {
         if (play.Careful.GroupProject is not null)
             return;
-        var (terms, capital) = (OfficeMoves.AnyTerms(play.Dice), play.World.Receive(Purse.Bank, 30_000, play.Today));
+        var terms = OfficeMoves.AnyTerms(play.Dice);
+        var capital = play.World.Receive(Purse.Bank, 30_000, play.Today);
         play.Tell($"A second project has {capital.Amount:N2}.");
         await play.BothAsync(
             async office => office.GroupProject = await OfficeMoves.OpenAsync(office, "Market stalls", terms, capital));
