@@ -309,6 +309,14 @@ groups:
           summary: "A watched lender has signed two versions of a book."
           runbook: docs/operating/troubleshooting.md#a-lender-is-in-conflict
 
+      - alert: GrowrOwnConflict
+        expr: growr_network_conflicts_own > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "An organization of this node has signed two versions of a book, and scores 0."
+          runbook: docs/operating/troubleshooting.md#your-own-organization-is-in-conflict
+
       - alert: GrowrWitnessOverdue
         expr: growr_network_witnesses_overdue > 0
         for: 2h

@@ -87,7 +87,7 @@ internal sealed class Conflicts(
         lender.ConflictVersion++;
         var near = await db.Nodes.Where(row => row.Trust == NodeTrust.Trusted || row.NeighbourSince != null)
             .Select(row => row.Did).ToListAsync();
-        var told = near.Union(organization.Node.Manifest.Witnesses).Except([network.Did, organization.Node.Did]);
+        var told = near.Union(organization.Node.Manifest.Witnesses).Append(organization.Node.Did).Except([network.Did]);
         db.ConflictReports.AddRange(told.Select(node =>
             new ConflictReportRow { Node = node, Organization = did, Book = book, EndsAt = now + ReportedFor }));
         return true;

@@ -9,6 +9,7 @@ internal sealed class Heads(
     KnownNodes nodes,
     KnownOrganizations organizations,
     Conflicts conflicts,
+    OwnConflicts own,
     HeadChecks checks,
     AccountsStore store,
     NetworkMetrics metrics,
@@ -37,6 +38,8 @@ internal sealed class Heads(
 
     private async Task<int> TakeAsync(OrganizationHeads heads, string from, HashSet<string> trusted)
     {
+        foreach (var conflict in heads.Conflicts.Take(Conflicts.OfOrganizationMax))
+            await own.TakeAsync(heads.Id, conflict);
         if (heads is { Conflicts: [], Cosignatures: [] } || await organizations.FindAsync(heads.Id) is not { } known)
             return 0;
         foreach (var conflict in heads.Conflicts.Take(Conflicts.OfOrganizationMax))

@@ -13,7 +13,7 @@ namespace Growr.Features.Network.Witnessing;
 /// </summary>
 internal sealed class Keeping(
     GrowrNode node, OwnNetwork network, KnownNodes nodes, Visits visits,
-    OwnOrganizations organizations, OwnStatusLists lists, AccountsStore store)
+    OwnOrganizations organizations, OwnStatusLists lists, Heads heads, AccountsStore store)
     : VisitingJob(node, network, nodes, "witness-requests")
 {
     private readonly ConcurrentDictionary<(string Witness, string Organization), (long, DateTime)> _kept = [];
@@ -34,6 +34,7 @@ internal sealed class Keeping(
     protected override Task WorkAsync(string did, CancellationToken stop) => visits.RunAsync(did, async visit =>
     {
         var (refusal, isAnyKept) = (default(Refusal), false);
+        var contradicted = new List<string>();
         foreach (var own in (await organizations.ListedAsync()).Where(own => IsDue(did, own)))
         {
             try
@@ -44,10 +45,13 @@ internal sealed class Keeping(
             catch (RefusedError refused)
             {
                 refusal = refused.Refusal;
+                if (refusal.Code == Codes.Conflict) contradicted.Add(own.Did);
                 if (refusal.Code is Codes.Forbidden or Codes.IllegalState) break;
             }
         }
         _refusals[did] = refusal?.Code;
+        // The answer brings the proofs, which a witness before release 1.5.0 does not report by itself.
+        await heads.AskAsync(visit, contradicted);
         if (refusal is not null && !isAnyKept) throw new RefusedError(refusal);
     }, stop);
 

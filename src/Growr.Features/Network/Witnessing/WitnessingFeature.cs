@@ -7,7 +7,7 @@ namespace Growr.Features.Network.Witnessing;
 internal sealed class WitnessingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<Heads>().Service<Cosignatures>().Service<Conflicts>().Service<Witnesses>()
+        .Service<Heads>().Service<Cosignatures>().Service<Conflicts>().Service<OwnConflicts>().Service<Witnesses>()
         .Service<Mirror>().Service<MirrorSpace>().Service<Cosigning>().Service<HandedManifests>()
         .Service<OwnStatusLists>().Service<WitnessedLists>().Service<StatusPeers>()
         .VisitStep<MirrorVisit>()
@@ -26,6 +26,7 @@ internal sealed class WitnessingFeature : IFeature
         })
         .Table<ConflictRow>("network_conflicts", TableOwner.Nobody,
             conflicts => conflicts.HasKey(row => new { row.Organization, row.Book }))
+        .Table<OwnConflictRow>(OwnConflictRow.Table, TableOwner.Nobody, books => books.HasKey(row => row.Book))
         .Table<ConflictReportRow>("network_conflict_reports", TableOwner.Nobody,
             reports => reports.HasKey(row => new { row.Node, row.Organization, row.Book }))
         .Table<WitnessedListRow>("network_status_lists", TableOwner.Nobody, lists =>

@@ -7,11 +7,12 @@ namespace Growr.Features.Network.Witnessing;
 /// <summary>Serves a mirror's books from the start. Each round it drops those of blocked nodes, and measures.</summary>
 internal sealed class WitnessingUpkeep(
     GrowrNode node, OwnNetwork network, MirrorSpace space, NodeStandings standings, StatusPeers peers,
-    Witnesses witnesses, NetworkMetrics metrics)
+    Witnesses witnesses, OwnConflicts own, NetworkMetrics metrics)
     : NetworkJob<WholeNode>(node, network, "witnessing"), IHostedService
 {
     // Null on the members of a cluster that do not visit, so that an alarm is raised once.
     private volatile WitnessingStatus? _status;
+    private volatile int _marked;
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -24,6 +25,7 @@ internal sealed class WitnessingUpkeep(
             now => now.Mirror?.StoppedOrganizations);
         Gauge("conflicts.recent", null, "Books of other nodes in which two histories were found within a day.",
             now => now.Conflicts.Count(one => one.AcceptedAt is null && Node.Now - one.FoundAt < TimeSpan.FromDays(1)));
+        Gauge("conflicts.own", null, "Our organizations that still write a book with two histories.", _ => _marked);
         Gauge("witnesses.overdue", null, "Witnesses that have not signed our books within two days.",
             now => now.Witnesses.Count(witness => witness.IsOverdue));
         if (Network.Settings.IsMirror) await space.ServeAllAsync();
@@ -41,6 +43,7 @@ internal sealed class WitnessingUpkeep(
         {
             await standings.ReviewAsync();
             await space.DropBlockedAsync();
+            _marked = (await own.MarkedAsync()).Count;
         }
         _status = Network.VisitsHere ? await witnesses.StatusAsync() : null;
         return NextRound;

@@ -22,6 +22,7 @@ namespace Growr.Host.Tests.Features.Network.Recovery;
 public sealed class OldCopyTests : IAsyncDisposable
 {
     private const string Reason = "We started an old copy by mistake.";
+    private const string Alarm = "Other nodes hold two versions of your public books";
 
     private readonly DemoClock _clock = new(TimeProvider.System.GetUtcNow());
     private readonly TestFolder _copy = new();
@@ -53,6 +54,9 @@ public sealed class OldCopyTests : IAsyncDisposable
         await _fund.Gate.VisitAsync(_lender.Did);
         Assert.Equal((true, before), (_lender.Node.IsPaused, await ProjectBlocksAsync()));
         Assert.False((await KnownAsync()).IsInConflict);
+        var own = _lender.Gate.Get<OwnConflicts>();
+        Assert.False(await own.TakeAsync(_deal.Lender, new((await KnownAsync()).Manifest.Book("loans")!.Key)));
+        Assert.Empty(await own.MarkedAsync());
 
         await RecoverAsync();
         await Wait.UntilAsync(() => !_lender.Node.IsPaused);
@@ -75,8 +79,12 @@ public sealed class OldCopyTests : IAsyncDisposable
         await Wait.UntilAsync(async () => (await KnownAsync()).IsInConflict);
         Assert.Equal(Codes.IllegalState, await AcceptAsync());
         Assert.Contains("ask the lender to begin new books", await PageAsync());
+        await Wait.UntilPassesAsync(async () => Assert.Contains(Alarm, await TodayAsync()));
+        await Wait.UntilAsync(() => WitnessedNetwork.Gauge(_lender.Gate, "conflicts.own") == 1);
 
         await RecoverAsync();
+        await Wait.UntilAsync(() => WitnessedNetwork.Gauge(_lender.Gate, "conflicts.own") == 0);
+        Assert.DoesNotContain(Alarm, await TodayAsync());
         await Wait.UntilAsync(async () => (await KnownAsync()).Manifest.RestartReason == Reason);
         Assert.Equal(Codes.IllegalState, await _deal.Investor.RefusalAsync("requestRemoteInvitation", _deal.Asking));
         Assert.Equal(Codes.Forbidden, await (await _deal.Investor.ClientAsync()).CodeAsync(Acceptance()));
@@ -184,6 +192,9 @@ public sealed class OldCopyTests : IAsyncDisposable
 
     private async Task<string> PageAsync() =>
         (await PageClient.Of(await _operator.ClientAsync()).GetAsync("node/network")).Html;
+
+    private async Task<string> TodayAsync() =>
+        (await PageClient.Of(await _office.Admin.ClientAsync()).GetAsync("office")).Html;
 
     private string Acceptance(string reason = "Checked.", string? did = null) => Account.Mutation(
         "acceptNewBooks", $"organizationDid: \"{did ?? _deal.Lender}\", reason: \"{reason}\"", "{ __typename }");
