@@ -56,6 +56,8 @@ internal static class PlainInvestorContract
             (false, false) => isWatched ? WatchedVersion : Version,
         };
 
+    public static bool Exists(int version) => version is >= Version and <= WatchedCostsByTimeVersion;
+
     public static bool SharesByTime(int? version) =>
         version is ByTimeVersion or WatchedByTimeVersion or NamedByTimeVersion or WatchedNamedByTimeVersion
             or CostsByTimeVersion or WatchedCostsByTimeVersion;
@@ -69,7 +71,7 @@ internal static class PlainInvestorContract
     public static SignableDocument Of(int version, InvestorContract contract, Organization taker, string takerDid,
         ProjectView project, FundingSource source)
     {
-        if (version is < Version or > WatchedCostsByTimeVersion)
+        if (!Exists(version))
             throw new UnreachableException($"There is no investor contract of version {version}.");
         var names = $"{taker.LegalName}{taker.Name}{taker.HelpContact}{project.Offer.Name}{source.Terms}"
             + $"{source.Bank?.Name}{source.Bank?.Account}{source.FundingAddress}{source.TokenName}"

@@ -16,9 +16,11 @@ namespace Growr.Features.Network.Remote;
 /// <param name="Password">Your password.</param>
 /// <param name="InvestorAddress">The account for repayments that you have checked; CONFLICT if it is another by
 /// now.</param>
+/// <param name="AcceptsWording">True signs whatever `remoteContractCheck` finds, and false only a STANDARD contract.
+/// By default, only one that DIFFERS is a CONFLICT.</param>
 [Needs(Act.HandleIntents)]
 internal sealed record SignRemoteContract(
-    string Id, string ContractHash, string Password, string? InvestorAddress = null)
+    string Id, string ContractHash, string Password, string? InvestorAddress = null, bool? AcceptsWording = null)
     : ApprovingCommand<RemoteIntentView>
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)
@@ -32,6 +34,10 @@ internal sealed record SignRemoteContract(
         if (!await call.Get<Profiles>().HasSecretAsync(call.User))
             throw RefusedError.Invalid("password", "Your account has no password, and you need one to sign.");
         (await call.Get<Logins>().ProveAsync(call.User, Password)).OrThrow();
+        if ((await CheckRemoteContract.WordingAsync(call, deal), AcceptsWording)
+            is (ContractWording.Differs, not true) or (ContractWording.Unchecked, false))
+            throw new RefusedError(Codes.Conflict,
+                "This node cannot confirm the wording of this contract. Read all of it first.", "acceptsWording");
         var key = call.Get<LenderCalls>().KeyOf(deal.Investor, deal.OrganizationDid);
         var arguments = new { ContractHash, Signature = DetachedJws.Sign(contract.Content, call.Now, key) };
         var step = new RemoteIntentCommands.Sign(

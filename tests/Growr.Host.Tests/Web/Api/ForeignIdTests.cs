@@ -62,7 +62,7 @@ public sealed class ForeignIdTests
         "networkProjects", "remoteIntent", "remoteContract", "remoteStatements", "remoteLoans", "remoteBook",
         "requestRemoteInvitation", "acceptRemoteInvitation", "signRemoteContract", "leaveRemoteIntent",
         "noteRemotePayment", "confirmRemoteRefund", "disputeRemoteEntry", "valueRemoteInvestment",
-        "announceRemoteFunding"];
+        "announceRemoteFunding", "remoteContractCheck"];
 
     [Fact]
     public async Task Every_field_answers_an_id_of_another_organization_as_one_that_does_not_exist()

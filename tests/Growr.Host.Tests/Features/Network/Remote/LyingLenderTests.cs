@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
@@ -94,6 +96,34 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         nodes.Lie(deal, said => said with { Intents = [said.Intents[0] with { Status = IntentStatus.Signed }] });
         await deal.ArrivesAsync(Move.Sign);
         Assert.Equal(["OTHER_TERMS"], deal.Warnings);
+    }
+
+    [Fact]
+    public async Task A_contract_with_other_words_is_signed_only_by_an_investor_who_accepts_them()
+    {
+        var deal = await nodes.UpToAsync(Move.Accept);
+        var pages = PageClient.Of(await deal.Investor.ClientAsync());
+        (await pages.GetAsync($"invest/remote/{deal.Id}")).Says("Check the account and any further terms yourself.");
+        var honest = await deal.Investor.AskAsync($"remoteContract(id: \"{deal.Id}\") {{ content }}");
+        var forged = Encoding.Latin1.GetBytes(Encoding.Latin1.GetString(honest.GetProperty("content")
+            .GetBytesFromBase64()).Replace("You can lose this", "You must lose the", StringComparison.Ordinal));
+        var hash = Convert.ToHexStringLower(SHA256.HashData(forged));
+
+        nodes.Change(deal, answer =>
+        {
+            if (answer["statements"] is JsonArray and [{ } text] && Statement.ReadStored($"{text}") is var said)
+                answer["statements"] = new JsonArray(
+                    (said with { Intents = [said.Intents[0] with { ContractHash = hash }] }).Sign(nodes.Signer));
+            else
+                answer["content"] = Convert.ToBase64String(forged);
+        });
+        await deal.UntilAsync(() => deal.Seen.Text("contractHash") == hash);
+
+        Assert.Equal(Codes.Conflict, await deal.Investor.RefusalAsync("signRemoteContract", deal.Signing()));
+        (await pages.GetAsync($"invest/remote/{deal.Id}")).Says("I accept the contract as it is worded");
+        var signed = await deal.Investor.DoAsync(
+            "signRemoteContract", $"{deal.Signing()}, acceptsWording: true", "{ contractHash }");
+        Assert.Equal(hash, signed.Text("contractHash"));
     }
 
     [Fact]

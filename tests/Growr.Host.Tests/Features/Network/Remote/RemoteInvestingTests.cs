@@ -120,7 +120,7 @@ public sealed class RemoteInvestingTests(TwoNodes nodes) : IClassFixture<TwoNode
         Assert.Equal(Codes.NotFound, await other.RefusalAsync("signRemoteContract", deal.Signing()));
         Assert.Equal(Codes.NotFound, await other.RefusalAsync("acceptRemoteInvitation", deal.Accepting()));
         Assert.Equal(Codes.NotFound, await other.RefusalAsync("leaveRemoteIntent", deal.Leaving));
-        foreach (var field in (string[])["remoteIntent", "remoteContract", "remoteStatements"])
+        foreach (var field in (string[])["remoteIntent", "remoteContract", "remoteContractCheck", "remoteStatements"])
             Assert.Equal(Codes.NotFound,
                 await (await other.ClientAsync()).CodeAsync($"{{ {field}(id: \"{deal.Id}\") {{ __typename }} }}"));
         Assert.Empty(await other.ListAsync("remoteIntents", "id"));
