@@ -24,7 +24,14 @@ public static class BusinessDayCommands
         /// <inheritdoc cref="BusinessDayEvents.DayClosed.WithRisk"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WithRisk { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { WithBands = false, WithRisk = false };
+        /// <inheritdoc cref="BusinessDayEvents.DayClosed.OmitsEnded"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool OmitsEnded { get; init; }
+
+        /// <inheritdoc cref="BusinessDayEvents.DayClosed.OmitsCredit"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool OmitsCredit { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant =>
+            this with { OmitsCredit = false, WithBands = false, WithRisk = false, OmitsEnded = false };
     }
 
     /// <summary>
@@ -58,6 +65,14 @@ public static class BusinessDayEvents
         /// </summary>
         [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WithRisk { get; init; }
+
+        /// <summary>Whether a project that has ended and is owed nothing publishes only months that differ.</summary>
+        [Since(Releases.Sixth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool OmitsEnded { get; init; }
+
+        /// <summary>Whether the public sums of repayments leave out what was paid too much.</summary>
+        [Since(Releases.Sixth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool OmitsCredit { get; init; }
     }
 
     /// <summary>The days before this one are to be closed, whatever the calendar says.</summary>

@@ -41,7 +41,14 @@ public sealed class PublicLoanBook : IBook
         foreach (var (project, portfolio) in Shown())
             foreach (var (loanRef, row) in portfolio.Release(project, closed.Meta.At))
                 Add("LOAN", new BookRow(BookKeys.Loan(project, loanRef), row));
-        foreach (var row in _monthEnd.Close(closed, _public, month => Figures(month, closed))) Add("AGGREGATE", row);
+        foreach (var row in _monthEnd.Close(closed, _public, month => Figures(month, closed)))
+        {
+            // Other nodes copy all months and limit their number, so a project that is over must not add to them.
+            var figures = row.Value!;
+            var project = new ProjectKey((string)figures["projectKey"]!);
+            var saysNothingNew = Portfolio(project).NoteMonth(figures);
+            if (!(saysNothingNew && closed.OmitsEnded && _public.HasEnded(project))) Add("AGGREGATE", row);
+        }
         return rows;
 
         void Add(string type, BookRow row)

@@ -13,12 +13,24 @@ internal sealed class PublicPortfolio
     private readonly Dictionary<string, Crowd> _servedBy = [];
     private readonly PublicFigures _figures = new();
     private Items<LoanKey, PublicLoan> _loans = new();
+    private string? _lastFigures;
 
     public IEnumerable<(string LoanRef, JsonObject Row)> Release(ProjectKey project, DateTimeOffset now) =>
         _queue.Release(now).Select(one => (one.LoanRef, one.Row.ToJson(project, one.LoanRef, _loans[one.Row.Key])));
 
     public JsonObject? Figures(ProjectKey project, string month, BusinessDayEvents.DayClosed closed) =>
         _figures.Of(project, month, closed, _loans);
+
+    /// <summary>Remembers the figures of a month that is due to be published.</summary>
+    /// <returns>True if they show that nothing is owed, and are those of the month before.</returns>
+    public bool NoteMonth(JsonObject figures)
+    {
+        var mayOwe = PublishedMonth.Of(figures, Currency.Parse((string)figures["currency"]!)).MayOwe();
+        var before = _lastFigures;
+        _lastFigures = string.Join(',', figures.Where(field => field.Key != "month")
+            .Select(field => $"{field.Key}:{field.Value?.ToJsonString()}"));
+        return !mayOwe && _lastFigures == before;
+    }
 
     /// <summary>Takes over what an event made of a loan. Drafts and what never became a loan stay unknown.</summary>
     public void Learn(ILoanEvent @event, LoanView loan, Loan state)

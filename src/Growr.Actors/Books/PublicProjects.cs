@@ -7,6 +7,7 @@ namespace Growr.Actors.Books;
 internal sealed class PublicProjects
 {
     private readonly HashSet<ProjectKey> _shown = [];
+    private readonly HashSet<ProjectKey> _ended = [];
 
     public void Learn(JournalEntry entry)
     {
@@ -14,7 +15,12 @@ internal sealed class PublicProjects
         var view = ProjectBook.View(entry);
         if (view is { Offer.IsPublic: true, Status: not ProjectStatus.Draft } && (Shows(key) || view.Status == ProjectStatus.Activated)) _shown.Add(key);
         else _shown.Remove(key);
+        if (view is { Status: ProjectStatus.Deactivated or ProjectStatus.Closed }) _ended.Add(key);
+        else _ended.Remove(key);
     }
 
     public bool Shows(ProjectKey project) => _shown.Contains(project);
+
+    /// <summary>Whether it is deactivated or closed.</summary>
+    public bool HasEnded(ProjectKey project) => _ended.Contains(project);
 }

@@ -16,7 +16,8 @@ namespace Growr.Features.Impact;
 /// <param name="Country">Country in which it lends: two letters of ISO 3166-1, such as KE.</param>
 /// <param name="Currency">Currency of the project.</param>
 /// <param name="Book">Key of the public book of loans that has these figures; see `bookProof`.</param>
-/// <param name="Months">The figures at the end of each month, oldest first.</param>
+/// <param name="Months">The figures at the end of each month, oldest first. Once a project has ended and is owed
+/// nothing, it has only the months in which they have changed.</param>
 internal sealed record PublishedProject(
     ProjectKey Key, string? Name, string? Sector, TenantId OrganizationId, string Organization, string Country,
     Currency Currency, string Book, ImmutableArray<PublishedMonth> Months)

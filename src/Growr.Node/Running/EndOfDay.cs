@@ -56,6 +56,8 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
                 // The end of a day must neither wait for an upgrade nor end the way back.
                 WithBands = node.Release.Needs(Releases.Third),
                 WithRisk = node.Release.Needs(Releases.Fourth),
+                OmitsCredit = node.Release.Needs(Releases.Sixth),
+                OmitsEnded = node.Release.Needs(Releases.Sixth),
             };
             version = await node.Entities.Send(close) switch
             {

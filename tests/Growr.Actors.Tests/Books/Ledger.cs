@@ -51,6 +51,10 @@ internal sealed class Ledger
 
     public bool WithRisk { get; set; }
 
+    public bool OmitsCredit { get; set; }
+
+    public bool OmitsEnded { get; set; }
+
     /// <summary>True decides as a cluster does that still has members on release 1.2.0.</summary>
     public bool AwaitsUpgrade { get; set; }
 
@@ -62,6 +66,8 @@ internal sealed class Ledger
         {
             WithBands = WithBands,
             WithRisk = WithRisk,
+            OmitsCredit = OmitsCredit,
+            OmitsEnded = OmitsEnded,
         });
         Now = Now.AddDays(1);
     }

@@ -13,7 +13,7 @@ public static class ForeignRows
 {
     public const int RowBytesMax = 64 * 1024;
 
-    /// <summary>Of one organization. A new public project each month makes 65,000 in thirty years.</summary>
+    /// <summary>Of one organization: thirty years of 270 projects at a time. One that is over adds no month.</summary>
     public const int RowsMax = 100_000;
 
     /// <summary>Of one organization: room for 100,000 ordinary months. As many of the largest are 6 GB.</summary>
@@ -50,6 +50,10 @@ public static class ForeignRows
 
     public static long SizeOf(IReadOnlyDictionary<string, string> rows) =>
         rows.Sum(row => (long)row.Key.Length + Encoding.UTF8.GetByteCount(row.Value));
+
+    /// <summary>How near the rows of one organization are to the nearer of their two limits.</summary>
+    public static Fullness FullnessOf(IReadOnlyDictionary<string, string> rows) =>
+        Fullness.Highest(new(rows.Count, RowsMax), new(SizeOf(rows), BytesMax));
 
     /// <summary>Reads all rows of one organization; null if one is malformed, or a limit is passed.</summary>
     /// <param name="rows">By their keys.</param>
