@@ -13,6 +13,9 @@ public sealed record Statement
 {
     public const string Type = "growr-statement+jwt";
 
+    /// <summary>It has room for the most notes of an investment, each with its entry.</summary>
+    public const int CharsMax = 8 * 1024 * 1024;
+
     [JsonPropertyName("iss")] public required string Organization { get; init; }
 
     [JsonPropertyName("aud")] public required string Investor { get; init; }
@@ -153,8 +156,6 @@ public sealed record Statement
     // A reader can move such a time by zones and years.
     private static bool IsYear(int year) => year is > 1900 and < 3000;
 
-    // It has room for the most notes of an investment, each with its entry.
-    private const int CharsMax = 8 * 1024 * 1024;
     private const int TextCharsMax = 2048;
     private const long SecondsMax = 32_503_680_000;
 

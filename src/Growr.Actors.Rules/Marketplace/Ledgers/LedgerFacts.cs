@@ -46,6 +46,9 @@ public sealed record LedgerFacts(
 
     /// <summary>The last day of the investor's newest waiver.</summary>
     public DateOnly? WaivedUntil { get; init; }
+
+    /// <summary>Those of the <see cref="LedgerLimits"/> that lines and entries do not show.</summary>
+    public IReadOnlyList<(string Name, Fullness Fullness)> Limits { get; init; } = [];
 }
 
 /// <summary>The sums of a project's signed rows.</summary>

@@ -5,8 +5,8 @@ namespace Growr.Actors.Marketplace.Ledgers;
 
 /// <summary>Something that an investor should know. Each is told once.</summary>
 /// <param name="Code">What is wrong, such as NOT_BOOKED.</param>
-/// <param name="About">The key of the entry, the ID of the line, the due day or the state that it is about; null for
-/// the whole.</param>
+/// <param name="About">The key of the entry, the ID of the line, the due day, the state or the limit that it is about;
+/// null for the whole.</param>
 public sealed record LedgerWarning(string Code, string? About = null);
 
 /// <summary>The rules for warnings. A new one is a line in <see cref="Of"/>, with its facts in
@@ -16,7 +16,7 @@ public static class LedgerWarnings
     public const string TakenBack = "TAKEN_BACK", EntryChanged = "ENTRY_CHANGED", Disputed = "DISPUTED",
         NotBooked = "NOT_BOOKED", Unconfirmed = "UNCONFIRMED", NotHeard = "NOT_HEARD", Overdue = "OVERDUE",
         Breach = "BREACH", LendsInBreach = "LENDS_IN_BREACH", AtRisk = "AT_RISK", NotStated = "NOT_STATED",
-        MaybeTwice = "MAYBE_TWICE";
+        MaybeTwice = "MAYBE_TWICE", NearLimit = "NEAR_LIMIT";
 
     public const int PatienceDays = 7;
 
@@ -46,6 +46,7 @@ public static class LedgerWarnings
             // Where a limit was agreed, the breach is the warning.
             .. When(AtRisk, facts.IsFunded && health?.Terms.AtRiskMax is null
                 && ledger.AtRiskPercent > PortfolioRisk.UnwarnedPercentMax),
+            .. LedgerLimits.NearIn(facts).SelectMany(limit => When(NearLimit, ledger.IsOut, limit)),
         ];
 
         IEnumerable<LedgerWarning> Each(string code, Func<LedgerItem, bool> holds) => ledger.Items.Where(holds)

@@ -12,6 +12,9 @@ namespace Growr.Actors.Marketplace.Remote;
 /// <summary>Reads a lender's statement as its investor, who believes nothing that can be checked.</summary>
 public static class StatementCheck
 {
+    /// <summary>A round each week lasts 38 years.</summary>
+    public const int IntentsMax = 2_000;
+
     /// <returns>Null unless this lender has signed it for this investor, and each receipt fits its entry.</returns>
     public static Statement? Read(string text, string organizationDid, string investorDid) =>
         Statement.TryRead(text, out var read) && read.Organization == organizationDid && read.Investor == investorDid
@@ -44,6 +47,13 @@ public static class StatementCheck
             }),
             statement.Intents.Any(intent => intent.Status == IntentStatus.Funded));
     }
+
+    /// <summary>Whether the investment is settled, and only the dates differ from an earlier statement.</summary>
+    public static bool RepeatsSettled(this Statement statement, Statement earlier) =>
+        statement.Current().Status == IntentStatus.Settled && statement.Returns is { Owed.IsZero: true } returns
+        && earlier.Returns is { } before
+        && (statement with { Returns = returns with { On = before.On, ExpectedOn = before.ExpectedOn } }).Facts()
+            == earlier.Facts();
 
     /// <summary>What is stated for the current contract; null unless it is offered or in force, and senior.</summary>
     public static SeniorPromise? Promise(this Statement statement) =>
@@ -112,9 +122,6 @@ public static class StatementCheck
         Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(value, PeerJson.WithoutNulls)));
 
     private const int ReceiptCharsMax = 8 * 1024;
-
-    // A round each week lasts 38 years.
-    private const int IntentsMax = 2_000;
 
     // A portfolio of nine thousand such projects can still be added up.
     private const long MinorUnitsMax = 1_000_000_000_000_000;

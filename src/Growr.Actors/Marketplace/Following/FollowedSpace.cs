@@ -1,3 +1,4 @@
+using Growr.Actors.Common;
 using Growr.Hypercore.Log;
 
 namespace Growr.Actors.Marketplace.Following;
@@ -7,7 +8,7 @@ public sealed record FollowedSpace(long BytesMax = 512L << 20)
 {
     public bool IsExceededBy(LogHead head) => ShareOf(head) > 1;
 
-    public bool IsNearlyFilledBy(LogHead head) => ShareOf(head) >= 0.8;
+    public bool IsNearlyFilledBy(LogHead head) => ShareOf(head) >= Fullness.WarningPercent / 100.0;
 
     // Empty blocks take room, too.
     private double ShareOf(LogHead head) => Math.Max(head.SizeBytes, head.LengthBlocks * BlockBytesMin) / BytesMax;

@@ -51,6 +51,18 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
         return [.. warnings.OfType<string>()];
     }
 
+    /// <summary>How near a project is to the most books in a year, and to the most running loans.</summary>
+    public async Task<List<(string Name, Fullness Fullness)>> LimitsAsync(string organizationDid, ProjectKey project)
+    {
+        var books = await store.DoAsync(db => BooksAsync(db, organizationDid, project));
+        var totals = books is [.., var newest] ? CurrentTotalsIn(newest) : null;
+        return
+        [
+            (LedgerLimits.Books, new(books.Count(IsRecent), BooksOfProjectMax)),
+            (LedgerLimits.Loans, new(totals?.RunningLoans ?? 0, FollowedRows.RunningLoansMax)),
+        ];
+    }
+
     /// <summary>The newest book that was read to its end; null before the first.</summary>
     public async Task<FollowedBookRow?> ShownAsync(string organizationDid, ProjectKey project) =>
         (await store.DoAsync(db => BooksAsync(db, organizationDid, project)))
@@ -129,8 +141,7 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
         {
             var books = await BooksAsync(db, organizationDid, project);
             if (books is [.., var last] && last.Book == key.ToId()) return last;
-            var yearAgo = clock.GetUtcNow().AddYears(-1);
-            if (books.Count(book => !(book.HeardAt < yearAgo)) < BooksOfProjectMax)
+            if (books.Count(IsRecent) < BooksOfProjectMax)
                 return db.Add(new FollowedBookRow
                 {
                     OrganizationDid = organizationDid,
@@ -195,6 +206,8 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
         book.Totals = JsonSerializer.Serialize(totals);
         return totals;
     }
+
+    private bool IsRecent(FollowedBookRow book) => !(book.HeardAt < clock.GetUtcNow().AddYears(-1));
 
     private static FollowedTotals? CurrentTotalsIn(FollowedBookRow book) =>
         book.Totals is { } json && JsonSerializer.Deserialize<FollowedTotals>(json) is { } totals

@@ -87,8 +87,11 @@ internal sealed class RemoteIntents(
 
     /// <summary>Whether the investor has 80 % of the projects that they can have at the lender of a deal.</summary>
     public async Task<bool> HasManyAsync(RemoteDeal deal) =>
-        (await WhereAsync(row => row.HolderId == deal.Row.HolderId && row.OrganizationDid == deal.OrganizationDid))
-            .Count(Counts) >= ProjectsMax * 4 / 5;
+        new Fullness((await WhereAsync(AtLenderOf(deal))).Count(Counts), ProjectsMax).IsNearLimit;
+
+    /// <summary>The length of all statements that the lender of a deal sends its investor at each visit.</summary>
+    public Task<long> StatementCharsAsync(RemoteDeal deal) =>
+        store.DoAsync(db => db.RemoteIntents.Where(AtLenderOf(deal)).SumAsync(row => row.StatementChars));
 
     public Task<bool> HasDoneAsync(string id, CommandId command) => entities.HasDone(RemoteDeal.EntityOf(id), command);
 
@@ -105,6 +108,9 @@ internal sealed class RemoteIntents(
 
     public T Open<T>(string id, string box) =>
         JsonSerializer.Deserialize<T>(keys.OpenAlike(id, RemoteIntent.Kind, box), PeerJson.Options)!;
+
+    private static Expression<Func<RemoteIntentRow, bool>> AtLenderOf(RemoteDeal deal) =>
+        row => row.HolderId == deal.Row.HolderId && row.OrganizationDid == deal.OrganizationDid;
 
     // A new one counts for a while in any case, or a lender could invent ended ones without end.
     private bool Counts(RemoteDeal deal) =>

@@ -10,9 +10,6 @@ namespace Growr.Features.Network.Remote;
 /// <summary>Keeps the lines of an investment's ledger and the entries that they are compared with.</summary>
 internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemotePapers papers, FollowedBooks books)
 {
-    /// <summary>Of entries that have changed or gone. A lender could otherwise fill the memory with them.</summary>
-    public const int VersionsMax = 10_000;
-
     /// <param name="deal">The investment.</param>
     /// <param name="kept">The statement that counts.</param>
     /// <param name="latest">The newest one.</param>
@@ -33,6 +30,7 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
         AtRiskPercent = kept?.Risk?.AtRiskPercent ?? kept?.Health?.AtRiskPercent,
         Loans = kept is not null && deal.State.Kept!.IsFunded ? await LoansAsync(deal, kept) : null,
         WaivedUntil = deal.State.WaivedUntil,
+        Limits = latest is not null && deal.State.Kept?.IsFunded == true ? await LimitsAsync(deal, latest) : [],
     };
 
     public async Task<LedgerFacts> FactsAsync(RemoteDeal deal)
@@ -65,7 +63,7 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
             .. statement.Echoed().ExceptBy((deal.State.Lines ?? []).Select(line => line.Id), line => line.Id)
                 .Select(line => Seal(deal, line)),
         ];
-        if (known.Union(news).Except(EntryHistory.VersionsIn(statement.Entries)).Count() > VersionsMax)
+        if (LedgerLimits.ChangesOf(known.Concat(news), statement.Entries).IsExceeded)
             return false;
         if ((news is not [] || !lost.IsEmpty) && node.Release.TryRequire(Releases.Fourth))
             await intents.SendAsync(new RemoteIntentCommands.Learn(deal.Entity, new(Ids.NewRandom()), ActorId.System,
@@ -82,6 +80,15 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
         ];
 
     private DateOnly Today => DateOnly.FromDateTime(node.Now.UtcDateTime);
+
+    private async Task<List<(string Name, Fullness Fullness)>> LimitsAsync(RemoteDeal deal, Statement latest) =>
+    [
+        (LedgerLimits.Rounds, new(latest.Intents.Count, StatementCheck.IntentsMax)),
+        (LedgerLimits.StatementSize, new(deal.Row.StatementChars, Statement.CharsMax)),
+        (LedgerLimits.AllStatements,
+            new(await intents.StatementCharsAsync(deal), StatementParts.CountMax * StatementParts.CharsMax)),
+        .. await books.LimitsAsync(deal.OrganizationDid, deal.ProjectKey),
+    ];
 
     // A payout lowers the stated cash before its row has come, and a repayment lowers the loans before its cash is
     // stated. A lender cannot keep either back for over a day.

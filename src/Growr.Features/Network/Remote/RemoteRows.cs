@@ -38,6 +38,9 @@ internal sealed class RemoteIntentRow
     public required DateTimeOffset CreatedAt { get; init; }
 
     public DateTimeOffset? HeardAt { get; set; }
+
+    /// <summary>The length of the statement that was heard then.</summary>
+    public long StatementChars { get; set; }
 }
 
 /// <summary>A statement or a contract, encrypted. It is stored before the event that names it.</summary>

@@ -50,6 +50,10 @@ internal sealed class StatementIntake(
         // Members of the previous release could not read the terms. They are kept when the upgrade is over.
         if (facts.Intent.Promise is not null && !node.Release.TryRequire(Releases.Fourth))
             facts = facts with { Intent = facts.Intent with { Promise = null } };
+        // Kept each day, the statements of all settled investments would use up the room for those that are open.
+        if (facts != deal.State.Latest && !facts.IsFunded
+            && await papers.StatementAsync(deal, deal.State.Latest) is { } last && statement.RepeatsSettled(last))
+            facts = deal.State.Latest!;
         var isNew = facts != deal.State.Latest;
         // A busy lender's statement changes with every payment, and the room for its papers must last the day.
         var pause = text.Length > StatementParts.CharsMax ? LongStep : SlowStep;
@@ -68,7 +72,8 @@ internal sealed class StatementIntake(
         var now = clock.GetUtcNow();
         if (isNew || deal.Row.HeardAt is not { } heard || (now - heard).Duration() >= HeardStep)
             await store.ChangeAsync(db => db.RemoteIntents.Where(row => row.Id == deal.Id)
-                .ExecuteUpdateAsync(set => set.SetProperty(row => row.HeardAt, now)));
+                .ExecuteUpdateAsync(set => set
+                    .SetProperty(row => row.HeardAt, now).SetProperty(row => row.StatementChars, (long)text.Length)));
         if (isNew && await papers.StatementAsync(deal, deal.State.Latest) is { } before
             && statement.Approvals.IsWarningAfter(before.Approvals))
             await WarnAsync(deal, facts);

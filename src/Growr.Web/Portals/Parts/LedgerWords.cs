@@ -131,6 +131,24 @@ internal static class LedgerWords
             words["No statement has come from the lender for a week or more."],
             words["Its figures may be out of date. Contact the lender by other means."],
         ],
+        LedgerWarnings.NearLimit =>
+        [
+            words["This investment is near a limit."],
+            string.Join(' ', ledger.Warnings.Where(warning => warning.Code == code)
+                .Select(warning => words.LimitOf(warning.About))),
+        ],
         _ => null,
+    };
+
+    private static string LimitOf(this Words words, string? limit) => limit switch
+    {
+        LedgerLimits.Lines => words["You have written many notes. Put new capital into another project."],
+        LedgerLimits.Changes => words["The lender has changed many entries. Ask it why."],
+        LedgerLimits.Rounds => words["You have invested here very often. Put new capital into another project."],
+        LedgerLimits.StatementSize => words["Its statement is very long. Put new capital into another project."],
+        LedgerLimits.AllStatements =>
+            words["All your statements from this lender are very long. Invest new capital from another account."],
+        LedgerLimits.Books => words["The lender has often begun a new book of loans this year. Ask it why."],
+        _ => words["The project has very many active loans. Ask the lender to give new ones in another project."],
     };
 }

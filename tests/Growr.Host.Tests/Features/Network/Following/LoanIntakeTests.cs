@@ -66,10 +66,15 @@ public sealed class LoanIntakeTests(PostgresServer server) : IAsyncLifetime
         }
         Assert.Equal("n16 1.00 KES, RESTARTED, UNREADABLE", await ShownAsync());
         Assert.Null(await _fund.Copies.OpenAsync(_writer.CoreKey));
+        Assert.Equal("BOOKS 16 of 16, LOANS 1 of 50000", await LimitsAsync());
 
         _clock.Advance(TimeSpan.FromDays(370));
         await TakeAsync(("n17", "1.00"));
         Assert.Equal("n17 1.00 KES, RESTARTED", await ShownAsync());
+        Assert.False((await Books.LimitsAsync(Lender, Project))[0].Fullness.IsNearLimit);
+
+        async Task<string> LimitsAsync() => string.Join(", ", (await Books.LimitsAsync(Lender, Project))
+            .Select(limit => $"{limit.Name} {limit.Fullness.Used} of {limit.Fullness.Max}"));
     }
 
     [Fact, Requires(Need.PostgreSql)]

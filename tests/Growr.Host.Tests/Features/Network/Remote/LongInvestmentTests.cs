@@ -48,6 +48,74 @@ public sealed class LongInvestmentTests(TwoNodes nodes) : IClassFixture<TwoNodes
     }
 
     [Fact]
+    public async Task Many_rounds_warn_the_investor_and_too_many_are_refused()
+    {
+        var deal = await nodes.UpToAsync(Move.Fund);
+        Assert.DoesNotContain("NEAR_LIMIT", deal.Warnings);
+
+        State(deal, said => [WithRounds(said, 1_600)]);
+        await deal.UntilAsync(() => deal.Warnings.Contains("NEAR_LIMIT"));
+        Assert.DoesNotContain("BAD_ANSWER", deal.Warnings);
+
+        State(deal, said => [WithRounds(said, 2_001)]);
+        await deal.UntilAsync(() => deal.Warnings.Contains("BAD_ANSWER"));
+        nodes.Instead = null;
+
+        static Statement WithRounds(Statement said, int count) => said with
+        {
+            Intents = [.. Enumerable.Range(1, count - 1).Select(Withdrawn), said.Intents[0]],
+        };
+
+        static StatedIntent Withdrawn(int number) => new(new($"old.{number}"), IntentStatus.Withdrawn);
+    }
+
+    [Fact]
+    public async Task The_statements_of_all_projects_at_a_lender_count_together()
+    {
+        var deal = await nodes.UpToAsync(Move.Fund);
+        var store = nodes.Fund.Gate.Get<AccountsStore>();
+        var id = deal.Id;
+        var own = await store.DoAsync(db => db.RemoteIntents.AsNoTracking().SingleAsync(row => row.Id == id));
+        Assert.InRange(own.StatementChars, 1_000, 20_000);
+
+        // With the length of the first statement, this is 80 % of what a visit can fetch.
+        await store.DoAsync(db => Task.FromResult(db.RemoteIntents.Add(new()
+        {
+            Id = Ids.NewRandom(),
+            HolderId = own.HolderId,
+            OrganizationDid = own.OrganizationDid,
+            ProjectKey = "long",
+            Project = "Long",
+            Currency = "KES",
+            CreatedAt = own.CreatedAt,
+            StatementChars = 25_600_000 - 1_000,
+        }).Entity));
+
+        var seen = await deal.Investor.AskAsync($"remoteIntent(id: \"{id}\") {{ ledger {{ warnings {{ about }} }} }}");
+        var warnings = seen.GetProperty("ledger").GetProperty("warnings").EnumerateArray();
+        Assert.Contains("ALL_STATEMENTS", warnings.Select(warning => warning.Text("about")));
+    }
+
+    [Fact]
+    public async Task A_settled_investment_takes_no_room_for_a_statement_that_only_has_a_new_date()
+    {
+        var deal = await nodes.UpToAsync(Move.RepayRest);
+        await nodes.VisitAsync();
+        var count = await CountAsync();
+
+        nodes.Lie(deal, said => said with { Returns = said.Returns! with { On = said.Returns.On.AddDays(1) } });
+        await nodes.VisitAsync();
+        Assert.Equal(count, await CountAsync());
+
+        nodes.Lie(deal, said => said with { Returns = said.Returns! with { Lost = new(100, said.Currency) } });
+        await deal.UntilAsync(async () => await CountAsync() == count + 1);
+        nodes.Instead = null;
+
+        async Task<int> CountAsync() =>
+            (await deal.Investor.ListAsync($"remoteStatements(id: \"{deal.Id}\")", "heardAt")).Count;
+    }
+
+    [Fact]
     public void A_part_goes_only_to_its_investor()
     {
         var answers = new LongAnswers(nodes.Clock);
