@@ -55,6 +55,8 @@ public sealed record Holiday(string Name, DateOnly On, bool IsYearly = false);
 /// </summary>
 public sealed record WorkingDays
 {
+    public const int HolidaysMax = 200;
+
     /// <summary>What happens to a due date that falls on a day off; by default it stays.</summary>
     public DueOnDayOff DueOnDayOff { get; init; }
 
@@ -149,6 +151,5 @@ public sealed record WorkingDays
     private static Weekday WeekdayOf(DateOnly day) => (Weekday)(((int)day.DayOfWeek + 6) % 7);
 
     private const int MoveDaysMax = 31;
-    private const int HolidaysMax = 200;
     private const int NameLengthMax = 80;
 }

@@ -17,6 +17,9 @@ internal sealed class WatchedRows(AccountsStore store, TimeProvider clock)
     /// <summary>And all such nodes together get this much.</summary>
     public const long UntrustedBytesMax = 512L * 1024 * 1024;
 
+    /// <summary>From this much on, they get no room for an organization that is not shown yet.</summary>
+    public const long NewcomersBytesMax = UntrustedBytesMax / 2;
+
     public Task<ReadingRow?> FindAsync(string did) =>
         store.DoAsync(db => db.Readings.AsNoTracking().SingleOrDefaultAsync(row => row.Did == did));
 
@@ -28,7 +31,8 @@ internal sealed class WatchedRows(AccountsStore store, TimeProvider clock)
         // One that is shown already is not displaced by a flood of newcomers.
         var isShown = await db.Readings.AnyAsync(row => row.Did == lender.Did && row.Stamp != null);
         return sizeBytes + ofNode <= NodeBytesMax
-            && sizeBytes + await others.SumAsync(row => row.SizeBytes) <= UntrustedBytesMax / (isShown ? 1 : 2);
+            && sizeBytes + await others.SumAsync(row => row.SizeBytes)
+                <= (isShown ? UntrustedBytesMax : NewcomersBytesMax);
     });
 
     /// <returns>True if a row is new, has changed or has vanished.</returns>

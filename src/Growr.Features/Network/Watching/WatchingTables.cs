@@ -40,6 +40,12 @@ internal sealed class ReadingRow
     /// <summary>See <see cref="CopySpace"/>.</summary>
     public long CopiedBytes { get; set; }
 
+    /// <summary>The last year in which something was copied.</summary>
+    public int CopiedYear { get; set; }
+
+    /// <summary>The part of <see cref="CopiedBytes"/> from before that year.</summary>
+    public long EarlierBytes { get; set; }
+
     /// <summary>When the rows were last known to be the newest.</summary>
     public DateTimeOffset? SeenAt { get; set; }
 
@@ -51,6 +57,8 @@ internal sealed class ReadingRow
     public bool HasReplacedBook { get; set; }
 
     public bool HasRestated { get; set; }
+
+    public long CopiedIn(int year) => year == CopiedYear ? CopiedBytes - EarlierBytes : 0;
 }
 
 /// <summary>

@@ -26,8 +26,8 @@ internal sealed record MirrorUse(long UsedBytes, long BytesMax, int Organization
     /// <summary>The size of the books of the largest organization.</summary>
     internal long LargestBytes { get; init; }
 
-    /// <summary>Whether 80 % of the space, or of one organization's share, are used.</summary>
-    internal bool IsNearlyFull => UsedBytes >= BytesMax / 5 * 4 || LargestBytes >= ShareBytes / 5 * 4;
+    /// <summary>Of the space, or of one organization's share if that is fuller.</summary>
+    internal Fullness Fullness => Fullness.Highest(new(UsedBytes, BytesMax), new(LargestBytes, ShareBytes));
 
     internal long ShareBytes => Actors.Marketplace.Witnessing.MirrorRules.ShareOf(BytesMax);
 }

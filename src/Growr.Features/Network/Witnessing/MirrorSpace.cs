@@ -1,13 +1,14 @@
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Witnessing;
 using Growr.Features.Core.Store;
+using Growr.Features.Operating;
 using Growr.Hypercore.Crypto;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network.Witnessing;
 
 /// <summary>Which books this mirror holds, and the space that they take. Only blocking a node frees any.</summary>
-internal sealed class MirrorSpace(GrowrNode node, OwnNetwork network, AccountsStore store)
+internal sealed class MirrorSpace(GrowrNode node, OwnNetwork network, AccountsStore store) : ILimitGauge
 {
     // A mirror is one process.
     private readonly KeyedLock _turn = new();
@@ -50,6 +51,9 @@ internal sealed class MirrorSpace(GrowrNode node, OwnNetwork network, AccountsSt
         LargestBytes = await db.MirroredBooks.GroupBy(row => row.Organization)
             .Select(books => books.Sum(row => row.SizeBytes)).OrderByDescending(bytes => bytes).FirstOrDefaultAsync(),
     });
+
+    public async Task<List<LimitReading>> OfNodeAsync() =>
+        network.IsOn && network.Settings.IsMirror ? [new(LimitKind.MirrorSpace, (await UseAsync()).Fullness)] : [];
 
     /// <summary>Removes what is kept of blocked nodes. Rows go last, so it is finished after a crash.</summary>
     public Task DropBlockedAsync() => InTurnAsync(async db =>

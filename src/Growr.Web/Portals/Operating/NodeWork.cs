@@ -4,6 +4,7 @@ using Growr.Features.Core.Wording;
 using Growr.Features.Live;
 using Growr.Features.Operating;
 using Growr.Features.Tenancy;
+using Growr.Web.Portals.Office.Waiting;
 
 namespace Growr.Web.Portals.Operating;
 
@@ -69,6 +70,7 @@ internal sealed class NodeWork(NodeStatus status)
         if (Unsent.Count(one => one.Tries > 0) is > 0 and var failed)
             Warn(T.Count(failed, "{0} message was not delivered", "{0} messages were not delivered"), null,
                 "node/jobs");
+        Items.AddRange(await LimitTasks.FindAsync(visit));
     }
 
     private async Task FindRequestsAsync(Visit visit, Words T)

@@ -26,14 +26,14 @@ public sealed class SchemaTests
         // Each has a limit of its own: what was asked for, a few processes, 120 instalments a plan, 500 issuers, 64 credentials, what waits for one person, a user's organization, one person's sessions, 50 layouts, nine kinds,
         // one import for each project, 120 months, an organization's currencies, ten webhooks, one rail for each provider, twelve closings a year,
         // two rates for each currency, 20 escrows, 50 offers, 20 partners, 100 answers about debts, 500 agents,
-        // 100 draws, 40 due days, 50 namesakes.
+        // 100 draws, 40 due days, 50 namesakes, five kinds of limits.
         Assert.Equal(["_entities", "borrowerDebts", "capitalDues", "cardShares",
             "clusterMembers", "collectionsByMonth", "debtAnswers",
             "exchangeRates", "getSchedule",
             "getTrustedIssuers", "importProposals", "lendingFigures", "listEndingEscrows", "listVC", "loanOffers",
             "loanSample",
             "moneyBalances", "monthClosings", "monthsToConfirm",
-            "myCodes", "myOrganizations", "namesakes", "partners", "pauses",
+            "myCodes", "myOrganizations", "namesakes", "nearLimits", "partners", "pauses",
             "paymentWays", "payoutRails", "rails", "ratesToConfirm", "restoreHolds",
             "sessions", "statementLayouts", "vcOffers", "waitingCredentials",
             "walletBalances", "walletWays", "webhooks"], whole);
