@@ -43,6 +43,7 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
     // Cancelling a paid loan is in ReentryTests, and returning alike money in ArrivalTests.
     // A new account of an investor is in NewAccountTests. A fund's decisions need two nodes, and are in FundTests.
     // Writing off costs needs an investor, and is in CostDebtTests.
+    // Ending the account checks is in AccountChecksTests.
     // Copies and moves need a bucket, and are in AutomaticCopyTests, StoppedCopyTests and LaterHostTests.
     [Fact]
     public void Every_rule_has_a_row() => Assert.Equal(
@@ -52,7 +53,8 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
             ApprovalRule.WritingOffCosts,
             ApprovalRule.ConfirmingAccount, ApprovalRule.SendingCopies, ApprovalRule.MovingOrganization,
             ApprovalRule.StoppingCopies, ApprovalRule.StayingAtHost,
-            ApprovalRule.SigningInvestment, ApprovalRule.ChangingAccount, ApprovalRule.RelaxingPolicy],
+            ApprovalRule.SigningInvestment, ApprovalRule.ChangingAccount,
+            ApprovalRule.EndingAccountChecks, ApprovalRule.RelaxingPolicy],
         typeof(ApprovalRule).GetFields().Select(field => (ApprovalRule)field.GetValue(null)!)
             .Except(Decisions.All.Values.Select(one => one.Rule)));
 
