@@ -30,7 +30,9 @@ public sealed class SchemaTests
         Assert.Equal(["_entities", "borrowerDebts", "capitalDues", "cardShares",
             "clusterMembers", "collectionsByMonth", "debtAnswers",
             "exchangeRates", "getSchedule",
-            "getTrustedIssuers", "importProposals", "lendingFigures", "listEndingEscrows", "listVC", "loanOffers",
+            "getTrustedIssuers", "importProposals",
+            "laterHosts", // at most 100
+            "lendingFigures", "listEndingEscrows", "listVC", "loanOffers",
             "loanSample",
             "moneyBalances", "monthClosings", "monthsToConfirm",
             "myCodes", "myOrganizations", "namesakes", "nearLimits", "partners", "pauses",
