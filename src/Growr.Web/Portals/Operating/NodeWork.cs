@@ -65,6 +65,9 @@ internal sealed class NodeWork(NodeStatus status)
             Warn(T["This node makes no backups, so a broken disk loses everything"], null, "node/backups");
         if (BackupWords.AlarmOf(T, Backups) is { } backups)
             Warn(backups, Backups.Fault, "node/backups");
+        foreach (var later in await visit.AskAsync(new ListLaterHosts()))
+            Warn(T["{0} seems to work at another host too", later.Organization], null,
+                $"node/organizations/{later.OrganizationId}");
         if (Backups.IsOnDataDisk)
             Warn(T["The backups are on the same disk as the data, and would be lost with it"], null, "node/backups");
         if (Unsent.Count(one => one.Tries > 0) is > 0 and var failed)
