@@ -17,6 +17,7 @@ internal sealed class RemoteFeature : IFeature
         .Messages(RemoteIntentWire.Types)
         .Service<Holders>().Service<RemoteIntents>().Service<RemotePapers>().Service<RemoteViews>()
         .Service<MetLenders>().Service<LenderCalls>().Service<StatementIntake>().Service<ContractIntake>()
+        .Service<PostedRates>()
         .Service<IHoldingsElsewhere, RemoteHoldings>()
         .Service<RemoteLines>().Service<LineDelivery>().Service<ILedgersElsewhere, RemoteLedgers>()
         .VisitStep<LenderVisit>().VisitStep<RestoreSearch>()

@@ -93,7 +93,15 @@ public sealed partial class PhonePayingTests
         Assert.True(await HeardAsync(_ => true) is { Warnings: ["POOR_RATE"], Progress.Quote: null });
 
         Lie(one => one with { Quote = one.Quote! with { Rate = "12500000", Token = TokenAmount.Satoshis(1_600_000) } });
-        Assert.Empty((await HeardAsync(one => one.Progress!.Quote is not null)).Warnings);
+        var quoted = await HeardAsync(one => one.Progress!.Quote is not null);
+        Assert.Empty(quoted.Warnings);
+
+        // The lender posts the payment at its real rate, and not at the one that it has shown.
+        house.Nodes.Instead = null;
+        await house.Chain.PayAsync(quoted.PayTo!.Address!, 1_600_000);
+        await house.MineAsync(3);
+        var posted = await HeardAsync(one => one.Receipts is [_]);
+        Assert.Equal(["WORSE_RATE"], posted.Warnings.AsEnumerable());
     }
 
     private void Lie(Func<StatedIntent, StatedIntent> lie) => house.Nodes.Lie(
