@@ -68,6 +68,12 @@ public static class CommandLine
             log.LogError("{Reason}", fault.Message);
             return UserError.Failure;
         }
+        catch (OutOfMemoryException)
+        {
+            log.LogError("This needs more than the limit of {Megabytes} MB of memory. If you trust the input, give "
+                + "growr more memory.", GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 1_000_000);
+            return UserError.Failure;
+        }
         catch (Exception fault)     // the edge: whatever else went wrong is told in one line, too
         {
             log.LogError("{Reason} This should not happen; please report it ({Fault}).",

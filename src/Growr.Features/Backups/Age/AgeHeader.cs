@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Growr.Features.Backups.Archives;
 using NSec.Cryptography;
 
 namespace Growr.Features.Backups.Age;
@@ -22,7 +23,8 @@ internal static class AgeHeader
 
     /// <returns>The key of the file; null if it was encrypted to other keys.</returns>
     /// <exception cref="InvalidDataException">The header is cut or altered.</exception>
-    public static byte[]? Read(Stream file, RecoveryKey key)
+    /// <exception cref="UserError">It is too large.</exception>
+    public static byte[]? Read(Stream file, RecoveryKey key, string name)
     {
         var header = new StringBuilder();
         if (NextLine() != Version) throw Damaged;
@@ -50,7 +52,11 @@ internal static class AgeHeader
         {
             var start = header.Length;
             for (int next; (next = file.ReadByte()) != '\n'; header.Append((char)next))
-                if (next is < ' ' or > '~' || header.Length > HeaderBytesMax) throw Damaged;
+            {
+                if (next is < ' ' or > '~') throw Damaged;
+                if (header.Length > HeaderBytesMax)
+                    throw ArchiveLimits.TooLarge($"The age header of {name}", HeaderBytesMax);
+            }
             return header.Append('\n').ToString(start, header.Length - start - 1);
         }
     }

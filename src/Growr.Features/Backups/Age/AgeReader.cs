@@ -41,7 +41,7 @@ internal sealed class AgeReader(Stream ownedFile, RecoveryKey key, string name) 
 
     private AgeChunks Begin()
     {
-        var fileKey = AgeHeader.Read(ownedFile, key) ?? throw new UserError(
+        var fileKey = AgeHeader.Read(ownedFile, key, name) ?? throw new UserError(
             $"This recovery key does not open {name}. Use the key that the node had when it made this backup.");
         var salt = new byte[AgeChunks.SaltBytes];
         ownedFile.ReadExactly(salt);

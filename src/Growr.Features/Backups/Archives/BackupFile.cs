@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Growr.Hypercore.Crypto;
+using static Growr.Features.Backups.Archives.ArchiveLimits;
 
 namespace Growr.Features.Backups.Archives;
 
@@ -14,17 +15,17 @@ namespace Growr.Features.Backups.Archives;
 /// </summary>
 internal sealed class BackupFile : IDisposable
 {
-    /// <summary>The limits of a copy, unpacked. An entry is held in memory, and all of them go to a disk.</summary>
-    public const long CopyPartBytesMax = 32_000_000, CopyBytesMax = 100_000_000_000;
-
     private readonly string _name;
-    private readonly TarReader _tar;
+    private readonly PlainTarReader _tar;
     private readonly IncrementalHash _sums = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
     private BackupNote? _note;
-    private long _bytes;
+    private long _entries, _bytes, _sumsBytes;
 
-    public BackupFile(BackupSource backup) =>
-        (_name, _tar) = (backup.Name, new TarReader(new GZipStream(backup.Open(), CompressionMode.Decompress)));
+    public BackupFile(BackupSource backup)
+    {
+        _name = backup.Name;
+        _tar = new(new GZipStream(backup.Open(), CompressionMode.Decompress), _name);
+    }
 
     /// <summary>Its damage is known once all parts were read.</summary>
     /// <exception cref="UserError">It is newer than this program, or not a backup.</exception>
@@ -78,13 +79,13 @@ internal sealed class BackupFile : IDisposable
     public IEnumerable<ArchivePart> Parts()
     {
         var note = Note;
-        TarEntry entry;
+        TarItem entry;
         while ((entry = Next() ?? throw Damaged()).Name != SumsName)
             if (entry.Name == DamageName)
                 _note = note with { Damage = DamageIn(entry) ?? throw Damaged() };
             else if (!note.IsFirstFormat) yield return new(entry.Name, Whole(entry));
             else foreach (var piece in Pieces(entry)) yield return new(entry.Name, piece);
-        var sums = Reading(() => SHA256.HashData(entry.DataStream ?? Stream.Null));
+        var sums = HashOfSums(entry);
         if (!sums.SequenceEqual(_sums.GetCurrentHash()) || !(note.IsFirstFormat || IsSigned(sums))
             || Next() is not null)
             throw Damaged();
@@ -100,36 +101,71 @@ internal sealed class BackupFile : IDisposable
     private bool IsSigned(byte[] sums) => Next() is { Name: SignatureName } last && Reading(() =>
         KeyPair.Verify(new PublicKey(Convert.FromHexString(Note.Node)), Signed(sums), Whole(last)));
 
-    private string[]? DamageIn(TarEntry entry) => Reading(() => JsonSerializer.Deserialize<string[]>(Whole(entry)));
+    private string[]? DamageIn(TarItem entry) => Reading(() => JsonSerializer.Deserialize<string[]>(Whole(entry)));
 
-    private TarEntry? Next()
+    private TarItem? Next()
     {
-        if (Reading(() => _tar.GetNextEntry()) is not { } entry) return null;
-        if (!ArchivePart.IsInside(entry.Name) || (_note is null && entry.Length > CopyPartBytesMax)) throw Damaged();
-        _bytes += Math.Clamp(entry.Length, EntryBytesMin, CopyBytesMax);
-        var isTooLarge = _bytes > CopyBytesMax || (entry.Length > CopyPartBytesMax && entry.Name != SumsName);
-        return _note?.Organization is null || !isTooLarge ? entry : throw new UserError(
-            $"{_name} is larger than a copy may be: {CopyBytesMax / 1_000_000_000} GB unpacked, and "
-            + $"{CopyPartBytesMax / 1_000_000} MB for one entry.");
+        if (Reading(_tar.Next) is not { } entry) return null;
+        if (!ArchivePart.IsInside(entry.Name)) throw Damaged();
+        if (_note?.Organization is not null) CountInCopy(entry);
+        return entry;
     }
 
-    private byte[] Whole(TarEntry entry) =>
-        entry.Length <= PartBytesMax ? Pieces(entry, PartBytesMax).Single() : throw Damaged();
+    private void CountInCopy(TarItem entry)
+    {
+        _bytes += Math.Min(entry.Length, CopyBytesMax);
+        if (_bytes > CopyBytesMax || (entry.Length > CopyPartBytesMax && entry.Name != SumsName))
+            throw new UserError($"{_name} is larger than a copy may be: {CopyBytesMax / 1_000_000_000} GB unpacked, "
+                + $"and {CopyPartBytesMax / 1_000_000} MB for one entry.");
+        if (++_entries > SmallItemsMax + _bytes / BytesPerEntry)
+            throw new UserError($"{_name} has more entries than a copy may have: {SmallItemsMax}, and one more for "
+                + $"each {BytesPerEntry / 1000} KB.");
+    }
 
-    private IEnumerable<byte[]> Pieces(TarEntry entry, int bytesMax = PieceBytes)
+    private byte[] Whole(TarItem entry)
+    {
+        var isManifest = entry.Name is BackupNote.FileName or DamageName or SignatureName;
+        RequireSize(Label(entry), entry.Length, isManifest ? ManifestBytesMax : NodePartBytesMax);
+        return Pieces(entry, (int)NodePartBytesMax).Single();
+    }
+
+    // The right list has one line for each entry that was read.
+    private byte[] HashOfSums(TarItem entry)
+    {
+        var bytesMax = Math.Max(_sumsBytes, ManifestBytesMax);
+        if (entry.Length > bytesMax) throw TooLarge(Label(entry), bytesMax);
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        foreach (var piece in Content(entry, PieceBytes)) hash.AppendData(piece);
+        return hash.GetHashAndReset();
+    }
+
+    private IEnumerable<byte[]> Pieces(TarItem entry, int bytesMax = PieceBytes)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        var (content, left) = (entry.DataStream ?? Stream.Null, entry.Length);
-        do
+        foreach (var piece in Content(entry, bytesMax))
         {
-            var piece = new byte[Math.Min(left, bytesMax)];
-            left -= Reading(() => content.ReadAtLeast(piece, piece.Length));
             hash.AppendData(piece);
             yield return piece;
         }
-        while (left > 0);
-        _sums.AppendData(Line(hash.GetHashAndReset(), entry.Name));
+        var line = Line(hash.GetHashAndReset(), entry.Name);
+        _sums.AppendData(line);
+        _sumsBytes += line.Length;
     }
+
+    // An empty file is one empty piece.
+    private IEnumerable<byte[]> Content(TarItem entry, int bytesMax)
+    {
+        var left = entry.Length;
+        do
+        {
+            var count = (int)Math.Min(left, bytesMax);
+            yield return Reading(() => _tar.Read(count));
+            left -= count;
+        }
+        while (left > 0);
+    }
+
+    private string Label(TarItem entry) => $"The entry {Printable.Text(entry.Name)} of {_name}";
 
     private T Reading<T>(Func<T> read)
     {
@@ -152,6 +188,6 @@ internal sealed class BackupFile : IDisposable
     private static byte[] Signed(byte[] sums) => [.. "growr/backup/v2\0"u8, .. sums];
 
     private const string DamageName = "damage.json", SumsName = "SHA256SUMS", SignatureName = "SHA256SUMS.sig";
-    private const int PartBytesMax = 1 << 29, PieceBytes = 1 << 16, EntryBytesMin = 1 << 12;
+    private const int PieceBytes = 1 << 16;
     private static readonly ZLibCompressionOptions Compression = new() { CompressionLevel = 2 };
 }

@@ -47,14 +47,20 @@ internal static class KeysFile
     {
         if (!File.Exists(path))
             throw new UserError($"The keys of the backup are not in {path}. Name their file with --keys.");
-        var bytes = GivenFile.Bytes(path, NodeKeys.BytesMax);
-        if (HeadOf(bytes) is not var (head, end) || bytes.Length < end + 1 + Envelope.NonceBytes + Envelope.TagBytes)
-            throw new UserError($"{path} does not contain the keys of a node, or is damaged. Name the file that growr "
-                + "backup has written beside the backup.");
+        var length = GivenFile.Length(path);
+        if (HeadOf(path) is not var (head, end) || length < end + 1 + Envelope.NonceBytes + Envelope.TagBytes)
+            throw NoKeys(path);
         if (head.Format > BackupNote.WholeFormat)
             throw new UserError($"{path} was made by a newer growr ({Printable.Text(head.Growr)}). Use that one.");
-        return new NodeKeys(head.At, head.Node, Decrypt(bytes, end, head.Salt, passphrase)
-            ?? throw new UserError($"{path} cannot be opened: the passphrase is wrong, or the file is damaged."));
+        if (head.Salt.Length != PassphraseKey.SaltBytes) throw NoKeys(path);
+        ArchiveLimits.RequireSize(path, length, ArchiveLimits.KeysBytesMax);
+        var bytes = GivenFile.Bytes(path, ArchiveLimits.KeysBytesMax);
+        try { return NodeKeys.ReadFiles(head.At, head.Node, Decrypt(bytes, end, head.Salt, passphrase), path); }
+        catch (AuthenticationTagMismatchException)
+        {
+            throw new UserError($"{path} cannot be opened: the passphrase is wrong, or the file is damaged.");
+        }
+        finally { CryptographicOperations.ZeroMemory(bytes); }
     }
 
     /// <summary>
@@ -78,12 +84,12 @@ internal static class KeysFile
     /// <summary>Whether a file has keys of the same node that must not be kept any longer.</summary>
     /// <exception cref="UserError">It cannot be read.</exception>
     public static bool IsOutdated(string path, BackupNote newest) =>
-        HeadOf(GivenFile.Bytes(path, int.MaxValue)) is var (head, _)
-            && head.Node == newest.Node && head.At < newest.At - Lifetime;
+        HeadOf(path) is var (head, _) && head.Node == newest.Node && head.At < newest.At - Lifetime;
 
-    private static (Head Head, int End)? HeadOf(byte[] file)
+    private static (Head Head, int End)? HeadOf(string path)
     {
-        var end = file.AsSpan(0, Math.Min(file.Length, HeadBytesMax)).IndexOf((byte)'\n');
+        var file = GivenFile.Start(path, HeadBytesMax);
+        var end = file.AsSpan().IndexOf((byte)'\n');
         if (end <= 0) return null;
         try
         {
@@ -93,26 +99,25 @@ internal static class KeysFile
         catch (JsonException) { return null; }
     }
 
-    private static Dictionary<string, byte[]>? Decrypt(byte[] file, int headBytes, byte[] salt, string passphrase)
+    // It works in place, because the keys of a large node take much of the memory.
+    private static Span<byte> Decrypt(byte[] file, int headBytes, byte[] salt, string passphrase)
     {
         var box = file.AsSpan(headBytes + 1);
         var nonce = box[..Envelope.NonceBytes];
         var tag = box.Slice(Envelope.NonceBytes, Envelope.TagBytes);
-        var sealedKeys = box[(Envelope.NonceBytes + Envelope.TagBytes)..];
-        var (key, plain) = (PassphraseKey.Derive(TypedText.Composed(passphrase), salt), new byte[sealedKeys.Length]);
+        var keys = box[(Envelope.NonceBytes + Envelope.TagBytes)..];
+        var key = PassphraseKey.Derive(TypedText.Composed(passphrase), salt);
         try
         {
             using var cipher = new AesGcm(key, Envelope.TagBytes);
-            cipher.Decrypt(nonce, sealedKeys, tag, plain, file.AsSpan(0, headBytes));
-            return JsonSerializer.Deserialize<Dictionary<string, byte[]>>(plain);
+            cipher.Decrypt(nonce, keys, tag, keys, file.AsSpan(0, headBytes));
+            return keys;
         }
-        catch (AuthenticationTagMismatchException) { return null; }
-        finally
-        {
-            CryptographicOperations.ZeroMemory(key);
-            CryptographicOperations.ZeroMemory(plain);
-        }
+        finally { CryptographicOperations.ZeroMemory(key); }
     }
+
+    private static UserError NoKeys(string path) => new($"{path} does not contain the keys of a node, or is damaged. "
+        + "Name the file that growr backup has written beside the backup.");
 
     private const int HeadBytesMax = 4096;
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Growr.Actors.Feeds;
 using Growr.Features.Accounts;
+using Growr.Hypercore.Crypto;
 using Growr.Node.Custody;
 using Growr.Node.Databases;
 using Growr.Node.Tenancy;
@@ -17,9 +18,6 @@ namespace Growr.Features.Backups.Archives;
 internal sealed class NodeKeys(DateTimeOffset at, string node, Dictionary<string, byte[]> files)
     : ICustody, ICustodyChange
 {
-    /// <summary>The limit of a file of keys, which is read into memory.</summary>
-    public const int BytesMax = 1_000_000_000;
-
     private long _version = 1;
 
     public DateTimeOffset At => at;
@@ -79,17 +77,16 @@ internal sealed class NodeKeys(DateTimeOffset at, string node, Dictionary<string
 
     /// <summary>Reads what <see cref="Write(Stream)"/> has written.</summary>
     /// <exception cref="UserError">It is something else.</exception>
-    public static NodeKeys Read(Stream plain, string name)
+    public static NodeKeys Read(ReadOnlySpan<byte> plain, string name)
     {
-        var refusal = new UserError($"{name} does not contain the keys of a node, or is damaged.");
-        try
-        {
-            return JsonSerializer.Deserialize<Stored>(plain, BackupNote.JsonOptions) is { Node: { }, Files: { } } stored
-                && stored.Files.ContainsKey(KeyStore.FileName)
-                    ? new(stored.At, stored.Node, stored.Files) : throw refusal;
-        }
-        catch (JsonException) { throw refusal; }
+        var stored = Parse<Stored>(plain, name);
+        return Checked(stored.At, stored.Node, stored.Files, name);
     }
+
+    /// <summary>Reads <see cref="Files"/> alone, as a <see cref="KeysFile"/> has them.</summary>
+    /// <exception cref="UserError">It is something else.</exception>
+    public static NodeKeys ReadFiles(DateTimeOffset at, string? node, ReadOnlySpan<byte> plain, string name) =>
+        Checked(at, node, Parse<Dictionary<string, byte[]>>(plain, name), name);
 
     /// <summary>Writes them without encryption.</summary>
     public void Write(Stream plain) =>
@@ -165,6 +162,21 @@ internal sealed class NodeKeys(DateTimeOffset at, string node, Dictionary<string
     }
 
     void ICustodyChange.Destroy(string name) => files.Remove(PathOf(name));
+
+    private static T Parse<T>(ReadOnlySpan<byte> plain, string name)
+    {
+        ArchiveLimits.RequireKeyCount(name, plain);
+        try { return JsonSerializer.Deserialize<T>(plain, BackupNote.JsonOptions) ?? throw NoKeys(name); }
+        catch (JsonException) { throw NoKeys(name); }
+    }
+
+    private static NodeKeys Checked(DateTimeOffset at, string? node, Dictionary<string, byte[]>? files, string name) =>
+        node is not null && files?.GetValueOrDefault(KeyStore.FileName) is { Length: Corestore.PrimaryKeyBytes }
+        && files.All(file => file.Value is not null && !file.Key.Any(char.IsControl))
+            ? new(at, node, files)
+            : throw NoKeys(name);
+
+    private static UserError NoKeys(string name) => new($"{name} does not contain the keys of a node, or is damaged.");
 
     private static TenantId OwnerOf(string dataKey) => new(dataKey.Split('/')[0]);
 

@@ -123,8 +123,8 @@ internal sealed record RowBatch(string Owner, string Table, string[] Columns, IR
 
     private const string Blob = "blob", Blobs = "blobs", Texts = "texts";
 
-    // The 64 levels that a reader allows an object, within a row within an array.
-    private const int DepthMax = 66;
+    /// <summary>The 64 levels that a reader allows an object, within a row within an array.</summary>
+    public const int DepthMax = 66;
 
     // Larger buffers would be large objects, whose collection pauses a running node.
     private const int ChunkBytes = 32_000;

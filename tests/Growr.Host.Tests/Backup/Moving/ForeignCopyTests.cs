@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
@@ -83,7 +84,15 @@ public sealed class ForeignCopyTests(CopiedOffice office) : IClassFixture<Copied
 
     [Fact]
     public void An_entry_above_the_limit_is_refused() => Assert.Contains("larger than a copy may be",
-        Refusal(Copy.With([new(ProofForms.MarkName, new byte[BackupFile.CopyPartBytesMax + 1])])));
+        Refusal(Copy.With([new(ProofForms.MarkName, new byte[ArchiveLimits.CopyPartBytesMax + 1])])));
+
+    [Fact]
+    public void An_entry_with_too_many_values_is_refused()
+    {
+        var zeros = string.Join(',', Enumerable.Repeat('0', ArchiveLimits.CopyPartValuesMax));
+        var part = new ArchivePart($"organizations/{Copy.Tenant}/notes/1.json", Encoding.UTF8.GetBytes($"[[{zeros}]]"));
+        Assert.Contains("more than the limit of 2000000 values", Refusal(Copy.With([part])));
+    }
 
     [Fact, Slow]
     public async Task A_fuzzed_copy_is_refused_in_words_or_makes_a_node_that_starts()

@@ -77,19 +77,22 @@ internal sealed class EncryptedBackup(
         return null;
     }
 
-    private MemoryStream Download(string file)
+    private byte[] Download(string file)
     {
-        if (LengthOf(file) > NodeKeys.BytesMax) throw new UserError($"{PathOf(file)} is too large to contain keys.");
-        var bytes = new MemoryStream();
-        using (var stored = place.Open(file, LengthOf(file), stop)) stored.CopyTo(bytes);
-        bytes.Position = 0;
+        ArchiveLimits.RequireSize(PathOf(file), LengthOf(file), ArchiveLimits.KeysBytesMax);
+        var bytes = new byte[LengthOf(file)];
+        using var stored = place.Open(file, bytes.Length, stop);
+        stored.ReadExactly(bytes);
         return bytes;
     }
 
-    private NodeKeys Decrypt(Stream encrypted, string file)
+    // Each plain chunk overwrites encrypted bytes that were already read, so the keys are in memory only once.
+    private NodeKeys Decrypt(byte[] bytes, string file)
     {
-        using var plain = new AgeReader(encrypted, key, PathOf(file));
-        return NodeKeys.Read(plain, PathOf(file));
+        using var encrypted = new AgeReader(new MemoryStream(bytes), key, PathOf(file));
+        using var plain = new MemoryStream(bytes);
+        encrypted.CopyTo(plain);
+        return NodeKeys.Read(bytes.AsSpan(0, (int)plain.Position), PathOf(file));
     }
 
     private long LengthOf(string file) => files.TryGetValue(file, out var length)

@@ -30,7 +30,10 @@ internal sealed class CopyGuard(NodeFeatures features, TenantId tenant)
     {
         foreach (var part in parts)
         {
-            var fits = part.Content.Length <= BackupFile.CopyPartBytesMax && (RowBatch.In(part) is { } batch
+            if (ArchiveLimits.HasTooManyValues(part.Content))
+                throw new InvalidDataException(
+                    $"{part.Name} has more than the limit of {ArchiveLimits.CopyPartValuesMax} values.");
+            var fits = part.Content.Length <= ArchiveLimits.CopyPartBytesMax && (RowBatch.In(part) is { } batch
                 ? batch.Owner == tenant.Value && Fits(batch)
                 : part.Name is OrganizationFile.FileName or ProofForms.MarkName && _single.Add(part.Name));
             yield return fits ? part : throw Foreign(part.Name);
