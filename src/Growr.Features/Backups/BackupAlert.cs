@@ -72,7 +72,7 @@ internal enum BackupAlertKind
     /// <summary>Another copy of the node has made backups. Resolving it declares this node the real one.</summary>
     OtherWriter,
 
-    /// <summary>Files that the node wrote are missing or have another size. Resolving it accepts the loss.</summary>
+    /// <summary>Files that the node wrote are missing or have changed. Resolving it accepts the loss.</summary>
     LostFiles,
 
     /// <summary>Another branch has keys over 30 days old. Resolving it deletes the branch as its keys expire.</summary>

@@ -141,7 +141,7 @@ internal sealed class BackupJob : Job<BackupOwner>
             (isHeld ? null : state.Fault) ?? alerts.FirstOrDefault()?.Message, [.. state.Kept])
         {
             Alerts = alerts,
-            Notes = [.. state.Unchecked.Append(state.Undeleted).OfType<string>()],
+            Notes = state.Notes(),
             IsOnDataDisk = IsOnDataDisk,
             RotatedSince = RotatedSince(state),
         };
@@ -197,6 +197,8 @@ internal sealed class BackupJob : Job<BackupOwner>
     private void Report(BackupState before, BackupState after, IReadOnlyList<StoredBackup>? unthinned)
     {
         if (after.Fault is { } fault) _log.LogWarning("{BackupFault}", fault);
+        foreach (var note in new[] { after.Unread, after.Unaborted }.OfType<string>().Except(before.Notes()))
+            _log.LogWarning("{BackupFault}", note);
         if (unthinned is not [var made, ..]) return;
         if (after.Fault is null)
             _log.LogInformation("The backup {Backup} is in {Place}.", made.Name, after.Wish!.Place);

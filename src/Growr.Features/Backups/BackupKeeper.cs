@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Growr.Features.Backups.Places;
 
 namespace Growr.Features.Backups;
@@ -15,6 +16,9 @@ internal sealed class BackupKeeper(
 {
     // A lock refuses hundreds of young files every hour. The oldest are tried first, and expired ones always.
     private const int RefusalsMax = 20;
+
+    // Reading back must not delay the next backup. The file that passes this size is the last one of a run.
+    private const long ReadBytesMax = 256_000_000;
 
     private BackupSet _listed = new(node, new Dictionary<string, long>());
 
@@ -72,6 +76,20 @@ internal sealed class BackupKeeper(
         return backup;
     }
 
+    /// <summary>Compares the files that are due with their hashes. An altered one then counts as lost.</summary>
+    public Task ReadBackDueAsync(CancellationToken stop) => ReadBackAsync(
+        State.History.ReadableIn(_listed).Where(file => file.Value.IsDue(clock.GetUtcNow())), ReadBytesMax, stop);
+
+    /// <summary>Compares the files that a restore would take now, whether they are due or not.</summary>
+    public Task ReadBackNewestAsync(CancellationToken stop)
+    {
+        string?[] names = State.Kept is [var newest, ..]
+            ? [newest.Name, newest.Needs, BackupName.Parse(newest.Name)!.Keys]
+            : [];
+        var files = State.History.ReadableIn(_listed).Where(file => names.Contains(file.Key));
+        return ReadBackAsync(files, long.MaxValue, stop);
+    }
+
     /// <exception cref="UserError">The place refuses to delete an expired file.</exception>
     public async Task ThinAsync(CancellationToken stop)
     {
@@ -91,13 +109,60 @@ internal sealed class BackupKeeper(
         string name, Stream file, Action<string> tell, CancellationToken stop)
     {
         var length = file.Length;
+        var hash = new FileHash(length, Convert.ToHexStringLower(await SHA256.HashDataAsync(file, stop)));
+        file.Position = 0;
+        await change(state => state with { History = state.History.With([new(name, hash)]) });
+        if (place.SendsInParts(length)) await AbortUploadsAsync(stop);
         await place.PutAsync(name, file, sent => tell($"Sent {sent * 100 / length} % of {name}."), stop);
         var files = await place.ListAsync(stop);
-        if (files.GetValueOrDefault(name) == length) return files;
-        // A lock may keep the rest, which must not count as a backup.
+        var isWhole = files.GetValueOrDefault(name) == length;
+        if (isWhole && (await ReadAsync([new(name, hash)], length, stop))[name] is { IsAltered: false }) return files;
+        // A lock may keep the file, which must not count as a backup.
         await change(state => state with { History = state.History.GivingUp(name, length) });
         await DeleteAsync([name], stop);
-        throw new UserError($"{place.Name} has accepted {name}, but has not kept all of it. Check its free space.");
+        throw new UserError(isWhole
+            ? $"{place.Name} has accepted {name}, but gives back other content. Check its disk, or use another place."
+            : $"{place.Name} has accepted {name}, but has not kept all of it. Check its free space.");
+    }
+
+    private async Task AbortUploadsAsync(CancellationToken stop)
+    {
+        var history = State.History;
+        var reason = await place.AbortUploadsAsync(
+            $"growr-{node}-", file => BackupName.Parse(file) is { } backup && history.HasNoOtherWriter(backup), stop);
+        var note = reason is null ? null : $"{place.Name} refuses to remove the parts of interrupted uploads, which "
+            + $"take space: {reason.TrimEnd('.')}. Allow the key to list and abort multipart uploads.";
+        await change(state => state with { Unaborted = note });
+    }
+
+    private async Task ReadBackAsync(
+        IEnumerable<KeyValuePair<string, FileHash>> files, long bytesMax, CancellationToken stop)
+    {
+        var before = State.History.Hashes;
+        var read = await ReadAsync(files, bytesMax, stop);
+        if (read.Any(file => file.Value.IsAltered != before[file.Key].IsAltered)) await CompareAsync(stop);
+    }
+
+    /// <summary>Reads files back, and stores what was found. A key that may only write must not stop backups.
+    /// </summary>
+    private async Task<Dictionary<string, FileHash>> ReadAsync(
+        IEnumerable<KeyValuePair<string, FileHash>> files, long bytesMax, CancellationToken stop)
+    {
+        var read = new Dictionary<string, FileHash>();
+        string? unread = null;
+        foreach (var (name, hash) in files)
+        {
+            try { read[name] = hash.ReadAs(await place.HashAsync(name, hash.Bytes, stop), clock.GetUtcNow()); }
+            catch (UserError fault)
+            {
+                // It stays due, but behind the others.
+                read[name] = hash with { DueAt = clock.GetUtcNow() };
+                unread = $"{name} could not be read back, so damage to it would go unnoticed. {fault.Message}";
+            }
+            if (unread is not null || read.Values.Sum(one => one.Bytes) >= bytesMax) break;
+        }
+        await change(state => state with { History = state.History.With(read), Unread = unread });
+        return read;
     }
 
     /// <returns>The refusals, with the oldest file first.</returns>

@@ -6,7 +6,7 @@ using Growr.Node.Telemetry;
 
 namespace Growr.Features.Backups;
 
-/// <summary>One try to write a backup, send it and thin out the older ones. Its drafts are encrypted too.</summary>
+/// <summary>One try to write a backup, send it, and check and thin out older ones. Drafts are encrypted too.</summary>
 internal sealed class BackupRun(
     GrowrNode node, IBackupPlace place, BackupKeeper keeper, BackupWish wish, Action<string> tell,
         CancellationToken stop)
@@ -37,8 +37,11 @@ internal sealed class BackupRun(
             if (keeper.State.History.IsHeld) return await EndAsync(stage, fault: null);
             await RequireRightPlaceAsync();
             await keeper.DeleteDraftsAsync(stop);
+            // A copy continues no earlier one, and is read back when it has been sent.
+            if (isRequested && Organization is null) await keeper.ReadBackNewestAsync(stop);
             await MakeAsync(isRequested);
             stage = BackupStage.Stored;
+            await keeper.ReadBackDueAsync(stop);
             if (!node.Settings.Clock.IsInDoubt) await ThinAsync();
             return await EndAsync(stage, fault: null);
         }

@@ -31,6 +31,12 @@ internal sealed record BackupState
     /// <summary>Why the place still has young files that are no longer needed, as under a lock.</summary>
     public string? Undeleted { get; init; }
 
+    /// <summary>Why a file that is due could not be read back.</summary>
+    public string? Unread { get; init; }
+
+    /// <summary>Why the place may still have parts of interrupted uploads.</summary>
+    public string? Unaborted { get; init; }
+
     public CurrentBackup? Current { get; init; }
 
     /// <summary>Release 1.3.0 stores no history, and removes one. It then follows from the last listing.</summary>
@@ -44,6 +50,9 @@ internal sealed record BackupState
     }
 
     public ImmutableArray<BackupAlert> Alerts() => BackupAlert.AllOf(History, Damage);
+
+    /// <summary>What an operator should know, although it makes no backup fail.</summary>
+    public ImmutableArray<string> Notes() => [.. Unchecked.Concat([Undeleted, Unread, Unaborted]).OfType<string>()];
 
     /// <summary>Backups in a former place do not count.</summary>
     public BackupState In(string? place) =>

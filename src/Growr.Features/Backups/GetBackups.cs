@@ -29,7 +29,7 @@ internal sealed record BackupStatus(
     /// <summary>What an operator must decide, the most urgent first.</summary>
     public ImmutableArray<BackupAlert> Alerts { get; init; } = [];
 
-    /// <summary>A check for which there was no room, and a deletion that a lock has refused; in English.</summary>
+    /// <summary>A check for which there was no room, and a reading or deletion that has failed; in English.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 
     /// <summary>Whether the folder is on the same disk as the data, and would be lost with it.</summary>

@@ -29,7 +29,10 @@ internal sealed record BackupHistory
     /// <summary>The own files that must be in the place, with their sizes.</summary>
     public ImmutableDictionary<string, long> Files { get; init; } = [];
 
-    /// <summary>Those of them that were missing or had another size at the last listing.</summary>
+    /// <summary>The content of those files. Files that an earlier release has written have no entry.</summary>
+    public ImmutableDictionary<string, FileHash> Hashes { get; init; } = [];
+
+    /// <summary>The files that were missing, or had another size or content, at the last listing.</summary>
     public IReadOnlyList<string> Lost { get; init; } = [];
 
     /// <summary>True until the first listing after a restore or a change of place.</summary>
@@ -65,11 +68,13 @@ internal sealed record BackupHistory
         var check = isStart ? new(StartCheck?.Last ?? Present.Last, StartCheck?.LastAt ?? LastAt, now) : StartCheck;
         var isBlind = check is { Last: > 0 } && listed.All.All(backup => Owns(backup) && backup.Position > check.Last);
         var expected = Files.RemoveRange((IsPlaceNew ? Files.Keys : GivenUp).Except(listed.Files.Keys));
-        var lost = expected.Keys.Where(file => listed.Files.GetValueOrDefault(file, -1) != Files[file]).ToList();
+        var lost = expected.Keys.Where(file => !listed.Files.ContainsKey(file) || HasChanged(file, listed)).ToList();
+        var files = expected.SetItems(OwnIn(listed).Files);
         return this with
         {
             IsPlaceNew = false,
-            Files = expected.SetItems(OwnIn(listed).Files),
+            Files = files,
+            Hashes = Hashes.RemoveRange(Hashes.Keys.Where(file => !files.ContainsKey(file))),
             Lost = [.. lost.Except(GivenUp).OrderDescending(StringComparer.Ordinal)],
             GivenUp = [.. lost.Intersect(GivenUp)],
             Unknown = NewestOfEach(unknown.Concat(Parsed(Unknown))),
@@ -114,7 +119,18 @@ internal sealed record BackupHistory
 
     /// <summary>What interrupted uploads have left. Another writer's upload may still be under way.</summary>
     public IEnumerable<string> DraftsIn(BackupSet listed) =>
-        listed.Only((backup, file) => BackupSet.IsDraft(file) && (Owns(backup) || IsKnown(backup))).Files.Keys;
+        listed.Only((backup, file) => BackupSet.IsDraft(file) && HasNoOtherWriter(backup)).Files.Keys;
+
+    /// <summary>Whether an unfinished upload of this backup can only be an interrupted one.</summary>
+    public bool HasNoOtherWriter(BackupName backup) => Owns(backup) || IsKnown(backup);
+
+    /// <summary>The files whose content can be compared, with the one that has been due longest first.</summary>
+    public IEnumerable<KeyValuePair<string, FileHash>> ReadableIn(BackupSet listed) => Hashes
+        .Where(file => listed.Files.GetValueOrDefault(file.Key, -1) == file.Value.Bytes && !GivenUp.Contains(file.Key))
+        .OrderBy(file => file.Value.DueAt).ThenBy(file => file.Key, StringComparer.Ordinal);
+
+    public BackupHistory With(IEnumerable<KeyValuePair<string, FileHash>> hashes) =>
+        this with { Hashes = Hashes.SetItems(hashes) };
 
     /// <summary>The files to delete.</summary>
     public IReadOnlyList<string> SurplusIn(BackupSet listed, DateTimeOffset now)
@@ -145,7 +161,7 @@ internal sealed record BackupHistory
     public BackupHistory Releasing(IEnumerable<string> files) =>
         this with { Files = Files.RemoveRange(files.Except(GivenUp)) };
 
-    /// <summary>Notes an upload of which the place has kept only a part.</summary>
+    /// <summary>Notes an upload that the place has not kept as it was sent.</summary>
     public BackupHistory GivingUp(string file, long bytes) =>
         this with { Files = Files.SetItem(file, bytes), GivenUp = [.. GivenUp, file] };
 
@@ -189,7 +205,8 @@ internal sealed record BackupHistory
     private bool IsDiscarded(BackupName backup) => Discarded.Any(span => span.Contains(backup));
 
     private bool HasChanged(string file, BackupSet listed) =>
-        Files.TryGetValue(file, out var bytes) && bytes != listed.Files[file];
+        (Files.TryGetValue(file, out var bytes) && bytes != listed.Files[file])
+        || Hashes.GetValueOrDefault(file) is { IsAltered: true };
 
     // Until the operator has decided, the timeline overlaps the other writer's, so that no restore prefers it.
     private BackupTimeline NextTimeline(BackupSet listed)

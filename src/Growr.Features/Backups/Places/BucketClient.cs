@@ -7,6 +7,9 @@ namespace Growr.Features.Backups.Places;
 /// <summary>Sets up Amazon's client so that it uses only the given server and keys.</summary>
 internal static class BucketClient
 {
+    /// <summary>The limit of one answer from an admin's bucket. A page of a listing has under a megabyte.</summary>
+    public const int AnswerBytesMax = 4 << 20;
+
     public static AmazonS3Client Of(BucketAddress address, string accessKey, string secretKey, OutsideWeb? web = null)
     {
         // The settings below leave nothing to look up. This also holds if a later version of the client tries.
@@ -36,16 +39,13 @@ internal static class BucketClient
             : new(new ShortAnswers(web.NewHandler())) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
-    /// <summary>A node never downloads from an admin's bucket, and a page of a listing has under a megabyte.</summary>
     private sealed class ShortAnswers(HttpMessageHandler inner) : DelegatingHandler(inner)
     {
-        private const int BytesMax = 4 << 20;
-
         protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken)
         {
             var answer = await base.SendAsync(request, cancellationToken);
-            await answer.Content.LoadIntoBufferAsync(BytesMax, cancellationToken);
+            await answer.Content.LoadIntoBufferAsync(AnswerBytesMax, cancellationToken);
             return answer;
         }
     }

@@ -8,10 +8,7 @@ using Growr.Node.Outbound;
 
 namespace Growr.Features.Backups.Places;
 
-/// <summary>
-/// Backups in a bucket of S3 or a compatible store. Each file is sent in one request, so an interrupted upload leaves
-/// no parts behind.
-/// </summary>
+/// <summary>Backups in a bucket of S3 or a compatible store.</summary>
 internal sealed class BucketPlace(BucketAddress address, string accessKey, string secretKey) : IBackupPlace
 {
     public string Name => $"{address}";
@@ -21,6 +18,9 @@ internal sealed class BucketPlace(BucketAddress address, string accessKey, strin
 
     /// <summary>Set for a bucket that an admin has named, which must be public and is not trusted.</summary>
     public OutsideWeb? Web { get; init; }
+
+    /// <summary>A larger file is sent in parts of at least this size. S3 takes parts from 5 MiB.</summary>
+    public int PartBytes { get; init; } = 32 << 20;
 
     public async Task<Dictionary<string, long>> ListAsync(CancellationToken stop)
     {
@@ -41,6 +41,27 @@ internal sealed class BucketPlace(BucketAddress address, string accessKey, strin
     }
 
     public Task PutAsync(string name, Stream content, Action<long> sent, CancellationToken stop) =>
+        SendsInParts(content.Length)
+            ? UseAsync((client, silence) =>
+                new PartUpload(client, address, name, silence, Patience).SendAsync(content, PartBytes, sent), stop)
+            : PutWholeAsync(name, content, sent, stop);
+
+    public bool SendsInParts(long lengthBytes) => lengthBytes > PartBytes;
+
+    // One page is enough, because this is done before each upload in parts. SeaweedFS gives no dates to choose by.
+    public Task<string?> AbortUploadsAsync(string prefix, Func<string, bool> isAbandoned, CancellationToken stop) =>
+        RefusalOfAsync(async (client, silence) =>
+        {
+            var start = address.Prefix + prefix;
+            var listed = await client.ListMultipartUploadsAsync(address.Bucket, start, silence.Token);
+            var abandoned = (listed.MultipartUploads ?? []).Where(upload =>
+                upload.Key?.StartsWith(start, StringComparison.Ordinal) == true
+                && isAbandoned(upload.Key[address.Prefix.Length..]));
+            foreach (var upload in abandoned)
+                await client.AbortMultipartUploadAsync(address.Bucket, upload.Key, upload.UploadId, silence.Token);
+        }, stop);
+
+    private Task PutWholeAsync(string name, Stream content, Action<long> sent, CancellationToken stop) =>
         UseAsync(async (client, silence) => await client.PutObjectAsync(new()
         {
             BucketName = address.Bucket,
@@ -57,19 +78,27 @@ internal sealed class BucketPlace(BucketAddress address, string accessKey, strin
             },
         }, silence.Token), stop);
 
-    public Stream Open(string name, long lengthBytes, CancellationToken stop) =>
-        new Download(lengthBytes, (offset, piece) => ReadAsync(name, offset, piece, stop));
+    public Stream Open(string name, long lengthBytes, CancellationToken stop) => new Download(lengthBytes,
+        (offset, piece) => UseAsync((client, silence) => ReadAsync(client, silence, name, offset, piece), stop));
 
-    public async Task<string?> DeleteAsync(string name, CancellationToken stop)
+    public async Task<string?> HashAsync(string name, long lengthBytes, CancellationToken stop)
     {
-        string? reason = null;
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        var buffer = new byte[Math.Min(lengthBytes, BucketClient.AnswerBytesMax)];
         await UseAsync(async (client, silence) =>
         {
-            try { await client.DeleteObjectAsync(address.Bucket, address.Prefix + name, silence.Token); }
-            catch (AmazonS3Exception refusal) { reason = $"{refusal.ErrorCode}, {MessageOf(refusal)}"; }
+            for (var offset = 0L; offset < lengthBytes; offset += buffer.Length)
+            {
+                var piece = buffer.AsMemory(0, (int)Math.Min(buffer.Length, lengthBytes - offset));
+                await ReadAsync(client, silence, name, offset, piece);
+                hash.AppendData(piece.Span);
+            }
         }, stop);
-        return reason;
+        return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
+
+    public Task<string?> DeleteAsync(string name, CancellationToken stop) => RefusalOfAsync(
+        (client, silence) => client.DeleteObjectAsync(address.Bucket, address.Prefix + name, silence.Token), stop);
 
     // One page is enough, because the names of the oldest backups come first.
     public async Task<IReadOnlyList<string>> ListDeletedAsync(string prefix, CancellationToken stop)
@@ -87,15 +116,27 @@ internal sealed class BucketPlace(BucketAddress address, string accessKey, strin
                    select version.Key[address.Prefix.Length..]];
     }
 
-    private Task ReadAsync(string name, long offset, Memory<byte> piece, CancellationToken stop) =>
-        UseAsync(async (client, silence) =>
+    private async Task ReadAsync(
+        AmazonS3Client client, CancellationTokenSource silence, string name, long offset, Memory<byte> piece)
+    {
+        var range = new ByteRange(offset, offset + piece.Length - 1);
+        using var answer = await client.GetObjectAsync(
+            new() { BucketName = address.Bucket, Key = address.Prefix + name, ByteRange = range }, silence.Token);
+        for (var rest = piece; !rest.IsEmpty; silence.CancelAfter(Patience))
+            rest = rest[await answer.ResponseStream.ReadAtLeastAsync(rest, 1, true, silence.Token)..];
+    }
+
+    private async Task<string?> RefusalOfAsync(
+        Func<AmazonS3Client, CancellationTokenSource, Task> work, CancellationToken stop)
+    {
+        string? reason = null;
+        await UseAsync(async (client, silence) =>
         {
-            var range = new ByteRange(offset, offset + piece.Length - 1);
-            using var answer = await client.GetObjectAsync(
-                new() { BucketName = address.Bucket, Key = address.Prefix + name, ByteRange = range }, silence.Token);
-            for (var rest = piece; !rest.IsEmpty; silence.CancelAfter(Patience))
-                rest = rest[await answer.ResponseStream.ReadAtLeastAsync(rest, 1, true, silence.Token)..];
+            try { await work(client, silence); }
+            catch (AmazonS3Exception refusal) { reason = $"{refusal.ErrorCode}, {MessageOf(refusal)}"; }
         }, stop);
+        return reason;
+    }
 
     private async Task UseAsync(Func<AmazonS3Client, CancellationTokenSource, Task> work, CancellationToken stop)
     {
@@ -110,8 +151,8 @@ internal sealed class BucketPlace(BucketAddress address, string accessKey, strin
         }
     }
 
-    // A bucket with Object Lock refuses uploads without it.
-    private static async Task<string> ChecksumOfAsync(Stream content, CancellationToken stop)
+    /// <summary>A bucket with Object Lock refuses files and parts without it.</summary>
+    public static async Task<string> ChecksumOfAsync(Stream content, CancellationToken stop)
     {
         var hash = await MD5.HashDataAsync(content, stop);
         content.Position = 0;

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Growr.Actors.Feeds;
 using Growr.Features.Backups.Archives;
 
@@ -35,6 +36,16 @@ internal sealed class FolderPlace(string folder) : IBackupPlace
     });
 
     public Stream Open(string name, long lengthBytes, CancellationToken stop) => File.OpenRead(PathOf(name));
+
+    // LIMIT: A file that was just written comes from the system's cache, so only later readings test the disk.
+    public Task<string?> HashAsync(string name, long lengthBytes, CancellationToken stop) =>
+        UseAsync<string?>(async () =>
+        {
+            await using var file = PrivateFile.Read(PathOf(name));
+            try { return Convert.ToHexStringLower(await SHA256.HashDataAsync(file, stop)); }
+            // A bad sector is damage to this file, and no fault of the whole place.
+            catch (IOException) { return null; }
+        });
 
     public Task<string?> DeleteAsync(string name, CancellationToken stop) => UseAsync(() =>
     {

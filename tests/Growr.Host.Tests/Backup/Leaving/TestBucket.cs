@@ -80,6 +80,13 @@ internal sealed class TestBucket(WebApplication app) : IAsyncDisposable
         }
         else if (HttpMethods.IsDelete(http.Request.Method))
             File.Delete(path);
+        else if (http.Request.GetTypedHeaders().Range?.Ranges.Single() is { From: { } first, To: { } last })
+        {
+            var piece = (await File.ReadAllBytesAsync(path)).AsMemory((int)first, (int)(last - first + 1));
+            http.Response.StatusCode = StatusCodes.Status206PartialContent;
+            http.Response.ContentLength = piece.Length;
+            await http.Response.Body.WriteAsync(piece);
+        }
         else
         {
             var entries = new DirectoryInfo(Folder).GetFiles("growr-*")

@@ -9,6 +9,8 @@ namespace Growr.Host.Tests.Backup.Scheduled;
 [Slow]
 public sealed class BucketFaultTests
 {
+    private const string Joined = "<CompleteMultipartUploadResult><ETag>file-2</ETag></CompleteMultipartUploadResult>";
+
     [Theory]
     [InlineData(507, "<Error><Code>XMinioStorageFull</Code></Error>", "is full")]
     [InlineData(403, "<Error><Code>QuotaExceeded</Code></Error>", "is full")]
@@ -69,10 +71,72 @@ public sealed class BucketFaultTests
         Assert.Empty(await place.ListDeletedAsync("refused", default));
     }
 
-    private static BucketPlace At(int port, TimeSpan? patience = null) =>
+    [Fact]
+    public async Task Each_part_has_a_checksum_and_only_one_that_fails_is_sent_again()
+    {
+        await using var server = await WebhookInbox.OpenAsync();
+        var parts = new List<string>();
+        server.Answer = (heard, answer) =>
+        {
+            var request = answer.HttpContext.Request;
+            if (!HttpMethods.IsPut(request.Method)) return AnswerPartsAsync(answer, Joined);
+            parts.Add($"{request.Query["partNumber"]} {heard.Body} {request.Headers.ContentMD5}");
+            if (parts.Count != 2) return AnswerPartsAsync(answer, Joined);
+            answer.StatusCode = 500;
+            return answer.WriteAsync("<Error><Code>InternalError</Code></Error>");
+        };
+
+        await At(server.Url.Port, partBytes: 4)
+            .PutAsync("growr-file", new MemoryStream([.. "content"u8]), _ => { }, default);
+
+        const string second = "2 ent ZF7HnyK+xe/pcAYdOVz3xA==";
+        Assert.Equal(["1 cont Vo2OB7vlV1UY1QBeVZdDww==", second, second], parts);
+    }
+
+    [Theory]
+    [InlineData("  <Error><Code>InternalError</Code><Message>Try again</Message></Error>")]
+    [InlineData("<CompleteMultipartUploadResult></CompleteMultipartUploadResult>")]
+    public async Task The_status_200_does_not_count_unless_its_body_says_that_the_parts_are_joined(string body)
+    {
+        await using var server = await WebhookInbox.OpenAsync();
+        server.Answer = (_, answer) => AnswerPartsAsync(answer, body);
+        Assert.Matches("InternalError|has not joined the parts", await RefusalAsync(At(server.Url.Port, partBytes: 4)));
+    }
+
+    [Fact]
+    public async Task A_key_that_may_not_abort_uploads_is_named()
+    {
+        await using var server = await WebhookInbox.OpenAsync();
+        server.Answer = (_, answer) =>
+        {
+            answer.StatusCode = 403;
+            return answer.WriteAsync("<Error><Code>AccessDenied</Code><Message>No</Message></Error>");
+        };
+        Assert.Equal("AccessDenied, No", await At(server.Url.Port).AbortUploadsAsync("growr-", _ => true, default));
+    }
+
+    [Theory]
+    [InlineData(6_000_000_000, 33_554_432), InlineData(335_544_320_000, 33_554_432)]
+    [InlineData(335_544_320_001, 33_554_433), InlineData(5_000_000_000_000, 500_000_000)]
+    public void Parts_grow_so_that_no_file_has_more_than_10000(long fileBytes, int partBytes) =>
+        Assert.Equal(partBytes, PartUpload.PartBytesFor(fileBytes, partBytesMin: 32 << 20));
+
+    private static Task AnswerPartsAsync(HttpResponse answer, string joined)
+    {
+        var request = answer.HttpContext.Request;
+        if (request.Query.ContainsKey("uploads"))
+            return answer.WriteAsync(
+                "<InitiateMultipartUploadResult><UploadId>upload</UploadId></InitiateMultipartUploadResult>");
+        if (HttpMethods.IsPost(request.Method)) return answer.WriteAsync(joined);
+        answer.Headers.ETag = $"\"part-{request.Query["partNumber"]}\"";
+        return Task.CompletedTask;
+    }
+
+    private static BucketPlace At(int port, TimeSpan? patience = null, int partBytes = int.MaxValue) =>
         new(BucketAddress.Parse($"http://127.0.0.1:{port}/office"), "key", "secret")
         {
             Patience = patience ?? Wait.Patience,
+            PartBytes = partBytes,
         };
 
     private static async Task<string> RefusalAsync(BucketPlace place) => (await Assert.ThrowsAsync<UserError>(

@@ -1,15 +1,22 @@
+using System.Security.Cryptography;
 using Growr.Features.Backups;
 using Growr.Features.Backups.Places;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Backup.Scheduled;
 
-/// <summary>A place that keeps only names and sizes. It can lock young files, and kill its caller.</summary>
+/// <summary>A place that keeps only names, sizes and hashes. It can lock young files, and kill its caller.</summary>
 internal sealed class MemoryPlace : IBackupPlace
 {
     public TestClock Clock { get; } = new();
     public Dictionary<string, long> Files { get; } = [];
+    public Dictionary<string, string> Hashes { get; } = [];
     public List<string> Deleted { get; } = [];
+    public List<string> Read { get; } = [];
+
+    /// <summary>Answers in place of the stored hash.</summary>
+    public Func<string, string?>? ReadInstead { get; set; }
+
     public int LockDays { get; set; }
 
     /// <summary>The caller is killed after so many more changes.</summary>
@@ -20,10 +27,17 @@ internal sealed class MemoryPlace : IBackupPlace
 
     public Task<Dictionary<string, long>> ListAsync(CancellationToken stop) => Task.FromResult(Files.ToDictionary());
 
-    public Task PutAsync(string name, Stream content, Action<long> sent, CancellationToken stop)
+    public async Task PutAsync(string name, Stream content, Action<long> sent, CancellationToken stop)
     {
         Files.Add(name, content.Length);
-        return ChangedAsync();
+        Hashes[name] = Convert.ToHexStringLower(await SHA256.HashDataAsync(content, stop));
+        await ChangedAsync();
+    }
+
+    public Task<string?> HashAsync(string name, long lengthBytes, CancellationToken stop)
+    {
+        Read.Add(name);
+        return Task.FromResult(ReadInstead is null ? Hashes[name] : ReadInstead(name));
     }
 
     public Task<string?> DeleteAsync(string name, CancellationToken stop)

@@ -47,6 +47,7 @@ internal sealed record ModelNode(MemoryPlace Place)
             saved.Line = Line = Line.Add(backup);
             Saved[backup] = saved;
         }
+        await _keeper.ReadBackDueAsync(CancellationToken.None);
         await _keeper.ThinAsync(CancellationToken.None);
         return backup;
     }
