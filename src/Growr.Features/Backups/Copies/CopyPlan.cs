@@ -43,7 +43,7 @@ internal sealed record CopyPlan(
             progress, State.Fault ?? Alerts.FirstOrDefault()?.Message, [.. State.Kept])
         {
             Alerts = [.. Alerts],
-            Notes = [.. State.Unchecked.Append(State.Undeleted).OfType<string>()],
+            Notes = State.Notes(),
             Bucket = Destination.Bucket,
             KnowsKeyEnding = Destination.KeyEnding is not null,
         };
