@@ -236,8 +236,7 @@ public sealed class GrowrNode : IAsyncDisposable
         try
         {
             var hasWitnesses = settings.Find<NetworkSettings>()?.Witnesses is [_, ..];
-            // Members of a cluster compare the database with their own copies instead.
-            if (hasWitnesses && homes is null && node.Organizations.Any()) folder.PauseForWitnesses(newest);
+            if (hasWitnesses && node.Organizations.Any()) folder.PauseForWitnesses(newest);
             else if (folder.Pause is null) folder.EndPause();
             node.Get<DateCheck>().Begin();
             node.Tenancy.Deletions.Load();

@@ -164,12 +164,18 @@ public sealed class NodeFolder : IDisposable
     internal bool IsStartPause { get; private set; }
 
     /// <summary>
-    /// Any folder may be an old copy, so public books take nothing new until the witnesses have answered. The offset is
-    /// stored, or the next start would publish what has waited.
+    /// Any folder or database may be an old copy, so public books take nothing new until the witnesses have answered.
+    /// The offset is stored, or the next start would publish what has waited.
     /// </summary>
     internal void PauseForWitnesses(long newest)
     {
         if (Pause is not null) return;
+        Pause = Homes is null ? PauseFrom(newest) : SharedStart.Join(Journal, newest);
+        IsStartPause = true;
+    }
+
+    private PublicationPause? PauseFrom(long newest)
+    {
         if (!System.IO.File.Exists(File(StartedName)))
         {
             var draft = File($"{StartedName}.next");
@@ -181,7 +187,7 @@ public sealed class NodeFolder : IDisposable
             System.IO.File.Move(draft, File(StartedName));
             FolderFlush.Flush(Path);
         }
-        (Pause, IsStartPause) = (StoredPause(StartedName), true);
+        return StoredPause(StartedName);
     }
 
     private PublicationPause? StoredPause(string name) => System.IO.File.Exists(File(name))
@@ -191,6 +197,7 @@ public sealed class NodeFolder : IDisposable
     /// <summary>Public books go on, also after the next start.</summary>
     internal void EndPause()
     {
+        if (Homes is not null && IsStartPause) SharedStart.End(Journal);
         System.IO.File.Delete(File(StartedName));
         Pause?.End();
         Pause = null;

@@ -14,7 +14,7 @@ namespace Growr.Features.Network.Recovery;
 
 /// <summary>
 /// Ends the pause of the public books when all witnesses have answered, or the hour is over. After a restore, at least
-/// one must have answered. If one holds more, the pause stays. Each member of a restored cluster asks for itself.
+/// one must have answered. If one holds more, the pause stays. Each member of a cluster asks for itself.
 /// </summary>
 internal sealed class RestoreCheck(
     GrowrNode node, OwnNetwork network, Visits visits, Heads heads, ILogger<RestoreCheck> log)
@@ -32,7 +32,7 @@ internal sealed class RestoreCheck(
     public override async Task<Next> RunAsync(string witness, CancellationToken stop)
     {
         if (!Node.IsPaused) return Next.Done;
-        if (Node.Homes is not null) SharedPause.Renew(new PostgresDatabase(Node.Settings.Database!));
+        if (Node.Homes is not null && Node.IsRestored) SharedPause.Renew(new PostgresDatabase(Node.Settings.Database!));
         // Readers are turned away while the date is in doubt, so the wait for them begins afterwards.
         if (Clock.IsInDoubt)
         {
@@ -65,11 +65,7 @@ internal sealed class RestoreCheck(
         var organizations = Node.Organizations.Where(one => !one.IsSandbox && Node.Has(one.Id)).ToList();
         try
         {
-            // Books that are still being written again from the events would seem shorter than they are.
-            foreach (var one in organizations)
-                await (Node.BooksOf(one.Id) is { IsWritten: true } books
-                    ? books.WholeAsync()
-                    : Node.CatchUpBooksAsync(one.Id)).WaitAsync(stop);
+            foreach (var one in organizations) await CompleteAsync(one.Id, stop);
             await visits.RunAsync(witness, visit => CompareAsync(visit, organizations), stop);
             return true;
         }
@@ -79,6 +75,11 @@ internal sealed class RestoreCheck(
             return false;
         }
     }
+
+    // Books that are still being written again from the events would seem shorter than they are.
+    private Task CompleteAsync(TenantId tenant, CancellationToken stop) =>
+        (Node.BooksOf(tenant) is { IsWritten: true } books ? books.WholeAsync() : Node.CatchUpBooksAsync(tenant))
+        .WaitAsync(stop);
 
     private async Task CompareAsync(NodeVisit visit, List<Organization> organizations)
     {
@@ -90,7 +91,7 @@ internal sealed class RestoreCheck(
             // On an ordinary start, one damaged book must not stop all others.
             var isLost = Node.IsRestored && books.OutOfService.Any(book => claimed.Contains(book.Key));
             foreach (var book in books.Handles)
-                isLost |= await HoldsMoreAsync(visit, book, claimed[book.Key].FirstOrDefault());
+                isLost |= await HoldsMoreAsync(visit, organization.Id, book, claimed[book.Key].FirstOrDefault());
             if (!isLost) continue;
             _loss = $"A witness holds entries of {organization.Label} that this node lacks, so the public books go "
                 + "on waiting. Restore a newer backup, or stop the node and run: growr book recover --peer "
@@ -101,17 +102,20 @@ internal sealed class RestoreCheck(
     }
 
     // A length is only the witness's word, and full books have none in heads. So our own signature decides.
-    private async Task<bool> HoldsMoreAsync(NodeVisit visit, BookHandle book, ulong claimedBlocks)
+    private async Task<bool> HoldsMoreAsync(NodeVisit visit, TenantId tenant, BookHandle book, ulong claimedBlocks)
     {
         try
         {
             using var held = await visit.Line.OpenAsync(book.Key, visit.Stop);
             if ((held?.Core.Head.LengthBlocks ?? 0) < claimedBlocks)
                 throw new PeerLostException("The witness does not show what it claims to hold.");
-            if (held is null || CoreStandstill.IsPast(book.Core, held.Core.Head)) return false;
+            if (held?.Core.Head is not { } head) return false;
+            // Another member may have written the book since this one has read it.
+            if (Node.Homes is not null) await CompleteAsync(tenant, visit.Stop);
+            if (CoreStandstill.IsPast(book.Core, head)) return false;
             // This outlasts the process, and raises the alarm. The office needs the full books meanwhile.
             if (book.Kind.IsPublic)
-                Node.Feeds.Tell(new FeedCommands.HeadSeen(book.Key, held.Core.Head), ActorRefs.NoSender);
+                Node.Feeds.Tell(new FeedCommands.HeadSeen(book.Key, head), ActorRefs.NoSender);
             return true;
         }
         catch (BookConflictException) { return true; }
