@@ -19,7 +19,7 @@ namespace Growr.Features.Network.Remote;
 internal sealed class RemoteViews(
     RemoteIntents intents, RemotePapers papers, MetLenders lenders, LenderCalls calls, FollowedBooks books,
     LightningSettings lightning, Explorers explorers, PriceCache prices, TimeProvider clock, RemoteLines lines,
-    OwnNetwork network, Lenders watched, FundProposals proposals)
+    OwnNetwork network, Lenders watched, FundProposals proposals, PostedRates posted)
 {
     public const string PoorRate = "POOR_RATE";
 
@@ -113,6 +113,7 @@ internal sealed class RemoteViews(
             ("MANY_PROJECTS", deal.Status is IntentStatus.Requested or IntentStatus.Invited
                 && await intents.HasManyAsync(deal)),
             (PoorRate, await HasPoorRateAsync(place.Quote)),
+            ("WORSE_RATE", place.IsInContract && await posted.AreWorseAsync(deal, kept!)),
         ];
         return all.Where(one => one.Applies).Select(one => one.Code).Concat(
             deal.State.Kept is { IsFunded: true } ? await books.WarningsAsync(deal.Lender.Did, deal.ProjectKey) : []);
