@@ -44,6 +44,9 @@ public sealed record LedgerFacts(
     /// <summary>What the investor's copy of the loans shows; null without a copy that tells their risk.</summary>
     public CopiedLoans? Loans { get; init; }
 
+    /// <summary>The days on which the investor's node has found too little senior cover.</summary>
+    public LowCover LowCover { get; init; } = LowCover.Never;
+
     /// <summary>The last day of the investor's newest waiver.</summary>
     public DateOnly? WaivedUntil { get; init; }
 

@@ -26,6 +26,7 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
             && await papers.ContractAsync(deal, newest.ContractHash) is { } contract
             && new ContractText(contract.Content).HasRevisedTerms,
         Terms = kept?.Terms,
+        LowCover = new(deal.Row.CoverLowSince, deal.Row.CoverEarlierDays, deal.Row.CoverRecoveredOn),
         Health = kept?.Health,
         AtRiskPercent = kept?.Risk?.AtRiskPercent ?? kept?.Health?.AtRiskPercent,
         Loans = kept is not null && deal.State.Kept!.IsFunded ? await LoansAsync(deal, kept) : null,

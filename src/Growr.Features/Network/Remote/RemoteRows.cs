@@ -35,6 +35,13 @@ internal sealed class RemoteIntentRow
 
     public required string Currency { get; init; }
 
+    /// <summary>This and the next two are a <see cref="Actors.Marketplace.Ledgers.LowCover"/>.</summary>
+    public DateOnly? CoverLowSince { get; set; }
+
+    public int CoverEarlierDays { get; set; }
+
+    public DateOnly? CoverRecoveredOn { get; set; }
+
     public required DateTimeOffset CreatedAt { get; init; }
 
     public DateTimeOffset? HeardAt { get; set; }
