@@ -28,7 +28,8 @@ internal static class RestoreCommand
         };
         var drill = new Option<bool>("--drill")
         {
-            Description = "Make a copy for practice, in files. It never sends anything, whatever its options.",
+            Description = "Make a copy for practice, in files. It never sends anything, whatever its options. With "
+                + "--add, only name what clashes with the node, which may be running.",
         };
         var add = new Option<bool>("--add")
         {
@@ -48,12 +49,10 @@ internal static class RestoreCommand
         command.SetAction(async (arguments, stop) =>
         {
             // A drill has the real node's key, so with the real node's settings it would take over its database.
-            var isDrill = arguments.GetValue(drill);
+            var adds = arguments.GetValue(add);
+            var isDrill = arguments.GetValue(drill) && !adds;
             if (isDrill && database.IsTyped(arguments))
                 throw new UserError("A drill keeps everything in files. Leave out --database.", UserError.Usage);
-            var adds = arguments.GetValue(add);
-            if (isDrill && adds)
-                throw new UserError("A drill needs an empty folder. Leave out --add.", UserError.Usage);
             if (!adds && (arguments.GetResult("--key-file") ?? arguments.GetResult("--keys-database")) is not null)
                 throw new UserError("--key-file and --keys-database are only for --add.", UserError.Usage);
             var folder = Path.GetFullPath(arguments.GetValue(data)!);
@@ -68,6 +67,13 @@ internal static class RestoreCommand
             if (isDrill)
                 opened!.MarkAsDrill();
             var acceptsDamage = arguments.GetValue(damage);
+            if (adds && arguments.GetValue(drill))
+            {
+                var tried =
+                    OrganizationRestore.Rehearse(Composition.Features, backup, opened!, into, progress, acceptsDamage);
+                TellOfTrial(tried, into, progress.Warnings, print);
+                return 0;
+            }
             var note = adds
                 ? OrganizationRestore.Add(Composition.Features, backup, opened!, into, progress, acceptsDamage)
                 : NodeRestore.Run(Composition.Features, backup, opened!, into, progress, acceptsDamage);
@@ -77,6 +83,13 @@ internal static class RestoreCommand
             return 0;
         });
         return command;
+    }
+
+    private static void TellOfTrial(BackupNote note, NodePlace at, IReadOnlyList<string> warnings, Output print)
+    {
+        if (print.IsJson) print.Json(new { data = at.Folder, at = note.At, events = note.Events, warnings });
+        print.Say($"Nothing clashes, so {at.Folder} could take {BackupCommand.Content(note, "the node")}. This was a "
+            + "trial, and nothing was loaded.");
     }
 
     private static void Tell(BackupNote note, NodePlace into, IReadOnlyList<string> warnings, Output print)
@@ -96,6 +109,8 @@ internal static class RestoreCommand
         {
             print.Say("Its admins find a checklist on Today. Payouts wait until they have replaced their providers' "
                 + "secrets and reconciled a statement.");
+            print.Say("Ask the former host whether investors have erased their accounts since then, and erase those "
+                + "here too.");
             print.Say("Start the node with its usual options. It then writes new books for the organization: "
                 + $"growr run --data {folder}{database}");
             return;

@@ -1,50 +1,98 @@
 using System.Data.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
+using Growr.Node.Clustering;
+using Growr.Node.Custody;
 using Growr.Node.Hosting;
 using Growr.Node.Tenancy;
 using Microsoft.EntityFrameworkCore.Metadata;
 
 namespace Growr.Features.Backups.Archives;
 
-/// <summary>Finds what a copy would share with the organizations that a node has already.</summary>
+/// <summary>
+/// Finds what a copy would share with the organizations that a node has already. It only reads the node, which may be
+/// running, so a trial and a load find the same. An organization that the copy replaces is passed over.
+/// </summary>
 internal static class CopyClashes
 {
-    private const int NamedMax = 20;
+    private const int NamedMax = 1_000;
+
+    /// <summary>Lets a copy <see cref="StagedCopy.Arrive"/> at a node, and compares the two.</summary>
+    /// <exception cref="UserError">It names all clashes.</exception>
+    public static void RequireArrival(NodeFeatures features, StagedCopy copy, NodePlace node, BackupNote ofNode)
+    {
+        using var host = new NodeSnapshot(node, new());
+        host.Take(ofNode);
+        if (!host.HasTablesOf(features))
+            throw new UserError("The node's tables are not those of this release. Start it with this release first.");
+        var shared = node.Database is null ? null : SharedTables.KeysOf(node.Database, node.KeysDatabase);
+        var keys = NodeKeys.Collect(node, shared, ofNode, only: MembershipRules.Node);
+        var organizations = OrganizationsOf(host);
+        var journal = host.Journal.Connection;
+        var accounts = host.Accounts.Connection;
+        // Nothing cures these, and the other checks could not tell the copy's rows from the node's.
+        RequireNone(copy, OfIdentity(copy, organizations, keys, journal));
+        var others = organizations.Where(other => other.Id != copy.Tenant).ToList();
+        RequireNone(copy, OfListing(copy, organizations)
+            .Concat(copy.Arrive(keys, accounts, ofNode.At))
+            .Concat(OfProjects(copy, others, journal))
+            .Concat(OfHolders(copy, organizations, accounts))
+            .Concat(OfRows(copy, features, accounts)));
+    }
 
     /// <exception cref="UserError">There are some.</exception>
     public static void RequireNone(StagedCopy copy, IEnumerable<string> clashes)
     {
-        if (clashes.Distinct().Take(NamedMax).Select(clash => Printable.Text(clash)).ToList() is [_, ..] found)
+        var found = clashes.Distinct().Take(NamedMax + 1).Select(clash => Printable.Text(clash)).ToList();
+        if (found is not [])
             throw new UserError($"Nothing was loaded, because {Printable.Text(copy.Organization.Label)} cannot join "
-                + $"this node. {string.Join(' ', found)}");
+                + $"this node. {string.Join(' ', found.Take(NamedMax))}"
+                + (found.Count > NamedMax ? $" These are only the first {NamedMax} clashes." : ""));
     }
 
-    public static IEnumerable<string> OfIdentity(StagedCopy copy, NodeFolder host)
+    private static IReadOnlyList<Organization> OrganizationsOf(NodeSnapshot host)
     {
-        if (host.PersonKeys.Ring.Destroyed.Contains(copy.Tenant)
-            || host.Journal.Use(journal => DeletionRows.Has(journal, copy.Tenant)))
-            yield return "It was deleted here, and its ID is never used again. Choose another node.";
-        foreach (var other in host.Organizations.Read())
+        try { return host.Organizations(); }
+        catch (InvalidDataException fault)
         {
-            var hasSameKey = host.Keys.DidOf(other.Id) == copy.Did;
-            if (other.Id == copy.Tenant && hasSameKey)
-            {
-                if (other.Status != OrganizationStatus.Moved)
-                    yield return "It is here already, and only an organization that has moved is replaced.";
-            }
-            // Some disks do not tell upper from lower case.
-            else if (hasSameKey || other.Id.Value.Equals(copy.Tenant.Value, StringComparison.OrdinalIgnoreCase))
-                yield return $"It claims the ID or the key of {other.Label}.";
-            else if (other.Name == copy.Organization.Name)
-                yield return "Another organization has its name. Rename one of them.";
+            throw new UserError($"The node is damaged. {fault.Message} Restore it from a backup.");
         }
     }
 
-    /// <summary>Persons and funds hold investments under their IDs, so one must not pass for the other.</summary>
-    public static IEnumerable<string> OfHolders(StagedCopy copy, NodeFolder host, DbConnection accounts)
+    private static bool HasTablesOf(this NodeSnapshot host, NodeFeatures features) =>
+        host.Accounts.Texts("__EFMigrationsHistory", """SELECT "MigrationId" FROM "__EFMigrationsHistory" """)
+            .ToHashSet().IsSupersetOf(FeatureModel.MigrationsOf(features).Keys);
+
+    private static IEnumerable<string> OfIdentity(
+        StagedCopy copy, IEnumerable<Organization> organizations, NodeKeys keys, DbConnection journal)
     {
-        return UsersIn(copy.Tables, host.Organizations.Read().Select(other => other.Id.Value))
+        using var secret = keys.OpenSecret();
+        if (new KeyRing(secret, keys).Destroyed.Contains(copy.Tenant) || DeletionRows.Has(journal, copy.Tenant))
+            yield return "It was deleted here, and its ID is never used again. Choose another node.";
+        foreach (var other in organizations)
+        {
+            var hasSameKey = secret.DidOf(other.Id) == copy.Did;
+            // Some disks do not tell upper from lower case.
+            var hasAlikeId = other.Id.Value.Equals(copy.Tenant.Value, StringComparison.OrdinalIgnoreCase);
+            if (hasSameKey ? other.Id != copy.Tenant : hasAlikeId)
+                yield return $"It claims the ID or the key of {other.Label}.";
+        }
+    }
+
+    private static IEnumerable<string> OfListing(StagedCopy copy, IEnumerable<Organization> organizations)
+    {
+        foreach (var other in organizations)
+            if (other.Id == copy.Tenant && other.Status != OrganizationStatus.Moved)
+                yield return "It is here already, and only an organization that has moved is replaced.";
+            else if (other.Id != copy.Tenant && other.Name == copy.Organization.Name)
+                yield return "Another organization has its name. Rename one of them.";
+    }
+
+    /// <summary>Persons and funds hold investments under their IDs, so one must not pass for the other.</summary>
+    private static IEnumerable<string> OfHolders(
+        StagedCopy copy, IEnumerable<Organization> organizations, DbConnection accounts)
+    {
+        return UsersIn(copy.Tables, organizations.Select(other => other.Id.Value))
             .Concat(UsersIn(accounts, [copy.Tenant.Value]))
             .Select(id => $"A person and an organization would share the ID {id}.");
 
@@ -53,29 +101,33 @@ internal static class CopyClashes
     }
 
     /// <summary>Public pages and investors find a project by its key alone.</summary>
-    public static IEnumerable<string> OfProjects(StagedCopy copy, NodeFolder host, DbConnection journal) =>
+    private static IEnumerable<string> OfProjects(StagedCopy copy, List<Organization> others, DbConnection journal) =>
         from project in copy.Journal.Rows("SELECT DISTINCT persistence_id FROM journal WHERE persistence_id GLOB @p1",
             row => EntityId.Parse(row.GetString(0)), $"{copy.Tenant}/{EntityKinds.Projects}/*")
-        let same = host.Organizations.Read().Select(other => $"{project with { Tenant = other.Id }}")
-        where journal.Rows($"SELECT 1 FROM journal WHERE persistence_id IN ({ListOf(same)}) LIMIT 1", _ => true)
-            is not []
+        let same = others.Select(other => $"{project with { Tenant = other.Id }}")
+        where journal.Has(RowBatch.Events)
+            && journal.Rows($"SELECT 1 FROM journal WHERE persistence_id IN ({ListOf(same)}) LIMIT 1", _ => true)
+                is not []
         select $"Another organization has a project with the key {project.Key}.";
 
     /// <summary>Values that are unique on a node, and rows that name a person of another organization.</summary>
-    public static IEnumerable<string> OfRows(StagedCopy copy, NodeFeatures features, DbConnection host)
+    private static IEnumerable<string> OfRows(StagedCopy copy, NodeFeatures features, DbConnection host)
     {
         var tables = AccountsDb.TablesOf(features).ToDictionary(table => table.Name);
         foreach (var batch in copy.Rows())
         {
+            var declared = features.All<FeatureTable>().First(table => table.Name == batch.Table);
+            var isReplaced = declared.Owner.Condition is null ? "false" : declared.ConditionFor(copy.Tenant);
             foreach (var key in NodeWideKeysOf(tables[batch.Table]))
-                foreach (var value in Taken(batch, key, host))
+                foreach (var value in Taken(batch, key, host, isReplaced))
                     yield return $"The table {batch.Table} already has the {string.Join(" and ", key)} {value}.";
             var people = from column in batch.Columns.Intersect(["UserId", "AgentId", "AuthorId", "AdminId"])
                          from row in batch.Rows
                          select $"{batch[row, column]}";
-            if (host.Scalar($"""
-                SELECT "Id" FROM users WHERE "Id" IN ({ListOf(people)}) AND "TenantId" <> '{MembershipRules.Node}'
-                """) is { } stranger)
+            var owners = ListOf([MembershipRules.Node.Value, copy.Tenant.Value]);
+            foreach (var stranger in host.Rows(
+                $"""SELECT "Id" FROM users WHERE "Id" IN ({ListOf(people)}) AND "TenantId" NOT IN ({owners})""",
+                row => row.GetString(0)))
                 yield return $"Its table {batch.Table} names {stranger}, a person of another organization.";
         }
     }
@@ -85,13 +137,13 @@ internal static class CopyClashes
         .Select(columns => columns.Select(column => column.Name).ToArray())
         .Where(names => !names.Contains(TableOwner.Organization.Column));
 
-    private static IEnumerable<string> Taken(RowBatch batch, string[] key, DbConnection host)
+    private static IEnumerable<string> Taken(RowBatch batch, string[] key, DbConnection host, string isReplaced)
     {
         var rows = batch.Rows.Where(row => batch[row, key[0]] is not null).ToList();
         var columns = Array.ConvertAll(key, TableSnapshot.Quoted);
         var present = host.Rows(
-            $"SELECT {string.Join(", ", columns)} FROM {batch.Table} "
-                + $"WHERE {columns[0]} IN ({ListOf(rows.Select(row => $"{batch[row, key[0]]}"))})",
+            $"SELECT {string.Join(", ", columns)} FROM {batch.Table} WHERE ({isReplaced}) IS NOT TRUE "
+                + $"AND {columns[0]} IN ({ListOf(rows.Select(row => $"{batch[row, key[0]]}"))})",
             row => string.Join(' ', key.Select(column => row[column])));
         return present.Intersect(rows.Select(row => string.Join(' ', key.Select(column => batch[row, column]))));
     }

@@ -1,12 +1,10 @@
 using System.Data.Common;
-using System.Text.Json.Nodes;
-using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
-using Growr.Node.Custody;
 using Growr.Node.Documents;
 using Growr.Node.Hosting;
 using Growr.Node.Tenancy;
+using Npgsql;
 
 namespace Growr.Features.Backups.Archives;
 
@@ -26,38 +24,78 @@ internal sealed class OrganizationRestore(
         NodeFeatures features, BackupSource backup, NodeKeys keys, NodePlace into, Progress progress,
         bool acceptsDamage = false, TimeProvider? clock = null)
     {
-        NodeArchive.SecretOf(into).Dispose();
-        var check = new ArchiveCheck(features, backup, keys, progress, acceptsDamage);
+        var ofNode = NoteOf(into, clock);
         var keyFile = NodeFolder.KeyFileOf(into.Folder, into.KeyFile);
         using var host = new NodeFolder(into.Folder, into.Database, member: null, into.KeysDatabase, keyFile);
         try
         {
-            var note = ArchiveCheck.Open(backup, keys, progress, acceptsDamage);
-            if (note.Organization is null)
-                throw new UserError($"{backup.Name} is the backup of a whole node. Restore it into an empty folder, "
-                    + "and copy one organization from there with growr backup --organization.");
-            if (keys.IsOfDrill && !DrillMark.IsIn(into.Folder))
-                throw new UserError($"{backup.Name} is the copy of a drill, so it cannot join a real node.");
+            var check = new ArchiveCheck(features, backup, keys, progress, acceptsDamage);
+            var note = OpenCopy(check, into, acceptsDamage);
             UnfinishedArrival.Clear(host, features);
             using var copy = StagedCopy.Load(features, check, note, into.In(UnfinishedArrival.ScratchName));
-            CopyClashes.RequireNone(copy, CopyClashes.OfIdentity(copy, host));
             using (var store = AccountsStore.Of(features, into.Folder, into.Database))
                 store.MigrateAlone();
-            new OrganizationRestore(features, copy, host, progress, (clock ?? TimeProvider.System).GetUtcNow())
-                .Run(new(note.At, note.Node, new() { [KeyStore.FileName] = File.ReadAllBytes(keyFile) }));
+            // Investors' accounts are sealed with the node's own data key.
+            host.PersonKeys.Ring.NewestOf(MembershipRules.Node);
+            CopyClashes.RequireArrival(features, copy, into, ofNode);
+            new OrganizationRestore(features, copy, host, progress, ofNode.At).Run();
             return note;
         }
-        catch (Exception fault) when (NodeRestore.Explained(fault) is { } explained) { throw explained; }
+        catch (Exception fault) when (Explained(fault) is { } explained) { throw explained; }
         finally { host.Journal.Close(); }
     }
 
-    private void Run(NodeKeys trialKeys)
+    /// <summary>Makes all checks of <see cref="Add"/>, and stores nothing. The node may be running.</summary>
+    /// <returns>What was in the copy.</returns>
+    /// <exception cref="UserError">It could not be added.</exception>
+    public static BackupNote Rehearse(
+        NodeFeatures features, BackupSource backup, NodeKeys keys, NodePlace at, Progress progress, bool acceptsDamage)
+    {
+        var ofNode = NoteOf(at, clock: null);
+        try
+        {
+            var check = new ArchiveCheck(features, backup, keys, progress, acceptsDamage);
+            var note = OpenCopy(check, at, acceptsDamage);
+            var scratch = at.In(UnfinishedArrival.ScratchName);
+            PrivateFile.RemoveFolder(scratch);
+            using var copy = StagedCopy.Load(features, check, note, scratch);
+            CopyClashes.RequireArrival(features, copy, at, ofNode);
+            return note;
+        }
+        catch (Exception fault) when (Explained(fault) is { } explained) { throw explained; }
+    }
+
+    /// <exception cref="UserError">There is no node.</exception>
+    private static BackupNote NoteOf(NodePlace node, TimeProvider? clock)
+    {
+        using var secret = NodeArchive.SecretOf(node);
+        return new()
+        {
+            Format = BackupNote.WholeFormat,
+            Growr = $"{Releases.Present}",
+            At = (clock ?? TimeProvider.System).GetUtcNow(),
+            Node = secret.Writer("identity").KeyPair.PublicKey.ToHex(),
+        };
+    }
+
+    private static BackupNote OpenCopy(ArchiveCheck check, NodePlace node, bool acceptsDamage)
+    {
+        var note = ArchiveCheck.Open(check.Backup, check.Keys, check.Progress, acceptsDamage);
+        if (note.Organization is null)
+            throw new UserError($"{check.Backup.Name} is the backup of a whole node. Restore it into an empty folder, "
+                + "and copy one organization from there with growr backup --organization.");
+        if (check.Keys.IsOfDrill && !DrillMark.IsIn(node.Folder))
+            throw new UserError($"{check.Backup.Name} is the copy of a drill, so it cannot join a real node.");
+        return note;
+    }
+
+    private static UserError? Explained(Exception fault) =>
+        NodeRestore.Explained(fault is StorageException { InnerException: NpgsqlException cause } ? cause : fault);
+
+    private void Run()
     {
         var custody = host.PersonKeys.Custody;
         var replaced = host.Organizations.Find(copy.Tenant);
-        // Investors' accounts are sealed with the node's own data key.
-        host.PersonKeys.Ring.NewestOf(MembershipRules.Node);
-        ((ICustodyChange)trialKeys).Write(KeyRing.Name, custody.Read<JsonNode>(KeyRing.Name)!.Content);
         var loaders = new Dictionary<Database, TableLoader>();
         try
         {
@@ -65,7 +103,7 @@ internal sealed class OrganizationRestore(
             var lends = host.Organizations.Read().Any(other => !other.IsSandbox);
             var accepted = lends ? host.Journal.NewestInstant() : null;
             foreach (var database in _tables.All) loaders[database] = new(database);
-            Fill(loaders, trialKeys, accepted ?? now);
+            Fill(loaders, accepted ?? now);
             Commit(loaders);
         }
         finally
@@ -86,19 +124,15 @@ internal sealed class OrganizationRestore(
         UnfinishedArrival.End(custody);
     }
 
-    private void Fill(Dictionary<Database, TableLoader> loaders, NodeKeys trialKeys, DateTimeOffset accepted)
+    private void Fill(Dictionary<Database, TableLoader> loaders, DateTimeOffset accepted)
     {
         var events = loaders[_tables.Events];
         var accounts = loaders[_tables.Accounts];
         if (!events.Connection.Has(RowBatch.Events)) JournalTable.Make(events.Connection);
         DeletionFence.OpenJournal(events.Connection, copy.Tenant);
         var offsetsUsed = JournalTable.OffsetsUsed(events.Connection);
-        var clashes = copy.Arrive(trialKeys, accounts.Connection, now);
         foreach (var (database, loader) in loaders)
             new RowPurge(_tables).RunAtOnce(database, loader.Connection, copy.Tenant);
-        CopyClashes.RequireNone(copy, clashes.Concat(CopyClashes.OfProjects(copy, host, events.Connection))
-            .Concat(CopyClashes.OfHolders(copy, host, accounts.Connection))
-            .Concat(CopyClashes.OfRows(copy, features, accounts.Connection)));
         progress.Tell("Adding its events and rows.");
         foreach (var batch in progress.UntilStopped(copy.EventsAfter(offsetsUsed))) events.Add(batch);
         foreach (var batch in progress.UntilStopped(copy.Rows())) accounts.Add(batch);
