@@ -1,7 +1,5 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Statements;
-using Growr.Actors.Tenancy;
-using Growr.Features.Accounts.Approving;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Statements;
 
@@ -28,33 +26,27 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
     /// <exception cref="RefusedError">VALIDATION, or ILLEGAL_STATE with the lines that the books lack.</exception>
     public static async Task<bool> EndAsync(
         Call call, string provider, Func<StatementHints, Task<Statement>> read, StatementWishes wishes,
-        IReadOnlyCollection<string> notForLoans, bool? isComplete)
+        IReadOnlyCollection<string> notForLoans, bool isComplete)
     {
         if (await FindAsync(call, RailAccess.KindOf(provider)) is not { Since: var since })
             return true;
         if (await call.Get<RestoreHolds>().OfFormerHostAsync(call.OwnTenant) is { } refusal)
             throw new RefusedError(refusal);
         var today = (await call.Node.Dates.DaysOfAsync(call.Organization))(call.Now);
-        // Programs of release 1.2.0 cannot confirm what a statement does not show.
-        var mustProve = !(isComplete ?? call.Organization.ApprovalPolicy == ApprovalPolicy.Basic);
-        var (hasBalances, hasDays) = (false, false);
+        var hasBalances = false;
         var found = await new StatementDesk(call.Node)
             .ReconcileAsync(call.Caller, async hints => Checked(await read(hints)), wishes);
         if (found.UnknownPayouts(since, notForLoans) is [_, ..] lines)
             throw new RefusedError(Codes.IllegalState, $"The statement shows money going out that the books do not "
                 + $"have: {string.Join(", ", lines.Take(NamedMax))}. Confirm each payout of a loan with its reference, "
                 + "and name the others as not for loans.");
-        if (mustProve && !hasBalances)
+        if (!isComplete && !hasBalances)
             throw RefusedError.Invalid("isComplete", "This statement has no balances, so missing rows would not show. "
                 + "Send one with balances, or confirm that it is complete.");
-        var isOfAccount = await IsOfAccountAsync(call, provider, found);
-        if (mustProve && !isOfAccount)
+        if (!isComplete && !await IsOfAccountAsync(call, provider, found))
             throw RefusedError.Invalid("isComplete", "This statement lacks payouts that the books have, so it may be "
                 + "of another account. Send one that begins before the last known payout, or confirm that it is "
                 + "complete.");
-        // They are told first, because a repeat finds no hold any more.
-        if (isComplete is null && !(hasDays && hasBalances && isOfAccount))
-            await call.Get<Approvals>().TellAsync(call, ApprovalRule.ResumingWithoutProof, Affected.All);
         await call.Get<RestoreHolds>().LiftAsync(call.Tenant, provider);
         call.Get<MobileMoney>().Wake(call.Tenant);
         return true;
@@ -64,12 +56,11 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
             if (!statement.Periods.IsEmpty && statement.Periods.All(period => period.Until < since))
                 throw RefusedError.Invalid(
                     "statement", $"This statement ends before the backup. Send the one from {since:O} until today.");
-            if (isComplete != true && statement.Balances.Any(one => one.HasGap))
+            if (!isComplete && statement.Balances.Any(one => one.HasGap))
                 throw RefusedError.Invalid("isComplete", "The entries of this statement do not add up to its balances, "
                     + "so rows may be missing. Download it again without a filter, or confirm that it is complete.");
-            var uncovered = statement.FirstUncoveredIn(new(since, today));
-            (hasBalances, hasDays) = (!statement.Balances.IsEmpty, uncovered is null);
-            if (mustProve && uncovered is { } day)
+            hasBalances = !statement.Balances.IsEmpty;
+            if (!isComplete && statement.FirstUncoveredIn(new(since, today)) is { } day)
                 throw RefusedError.Invalid("isComplete", $"This statement does not show that it covers {day:O}. Send "
                     + $"the one from {since:O} until today, or confirm that it is complete.");
             var pending = statement.PendingLines().Select(line => $"#{line}")

@@ -17,8 +17,7 @@ namespace Growr.Features.Rails;
 /// <param name="DateOrder">Order of day and month in dates such as 03/04/2026, if nothing in the file shows it.</param>
 /// <param name="DecimalSeparator">Decimal separator of amounts such as 10.000, if nothing in the file shows it.</param>
 /// <param name="IsComplete">True confirms that no payout is missing from a statement that does not show it by its days,
-/// its balances and a known payout. With false, such a statement is refused. If you leave it out, the policy BASIC
-/// checks only balances that it has.</param>
+/// its balances and a known payout. Otherwise such a statement is refused, under every policy.</param>
 [Needs(Act.MoveLoans)]
 internal sealed record ResumePayouts(
     string Provider, string Statement, ImmutableArray<string>? NotForLoans = null, DateOrder? DateOrder = null,
@@ -29,7 +28,7 @@ internal sealed record ResumePayouts(
             + $"Send the file under Mobile money in the office.")
         : RestoreHold.EndAsync(call, Provider, hints => Task.FromResult(StatementFile.Read(Statement, hints)),
             new StatementWishes { DateOrder = DateOrder, DecimalSeparator = DecimalSeparator }, NotForLoans ?? [],
-            IsComplete);
+            IsComplete == true);
 
     private const int CharactersMax = 200_000;
 }

@@ -45,7 +45,7 @@ internal sealed class LostDatabase(ClusterUnderTest cluster, Workload load, Back
         Assert.Contains("RAIL_UNAVAILABLE", held.Message, StringComparison.Ordinal);
         var first = (await _office.Paybill.PaidOutAsync()).Single(one => one.To == loan.Phone);
         await _office.Admin.ChangeAsync("resumePayouts", $"""
-            provider: "MPESA", notForLoans: ["{first.Receipt}"],
+            provider: "MPESA", notForLoans: ["{first.Receipt}"], isComplete: true,
             statement: "Date,Amount,Reference\n{TimeProvider.System.GetUtcNow():yyyy-MM-dd},-{loan.Amount},{first.Receipt}"
             """, selection: null);
         await _office.SendAsync(loan, payment);

@@ -3,8 +3,6 @@ using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Accounts.Approving;
-using Growr.Features.Core.Store;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
@@ -55,7 +53,6 @@ public sealed class RestoredPayoutTests : IDisposable
 
         // An admin wrongly says that these two were not for loans. The provider still knows their orders.
         await lender.DoAsync(resume with { NotForLoans = [receipts[0], receipts[1]], IsComplete = false });
-        await UnprovenOneIsListedAsync(lender, resume with { NotForLoans = [receipts[0], receipts[1]] });
         Assert.Equal(receipts[0], (await PayOutAsync(house, plain)).Proof);
         Assert.Equal(PayoutStatus.Failed, (await PayOutAsync(house, retried)).Status);
         Assert.Equal(receipts[1], (await PayOutAsync(house, retried)).Proof);
@@ -109,26 +106,14 @@ public sealed class RestoredPayoutTests : IDisposable
         Assert.Single(await house.SimsAsync("payouts"));
     }
 
-    // Programs of release 1.2.0 do not send isComplete.
-    private static async Task UnprovenOneIsListedAsync(Lender lender, ResumePayouts proven)
-    {
-        foreach (var resume in (ResumePayouts[])[proven, proven with { Statement = Statement([]) }])
-        {
-            await lender.Gate.Get<AccountsStore>().DoAsync(db =>
-                RestoreHolds.Of(resume.Provider).MoveAsync(db, lender.Tenant, null, lender.Gate.Node.Now));
-            await lender.DoAsync(resume);
-            Assert.Equal(resume != proven, (await lender.AskAsync(new ListSoleDecisions())).Edges
-                .Any(edge => edge.Node.Decision == "ResumingWithoutProof"));
-        }
-    }
-
     private static async Task IncompleteOnesAreRefusedAsync(Lender lender, string provider)
     {
         const string gap = "2026-01-12,A,50,,9050\n2026-01-12,C,50,,3100";
-        await RefusedAsync("", false, "does not show that it covers 2026-01-12");
+        Assert.Equal(ApprovalPolicy.Basic, lender.Gate.Node.FindOrganization(lender.Tenant)!.ApprovalPolicy);
+        await RefusedAsync("", null, "does not show that it covers 2026-01-12");
         await RefusedAsync("2026-01-13,A,50,,50", false, "does not show that it covers 2026-01-12");
-        await RefusedAsync("2026-01-12,A,50,,", false, "has no balances");
-        await RefusedAsync("2026-01-12,A,50,,50", false, "may be of another account");
+        await RefusedAsync("2026-01-12,A,50,,", null, "has no balances");
+        await RefusedAsync("2026-01-12,A,50,,50", null, "may be of another account");
         await RefusedAsync(gap, null, "do not add up");
         await RefusedAsync($"{gap}\n2026-01-12,D,-60,Failed,\n2026-01-12,E,-60,Processing,", true, "final yet: #5.");
 
