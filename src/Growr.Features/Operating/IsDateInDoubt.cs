@@ -1,8 +1,8 @@
 namespace Growr.Features.Operating;
 
 /// <summary>
-/// Whether the node's clock is over 31 days past the last date that it has accepted. Until `confirmDate`, or until the
-/// clock is corrected, no day is closed, and changes are refused with a retryable ILLEGAL_STATE.
+/// Whether the node's clock has jumped ahead by over a day, or by over 31 days while it was off. Until `confirmDate`,
+/// or until the clock is corrected, no day is closed, and changes are refused with a retryable ILLEGAL_STATE.
 /// </summary>
 [Named("dateInDoubt"), OwnAccount]
 internal sealed record IsDateInDoubt : Query<bool>

@@ -1,8 +1,9 @@
 namespace Growr.Node.Running;
 
 /// <summary>
-/// The clock of a lending node. It follows the machine's clock, unless that is far past the last accepted instant. The
-/// date is then in doubt, and time goes on from that instant, so that no code ever sees the doubted time by accident.
+/// The clock of a lending node. It follows the machine's clock, unless that jumps ahead by over a day, or at the start
+/// is over a month past the last accepted instant. The date is then in doubt, and time goes on from that instant, so
+/// that no code ever sees the doubted time by accident.
 /// The journal stamps its rows by this clock, so its newest row has the accepted instant for the next start.
 /// </summary>
 internal sealed class CheckedClock(TimeProvider machine) : TimeProvider
@@ -12,7 +13,7 @@ internal sealed class CheckedClock(TimeProvider machine) : TimeProvider
 
     public const int GapDaysMax = 31;
 
-    private Reading _accepted = new(machine.GetUtcNow(), machine.GetTimestamp());
+    private Reading _accepted = new(machine.GetUtcNow(), machine.GetTimestamp(), JumpMax);
     private Func<bool> _lends = () => false;
 
     public TimeProvider Machine => machine;
@@ -24,20 +25,27 @@ internal sealed class CheckedClock(TimeProvider machine) : TimeProvider
 
     public override long TimestampFrequency => machine.TimestampFrequency;
 
-    public static bool IsTooFar(DateTimeOffset? accepted, DateTimeOffset now) =>
-        now - accepted > TimeSpan.FromDays(GapDaysMax);
+    /// <summary>Whether a node that was off between the two instants doubts the second.</summary>
+    public static bool IsTooFar(DateTimeOffset? accepted, DateTimeOffset now) => now - accepted > GapMax;
 
     /// <param name="accepted">When the newest event was stored; null if there is none.</param>
     /// <param name="lends">Whether the node has an organization whose days follow the calendar.</param>
-    public void Begin(DateTimeOffset? accepted, Func<bool> lends) =>
-        (_accepted, _lends) = (new(accepted ?? machine.GetUtcNow(), machine.GetTimestamp()), lends);
+    /// <param name="wasInDoubt">Whether the node ended in doubt. Its jump must not pass as time for which it was off.
+    /// </param>
+    public void Begin(DateTimeOffset? accepted, Func<bool> lends, bool wasInDoubt = false)
+    {
+        _lends = lends;
+        _accepted = new(accepted ?? machine.GetUtcNow(), machine.GetTimestamp(), wasInDoubt ? JumpMax : GapMax);
+        // Once a reading is accepted, the node runs, and only the smaller jump is allowed.
+        Read();
+    }
 
-    /// <summary>Ends the doubt, if the machine's clock is not too far past an instant that somebody has confirmed.
+    /// <summary>Ends the doubt, if the machine's clock is within a day of an instant that somebody has confirmed.
     /// </summary>
     public void Accept(DateTimeOffset confirmed)
     {
-        if (machine.GetUtcNow() is var now && !IsTooFar(confirmed, now))
-            Volatile.Write(ref _accepted, new(now, machine.GetTimestamp()));
+        if (machine.GetUtcNow() is var now && (now - confirmed).Duration() <= JumpMax)
+            Volatile.Write(ref _accepted, new(now, machine.GetTimestamp(), JumpMax));
     }
 
     public override DateTimeOffset GetUtcNow() => Read().Now;
@@ -50,15 +58,19 @@ internal sealed class CheckedClock(TimeProvider machine) : TimeProvider
     private (DateTimeOffset Now, bool IsInDoubt) Read()
     {
         var (accepted, now) = (Volatile.Read(ref _accepted), machine.GetUtcNow());
-        if (IsTooFar(accepted.At, now) && _lends())
-            return (accepted.At + machine.GetElapsedTime(accepted.Timestamp), true);
-        if (now - accepted.At > NotedEvery)
-            Interlocked.CompareExchange(ref _accepted, new(now, machine.GetTimestamp()), accepted);
+        // Timestamps do not move when the clock is set, and on most machines not during sleep.
+        var counted = accepted.At + machine.GetElapsedTime(accepted.Timestamp);
+        if (now - counted > accepted.AheadMax && _lends())
+            return (counted, true);
+        if (now - accepted.At > NotedEvery || (accepted.AheadMax != JumpMax && now >= accepted.At))
+            Interlocked.CompareExchange(ref _accepted, new(now, machine.GetTimestamp(), JumpMax), accepted);
         return (now, false);
     }
 
-    private sealed record Reading(DateTimeOffset At, long Timestamp);
+    private sealed record Reading(DateTimeOffset At, long Timestamp, TimeSpan AheadMax);
 
+    private static readonly TimeSpan GapMax = TimeSpan.FromDays(GapDaysMax);
+    private static readonly TimeSpan JumpMax = TimeSpan.FromDays(1);
     private static readonly TimeSpan NotedEvery = TimeSpan.FromSeconds(1);
 }
 

@@ -6,7 +6,7 @@ namespace Growr.Node.Running;
 
 /// <summary>
 /// Takes confirmations for a <see cref="CheckedClock"/>, and logs when its doubt begins and ends. The members of a
-/// cluster learn of a confirmation from their database.
+/// cluster learn of a confirmation from their database. A file in the data folder carries the doubt over a restart.
 /// </summary>
 internal sealed class DateCheck(GrowrNode node) : Job<WholeNode>("date-check")
 {
@@ -17,10 +17,13 @@ internal sealed class DateCheck(GrowrNode node) : Job<WholeNode>("date-check")
 
     public override bool RunsInDoubt => true;
 
+    private string DoubtMark => Path.Combine(node.Folder.Path, "date.doubted");
+
     /// <summary>Call it before anything is stored or signed.</summary>
     public void Begin()
     {
-        _clock?.Begin(node.Folder.Journal.NewestInstant(), () => node.Organizations.Any(one => !one.IsSandbox));
+        _clock?.Begin(node.Folder.Journal.NewestInstant(), () => node.Organizations.Any(one => !one.IsSandbox),
+            wasInDoubt: File.Exists(DoubtMark));
         if (_clock is { Doubts: true, Today: { } today } && !TryConfirm(today))
             node.Settings.Log.LogError("--today names {Today:O}, which is not the date of the clock.", today);
     }
@@ -39,7 +42,7 @@ internal sealed class DateCheck(GrowrNode node) : Job<WholeNode>("date-check")
         return true;
     }
 
-    public override Task<Next> RunAsync(WholeNode key, CancellationToken stop)
+    public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)
     {
         if (_clock!.Doubts && node.Homes is not null && ReadShared() is { } confirmed)
             _clock.Accept(confirmed);
@@ -51,7 +54,11 @@ internal sealed class DateCheck(GrowrNode node) : Job<WholeNode>("date-check")
         else if (_wasInDoubt && !isInDoubt)
             node.Settings.Log.LogInformation("The date {Today:O} is accepted.", DayOf(node.Now));
         _wasInDoubt = isInDoubt;
-        return Task.FromResult(isInDoubt ? Next.InDoubt : Next.Done);
+        if (!isInDoubt)
+            File.Delete(DoubtMark);
+        else if (!File.Exists(DoubtMark))
+            await File.WriteAllTextAsync(DoubtMark, "", CancellationToken.None);
+        return isInDoubt ? Next.InDoubt : Next.Done;
     }
 
     private void Share(DateTimeOffset confirmed) => node.Folder.Journal.Change(Locks.Tables, connection =>

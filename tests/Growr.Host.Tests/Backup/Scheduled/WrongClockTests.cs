@@ -7,6 +7,7 @@ using Growr.Features.Operating;
 using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Backup.Scheduled;
 
@@ -52,6 +53,7 @@ public sealed class WrongClockTests
         var (lender, job) = (await Lender.FoundAsync(portal.Api.Gate), portal.Node.Get<BackupJob>());
         var member = await lender.BorrowerAsync();
         machine.DaysAhead = 2;
+        Assert.True(portal.Node.Get<DateCheck>().TryConfirm(machine.Today));
         await job.EncryptToAsync(key.Recipient);
         await job.RunNowAsync(default);
         var ahead = BackupName.Parse((await job.StatusAsync()).Kept[0].Name)!;

@@ -10,11 +10,12 @@ public sealed class CheckedClockTests
     private readonly TestClock _right = new();
 
     [Theory]
-    [InlineData(31, true, false)]
+    [InlineData(1, true, false)]
+    [InlineData(2, true, true)]
     [InlineData(32, true, true)]
     [InlineData(-9_000, true, false)]
     [InlineData(365, false, false)]
-    public void A_lending_node_keeps_its_own_time_after_a_jump_of_over_31_days(int days, bool lends, bool isInDoubt)
+    public void A_lending_node_keeps_its_own_time_after_a_jump_of_over_a_day(int days, bool lends, bool isInDoubt)
     {
         var (machine, clock) = Begin(lends);
         machine.DaysAhead = days;
@@ -26,14 +27,44 @@ public sealed class CheckedClockTests
     }
 
     [Fact]
-    public void An_old_confirmation_does_not_cover_a_new_jump()
+    public void Days_that_pass_are_no_jump()
+    {
+        var (_, clock) = Begin(lends: true);
+        _right.Advance(TimeSpan.FromDays(40));
+        Assert.False(clock.IsInDoubt);
+    }
+
+    [Theory]
+    [InlineData(31, false, false)]
+    [InlineData(32, false, true)]
+    [InlineData(1, true, false)]
+    [InlineData(2, true, true)]
+    public void A_start_accepts_a_month_off_unless_the_node_ended_in_doubt(int days, bool wasInDoubt, bool isInDoubt)
+    {
+        var clock = new CheckedClock(_right);
+        clock.Begin(_right.GetUtcNow().AddDays(-days), () => true, wasInDoubt);
+        Assert.Equal(isInDoubt, clock.IsInDoubt);
+    }
+
+    [Fact]
+    public void A_machine_that_starts_in_the_past_may_set_its_clock_to_the_end_of_its_time_off()
+    {
+        var machine = new MachineClock { Right = _right, DaysAhead = -9_000 };
+        var clock = new CheckedClock(machine);
+        clock.Begin(_right.GetUtcNow(), () => true);
+        machine.DaysAhead = 10;
+        Assert.Equal(machine.GetUtcNow(), clock.GetUtcNow());
+    }
+
+    [Theory, InlineData(42), InlineData(400)]
+    public void An_old_confirmation_does_not_cover_a_new_jump(int days)
     {
         var (machine, clock) = Begin(lends: true);
         machine.DaysAhead = 40;
         var confirmed = machine.GetUtcNow();
         clock.Accept(confirmed);
         Assert.Equal(confirmed, clock.GetUtcNow());
-        machine.DaysAhead = 400;
+        machine.DaysAhead = days;
         clock.Accept(confirmed);
         Assert.Equal(confirmed, clock.GetUtcNow());
     }

@@ -62,6 +62,24 @@ public sealed class DateInDoubtTests
         }
     }
 
+    [Fact]
+    public async Task A_jump_of_three_days_closes_no_day_until_it_is_confirmed_even_after_a_restart()
+    {
+        await using var portal = await PortalNode.StartAsync(_machine.Host, clock: new TestClock());
+        var tenant = (await Lender.FoundAsync(portal.Api.Gate, hasProject: false)).Tenant;
+        _machine.DaysAhead = 3;
+        await portal.Node.Get<DateCheck>().RunNowAsync(default);
+        Assert.True(portal.Node.Settings.Clock.IsInDoubt);
+
+        await portal.RestartAsync(() => { });
+        await using var days = DayJob.StartAll(portal.Node);
+        await portal.Node.IdleAsync();
+        Assert.Equal(portal.Clock.Today, await portal.Node.TodayAsync(tenant));
+
+        await new Lender(portal.Api.Gate, tenant).DoAsync(new ConfirmDate(_machine.Today));
+        Assert.Equal(_machine.GetUtcNow(), portal.Node.Now);
+    }
+
     [Fact, Requires(Need.Node)]
     public async Task After_a_long_sleep_money_is_stored_and_is_booked_once_an_admin_confirms_the_date()
     {
