@@ -3,6 +3,8 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
+using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
 using Growr.Features.Loans;
 
 namespace Growr.Features.Payments;
@@ -26,6 +28,7 @@ internal sealed class PayoutObstacles(
         PaymentView payment, LoanView loan) => payment.Facts switch
         {
             { Direction: PaymentDirection.Repayment } => null,
+            _ when await LaterHostHold.OfAsync(node.Get<AccountsStore>(), loan.OrganizationId) is { } held => held,
             _ when !await approvals.CountsAsync(payment.Facts.By) => ApprovalRule.OrdererIsGone,
             { Direction: PaymentDirection.Disbursement } when await OfReentryAsync(payment, loan) is { } twice => twice,
             { Direction: PaymentDirection.Disbursement } =>

@@ -41,7 +41,8 @@ internal static class RailAccess
         var rail = await call.RailAsync(provider, one => one.Takes(kind));
         if ((await call.RefusalsAsync()).Stops(rail, kind))
             throw new RefusedError(Codes.RailUnavailable, RefusalCause.Password.Advice());
-        if (call.Get<SendingHold>().WhyHeld() is { } held)
+        if ((call.Get<SendingHold>().WhyHeld() ?? await LaterHostHold.OfAsync(call.Get<AccountsStore>(), rail.Tenant))
+            is { } held)
             throw new RefusedError(held);
         return await call.Get<RestoreHolds>().AreOnAsync(rail)
             ? throw new RefusedError(Codes.RailUnavailable, "The node was restored from a backup, and may have sent "

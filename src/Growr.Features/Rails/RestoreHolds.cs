@@ -11,7 +11,9 @@ internal sealed class RestoreHolds(AccountsStore store)
     /// <summary>From when the books may lack payouts; null if none are held.</summary>
     public Task<DateTimeOffset?> SinceAsync(TenantId tenant, string provider) => Of(provider).ReadAsync(store, tenant);
 
-    public async Task<bool> AreOnAsync(Rail rail) => await SinceAsync(rail.Tenant, rail.Kind.Name) is not null;
+    /// <summary>Also true during a <see cref="LaterHostHold"/>.</summary>
+    public async Task<bool> AreOnAsync(Rail rail) => await SinceAsync(rail.Tenant, rail.Kind.Name) is not null
+        || await LaterHostHold.OfAsync(store, rail.Tenant) is not null;
 
     /// <summary>After a move, only new secrets keep another node from paying too; null once they are replaced.
     /// </summary>

@@ -12,8 +12,10 @@ namespace Growr.Features.Backups;
 /// <param name="Id">ID of the organization.</param>
 /// <param name="To">The web address of the new node, which people are told.</param>
 /// <param name="KeyEnding">If given, it must be the recovery key, or the `keyEnding` that was set with it.</param>
+/// <param name="HasLeft">Only for operators: true states that the organization already works at that node, as when this
+/// one was down. It then needs no good copy.</param>
 [Needs(Act.ManageUsers), Essential, OpenAfterMove]
-internal sealed record MoveOrganization(TenantId Id, string To, string? KeyEnding = null)
+internal sealed record MoveOrganization(TenantId Id, string To, string? KeyEnding = null, bool HasLeft = false)
     : ApprovingCommand<OrganizationView>
 {
     private const int AddressCharsMax = 200;
@@ -21,6 +23,8 @@ internal sealed record MoveOrganization(TenantId Id, string To, string? KeyEndin
     protected override async Task<OrganizationView> RunAsync(Call call)
     {
         var organization = call.Governed(Id);
+        if (HasLeft)
+            call.Needs(Scope.AdminsOfAnyOrganization);
         CopyAccess.RequireMovable(organization);
         var copies = await call.Get<CopyStore>().FindAsync(Id);
         var move = new WantedMove(Id, CheckedAddress(), copies?.Destination.Recipient);

@@ -20,6 +20,8 @@ internal sealed class MoveProposal() : InboxProposalKind<WantedMove>(ApprovalRul
     public override async Task CheckAsync(Call call, WantedMove change)
     {
         call.Node.RequireNotMoved(change.Organization);
+        if (call.Asked is MoveOrganization { HasLeft: true })
+            return;
         var plan = await call.Get<CopyStore>().FindAsync(change.Organization);
         if (plan is not { HasGoodCopy: true } || plan.State.History.Unknown is not [] || call.Get<SendingHold>().IsOn)
             throw new RefusedError(Codes.IllegalState,

@@ -1,5 +1,6 @@
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
 using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Watching;
 using Microsoft.EntityFrameworkCore;
@@ -46,7 +47,8 @@ internal sealed class PayoutSender(
         var why = wallets.Open(wallet) switch
         {
             IPayingByInvoice hot => await PayAsync(rail, hot, payout, wallet.IsCurrent, stop),
-            IPayingBySignature when node.Get<SendingHold>().IsOn => payout.Row.Why,
+            IPayingBySignature when node.Get<SendingHold>().IsOn
+                || await LaterHostHold.OfAsync(store, rail.Tenant) is not null => payout.Row.Why,
             IPayingBySignature cold => await BroadcastAsync(cold, payout, stop),
             _ => null,
         };

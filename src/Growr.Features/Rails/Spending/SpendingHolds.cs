@@ -61,7 +61,7 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
     /// <summary>Why no money may leave; null if it may.</summary>
     public async Task<Refusal?> OfAsync(SpendingRail rail)
     {
-        if (node.Get<SendingHold>().WhyHeld() is { } held)
+        if ((node.Get<SendingHold>().WhyHeld() ?? await LaterHostHold.OfAsync(store, rail.Tenant)) is { } held)
             return held;
         if (rail.Kind.HasInvoices && await store.DoAsync(db =>
                 db.BalancesOf(rail.Tenant, rail.Kind.Name).AnyAsync(row => row.Shortfall != "0")))
