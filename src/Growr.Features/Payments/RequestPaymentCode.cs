@@ -12,7 +12,8 @@ namespace Growr.Features.Payments;
 /// <summary>
 /// Starts a repayment in cash. Count the cash before you call this. The borrower gets a code by text message, and sees
 /// it under `myCodes`; an earlier code for the same loan stops working. RATE_LIMITED for a day after five codes that
-/// were not confirmed.
+/// were not confirmed. LIMIT_EXCEEDED for an agent who holds more than `agentCashMax`, except under the approval policy
+/// BASIC.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Amount">The amount, more than zero.</param>
@@ -36,6 +37,8 @@ internal sealed record RequestPaymentCode(
         if (made?.Facts is { Reentry: null } facts && facts.IsOfficeCash != (IsOfficeCash && OfficeCash.Admits(call)))
             throw RefusedError.CommandReused;
         var replaces = made is null ? await FindReversedAsync(call, loan) : null;
+        if (made is null && replaces is null)
+            await call.Get<ICashLimit>().RequireRoomAsync(call);
         var isOfficeCash = made is null && await GoesToOfficeAsync(call, replaces);
         var sent = await call.Get<UndatedRepayments>().EnterAsync(call, key, ValueDate, (today, isInDoubt) =>
             made is null
@@ -107,7 +110,7 @@ internal sealed record RequestPaymentCode(
             && await call.Get<UserAccounts>().FindAsync(first.Facts.Author())
                 is not ({ Type: not UserType.OriginatorAdmin } or { Status: not UserStatus.Active })
             && (first.Facts.By == reversed.Facts.By
-                || await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.ChangingCashBook, first.Facts.Author())
-                    is null);
+                || await call.Get<Approvals>().RefusalAsync(
+                    call, ApprovalRule.ChangingCashBook, FirstAct.At(first.Facts.Author(), first.AddedAt)) is null);
     }
 }

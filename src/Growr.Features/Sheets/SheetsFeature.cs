@@ -21,7 +21,7 @@ internal sealed class SheetsFeature : IFeature
         .Service<Groups>().Service<SheetIndex>().Service<MemberVisits>().Service<IMeetingCalendar, MeetingDays>()
         .Service<IEntryGuard, SheetGuard>().Service<IReminderHold, SheetReminderHold>()
         .Service<IAssignmentFollower, GroupTransfers>().Made<ITypedCash>(running => running.Get<SheetIndex>())
-        .Job<SheetJob>().Add(MeetingProposal.Kind)
+        .Service<ICashLimit, AgentCashLimit>().Job<SheetJob>().Add(MeetingProposal.Kind)
         .Carried(OpenSheet.Carry)
         .Travels("groups", "group_members", "sheets", "member_visits")
         .Table<GroupRow>("groups", TableOwner.Organization, table => table.HasKey(row => new { row.TenantId, row.Id }))

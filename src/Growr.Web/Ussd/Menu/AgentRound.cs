@@ -74,6 +74,10 @@ internal static class AgentRound
             {
                 return Ask("pay.amt.bad", []);
             }
+            catch (RefusedError refused) when (refused.Refusal is { Code: Codes.LimitExceeded, Field: null })
+            {
+                return d.End("a.limit", ("inst", amount), ("who", who));
+            }
         }
     }
 
