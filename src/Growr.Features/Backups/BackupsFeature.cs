@@ -12,6 +12,7 @@ internal sealed class BackupsFeature : IFeature
         .Job<BackupJob>()
         .BeforeServing(on => on.Get<BackupJob>().CompareAtStartAsync())
         .Service<CopyStore>().Service<OrganizationCopies>().Add(CopyProposal.Kind).Add(MoveProposal.Kind)
+        .Add(CopyStopProposal.Kind)
         .BeforeServing(on => on.Get<OrganizationCopies>().DropDraftsAsync())
         .Table<CopyRow>(CopyRow.Table, TableOwner.Organization, table =>
         {

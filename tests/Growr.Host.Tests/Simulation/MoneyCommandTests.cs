@@ -55,7 +55,7 @@ public sealed class MoneyCommandTests
         // These look after the node's keys, backups and clock.
         "CreateApiKey", "RevokeApiKey", "RotateWebhookSecret", "RotateHolderKey", "RotateIssuerKey", "RotateRecordKey",
         "RotateDataKey", "RotateMasterKey", "BackUpNow", "ResolveBackupAlert", "SetBackupRecipient",
-        "SetOrganizationBackup", "MoveOrganization", "AcceptNewHost",
+        "SetOrganizationBackup", "StopOrganizationBackup", "MoveOrganization", "StayAtHost", "AcceptNewHost",
         "FinishRestoreTask", "ConfirmDate",
     ];
 

@@ -13,6 +13,8 @@ internal sealed class CopyStore(GrowrNode node, AccountsStore store, AccountKeys
     public Task<List<TenantId>> OwnersAsync() =>
         store.DoAsync(db => db.Set<CopyRow>().Select(row => new TenantId(row.TenantId)).ToListAsync());
 
+    public Task<List<string>> IdsAsync() => store.DoAsync(db => db.Set<CopyRow>().Select(row => row.Id).ToListAsync());
+
     /// <summary>Null for an organization that has not asked for copies.</summary>
     public Task<CopyPlan?> FindAsync(TenantId tenant) => store.DoAsync(async db =>
         await db.FindAsync<CopyRow>(tenant.Value) is { } row && node.FindOrganization(tenant) is { } organization
@@ -31,13 +33,21 @@ internal sealed class CopyStore(GrowrNode node, AccountsStore store, AccountKeys
         row.Requests++;
     }
 
+    public static async Task RemoveAsync(AccountsDb db, TenantId tenant)
+    {
+        if (await db.FindAsync<CopyRow>(tenant.Value) is { } row)
+            db.Remove(row);
+    }
+
     public Task RequestAsync(TenantId tenant) => store.DoAsync(async db =>
         await db.FindAsync<CopyRow>(tenant.Value) is { } row ? ++row.Requests : 0);
 
-    public Task<BackupState> ChangeStateAsync(TenantId tenant, Func<BackupState, BackupState> change) =>
+    /// <exception cref="RefusedError">NOT_FOUND: these copies were turned off, even if others have begun.</exception>
+    public Task<BackupState> ChangeStateAsync(CopyRow of, Func<BackupState, BackupState> change) =>
         store.DoAsync(async db =>
         {
-            var row = await db.FindAsync<CopyRow>(tenant.Value) ?? throw RefusedError.NotFound("No such organization.");
+            if (await db.FindAsync<CopyRow>(of.TenantId) is not { } row || row.Id != of.Id)
+                throw RefusedError.NotFound("Your organization gets no copies.");
             var changed = change(StateOf(row));
             row.State = JsonSerializer.Serialize(changed);
             return changed;

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Growr.Features.Backups.Archives;
 using Growr.Features.Backups.Places;
+using Growr.Features.Operating;
 using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Backups;
@@ -37,7 +38,12 @@ internal sealed class OrganizationCopies(GrowrNode node, CopyStore store, ILogge
             return Next.At(plan.NextAt);
         if (plan.Organization.Move is not null)
             await FenceAsync(tenant, stop);
-        await CopyAsync(plan, stop);
+        try { await CopyAsync(plan, stop); }
+        catch (RefusedError refused) when (refused.Refusal.Code == Codes.NotFound)
+        {
+            log.LogInformation("{Tenant}: Its copies were turned off while one was being made.", tenant);
+        }
+        finally { _progress.TryRemove(tenant, out _); }
         Wake(tenant);
         return Next.Done;
     }
@@ -53,9 +59,10 @@ internal sealed class OrganizationCopies(GrowrNode node, CopyStore store, ILogge
     /// <returns>False if there is no such alert.</returns>
     public async Task<bool> ResolveAsync(TenantId tenant, string id)
     {
-        if ((await store.FindAsync(tenant))?.Alerts.FirstOrDefault(open => open.Id == id) is not { } alert)
+        if (await store.FindAsync(tenant) is not { } plan
+            || plan.Alerts.FirstOrDefault(open => open.Id == id) is not { } alert)
             return false;
-        await store.ChangeStateAsync(tenant, state => state.Resolving(alert));
+        await store.ChangeStateAsync(plan.Row, state => state.Resolving(alert));
         await RequestAsync(tenant);
         return true;
     }
@@ -88,7 +95,7 @@ internal sealed class OrganizationCopies(GrowrNode node, CopyStore store, ILogge
         var place = new BucketPlace(to.Address(), to.AccessKey, to.SecretKey) { Web = node.Web };
         // An admin's bucket must not put the node on hold, so a newer copy in it is only an alert.
         var keeper = new BackupKeeper(
-            place, plan.Row.Id, node.Settings.Clock, change => store.ChangeStateAsync(tenant, change))
+            place, plan.Row.Id, node.Settings.Clock, change => store.ChangeStateAsync(plan.Row, change))
         {
             IsStart = false,
         };
@@ -99,9 +106,26 @@ internal sealed class OrganizationCopies(GrowrNode node, CopyStore store, ILogge
             Organization = tenant,
             Writing = _writing,
         };
-        var after = await run.RunAsync(isRequested: true);
-        _progress.TryRemove(tenant, out _);
+        var after = await LookForLaterHostAsync(plan, place, stop) is { } reason
+            ? await keeper.ChangeStateAsync(state =>
+                state with { Stage = BackupStage.Failed, Fault = $"The backup failed. {reason}" })
+            : await run.RunAsync(isRequested: true);
         if (after.Fault is { } fault && fault != plan.State.Fault)
             log.LogWarning("{Tenant}: {CopyFault}", tenant, fault);
+    }
+
+    /// <summary>It must succeed before each copy, which would make that host look like an earlier one.</summary>
+    /// <returns>Why the bucket cannot be listed; null if it was, or need not be.</returns>
+    private async Task<string?> LookForLaterHostAsync(CopyPlan plan, BucketPlace place, CancellationToken stop)
+    {
+        if (plan is not { Organization.Move: null, State.Kept: [var newest, ..] })
+            return null;
+        IEnumerable<string> files;
+        try { files = (await place.ListAsync(stop)).Keys; }
+        catch (UserError fault) { return fault.Message; }
+        var ofNode = node.Keys.Writer("identity").KeyPair.PublicKey.ToHex()[..BackupName.IdChars];
+        if (LaterWriters.FirstIn(files, newest.At, [ofNode, .. await store.IdsAsync()]) is { } writer)
+            await node.Get<LaterHosts>().NoteAsync(plan.Organization.Id, $"growr-{writer}");
+        return null;
     }
 }

@@ -3,7 +3,9 @@ using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
 using Growr.Features.Integrations;
+using Growr.Features.Operating;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
@@ -65,17 +67,48 @@ public sealed class LeavingPageTests
         (await browser.PostAsync($"node/organizations/{lender.Tenant}", "delete", "name=x")).Says("lock yourself out");
         await scene.SendAsync(scene.Admin, $"node/organizations/{lender.Tenant}", "resume", "reason=It stays");
         Assert.Equal(OrganizationStatus.Active, portal.Node.FindOrganization(lender.Tenant)!.Status);
+        await OnlyTheMoveIsLeftAsync(lender, browser);
+        await StayAsync(scene, browser, await scene.BrowserAsync(@operator));
         bucket.Refuse();
         await browser.DoAsync(Page, "now");
         await lender.TriedAsync();
         (await browser.GetAsync("office")).Says("own copies need attention");
+        await scene.SendAsync(scene.Admin, Page, "stop");
+        await ConfirmOnlyAsync(lender, "Turn off our copies");
+        Assert.DoesNotContain("own copies need attention", (await browser.GetAsync("office")).Text);
+    }
+
+    private static async Task OnlyTheMoveIsLeftAsync(Lender lender, PageClient browser)
+    {
+        (await browser.GetAsync("office")).Says("Repeat what was done");
+        foreach (var task in RestoreChecklist.Usual)
+            await lender.DoAsync(new FinishRestoreTask(task));
+        var today = await browser.GetAsync("office");
+        today.Says("After the move");
+        Assert.DoesNotContain("Repeat what was done", today.Text);
+    }
+
+    private static async Task StayAsync(Scene scene, PageClient admin, PageClient @operator)
+    {
+        const string Warning = "to work at another host too";
+        await scene.Node.Node.Get<LaterHosts>().NoteAsync(scene.Lender.Tenant, "growr-0a1b2c3d");
+        (await admin.GetAsync("office")).Says(Warning);
+        (await @operator.GetAsync("node")).Says(Warning);
+        await scene.SendAsync(scene.Admin, Page, "stay");
+        await ConfirmOnlyAsync(scene.Lender, "Pay out again at this host");
+        Assert.DoesNotContain(Warning, (await admin.GetAsync("office")).Text);
     }
 
     private static async Task ConfirmAsync(Lender lender, string address)
     {
-        var proposal = Assert.Single((await lender.AskAsync(new ListProposals())).Edges).Node;
-        Assert.Contains(address, proposal.Title);
-        await lender.DoAsync(new ConfirmProposal(proposal.Id), lender.SecondAdmin);
+        await ConfirmOnlyAsync(lender, address);
         await lender.CopiedAsync();
+    }
+
+    private static async Task ConfirmOnlyAsync(Lender lender, string title)
+    {
+        var proposal = Assert.Single((await lender.AskAsync(new ListProposals())).Edges).Node;
+        Assert.Contains(title, proposal.Title);
+        await lender.DoAsync(new ConfirmProposal(proposal.Id), lender.SecondAdmin);
     }
 }
