@@ -121,6 +121,10 @@ public enum ArrivalDoubt
     /// <summary>The parts that were entered for it add up to more than its amount.</summary>
     [Since(Releases.Fifth)]
     PartsTooLarge,
+
+    /// <summary>Its token was worth clearly less than a dollar. Two admins can still post it as dollars.</summary>
+    [Since(Releases.Sixth)]
+    LostPeg,
 }
 
 /// <summary>What a provider has reported. Who paid is kept elsewhere, because events are never erased.</summary>

@@ -16,13 +16,17 @@ internal sealed class PriceCache(RateSettings settings, TimeProvider clock)
     private DateTimeOffset _askedAt;
 
     /// <summary>The rate of each source that has ever named one, however old.</summary>
-    public async Task<List<ExchangeRate>> RatesAsync(string token, Currency currency)
+    public async Task<List<ExchangeRate>> RatesAsync(string token, Currency currency) =>
+        [.. (await ListsAsync()).Select(list => list.RateOf(token, currency)).OfType<ExchangeRate>()];
+
+    /// <summary>The last answer of each source that has ever answered.</summary>
+    public async Task<List<PriceList>> ListsAsync()
     {
         lock (_turn)
             if (_asking.IsCompleted && (clock.GetUtcNow() - _askedAt).Duration() >= Pause)
                 (_askedAt, _asking) = (clock.GetUtcNow(), Task.WhenAll(settings.Sources.Select(RefreshAsync)));
         await _asking.WaitAsync(CancellationToken.None);
-        return [.. _last.Select(list => list?.RateOf(token, currency)).OfType<ExchangeRate>()];
+        return [.. _last.OfType<PriceList>()];
     }
 
     private async Task RefreshAsync(RateSource source, int index) =>

@@ -14,5 +14,14 @@ internal sealed record PriceList(string Source, DateTimeOffset At, IReadOnlyDict
         return price is { } known ? ExchangeRate.Of(token, currency, known, Source, At) : null;
     }
 
+    /// <summary>What one of a dollar token costs in dollars. A bridged token has the price of its original.</summary>
+    public Rational? DollarsFor(string token) => Find(ExchangeRate.Dollar) / Find(token switch
+    {
+        "USDT0" or "RUSDT" => "USDT",
+        "USDCE" or "RUSDC" or "USDCB" => "USDC",
+        "RDAI" => "DAI",
+        _ => token,
+    });
+
     private Rational? Find(string code) => OfBitcoin.TryGetValue(code, out var price) ? price : null;
 }

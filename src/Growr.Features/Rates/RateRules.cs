@@ -28,10 +28,23 @@ internal static class RateRules
         (Median(ofSources, now) ?? ofSources.Where(one => now - one.At < AgeMax).MinBy(one => one.Price())) is { } own
         && own.Price() > offered * FairFactorMax;
 
+    /// <summary>
+    /// Whether at least half of the recent sources that price a dollar token value it clearly below a dollar; null if
+    /// there are none. One source is enough, because the money then only waits for the admins.
+    /// </summary>
+    public static bool? HasLostPeg(string token, IEnumerable<PriceList> lists, DateTimeOffset now)
+    {
+        var prices = lists.Where(list => now - list.At < AgeMax).Select(list => list.DollarsFor(token))
+            .OfType<Rational>().ToList();
+        return prices is [] ? null : 2 * prices.Count(price => price < PegMin) >= prices.Count;
+    }
+
     private static bool AreWithin(Rational factor, Rational one, Rational other) =>
         one <= other * factor && other <= one * factor;
 
     private static readonly Rational Agreement = new(103, 100);
+
+    private static readonly Rational PegMin = new(97, 100);
 
     // Sources differ, and the price moves while a quote holds.
     private static readonly Rational FairFactorMax = new(105, 100);

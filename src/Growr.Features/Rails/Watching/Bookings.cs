@@ -8,6 +8,7 @@ using Growr.Features.Core.Store;
 using Growr.Features.Escrow;
 using Growr.Features.Funding;
 using Growr.Features.Payments;
+using Growr.Features.Rates;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails.Watching;
@@ -16,7 +17,7 @@ namespace Growr.Features.Rails.Watching;
 internal sealed class Bookings(
     JuniorSharing junior,
     GrowrNode node, PayPlaces places, QuotedValues values, HandEntries hand, FundedLoans funded, RailReports reports,
-    AccountsStore store, Escrows escrows, SightingGuard guard)
+    AccountsStore store, Escrows escrows, SightingGuard guard, DollarPegs pegs)
 {
     /// <param name="row">Its sighting.</param>
     /// <param name="arrival">Confirmed, and not left to people.</param>
@@ -60,11 +61,13 @@ internal sealed class Bookings(
         var needsSecond = purpose.LoanKey is not null && (row.IsOwn
             || await store.DoAsync(db => db.Places.FindAsync(row.Place, row.Provider, row.TenantId).AsTask())
                 is { Wallet: 0 });
+        needsSecond |= arrival.Doubt == ArrivalDoubt.LostPeg || await HasLostPegAsync(row, purpose);
         (await hand.InTurnAsync(purpose, async () =>
         {
             var wish = (await node.Entities.Query<ArrivalView>(new GetArrival(id)))!.Wish;
             var isAlone = wish is not null && wish.For == purpose && await call.Get<Approvals>()
-                .RequireAsync(call, ApprovalRule.AssigningArrival, wish.By, purpose.LoanKey) == Approved.Alone;
+                .RequireAsync(call, ApprovalRule.AssigningArrival,
+                    FirstAct.Last<SightEvents.BookingWished>(wish.By, id), purpose.LoanKey) == Approved.Alone;
             var book = new SightCommands.Book(id, call.Command, call.User, booking);
             return !isSeparate && await guard.DoubtAsync(row, booking) is not null
                 ? throw SightingGuard.MayBeEntered
@@ -107,7 +110,15 @@ internal sealed class Bookings(
         : purpose.LoanKey is { } loan
             && !LoanFinder.IsBeingRepaid((await node.Lending.Find(new(row.TenantId), loan, null))!)
             ? ArrivalDoubt.NoOpenLoan
+        : await HasLostPegAsync(row, purpose)
+            ? node.Release.TryRequire(Releases.Sixth) ? ArrivalDoubt.LostPeg : ArrivalDoubt.UnsurePayment
         : null;
+
+    private async Task<bool> HasLostPegAsync(SightingRow row, PlacePurpose to) =>
+        await pegs.IsLostAsync(row.Token, await CurrencyAsync(new(row.TenantId), to));
+
+    private async Task<Currency> CurrencyAsync(TenantId tenant, PlacePurpose of) =>
+        (await node.Projects.Find(tenant, of.ProjectKey))!.Offer.Amount.Currency;
 
     // Payers add up to 1 % to hide the amount.
     private static bool IsNotInvoiced(SightingRow row, GivenPlace given) => given.Invoice is not null
@@ -118,7 +129,7 @@ internal sealed class Bookings(
     public async Task<ArrivalBooking?> PlanAsync(SightingRow row, ArrivalView arrival, PlacePurpose to, DateOnly? day)
     {
         var tenant = new TenantId(row.TenantId);
-        var currency = (await node.Projects.Find(tenant, to.ProjectKey))!.Offer.Amount.Currency;
+        var currency = await CurrencyAsync(tenant, to);
         var earlier = arrival.Booking ?? (await TwinsAsync(row)).Find(twin => twin.Booking is not null)?.Booking;
         var value = earlier?.Value.Amount.Currency == currency ? earlier.Value
             : await escrows.ValueOfAsync(row, to.IntentId) ?? await values.OfAsync(row, to, currency);

@@ -8,7 +8,7 @@ namespace Growr.Features.Rails.Watching;
 /// <summary>Gives payers addresses and invoices, with quotes. Nobody sees one before it is stored as watched.</summary>
 internal sealed class PayPlaces(
     GrowrNode node, Wallets wallets, WalletAddresses addresses, ExchangeRates rates, AccountsStore store,
-    AccountKeys keys, RailReports reports)
+    AccountKeys keys, RailReports reports, DollarPegs pegs)
 {
     private readonly KeyedLock _turns = new();
 
@@ -85,6 +85,9 @@ internal sealed class PayPlaces(
     {
         if (order.Amount is not { } amount)
             return asked with { Units = order.Units };
+        if (await pegs.IsLostAsync(token.Name, amount.Currency))
+            throw new RefusedError(
+                Codes.RailUnavailable, $"{token.Name} is worth less than a dollar now. Choose another way to pay.");
         var rate = order.Like?.Quote?.Rate
             ?? await rates.FindAsync(tenant, token.Name, amount.Currency) ?? throw NoRate;
         // Wallets let people type eight decimals.

@@ -61,6 +61,20 @@ public sealed class RateSourceTests
         RateRules.Median(said.Split(' ').Select(one => new ExchangeRate("BTC", Kes, one[1..], one[..1], _clock.Now)),
             _clock.Now) is { } rate ? $"{rate.Value} {rate.Sources}" : null);
 
+    [Theory]
+    [InlineData("103", 0, false)]
+    [InlineData("104", 0, true)]
+    [InlineData("90", 0, false)]
+    [InlineData("100 200", 0, true)]
+    [InlineData("100 100 200", 0, false)]
+    [InlineData("200", 10, null)]
+    [InlineData("0", 0, null)]
+    public void A_token_has_lost_its_peg_if_half_of_the_recent_sources_say_so(string each, int minutes, bool? isLost)
+    {
+        var lists = each.Split(' ').Select(price => Read("yadio", $$"""{"BTC":{"USD":100,"USDT":{{price}} } }""")!);
+        Assert.Equal(isLost, RateRules.HasLostPeg("USDT0", lists, _clock.Now.AddMinutes(minutes)));
+    }
+
     [Fact]
     public async Task Sources_are_asked_once_a_minute_and_an_answer_lasts_for_ten()
     {
