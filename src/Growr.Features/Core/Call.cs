@@ -47,6 +47,9 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
     /// <summary>Null unless this call repeats a command that was carried out in full.</summary>
     public CommandReceipt? Receipt { get; init; }
 
+    /// <summary>Null unless this call runs a command that gets a receipt, and has none yet.</summary>
+    public CommandStamp? Stamp { get; init; }
+
     /// <summary>Is called whenever the use case reads <see cref="Command"/>.</summary>
     public Action? OnIdUsed { private get; init; }
 

@@ -48,7 +48,7 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
     private static async Task<Answer<(DateTimeOffset, IReadOnlyList<EntityId>)>> EraseBorrowerAsync(
         Call call, User borrower)
     {
-        (await call.Get<Profiles>().RestrictAsync(borrower.Id, isRestricted: true)).OrThrow();
+        (await call.Get<Profiles>().RestrictAsync(borrower.Id)).OrThrow();
         // An application that had begun already is decided on first, and found here.
         return await call.Get<ApplicantLocks>().RunAsync([borrower.Id.Value], async () =>
         {

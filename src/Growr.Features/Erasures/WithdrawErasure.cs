@@ -20,7 +20,7 @@ internal sealed record WithdrawErasure(ActorId? UserId = null) : Command<User>
             (await call.SelfOrAsync(id)).Status == UserStatus.Erased
                 ? throw new RefusedError(Codes.IllegalState,
                     "This person was erased already. To work with them again, invite them as a new member.")
-                : (await call.Get<Profiles>().RestrictAsync(id, isRestricted: false)).OrThrow());
+                : (await call.Get<Profiles>().UnrestrictAsync(call, id)).OrThrow());
     }
 
     protected override Task<User> RepeatAsync(Call call) => call.SelfOrAsync(UserId);

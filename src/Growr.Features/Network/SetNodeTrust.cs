@@ -1,5 +1,6 @@
 using Growr.Actors.Marketplace;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Network.Gossip;
 
@@ -17,7 +18,13 @@ internal sealed record SetNodeTrust(string Did, NodeTrust Trust) : Command<Netwo
     {
         var (did, store, standings) = (Did.Trim(), call.Get<AccountsStore>(), call.Get<NodeStandings>());
         Check(did, call.Get<OwnNetwork>());
-        await store.DoAsync(async db => (await db.NodeAsync(did)).Choice = Trust);
+        await store.DoAsync(async db =>
+        {
+            var row = await db.NodeAsync(did);
+            if (!await call.HasActedAsync(db))
+                row.Choice = Trust;
+            return row.Choice;
+        });
         standings.Touch();
         await standings.ReviewAsync();
         if (Trust == NodeTrust.Trusted) call.Get<RoundJob>().VisitSoon(did);

@@ -20,7 +20,7 @@ internal sealed record DisconnectRail(string Provider) : Command<RailView>
             return await call.ShownAsync(watched);
         }
         var kind = RailAccess.KindOf(Provider, call.Get<Wallets>());
-        await call.Get<RailAccounts>().DisconnectAsync(call.OwnTenant, kind.Name);
+        await call.Get<RailAccounts>().DisconnectAsync(call, kind.Name);
         await call.Get<RailRefusals>().ResumeAsync(call.OwnTenant, kind.Name);
         return await call.Get<ProviderConnections>().ShownAsync(call, kind);
     }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Notifications;
 using Growr.Features.Rails.Providers;
@@ -109,8 +110,11 @@ internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountK
         };
     }
 
-    public Task DisconnectAsync(TenantId tenant, string provider) => store.DoAsync(async db =>
+    public Task DisconnectAsync(Call call, string provider) => store.DoAsync(async db =>
     {
+        var tenant = call.OwnTenant;
+        if (await call.HasActedAsync(db))
+            return false;
         if (await db.Rails.FindAsync(tenant.Value, provider) is { Setup: not null } row)
             (row.FormerSetup, row.Setup, row.Version) = (WithoutSecrets(Open(row)), null, row.Version + 1);
         return _open.TryRemove((tenant.Value, provider), out _);

@@ -46,15 +46,23 @@ internal sealed class Profiles(AccountsStore store, AccountKeys keys, UserAccoun
     /// <summary>Whether there is a password or a PIN by which somebody proves who he is.</summary>
     public Task<bool> HasSecretAsync(ActorId id) => store.DoAsync(async db => await db.Users.FindAsync(id.Value) is { SecretHash: not null });
 
-    /// <summary>Whether nothing new begins with a person who is to be erased.</summary>
-    public Task<Answer<User>> RestrictAsync(ActorId id, bool isRestricted) => store.DoAsync<Answer<User>>(async db =>
+    /// <summary>From now on nothing new begins with a person who is to be erased.</summary>
+    public Task<Answer<User>> RestrictAsync(ActorId id) => store.DoAsync(db => SetRestrictedAsync(db, id, true));
+
+    /// <summary>Ends the restriction of a person who has decided to stay.</summary>
+    public Task<Answer<User>> UnrestrictAsync(Call call, ActorId id) => store.DoAsync<Answer<User>>(async db =>
+        await call.HasActedAsync(db)
+            ? users.Shown((await db.Users.FindAsync(id.Value))!)
+            : await SetRestrictedAsync(db, id, false));
+
+    private async Task<Answer<User>> SetRestrictedAsync(AccountsDb db, ActorId id, bool isRestricted)
     {
         if (await db.Users.FindAsync(id.Value) is not { } row) return NoUser;
         if (row.IsRestricted == isRestricted) return users.Shown(row);
         row.IsRestricted = isRestricted;
         row.Version++;
         return users.Shown(row);
-    });
+    }
 
     /// <summary>Nothing here tells any more who somebody was; what names him is the id alone. Irreversible.</summary>
     /// <returns>When; the same for a repeated command. And sessions to be ended.</returns>
@@ -80,11 +88,11 @@ internal sealed class Profiles(AccountsStore store, AccountKeys keys, UserAccoun
         return new Answer<(DateTimeOffset, IReadOnlyList<EntityId>)>.Granted((DateTimeOffset.FromUnixTimeMilliseconds(row.ErasedAt!.Value.ToUnixTimeMilliseconds()), ended));
     });
 
-    /// <summary>Starts or stops somebody's reminders by text message.</summary>
-    public Task<User> SetRemindersAsync(ActorId id, bool areWanted) => store.DoAsync(async db =>
+    /// <summary>Starts or stops the caller's reminders by text message.</summary>
+    public Task<User> SetRemindersAsync(Call call, bool areWanted) => store.DoAsync(async db =>
     {
-        var row = (await db.Users.FindAsync(id.Value))!;
-        if (row.RemindersStoppedAt is null != areWanted)
+        var row = (await db.Users.FindAsync(call.User.Value))!;
+        if (!await call.HasActedAsync(db) && row.RemindersStoppedAt is null != areWanted)
             (row.RemindersStoppedAt, row.Version) = (areWanted ? null : clock.GetUtcNow(), row.Version + 1);
         return users.Shown(row);
     });

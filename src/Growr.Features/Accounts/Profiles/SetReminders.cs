@@ -5,7 +5,7 @@ namespace Growr.Features.Accounts;
 [OwnAccount, Essential]
 internal sealed record SetReminders(bool AreWanted) : Command<User>
 {
-    protected override Task<User> RunAsync(Call call) => call.Get<Profiles>().SetRemindersAsync(call.User, AreWanted);
+    protected override Task<User> RunAsync(Call call) => call.Get<Profiles>().SetRemindersAsync(call, AreWanted);
 
     protected override async Task<User> RepeatAsync(Call call) =>
         (await call.Get<UserAccounts>().FindAsync(call.User))!;

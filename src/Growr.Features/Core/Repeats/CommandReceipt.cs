@@ -8,6 +8,9 @@ namespace Growr.Features.Core.Repeats;
 /// <param name="Answer">The answer in JSON, if it is a Boolean or an <see cref="IKeptAnswer"/>.</param>
 internal sealed record CommandReceipt(string Id, string Digest, DateTimeOffset At, bool UsesId, string? Answer);
 
+/// <summary>The ID and digest that the receipt of a running command will have.</summary>
+internal sealed record CommandStamp(string Id, string Digest);
+
 /// <summary>
 /// Marks an answer that cannot be read again later, so that a repeat gets a copy. The copy is stored unencrypted, and
 /// must hold neither a secret nor personal data.

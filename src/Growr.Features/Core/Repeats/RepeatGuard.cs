@@ -12,8 +12,8 @@ namespace Growr.Features.Core.Repeats;
 /// interrupted. It runs again, and each entity or table skips the part that it has already stored under that ID.
 /// </para>
 /// </summary>
-// LIMIT: a command that stores its change without its ID acts again if the node crashed before the receipt, or if two
-// cluster members run it at the same moment. Its sender has had no answer in either case.
+// LIMIT: a command that stores its change without its ID or stamp acts again if the node crashed before the receipt, or
+// if two cluster members run it at the same moment. docs/reference/api.md names those for which that makes a change.
 internal sealed class RepeatGuard(CommandReceipts receipts)
 {
     private readonly ConcurrentDictionary<string, Task> _running = [];
@@ -43,7 +43,7 @@ internal sealed class RepeatGuard(CommandReceipts receipts)
             return receipt.Digest == digest ? await RepeatAsync(call, receipt, run) : throw RefusedError.CommandReused;
 
         var usesId = false;
-        var answer = await run(call with { OnIdUsed = () => usesId = true });
+        var answer = await run(call with { OnIdUsed = () => usesId = true, Stamp = new(receiptId, digest) });
         var kept = answer is bool or IKeptAnswer ? JsonSerializer.Serialize(answer) : null;
         call.WithAudit.Add(CommandReceipts.Storing(new(receiptId, digest, call.Now, usesId, kept)));
         return answer;

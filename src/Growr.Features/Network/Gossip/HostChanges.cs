@@ -1,4 +1,5 @@
 using Growr.Actors.Marketplace;
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Network.Remote;
 using Microsoft.EntityFrameworkCore;
@@ -30,13 +31,18 @@ internal sealed class HostChanges(AccountsStore store, TimeProvider clock)
     });
 
     /// <returns>False if that node does not list the organization.</returns>
-    public Task<bool> TryAcceptAsync(string organizationDid, string nodeDid) => store.DoAsync(async db =>
+    public Task<bool> TryAcceptAsync(Call call, string organizationDid, string nodeDid) => store.DoAsync(async db =>
     {
+        if (await call.HasActedAsync(db))
+            return true;
         if ((await InForceAsync(db)).Find(listing =>
             listing.Lender.Did == organizationDid && listing.Node.Did == nodeDid) is { } accepted)
             await MoveAsync(db, accepted);
-        return await db.KnownOrganizations.FindAsync(organizationDid) is { IsListed: true } lender
-            && lender.NodeDid == nodeDid;
+        if (await db.KnownOrganizations.FindAsync(organizationDid) is { IsListed: true } lender
+            && lender.NodeDid == nodeDid)
+            return true;
+        db.Drop();
+        return false;
     });
 
     private static async Task MoveAsync(AccountsDb db, Listing listing)

@@ -26,8 +26,9 @@ internal sealed record HandOverInvestments(TenantId OrganizationId, string Passw
             throw new RefusedError(Codes.NotFound, "No such organization.", "organizationId");
         (await call.Get<Logins>().ProveAsync(call.User, Password)).OrThrow();
         call.Node.Release.Require(Releases.Fourth);
-        var row = await call.Get<AccountsStore>().DoAsync(db => KeepAsync(db, call, account.Value, isFund));
-        return await HandOver.OfAsync(call, row);
+        var row = await call.Get<AccountsStore>().DoAsync(async db =>
+            await call.HasActedAsync(db) ? null : await KeepAsync(db, call, account.Value, isFund));
+        return row is null ? await RepeatAsync(call) : await HandOver.OfAsync(call, row);
     }
 
     protected override async Task<HandOver> RepeatAsync(Call call)

@@ -17,7 +17,7 @@ internal sealed record AcceptNewHost(string OrganizationDid, string NodeDid) : C
         call.Get<OwnNetwork>().Require();
         if (!Ids.IsValid(OrganizationDid) || await call.Get<KnownOrganizations>().FindAnyAsync(OrganizationDid) is null)
             throw RefusedError.NotFound("No such organization.");
-        if (!await call.Get<HostChanges>().TryAcceptAsync(OrganizationDid, NodeDid))
+        if (!await call.Get<HostChanges>().TryAcceptAsync(call, OrganizationDid, NodeDid))
             throw new RefusedError(Codes.IllegalState,
                 "That node is not known to list this organization. Trust it, and wait for the next visit.", "nodeDid");
         call.Get<RoundJob>().VisitSoon(NodeDid);

@@ -1,3 +1,4 @@
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
@@ -38,6 +39,8 @@ internal sealed class WalletConnections(Wallets wallets, AccountsStore store, Ac
     {
         if (await store.DoAsync(async db =>
             {
+                if (await call.HasActedAsync(db))
+                    return false;
                 var rows = await db.WalletsOf(call.OwnTenant, kind.Name).Where(row => row.IsCurrent).ToListAsync();
                 rows.ForEach(row => (row.IsCurrent, row.Version) = (false, row.Version + 1));
                 return rows.Count > 0;
