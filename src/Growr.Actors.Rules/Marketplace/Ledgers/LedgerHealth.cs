@@ -14,6 +14,9 @@ namespace Growr.Actors.Marketplace.Ledgers;
 public sealed record LedgerHealth(
     SeniorTerms Terms, HealthState State, ImmutableArray<BreachReason> Reasons, DateOnly? Since, int? CoverPercent)
 {
+    /// <summary>Null while the rows that belong to the stated cash are still to come.</summary>
+    public bool? IsCoverLow { get; init; }
+
     /// <returns>Null without terms.</returns>
     internal static LedgerHealth? Of(LedgerFacts facts, LedgerDues own, int? atRiskPercent)
     {
@@ -33,11 +36,16 @@ public sealed record LedgerHealth(
         [
             .. Breaches.Reasons(terms, late is not [], atRiskPercent ?? 0, judged).Union(stated?.Reasons ?? []).Order(),
         ];
+        var isLow = reasons.Contains(BreachReason.Cover);
+        var low = isLow ? facts.LowCover : LowCover.Never;
         var (state, since) = reasons.IsEmpty && stated is null or { State: HealthState.Good }
             ? (HealthState.Good, stated?.Since)
-            : BreachOf(facts, late.FirstOrDefault()?.On, terms, holdsHalf: own.Principal.IsPositive
+            : BreachOf(facts, late.FirstOrDefault()?.On, low, terms, holdsHalf: own.Principal.IsPositive
                 && own.Principal + own.Principal >= senior);
-        return new(terms, state, reasons, since, cover);
+        return new(terms, state, reasons, since, cover)
+        {
+            IsCoverLow = !isLow && facts.Loans is { IsAwaited: true } ? null : isLow,
+        };
     }
 
     /// <summary>The dues that are still late when their days are moved by what a bounce excuses.</summary>
@@ -45,19 +53,20 @@ public sealed record LedgerHealth(
         [.. late.Where(due => due.DaysLate > days).Select(due => due with { On = due.On.AddDays(days) })];
 
     private static (HealthState, DateOnly?) BreachOf(
-        LedgerFacts facts, DateOnly? missedOn, SeniorTerms terms, bool holdsHalf)
+        LedgerFacts facts, DateOnly? missedOn, LowCover low, SeniorTerms terms, bool holdsHalf)
     {
         var stated = facts.Health;
         // Others can waive a breach only if they hold more than half of the senior principal.
         if (stated?.State == HealthState.Waived && (!holdsHalf || facts.WaivedUntil >= facts.Today))
             return (HealthState.Waived, stated.Since);
-        var stop = missedOn?.AddDays(terms.CureDays + 1);
+        var stop = new[] { missedOn?.AddDays(terms.CureDays + 1), low.StopsOn(terms.CureDays) }.Min();
         if (facts.WaivedUntil >= stop)
             stop = facts.WaivedUntil.Value.AddDays(1);
         if (stated?.State == HealthState.Stopped)
             return (HealthState.Stopped, holdsHalf && stop < stated.Since ? stop : stated.Since);
+        var since = missedOn?.AddDays(1) ?? low.Since;
         return stop <= facts.Today ? (HealthState.Stopped, stop)
-            : (HealthState.Curing, stated?.State == HealthState.Curing ? stated.Since : missedOn?.AddDays(1));
+            : (HealthState.Curing, stated?.State == HealthState.Curing ? stated.Since : since);
     }
 
     // No terms can ask for more, so a cover that is not known breaks none.

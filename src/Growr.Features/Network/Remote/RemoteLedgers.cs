@@ -1,13 +1,15 @@
 using Growr.Actors.Marketplace.Ledgers;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core.Store;
 using Growr.Features.Ledgers;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network.Remote;
 
 /// <summary>Gives the portfolio the ledgers of investments on other nodes, and tells holders of new warnings.</summary>
 internal sealed class RemoteLedgers(
     GrowrNode node, OwnNetwork network, RemoteIntents intents, RemotePapers papers, RemoteLines lines,
-    RemoteViews views, MetLenders lenders, Holders holders, WarningPost post) : ILedgersElsewhere
+    RemoteViews views, MetLenders lenders, Holders holders, WarningPost post, AccountsStore store) : ILedgersElsewhere
 {
     private readonly DateTimeOffset _startedAt = node.Now;
 
@@ -51,6 +53,8 @@ internal sealed class RemoteLedgers(
     private async Task WarnAsync(RemoteDeal deal)
     {
         var view = await views.OfAsync(deal);
+        if ((view.Ledger.Health is { } health ? health.IsCoverLow : false) is { } isLow)
+            await NoteCoverAsync(deal.Row, isLow);
         // After this node was off, the silence may be its own, and a refund may not have been heard of yet.
         if (view.Warnings.Any(code => code is LedgerWarnings.NotHeard or LedgerWarnings.Overdue)
             && !(deal.Row.HeardAt >= _startedAt) && node.Now < _startedAt + FirstVisitsWithin)
@@ -62,6 +66,17 @@ internal sealed class RemoteLedgers(
             (news, command) => news.Exists(one => one.Code != "CONFLICT")
                 ? holders.TellAsync(Notice.InvestmentWarning, deal.Investor, command)
                 : Task.CompletedTask);
+    }
+
+    private async Task NoteCoverAsync(RemoteIntentRow row, bool isLow)
+    {
+        var before = new LowCover(row.CoverLowSince, row.CoverEarlierDays, row.CoverRecoveredOn);
+        var after = before.After(isLow, DateOnly.FromDateTime(node.Now.UtcDateTime));
+        if (after != before)
+            await store.ChangeAsync(db => db.RemoteIntents.Where(one => one.Id == row.Id).ExecuteUpdateAsync(set => set
+                .SetProperty(one => one.CoverLowSince, after.Since)
+                .SetProperty(one => one.CoverEarlierDays, after.EarlierDays)
+                .SetProperty(one => one.CoverRecoveredOn, after.RecoveredOn)));
     }
 
     private static readonly TimeSpan FirstVisitsWithin = TimeSpan.FromMinutes(10);

@@ -5,14 +5,17 @@ using Growr.Actors.Marketplace.Following;
 using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core.Store;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Ledgers;
 using Growr.Features.Network.Following;
+using Growr.Features.Network.Remote;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Microsoft.EntityFrameworkCore;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Network.Remote;
@@ -39,7 +42,7 @@ public sealed class RemoteTermsTests
     }
 
     [Fact]
-    public async Task A_fund_sees_missing_cash_and_counts_the_days_that_a_bounce_excuses()
+    public async Task A_fund_sees_missing_cash_and_counts_the_days_of_too_little_cover_and_of_a_bounce()
     {
         await using var own = _nodes = new TwoNodes();
         var fund = await _nodes.FundAsync();
@@ -54,7 +57,8 @@ public sealed class RemoteTermsTests
         await _deal.UntilAsync(async () => (await HealthAsync()).GetProperty("coverPercent").GetRawText() == "120");
         (await PageAsync()).Says("Missing cash");
 
-        await _nodes.PassAsync(40);
+        await HideLowCoverAsync(days: 11);
+        await _nodes.PassAsync(29);
         await BounceAsync(FundingKind.Yield, "50");
         await BounceAsync(FundingKind.Principal, "2000");
         await _nodes.PassAsync(10);
@@ -87,6 +91,22 @@ public sealed class RemoteTermsTests
         await HideAsync();
         await WaiveAsync(walk, fund, second);
         await GoSilentAsync();
+    }
+
+    private async Task HideLowCoverAsync(int days)
+    {
+        var (gate, id) = (_nodes.Fund.Gate, _deal.Id);
+        _nodes.Lie(_deal, said => said with { Health = said.Health! with { Cash = Kes("4000") } });
+        await _deal.UntilAsync(async () =>
+        {
+            await gate.Get<WarningJob>().RunNowAsync(MembershipRules.Node);
+            return await gate.Get<AccountsStore>()
+                .DoAsync(db => db.RemoteIntents.AnyAsync(row => row.Id == id && row.CoverLowSince != null));
+        });
+        await _nodes.PassAsync(days);
+        await _deal.UntilAsync(async () => (await HealthAsync()).Text("state") == "STOPPED");
+        _nodes.Instead = null;
+        await _deal.UntilAsync(async () => (await HealthAsync()).Text("state") == "GOOD");
     }
 
     private async Task SignAsync(Account second)
