@@ -3,6 +3,7 @@ using Growr.Actors.Marketplace.Remote;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
+using Growr.Features.Operating;
 
 namespace Growr.Features.Network.Remote;
 
@@ -18,9 +19,12 @@ namespace Growr.Features.Network.Remote;
 /// now.</param>
 /// <param name="AcceptsWording">True signs whatever `remoteContractCheck` finds, and false only a STANDARD contract.
 /// By default, only one that DIFFERS is a CONFLICT.</param>
+/// <param name="WaitsForBackup">True signs nothing while `remoteKeyBackup` is awaited: the answer is ILLEGAL_STATE, and
+/// a backup begins.</param>
 [Needs(Act.HandleIntents)]
 internal sealed record SignRemoteContract(
-    string Id, string ContractHash, string Password, string? InvestorAddress = null, bool? AcceptsWording = null)
+    string Id, string ContractHash, string Password, string? InvestorAddress = null, bool? AcceptsWording = null,
+    bool? WaitsForBackup = null)
     : ApprovingCommand<RemoteIntentView>
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)
@@ -38,6 +42,12 @@ internal sealed record SignRemoteContract(
             is (ContractWording.Differs, not true) or (ContractWording.Unchecked, false))
             throw new RefusedError(Codes.Conflict,
                 "This node cannot confirm the wording of this contract. Read all of it first.", "acceptsWording");
+        if (WaitsForBackup == true && (await GetKeyBackup.OfAsync(call, deal)).IsAwaited)
+        {
+            await call.Get<IAutomaticBackups>().HurryAsync();
+            throw new RefusedError(Codes.IllegalState,
+                "No backup has your keys yet. One was requested, so sign again in a few minutes.");
+        }
         var key = call.Get<LenderCalls>().KeyOf(deal.Investor, deal.OrganizationDid);
         var arguments = new { ContractHash, Signature = DetachedJws.Sign(contract.Content, call.Now, key) };
         var step = new RemoteIntentCommands.Sign(

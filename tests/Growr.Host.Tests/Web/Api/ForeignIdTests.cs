@@ -60,6 +60,7 @@ public sealed class ForeignIdTests
         "payLink",
         // These need a network, and are asked in its tests.
         "networkProjects", "remoteIntent", "remoteContract", "remoteStatements", "remoteLoans", "remoteBook",
+        "remoteKeyBackup",
         "requestRemoteInvitation", "acceptRemoteInvitation", "signRemoteContract", "leaveRemoteIntent",
         "noteRemotePayment", "confirmRemoteRefund", "disputeRemoteEntry", "valueRemoteInvestment",
         "announceRemoteFunding", "remoteContractCheck"];

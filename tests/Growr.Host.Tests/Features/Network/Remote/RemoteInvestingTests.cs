@@ -124,6 +124,8 @@ public sealed class RemoteInvestingTests(TwoNodes nodes) : IClassFixture<TwoNode
             Assert.Equal(Codes.NotFound,
                 await (await other.ClientAsync()).CodeAsync($"{{ {field}(id: \"{deal.Id}\") {{ __typename }} }}"));
         Assert.Empty(await other.ListAsync("remoteIntents", "id"));
+        Assert.Equal(Codes.NotFound,
+            await (await other.ClientAsync()).CodeAsync($"{{ remoteKeyBackup(id: \"{deal.Id}\") {{ isOff }} }}"));
         await deal.ArrivesAsync(Move.Accept);
 
         var stored = string.Concat(nodes.Fund.Node.Journal.Read(MembershipRules.Node, 0, 10_000)) + string.Concat(
