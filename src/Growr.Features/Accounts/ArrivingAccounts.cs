@@ -48,7 +48,7 @@ internal sealed class ArrivingAccounts(MovingData data)
             throw new InvalidDataException("It has the account of an operator, or of the node itself.");
         if (row.Type != UserType.Investor)
             Bind(row);
-        else if (HostHas(""" "Id" = @p2 AND "Type" = 'INVESTOR' """, row.Id))
+        else if (data.Erased.Contains(new(row.Id)) || HostHas(""" "Id" = @p2 AND "Type" = 'INVESTOR' """, row.Id))
             db.Users.Remove(row);
         else
         {

@@ -10,13 +10,19 @@ namespace Growr.Features.Investing;
 internal static class MovingInvestors
 {
     /// <summary>Local investors belong to the node. The copy takes along those who have signed a contract.</summary>
-    public static void TakeAlong(MovingData data) => data.Change(db => db.Users.AddRange(
-        from investor in data.Host.Has("users") ? SignersOf(data) : []
-        from row in data.Host.Rows("""
-            SELECT "Id", "TenantId", "Locale", "CreatedAt", "Name", "Contact", "LastLoginAt" FROM users
-            WHERE "Id" = @p1 AND "Type" = 'INVESTOR' AND "Status" NOT IN ('ERASED', 'LEFT')
-            """, AccountOf, investor.Value)
-        select ArrivingAccounts.Invited(row, data.Tenant, data.Keys)));
+    public static void TakeAlong(MovingData data)
+    {
+        var signers = data.Host.Has("users") ? SignersOf(data) : [];
+        data.Change(db => db.Users.AddRange(
+            from investor in signers
+            from row in data.Host.Rows("""
+                SELECT "Id", "TenantId", "Locale", "CreatedAt", "Name", "Contact", "LastLoginAt" FROM users
+                WHERE "Id" = @p1 AND "Type" = 'INVESTOR' AND "Status" NOT IN ('ERASED', 'LEFT')
+                """, AccountOf, investor.Value)
+            select ArrivingAccounts.Invited(row, data.Tenant, data.Keys)));
+        data.Erased.UnionWith(signers.Where(investor => data.Host.Rows(
+            """SELECT 1 FROM users WHERE "Id" = @p1 AND "Status" = 'ERASED' """, _ => true, investor.Value) is not []));
+    }
 
     /// <summary>An investor is found by an ID among both guests and users, so one must not pass for the other.
     /// </summary>

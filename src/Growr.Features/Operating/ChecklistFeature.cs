@@ -13,5 +13,15 @@ internal sealed class ChecklistFeature : IFeature
         // The host that it went to may still pay out, until the providers' secrets are replaced.
         if (scope.MovedAt is not null)
             RestoreChecklist.MarkOf(RestoreTask.Host).SetToBackupTime(tables, keepsEarlier: true, scope);
-    }).OnArrival(data => RestoreChecklist.MarkOf(RestoreTask.Host).SetToBackupTime(data.Tables, keepsEarlier: true));
+    }).OnArrival(Arrive);
+
+    private static void Arrive(MovingData data)
+    {
+        // After a planned move nothing is lost. Tasks that an earlier restore has left are older, and stay open.
+        foreach (var task in data.HadStopped ? RestoreChecklist.Usual : [])
+            data.Tables.Run(
+                $"""DELETE FROM {Mark.Table} WHERE "Name" = @p1 AND "Offset" = (SELECT max("At") FROM audit)""",
+                RestoreChecklist.MarkOf(task).Name);
+        RestoreChecklist.MarkOf(RestoreTask.Host).SetToBackupTime(data.Tables, keepsEarlier: true);
+    }
 }

@@ -31,6 +31,15 @@ internal sealed class MovingData(NodeFeatures features, KeyStore secret, PersonK
     /// </summary>
     public required DbConnection Host { get; init; }
 
+    /// <summary>True at an arrival if the organization had stopped for its move before the copy was made.</summary>
+    public bool HadStopped { get; init; }
+
+    /// <summary>
+    /// Erased people whom earlier copies may contain. A leaving step adds those who belong to the node, the copy's keys
+    /// list them, and the arrival of an earlier copy gets them from those keys.
+    /// </summary>
+    public HashSet<ActorId> Erased { get; init; } = [];
+
     public TenantId Tenant => Organization.Id;
 
     public NodeFeatures Features => features;

@@ -3,6 +3,7 @@ using Growr.Actors.Books;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Operating;
 using Growr.Node.Clustering;
@@ -67,6 +68,8 @@ internal sealed class CopyWriter(
         };
         var rotations = data.Events(EntityKinds.Issuers).Count(stored => stored.Event is IssuerEvents.KeyRotated);
         var keys = CopyKeys.Extract(hostKeys, note, tenant, rotations + 1);
+        keys.Erasures =
+            [.. keys.Erasures.Union(data.Erased.Select(person => new Erasure(tenant, person, ErasedPart.Account)))];
         note = note with { DataKeys = keys.DataKeys };
 
         using var opened = new KeyCheck(keys, note, _findings);

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
+using Growr.Features.Operating;
 using Growr.Node.Custody;
 using Growr.Node.Hosting;
 using Microsoft.Data.Sqlite;
@@ -91,6 +92,8 @@ internal sealed class StagedCopy : IDisposable
                 Organization = WithNewBooks(Organization.Arrived(now)),
                 Tables = Tables,
                 Host = host,
+                HadStopped = Organization.Move is not null,
+                Erased = [.. RepeatedErasures.In(_check.Restored).Select(erasure => erasure.Person)],
             };
             foreach (var step in _features.All<ArrivalStep>()) step.Run(data);
             Organization = data.Organization;
