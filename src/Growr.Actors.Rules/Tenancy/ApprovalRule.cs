@@ -14,7 +14,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
     public static readonly ApprovalRule
         SendingPayout = new(Approvers.TwoPersons) { IfGone = OrdererIsGone },
         // The money has left already, so it must be recorded whatever has become of the first admin.
-        RecordingPayout = new(Approvers.TwoAccounts) { IfGone = null },
+        RecordingPayout = new(Approvers.TwoAccounts) { IfGone = null, IsChecked = true },
         SettlingPayout = new(Approvers.TwoPersons),
         DismissingSpend = new(Approvers.TwoPersons),
         ConnectingWallet = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
@@ -55,6 +55,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         StayingAtHost = new(Approvers.TwoPersons),
         SigningInvestment = new(Approvers.TwoPersons),
         ChangingAccount = new(Approvers.TwoPersons),
+        EndingAccountChecks = new(Approvers.TwoPersons),
         RelaxingPolicy = new(Approvers.TwoPersons);
 
     public static Refusal OrdererIsGone => new(Codes.IllegalState,
@@ -63,18 +64,32 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
     public static Refusal ProposerIsGone => new(Codes.IllegalState,
         "The admin who proposed this has left or is blocked. Reject it, and propose it again.");
 
+    public static Refusal BegunAsOnePerson { get; } = new(Codes.Forbidden, "This was entered while its account and "
+        + "yours counted as one person. Withdraw it and enter it again, or ask a third admin.");
+
     /// <summary>The answer when the first admin has left or is blocked; null if the proposal still counts.</summary>
     public Refusal? IfGone { get; private init; } = ProposerIsGone;
 
-    public Approvers Under(ApprovalPolicy policy) => policy switch
+    /// <summary>True if the account checks make it take two persons under BASIC too.</summary>
+    private bool IsChecked { get; init; }
+
+    public Approvers Under(Organization organization) =>
+        Under(organization.ApprovalPolicy, organization.HasAccountChecks);
+
+    public Approvers Under(ApprovalPolicy policy, bool hasAccountChecks = false) => policy switch
     {
         ApprovalPolicy.Sole => Approvers.OneAdmin,
-        ApprovalPolicy.Basic => UnderBasic,
+        ApprovalPolicy.Basic when !(IsChecked && hasAccountChecks) => UnderBasic,
         _ => Approvers.TwoPersons,
     };
 
     /// <summary>Why the second account cannot confirm what the first has proposed; null if it can.</summary>
-    public static Refusal? RefusalOf(Approvers needed, AdminAccount first, AdminAccount second) => needed switch
+    /// <param name="needed">Who must agree.</param>
+    /// <param name="first">The account that has proposed it.</param>
+    /// <param name="time">When it did.</param>
+    /// <param name="second">The account that confirms now.</param>
+    public static Refusal? RefusalOf(
+        Approvers needed, AdminAccount first, ActTime time, AdminAccount second) => needed switch
     {
         Approvers.OneAdmin => null,
         _ when first.Id == second.Id =>
@@ -82,6 +97,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         Approvers.TwoPersons when !first.IsApartFrom(second) =>
             new(Codes.Forbidden, "One person may be behind your account and the one that proposed this. Ask a third "
                 + "admin or an operator to confirm the account that was invited or changed."),
+        Approvers.TwoPersons when !first.During(time).IsApartFrom(second) => BegunAsOnePerson,
         _ => null,
     };
 }

@@ -181,6 +181,15 @@ public sealed record Organization
     [Since(Releases.Fourth)]
     public ApprovalPolicy ApprovalPolicy { get; init; }
 
+    /// <summary>The setting with which BASIC checks accounts as the other policies always do.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [Since(Releases.Sixth)]
+    public bool HasAccountChecks { get; init; }
+
+    /// <summary>Whether an account waits a day after somebody else has reset it.</summary>
+    [JsonIgnore]
+    public bool HoldsResetAccounts => HasAccountChecks || ApprovalPolicy != ApprovalPolicy.Basic;
+
     /// <summary>When the approval policy was last relaxed; null if it never was.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [Since(Releases.Fourth)]

@@ -48,7 +48,11 @@ public abstract record OrganizationChange
 
         /// <summary>A stricter policy counts at once, and a weaker one waits for a second person.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public PolicyRequest? Policy { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool BeginsAccountChecks { get; init; }
     }
+
+    public sealed record EndAccountChecks : OrganizationChange;
 
     /// <summary>Relaxes the policy as a request says, or begins the notice for that.</summary>
     public sealed record ConfirmPolicy(string Id) : OrganizationChange

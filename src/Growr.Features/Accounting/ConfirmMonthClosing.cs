@@ -26,7 +26,8 @@ internal sealed record ConfirmMonthClosing(string Id) : ApprovingCommand<MonthCl
 
     private async Task<MonthClosing> CloseAsync(Call call, MonthClosing proposal)
     {
-        await call.Get<Approvals>().RequireAsync(call, ApprovalRule.ClosingMonth, proposal.ProposedBy);
+        await call.Get<Approvals>().RequireAsync(
+            call, ApprovalRule.ClosingMonth, FirstAct.At(proposal.ProposedBy, proposal.ProposedAt));
         var now = DateTimeOffset.FromUnixTimeMilliseconds(call.Now.ToUnixTimeMilliseconds());
         return await call.Get<AccountsStore>().DoAsync(async db =>
         {

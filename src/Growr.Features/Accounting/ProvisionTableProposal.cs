@@ -20,13 +20,16 @@ internal sealed class ProvisionTableProposal(string sentTable) : ProposalKind<st
 
     public override async Task<Proposal<string>?> ReadAsync(AccountsDb db, Call call, string subject) =>
         await db.FindAsync<ProvisionProposalRow>(subject) is { } row
-            ? new(subject, row.Provisions, new(row.ProposedBy))
+            ? new(subject, row.Provisions, new(row.ProposedBy), row.ProposedAt ?? default)
             : null;
 
     public override async Task WriteAsync(AccountsDb db, Call call, Proposal<string> proposal)
     {
         await RemoveAsync(db, call, proposal.Subject);
-        db.Add(new ProvisionProposalRow(proposal.Subject, proposal.Change, proposal.By.Value));
+        db.Add(new ProvisionProposalRow(proposal.Subject, proposal.Change, proposal.By.Value)
+        {
+            ProposedAt = proposal.At,
+        });
     }
 
     public override async Task RemoveAsync(AccountsDb db, Call call, string subject)

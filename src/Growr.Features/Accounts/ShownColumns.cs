@@ -11,7 +11,7 @@ internal static class ShownColumns
         SELECT "Id", "TenantId", "Type", "Status", "Locale", "Name", "Contact", "ContactHash", "AgentId",
             "IsRestricted", "ProfileVersion", "StatusReason", "CreatedAt", "LastLoginAt", "InvitationExpiresAt",
             "PinResetAt", "ConsentVersion", "ConsentAt", "Membership", "RemindersStoppedAt", "SetUpBy",
-            "InvestorProfile", "IsOperator", "HasOperatorRights"
+            "InvestorProfile", "IsOperator", "HasOperatorRights", "FormerSetUps", "ResetBy", "ResetAt"
         FROM users WHERE "Id" = @p1
         """, user.Value);
 
@@ -41,5 +41,8 @@ internal static class ShownColumns
         InvestorProfile = row.BytesOrNull(21),
         IsOperator = row.GetBoolean(22),
         HasOperatorRights = row.GetBoolean(23),
+        FormerSetUps = row.TextOrNull(24),
+        ResetBy = row.TextOrNull(25),
+        ResetAt = row.InstantOrNull(26),
     };
 }

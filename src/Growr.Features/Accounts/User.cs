@@ -82,6 +82,15 @@ public sealed record User(
     /// </summary>
     public ImmutableArray<ActorId> SetUpBy { get; init; } = [];
 
+    /// <summary>When somebody else last reset the access of this admin or investor; null if nobody has.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AccessReset? Reset { get; init; }
+
+    /// <summary>As <see cref="UserRow.FormerSetUps"/>.</summary>
+    internal string? FormerSetUps { get; init; }
+
+    internal AdminAccount AsAdmin() => new(Id, SetUpBy) { Former = AdminAccounts.PeriodsIn(FormerSetUps) };
+
     /// <summary>True for an admin who also operates the node; see `declareOperator`.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOperator { get; init; }

@@ -253,6 +253,8 @@ internal sealed class UserAccounts(
             Membership = MembershipOf(row),
             WantsReminders = row.RemindersStoppedAt is null,
             SetUpBy = row.Type == UserType.OriginatorAdmin ? AdminAccounts.SetUpBy(row) : [],
+            FormerSetUps = row.FormerSetUps,
+            Reset = row is { ResetBy: { } helper, ResetAt: { } resetAt } ? new(new(helper), resetAt) : null,
             IsOperator = row.IsOperator,
             HasOperatorRights = row.HasOperatorRights,
             InvestorProfile = row.InvestorProfile is { } profile ? JsonSerializer.Deserialize<InvestorProfile>(keys.Open(row, "investor", profile)) : null,

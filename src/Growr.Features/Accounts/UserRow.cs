@@ -87,9 +87,19 @@ internal sealed class UserRow : ISealedRow
 
     /// <summary>
     /// Of staff: <see cref="AdminAccount.SetUpBy"/>, with spaces between the IDs. Null if a release before 1.2.0 made
-    /// the account, and did not note it.
+    /// the account, and did not note it. Of an operator: empty after a recovery code, and null otherwise.
     /// </summary>
     public string? SetUpBy { get; set; }
+
+    /// <inheritdoc cref="AdminAccount.SetUpAt"/>
+    public DateTimeOffset? SetUpAt { get; set; }
+
+    /// <summary><see cref="AdminAccount.Former"/> as JSON; null for none.</summary>
+    public string? FormerSetUps { get; set; }
+
+    /// <summary>Of an admin or an investor: the last <see cref="AccessReset"/>.</summary>
+    public string? ResetBy { get; set; }
+    public DateTimeOffset? ResetAt { get; set; }
 
     /// <summary>True for an admin who is declared to operate the node too. It is never taken back.</summary>
     public bool IsOperator { get; set; }

@@ -16,7 +16,8 @@ internal sealed record ConfirmFunding(ProjectKey ProjectKey, FundingKey FundingK
         if (account.Proposed?.FirstOrDefault(one => one.Row.Key == FundingKey) is not { Row: var row } proposal)
             throw new RefusedError(ProposedEntries.NothingWaits);
         if (account.Find(FundingKey)!.Status == FundingRowStatus.Proposed)
-            await call.Get<Approvals>().RequireAsync(call, proposal.Rule(), proposal.ProposedBy);
+            await call.Get<Approvals>().RequireAsync(
+                call, proposal.Rule(), FirstAct.At(proposal.ProposedBy, proposal.ProposedAt));
         if (row.Reverts is { } entry && call.Opened(proposal).Note is var note)
             return await new RevertFunding(ProjectKey, entry, note.Reason!, note.EnteredWrongly)
                 .PostAsync(call, FundingKey);

@@ -25,8 +25,10 @@ internal sealed record ConfirmRefund(ProjectKey ProjectKey, FundingKey FundingKe
             throw RefusedError.NotFound("No such refund waits for a second admin.");
         if (proposal.ConfirmedBy is null)
             await call.RequireNoCostDebtAsync(account, proposal.Row);
+        var first = FirstAct.Last<FundingEvents.RefundProposed>(
+            proposal.ProposedBy, call.FundsOf(ProjectKey), proposed => proposed.Row.Key == FundingKey);
         Approved? approved = proposal.ConfirmedBy is null
-            ? await call.Get<Approvals>().RequireAsync(call, ApprovalRule.RefundingOutOfOrder, proposal.ProposedBy)
+            ? await call.Get<Approvals>().RequireAsync(call, ApprovalRule.RefundingOutOfOrder, first)
             : null;
         var confirm = new FundingCommands.ConfirmRefund(call.FundsOf(ProjectKey), call.Command, call.User, FundingKey);
         var loans = await call.RefundSumsAsync(account, proposal.Row.FundingId);

@@ -1,4 +1,5 @@
 using System.Buffers.Text;
+using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using Growr.Actors.Tenancy;
@@ -9,7 +10,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Integrations;
 
 /// <summary>The API keys of all organizations. Each use reads its key and owner, so an end counts at once.</summary>
-internal sealed class ApiKeys(AccountsStore store, AccountKeys keys, TimeProvider clock)
+internal sealed class ApiKeys(
+    GrowrNode node, AccountsStore store, AccountKeys keys, AdminAccounts admins, TimeProvider clock)
 {
     /// <summary>Of one organization, neither revoked nor expired.</summary>
     public const int LiveMax = 50;
@@ -31,7 +33,7 @@ internal sealed class ApiKeys(AccountsStore store, AccountKeys keys, TimeProvide
         if (!(now - key.LastUsedAt < UseNotedEvery))
             await store.ChangeAsync(db => db.ApiKeys.Where(row => row.Id == shown.Id)
                 .ExecuteUpdateAsync(set => set.SetProperty(row => row.LastUsedAt, now)));
-        return new KeyGrant(key.Id, key.OwnerId, key.Rights);
+        return new KeyGrant(key.Id, key.OwnerId, key.Rights) { Withheld = await WithheldAsync(shown.Tenant, key) };
     }
 
     public ApiKeyToken TokenOf(TenantId tenant, string id) =>
@@ -65,6 +67,29 @@ internal sealed class ApiKeys(AccountsStore store, AccountKeys keys, TimeProvide
             .Where(row => row.Id == id && row.TenantId == tenant.Value && row.RevokedAt == null)
             .ExecuteUpdateAsync(set => set.SetProperty(row => row.RevokedAt, now)));
     }
+
+    /// <summary>
+    /// What a key enters counts as its owner's act. So a key that another admin may have made must not begin anything
+    /// for two persons, once that admin counts as the owner's second person.
+    /// </summary>
+    private async Task<ImmutableArray<ApiRight>> WithheldAsync(TenantId tenant, ApiKey key)
+    {
+        var organization = node.FindOrganization(tenant);
+        ImmutableArray<ApiRight> rights = [.. key.Rights.Where(right =>
+            organization is not null && DecisionBegunBy(right)?.Under(organization) == Approvers.TwoPersons)];
+        if (rights.IsEmpty)
+            return [];
+        var owner = await admins.FindAsync(key.OwnerId);
+        return owner.During(ActTime.At(key.CreatedAt)).SetUpBy.Except(owner.SetUpBy).Any() ? rights : [];
+    }
+
+    private static ApprovalRule? DecisionBegunBy(ApiRight right) => right switch
+    {
+        ApiRight.RecordRepayments => ApprovalRule.RecordingRepayment,
+        ApiRight.RecordFunding => ApprovalRule.BackdatingCapital,
+        ApiRight.RecordPayouts => ApprovalRule.SendingPayout,
+        _ => null,
+    };
 
     private Task<List<ApiKey>> ReadAsync(Func<AccountsDb, IQueryable<ApiKeyRow>> wanted) =>
         store.DoAsync(async db => (await wanted(db).AsNoTracking().Select(row => new

@@ -32,6 +32,9 @@ internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights
         if (await keys.FindAsync(call.Tenant, wanted.Id) is null)
             await AddAsync(call, wanted);
         var made = (await keys.FindAsync(call.Tenant, wanted.Id))!;
+        // Whoever has reset the account since must not get the owner's key by a repeat.
+        if ((await call.Get<UserAccounts>().FindAsync(call.User))?.Reset?.At > made.CreatedAt)
+            throw new RefusedError(RepeatedCommand.AlreadyDone);
         return (made.Name, NameList.Write(made.Rights), made.ExpiresAt)
             == (wanted.Name, wanted.Rights, wanted.ExpiresAt)
             ? new CreatedApiKey(made.Id, keys.TokenOf(call.Tenant, wanted.Id).Reveal(), made)

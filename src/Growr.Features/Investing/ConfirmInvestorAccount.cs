@@ -23,8 +23,11 @@ internal sealed record ConfirmInvestorAccount(IntentId IntentId, string Investor
         var account = intent.NewAccount?.Address is { } box && call.Keys.OpenAlike(id.Key, "address", box) == typed
             ? box
             : desk.Sealed(id, typed, "address");
+        var first = intent.NewAccount?.CheckedBy is { } admin
+            ? FirstAct.Last<IntentEvents.AccountChecked>(admin, id, check => check.IntentId == IntentId)
+            : null;
         var isApproved = intent.NewAccount?.Address == account && !await call.Node.Intents.HasDone(id, call.Command)
-            && await approvals.AgreeAsync(call, rule, intent.NewAccount.CheckedBy) != Approved.NotYet;
+            && await approvals.AgreeAsync(call, rule, first) != Approved.NotYet;
         var check = new IntentCommands.CheckAccount(id, call.Command, call.User, IntentId, account);
         var view = await desk.DoAsync(call, check with { IsApproved = isApproved });
         await approvals.TellAsync(call, rule, Affected.Only([intent.Investor]));

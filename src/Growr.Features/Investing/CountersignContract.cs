@@ -1,5 +1,7 @@
 using Growr.Actors.Investing;
+using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Investing;
@@ -16,6 +18,8 @@ internal sealed record CountersignContract(IntentId IntentId, string ContractHas
         call.Needs(Scope.OwnProjects);
         var (id, intent) = await call.Get<IntentDesk>().IntentAsync(call, IntentId);
         var contract = Contracts.Current(intent, ContractHash);
+        if (contract.Originator is null)
+            await call.RequireNoResetAsync(call.Organization);
         if (contract.Originator is null && call.Organization.ApprovalPolicy == ApprovalPolicy.Strict)
             await RequireSecondPersonAsync(call, intent.ProjectKey, contract.Commitment.SourceId);
         var signature = contract.Originator
@@ -33,7 +37,13 @@ internal sealed record CountersignContract(IntentId IntentId, string ContractHas
         if (source.Bank is null && string.IsNullOrEmpty(source.FundingAddress))
             return;
         var author = (await projects.AuthorOf(call.Tenant, key, sourceId))!.Value;
-        if (await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.NamingAccount, author) is not null)
+        var entry = FirstAct.Last<ProjectEvents.FundingAdded>(
+            author, ProjectGateway.IdOf(call.Tenant, key), added => added.Source.Id == sourceId);
+        var refusal = await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.NamingAccount, entry);
+        if (refusal == ApprovalRule.BegunAsOnePerson)
+            throw new RefusedError(Codes.Forbidden, "The account in this contract was entered while its admin and you "
+                + "counted as one person. Add the source again for a new contract, or ask a third admin to sign.");
+        if (refusal is not null)
             throw new RefusedError(Codes.Forbidden, "The account in this contract was entered by you, or by an admin "
                 + "who is not confirmed as a separate person. Another admin must check it and sign.");
     }

@@ -114,8 +114,12 @@ internal sealed class IntentDesk(
         {
             Guest = guest,
             Company = isKnown ? await CompanyOfAsync(intent.Investor) : null,
-            NewAccount =
-                intent.NewAccount is { } asked ? new(Opened("address", asked.Address)!, asked.CheckedBy) : null,
+            NewAccount = intent.NewAccount is { } asked
+                ? new(Opened("address", asked.Address)!, asked.CheckedBy)
+                {
+                    Reset = (await users.FindAsync(intent.Investor))?.Reset,
+                }
+                : null,
             Approvals = Node.FindOrganization(tenant)?.ForInvestors(),
             ArbiterKey = source?.ArbiterKey,
             Escrow = source?.ArbiterKey is null ? null : await escrows.ShownAsync(tenant, intent),

@@ -93,6 +93,10 @@ public sealed record IntentView(IntentId Id, TenantId OrganizationId, string Org
 /// <param name="CheckedBy">ID of the admin who has confirmed it first; null if none has.</param>
 public sealed record NewAccount(string InvestorAddress, ActorId? CheckedBy)
 {
+    /// <summary>When somebody else last reset the investor's access; null if nobody has.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Accounts.AccessReset? Reset { get; init; }
+
     public override string ToString() => "new account of an investor";
 }
 

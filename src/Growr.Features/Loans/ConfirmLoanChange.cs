@@ -28,8 +28,10 @@ internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : ApprovingC
             && call.Organization.ApprovalPolicy != ApprovalPolicy.Basic
                 ? ApprovalRule.PausingLoan
                 : ApprovalRule.ChangingLoan;
-        Approved? approved =
-            open?.Number == Proposal ? await call.Get<Approvals>().RequireAsync(call, rule, open.By, Key) : null;
+        Approved? approved = open?.Number == Proposal
+            ? await call.Get<Approvals>().RequireAsync(
+                call, rule, FirstAct.Last<ILoanEvent>(open.By, call.IdOf(Key), IsProposal), Key)
+            : null;
         var loan = await call.DecideAsync(Key, (id, today) =>
             new LoanCommands.ConfirmProposal(id, call.Command, call.User, today)
             {
@@ -42,4 +44,7 @@ internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : ApprovingC
             await call.Books.CaughtUpAsync();
         return loan;
     }
+
+    private static bool IsProposal(ILoanEvent happened) =>
+        happened is LoanEvents.WriteOffProposed or LoanEvents.RescheduleProposed or LoanEvents.CorrectionProposed;
 }

@@ -19,10 +19,11 @@ internal sealed record CheckPayment(PaymentKey Key) : Query<PaymentCheck>
         var isOwn = await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is { } borrower
             && call.Get<PayoutTargets>().IsNumberOf(borrower, phone);
         var obstacle = await call.Get<PayoutObstacles>().OfPaymentAsync(payment, loan);
+        var order = FirstAct.At(facts.By, payment.AddedAt);
         return new(
             phone ?? (facts.Target is { } box ? await call.Get<PayoutTargets>().OpenedAsync(call.Tenant, box) : null),
             phone is not null && !isOwn,
-            await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.SendingPayout, facts.By) is null,
+            await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.SendingPayout, order) is null,
             obstacle is null ? null : call.Caller.Language.Say(obstacle.ToPhrase()));
     }
 }

@@ -15,8 +15,11 @@ internal sealed record ConfirmCashEntry(string Id) : ApprovingCommand<CashEntry>
         var rule = entry.Rule();
         if (entry.Status == CashEntryStatus.Proposed)
             await Shortages.RequireHeldAsync(call, entry.Facts, entry.AgentId);
-        if (entry.Proposal is { DecidedBy: null, By: var first })
-            await call.Get<Approvals>().RequireAsync(call, rule, first);
+        if (entry.Proposal is { DecidedBy: null } proposal)
+            await call.Get<Approvals>().RequireAsync(call, rule, proposal.Reason is null
+                ? FirstAct.At(proposal.By, entry.At)
+                : FirstAct.Last<CashFloatEvents.ReversalProposed>(
+                    proposal.By, call.FloatOf(entry.AgentId), proposed => proposed.ProposalId == Id));
         var decided = await CashBook.DecideAsync(call, entry, isConfirmed: true);
         await call.Get<Approvals>().TellAsync(call, rule, Affected.Only([]));
         if (entry.Facts.IsManual())

@@ -74,9 +74,10 @@ internal sealed record Confirmation(
         if (payment is not { Status: PaymentStatus.Pending, Facts: var facts })
             return null;
         if (call.May(Act.MoveLoans))
-            return await call.Get<Approvals>().RequireAsync(call, RuleOf(facts), facts.Author(), facts.LoanKey);
+            return await call.Get<Approvals>().RequireAsync(
+                call, RuleOf(facts), FirstAct.At(facts.Author(), payment.AddedAt), facts.LoanKey);
         // The admin who ordered it can give the borrower or an agent a new PIN, and confirm in their name.
-        if (call.Organization.ApprovalPolicy == ApprovalPolicy.Strict
+        if (call.Organization.HoldsResetAccounts
             && (await call.Get<UserAccounts>().FindAsync(call.User))?.PinResetAt + PayoutHold.Length > call.Now)
             throw new RefusedError(Codes.Forbidden,
                 "Your PIN or number was reset recently. Give the code to a second admin, who can confirm it.");

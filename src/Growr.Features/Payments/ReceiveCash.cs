@@ -20,7 +20,7 @@ internal sealed record ReceiveCash(ActorId AgentId, Money Amount) : ApprovingCom
         var isAdmin = AgentId == call.User
             || await call.Get<Accounts.UserAccounts>().FindAsync(AgentId) is { Type: UserType.OriginatorAdmin };
         if (isAdmin && moved.People.Contains(AgentId) && !await call.Node.Entities.HasDone(id, call.Command))
-            await call.Get<Approvals>().RequireAsync(call, ApprovalRule.ReceivingCash, AgentId);
+            await call.Get<Approvals>().RequireAsync(call, ApprovalRule.ReceivingCash, FirstAct.At(AgentId, call.Now));
         var handover = new CashFloatCommands.HandOverCash(id, call.Command, call.User, call.NewId("handover"), Amount,
             await call.TodayAsync(), moved.NetOf(AgentId, Amount.Currency))
         {
@@ -39,9 +39,16 @@ internal sealed record ReceiveCash(ActorId AgentId, Money Amount) : ApprovingCom
     private async Task<bool> HasTypedItAsync(Call call)
     {
         foreach (var (admin, day) in await call.Get<ITypedCash>().LastDaysAsync(call.Tenant, AgentId))
-            if (await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.ReceivingCash, admin) is not null
+            if (await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.ReceivingCash, Typed(admin, day))
+                    is not null
                 && !(await CashBox.OpenAsync(call, AgentId, Amount.Currency)).WasEmptySince(day))
                 return true;
         return false;
     }
+
+    // A sheet is typed on its day or later, and in some time zones that day begins before it does in UTC.
+    // LIMIT: only an admin's last sheet counts. One that was typed after their account's confirmation hides earlier
+    // ones from this check, though not from the approval of those sheets.
+    private static FirstAct Typed(ActorId admin, DateOnly day) =>
+        new(admin, _ => ActTime.Since(new(day.AddDays(-1), TimeOnly.MinValue, TimeSpan.Zero)));
 }

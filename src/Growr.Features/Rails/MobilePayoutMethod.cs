@@ -22,7 +22,7 @@ internal sealed class MobilePayoutMethod : IPayoutMethod
         if (await call.Node.Entities.HasDone(id, call.Command) && await call.FindPayoutAsync(asked.Key) is { } known)
             return known;
         var approved = await call.Get<Approvals>()
-            .RequireAsync(call, ApprovalRule.SendingPayout, payment.Facts.By, loan.Key);
+            .RequireAsync(call, ApprovalRule.SendingPayout, FirstAct.At(payment.Facts.By, payment.AddedAt), loan.Key);
         if (await MobileMoneyGuard.PaidAfterAllAsync(call, loan.Key) is { } paid)
             throw paid;
         var rail = await call.PayingRailAsync(asked.Provider, OrderKind.Payout);

@@ -28,14 +28,21 @@ internal sealed record ApproveSheet(string Id, int? ExpectedVersion = null) : Ap
 
     /// <summary>The admins whose entries the caller approves. What only the agent has entered takes any one admin.
     /// </summary>
-    private static async Task<ImmutableArray<ActorId>> ApprovedAsync(Call call, ImmutableArray<ActorId> entered)
+    private async Task<ImmutableArray<ActorId>> ApprovedAsync(Call call, ImmutableArray<ActorId> entered)
     {
         var (approvals, rule, others) = (call.Get<Approvals>(), ApprovalRule.ApprovingSheet, new List<ActorId>());
         foreach (var admin in entered)
-            if (await approvals.RefusalAsync(call, rule, admin) is null)
+            if (await approvals.RefusalAsync(call, rule, EntriesOf(call, admin)) is null)
                 others.Add(admin);
         if (entered is [var first, ..])
-            await approvals.RequireAsync(call, rule, others.FirstOrDefault(first));
+            await approvals.RequireAsync(call, rule, EntriesOf(call, others.FirstOrDefault(first)));
         return [.. others];
     }
+
+    /// <summary>What an admin has typed or corrected, and nobody has approved yet.</summary>
+    private FirstAct EntriesOf(Call call, ActorId admin) =>
+        FirstAct.Among<ISheetEvent>(admin, call.SheetIdOf(Id), events => events.Reverse()
+            .TakeWhile(one => one is not SheetEvents.SheetReopened
+                && !(one is SheetEvents.SheetApproved approved && approved.Admins.Contains(admin)))
+            .Where(one => one is SheetEvents.SheetSubmitted { Holds.IsEmpty: false } or SheetEvents.SheetCorrected));
 }

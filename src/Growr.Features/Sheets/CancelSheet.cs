@@ -18,10 +18,12 @@ internal sealed record CancelSheet(string Id, string Reason) : ApprovingCommand<
     {
         var sheet = await call.SheetAsync(Id);
         var reason = call.Get<AccountKeys>().SealReason(call.Tenant, Input.Words(Reason));
+        var first = sheet.CancelProposedBy is { } admin
+            ? FirstAct.Last<SheetEvents.CancellationProposed>(admin, call.SheetIdOf(Id))
+            : null;
         var isApproved = sheet.NeedsAdmin && sheet.Unbooked().IsPositive
             && !await call.Node.Entities.HasDone(call.SheetIdOf(Id), call.Command)
-            && await call.Get<Approvals>().AgreeAsync(call, ApprovalRule.CancellingSheet, sheet.CancelProposedBy)
-                != Approved.NotYet;
+            && await call.Get<Approvals>().AgreeAsync(call, ApprovalRule.CancellingSheet, first) != Approved.NotYet;
         var shown = await call.ChangeAsync(new SheetCommands.CancelSheet(
             call.SheetIdOf(Id), call.Command, call.User, reason, isApproved ? sheet.Version : null));
         if (shown.Status == SheetStatus.Cancelled && call.Receipt is null)

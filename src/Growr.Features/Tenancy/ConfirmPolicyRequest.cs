@@ -17,16 +17,24 @@ internal sealed record ConfirmPolicyRequest(TenantId OrganizationId, string Requ
     {
         var (organization, policies) = (call.Governed(OrganizationId), call.Get<PolicyChanges>());
         var confirm = new OrganizationChange.ConfirmPolicy(RequestId) { Command = call.Command };
-        if (organization.Request(RequestId) is { Policy: not null, By: var first })
+        if (organization.Request(RequestId) is { Policy: not null, By: var by })
         {
+            var first = FirstAct.At(by, AskedAt(call, organization, by));
             if (call.Caller.Role != Role.NodeOperator)
                 await call.Get<Approvals>().RequireAsync(call, ApprovalRule.RelaxingPolicy, first);
-            else if (!await call.Get<Approvals>().CountsAsync(first))
+            else if (!await call.Get<Approvals>().CountsAsync(by))
                 throw new RefusedError(ApprovalRule.ProposerIsGone);
             confirm = confirm with { IsAlone = await policies.IsAloneAsync(call, OrganizationId, first) };
         }
         else if (!organization.Done.Any(done => done.Id == call.Command))
             throw new RefusedError(PolicyRules.NoRequest);
         return await call.ShownAsync(await policies.ChangeAsync(OrganizationId, confirm));
+    }
+
+    /// <summary>The request's ID was made from its command. Null once the organization has forgotten that.</summary>
+    private DateTimeOffset? AskedAt(Call call, Organization organization, ActorId by)
+    {
+        var keys = call.Get<AccountKeys>().Of(OrganizationId);
+        return organization.Done.FirstOrDefault(done => keys.MadeBy("policy request", by, done.Id) == RequestId)?.At;
     }
 }

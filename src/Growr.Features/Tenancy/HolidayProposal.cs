@@ -69,7 +69,7 @@ internal sealed class HolidayProposal() : InboxProposalKind<PastHolidays>(Approv
     private static async Task<bool> MustLeaveAsync(Call call, Proposal<PastHolidays>? open, PastHolidays change) =>
         open is not null && Kind.Combine(open.Change, change) is not null
         && (call.Organization.ApprovalPolicy == ApprovalPolicy.Sole
-            || await call.Get<Approvals>().RefusalAsync(call, Kind.Rule, open.By) is not null);
+            || await call.Get<Approvals>().RefusalAsync(call, Kind.Rule, open.Act()) is not null);
 
     private const string Subject = "calendar";
     private const int LoansAtOnceMax = 16;

@@ -39,6 +39,11 @@ internal sealed record NewOrganization
     /// <summary>What a decision that needs approval takes; by default BASIC.</summary>
     public ApprovalPolicy? ApprovalPolicy { get; init; }
 
+    /// <summary>
+    /// True if, under BASIC too, recording a payout takes separate people, and a reset account waits a day.
+    /// </summary>
+    public bool? HasAccountChecks { get; init; }
+
     public Organization With(TenantId id)
     {
         OrganizationTexts.Check("organization", Name, LegalName, Country, TimeZone, Locale);
@@ -57,6 +62,7 @@ internal sealed record NewOrganization
             Currency = Currency,
             IsSandbox = IsSandbox,
             ApprovalPolicy = ApprovalPolicy.GetValueOrDefault(),
+            HasAccountChecks = HasAccountChecks is true,
         };
     }
 }

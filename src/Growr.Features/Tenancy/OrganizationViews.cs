@@ -54,12 +54,18 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     /// <summary>What it publishes about itself; null until an admin has entered something.</summary>
     public PublicProfile? PublicProfile { get; init; }
 
+    /// <summary>
+    /// Whether, under BASIC too, recording a payout takes separate people, and a reset account waits a day.
+    /// </summary>
+    public bool HasAccountChecks { get; init; }
+
     public static OrganizationView Of(Organization one, DateOnly? businessDate, string did) =>
         new(one.Id, one.Name, one.LegalName, one.Kind, one.Country, one.TimeZone, one.Locale, one.Currency, one.Status, one.StatusReason, businessDate, did, one.ProfileForm, one.SupportUntil, one.Version, one.WorkingDays,
             one.HelpContact, one.IsSandbox, one.ApprovalPolicy, one.PolicyRequests ?? [], one.YearlyRateMax,
             one.AgreementLanguages ?? [])
         {
             AgentCashMax = one.AgentCashMax,
+            HasAccountChecks = one.HasAccountChecks,
             Move = one.Move,
             IsFund = one.IsFund,
             RegistrationNumber = one.RegistrationNumber,
@@ -126,6 +132,12 @@ internal sealed record OrganizationTexts
     public ApprovalPolicy? ApprovalPolicy { get; init; }
 
     /// <summary>
+    /// True turns the account checks on at once. False waits under `proposals` for a second person, who confirms it or
+    /// sends false too.
+    /// </summary>
+    public bool? HasAccountChecks { get; init; }
+
+    /// <summary>
     /// The highest effective yearly rate, with fees, that your law allows; 0 removes the cap. Applications and dearer
     /// new plans above it get LIMIT_EXCEEDED.
     /// </summary>
@@ -169,6 +181,7 @@ internal sealed record OrganizationTexts
             WorkingDays = WorkingDays,
             YearlyRateMax = YearlyRateMax,
             AgentCashMax = AgentCashMax,
+            BeginsAccountChecks = HasAccountChecks is true,
             HelpContact = HelpContact?.Trim(),
             AgreementLanguages = AgreementLanguages?.Distinct()
                 .Select(code => GetSampleAgreement.Checked(code, "changes.agreementLanguages")).ToImmutableArray(),

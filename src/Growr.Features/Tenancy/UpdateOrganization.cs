@@ -26,7 +26,11 @@ internal sealed record UpdateOrganization(OrganizationTexts Changes, int Expecte
             await HolidayProposal.SubmitAsync(call, calendar);
             await call.Get<IMeetingCalendar>().FollowAsync(call, calendar);
         }
-        return changed;
+        if (Changes.HasAccountChecks is not false || !changed.HasAccountChecks
+            || changed.Version != ExpectedVersion + 1)
+            return changed;
+        await AccountChecksProposal.SubmitAsync(call);
+        return await call.ShownAsync(call.Organization);
     }
 
     private static PublicProfile Checked(PublicProfile typed, string? country)

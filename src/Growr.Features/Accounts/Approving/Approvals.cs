@@ -13,40 +13,42 @@ internal sealed class Approvals(
     /// <summary>For a command that confirms a proposal.</summary>
     /// <param name="call">The call of the person who confirms.</param>
     /// <param name="rule">The decision.</param>
-    /// <param name="first">The admin who proposed it.</param>
+    /// <param name="first">The proposal.</param>
     /// <param name="loan">The loan that it is about, if any.</param>
     /// <exception cref="RefusedError">The caller cannot confirm it.</exception>
-    public async Task<Approved> RequireAsync(Call call, ApprovalRule rule, ActorId first, LoanKey? loan = null)
+    public async Task<Approved> RequireAsync(Call call, ApprovalRule rule, FirstAct first, LoanKey? loan = null)
     {
         if (await RefusalAsync(call, rule, first) is { } refusal)
             throw new RefusedError(refusal);
-        if (rule.IfGone is { } gone && !await CountsAsync(first))
+        if (rule.IfGone is { } gone && !await CountsAsync(first.By))
             throw new RefusedError(gone);
+        await call.RequireNoResetAsync(call.Organization);
         if (call.Organization.ApprovalPolicy == ApprovalPolicy.Sole)
             await ProveAsync(call, rule, loan);
-        if (rule.Under(call.Organization.ApprovalPolicy) == Approvers.TwoAccounts
-            && !(await admins.FindAsync(first)).IsApartFrom(await admins.FindAsync(call.User)))
+        if (rule.Under(call.Organization) == Approvers.TwoAccounts
+            && await RefusalAsync(call, Approvers.TwoPersons, first) is not null)
         {
             await TellOfOnePersonAsync(call, rule, loan);
             return Approved.ByOnePerson;
         }
-        return first == call.User ? Approved.Alone : Approved.ByTwo;
+        return first.By == call.User ? Approved.Alone : Approved.ByTwo;
     }
 
     /// <summary>
     /// For a command that both admins send. Without another admin's proposal that counts, the caller's request becomes
-    /// the proposal, unless the caller decides alone.
+    /// the proposal, unless the caller decides alone. One that was begun as the caller's own does not count.
     /// </summary>
     /// <exception cref="RefusedError">The caller cannot confirm it.</exception>
-    public async Task<Approved> AgreeAsync(Call call, ApprovalRule rule, ActorId? first, LoanKey? loan = null)
+    public async Task<Approved> AgreeAsync(Call call, ApprovalRule rule, FirstAct? first, LoanKey? loan = null)
     {
-        if (first is { } other && other != call.User && await CountsAsync(other))
-            return await RequireAsync(call, rule, other, loan);
+        if (first is not null && first.By != call.User && await CountsAsync(first.By)
+            && await RefusalAsync(call, rule, first) != ApprovalRule.BegunAsOnePerson)
+            return await RequireAsync(call, rule, first, loan);
         var policy = call.Organization.ApprovalPolicy;
         var isAlone = policy == ApprovalPolicy.Sole
             ? call.Asked is IApproving { Approval: not null }
-            : rule.Under(policy) == Approvers.OneAdmin;
-        return isAlone ? await RequireAsync(call, rule, call.User, loan) : Approved.NotYet;
+            : rule.Under(call.Organization) == Approvers.OneAdmin;
+        return isAlone ? await RequireAsync(call, rule, FirstAct.At(call.User, call.Now), loan) : Approved.NotYet;
     }
 
     /// <summary>
@@ -80,18 +82,22 @@ internal sealed class Approvals(
     }
 
     /// <summary>Why the caller's account cannot confirm what another has proposed; null if it can.</summary>
-    public async Task<Refusal?> RefusalAsync(Call call, ApprovalRule rule, ActorId first)
-    {
-        var needed = rule.Under(call.Organization.ApprovalPolicy);
-        return ApprovalRule.RefusalOf(needed, await AccountAsync(first), await AccountAsync(call.User));
-
-        async Task<AdminAccount> AccountAsync(ActorId id) =>
-            needed == Approvers.TwoPersons ? await admins.FindAsync(id) : new(id, []);
-    }
+    public Task<Refusal?> RefusalAsync(Call call, ApprovalRule rule, FirstAct first) =>
+        RefusalAsync(call, rule.Under(call.Organization), first);
 
     /// <summary>An admin's word no longer counts once they were removed, blocked or erased.</summary>
     public async Task<bool> CountsAsync(ActorId admin) =>
         await users.FindAsync(admin) is not { Status: not UserStatus.Active };
+
+    private async Task<Refusal?> RefusalAsync(Call call, Approvers needed, FirstAct first)
+    {
+        var author = await AccountAsync(first.By);
+        var time = author.Former.IsEmpty ? ActTime.Unknown : first.TimeOn(call.Node);
+        return ApprovalRule.RefusalOf(needed, author, time, await AccountAsync(call.User));
+
+        async Task<AdminAccount> AccountAsync(ActorId id) =>
+            needed == Approvers.TwoPersons ? await admins.FindAsync(id) : new(id, []);
+    }
 
     /// <summary>
     /// BASIC accepts two accounts that one person may hold. Each such approval is listed. An office may confirm all its

@@ -4,7 +4,8 @@ namespace Growr.Features.Accounts.Approving;
 
 /// <summary>
 /// Declares that an admin also operates this node, so that the two accounts count as one person. That admin or an
-/// operator can do it, and it cannot be taken back.
+/// operator can do it, and it cannot be taken back. The other admins then count as that person too, until
+/// `confirmAdmin` has confirmed them again.
 /// </summary>
 /// <param name="UserId">ID of the admin's account.</param>
 [Needs(Act.ManageUsers)]
@@ -18,7 +19,8 @@ internal sealed record DeclareOperator(ActorId UserId) : Command<User>
         if (UserId != call.User)
             call.Needs(Scope.AdminsOfAnyOrganization);
         call.Node.Release.Require(Releases.Fourth);
-        return await call.Get<AdminAccounts>().DeclareOperatorAsync(UserId);
+        return await call.Get<AdminAccounts>()
+            .DeclareOperatorAsync(UserId, call.Node.FindOrganization(admin.Tenant)?.ArrivedAt);
     }
 
     protected override async Task<User> RepeatAsync(Call call) =>

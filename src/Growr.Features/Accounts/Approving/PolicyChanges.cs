@@ -26,9 +26,9 @@ internal sealed class PolicyChanges(GrowrNode node, AdminAccounts admins, Outbox
         return after;
     }
 
-    /// <summary>Whether the caller is an operator who may also be behind an admin's account.</summary>
-    public async Task<bool> IsAloneAsync(Call call, TenantId tenant, ActorId admin) =>
-        call.Caller.Role == Role.NodeOperator && await admins.IsOperatorsAsync(tenant, admin);
+    /// <summary>Whether the caller is an operator who may also be behind an admin's act.</summary>
+    public async Task<bool> IsAloneAsync(Call call, TenantId tenant, FirstAct act) =>
+        call.Caller.Role == Role.NodeOperator && await admins.IsOperatorsAsync(tenant, act.By, act.TimeOn(node));
 
     /// <summary>Begins the notice that a caller needs to confirm an admin alone.</summary>
     /// <returns>False if none is needed, or it is over.</returns>
@@ -36,7 +36,7 @@ internal sealed class PolicyChanges(GrowrNode node, AdminAccounts admins, Outbox
     public async Task<bool> GiveNoticeAsync(Call call, User admin)
     {
         if (admin is not { Status: UserStatus.Active, SetUpBy: [_, ..] }
-            || !await IsAloneAsync(call, admin.Tenant, admin.Id))
+            || !await IsAloneAsync(call, admin.Tenant, FirstAct.At(admin.Id, call.Now)))
             return false;
         var request = new PolicyRequest(call.NewId("policy request"), call.User, null, admin.Id);
         if (node.FindOrganization(admin.Tenant)!.RequestAbout(admin.Id) is { } open

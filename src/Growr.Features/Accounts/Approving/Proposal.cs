@@ -7,10 +7,13 @@ namespace Growr.Features.Accounts.Approving;
 /// <param name="Subject">What it is about, such as a payment. A subject has at most one proposal of a kind.</param>
 /// <param name="Change">What would be done.</param>
 /// <param name="By">The admin.</param>
-/// <param name="At">When its lifetime began, if it has one.</param>
+/// <param name="At">When it was proposed; the default where an earlier release has not stored that.</param>
 /// <param name="Id">By this ID a command names the proposal that its sender has read.</param>
 internal sealed record Proposal<TChange>(
-    string Subject, TChange Change, ActorId By, DateTimeOffset At = default, string? Id = null);
+    string Subject, TChange Change, ActorId By, DateTimeOffset At = default, string? Id = null)
+{
+    public FirstAct Act() => FirstAct.At(By, At == default ? null : At);
+}
 
 /// <summary>A change that has all the approval that it needs.</summary>
 /// <param name="Change">What is to be done.</param>

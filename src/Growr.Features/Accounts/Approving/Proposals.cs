@@ -49,10 +49,10 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
             if (readId is not null && counting?.Id != readId)
                 throw kind.NotOpen;
             var common = counting is null || counting.By == call.User ? null : kind.Combine(counting.Change, change);
-            var first = common is null ? call.User : counting!.By;
+            var first = common is null ? null : counting!.Act();
             var approved = await approvals.AgreeAsync(call, kind.Rule, first, kind.LoanOf(change));
             if (approved != Approved.NotYet)
-                return db => AgreeAsync(db, call, kind, new(common ?? change, first, approved, open));
+                return db => AgreeAsync(db, call, kind, new(common ?? change, first?.By ?? call.User, approved, open));
             // Older members of a cluster could neither show nor confirm it.
             if (kind is IInboxProposalKind)
                 call.Node.Release.Require(Releases.Fifth);
@@ -87,7 +87,7 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
         {
             if (open?.Id != readId)
                 throw kind.NotOpen;
-            var approved = await approvals.RequireAsync(call, kind.Rule, open.By, kind.LoanOf(open.Change));
+            var approved = await approvals.RequireAsync(call, kind.Rule, open.Act(), kind.LoanOf(open.Change));
             await kind.CheckAsync(call, open.Change);
             return db => AgreeAsync(db, call, kind, new(open.Change, open.By, approved, open));
         });

@@ -46,7 +46,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
             (row.InvitationHash, row.InvitationExpiresAt) = (codes.Hash(subject, code), clock.GetUtcNow() + Invitation.Lifetime);
             row.AgentId = agent?.Value;
             row.IsAddedByKey = isByKey;
-            await AdminAccounts.NoteAsync(db, row, mayKnowAll ? null : by);
+            await AdminAccounts.NoteAsync(db, row, mayKnowAll ? null : by, clock.GetUtcNow());
             db.Users.Add(row);
             if (channel is { } way) await outbox.AddAsync(db, row, way, from, command);
             return new Invited(users.Shown(row), channel is null ? code : null, channel);
@@ -91,7 +91,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
             if (users.Waits(row, contact))
                 users.Bind(row, contact, await users.TakenInAsync(db, row, contact) is not []);
             door = users.Door("otp", contact, row);
-            await AdminAccounts.NoteAsync(db, row, admin);
+            await AdminAccounts.NoteAsync(db, row, admin, clock.GetUtcNow());
             row.Version++;
             if (channel is { } way) await outbox.AddAsync(db, row, way, from, command);
             return new Invited(users.Shown(row), channel is null ? code : null, channel);

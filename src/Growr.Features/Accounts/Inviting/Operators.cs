@@ -18,6 +18,14 @@ internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccou
             """, UserAccounts.NodeTenant.Value, GuestId, FirstId), _ => true) is not [];
 
     /// <summary>
+    /// Whether the admin who set up the node may be behind an operator's account. That admin has invited all operators,
+    /// directly or through others, except those who came in with a recovery code.
+    /// </summary>
+    public Task<bool> MayBeAdminsAsync(ActorId id) => store.DoAsync(async db =>
+        await db.Users.FindAsync(FirstId) is { Type: UserType.OriginatorAdmin }
+        && await db.Users.FindAsync(id.Value) is { SetUpBy: null });
+
+    /// <summary>
     /// The operator that visitors of a served demo look through. It has no password and is not the first operator, so
     /// a person who keeps the demo's data still gets a setup code.
     /// </summary>
@@ -74,6 +82,8 @@ internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccou
             var row = await db.Users.FindAsync(id);
             if (row is null) db.Users.Add(row = users.Row(id, UserType.NodeOperator, UserAccounts.NodeTenant, name, email, locale, UserStatus.Active));
             (row.Status, row.SecretHash, row.TotpSecret, row.TotpPending, row.InvitationHash, row.InvitationExpiresAt) = (UserStatus.Active, hash, null, null, null, null);
+            if (row.Type == UserType.NodeOperator)
+                row.SetUpBy = "";
             row.Version++;
             db.RecoveryCodes.RemoveRange(await db.RecoveryCodes.Where(one => one.UserId == id).ToListAsync());
             db.Commands.Add(Done(attempt));

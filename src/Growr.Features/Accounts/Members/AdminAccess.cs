@@ -28,6 +28,19 @@ internal static class AdminAccess
                 + "run growr operator recover on the node's machine.");
     }
 
+    /// <summary>Call it before an admin or an investor approves, signs or changes where money goes.</summary>
+    /// <param name="call">A repeat passes.</param>
+    /// <param name="organization">The one that it concerns; null for a lender on another node.</param>
+    /// <exception cref="RefusedError">FORBIDDEN; see <see cref="ResetHold"/>.</exception>
+    public static async Task RequireNoResetAsync(this Call call, Organization? organization)
+    {
+        if (call.Receipt is not null || organization is { HoldsResetAccounts: false })
+            return;
+        var user = await call.Get<UserAccounts>().FindAsync(call.User);
+        if (ResetHold.RefusalOf(user?.Reset?.At, call.Now) is { } refusal)
+            throw new RefusedError(refusal);
+    }
+
     /// <summary>Tells all admins of an organization what has happened to an account, if it is an admin's.</summary>
     public static Task TellAdminsAsync(this Call call, Notice notice, User about) =>
         about.Type == UserType.OriginatorAdmin

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
@@ -6,14 +7,14 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Accounts;
 
 /// <summary>Keeps who has set up the accounts of staff, as <see cref="AdminAccount"/> needs it.</summary>
-internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, DoneCommands commands)
+internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, DoneCommands commands, TimeProvider clock)
 {
     public Task<AdminAccount> FindAsync(ActorId id) => store.DoAsync(db => FindAsync(db, id));
 
-    /// <summary>Whether an admin who also operates the node may be behind an account.</summary>
-    public Task<bool> IsOperatorsAsync(TenantId tenant, ActorId id) => store.DoAsync(async db =>
+    /// <summary>Whether an admin who also operates the node may be behind an act.</summary>
+    public Task<bool> IsOperatorsAsync(TenantId tenant, ActorId id, ActTime time) => store.DoAsync(async db =>
     {
-        var account = await FindAsync(db, id);
+        var account = (await FindAsync(db, id)).During(time);
         return (await OperatorsAsync(db, tenant.Value)).Exists(one => !one.IsApartFrom(account));
     });
 
@@ -26,9 +27,25 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
         .Where(row => row.Type == UserType.OriginatorAdmin && row.Status == UserStatus.Active
             && row.SetUpBy != null && row.SetUpBy != "").ToListAsync()).ConvertAll(users.Shown));
 
-    public Task<User> DeclareOperatorAsync(ActorId id) => store.DoAsync(async db =>
+    /// <summary>
+    /// Admins count as separate people only on an operator's word, or on that of an admin who has it. That word may
+    /// have been this admin's own, so the others must be confirmed again.
+    /// </summary>
+    /// <param name="id">Of the admin.</param>
+    /// <param name="arrivedAt">When the organization came from another host, whose operator's word still counts.
+    /// </param>
+    public Task<User> DeclareOperatorAsync(ActorId id, DateTimeOffset? arrivedAt = null) => store.DoAsync(async db =>
     {
         var row = (await db.Users.FindAsync(id.Value))!;
+        var others = AdminsOf(db, row.TenantId)
+            .Where(other => other.Id != row.Id && other.Status != UserStatus.Left && !other.HasOperatorRights);
+        if (!row.IsOperator)
+            foreach (var other in (await others.ToListAsync()).Where(other => !(LastVouchedAt(other) < arrivedAt)))
+            {
+                Keep(other, AccountOf(other).OpenedBy(new(id, [])));
+                other.ProfileVersion++;
+                other.Version++;
+            }
         (row.IsOperator, row.Version) = (true, row.Version + 1);
         return users.Shown(row);
     });
@@ -53,7 +70,9 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
             if (by is { } admin && !(await FindAsync(db, admin)).IsApartFrom(new(id, SetUpBy(row))))
                 return UserAccounts.Dropped(db, new Refusal(Codes.Forbidden, "One person may be behind this account "
                     + "and yours. Ask an admin who has set up neither of them, or an operator, to confirm it."));
-            row.SetUpBy = "";
+            // Tables keep the times of acts in whole milliseconds.
+            var now = DateTimeOffset.FromUnixTimeMilliseconds(clock.GetUtcNow().ToUnixTimeMilliseconds());
+            Keep(row, AccountOf(row).Confirmed(now));
             // The maker of an unused code could otherwise take the account once it counts as a second person.
             row.EndCode();
             return users.Shown(row);
@@ -63,23 +82,52 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
     /// <param name="db">The unit of work.</param>
     /// <param name="row">Only those of staff keep it.</param>
     /// <param name="by">An admin; null for an operator.</param>
-    public static async Task NoteAsync(AccountsDb db, UserRow row, ActorId? by)
+    /// <param name="now">When.</param>
+    public static async Task NoteAsync(AccountsDb db, UserRow row, ActorId? by, DateTimeOffset now)
     {
         if (row.Type is not (UserType.OriginatorAdmin or UserType.OriginatorAgent or UserType.Auditor))
             return;
         // Whoever has checked the account before this change must check it again.
         if (row is { Type: UserType.OriginatorAdmin, Status: UserStatus.Active })
             row.ProfileVersion++;
-        var account = new AdminAccount(new(row.Id), SetUpBy(row));
+        var account = AccountOf(row);
         if (by is { } admin)
-            account = account.OpenedBy(await FindAsync(db, admin));
+            account = account.OpenedBy(await FindAsync(db, admin), now);
         else if (row.Type == UserType.OriginatorAdmin)
-            account = (await OperatorsAsync(db, row.TenantId)).Aggregate(account, (so, one) => so.OpenedBy(one));
-        row.SetUpBy = string.Join(' ', account.SetUpBy.Select(one => one.Value));
+            account = (await OperatorsAsync(db, row.TenantId)).Aggregate(account, (so, one) => so.OpenedBy(one, now));
+        Keep(row, account);
+    }
+
+    /// <summary>The same for a change of the address, the password or the authenticator.</summary>
+    public static Task NoteResetAsync(AccountsDb db, UserRow row, Caller? by, DateTimeOffset now)
+    {
+        if (row is { Type: UserType.OriginatorAdmin or UserType.Investor, Status: not UserStatus.Invited })
+        {
+            row.ResetBy = (by?.User ?? ActorId.System).Value;
+            row.ResetAt = now;
+        }
+        return NoteAsync(db, row, by?.Role == Role.OriginatorAdmin ? by.User : null, now);
     }
 
     public static ImmutableArray<ActorId> SetUpBy(UserRow? row) =>
         row?.SetUpBy is { Length: > 0 } ids ? [.. ids.Split(' ').Select(id => new ActorId(id))] : [];
+
+    public static ImmutableArray<SetUpPeriod> PeriodsIn(string? json) =>
+        json is null ? [] : JsonSerializer.Deserialize<ImmutableArray<SetUpPeriod>>(json, Wire);
+
+    private static AdminAccount AccountOf(UserRow row) =>
+        new(new(row.Id), SetUpBy(row)) { SetUpAt = row.SetUpAt, Former = PeriodsIn(row.FormerSetUps) };
+
+    private static void Keep(UserRow row, AdminAccount account)
+    {
+        row.SetUpBy = string.Join(' ', account.SetUpBy.Select(one => one.Value));
+        row.SetUpAt = account.SetUpAt;
+        row.FormerSetUps = account.Former.IsEmpty ? null : JsonSerializer.Serialize(account.Former, Wire);
+    }
+
+    /// <summary>When the account was last invited, reset or confirmed.</summary>
+    private static DateTimeOffset LastVouchedAt(UserRow row) =>
+        PeriodsIn(row.FormerSetUps).Select(period => period.Until).Append(row.ResetAt ?? row.CreatedAt).Max();
 
     // Operators invite each other, so such an admin may be behind every operator's account, also after leaving.
     private static async Task<List<AdminAccount>> OperatorsAsync(AccountsDb db, string tenant) =>
@@ -90,5 +138,7 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
         db.Users.Where(row => row.TenantId == tenant && row.Type == UserType.OriginatorAdmin);
 
     private static async Task<AdminAccount> FindAsync(AccountsDb db, ActorId id) =>
-        new(id, SetUpBy(await db.Users.FindAsync(id.Value)));
+        await db.Users.FindAsync(id.Value) is { } row ? AccountOf(row) : new(id, []);
+
+    private static readonly JsonSerializerOptions Wire = WireTypes.JsonOptions();
 }

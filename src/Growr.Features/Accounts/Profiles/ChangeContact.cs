@@ -20,7 +20,7 @@ internal sealed record ChangeContact(ActorId UserId, string Contact, string Otp)
         var (found, contact) = await call.NewContactAsync(UserId, Contact);
         call.RequireReleaseFor(found.Type);
         var user = await call.EndingSessionsAsync(await call.Get<ContactChanges>().ChangeAsync(
-            found, contact, Input.Code(Otp), call.Command, call.AsAdmin()));
+            found, contact, Input.Code(Otp), call.Command, call.Caller));
         await call.TellAdminsAsync(Notice.AdminMoved, user);
         return user;
     }

@@ -54,7 +54,7 @@ internal sealed class ContactChanges(AccountsStore store, AccountKeys keys, User
     /// <summary>Takes the code, and with it the new contact. All sessions end, accounts elsewhere open this one no more, and what a new PIN does not open for a day stays shut as long.</summary>
     /// <returns>Who it is, and the sessions to be ended; the same for a repeated command. DUPLICATE when somebody else is known by that contact.</returns>
     public async Task<Answer<(User User, IReadOnlyList<EntityId> Ended)>> ChangeAsync(
-        User user, Contact contact, string code, CommandId command, ActorId? admin = null)
+        User user, Contact contact, string code, CommandId command, Caller? by = null)
     {
         // Where the node sends no messages whoever asks sees the code himself, and could ask for many contacts whether somebody has them.
         var (door, known) = (CodeDoor(user), keys.Lookup("known contacts", user.Tenant.Value));
@@ -83,7 +83,7 @@ internal sealed class ContactChanges(AccountsStore store, AccountKeys keys, User
             // Only who has a password is sent a code for another one.
             row.SecretHash ??=
                 await users.HashAsync(user.Tenant, row.Id, RandomNumberGenerator.GetHexString(SecretLength));
-            await AdminAccounts.NoteAsync(db, row, admin);
+            await AdminAccounts.NoteResetAsync(db, row, by, now);
             row.Version++;
             return new Answer<(User, IReadOnlyList<EntityId>)>.Granted((users.Shown(row), await Logins.EndAllAsync(db, row.Id, SessionEnd.ContactChanged, now)));
         }));

@@ -15,20 +15,20 @@ internal sealed class PasswordCodes(
 {
     /// <param name="user">The person who forgot the password.</param>
     /// <param name="command">A repeat gets the same code while that is stored, and never stores it again.</param>
-    /// <param name="admin">The maker; null for an operator.</param>
-    public async Task<Answer<PasswordReset>> MakeAsync(User user, CommandId command, ActorId? admin)
+    /// <param name="maker">An admin or an operator.</param>
+    public async Task<Answer<PasswordReset>> MakeAsync(User user, CommandId command, Caller maker)
     {
         if (UserLifecycle.After(user.Status, UserStep.ResetPassword) is null)
             return UserLifecycle.Impossible(user.Status, UserStep.ResetPassword);
         if (await store.DoAsync(db => commands.HasAsync(db, command, "password code", user.Id.Value)))
-            return await StoreAsync(user, command, admin);
+            return await StoreAsync(user, command, maker);
         var limit = users.Door("reset", Contact.Stored(user.Email!));
-        var made = await limits.CountAsync(limit, LockPolicy.Resend, () => StoreAsync(user, command, admin));
+        var made = await limits.CountAsync(limit, LockPolicy.Resend, () => StoreAsync(user, command, maker));
         outbox.Wake();
         return made;
     }
 
-    private Task<Answer<PasswordReset>> StoreAsync(User user, CommandId command, ActorId? admin) =>
+    private Task<Answer<PasswordReset>> StoreAsync(User user, CommandId command, Caller maker) =>
         store.DoAsync<Answer<PasswordReset>>(async db =>
         {
             var row = (await db.Users.FindAsync(user.Id.Value))!;
@@ -46,7 +46,7 @@ internal sealed class PasswordCodes(
                 row.InvitationHash = hash;
                 row.InvitationExpiresAt = clock.GetUtcNow() + lifetime;
                 row.Version++;
-                await AdminAccounts.NoteAsync(db, row, admin);
+                await AdminAccounts.NoteResetAsync(db, row, maker, clock.GetUtcNow());
                 if (channel is { } mail)
                     await outbox.AddAsync(db, row, mail, user.Tenant, command);
             }

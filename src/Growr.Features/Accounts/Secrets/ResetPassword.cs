@@ -24,9 +24,12 @@ internal sealed record ResetPassword(ActorId UserId) : Command<PasswordReset>
         if (IsBeyondAdmins(user)
             && await call.Get<UserAccounts>().FindAsync(call.User) is { Type: UserType.OriginatorAdmin })
             throw new RefusedError(Codes.Forbidden, "Only an operator who is not an admin can make this code.");
+        if (!UserLifecycle.IsMember(user.Type) && await call.Get<Operators>().MayBeAdminsAsync(call.User))
+            throw new RefusedError(Codes.Forbidden, "The admin who set up this node may be behind your account. Run "
+                + "growr operator recover on the node's machine to register a separate operator.");
         // An older release would confirm the account, and leave the code valid.
         call.Node.Release.Require(Releases.Fifth);
-        var reset = (await call.Get<PasswordCodes>().MakeAsync(user, call.Command, call.AsAdmin())).OrThrow();
+        var reset = (await call.Get<PasswordCodes>().MakeAsync(user, call.Command, call.Caller)).OrThrow();
         await call.TellAdminsAsync(Notice.AdminPasswordCode, user);
         return reset;
     }

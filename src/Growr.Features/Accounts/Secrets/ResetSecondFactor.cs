@@ -19,7 +19,7 @@ internal sealed record ResetSecondFactor(ActorId UserId) : Command<User>
         call.RequireMayOpen(found);
         call.RequireReleaseFor(found.Type);
         var user = await call.EndingSessionsAsync(
-            await call.Get<SecondFactors>().TakeAwayAsync(UserId, call.Command, call.AsAdmin()));
+            await call.Get<SecondFactors>().TakeAwayAsync(UserId, call.Command, call.Caller));
         await call.TellAdminsAsync(Notice.AdminReset, user);
         return user;
     }

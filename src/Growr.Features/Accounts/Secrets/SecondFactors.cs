@@ -83,22 +83,24 @@ internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserA
     /// <summary>Somebody lost the authenticator and the recovery codes: signing in takes the password alone, until he sets up another one. Who may say so is decided before.</summary>
     /// <returns>Who it is, and the sessions to be ended; the same for a repeated command.</returns>
     public async Task<Answer<(User User, IReadOnlyList<EntityId> Ended)>> TakeAwayAsync(
-        ActorId user, CommandId command, ActorId? admin = null)
+        ActorId user, CommandId command, Caller? by = null)
     {
-        var taken = await TakeAwayOnceAsync(user, command, admin);
+        var taken = await TakeAwayOnceAsync(user, command, by);
         // Wrong codes of the one that is gone may have shut it.
         if (taken is Answer<(User, IReadOnlyList<EntityId>)>.Granted) await doors.ForgiveAsync(users.SecondFactorDoor(user));
         return taken;
     }
 
-    private Task<Answer<(User User, IReadOnlyList<EntityId> Ended)>> TakeAwayOnceAsync(ActorId user, CommandId command, ActorId? admin) => store.DoAsync<Answer<(User, IReadOnlyList<EntityId>)>>(async db =>
+    private Task<Answer<(User User, IReadOnlyList<EntityId> Ended)>> TakeAwayOnceAsync(
+        ActorId user, CommandId command, Caller? by) =>
+        store.DoAsync<Answer<(User, IReadOnlyList<EntityId>)>>(async db =>
     {
         if (await db.Users.FindAsync(user.Value) is not { } row) return new Refusal(Codes.NotFound, "No such user.");
         var taken = await commands.TakeAsync(db, command, "take second factor away", user.Value);
         if (taken is Answer<bool>.Refused reused) return reused.Refusal;
         if (taken is Answer<bool>.Granted { Value: true }) return new Answer<(User, IReadOnlyList<EntityId>)>.Granted((users.Shown(row), await Logins.EndedAsync(db, row.Id, SessionEnd.SecondFactorChanged)));
         (row.TotpSecret, row.TotpPending) = (null, null);
-        await AdminAccounts.NoteAsync(db, row, admin);
+        await AdminAccounts.NoteResetAsync(db, row, by, clock.GetUtcNow());
         row.Version++;
         db.RecoveryCodes.RemoveRange(await db.RecoveryCodes.Where(old => old.UserId == row.Id).ToListAsync());
         return new Answer<(User, IReadOnlyList<EntityId>)>.Granted((users.Shown(row), await Logins.EndAllAsync(db, row.Id, SessionEnd.SecondFactorChanged, clock.GetUtcNow())));

@@ -1,5 +1,6 @@
 using Growr.Actors.Marketplace.Remote;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 
@@ -15,7 +16,10 @@ internal sealed class FundProposals(AccountsStore store, RemoteIntents intents, 
     public async Task<RemoteIntentView> StepAsync(Call call, RemoteDeal deal, IRemoteIntentCommand step, Wish wish)
     {
         if (!call.Caller.IsOfFund)
+        {
+            await call.RequireNoResetAsync(organization: null);
             return await call.StepAsync(deal, step);
+        }
         var rule = wish.Action == RemoteAction.ChangeDetails
             ? ApprovalRule.ChangingAccount
             : ApprovalRule.SigningInvestment;
@@ -83,6 +87,8 @@ internal sealed class ProposalRow
     public string Wish { get; set; } = "";
 
     public string By { get; set; } = "";
+
+    public DateTimeOffset? ProposedAt { get; set; }
 
     public string Command { get; set; } = "";
 

@@ -32,7 +32,7 @@ internal class FundProposalKind(ApprovalRule rule) : ProposalKind<string>(rule)
 {
     public override async Task<Proposal<string>?> ReadAsync(AccountsDb db, Call call, string subject) =>
         await db.Proposals.FindAsync(subject) is { IsOpen: true } row
-            ? new(subject, row.Wish, new(row.By), Id: row.Command)
+            ? new(subject, row.Wish, new(row.By), row.ProposedAt ?? default, row.Command)
             : null;
 
     public override async Task WriteAsync(AccountsDb db, Call call, Proposal<string> proposal)
@@ -41,6 +41,7 @@ internal class FundProposalKind(ApprovalRule rule) : ProposalKind<string>(rule)
             ?? db.Proposals.Add(new() { IntentId = proposal.Subject, TenantId = call.Tenant.Value }).Entity;
         row.Wish = proposal.Change;
         row.By = proposal.By.Value;
+        row.ProposedAt = proposal.At;
         row.Command = proposal.Id ?? call.Command.Value;
         row.IsOpen = true;
     }

@@ -50,8 +50,13 @@ internal sealed record SendPayouts(ImmutableArray<PaymentKey> Keys, int? FeeRate
             || waiting.Exists(one => one.Row.Provider != rail.Kind.Name)
             || stored.Exists(one => one.Row.Provider != rail.Kind.Name || one.View.Drafts[^1].Wallet != wallet.Number))
             throw RefusedError.Invalid("keys", "Only payouts from the same Bitcoin wallet can be sent together.");
-        foreach (var first in waiting.Select(one => one.EnteredBy).Distinct())
-            await call.Get<Approvals>().RequireAsync(call, ApprovalRule.SendingPayout, first);
+        var approvals = call.Get<Approvals>();
+        foreach (var first in waiting.Select(one => one.Entry).DistinctBy(entry => entry.By))
+            await approvals.RequireAsync(call, ApprovalRule.SendingPayout, first);
+        // One admin's orders may date from both before and after the confirmation of that account.
+        foreach (var one in waiting)
+            if (await approvals.RefusalAsync(call, ApprovalRule.SendingPayout, one.Entry) is { } refusal)
+                throw new RefusedError(refusal);
         foreach (var one in waiting)
             await NamingAsync(new(one.Row.Key), one.RequireFreeAsync(call));
         var drafts = await call.Get<PayoutDrafts>().NextAsync(wallet, stored, waiting, raisesFee: false, FeeRate);

@@ -11,10 +11,16 @@ internal sealed class SpendDismissalProposal(SpendRow spend) : ProposalKind<stri
         ChangeAsync(db, row => row.State = SpendState.Dismissed);
 
     public override async Task<Proposal<string>?> ReadAsync(AccountsDb db, Call call, string subject) =>
-        (await RowAsync(db)).DismissedBy is { } admin ? new(subject, spend.Proof, new(admin)) : null;
+        await RowAsync(db) is { DismissedBy: { } admin } row
+            ? new(subject, spend.Proof, new(admin), row.DismissedAt ?? default)
+            : null;
 
     public override Task WriteAsync(AccountsDb db, Call call, Proposal<string> proposal) =>
-        ChangeAsync(db, row => row.DismissedBy = proposal.By.Value);
+        ChangeAsync(db, row =>
+        {
+            row.DismissedBy = proposal.By.Value;
+            row.DismissedAt = proposal.At;
+        });
 
     public override Task RemoveAsync(AccountsDb db, Call call, string subject) =>
         ChangeAsync(db, row => row.DismissedBy = null);

@@ -66,6 +66,7 @@ internal sealed class SpendRow
 
     /// <summary>The first admin who wants it dismissed.</summary>
     public string? DismissedBy { get; set; }
+    public DateTimeOffset? DismissedAt { get; set; }
 
     /// <summary>A <see cref="BookedFee"/> as JSON; null while the accounts have none for it.</summary>
     public string? Fee { get; set; }

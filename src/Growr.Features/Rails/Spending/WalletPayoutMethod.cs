@@ -29,10 +29,12 @@ internal sealed class WalletPayoutMethod : IPayoutMethod
             var spend = spends.Where(one => IsNamed(one.Proof) || IsNamed(SpendMatching.TransactionOf(one.Proof)))
                 .MaxBy(one => (one.IsToTarget, one.IsFree));
             var paid = spend is null ? receipt : receipt! with { Proof = spend.Proof };
-            var first = payout.View.Proposal is { } said && said.Proof == paid?.Proof ? said.By : (ActorId?)null;
+            var first = payout.View.Proposal is { } said && said.Proof == paid?.Proof
+                ? FirstAct.Last<WalletPayoutEvents.Proposed>(said.By, payout.Id)
+                : null;
             var approved = await call.Get<Approvals>()
                 .AgreeAsync(call, ApprovalRule.SettlingPayout, first, payout.View.Order.LoanKey);
-            var isGone = approved == Approved.NotYet && first is not null && first != call.User;
+            var isGone = approved == Approved.NotYet && first is not null && first.By != call.User;
             var judge = new WalletPayoutCommands.Judge(payout.Id, call.Command, call.User, paid, spend,
                 SpendMatching.Find(payout.View, spends).IsVoid, isGone);
             return judge with { IsAlone = approved == Approved.Alone };

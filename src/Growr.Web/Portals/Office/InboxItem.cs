@@ -1,3 +1,5 @@
+using Growr.Features.Accounts;
+
 namespace Growr.Web.Portals.Office;
 
 /// <summary>Something that one person has asked for, and that a second one must confirm.</summary>
@@ -21,6 +23,9 @@ internal sealed record InboxDetails(string What, string? Reason, params IReadOnl
 {
     /// <summary>Set for a proposal that is confirmed or rejected in the inbox itself.</summary>
     public string? ProposalId { get; init; }
+
+    /// <summary>Of an asker whom the office cannot look up.</summary>
+    public AccessReset? Reset { get; init; }
 }
 
 internal sealed record AmountChange(string Label, Money? Before, Money? After)

@@ -42,17 +42,21 @@ internal sealed class InboxItems(Visit visit, IReadOnlyList<LendingFigures> figu
     /// <summary>Adds a task that needs no second person.</summary>
     public void Add(string title, string path) => Tasks.Add(new(title, path));
 
-    public Task AddAsync(ApprovalRule rule, ActorId by, string title, string path, InboxDetails details) =>
-        AddAsync(rule, by, title, path, () => Task.FromResult(details));
+    public Task AddAsync(
+        ApprovalRule rule, ActorId by, string title, string path, InboxDetails details, DateTimeOffset? at = null) =>
+        AddAsync(rule, by, title, path, () => Task.FromResult(details), at);
 
     /// <summary>Adds a proposal. Its rule says whether the admin who looks can confirm it.</summary>
     public async Task AddAsync(
-        ApprovalRule rule, ActorId by, string title, string path, Func<Task<InboxDetails>> details)
+        ApprovalRule rule, ActorId by, string title, string path, Func<Task<InboxDetails>> details,
+        DateTimeOffset? at = null)
     {
-        var needed = rule.Under(Visit.Organization!.ApprovalPolicy);
+        var needed = rule.Under(Visit.Organization!.ApprovalPolicy, Visit.Organization.HasAccountChecks);
         var first = needed == Approvers.TwoPersons ? await Visit.AskAsync(new GetUser(by)) : null;
-        var refusal =
-            ApprovalRule.RefusalOf(needed, new(by, first?.SetUpBy ?? []), new(Visit.Me!.Id, Visit.Me.SetUpBy));
+        // LIMIT: a proposal without its time is also listed for an admin who could sign in to its account back then.
+        // That admin is refused on confirming it.
+        var refusal = ApprovalRule.RefusalOf(
+            needed, first?.AsAdmin() ?? new(by, []), ActTime.At(at ?? Visit.Now), Visit.Me!.AsAdmin());
         Found.Add(new(title, path, by, refusal is null) { Details = details });
     }
 

@@ -17,8 +17,11 @@ internal sealed class AccountRequests : IFeature
             var title = T["{0} asks for repayments to another account", intent.Investor];
             var path = $"office/projects/{intent.ProjectKey}/investors";
             var details = new InboxDetails(
-                T["Check it with somebody you know there, by a phone number that you already had."], null);
-            if (intent.NewAccount!.CheckedBy is { } first)
+                T["Check it with somebody you know there, by a phone number that you already had."], null)
+            {
+                Reset = intent.NewAccount!.Reset,
+            };
+            if (intent.NewAccount.CheckedBy is { } first)
                 await inbox.AddAsync(ApprovalRule.ConfirmingAccount, first, title, path, details);
             else
                 inbox.Found.Add(new(title, path, visit.Caller.User, IsForMe: true)

@@ -16,7 +16,7 @@ internal sealed class MonthRequests : IFeature
         foreach (var one in await visit.AskAsync(new ListMonthsToConfirm()))
             await inbox.AddAsync(ApprovalRule.ClosingMonth, one.ProposedBy,
                 T["{0} is to be closed", T.MonthOfYear(one.Month)], $"office/month?month={one.Month:yyyy-MM}",
-                new InboxDetails(T["Once it is closed, its figures never change."], null));
+                new InboxDetails(T["Once it is closed, its figures never change."], null), one.ProposedAt);
         if (await visit.AskAsync(new GetProvisionProposal()) is { } table)
             await inbox.AddAsync(ApprovalRule.SettingProvisions, table.ProposedBy, T["Other provisions are proposed"],
                 "office/month#provisions",

@@ -39,7 +39,7 @@ internal sealed class PaymentRequests : IFeature
         var waiting = await visit.AskAsync(new ListPayments(Waiting: true, NeedsChecker: true) { First = PaymentsMax });
         inbox.HasMore |=
             inbox.Figures.Sum(one => one.WaitingForSecondPerson - one.ProposedChanges.Length) > waiting.Edges.Length;
-        foreach (var (key, facts) in waiting.Items().Select(one => (one.Key, one.Facts)))
+        foreach (var (key, facts, addedAt) in waiting.Items().Select(one => (one.Key, one.Facts, one.AddedAt)))
         {
             // One that was handed to a provider has had its second person.
             if (facts.Rail is not (PaymentRail.Cash or PaymentRail.Bank)
@@ -48,7 +48,7 @@ internal sealed class PaymentRequests : IFeature
             if (await inbox.RowAsync(facts.LoanKey) is { } row)
                 await inbox.AddAsync(Confirmation.RuleOf(facts), facts.By,
                     $"{T.Name(facts.Direction)}: {row.Borrower}", $"office/loans/{facts.LoanKey}",
-                    new InboxDetails(Described(T, facts), null, Moved(T, row.Loan, facts)));
+                    new InboxDetails(Described(T, facts), null, Moved(T, row.Loan, facts)), addedAt);
         }
     }
 

@@ -14,7 +14,7 @@ internal sealed class ProposalRequests : IFeature
         var kinds = inbox.Visit.Added<IInboxProposalKind>().ToDictionary(kind => kind.Rule.Name);
         foreach (var proposal in inbox.Some(await inbox.Visit.AskAsync(new ListProposals { First = ShownMax })))
             await inbox.AddAsync(kinds[proposal.Decision].Rule, proposal.By, proposal.Title, InboxItems.Path,
-                new InboxDetails(proposal.Description, proposal.Reason) { ProposalId = proposal.Id });
+                new InboxDetails(proposal.Description, proposal.Reason) { ProposalId = proposal.Id }, proposal.At);
     }
 
     // All kinds share this list, and no other page shows it.
