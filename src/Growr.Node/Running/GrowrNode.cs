@@ -236,7 +236,7 @@ public sealed class GrowrNode : IAsyncDisposable
         try
         {
             var hasWitnesses = settings.Find<NetworkSettings>()?.Witnesses is [_, ..];
-            if (hasWitnesses && node.Organizations.Any()) folder.PauseForWitnesses(newest);
+            if (hasWitnesses && node.Organizations.Any()) folder.PauseForWitnesses(newest, settings.Member);
             else if (folder.Pause is null) folder.EndPause();
             node.Get<DateCheck>().Begin();
             node.Tenancy.Deletions.Load();

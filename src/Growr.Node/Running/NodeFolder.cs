@@ -165,13 +165,13 @@ public sealed class NodeFolder : IDisposable
 
     /// <summary>
     /// Any folder or database may be an old copy, so public books take nothing new until the witnesses have answered.
-    /// The offset is stored, or the next start would publish what has waited.
+    /// The offset is stored, or the next start would publish what has waited. A cluster asks only at a cold start.
     /// </summary>
-    internal void PauseForWitnesses(long newest)
+    internal void PauseForWitnesses(long newest, MemberSettings? member)
     {
         if (Pause is not null) return;
-        Pause = Homes is null ? PauseFrom(newest) : SharedStart.Join(Journal, newest);
-        IsStartPause = true;
+        Pause = member is null ? PauseFrom(newest) : SharedStart.Join(Journal, member.Name, newest);
+        IsStartPause = Pause is not null;
     }
 
     private PublicationPause? PauseFrom(long newest)

@@ -14,7 +14,8 @@ namespace Growr.Features.Network.Recovery;
 
 /// <summary>
 /// Ends the pause of the public books when all witnesses have answered, or the hour is over. After a restore, at least
-/// one must have answered. If one holds more, the pause stays. Each member of a cluster asks for itself.
+/// one must have answered. If one holds more, the pause stays. Each member of a cluster asks for itself, and after a
+/// cold start the first to finish ends the wait for all.
 /// </summary>
 internal sealed class RestoreCheck(
     GrowrNode node, OwnNetwork network, Visits visits, Heads heads, ILogger<RestoreCheck> log)
@@ -43,11 +44,13 @@ internal sealed class RestoreCheck(
             _answered[witness] = true;
         var (waited, hour) = (Clock.GetElapsedTime(_beganAt), Node.Settings.PauseAfterRestore);
         var isLate = waited >= hour;
+        var isOver = Node.Homes is not null && Node.Folder.IsStartPause && SharedStart.IsOver(Node.Folder.Journal);
         lock (_answered)
         {
             var isAnswered = Network.Settings.Witnesses.All(_answered.ContainsKey) || (isLate && !_answered.IsEmpty);
             if (_loss is { } loss) Remind(loss);
-            else if (Node.IsRestored ? isAnswered && HaveReadersCome : isAnswered || isLate) Node.Folder.EndPause();
+            else if (Node.IsRestored ? isAnswered && HaveReadersCome : isAnswered || isLate || isOver)
+                Node.Folder.EndPause();
             else if (!isAnswered && isLate) Remind(Silence);
         }
         // A witness that starts at the same time as we do must not cost a whole round.
