@@ -44,7 +44,7 @@ public enum ContractWording
     /// <summary>It names a text that this node knows, but has other words or facts.</summary>
     Differs,
 
-    /// <summary>This node does not know its text, which may be of a later release, or cannot read its letters.
-    /// </summary>
+    /// <summary>This node does not know its text, which may be of a later release, or cannot read its letters. Or it is
+    /// the standard text, but a party has another name in it than now.</summary>
     Unchecked,
 }

@@ -16,8 +16,9 @@ internal sealed partial class PrintedText(byte[] pdf)
             .Where(piece => piece.Size != PageNumberSize),
     ];
 
-    /// <summary>Whether it has letters of an embedded font, which are not read.</summary>
-    public bool HasOtherLetters => _pieces.Exists(piece => piece.Text == Unread);
+    /// <summary>Whether it has letters of an embedded font, which are not read, or the codes of letters.</summary>
+    public bool HasOtherLetters =>
+        _pieces.Exists(piece => piece.Text == Unread || piece.Text.Contains("[U+", StringComparison.Ordinal));
 
     /// <summary>All text in one line.</summary>
     public string All => field ??= string.Join(' ', _pieces.Select(piece => piece.Text));
@@ -46,7 +47,7 @@ internal sealed partial class PrintedText(byte[] pdf)
             ? _pieces.Skip(place + 1)
             : null;
 
-    private static string? Readable(string text) => text.Contains(Unread, StringComparison.Ordinal) ? null : text;
+    public static string? Readable(string text) => text.Contains(Unread, StringComparison.Ordinal) ? null : text;
 
     private static Piece PieceOf(Match shown)
     {

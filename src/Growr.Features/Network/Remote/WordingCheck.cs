@@ -15,7 +15,8 @@ namespace Growr.Features.Network.Remote;
 /// <summary>
 /// Writes an offered contract again, and compares the bytes. Parties, amount, rate, tranche and due days come from what
 /// the lender has signed elsewhere. What it never states is read from the contract: the place to pay, the dates, the
-/// contact, and the project's name and further terms, which statements have without phone numbers.
+/// contact, and the project's name and further terms, which statements have without phone numbers. A party may
+/// have been renamed since, so a contract that differs only in their names is not called different.
 /// </summary>
 internal static partial class WordingCheck
 {
@@ -33,21 +34,28 @@ internal static partial class WordingCheck
             return ContractWording.Unchecked;
         // A lender before release 1.3.0 names no company.
         var creditor = printed.All.Contains(OfCompany, StringComparison.Ordinal) ? company : null;
-        return TryWrite(version, printed, offer, lender, creditor) is { } written && written.AsSpan().SequenceEqual(pdf)
-            ? ContractWording.Standard
-            : printed.HasOtherLetters ? ContractWording.Unchecked : ContractWording.Differs;
+        var stated = TakerOf(lender, offer.Currency, printed);
+        if (IsWrittenFor(stated, creditor))
+            return ContractWording.Standard;
+        return printed.HasOtherLetters || IsWrittenFor(AsPrinted(stated, printed), AsPrinted(creditor, printed))
+            ? ContractWording.Unchecked
+            : ContractWording.Differs;
+
+        bool IsWrittenFor(Organization taker, Creditor? giver) => LetterMarks.Any(mark =>
+            TryWrite(version, printed, offer, taker with { HelpContact = mark + taker.HelpContact }, giver)
+                is { } written && written.AsSpan().SequenceEqual(pdf));
     }
 
     /// <returns>Null if no contract can have these facts.</returns>
     private static byte[]? TryWrite(
-        int version, PrintedText printed, Statement offer, OrganizationManifest lender, Creditor? creditor)
+        int version, PrintedText printed, Statement offer, Organization taker, Creditor? creditor)
     {
         try
         {
             var intent = offer.Current();
             var row = JsonObject.Create(offer.Project)!;
             var sources = ListedProject.Of(row).Sources
-                .Zip(row["funding"]?.AsArray() ?? [], (listed, stated) => SourceOf(listed, stated!)).ToList();
+                .Zip(row["funding"]?.AsArray() ?? [], (listed, stated) => SourceOf(listed, stated!));
             var source = AsPrinted(sources.Single(one => one.Id == intent.SourceId), printed);
             var isSenior = source.Tranche == Tranche.Senior;
             if (isSenior && PlainInvestorContract.SharesByTime(version))
@@ -61,9 +69,9 @@ internal static partial class WordingCheck
             };
             var project = new ProjectView(
                 offer.ProjectKey, ProjectStatus.Activated, ActorId.System, OfferOf(row, offer, printed), 0,
-                [.. sources.Select(one => new FundingSourceView(one, FundingStatus.Active, null))],
+                [new(source with { LeverageFactor = LeverageOfExample(printed) }, FundingStatus.Active, null)],
                 Money.Zero(offer.Currency), 0, 0);
-            return contract.Write(TakerOf(lender, offer.Currency, printed), lender.Did, project, source).Content;
+            return contract.Write(taker, offer.Organization, project, source).Content;
         }
         catch (Exception wrong) when (wrong
             is FormatException or InvalidOperationException or JsonException or ArgumentException or OverflowException)
@@ -89,10 +97,10 @@ internal static partial class WordingCheck
     {
         var none = Money.Zero(offer.Currency);
         var lastOn = DayOf(LastDay().Match(printed.All).Groups[1].Value);
-        var name = printed.Row("Project")?.Replace($" ({offer.ProjectKey})", "", StringComparison.Ordinal);
+        var name = Opening().Match(printed.All).Groups["project"].Value;
         return new()
         {
-            Name = Short(name) ?? offer.ProjectName,
+            Name = PrintedText.Readable(name) ?? offer.ProjectName,
             StartDate = lastOn,
             EndDate = lastOn,
             Amount = none,
@@ -143,6 +151,35 @@ internal static partial class WordingCheck
         };
     }
 
+    private static Organization AsPrinted(Organization lender, PrintedText printed)
+    {
+        var legalName = Opening().Match(printed.All).Groups["lender"].Value;
+        var row = Party().Match(printed.Row("Organization") ?? "");
+        var both = row.Groups["name"].Value;
+        return both.StartsWith($"{legalName} (", StringComparison.Ordinal) && both.EndsWith(')')
+            ? lender with
+            {
+                LegalName = legalName,
+                Name = both[(legalName.Length + 2)..^1],
+                Country = row.Groups["country"].Value,
+            }
+            : lender;
+    }
+
+    // The account for repayments is never taken from the contract.
+    private static Creditor? AsPrinted(Creditor? company, PrintedText printed) =>
+        company is not null && Party().Match(printed.Row("Investor") ?? "") is { Success: true } row
+            ? new(row.Groups["name"].Value, Short(printed.Row("Registration number")), row.Groups["country"].Value,
+                company.Account)
+            : company;
+
+    // The example of a junior contract is by the sources of that day, and the project may have gained others since.
+    private static FactorE4 LeverageOfExample(PrintedText printed)
+    {
+        var junior = long.Parse(Example().Match(printed.All).Groups[1].Value, CultureInfo.InvariantCulture);
+        return new(junior == 0 ? 1_000 * FactorOne : (1_000 - junior) * FactorOne / junior);
+    }
+
     private static DateOnly DayOf(string? text) =>
         DateOnly.ParseExact(text ?? "", "d MMMM yyyy", CultureInfo.InvariantCulture);
 
@@ -158,6 +195,20 @@ internal static partial class WordingCheck
     [GeneratedRegex("If no money has reached us by ([^,]{1,20}),")]
     private static partial Regex LastDay();
 
+    [GeneratedRegex(@"^Investor contract You, the investor, give money to (?<lender>.{1,400}?) \(""we""\) "
+        + @"for the project (?<project>.{1,400}?)\. We lend it")]
+    private static partial Regex Opening();
+
+    [GeneratedRegex(@"^(?<name>.{1,800}), (?<country>[A-Z]{2})\z")]
+    private static partial Regex Party();
+
+    [GeneratedRegex("from the project, ([0-9]{1,3}) of junior and ")]
+    private static partial Regex Example();
+
+    // A letter that is not printed as typed, such as an emoji, changes how all lines break. So does this invisible one.
+    private static readonly string[] LetterMarks = ["", "\u200B"];
+
+    private const long FactorOne = 10_000;
     private const string OfCompany = "You invest as this company.";
     private const int TermsCharsMax = 2_200;
 }

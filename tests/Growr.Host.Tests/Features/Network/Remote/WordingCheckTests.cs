@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
@@ -89,13 +90,56 @@ public sealed class WordingCheckTests
             Check(pdf, offer with { Terms = Terms with { CureDays = 10 } }),
             Check(pdf, offer with { Intents = [offer.Intents[0] with { Amount = DocumentSamples.Shillings(1) }] }),
             Check(pdf, offer with { Intents = [offer.Intents[0] with { SourceId = "other" }] }),
-            Check(pdf, offer, Ahero with { LegalName = "Ahero Holdings" }),
             Check(DocumentSamples.Contract(Senior, Newest, creditor: Heron with { Account = "666" }).Content, offer),
             Check(DocumentSamples.Contract(Senior, 6).Content, offer with { Terms = null }),
         ];
 
         Assert.Equal(ContractWording.Standard, Check(pdf, offer));
         Assert.Equal(Enumerable.Repeat(ContractWording.Differs, found.Length), found);
+    }
+
+    [Fact]
+    public void A_party_with_another_name_than_now_leaves_the_standard_text_unchecked_and_hides_no_other_account()
+    {
+        var before = Heron with { LegalName = "Egret, Ltd", RegistrationNumber = null, Country = "BE" };
+        ContractWording[] found =
+        [
+            Named(Ahero with { LegalName = "Ahero (Old) Ltd", Country = "UG" }, Heron),
+            Named(Ahero with { Name = "Ahero " }, Heron),
+            Named(Ahero, before),
+        ];
+
+        Assert.Equal(Enumerable.Repeat(ContractWording.Unchecked, found.Length), found);
+        Assert.Equal(ContractWording.Differs, Named(Ahero, before with { Account = "666" }));
+
+        static ContractWording Named(Organization lender, Creditor fund) =>
+            Check(DocumentSamples.Contract(Senior, Newest, lender, creditor: fund).Content, Offer(Senior));
+    }
+
+    [Theory]
+    [InlineData("Goats ")]
+    [InlineData("Cafe\u0301")]
+    public void A_name_that_is_not_printed_as_it_was_typed_is_recognized(string project)
+    {
+        var source = Senior with { Terms = string.Concat(Enumerable.Repeat("Réglé à l'été. ", 40)) };
+        var pdf = DocumentSamples.Contract(source, Newest, project: project).Content;
+
+        Assert.Equal(ContractWording.Standard, Check(pdf, Offer(source, project)));
+    }
+
+    [Fact]
+    public void The_example_of_a_junior_contract_may_be_by_other_sources_than_are_stated_now()
+    {
+        var junior = Senior with { Tranche = Tranche.Junior };
+        var pdf = DocumentSamples.Contract(junior, PlainInvestorContract.CostsByTimeVersion).Content;
+        var offer = Offer(junior);
+        var row = JsonObject.Create(offer.Project)!;
+        var added = JsonObject.Create(Offer(Senior with { Id = "added" }).Project)!["funding"]![0]!.DeepClone();
+        added["leverageFactor"] = "4";
+        row["funding"]!.AsArray().Add(added);
+
+        Assert.Equal(
+            ContractWording.Standard, Check(pdf, offer with { Project = JsonSerializer.SerializeToElement(row) }));
     }
 
     [Fact]
