@@ -14,7 +14,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
     public static readonly ApprovalRule
         SendingPayout = new(Approvers.TwoPersons) { IfGone = OrdererIsGone },
         // The money has left already, so it must be recorded whatever has become of the first admin.
-        RecordingPayout = new(Approvers.TwoAccounts) { IfGone = null, IsChecked = true },
+        RecordingPayout = new(Approvers.TwoAccounts) { IfGone = null, IsSafeguarded = true },
         SettlingPayout = new(Approvers.TwoPersons),
         DismissingSpend = new(Approvers.TwoPersons),
         ConnectingWallet = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
@@ -55,7 +55,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         StayingAtHost = new(Approvers.TwoPersons),
         SigningInvestment = new(Approvers.TwoPersons),
         ChangingAccount = new(Approvers.TwoPersons),
-        EndingAccountChecks = new(Approvers.TwoPersons),
+        EndingSafeguards = new(Approvers.TwoPersons),
         RelaxingPolicy = new(Approvers.TwoPersons);
 
     public static Refusal OrdererIsGone => new(Codes.IllegalState,
@@ -70,16 +70,16 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
     /// <summary>The answer when the first admin has left or is blocked; null if the proposal still counts.</summary>
     public Refusal? IfGone { get; private init; } = ProposerIsGone;
 
-    /// <summary>True if the account checks make it take two persons under BASIC too.</summary>
-    private bool IsChecked { get; init; }
+    /// <summary>True if the extra safeguards make it take two persons under BASIC too.</summary>
+    private bool IsSafeguarded { get; init; }
 
     public Approvers Under(Organization organization) =>
-        Under(organization.ApprovalPolicy, organization.HasAccountChecks);
+        Under(organization.ApprovalPolicy, organization.HasSafeguards);
 
-    public Approvers Under(ApprovalPolicy policy, bool hasAccountChecks = false) => policy switch
+    public Approvers Under(ApprovalPolicy policy, bool hasSafeguards = false) => policy switch
     {
         ApprovalPolicy.Sole => Approvers.OneAdmin,
-        ApprovalPolicy.Basic when !(IsChecked && hasAccountChecks) => UnderBasic,
+        ApprovalPolicy.Basic when !(IsSafeguarded && hasSafeguards) => UnderBasic,
         _ => Approvers.TwoPersons,
     };
 

@@ -181,14 +181,14 @@ public sealed record Organization
     [Since(Releases.Fourth)]
     public ApprovalPolicy ApprovalPolicy { get; init; }
 
-    /// <summary>The setting with which BASIC checks accounts as the other policies always do.</summary>
+    /// <summary>The setting that gives BASIC the extra safeguards, which the other policies always have.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     [Since(Releases.Sixth)]
-    public bool HasAccountChecks { get; init; }
+    public bool HasSafeguards { get; init; }
 
-    /// <summary>Whether an account waits a day after somebody else has reset it.</summary>
+    /// <summary>Whether a reset account waits a day, and an agent above the limit of cash gets no code.</summary>
     [JsonIgnore]
-    public bool HoldsResetAccounts => HasAccountChecks || ApprovalPolicy != ApprovalPolicy.Basic;
+    public bool IsSafeguarded => ApprovalPolicy.IsSafeguarded(HasSafeguards);
 
     /// <summary>When the approval policy was last relaxed; null if it never was.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

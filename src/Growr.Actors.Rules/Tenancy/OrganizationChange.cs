@@ -49,10 +49,10 @@ public abstract record OrganizationChange
         /// <summary>A stricter policy counts at once, and a weaker one waits for a second person.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public PolicyRequest? Policy { get; init; }
 
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool BeginsAccountChecks { get; init; }
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool BeginsSafeguards { get; init; }
     }
 
-    public sealed record EndAccountChecks : OrganizationChange;
+    public sealed record EndSafeguards : OrganizationChange;
 
     /// <summary>Relaxes the policy as a request says, or begins the notice for that.</summary>
     public sealed record ConfirmPolicy(string Id) : OrganizationChange

@@ -96,9 +96,9 @@ public static class OrganizationRules
             AgentCashMax = update.AgentCashMax is { IsZero: true } ? null : update.AgentCashMax ?? before.AgentCashMax,
             AgreementLanguages =
                 update.AgreementLanguages is [] ? null : update.AgreementLanguages ?? before.AgreementLanguages,
-            HasAccountChecks = update.BeginsAccountChecks || before.HasAccountChecks,
+            HasSafeguards = update.BeginsSafeguards || before.HasSafeguards,
         },
-        OrganizationChange.EndAccountChecks => before with { HasAccountChecks = false },
+        OrganizationChange.EndSafeguards => before with { HasSafeguards = false },
         OrganizationChange.ConfirmPolicy confirm => before.Confirmed(confirm, now),
         OrganizationChange.RejectRequest reject => before.With(before.Request(reject.Id)!.AdminId, null),
         OrganizationChange.AnnounceAdmin announce => before.Announced(announce.Request, now),

@@ -14,6 +14,10 @@ public static class PolicyRules
     public static bool IsWeakerThan(this ApprovalPolicy one, ApprovalPolicy other) =>
         one != other && (one == ApprovalPolicy.Sole || other == ApprovalPolicy.Strict);
 
+    /// <summary>BASIC never promised the extra safeguards, so there they follow a setting.</summary>
+    public static bool IsSafeguarded(this ApprovalPolicy policy, bool hasSafeguards) =>
+        hasSafeguards || policy != ApprovalPolicy.Basic;
+
     public static PolicyRequest? Request(this Organization one, string id) =>
         one.PolicyRequests?.FirstOrDefault(request => request.Id == id);
 

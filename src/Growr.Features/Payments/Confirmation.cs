@@ -77,7 +77,7 @@ internal sealed record Confirmation(
             return await call.Get<Approvals>().RequireAsync(
                 call, RuleOf(facts), FirstAct.At(facts.Author(), payment.AddedAt), facts.LoanKey);
         // The admin who ordered it can give the borrower or an agent a new PIN, and confirm in their name.
-        if (call.Organization.HoldsResetAccounts
+        if (call.Organization.IsSafeguarded
             && (await call.Get<UserAccounts>().FindAsync(call.User))?.PinResetAt + PayoutHold.Length > call.Now)
             throw new RefusedError(Codes.Forbidden,
                 "Your PIN or number was reset recently. Give the code to a second admin, who can confirm it.");

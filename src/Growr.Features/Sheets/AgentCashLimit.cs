@@ -9,13 +9,10 @@ namespace Growr.Features.Sheets;
 /// </summary>
 internal sealed class AgentCashLimit(SheetIndex sheets) : ICashLimit
 {
-    /// <summary>Under BASIC, programs may rely on a limit that stops only sheets.</summary>
-    public static bool StopsCodes(ApprovalPolicy policy) => policy != ApprovalPolicy.Basic;
-
     public async Task RequireRoomAsync(Call call)
     {
         if (call.Caller.Role != Role.OriginatorAgent || call.Organization.AgentCashMax is not { } max
-            || !StopsCodes(call.Organization.ApprovalPolicy))
+            || !call.Organization.IsSafeguarded)
             return;
         // The office could not receive the agent's cash now, so a refusal would leave no way to record the payment.
         if (call.Node.Settings.Clock.IsInDoubt || await call.Books.StatesAsync() is null)

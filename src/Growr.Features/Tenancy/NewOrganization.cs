@@ -40,9 +40,10 @@ internal sealed record NewOrganization
     public ApprovalPolicy? ApprovalPolicy { get; init; }
 
     /// <summary>
-    /// True if, under BASIC too, recording a payout takes separate people, and a reset account waits a day.
+    /// True if, under BASIC too, recording a payout takes separate people, a reset account waits a day, and an agent
+    /// above `agentCashMax` gets no code.
     /// </summary>
-    public bool? HasAccountChecks { get; init; }
+    public bool? HasSafeguards { get; init; }
 
     public Organization With(TenantId id)
     {
@@ -62,7 +63,7 @@ internal sealed record NewOrganization
             Currency = Currency,
             IsSandbox = IsSandbox,
             ApprovalPolicy = ApprovalPolicy.GetValueOrDefault(),
-            HasAccountChecks = HasAccountChecks is true,
+            HasSafeguards = HasSafeguards is true,
         };
     }
 }

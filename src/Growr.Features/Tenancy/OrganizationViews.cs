@@ -55,9 +55,10 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     public PublicProfile? PublicProfile { get; init; }
 
     /// <summary>
-    /// Whether, under BASIC too, recording a payout takes separate people, and a reset account waits a day.
+    /// Whether, under BASIC too, recording a payout takes separate people, a reset account waits a day, and an agent
+    /// above `agentCashMax` gets no code.
     /// </summary>
-    public bool HasAccountChecks { get; init; }
+    public bool HasSafeguards { get; init; }
 
     public static OrganizationView Of(Organization one, DateOnly? businessDate, string did) =>
         new(one.Id, one.Name, one.LegalName, one.Kind, one.Country, one.TimeZone, one.Locale, one.Currency, one.Status, one.StatusReason, businessDate, did, one.ProfileForm, one.SupportUntil, one.Version, one.WorkingDays,
@@ -65,7 +66,7 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
             one.AgreementLanguages ?? [])
         {
             AgentCashMax = one.AgentCashMax,
-            HasAccountChecks = one.HasAccountChecks,
+            HasSafeguards = one.HasSafeguards,
             Move = one.Move,
             IsFund = one.IsFund,
             RegistrationNumber = one.RegistrationNumber,
@@ -132,10 +133,10 @@ internal sealed record OrganizationTexts
     public ApprovalPolicy? ApprovalPolicy { get; init; }
 
     /// <summary>
-    /// True turns the account checks on at once. False waits under `proposals` for a second person, who confirms it or
-    /// sends false too.
+    /// True turns the extra safeguards on at once. False waits under `proposals` for a second person, who confirms it
+    /// or sends false too.
     /// </summary>
-    public bool? HasAccountChecks { get; init; }
+    public bool? HasSafeguards { get; init; }
 
     /// <summary>
     /// The highest effective yearly rate, with fees, that your law allows; 0 removes the cap. Applications and dearer
@@ -181,7 +182,7 @@ internal sealed record OrganizationTexts
             WorkingDays = WorkingDays,
             YearlyRateMax = YearlyRateMax,
             AgentCashMax = AgentCashMax,
-            BeginsAccountChecks = HasAccountChecks is true,
+            BeginsSafeguards = HasSafeguards is true,
             HelpContact = HelpContact?.Trim(),
             AgreementLanguages = AgreementLanguages?.Distinct()
                 .Select(code => GetSampleAgreement.Checked(code, "changes.agreementLanguages")).ToImmutableArray(),

@@ -26,10 +26,10 @@ internal sealed record UpdateOrganization(OrganizationTexts Changes, int Expecte
             await HolidayProposal.SubmitAsync(call, calendar);
             await call.Get<IMeetingCalendar>().FollowAsync(call, calendar);
         }
-        if (Changes.HasAccountChecks is not false || !changed.HasAccountChecks
+        if (Changes.HasSafeguards is not false || !changed.HasSafeguards
             || changed.Version != ExpectedVersion + 1)
             return changed;
-        await AccountChecksProposal.SubmitAsync(call);
+        await SafeguardsProposal.SubmitAsync(call);
         return await call.ShownAsync(call.Organization);
     }
 

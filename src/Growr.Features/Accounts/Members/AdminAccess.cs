@@ -28,18 +28,36 @@ internal static class AdminAccess
                 + "run growr operator recover on the node's machine.");
     }
 
+    /// <summary>For a new password or a new address, with which the caller could sign in to the account.</summary>
+    /// <exception cref="RefusedError">FORBIDDEN.</exception>
+    public static async Task RequireMayTakeAsync(this Call call, User user)
+    {
+        call.RequireMayOpen(user);
+        // The admin who has set up the node also calls as an operator, and could then sign for its investors.
+        if (ResetPassword.IsBeyondAdmins(user)
+            && await call.Get<UserAccounts>().FindAsync(call.User) is { Type: UserType.OriginatorAdmin })
+            throw new RefusedError(Codes.Forbidden, "Only an operator who is not an admin can make this code.");
+        if (!UserLifecycle.IsMember(user.Type) && await call.Get<Operators>().MayBeAdminsAsync(call.User))
+            throw new RefusedError(Codes.Forbidden, "The admin who set up this node may be behind your account. Run "
+                + "growr operator recover on the node's machine to register a separate operator.");
+    }
+
     /// <summary>Call it before an admin or an investor approves, signs or changes where money goes.</summary>
     /// <param name="call">A repeat passes.</param>
     /// <param name="organization">The one that it concerns; null for a lender on another node.</param>
     /// <exception cref="RefusedError">FORBIDDEN; see <see cref="ResetHold"/>.</exception>
     public static async Task RequireNoResetAsync(this Call call, Organization? organization)
     {
-        if (call.Receipt is not null || organization is { HoldsResetAccounts: false })
-            return;
-        var user = await call.Get<UserAccounts>().FindAsync(call.User);
-        if (ResetHold.RefusalOf(user?.Reset?.At, call.Now) is { } refusal)
+        if (await call.ResetHoldAsync(organization) is { } refusal)
             throw new RefusedError(refusal);
     }
+
+    /// <summary>The same for work that goes on without the caller's approval.</summary>
+    /// <returns>Null if the caller need not wait.</returns>
+    public static async Task<Refusal?> ResetHoldAsync(this Call call, Organization? organization) =>
+        call.Receipt is not null || organization is { IsSafeguarded: false }
+            ? null
+            : ResetHold.RefusalOf((await call.Get<UserAccounts>().FindAsync(call.User))?.Reset?.At, call.Now);
 
     /// <summary>Tells all admins of an organization what has happened to an account, if it is an admin's.</summary>
     public static Task TellAdminsAsync(this Call call, Notice notice, User about) =>

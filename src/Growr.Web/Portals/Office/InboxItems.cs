@@ -51,7 +51,7 @@ internal sealed class InboxItems(Visit visit, IReadOnlyList<LendingFigures> figu
         ApprovalRule rule, ActorId by, string title, string path, Func<Task<InboxDetails>> details,
         DateTimeOffset? at = null)
     {
-        var needed = rule.Under(Visit.Organization!.ApprovalPolicy, Visit.Organization.HasAccountChecks);
+        var needed = rule.Under(Visit.Organization!.ApprovalPolicy, Visit.Organization.HasSafeguards);
         var first = needed == Approvers.TwoPersons ? await Visit.AskAsync(new GetUser(by)) : null;
         // LIMIT: a proposal without its time is also listed for an admin who could sign in to its account back then.
         // That admin is refused on confirming it.

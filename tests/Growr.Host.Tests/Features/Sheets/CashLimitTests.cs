@@ -36,13 +36,16 @@ public sealed class CashLimitTests(CashPhoneHouse house) : SheetStory(house), IC
     }
 
     [Fact]
-    public async Task Under_the_basic_policy_the_limit_stops_only_sheets()
+    public async Task Under_the_basic_policy_the_limit_stops_codes_only_with_the_extra_safeguards()
     {
         await GatherAsync(members: 2);
         await PayByCodeAsync(0, "6000");
         await PayByCodeAsync(1, "550");
         Assert.Equal(Kes("6550"), (await Meeting.CashAsync()).Held);
         Assert.Equal(Codes.LimitExceeded, await CodeOfAsync(Meeting.OpenAsync()));
+
+        await Lender.DoAsync(Lender.Safeguards(isOn: true));
+        Assert.Equal(Codes.LimitExceeded, await CodeOfAsync(Lender.DoAsync(Request("300"), Meeting.Agent)));
     }
 
     private RequestPaymentCode Request(string amount) => new(Meeting.Loans[1], Kes(amount));

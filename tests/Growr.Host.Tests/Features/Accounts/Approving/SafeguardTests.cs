@@ -1,18 +1,17 @@
+using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Payments;
-using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Rails.Watching;
-using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals.Forms;
 using static Growr.Host.Tests.Features.Accounts.Approving.ResetAccountTests;
 
 namespace Growr.Host.Tests.Features.Accounts.Approving;
 
-/// <summary>The setting with which BASIC checks accounts.</summary>
-public sealed class AccountChecksTests(WalletHouse house) : IClassFixture<WalletHouse>
+/// <summary>The setting that gives BASIC the extra safeguards. CashLimitTests has the one about cash.</summary>
+public sealed class SafeguardTests(WalletHouse house) : IClassFixture<WalletHouse>
 {
-    private const string Suggestion = "Turn the account checks on";
+    private const string Suggestion = "Turn the extra safeguards on";
 
     [Fact]
     public async Task Without_them_a_reset_account_acts_at_once()
@@ -33,7 +32,7 @@ public sealed class AccountChecksTests(WalletHouse house) : IClassFixture<Wallet
         var own = await lender.AdminAsync(lender.Admin);
         var reset = await lender.AdminAsync(lender.Operator);
         await lender.DoAsync(new ResetSecondFactor(reset.User), lender.Operator);
-        await lender.DoAsync(Switch(lender, isOn: true));
+        await lender.DoAsync(lender.Safeguards(isOn: true));
         var confirm = await PayoutAsync(office);
 
         await RefusesAsync("One person may be behind", lender.DoAsync(confirm, own));
@@ -49,18 +48,16 @@ public sealed class AccountChecksTests(WalletHouse house) : IClassFixture<Wallet
         var own = await lender.AdminAsync(lender.Admin);
         var browser = await new Scene(new(), house.Portal, lender).BrowserAsync(own);
         (await browser.GetAsync("office")).Says(Suggestion);
-        await browser.DoAsync("office/settings/approvals", "policy", "approvalPolicy=Basic", "hasAccountChecks=yes");
+        await browser.DoAsync("office/settings/approvals", "safeguards");
+        Assert.Equal(ApprovalPolicy.Basic, lender.Stored().ApprovalPolicy);
         Assert.DoesNotContain(Suggestion, (await browser.GetAsync("office")).Text, StringComparison.Ordinal);
 
-        Assert.True((await lender.DoAsync(Switch(lender, isOn: false))).HasAccountChecks);
+        Assert.True((await lender.DoAsync(lender.Safeguards(isOn: false))).HasSafeguards);
         var confirm = new ConfirmProposal(Assert.Single((await lender.AskAsync(new ListProposals())).Edges).Node.Id);
         await RefusesAsync("One person may be behind", lender.DoAsync(confirm, own));
         await lender.DoAsync(confirm, lender.SecondAdmin);
-        Assert.False(lender.Stored().HasAccountChecks);
+        Assert.False(lender.Stored().HasSafeguards);
     }
-
-    private static UpdateOrganization Switch(Lender lender, bool isOn) =>
-        new(new() { HasAccountChecks = isOn }, (int)lender.Stored().Version);
 
     private static async Task<ConfirmDisbursement> PayoutAsync(WalletOffice office) =>
         new((await office.DoAsync(new AddDisbursement((await office.SignedAsync(6_000)).Key))).Key, Proof: "QK1234");

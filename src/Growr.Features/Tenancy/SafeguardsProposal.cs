@@ -1,0 +1,30 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
+using Growr.Features.Core.Wording;
+
+namespace Growr.Features.Tenancy;
+
+/// <summary>Turns the extra safeguards off. One admin could otherwise do so, act, and turn them on again.</summary>
+internal sealed class SafeguardsProposal() : InboxProposalKind<string>(ApprovalRule.EndingSafeguards)
+{
+    public static readonly SafeguardsProposal Kind = new();
+
+    /// <summary>Proposes it, or agrees to it. The ID of the caller's command belongs to its other changes.</summary>
+    public static Task SubmitAsync(Call call) =>
+        call.Get<Proposals>().SubmitAsync(call with { ClientId = call.NewId(Subject) }, Kind, Subject, "off");
+
+    public static string RulesIn(Words T) =>
+        T["Payouts take separate people, reset accounts wait a day, and agents over their limit take no more cash."];
+
+    public override Task<ProposalText> DescribeAsync(Call call, Words T, string change) =>
+        Task.FromResult(new ProposalText(
+            T["Turn the extra safeguards off"], $"{T["Under Basic, these rules then end:"]} {RulesIn(T)}"));
+
+    public override Task CarryOutAsync(Call call, Agreed<string> agreed)
+    {
+        call.Change(call.Tenant, new OrganizationChange.EndSafeguards { Command = call.Command });
+        return Task.CompletedTask;
+    }
+
+    private const string Subject = "safeguards";
+}
