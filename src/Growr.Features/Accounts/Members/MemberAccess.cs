@@ -72,7 +72,7 @@ internal static class MemberAccess
     {
         var user = await call.OtherAsync(
             id, "You cannot change your own phone number or e-mail address. Ask another admin or an operator.");
-        call.RequireMayOpen(user);
+        await call.RequireMayTakeAsync(user);
         return (user, UserLifecycle.UsesPhone(user.Type)
             ? Input.NewPhone(contact, call.Node.CountryOf(user.Tenant))
             : Input.Email(contact));

@@ -17,16 +17,9 @@ internal sealed record ResetPassword(ActorId UserId) : Command<PasswordReset>
     {
         var user = await call.OtherAsync(
             UserId, "You cannot make a code for your own account. Ask another admin or an operator.");
-        call.RequireMayOpen(user);
+        await call.RequireMayTakeAsync(user);
         if (UserLifecycle.UsesPhone(user.Type))
             throw new RefusedError(Codes.IllegalState, "This person has a PIN. Make a code for a new PIN instead.");
-        // The admin who has set up the node also calls as an operator, and could then sign for its investors.
-        if (IsBeyondAdmins(user)
-            && await call.Get<UserAccounts>().FindAsync(call.User) is { Type: UserType.OriginatorAdmin })
-            throw new RefusedError(Codes.Forbidden, "Only an operator who is not an admin can make this code.");
-        if (!UserLifecycle.IsMember(user.Type) && await call.Get<Operators>().MayBeAdminsAsync(call.User))
-            throw new RefusedError(Codes.Forbidden, "The admin who set up this node may be behind your account. Run "
-                + "growr operator recover on the node's machine to register a separate operator.");
         // An older release would confirm the account, and leave the code valid.
         call.Node.Release.Require(Releases.Fifth);
         var reset = (await call.Get<PasswordCodes>().MakeAsync(user, call.Command, call.Caller)).OrThrow();

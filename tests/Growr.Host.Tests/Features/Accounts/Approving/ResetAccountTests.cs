@@ -123,14 +123,21 @@ public sealed class ResetAccountTests(WalletHouse house) : IClassFixture<WalletH
         var investor = await scene.JoinAsync(UserType.Investor, operating);
         var invited = await scene.JoinAsync(UserType.NodeOperator, operating);
         var reset = new ResetPassword(investor.User);
+        var move = new RequestContactChange(investor.User, "own@ahero.example");
 
         await RefusesAsync("The admin who set up this node", anybody.DoAsync(reset, invited));
+        await RefusesAsync("The admin who set up this node", anybody.DoAsync(move, invited));
+        await RefusesAsync("Only an operator who is not an admin", anybody.DoAsync(move, operating));
 
         var code = (await InProcess.RunAsync("operator", "recover", "--data", node.Node.Settings.DataFolder, "--json"))
             .Json.GetProperty("setupCode").GetString()!;
         var host = await anybody.DoAsync(
             new RegisterOperator(code, "Kofi", "kofi@host.example", Password), Caller.Public);
-        Assert.NotNull((await anybody.DoAsync(reset, operating with { User = host.User.Id })).Otp);
+        var separate = operating with { User = host.User.Id };
+        Assert.NotNull((await anybody.DoAsync(reset, separate)).Otp);
+        var change = new ChangeContact(investor.User, move.Contact, (await anybody.DoAsync(move, separate)).Otp!);
+        await RefusesAsync("The admin who set up this node", anybody.DoAsync(change, invited));
+        Assert.Equal(move.Contact, (await anybody.DoAsync(change, separate)).Email);
     }
 
     /// <summary>An admin orders cash, gives the borrower a new PIN, and confirms in the borrower's name.</summary>
