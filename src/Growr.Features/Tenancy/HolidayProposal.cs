@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Wording;
 using Growr.Features.Loans;
@@ -25,7 +26,9 @@ internal sealed class HolidayProposal() : InboxProposalKind<PastHolidays>(Approv
             await proposals.RejectAsync(call, Kind, Subject);
         else if (!change.Days.IsEmpty && !await MustLeaveAsync(call, open, change)
             && call.Node.Release.TryRequire(Releases.Fifth))
-            await proposals.SubmitAsync(call, Kind, Subject, change);
+            await (await call.ResetHoldAsync(call.Organization) is null
+                ? proposals.SubmitAsync(call, Kind, Subject, change)
+                : proposals.RequestAsync(call, Kind, Subject, change));
     }
 
     public override Task<ProposalText> DescribeAsync(Call call, Words T, PastHolidays change) =>

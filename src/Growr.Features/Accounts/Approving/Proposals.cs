@@ -73,12 +73,12 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
     /// Proposes a change that follows from a command about something else, which may have several. The approval of
     /// that command does not cover it.
     /// </summary>
-    public Task FollowUpAsync<T>(Call call, InboxProposalKind<T> kind, string subject, T change) where T : class
+    public async Task FollowUpAsync<T>(Call call, InboxProposalKind<T> kind, string subject, T change) where T : class
     {
         var own = call with { ClientId = call.NewId($"{kind.Rule.Name} {subject}") };
-        return call.Organization.ApprovalPolicy == ApprovalPolicy.Basic && call.May(Act.MoveLoans)
-            ? SubmitAsync(own, kind, subject, change)
-            : RequestAsync(own, kind, subject, change);
+        var decides = call.Organization.ApprovalPolicy == ApprovalPolicy.Basic && call.May(Act.MoveLoans)
+            && await call.ResetHoldAsync(call.Organization) is null;
+        await (decides ? SubmitAsync(own, kind, subject, change) : RequestAsync(own, kind, subject, change));
     }
 
     /// <summary>Makes the change of the proposal that the caller has read.</summary>

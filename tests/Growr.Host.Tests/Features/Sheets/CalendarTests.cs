@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Loans;
@@ -121,6 +122,32 @@ public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), ICl
         }
         Assert.Equal(Amounts(0), await EachAsync(loan => loan.Penalties));
         Assert.Empty((await Lender.AskAsync(new ListProposals())).Edges);
+    }
+
+    [Fact]
+    public async Task An_admin_who_waits_after_a_reset_saves_a_past_holiday_and_leaves_its_fees_to_another()
+    {
+        await GatherAsync(members: 1, days: 8);
+        var reset = await ResetAdminAsync();
+        await DeclareAsync((await Meeting.TodayAsync()).AddDays(-1), reset);
+        Assert.Equal(Amounts(50), await EachAsync(loan => loan.Penalties));
+
+        await Lender.DoAsync(await Lender.ConfirmationAsync());
+        Assert.Equal(Amounts(0), await EachAsync(loan => loan.Penalties));
+    }
+
+    [Fact]
+    public async Task An_admin_who_waits_after_a_reset_opens_a_past_sheet_and_leaves_its_fees_to_another()
+    {
+        await GatherAsync(members: 1, days: 9);
+        var paidOn = await Meeting.TodayAsync();
+        await PayByCodeAsync(0, "550");
+        await PassAsync(1);
+        await Lender.DoAsync(new OpenSheet(Meeting.Group.Id, paidOn), await ResetAdminAsync());
+        Assert.Equal(Amounts(50), await EachAsync(loan => loan.Schedule[0].Penalty));
+
+        await Lender.DoAsync(await Lender.ConfirmationAsync());
+        Assert.Equal(Amounts(0), await EachAsync(loan => loan.Schedule[0].Penalty));
     }
 
     [Fact]
@@ -295,6 +322,14 @@ public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), ICl
 
     private async Task<IEnumerable<string>> ProposalsAsync() =>
         (await Lender.AskAsync(new ListProposals())).Edges.Select(edge => edge.Node.Id);
+
+    private async Task<Caller> ResetAdminAsync()
+    {
+        await Lender.DoAsync(Lender.Safeguards(isOn: true));
+        var admin = await Lender.AdminAsync(by: Lender.Operator);
+        await Lender.DoAsync(new ResetSecondFactor(admin.User), Lender.Operator);
+        return admin;
+    }
 
     private async Task DeclareAsync(DateOnly holiday, Caller? by = null) => await Lender.DoAsync(new UpdateOrganization(
         new() { WorkingDays = new() { DueOnDayOff = DueOnDayOff.Next, Holidays = [new("Election", holiday)] } },
