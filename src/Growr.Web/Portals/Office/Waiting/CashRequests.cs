@@ -30,7 +30,8 @@ internal sealed class CashRequests : IFeature
                 proposal.Reason is null
                     ? T["An entry of the cash book is to be posted"]
                     : T["An entry of the cash book is to be reversed"],
-                CashTable.PathOf(entry.Key), new InboxDetails(what, proposal.Reason));
+                CashTable.PathOf(entry.Key), new InboxDetails(what, proposal.Reason),
+                proposal.Reason is null ? entry.At : null);
         }
     }
 }

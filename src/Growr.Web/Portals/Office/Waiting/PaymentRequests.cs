@@ -29,7 +29,7 @@ internal sealed class PaymentRequests : IFeature
             var again = request.EnteredWrongly ? $". {T["The money did arrive, and we will enter it again"]}." : "";
             await inbox.AddAsync(ApprovalRule.ReversingPayment, request.By,
                 T["A payment of {0} is to be reversed", row.Borrower], $"office/loans/{facts.LoanKey}",
-                new InboxDetails(Described(T, facts) + again, request.Reason, change));
+                new InboxDetails(Described(T, facts) + again, request.Reason, change), request.At);
         }
     }
 

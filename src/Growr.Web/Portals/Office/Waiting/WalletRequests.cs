@@ -25,12 +25,13 @@ internal sealed class WalletRequests : IFeature
             if (rail.Wallet?.Proposal is { } proposal)
                 await inbox.AddAsync(ApprovalRule.ConnectingWallet, proposal.ProposedBy,
                     T["A wallet for {0} is proposed", rail.Title], WalletTasks.Path,
-                    new InboxDetails(WalletTasks.EffectOf(T, proposal), null));
+                    new InboxDetails(WalletTasks.EffectOf(T, proposal), null), proposal.ProposedAt);
             else if (rail.Proposal is { } account)
                 await inbox.AddAsync(ApprovalRule.ConnectingProvider, account.ProposedBy,
                     T["A new account for {0} is proposed", rail.Title], "office/money/providers",
                     new InboxDetails(
-                        T["Repayments and payouts will use this account. Confirm it only if it is ours."], null));
+                        T["Repayments and payouts will use this account. Confirm it only if it is ours."], null),
+                    account.ProposedAt);
         foreach (var money in (await visit.AskAsync(new GetPayments(Unmatched: true))).Items())
             if (money.Wish is { } wish)
                 await inbox.AddAsync(ApprovalRule.AssigningArrival, wish.By,
@@ -62,6 +63,7 @@ internal sealed class WalletRequests : IFeature
         var (visit, T) = (inbox.Visit, inbox.Visit.Words);
         foreach (var (rate, by) in await visit.AskAsync(new ListRatesToConfirm()))
             await inbox.AddAsync(ApprovalRule.SettingRate, by, T["An exchange rate is proposed"], "office/money/rates",
-                new InboxDetails($"{RateWords.Pair(T, rate.Token, rate.Currency)}: {RateWords.Price(T, rate)}", null));
+                new InboxDetails($"{RateWords.Pair(T, rate.Token, rate.Currency)}: {RateWords.Price(T, rate)}", null),
+                rate.At);
     }
 }

@@ -9,9 +9,14 @@ using Growr.Features.Integrations;
 using Growr.Features.Investing;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Rootstock;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Simulation;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Host.Tests.Web.Portals.Lending;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Accounts.Approving;
@@ -51,6 +56,46 @@ public sealed class EarlierActTests(PayingHouse house) : IClassFixture<PayingHou
         await InviteAsync();
         await ConfirmAccountAsync();
         Assert.Equal(Counts, await TryAsync(await ProposeAsync(name), Inviter));
+    }
+
+    [Theory]
+    [InlineData("connect a wallet", "A wallet for")]
+    [InlineData("post a manual entry", "An entry of the cash book is to be posted")]
+    [InlineData("reverse a payment", "is to be reversed")]
+    [InlineData("set a rate", "An exchange rate is proposed")]
+    public async Task Today_offers_an_earlier_proposal_to_a_third_admin_and_not_to_the_inviter(string name, string task)
+    {
+        _paying = await house.OfficeAsync(PayoutManner.Transfer);
+        var inviter = await Lender.AdminAsync(by: Lender.Operator);
+        var third = await Lender.AdminAsync(by: Lender.Operator);
+        _invited = await Lender.AdminAsync(by: inviter);
+        await ProposeAsync(name);
+        await ConfirmAccountAsync();
+
+        var scene = new Scene(new(), house.House.Portal, Lender);
+        (await (await scene.BrowserAsync(third)).GetAsync("office")).Says(task);
+        (await (await scene.BrowserAsync(inviter)).GetAsync("office")).Omits(task);
+    }
+
+    [Fact]
+    public async Task A_later_order_does_not_take_an_earlier_one_along_in_a_batch()
+    {
+        await InviteAsync(manner: PayoutManner.Signature);
+        var earlier = await OrderAsync();
+        await ConfirmAccountAsync();
+        var batch = new SendPayouts([await OrderAsync(), earlier]);
+
+        await RefusesAsync(Lender.DoAsync(batch, Inviter));
+        Assert.Empty(await _paying.ListedAsync());
+
+        await Lender.DoAsync(batch, Lender.Admin);
+        Assert.Equal(PayoutStatus.ToSign, (await Lender.AskAsync(new FindPayout(earlier)))!.Status);
+
+        async Task<PaymentKey> OrderAsync()
+        {
+            var (loan, _) = await _paying.Office.SignedAsync(60_000, new(_paying.Rail.Rail, Anvil.NewAddress()));
+            return (await Lender.DoAsync(new AddDisbursement(loan), _invited)).Key;
+        }
     }
 
     [Fact]
@@ -121,9 +166,28 @@ public sealed class EarlierActTests(PayingHouse house) : IClassFixture<PayingHou
         Assert.NotNull(Lender.Stored().RequestAbout(_invited.User)?.NoticeEndsAt);
     }
 
-    private async Task InviteAsync(ApprovalPolicy policy = ApprovalPolicy.Basic, string currency = "SAT")
+    [Fact]
+    public async Task Whom_a_former_host_has_confirmed_stays_confirmed_when_an_admin_proves_to_be_the_operator()
     {
-        _paying = await house.OfficeAsync(PayoutManner.Transfer, currency);
+        await InviteAsync();
+        await ConfirmAccountAsync();
+        house.Pass(hours: 1);
+        var arrivedAt = Lender.Gate.Node.Now;
+        var declared = await Lender.AdminAsync(Lender.Operator);
+        var later = await Lender.AdminAsync(Lender.Operator);
+        var admins = Lender.Gate.Get<AdminAccounts>();
+
+        await admins.DeclareOperatorAsync(declared.User, arrivedAt);
+
+        Assert.Empty((await admins.FindAsync(_invited.User)).SetUpBy);
+        Assert.Equal(declared.User, Assert.Single((await admins.FindAsync(later.User)).SetUpBy));
+    }
+
+    private async Task InviteAsync(
+        ApprovalPolicy policy = ApprovalPolicy.Basic, string currency = "SAT",
+        PayoutManner manner = PayoutManner.Transfer)
+    {
+        _paying = await house.OfficeAsync(manner, currency);
         _invited = await Lender.AdminAsync(by: Inviter);
         await Lender.ChooseAsync(policy);
     }
