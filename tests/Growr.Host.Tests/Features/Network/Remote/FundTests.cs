@@ -56,6 +56,31 @@ public sealed class FundTests : IClassFixture<TwoNodes>
     }
 
     [Fact]
+    public async Task The_inviter_does_not_complete_a_signature_from_before_the_confirmation()
+    {
+        var (fund, deal) = await OfferAsync();
+        var invited = await fund.ColleagueAsync(by: await fund.Admin.ClientAsync());
+        await deal.GoAsync(Move.Request, Move.Accept);
+        Assert.Equal(invited.Id, await ProposerAfterSigningAsync(invited));
+        _nodes.Clock.Advance(TimeSpan.FromSeconds(1));
+        await _nodes.Operator.DoAsync("confirmAdmin", $"userId: \"{invited.Id}\"");
+
+        Assert.Equal(fund.Admin.Id, await ProposerAfterSigningAsync(fund.Admin));
+        Assert.Null(await ProposerAfterSigningAsync(invited));
+
+        async Task<string?> ProposerAfterSigningAsync(Account admin) =>
+            ProposerIn(await admin.DoAsync("signRemoteContract", deal.Signing(), Proposal));
+    }
+
+    [Fact]
+    public async Task A_reset_investor_does_not_sign_at_once_with_a_lender_on_another_node()
+    {
+        var deal = await _nodes.UpToAsync(Move.Accept);
+        await _nodes.Operator.DoAsync("resetPassword", $"userId: \"{deal.Investor.Id}\"");
+        Assert.Equal(Codes.Forbidden, await deal.Investor.RefusalAsync("signRemoteContract", deal.Signing()));
+    }
+
+    [Fact]
     public async Task Agents_keys_and_webhooks_read_the_funds_investments_and_another_fund_gets_nothing()
     {
         await using var inbox = await WebhookInbox.OpenAsync();
