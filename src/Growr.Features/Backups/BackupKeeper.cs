@@ -32,7 +32,7 @@ internal sealed class BackupKeeper(
 
     public string Node => node;
 
-    /// <summary>The state after the last listing.</summary>
+    /// <summary>The state after the last listing or reading.</summary>
     public BackupState State { get; private set; } = new();
 
     public Task<BackupState> ChangeStateAsync(Func<BackupState, BackupState> changed) => change(changed);
@@ -59,7 +59,8 @@ internal sealed class BackupKeeper(
 
     /// <summary>Numbers a backup, which is differential if it has a full one, and sends its two files.</summary>
     public async Task<BackupName> StoreAsync(
-        BackupName backup, BackupName? full, Stream archive, Stream keys, Action<string> tell, CancellationToken stop)
+        BackupName backup, BackupName? full, Stream archive, Stream keys, bool readsBack, Action<string> tell,
+        CancellationToken stop)
     {
         // Writing the archive may have taken minutes.
         await CompareAsync(stop);
@@ -71,8 +72,8 @@ internal sealed class BackupKeeper(
             return state with { History = state.History.Claiming(backup) };
         });
         // An archive counts only once its keys have followed.
-        await SendAsync(backup.Archive, archive, tell, stop);
-        await CompareAsync(await SendAsync(backup.Keys, keys, tell, stop));
+        await SendAsync(backup.Archive, archive, readsBack, tell, stop);
+        await CompareAsync(await SendAsync(backup.Keys, keys, readsBack, tell, stop));
         return backup;
     }
 
@@ -80,14 +81,18 @@ internal sealed class BackupKeeper(
     public Task ReadBackDueAsync(CancellationToken stop) => ReadBackAsync(
         State.History.ReadableIn(_listed).Where(file => file.Value.IsDue(clock.GetUtcNow())), ReadBytesMax, stop);
 
-    /// <summary>Compares the files that a restore would take now, whether they are due or not.</summary>
-    public Task ReadBackNewestAsync(CancellationToken stop)
+    /// <summary>Compares the files that a restore would take now, once a week.</summary>
+    /// <param name="isRequested">Compares them sooner, and also those that were found altered.</param>
+    /// <param name="stop">Ends the downloads.</param>
+    public Task ReadBackNewestAsync(bool isRequested, CancellationToken stop)
     {
         string?[] names = State.Kept is [var newest, ..]
             ? [newest.Name, newest.Needs, BackupName.Parse(newest.Name)!.Keys]
             : [];
-        var files = State.History.ReadableIn(_listed).Where(file => names.Contains(file.Key));
-        return ReadBackAsync(files, long.MaxValue, stop);
+        var now = clock.GetUtcNow();
+        var files = State.History.ReadableIn(_listed).Where(file => (isRequested && file.Value.IsAltered)
+            || (names.Contains(file.Key) && file.Value.IsDueInNewest(now, isRequested))).ToList();
+        return files is [] ? Task.CompletedTask : ReadBackAsync(files, long.MaxValue, stop);
     }
 
     /// <exception cref="UserError">The place refuses to delete an expired file.</exception>
@@ -106,17 +111,19 @@ internal sealed class BackupKeeper(
     }
 
     private async Task<Dictionary<string, long>> SendAsync(
-        string name, Stream file, Action<string> tell, CancellationToken stop)
+        string name, Stream file, bool readsBack, Action<string> tell, CancellationToken stop)
     {
         var length = file.Length;
-        var hash = new FileHash(length, Convert.ToHexStringLower(await SHA256.HashDataAsync(file, stop)));
+        var sha256 = Convert.ToHexStringLower(await SHA256.HashDataAsync(file, stop));
+        var hash = new FileHash(length, sha256, clock.GetUtcNow()) { IsUnread = readsBack };
         file.Position = 0;
         await change(state => state with { History = state.History.With([new(name, hash)]) });
         if (place.SendsInParts(length)) await AbortUploadsAsync(stop);
         await place.PutAsync(name, file, sent => tell($"Sent {sent * 100 / length} % of {name}."), stop);
         var files = await place.ListAsync(stop);
         var isWhole = files.GetValueOrDefault(name) == length;
-        if (isWhole && (await ReadAsync([new(name, hash)], length, stop))[name] is { IsAltered: false }) return files;
+        if (isWhole && readsBack) hash = (await ReadAsync([new(name, hash)], length, stop))[name];
+        if (isWhole && !hash.IsAltered) return files;
         // A lock may keep the file, which must not count as a backup.
         await change(state => state with { History = state.History.GivingUp(name, length) });
         await DeleteAsync([name], stop);
@@ -156,12 +163,12 @@ internal sealed class BackupKeeper(
             catch (UserError fault)
             {
                 // It stays due, but behind the others.
-                read[name] = hash with { DueAt = clock.GetUtcNow() };
+                read[name] = hash with { IsUnread = true, TriedAt = clock.GetUtcNow() };
                 unread = $"{name} could not be read back, so damage to it would go unnoticed. {fault.Message}";
             }
             if (unread is not null || read.Values.Sum(one => one.Bytes) >= bytesMax) break;
         }
-        await change(state => state with { History = state.History.With(read), Unread = unread });
+        State = await change(state => state with { History = state.History.With(read), Unread = unread });
         return read;
     }
 

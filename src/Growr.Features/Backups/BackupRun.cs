@@ -37,8 +37,8 @@ internal sealed class BackupRun(
             if (keeper.State.History.IsHeld) return await EndAsync(stage, fault: null);
             await RequireRightPlaceAsync();
             await keeper.DeleteDraftsAsync(stop);
-            // A copy continues no earlier one, and is read back when it has been sent.
-            if (isRequested && Organization is null) await keeper.ReadBackNewestAsync(stop);
+            // Every copy counts as requested, and continues no earlier one.
+            await keeper.ReadBackNewestAsync(isRequested && Organization is null, stop);
             await MakeAsync(isRequested);
             stage = BackupStage.Stored;
             await keeper.ReadBackDueAsync(stop);
@@ -133,7 +133,7 @@ internal sealed class BackupRun(
         await using var keys = File.OpenRead(Draft("keys"));
         if (place.SharesDiskWith(_data.Folder)) room.Require(archive.Length + keys.Length);
         var unnumbered = new BackupName(keeper.Node, Number: 0, note.At, series.IdFor(wish.Recipient), note.IsDamaged);
-        var name = await keeper.StoreAsync(unnumbered, full, archive, keys, tell, stop);
+        var name = await keeper.StoreAsync(unnumbered, full, archive, keys, ReadsBack(note), tell, stop);
         Unthinned = keeper.State.Kept;
         await keeper.ChangeStateAsync(state => state with
         {
@@ -144,6 +144,10 @@ internal sealed class BackupRun(
         });
         if (full is null && Organization is null) ArchiveIndexFile.Write(_data, name, written.Index, room);
     }
+
+    // Each hourly copy is a full one, and its organization pays for downloads.
+    private bool ReadsBack(BackupNote note) => Organization is null || wish.MovedVersion is not null
+        || keeper.State.Kept is not [var newest, ..] || newest.At.UtcDateTime.Date != note.At.UtcDateTime.Date;
 
     private async Task ThinAsync()
     {

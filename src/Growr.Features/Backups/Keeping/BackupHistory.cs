@@ -124,10 +124,10 @@ internal sealed record BackupHistory
     /// <summary>Whether an unfinished upload of this backup can only be an interrupted one.</summary>
     public bool HasNoOtherWriter(BackupName backup) => Owns(backup) || IsKnown(backup);
 
-    /// <summary>The files whose content can be compared, with the one that has been due longest first.</summary>
+    /// <summary>The files whose content can be compared, with the one that was tried longest ago first.</summary>
     public IEnumerable<KeyValuePair<string, FileHash>> ReadableIn(BackupSet listed) => Hashes
         .Where(file => listed.Files.GetValueOrDefault(file.Key, -1) == file.Value.Bytes && !GivenUp.Contains(file.Key))
-        .OrderBy(file => file.Value.DueAt).ThenBy(file => file.Key, StringComparer.Ordinal);
+        .OrderBy(file => file.Value.TriedAt).ThenBy(file => file.Key, StringComparer.Ordinal);
 
     public BackupHistory With(IEnumerable<KeyValuePair<string, FileHash>> hashes) =>
         this with { Hashes = Hashes.SetItems(hashes) };

@@ -24,6 +24,9 @@ internal sealed class TestBucket(WebApplication app) : IAsyncDisposable
 
     public SetOrganizationBackup Setting => new($"{Key.Recipient}", Url, "office", "secret");
 
+    /// <summary>How many pieces of files it has given out.</summary>
+    public int Downloads { get; private set; }
+
     /// <summary>Answers in the bucket's place.</summary>
     public RequestDelegate? Instead { get; set; }
 
@@ -82,6 +85,7 @@ internal sealed class TestBucket(WebApplication app) : IAsyncDisposable
             File.Delete(path);
         else if (http.Request.GetTypedHeaders().Range?.Ranges.Single() is { From: { } first, To: { } last })
         {
+            Downloads++;
             var piece = (await File.ReadAllBytesAsync(path)).AsMemory((int)first, (int)(last - first + 1));
             http.Response.StatusCode = StatusCodes.Status206PartialContent;
             http.Response.ContentLength = piece.Length;

@@ -100,7 +100,8 @@ public sealed class BucketFaultTests
     {
         await using var server = await WebhookInbox.OpenAsync();
         server.Answer = (_, answer) => AnswerPartsAsync(answer, body);
-        Assert.Matches("InternalError|has not joined the parts", await RefusalAsync(At(server.Url.Port, partBytes: 4)));
+        var refusal = await RefusalAsync(At(server.Url.Port, partBytes: 4));
+        Assert.Matches("answers with the error|has not joined the parts", refusal);
     }
 
     [Fact]

@@ -28,10 +28,11 @@ internal sealed record ModelNode(MemoryPlace Place)
         return this;
     }
 
-    public async Task<BackupName> BackUpAsync(int afterHours = 1, bool isDamaged = false)
+    public async Task<BackupName> BackUpAsync(int afterHours = 1, bool isDamaged = false, bool isRequested = false)
     {
         Place.Clock.Advance(TimeSpan.FromHours(afterHours));
         await _keeper.CompareAsync(CancellationToken.None);
+        await _keeper.ReadBackNewestAsync(isRequested, CancellationToken.None);
         var series = KeySeries.First.With([$"sandbox/dk-{DataKey}"]).IdFor(Recipient);
         var backup = new BackupName(Id, Number: 0, Place.Clock.GetUtcNow(), series, isDamaged);
         var saved = this with { };
@@ -39,7 +40,7 @@ internal sealed record ModelNode(MemoryPlace Place)
         try
         {
             await _keeper.StoreAsync(backup, isDamaged ? null : _keeper.FullToContinue(series),
-                new MemoryStream([1, 2]), new MemoryStream([1, 2]), _ => { }, CancellationToken.None);
+                new MemoryStream([1, 2]), new MemoryStream([1, 2]), readsBack: true, _ => { }, CancellationToken.None);
         }
         finally
         {

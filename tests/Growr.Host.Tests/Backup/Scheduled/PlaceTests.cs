@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Amazon.S3;
 using Growr.Features.Backups;
@@ -50,11 +51,11 @@ public sealed class PlaceTests(SeaweedServer server) : IClassFixture<SeaweedServ
     {
         var place = InParts($"parts-{bytes}");
         var content = RandomNumberGenerator.GetBytes(bytes);
-        var sent = new List<long>();
+        var sent = new ConcurrentQueue<long>();
 
-        await place.PutAsync(Name, new MemoryStream(content), sent.Add, default);
+        await place.PutAsync(Name, new MemoryStream(content), sent.Enqueue, default);
 
-        Assert.Equal(bytes, sent[^1]);
+        Assert.Equal(bytes, sent.Max());
         Assert.Equal([new(Name, bytes)], (await place.ListAsync(default)).ToList());
         Assert.Equal(HashOf(content), await place.HashAsync(Name, bytes, default));
         using var client = Client();
@@ -84,8 +85,8 @@ public sealed class PlaceTests(SeaweedServer server) : IClassFixture<SeaweedServ
         Assert.Equal(stored.Archive, Assert.Single(state.Kept).Name);
         Assert.Empty(state.Notes());
 
-        Task<BackupName> StoreAsync(Action<string> tell, CancellationToken token) => keeper.StoreAsync(
-            backup, full: null, new MemoryStream(new byte[PartBytes + 1]), new MemoryStream([1]), tell, token);
+        Task<BackupName> StoreAsync(Action<string> tell, CancellationToken token) => keeper.StoreAsync(backup,
+            full: null, new MemoryStream(new byte[PartBytes + 1]), new MemoryStream([1]), readsBack: true, tell, token);
 
         async Task<List<string>> UploadsAsync() => (await client.ListMultipartUploadsAsync("backups", "abandoned/"))
             .MultipartUploads.ConvertAll(upload => upload.Key);

@@ -15,22 +15,48 @@ public sealed class ReadBackTests
     private readonly MemoryPlace _place = new();
 
     [Fact]
-    public async Task Each_file_is_read_when_it_is_sent_and_then_once_a_week()
+    public async Task Each_file_is_read_when_it_is_sent_and_only_the_newest_backup_once_a_week()
     {
+        const int weeks = 3, backups = weeks * Week / 6, filesOfRestore = 3;
         var node = await StartAsync();
         var first = await node.BackUpAsync();
         Assert.Equal([first.Archive, first.Keys], _place.Read);
+        _place.Read.Clear();
 
-        await node.BackUpAsync(afterHours: Week - 1);
-        Assert.Single(_place.Read, first.Archive);
-        await node.BackUpAsync();
-        await node.BackUpAsync();
+        for (var made = 0; made < backups; made++) await node.BackUpAsync(afterHours: 6);
 
-        Assert.Equal(2, _place.Read.Count(file => file == first.Archive));
+        Assert.Equal(2 * backups + weeks * filesOfRestore, _place.Read.Count);
     }
 
     [Fact]
-    public async Task An_altered_file_is_an_alert_and_no_backup_until_the_right_one_is_back()
+    public async Task An_older_backup_is_read_again_after_90_days()
+    {
+        var node = await StartAsync();
+        var older = await node.BackUpAsync();
+        await node.BackUpAsync(afterHours: Week);
+        _place.Hashes[older.Archive] = "other";
+
+        await node.BackUpAsync(afterHours: 90 * 24 - 1);
+        Assert.Empty(node.Alerts);
+        await node.BackUpAsync();
+
+        Assert.Equal([older.Archive], node.State.History.Lost);
+    }
+
+    [Fact]
+    public async Task Requests_read_the_newest_backup_at_most_once_an_hour()
+    {
+        var node = await StartAsync();
+        var full = await node.BackUpAsync();
+
+        await node.BackUpAsync(isRequested: true);
+        await node.BackUpAsync(afterHours: 0, isRequested: true);
+
+        Assert.Equal(2, _place.Read.Count(file => file == full.Archive));
+    }
+
+    [Theory, InlineData(22, false), InlineData(0, true)]
+    public async Task An_altered_file_is_an_alert_and_no_backup_until_the_right_one_is_back(int hours, bool isRequested)
     {
         var node = await StartAsync();
         var altered = await node.BackUpAsync();
@@ -42,7 +68,9 @@ public sealed class ReadBackTests
         Assert.Equal([next.Archive], node.State.Kept.Select(backup => backup.Name));
 
         _place.Hashes[altered.Archive] = right;
-        await node.BackUpAsync();
+        await node.BackUpAsync(afterHours: 2);
+        Assert.Equal([LostFiles], node.Alerts);
+        await node.BackUpAsync(hours, isRequested: isRequested);
         Assert.Empty(node.Alerts);
         Assert.Contains(altered.Archive, node.State.Kept.Select(backup => backup.Name));
     }
@@ -99,7 +127,7 @@ public sealed class ReadBackTests
     public void A_reading_under_a_clock_that_was_ahead_does_not_put_off_the_next()
     {
         var now = _place.Clock.GetUtcNow();
-        Assert.True(new FileHash(2, "hash").ReadAs("hash", now.AddYears(1)).IsDue(now));
+        Assert.True(new FileHash(2, "hash", TriedAt: now.AddYears(1)).IsDue(now));
     }
 
     [Fact, Slow]
@@ -135,6 +163,28 @@ public sealed class ReadBackTests
         var copies = await lender.TriedAsync();
         Assert.Equal(first.Name, Assert.Single(Assert.Single(copies.Alerts).Subjects));
         Assert.DoesNotContain(first.Name, copies.Kept.Select(copy => copy.Name));
+    }
+
+    [Fact, Slow]
+    public async Task Of_the_hourly_copies_only_the_first_of_a_day_and_the_last_after_a_move_are_read_back()
+    {
+        await using var bucket = await TestBucket.OpenAsync();
+        await using var portal =
+            await PortalNode.StartAsync(usual => usual with { AsksLoopback = true }, clock: new TestClock());
+        var lender = await Lender.FoundAsync(portal.Api.Gate, hasProject: false);
+        await lender.SendCopiesAsync(bucket.Setting);
+
+        await portal.Node.AdvanceAsync(TimeSpan.FromHours(1));
+        Assert.Equal(portal.Node.Now, (await lender.CopiedAsync()).LastGoodAt);
+        Assert.Equal(2, bucket.Downloads);
+
+        await portal.Node.AdvanceAsync(TimeSpan.FromDays(1));
+        await lender.CopiedAsync();
+        Assert.Equal(4, bucket.Downloads);
+
+        await lender.MoveAsync();
+        await lender.CopiedAsync();
+        Assert.True(bucket.Downloads >= 6, $"There were {bucket.Downloads} downloads.");
     }
 
     private static async Task ChangeByteAsync(string folder, string name)
