@@ -14,9 +14,8 @@ internal static class ArchiveLimits
     /// <summary>A long name or an extended header of the tar. Growr's own have a few hundred bytes.</summary>
     public const int TarHeaderBytesMax = 8_000;
 
-    /// <summary>The note, the damage and the signature. It is enough for the data keys of 70,000 organizations.
-    /// </summary>
-    public const long ManifestBytesMax = 4_000_000;
+    /// <summary>The note, the damage and the signature. It is enough for 100,000 findings or data keys.</summary>
+    public const long ManifestBytesMax = 16_000_000;
 
     /// <summary>The limits of a copy, unpacked. An entry is held in memory, and all of them go to a disk.</summary>
     public const long CopyPartBytesMax = 32_000_000, CopyBytesMax = 100_000_000_000;
@@ -34,8 +33,8 @@ internal static class ArchiveLimits
     /// <summary>Each further one needs so many bytes of content. Growr's own are at least twice as large.</summary>
     public const int BytesPerEntry = 4_000, BytesPerKey = 64;
 
-    // Bytes are held as they are read, as they are parsed, and as they are stored.
-    private const int TimesInMemory = 3;
+    // Bytes are held as they are read, and as they are parsed. A higher number would refuse backups that can fit.
+    private const int TimesInMemory = 2;
 
     private const long Megabyte = 1_000_000;
 

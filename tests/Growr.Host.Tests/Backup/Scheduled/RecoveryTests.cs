@@ -49,6 +49,21 @@ public sealed class RecoveryTests
     }
 
     [Fact]
+    public async Task A_folder_of_symbolic_links_opens_like_the_files()
+    {
+        await using var office = await BackedUpOffice.OpenAsync();
+        await office.UseKeyAsync();
+        var links = Directory.CreateDirectory(office.PathOf("links")).FullName;
+        foreach (var path in Directory.GetFiles(office.Place))
+            File.CreateSymbolicLink(Path.Combine(links, Path.GetFileName(path)), path);
+
+        var verified = await office.RunAsync("backup", "verify", links);
+
+        Assert.Empty(verified.Errors);
+        Assert.Contains("is complete", verified.Output[0]);
+    }
+
+    [Fact]
     public async Task Each_mistake_gets_one_message_and_restores_nothing()
     {
         await using var office = await BackedUpOffice.OpenAsync();

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Backup.Strangers;
@@ -20,9 +21,9 @@ public sealed class OversizedArchiveTests(ToldFolder told, ITestOutputHelper out
         { "size in an extended header", "32 MB for one entry" },
         { "entry of a copy", "32 MB for one entry" },
         { "entry of a node", "larger than the limit of 536 MB" },
-        { "note", "larger than the limit of 4 MB" },
-        { "list of damage", "larger than the limit of 4 MB" },
-        { "list of sums", "larger than the limit of 4 MB" },
+        { "note", "larger than the limit of 16 MB" },
+        { "list of damage", "larger than the limit of 16 MB" },
+        { "list of sums", "larger than the limit of 16 MB" },
         { "number of entries", "more entries than a copy may have: 10000" },
         { "age header", "larger than the limit of 65 KB" },
         { "number of keys", "too many keys. The limit is 10000" },
@@ -53,23 +54,36 @@ public sealed class OversizedArchiveTests(ToldFolder told, ITestOutputHelper out
         Assert.False(Path.Exists(restored), $"{restored} was left behind.");
     }
 
-    [Theory, Slow, Requires(Need.Tools), MemberData(nameof(AboveFixedLimits)), MemberData(nameof(AboveTheHeap))]
+    [Theory, Slow, MemberData(nameof(AboveFixedLimits)), MemberData(nameof(AboveTheHeap))]
     public async Task The_program_refuses_with_a_heap_of_512_MB(string kind, string says)
     {
         using var archives = new OversizedArchives();
-        var figures = archives.PathOf("figures");
-        await using var growr = GrowrProcess.StartOf("env",
-        [
-            "DOTNET_GCHeapHardLimit=0x20000000",
-            "time", "--quiet", "--format=%e s, and %M KB of memory at the peak", $"--output={figures}",
-            Path.Combine(AppContext.BaseDirectory, "growr"),
-            "restore", .. archives.Make(kind), "--data", archives.PathOf("restored"),
-        ]);
+        string[] arguments = ["restore", .. archives.Make(kind), "--data", archives.PathOf("restored")];
+        var watch = Stopwatch.StartNew();
+        await using var growr = GrowrProcess.StartWith("DOTNET_GCHeapHardLimit", "0x20000000", arguments);
 
-        var result = await growr.EndAsync();
+        var ended = growr.EndAsync();
+        var peak = await PeakAsync(growr, ended);
+        var result = await ended;
 
-        output.WriteLine($"{kind}: {(await File.ReadAllTextAsync(figures)).Trim()}");
+        output.WriteLine($"{kind}: {watch.ElapsedMilliseconds} ms, and {peak} of memory at the peak");
         output.WriteLine(string.Join('\n', result.Errors));
         result.Fails(says);
+    }
+
+    // Linux keeps the highest resident size until the process ends, so the last reading has it.
+    private static async Task<string> PeakAsync(GrowrProcess growr, Task ended)
+    {
+        const string label = "VmHWM:";
+        var peak = "an unknown amount";
+        while (await Task.WhenAny(ended, Task.Delay(5)) != ended)
+        {
+            string[] status;
+            try { status = await File.ReadAllLinesAsync($"/proc/{growr.Id}/status"); }
+            catch (IOException) { break; }     // the process has just ended
+            if (status.FirstOrDefault(line => line.StartsWith(label, StringComparison.Ordinal)) is { } found)
+                peak = found[label.Length..].Trim();
+        }
+        return peak;
     }
 }

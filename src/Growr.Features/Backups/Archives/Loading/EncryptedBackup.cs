@@ -79,9 +79,11 @@ internal sealed class EncryptedBackup(
 
     private byte[] Download(string file)
     {
-        ArchiveLimits.RequireSize(PathOf(file), LengthOf(file), ArchiveLimits.KeysBytesMax);
-        var bytes = new byte[LengthOf(file)];
-        using var stored = place.Open(file, bytes.Length, stop);
+        using var stored = place.Open(file, LengthOf(file), stop);
+        // A folder lists a symbolic link with the size of the link.
+        var length = stored.CanSeek ? stored.Length : LengthOf(file);
+        ArchiveLimits.RequireSize(PathOf(file), length, ArchiveLimits.KeysBytesMax);
+        var bytes = new byte[length];
         stored.ReadExactly(bytes);
         return bytes;
     }
