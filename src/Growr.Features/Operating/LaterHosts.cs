@@ -15,6 +15,7 @@ namespace Growr.Features.Operating;
 internal sealed class LaterHosts(GrowrNode node, AccountsStore store, Outbox outbox, ILogger<LaterHosts> log)
 {
     private const int ListedMax = 100;
+    private const string OfNodes = "did:";
     private const string FindMarks = """SELECT "TenantId", "Name", "Offset" FROM followers WHERE "Name" LIKE @p1""";
 
     private static readonly Mark<DateTimeOffset> Dismissed = Mark.Instant("dismissed-host:");
@@ -41,6 +42,18 @@ internal sealed class LaterHosts(GrowrNode node, AccountsStore store, Outbox out
         log.LogWarning("{Tenant} seems to work at {Host} too, so its payouts are held. Ask its admins.", tenant, host);
     }
 
+    /// <summary>
+    /// The same for a node that the operator has not chosen to trust. Only the first node counts, because a former host
+    /// could make any number of them, and so stop payouts again and again.
+    /// </summary>
+    public async Task NoteUntrustedAsync(TenantId tenant, string nodeDid)
+    {
+        var held = await store.DoAsync(db => LaterHostHold.Marks.Below(OfNodes).ReadBelowAsync(db, tenant));
+        var dismissed = await store.DoAsync(db => Dismissed.Below(OfNodes).ReadBelowAsync(db, tenant));
+        if (held.Count + dismissed.Count == 0)
+            await NoteAsync(tenant, nodeDid);
+    }
+
     /// <param name="tenant">Null for all organizations that have not moved.</param>
     public async Task<List<LaterHost>> OfAsync(TenantId? tenant)
     {
@@ -63,6 +76,13 @@ internal sealed class LaterHosts(GrowrNode node, AccountsStore store, Outbox out
     {
         await LaterHostHold.Marks.Below(host).ClearAsync(db, tenant);
         await Dismissed.Below(host).MoveAsync(db, tenant, from: null, now);
+    }
+
+    /// <summary>What the former host has seen says nothing about the new one, which it may even name.</summary>
+    public static void ForgetOnArrival(MovingData data)
+    {
+        LaterHostHold.Marks.ClearBelow(data.Tables, HoldScope.Restored);
+        Dismissed.ClearBelow(data.Tables, HoldScope.Restored);
     }
 
     private async Task AddLettersAsync(AccountsDb db, TenantId tenant)

@@ -28,7 +28,9 @@ internal sealed class LaterListings(GrowrNode node, AccountsStore store, LaterHo
         foreach (var manifest in await store.DoAsync(db => OursAtAsync(db, other.Did)))
             if (node.Identities.OwnerOf(manifest.Did) is { } tenant
                 && node.FindOrganization(tenant) is { Move: null } ours && HasClosedBooksOf(ours, manifest))
-                await hosts.NoteAsync(tenant, other.Did);
+                await (other.Trust == NodeTrust.Trusted
+                    ? hosts.NoteAsync(tenant, other.Did)
+                    : hosts.NoteUntrustedAsync(tenant, other.Did));
     }
 
     private async Task<List<OrganizationManifest>> OursAtAsync(AccountsDb db, string nodeDid)

@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Features.Operating;
 using Growr.Node.Jobs;
@@ -40,6 +41,17 @@ public sealed class LaterCopyTests(CopiedOffice office) : IClassFixture<CopiedOf
 
         var checklist = await host.Find(office.Lender).AskAsync(new GetRestoreChecklist());
         Assert.Equal(RestoreTask.Host, Assert.Single(checklist!.Open));
+    }
+
+    [Fact]
+    public async Task A_hold_because_of_a_later_host_stays_at_the_former_one()
+    {
+        await office.Host.Node.Get<LaterHosts>().NoteAsync(Tenant, "growr-0a1b2c3d");
+
+        await using var host = await StartWithAsync(await CopyAsync());
+
+        Assert.NotNull(await LaterHostHold.OfAsync(office.Host.Node.Get<AccountsStore>(), Tenant));
+        Assert.Empty(await host.Find(office.Lender).AskAsync(new ListLaterHosts()));
     }
 
     private async Task<TestCopy> CopyAsync()
