@@ -21,6 +21,7 @@ using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Backup.Leaving.LeavingSteps;
+using Membership = Growr.Host.Tests.Features.Network.Partners.Membership;
 
 namespace Growr.Host.Tests.Backup.Leaving;
 
@@ -89,6 +90,9 @@ public sealed class LaterHostTests
         await Wait.UntilAsync(async () => await next.Gate.Get<KnownOrganizations>().FindAsync(did) is not null);
         await next.Gate.VisitAsync(former.Did);
         Assert.Empty(await HostsAsync(moved));
+        var admin = new Membership(moved, new("", await moved.AdminAsync(by: moved.Operator)));
+        var browser = await admin.BrowserAsync(next.Public.Endpoint);
+        (await browser.GetAsync("office/settings/backups")).Says(next.Node.Did());
     }
 
     [Fact]

@@ -47,8 +47,9 @@ public sealed class LeftInvestorTests
         var flow = Assert.Single((await lender.AskAsync(new ListCashFlows(), investor)).Edges).Node;
         Assert.NotNull(await lender.AskAsync(new GetReceipt(flow.Key), investor));
         var browser = await new Membership(lender, new("", investor)).BrowserAsync(node.Api.Endpoint);
-        (await browser.GetAsync("invest/portfolio"))
-            .Reads($"This lender moved to {LeavingSteps.NewHost}", "12 Jan 2026", "100,175");
+        var portfolio = await browser.GetAsync("invest/portfolio");
+        portfolio.Reads($"This lender moved to {LeavingSteps.NewHost}", "12 Jan 2026", "100,175");
+        portfolio.Reads("even if you erase your account here");
         Assert.Empty(node.Log.Errors);
 
         async Task<(Money PaidIn, Money Owed, (Money PaidIn, Money Closing) Year)> FiguresAsync()

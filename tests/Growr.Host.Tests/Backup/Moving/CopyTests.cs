@@ -58,7 +58,9 @@ public sealed class CopyTests(CopiedOffice office) : IClassFixture<CopiedOffice>
         Assert.Empty((await RunAsync([.. backup, Tenant.Value])).Errors);
         Assert.Contains($"complete: the organization {Tenant}", (await RunAsync("backup", "verify", file)).Output[0]);
         (await RunAsync("restore", file, "--data", host.Place.Folder, "--add")).Fails("not the data folder");
-        Assert.Empty((await RunAsync("restore", file, "--data", host.Place.Folder)).Errors);
+        var restored = await RunAsync("restore", file, "--data", host.Place.Folder);
+        Assert.Empty(restored.Errors);
+        Assert.Contains("whether investors have erased their accounts", string.Join(' ', restored.Output));
         (await RunAsync("restore", file, "--data", host.Place.Folder, "--add")).Fails("It is here already");
 
         await host.StartAsync();

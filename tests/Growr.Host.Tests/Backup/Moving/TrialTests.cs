@@ -1,3 +1,4 @@
+using Growr.Features.Backups.Archives;
 using Growr.Features.Investing;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
@@ -6,7 +7,7 @@ using Growr.Node.Tenancy;
 namespace Growr.Host.Tests.Backup.Moving;
 
 /// <summary>A copy is tried on its new host before anybody stops.</summary>
-public sealed class TrialTests(CopiedOffice office) : IClassFixture<CopiedOffice>
+public sealed class TrialTests(CopiedOffice office, PostgresServer server) : IClassFixture<CopiedOffice>
 {
     [Fact]
     public async Task One_trial_names_all_clashes_while_both_nodes_work_and_stores_nothing()
@@ -40,5 +41,20 @@ public sealed class TrialTests(CopiedOffice office) : IClassFixture<CopiedOffice
 
         Task<GrowrResult> RunAsync(params string[] arguments) => InProcess.RunAsync(
             [.. arguments, "--passphrase-file", folder.Write("passphrase", "four random words here")]);
+    }
+
+    [Fact, Requires(Need.PostgreSql)]
+    public async Task A_trial_reads_a_running_node_on_PostgreSQL()
+    {
+        await using var host = new TestHost(await server.NewDatabaseAsync());
+        var neighbour = await Lender.FoundAsync(await host.StartAsync(), number: 2);
+        Assert.Equal(office.Lender.Tenant, Try().Organization);
+
+        await neighbour.DoAsync(new InviteInvestor(neighbour.Project, Email: CopiedOffice.InvestorEmail, Name: "R"));
+
+        Assert.Contains("already has an account", Assert.Throws<UserError>(Try).Message);
+
+        BackupNote Try() => OrganizationRestore.Rehearse(
+            office.Copy.Features, office.Copy.Source, office.Copy.Keys, host.Place, Progress.None, false);
     }
 }

@@ -3,6 +3,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Operating;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
@@ -125,8 +126,10 @@ public sealed class RestoredPayoutTests : IDisposable
         }
     }
 
-    [Fact]
-    public async Task No_payout_leaves_while_the_node_may_be_an_old_copy()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task No_payout_leaves_while_the_node_may_be_an_old_copy(bool seesLaterHost)
     {
         await using var house = await StartAsync("MPESA");
         var lender = house.Lender;
@@ -137,7 +140,10 @@ public sealed class RestoredPayoutTests : IDisposable
         await lender.DoAsync(new SendPayout(ordered.Key), lender.SecondAdmin);
         await house.TriedAsync(ordered.Key, DateTimeOffset.MinValue);
 
-        house.Gate.Get<SendingHold>().IsOn = true;
+        if (seesLaterHost)
+            await house.Gate.Get<LaterHosts>().NoteAsync(lender.Tenant, "growr-0a1b2c3d");
+        else
+            house.Gate.Get<SendingHold>().IsOn = true;
 
         await house.Sim.ModeAsync(new { down = false });
         await house.PassAsync(TimeSpan.FromMinutes(10));
