@@ -26,7 +26,11 @@ public sealed class KilledInvestingTests(ITestOutputHelper output)
                 }
                 var victim = kill.IsLender ? pair.Lender : pair.Fund;
                 await pair.KillAtAsync(deal, move, victim, kill.IsDelivered);
-                await Task.WhenAll(pair.Clock.LeapAsync(TimeSpan.FromDays(10)), victim.StartAsync());
+                await pair.Clock.LeapAsync(TimeSpan.FromDays(10));
+                // For a lender that has kept running, the leap is a jump of its clock.
+                if (!kill.IsLender)
+                    await office.ConfirmDateAsync(pair.Clock.GetUtcNow());
+                await victim.StartAsync();
                 await deal.ArrivesAsync(move);
                 output.WriteLine($"{kill}: {deal.Seen.GetProperty("status")}");
             }

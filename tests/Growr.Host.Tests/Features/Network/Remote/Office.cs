@@ -30,6 +30,9 @@ internal sealed record Office(Account Admin, string Id)
         return await investor.RegisterAsync("registerInvestor", invited.GetProperty("addMember").Text("otp")!);
     }
 
+    public Task ConfirmDateAsync(DateTimeOffset now) =>
+        Admin.DoAsync("confirmDate", $"today: \"{DateOnly.FromDateTime(now.UtcDateTime):O}\"", fields: "");
+
     public async Task<string> ProjectAsync(bool isPublic = true, string name = "Dairy goats")
     {
         var key = (await Admin.DoAsync("createProject", $$"""
