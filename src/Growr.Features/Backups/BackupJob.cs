@@ -115,9 +115,9 @@ internal sealed class BackupJob : Job<BackupOwner>
         Wake(default);
     }
 
-    public async Task EncryptToAsync(AgeRecipient recipient)
+    public async Task EncryptToAsync(AgeRecipient recipient, Call? command = null)
     {
-        await _store.ChangeAsync(row => row.Recipient = $"{recipient}");
+        await _store.SetRecipientAsync($"{recipient}", command);
         Wake(default);
     }
 

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Text.Json;
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 
 namespace Growr.Features.Backups;
@@ -32,8 +33,19 @@ internal sealed class BackupStore(GrowrNode node, AccountsStore store)
         return changed;
     });
 
-    public Task<T> ChangeAsync<T>(Func<BackupRow, T> change) => store.DoAsync(async db =>
-        change(await db.FindAsync<BackupRow>(BackupRow.OnlyId) ?? db.Add(new BackupRow()).Entity));
+    public Task<T> ChangeAsync<T>(Func<BackupRow, T> change) => store.DoAsync(async db => change(await RowAsync(db)));
+
+    /// <summary>A command that has done this before does not bring its key back.</summary>
+    public Task SetRecipientAsync(string recipient, Call? command) => store.DoAsync(async db =>
+    {
+        var row = await RowAsync(db);
+        if (command is null || !await command.HasActedAsync(db))
+            row.Recipient = recipient;
+        return row;
+    });
+
+    private static async Task<BackupRow> RowAsync(AccountsDb db) =>
+        await db.FindAsync<BackupRow>(BackupRow.OnlyId) ?? db.Add(new BackupRow()).Entity;
 
     private BackupState StateOf(BackupRow row) =>
         BackupState.Parse(row.State).In(node.Settings.Find<BackupSettings>()?.Place?.Name);

@@ -16,8 +16,9 @@ internal sealed record SetBackupRecipient(string Recipient) : Command<bool>
         var job = call.Get<BackupJob>();
         if (job.Settings?.Recipient is not null)
             throw new RefusedError(Codes.IllegalState, "The node was started with a recovery key. Change it there.");
-        await job.EncryptToAsync(AgeRecipient.Parse(Recipient)
-            ?? throw RefusedError.Invalid("recipient", "This is not the public half of a recovery key."));
+        var recipient = AgeRecipient.Parse(Recipient)
+            ?? throw RefusedError.Invalid("recipient", "This is not the public half of a recovery key.");
+        await job.EncryptToAsync(recipient, call);
         return true;
     }
 }

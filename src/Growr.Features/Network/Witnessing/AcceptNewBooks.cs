@@ -26,7 +26,7 @@ internal sealed record AcceptNewBooks(string OrganizationDid, string Reason) : C
         if (lender is { IsInConflict: false, HasFormerConflict: false })
             throw new RefusedError(Codes.IllegalState, "This node knows of no conflict of this lender.");
         var box = call.Get<AccountKeys>().SealReason(MembershipRules.Node, reason);
-        if (!await call.Get<Conflicts>().TryAcceptAsync(lender.Did, box))
+        if (!await call.Get<Conflicts>().TryAcceptAsync(call, lender.Did, box))
             throw new RefusedError(
                 Codes.IllegalState, "The lender still writes a book that has two versions. It must begin new books.");
         if (lender.Node.IsWatched) call.Get<RoundJob>().VisitSoon(lender.Node.Did);

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Witnessing;
 using Growr.Actors.Swarm;
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
@@ -55,15 +56,19 @@ internal sealed class Conflicts(
     /// times, so this covers every book that is closed by now.
     /// </summary>
     /// <returns>False if a book with a proof is still open.</returns>
-    public Task<bool> TryAcceptAsync(string did, string reason) => store.DoAsync(async db =>
+    public Task<bool> TryAcceptAsync(Call call, string did, string reason) => store.DoAsync(async db =>
     {
         var lender = (await db.KnownOrganizations.FindAsync(did))!;
-        if (!lender.IsInConflict) return true;
+        if (await call.HasActedAsync(db) || !lender.IsInConflict) return true;
         var proofs = await db.Conflicts.Where(row => row.Organization == did).ToListAsync();
         var (manifest, now) = (OrganizationManifest.ReadStored(lender.Manifest), clock.GetUtcNow());
         var former = lender.Former().Union(proofs.Select(row => row.Book))
             .Union(manifest.Books.Where(book => book.ClosedAt is not null).Select(book => book.Key.ToId())).ToList();
-        if (former.Exists(manifest.IsOpen)) return false;
+        if (former.Exists(manifest.IsOpen))
+        {
+            db.Drop();
+            return false;
+        }
         foreach (var proof in proofs.Where(row => row.AcceptedAt is null))
             (proof.AcceptedAt, proof.AcceptedReason) = (now, reason);
         (lender.IsInConflict, lender.AcceptedAt, lender.FormerBooks) = (false, now, string.Join(' ', former));

@@ -1,14 +1,18 @@
 using Growr.Actors.Marketplace;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Backups;
+using Growr.Features.Backups.Age;
 using Growr.Features.Core;
 using Growr.Features.Core.Repeats;
 using Growr.Features.Core.Store;
 using Growr.Features.Erasures;
 using Growr.Features.Network;
 using Growr.Features.Network.Watching;
+using Growr.Features.Network.Witnessing;
 using Growr.Features.Rails;
 using Growr.Host.Demo;
+using Growr.Host.Tests.Backup.Scheduled;
 using Growr.Host.Tests.Features.Network;
 using Growr.Host.Tests.Features.Network.Watching;
 using Growr.Host.Tests.Features.Rails.Watching;
@@ -83,6 +87,39 @@ public sealed class CrashRepeatTests(WalletHouse house) : WatchedTests(house)
         var node = await RepeatAsync(reader.Gate, Operator, new SetNodeTrust(second.Did, NodeTrust.Trusted),
             () => reader.Gate.DoAsync(Operator, "block", new SetNodeTrust(second.Did, NodeTrust.Blocked)));
         Assert.Equal(NodeTrust.Blocked, node.Trust);
+    }
+
+    [Fact]
+    public async Task Backups_stay_encrypted_to_the_later_recovery_key()
+    {
+        await using var office = await BackedUpOffice.OpenAsync();
+        var gate = office.Lender.Gate;
+        var later = $"{RecoveryKey.New().Recipient}";
+
+        await RepeatAsync(gate, Operator, new SetBackupRecipient($"{office.Key.Recipient}"),
+            () => gate.DoAsync(Operator, "later", new SetBackupRecipient(later)));
+
+        Assert.Equal(later, (await office.AfterAsync(minutes: 0)).Recipient);
+    }
+
+    [Fact]
+    public async Task A_later_conflict_is_not_accepted()
+    {
+        var clock = new DemoClock(TimeProvider.System.GetUtcNow());
+        await using var host = await ScriptedNode.StartAsync(clock);
+        await using var reader = new TestNode(clock);
+        var lender = new ScriptedLender("Forked");
+        host.Show(lender);
+        await reader.StartAsync(Watcher.Of(host));
+        await reader.Gate.VisitAsync(host.Did);
+        var organizations = reader.Gate.Get<KnownOrganizations>();
+        await organizations.MarkConflictAsync(lender.Did);
+
+        await RepeatAsync(reader.Gate, Operator, new AcceptNewBooks(lender.Did, "An old backup."),
+            () => organizations.MarkConflictAsync(lender.Did));
+
+        var known = (await organizations.FindAnyAsync(lender.Did))!;
+        Assert.Equal((true, true), (known.HasFormerConflict, known.IsInConflict));
     }
 
     private static async Task<T> RepeatAsync<T>(Gate gate, Caller by, Command<T> command, Func<Task> meanwhile)
