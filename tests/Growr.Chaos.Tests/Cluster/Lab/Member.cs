@@ -111,9 +111,11 @@ internal sealed class Member(string name, Machine machine, string[] options, Mov
             Errors.Clear();
             string[] cluster = IsAlone ? [] : ["--member", Name, "--cluster", $"{machine.Address}:4053"];
             string[] database = Database is null ? [] : ["--database", Database];
+            // Linux shares the processors between sessions. Within one, the many threads of the busy members would
+            // starve the one thread of a member that starts.
             _process = Shell.Start([
-                .. machine.Enter, "env", .. clock?.Variables ?? [], Program, "run", "--json", .. cluster, .. database,
-                "--data", Data, "--http", Http.Authority, "--listen", Peer, .. options]);
+                "setsid", .. machine.Enter, "env", .. clock?.Variables ?? [], Program, "run", "--json", .. cluster,
+                .. database, "--data", Data, "--http", Http.Authority, "--listen", Peer, .. options]);
             _process.OutputDataReceived += (_, line) => Greet(line.Data);
             _process.ErrorDataReceived += (_, line) => Note(line.Data);
             _process.BeginOutputReadLine();
