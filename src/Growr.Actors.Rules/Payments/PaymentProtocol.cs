@@ -139,6 +139,9 @@ public sealed record Settlement(LoanKey LoanKey, ProjectKey ProjectKey, Money Am
 
     /// <summary>The key of the repayment that a payout makes.</summary>
     public static PaymentKey KeyOf(PaymentKey payout) => new($"s{payout}");
+
+    /// <summary>Whether a refund has such a key, which a move gives it. Other refunds have UUIDs.</summary>
+    public static bool IsOfMove(PaymentKey refund) => refund.Value.StartsWith('s');
 }
 
 /// <summary>The other side of a payment that `moveToLoan` has made.</summary>

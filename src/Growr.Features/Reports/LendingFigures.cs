@@ -29,7 +29,8 @@ internal sealed record LendingFigures
     /// <summary>What is unpaid of all instalments up to `dueUntil`, with the penalties charged so far.</summary>
     public required Money Due { get; init; }
 
-    /// <summary>Repayments with the value date `collectedOn`, without reversed and refinanced ones.</summary>
+    /// <summary>Repayments with the value date `collectedOn`, without reversed and refinanced ones. An overpayment that
+    /// has moved on that day is taken off its first loan.</summary>
     public required Money Collected { get; init; }
 
     /// <summary>

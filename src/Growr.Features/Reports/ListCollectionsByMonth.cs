@@ -44,5 +44,6 @@ internal sealed record ListCollectionsByMonth(DateOnly From, DateOnly Until, Pro
 /// <param name="Month">First day of the month.</param>
 /// <param name="Due">Instalments that are due in it, paid or not, with their penalties. Not counted: those after a
 /// write-off, what was paid before an import, and what a new plan has moved to later months.</param>
-/// <param name="Paid">Repayments with a value date in it, without reversed and refinanced ones.</param>
+/// <param name="Paid">Repayments with a value date in it, without reversed and refinanced ones. An overpayment that has
+/// moved in it is taken off its first loan.</param>
 public sealed record MonthlyCollection(DateOnly Month, Money Due, Money Paid);

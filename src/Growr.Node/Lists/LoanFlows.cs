@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 
 namespace Growr.Node.Lists;
 
@@ -79,10 +80,21 @@ internal static class LoanFlows
         foreach (var line in loan.Schedule.Skip(before))
             if (loan.StartDate is not null && !(line.Due > loan.WrittenOffOn) && !(line.Due >= refinancedOn))
                 yield return (SumKind.DueInMonth, MonthOf(line.Due), line.Total());
-        foreach (var payment in loan.Payments.Where(payment => !payment.IsReversed && !payment.IsRefinanced))
+        foreach (var (on, amount) in Collected(loan))
         {
-            yield return (SumKind.Paid, payment.On.DayNumber, payment.Amount);
-            yield return (SumKind.PaidInMonth, MonthOf(payment.On), payment.Amount);
+            yield return (SumKind.Paid, on.DayNumber, amount);
+            yield return (SumKind.PaidInMonth, MonthOf(on), amount);
         }
     }
+
+    // An overpayment that moves counts on the other loan from that day, so it is taken off this one.
+    private static IEnumerable<DatedAmount> Collected(LoanView loan) =>
+    [
+        .. from payment in loan.Payments
+           where !payment.IsReversed && !payment.IsRefinanced
+           select new DatedAmount(payment.On, payment.Amount),
+        .. from moved in loan.Returns
+           where !moved.IsReversed && Settlement.IsOfMove(moved.PaymentKey)
+           select new DatedAmount(moved.On, -moved.Amount),
+    ];
 }

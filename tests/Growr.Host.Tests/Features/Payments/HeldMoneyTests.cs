@@ -7,6 +7,7 @@ using Growr.Features.Core;
 using Growr.Features.Exports;
 using Growr.Features.Funding;
 using Growr.Features.Payments;
+using Growr.Features.Reports;
 using Growr.Features.Statements;
 using Growr.Host.Tests.Features.Accounting;
 using Growr.Host.Tests.Features.Accounts.Approving;
@@ -178,6 +179,9 @@ public sealed class HeldMoneyTests(LedgerHouse house)
         var moved = await lender.DoAsync(move);
 
         Assert.Equal((Kes("0"), Kes("700")), await FiguresAsync());
+        Assert.Equal(Kes("6700"), (await lender.AskAsync(new GetLendingFigures())).Single().Collected);
+        var month = new ListCollectionsByMonth(house.Today, house.Today);
+        Assert.Equal(Kes("6700"), (await lender.AskAsync(month)).Single().Paid);
         await AssertBankAsync(6_700);
         await AssertMatchesAsync((house.Today, 6_700, "FT4"));
         await RefusesAsync(Codes.IllegalState, lender.DoAsync(new ReversePayment(Settlement.KeyOf(moved.Key), "No")));
