@@ -9,7 +9,8 @@ namespace Growr.Features.Loans;
 /// penalty. It goes if the payment is entered again with its own amount and day.
 /// </summary>
 /// <param name="Key">Key of the loan.</param>
-/// <param name="Payment">Key of a repayment that was reversed because it bounced. Cash cannot bounce.</param>
+/// <param name="Payment">Key of a repayment that was reversed because it bounced. Cash cannot bounce, and neither can
+/// money that `moveToLoan` has moved.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
 [Needs(Act.MoveLoans)]
 internal sealed record ChargeBounceFee(LoanKey Key, PaymentKey Payment, string Reason) : Command<LoanView>
@@ -18,7 +19,7 @@ internal sealed record ChargeBounceFee(LoanKey Key, PaymentKey Payment, string R
     {
         Status: PaymentStatus.Reversed,
         EnteredWrongly: false,
-        Method: not ConfirmationMethod.TopUp,
+        Method: not (ConfirmationMethod.TopUp or ConfirmationMethod.Moved),
         Facts: { Direction: PaymentDirection.Repayment, Rail: not PaymentRail.Cash },
     };
 

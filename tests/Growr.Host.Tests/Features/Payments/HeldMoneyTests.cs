@@ -6,6 +6,7 @@ using Growr.Features.Accounting;
 using Growr.Features.Core;
 using Growr.Features.Exports;
 using Growr.Features.Funding;
+using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Reports;
 using Growr.Features.Statements;
@@ -187,6 +188,7 @@ public sealed class HeldMoneyTests(LedgerHouse house)
         await RefusesAsync(Codes.IllegalState, lender.DoAsync(new ReversePayment(Settlement.KeyOf(moved.Key), "No")));
         await ReverseAsync(moved.Key);
         Assert.Equal((Kes("700"), Kes("0")), await FiguresAsync());
+        await RefusesAsync(Codes.Validation, lender.DoAsync(new ChargeBounceFee(running, moved.Key, "Bounced")));
         Assert.Equal(0, await house.BalanceAsync(Held, house.Today));
 
         async Task<(Money, Money)> FiguresAsync() =>
