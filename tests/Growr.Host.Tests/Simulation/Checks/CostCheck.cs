@@ -36,6 +36,8 @@ internal static class CostCheck
         return (assets - invested, invested);
     }
 
+    public static async Task<bool> HasOverspentAsync(Play play) => (await StakesAsync(play)).Own < 0;
+
     public static async Task<decimal> ShownAsync(Office office) =>
         (await office.AskAsync(new GetFunding(office.Project)))!.CostDebt.Units();
 

@@ -38,7 +38,7 @@ internal static class FundMoves
     public static async Task PayAsync(Play play)
     {
         var fund = play.Fund!;
-        if (fund.Investor.WasPaid || fund.Transfers.Count > 2)
+        if (fund.Investor.WasPaid || fund.Transfers.Count > 2 || await CostCheck.HasOverspentAsync(play))
             return;
         var slip = play.World.Receive(Purse.Bank, play.Dice.Pick(9_000, 13_000), play.Today);
         play.Tell($"The fund sends {slip.Amount:N2}.");

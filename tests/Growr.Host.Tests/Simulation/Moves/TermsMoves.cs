@@ -40,10 +40,17 @@ internal static class TermsMoves
     }
 
     /// <summary>Past states stay, so a mistake can leave the careless office in another one.</summary>
-    public static async Task<bool> AllowAsync(Play play, decimal amount, bool isLoan = false) =>
-        (await play.BothAsync(HealthAsync)).Values.All(health => !(health.Room < amount.Kes())
+    public static async Task<bool> AllowAsync(Play play, decimal amount, bool isLoan = false)
+    {
+        var healths = await play.BothAsync(HealthAsync);
+        // Senior capital needs junior capital that is not spent.
+        var concernsSenior = !isLoan && (amount == 0 || healths[play.Careful].SeniorPrincipal.IsPositive);
+        if (concernsSenior && await CostCheck.HasOverspentAsync(play))
+            return false;
+        return healths.Values.All(health => !(health.Room < amount.Kes())
             && (isLoan ? health.State != HealthState.Stopped
                 : health.State == HealthState.Good && (amount == 0 || KeepsCover(health, amount))));
+    }
 
     /// <summary>Whether the cover keeps its limit after a payment to junior capital.</summary>
     public static bool KeepsCover(ProjectHealth health, decimal paid = 0) =>
