@@ -21,6 +21,5 @@ internal sealed class JointTransfers(Office office, Recorder recorder)
                 """, part);
             recorder.NewsDue.Enqueue(new(loan.Phone, News.Received));
         }
-        await office.RestAsync(paces: 24);
     }
 }

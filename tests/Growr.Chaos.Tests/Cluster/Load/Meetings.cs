@@ -30,7 +30,6 @@ internal sealed class Meetings(Office office, Recorder recorder)
             recorder.Commands.Enqueue(new Acknowledged(office.Id, "", 0, Checker.Line, payment, line.Amount));
             recorder.NewsDue.Enqueue(new(loan.Phone, News.Received));
         }
-        await office.RestAsync(paces: 12);
     }
 
     /// <summary>A group has one sheet a day, so each meeting gets a new group.</summary>

@@ -39,11 +39,12 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
         _working =
         [
             .. Pulses.Select(pulse => RepeatAsync(pulse.BeatAsync)),
-            .. Offices.Select(office => RepeatAsync(office.LendAsync)),
-            .. Offices.Select(office => RepeatAsync(office.AddPersonAsync)),
+            .. Offices.Select(office => RepeatAsync(office, office.LendAsync, rest: 20)),
+            .. Offices.Select(office => RepeatAsync(office, office.AddPersonAsync, rest: 6)),
             .. _payouts.Select(payouts => RepeatAsync(() => payouts.PayAsync(balancer.Stopping))),
-            .. Offices.Select(office => RepeatAsync(new Meetings(office, recorder).HoldAsync)),
-            .. Offices.Select(office => RepeatAsync(new JointTransfers(office, recorder).DivideAsync)),
+            .. Offices.Select(office => RepeatAsync(office, new Meetings(office, recorder).HoldAsync, rest: 48)),
+            .. Offices.Select(office =>
+                RepeatAsync(office, new JointTransfers(office, recorder).DivideAsync, rest: 60)),
             .. fund.Investments.Select(investment => RepeatAsync(investment.GoOnAsync)),
         ];
     }
@@ -72,6 +73,16 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
         await Wait.UntilAsync("all that was begun is finished", () => _working.All(work => work.IsCompleted));
         await Task.WhenAll(_working);
     }
+
+    /// <summary>
+    /// Rests for some paces after each round, so that two cores are not always full. Once answers take over a second,
+    /// clients send each request to every member, and the cluster never catches up.
+    /// </summary>
+    private Task RepeatAsync(Office office, Func<Task> work, int rest) => RepeatAsync(async () =>
+    {
+        await work();
+        await office.RestAsync(rest);
+    });
 
     private async Task RepeatAsync(Func<Task> work)
     {

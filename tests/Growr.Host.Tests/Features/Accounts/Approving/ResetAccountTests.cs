@@ -60,7 +60,7 @@ public sealed class ResetAccountTests(WalletHouse house) : IClassFixture<WalletH
         await lender.DoAsync(change, investor);
         var admin = await new Scene(new(), house.Portal, lender).BrowserAsync(await lender.AdminAsync(lender.Admin));
         foreach (var place in (string[])["office/inbox", $"office/projects/{office.Project}/investors"])
-            Assert.All(["this account was reset on", "by: Node operator"], (await admin.GetAsync(place)).Says);
+            Assert.All(["this account was reset on", "by: Operator"], (await admin.GetAsync(place)).Says);
     }
 
     [Fact]

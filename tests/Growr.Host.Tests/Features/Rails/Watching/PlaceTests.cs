@@ -176,7 +176,7 @@ public sealed class PlaceTests(WalletHouse house) : WatchedTests(house)
 
         var contract = (await Office.AskAsync(new GetContract(intent), investor))!;
         var text = DocumentSamples.TextOf(new(contract.Title, Convert.FromBase64String(contract.Content)));
-        Assert.All([paid.Place, "we carry the risk", "contract/7"], words => Assert.Contains(words, text));
+        Assert.All([paid.Place, "we carry the risk", "contract/17"], words => Assert.Contains(words, text));
         var own = Assert.Single((await Office.AskAsync(new GetPayments(IntentId: intent), investor)).Edges).Node;
         Assert.Equal((1, 3), (own.Confirmations, own.ConfirmationsNeeded));
         Assert.Equal($"https://chain.example/{paid.Proof[..64]}", own.ProofUrl);
