@@ -65,13 +65,16 @@ internal sealed class RemoteIntents(
         var id = IdOf(new(met.HolderId), met.OrganizationDid, project);
         if (await store.DoAsync(db => db.RemoteIntents.FindAsync(id).AsTask()) is { } known)
             return await DealAsync(known);
-        var ended = (await OfAsync(met)).Count(deal => !Counts(deal));
+        var ended = await store.DoAsync(CountAsync) < ProjectsMax
+            ? 0
+            : (await OfAsync(met)).Count(deal => !Counts(deal));
         var row = await store.DoAsync(async db => await db.RemoteIntents.FindAsync(id) ?? await AddAsync(db));
         return row is null ? null : await DealAsync(row);
 
-        async Task<RemoteIntentRow?> AddAsync(AccountsDb db) => await db.RemoteIntents
-            .CountAsync(one => one.HolderId == met.HolderId && one.OrganizationDid == met.OrganizationDid)
-                >= ProjectsMax + ended
+        Task<int> CountAsync(AccountsDb db) => db.RemoteIntents
+            .CountAsync(one => one.HolderId == met.HolderId && one.OrganizationDid == met.OrganizationDid);
+
+        async Task<RemoteIntentRow?> AddAsync(AccountsDb db) => await CountAsync(db) >= ProjectsMax + ended
             ? null
             : db.RemoteIntents.Add(new()
             {
@@ -120,13 +123,18 @@ internal sealed class RemoteIntents(
     private async Task<List<RemoteDeal>> WhereAsync(Expression<Func<RemoteIntentRow, bool>> isWanted)
     {
         var deals = new List<RemoteDeal>();
+        var lenders = new Dictionary<string, KnownOrganization>();
         foreach (var row in await store.DoAsync(db => db.RemoteIntents.AsNoTracking().Where(isWanted).ToListAsync()))
-            deals.Add(await DealAsync(row));
+        {
+            var deal = await DealAsync(row, lenders.GetValueOrDefault(row.OrganizationDid));
+            lenders[row.OrganizationDid] = deal.Lender;
+            deals.Add(deal);
+        }
         return deals.FindAll(deal => deal.State.Exists);
     }
 
-    private async Task<RemoteDeal> DealAsync(RemoteIntentRow row) => new(
+    private async Task<RemoteDeal> DealAsync(RemoteIntentRow row, KnownOrganization? lender = null) => new(
         row,
-        (await organizations.FindAnyAsync(row.OrganizationDid))!,
+        lender ?? (await organizations.FindAnyAsync(row.OrganizationDid))!,
         (await entities.Query<RemoteIntent>(new GetRemoteIntent(RemoteDeal.EntityOf(row.Id))))!);
 }
