@@ -12,8 +12,8 @@ internal enum ApiRight
     ReadProjects,
 
     /// <summary>
-    /// `loan`, `loans`, `declinedApplications`, `getSchedule`, `getPayoff`, `getStatement`, `lendingFigures` and
-    /// `collectionsByMonth`.
+    /// `loan`, `loans`, `declinedApplications`, `getSchedule`, `getPayoff`, `getStatement`, `topUp`, `lendingFigures`
+    /// and `collectionsByMonth`.
     /// </summary>
     ReadLoans,
 
