@@ -85,7 +85,10 @@ public sealed class AbroadTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         var asked = await AskAsync(there, "ask", await ProjectAsync(nodes.Issuer));
         var request = asked.GetProperty("link").GetString();
         var read = await ReadAsync(borrower, request);
-        Assert.Equal("""[{"types":["urn:growr:credential:kyc:1"],"claims":["aml_clear"],"isMultiple":false}]""", read.GetProperty("credentials").GetRawText());
+        const string Claims = """["aml_clear","given_name","family_name","birthdate"]""";
+        Assert.Equal(
+            $$"""[{"types":["urn:growr:credential:kyc:1"],"claims":{{Claims}},"isMultiple":false}]""",
+            read.GetProperty("credentials").GetRawText());
         var digest = read.GetProperty("digest").GetString();
         await borrower.DataAsync(Show, new { id = "show", request, digest });
         var result = (await there.DataAsync("query($id: ID!) { walletAnswer(requestId: $id) { isEligible checks { code reason } } }", new { id = asked.GetProperty("requestId").GetString() })).GetProperty("walletAnswer");
