@@ -117,7 +117,8 @@ internal static class SheetMoves
         FailedCheckException.ThrowIfAny(Check,
             from borrower in shortOfDue
             where !listed.Contains(borrower.Person[office].Id)
-            select $"nobody is to visit {borrower.Name}");
+            select $"nobody is to visit {borrower.Name}, whose line has {written[borrower]:N2} "
+                + $"of {DueOf(office, sheet, borrower):N2} that are due");
         shortOfDue.ForEach(one => play.Tell($"{one.Name} {Listed}."));
         play.Err($"has an agent who keeps {paid.Values.Sum() - written.Values.Sum():N2}", async () =>
         {
