@@ -17,7 +17,8 @@ internal sealed class LateTopUpGuard(LateTopUps topUps) : IEntryGuard
                 Payment: { Status: PaymentStatus.Pending, Facts: { Settles: { } kept } payout } payment,
             })
             return null;
-        if (!payout.WasNeverPaid && await call.FindAnyLoanAsync(payout.LoanKey) is { MisenteredPayout: not null })
+        if (!payout.WasNeverPaid && await call.FindAnyLoanAsync(payout.LoanKey) is { } loan
+            && await topUps.KeptBeforeAsync(loan, kept.LoanKey) is not null)
             return null;
         var dayOf = await call.Node.Dates.DaysOfAsync(call.Organization);
         var on = entry.NamedOn ?? (payout.On < dayOf(payment.AddedAt) ? payout.On : await call.TodayAsync());

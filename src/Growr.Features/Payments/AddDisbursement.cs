@@ -94,12 +94,11 @@ internal sealed record AddDisbursement(
         if (ValueDates.Fault(on, await call.TodayAsync()) is { } fault)
             throw new RefusedError(fault);
         call.Node.Release.Require(Releases.Fifth);
+        var topUps = call.Get<LateTopUps>();
         // The difference has left already, so it stays the same on another day.
-        if (!WasNeverPaid && loan.MisenteredPayout is { } wrong
-            && await call.Node.Payments.Find(call.Tenant, wrong.PaymentKey) is { Facts.Settles: { } kept }
-            && kept.LoanKey == earlier.Key)
+        if (!WasNeverPaid && await topUps.KeptBeforeAsync(loan, earlier.Key) is { } kept)
             return kept;
-        if (await call.Get<LateTopUps>().ObstacleAsync(call.Tenant, loan.ProjectKey, earlier.Key, on) is { } obstacle)
+        if (await topUps.ObstacleAsync(call.Tenant, loan.ProjectKey, earlier.Key, on) is { } obstacle)
             throw new RefusedError(obstacle);
         return await call.Node.Entities.Query<TopUpRisk>(new LoanQueries.GetTopUpRisk(call.IdOf(earlier.Key), on))
             is { Payoff: { IsPositive: true } payoff }

@@ -62,16 +62,44 @@ public sealed class LateTopUpTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Money_that_left_before_the_loan_was_late_is_confirmed_with_its_day()
+    public async Task Money_that_left_before_the_loan_was_late_is_confirmed_with_its_day_and_can_be_entered_again()
     {
         var earlier = await LendAsync("10000");
-        await _node.PassAsync(days: 25);
-        var topUp = await SignAsync(_lender.Project, "11000", isTopUp: true);
-        var order = await _lender.DoAsync(new AddDisbursement(topUp));
+        var order = await OrderElsewhereAsync(hasInvestor: true);
         await _node.PassAsync(days: 10);
 
-        await _lender.DoAsync(
-            new ConfirmDisbursement(order.Key, Proof: "TOPUP1", ValueDate: order.Facts.On), _lender.SecondAdmin);
+        await _lender.DoAsync(OnItsDay(order), _lender.SecondAdmin);
+
+        Assert.Equal(LoanStatus.Repaid, (await _lender.LoanAsync(earlier)).Status);
+        await _node.PassAsync(days: 10);
+        await _lender.ReverseAsync(order.Key);
+        var again = await _lender.DoAsync(new AddDisbursement(order.Facts.LoanKey, order.Facts.On));
+        await _lender.DoAsync(OnItsDay(again), _lender.SecondAdmin);
+        Assert.Equal(LoanStatus.Repaid, (await _lender.LoanAsync(earlier)).Status);
+    }
+
+    [Fact]
+    public async Task An_old_day_passes_no_loan_to_investors_that_has_been_late_for_over_a_week()
+    {
+        var earlier = await LendAsync("10000");
+        var order = await OrderElsewhereAsync(hasInvestor: true);
+        await _node.PassAsync(days: 20);
+
+        Assert.Contains(OwnProject, (await _lender.RefusalAsync(OnItsDay(order), _lender.SecondAdmin)).Message);
+        await _lender.DoAsync(new FailPayment(order.Key, "The earlier loan is late"));
+        var backdated = new AddDisbursement(order.Facts.LoanKey, order.Facts.On);
+        Assert.Contains(OwnProject, (await _lender.RefusalAsync(backdated)).Message);
+        Assert.Equal(Kes("0"), (await _lender.LoanAsync(earlier)).RepaidAmount);
+    }
+
+    [Fact]
+    public async Task A_payout_of_the_lenders_own_money_is_confirmed_with_its_day_weeks_later()
+    {
+        var earlier = await LendAsync("10000");
+        var order = await OrderElsewhereAsync(hasInvestor: false);
+        await _node.PassAsync(days: 20);
+
+        await _lender.DoAsync(OnItsDay(order), _lender.SecondAdmin);
 
         Assert.Equal(LoanStatus.Repaid, (await _lender.LoanAsync(earlier)).Status);
     }
@@ -122,11 +150,30 @@ public sealed class LateTopUpTests : IAsyncLifetime
             .RunAsync(_lender.Admin, new(list, turn, Timeout.InfiniteTimeSpan, default), form));
         var topUp = await SignAsync(_own, "11000", isTopUp: true);
 
-        await _lender.DoAsync(new AddProjectFunding(_own, CapitalMoves.Source("bank", Tranche.Senior)));
-        await _lender.DoAsync(
-            new Fund(_own, new() { SourceId = "bank", Amount = Kes("50000"), Proof = "SENIOR", ValueDate = today }));
+        await InvestAsync(_own);
 
         Assert.Contains("was imported", (await _lender.RefusalAsync(new AddDisbursement(topUp))).Message);
+    }
+
+    /// <summary>Another project orders the payout of a top-up, some days before the first instalment is due.</summary>
+    private async Task<PaymentView> OrderElsewhereAsync(bool hasInvestor)
+    {
+        await _node.PassAsync(days: 25);
+        var topUp = await SignAsync(_lender.Project, "11000", isTopUp: true);
+        if (hasInvestor)
+            await InvestAsync(_lender.Project);
+        return await _lender.DoAsync(new AddDisbursement(topUp));
+    }
+
+    private static ConfirmDisbursement OnItsDay(PaymentView order) =>
+        new(order.Key, Proof: "TOPUP1", ValueDate: order.Facts.On);
+
+    private async Task InvestAsync(ProjectKey project)
+    {
+        var today = _node.Clock.Today;
+        await _lender.DoAsync(new AddProjectFunding(project, CapitalMoves.Source("bank", Tranche.Senior)));
+        await _lender.DoAsync(
+            new Fund(project, new() { SourceId = "bank", Amount = Kes("50000"), Proof = "SENIOR", ValueDate = today }));
     }
 
     /// <summary>What can be taken out, what the project's account has, and what the ledger has.</summary>
