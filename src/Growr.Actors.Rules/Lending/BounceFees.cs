@@ -17,14 +17,24 @@ public static class BounceFees
             return Refuse(Codes.IllegalState, "Only a running loan can be charged a fee.");
         if (loan.Contract is not { Opening: null, Terms.Penalty.BounceFee.IsPositive: true })
             return Refuse(Codes.IllegalState, "This loan's agreement names no fee for a bounced payment.");
-        if (loan.Receipts.GetValueOrDefault(payment)?.Payment is not { IsReversed: true } bounced
-            || Payments(loan).Any(other => !other.IsReversed && IsSameMoney(bounced, other.Amount, other.On)))
+        if (loan.Receipts.GetValueOrDefault(payment)?.Payment is not { } bounced)
             return NotBounced;
-        if (Payments(loan).Any(other => other.BounceFee is not null && IsSameMoney(bounced, other.Amount, other.On)))
-            return Refuse(Codes.Duplicate, "The fee for this payment was already charged.") with { Field = "payment" };
+        if (FaultOf(bounced, [.. Payments(loan)]) is { } fault)
+            return fault;
         return AmountOn(loan.Account!, on).IsPositive
             ? null
             : Refuse(Codes.LimitExceeded, "The charges of this loan have reached the limit of its agreement.");
+    }
+
+    /// <summary>Why one of a loan's payments cannot be charged for; null if it can.</summary>
+    public static Refusal? FaultOf(LoanPayment payment, IReadOnlyList<LoanPayment> all)
+    {
+        var entries = all.Where(other => IsSameMoney(payment, other.Amount, other.On)).ToList();
+        if (entries.Exists(entry => !entry.IsReversed))
+            return NotBounced;
+        return entries.Exists(entry => entry.BounceFee is not null)
+            ? Refuse(Codes.Duplicate, "The fee for this payment was already charged.") with { Field = "payment" }
+            : null;
     }
 
     public static Refusal NotBounced =>

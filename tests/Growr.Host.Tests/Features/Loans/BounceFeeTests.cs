@@ -33,7 +33,7 @@ public sealed class BounceFeeTests(CashPhoneHouse house) : IClassFixture<CashPho
         var cheque = await lender.DoAsync(new AddRepayment(key, Kes("2000"), PaymentRail.Bank, "000977"));
         await lender.ReverseAsync(cheque.Key, enteredWrongly: false);
         await scene.SendAsync(scene.Admin, $"office/loans/{key}", "bounceFee", "reason=No funds");
-        (await (await scene.BrowserAsync()).GetAsync($"office/loans/{key}")).Says("It is proposed to charge");
+        (await (await scene.BrowserAsync()).GetAsync($"office/loans/{key}")).Says("proposed to charge at most");
         await lender.DoAsync(new ConfirmLoanChange(key, 1), lender.SecondAdmin);
         Assert.Equal(Kes("500"), (await lender.LoanAsync(key)).Penalties);
         await house.TextAsync(member, "a fee of KES 500.00");
@@ -42,7 +42,9 @@ public sealed class BounceFeeTests(CashPhoneHouse house) : IClassFixture<CashPho
 
         Assert.Equal(Kes("0"), (await lender.LoanAsync(key)).Penalties);
         await house.TextAsync(member, "lowered by KES 500.00");
-        (await (await scene.BrowserAsync()).GetAsync($"office/loans/{key}")).Says("because the payment counts again");
+        var page = await (await scene.BrowserAsync()).GetAsync($"office/loans/{key}");
+        page.Says("because the payment counts again");
+        Assert.DoesNotContain("Charge the fee for a bounced payment", page.Text);
     }
 
     /// <summary>Leads to the form that only a loan with a bounced payment has.</summary>

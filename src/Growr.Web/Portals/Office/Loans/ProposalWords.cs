@@ -13,7 +13,7 @@ internal static class ProposalWords
         { Kind: CorrectionKind.UndoPlan } => T["It is proposed to undo the rescheduling:"],
         { Kind: CorrectionKind.UndoPause } pause =>
             T["It is proposed to undo the pause from {0} to {1}:", pause.FromOn, pause.UntilOn?.AddDays(-1)],
-        { Payment: { } bounced } => T["It is proposed to charge {0} for the bounced payment of {1}:",
+        { Payment: { } bounced } => T["It is proposed to charge at most {0} for the bounced payment of {1}:",
             loan.Terms.Penalty.BounceFee, loan.Payments.First(payment => payment.PaymentKey == bounced).Amount],
         { Charge: WaivedCharge.Penalty } waiver => T["It is proposed to waive {0} of penalties:", waiver.Amount],
         { Charge: WaivedCharge.Interest } waiver => T["It is proposed to waive {0} of interest:", waiver.Amount],
