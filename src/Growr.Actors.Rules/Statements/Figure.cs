@@ -54,6 +54,9 @@ internal readonly record struct Figure(string Digits, bool IsNegative, bool? IsC
         || cell.Equals("nil", StringComparison.OrdinalIgnoreCase)
         || cell.Equals("n/a", StringComparison.OrdinalIgnoreCase);
 
+    /// <summary>Those of them that can also hide an amount, unless the row has its amount elsewhere.</summary>
+    public static bool IsUnknown(string cell) => IsNothing(cell) && cell.Any(c => c is '/' or '*');
+
     private static string Bare(string around) =>
         string.Concat(around.Where(c => !IsMinus(c) && c is not ('(' or ')' or '+' or ':'))).Trim();
 

@@ -14,10 +14,15 @@ public sealed class ListRow
         var count = row.Cells.Length;
         while (count > table.Count && row.Cells[count - 1].Length == 0)
             count--;
-        if (count > table.Count)
+        IsShifted = count > table.Count;
+        if (IsShifted)
             Problem =
                 $"This line has {count} values under {table.Count} headings. Put amounts with commas in quotes, "
                 + "or save the list as xlsx.";
+        else if (table.ErrorIn(row) is var (heading, value))
+            Problem =
+                $"The value {TypedText.Quoted(value)} under {TypedText.Quoted(heading)} is an error, or a formula "
+                + "without a saved result. Open the file in a spreadsheet, correct the cell, and save it.";
     }
 
     /// <summary>Of its sheet or file, from 1.</summary>
@@ -26,8 +31,11 @@ public sealed class ListRow
     /// <summary>Of the workbook, from 1; 1 for other files.</summary>
     public int Sheet => _table.Sheet;
 
-    /// <summary>Why no value of it can be trusted; null when all can.</summary>
+    /// <summary>Why it cannot be taken as it is; null when all its values can be trusted.</summary>
     public string? Problem { get; }
+
+    /// <summary>Whether its values may stand under the wrong headings.</summary>
+    public bool IsShifted { get; }
 
     /// <summary>Whether there is no more than one value, as in notes and sums below a table.</summary>
     public bool IsNote => _row.Cells.Count(cell => cell.Length > 0) <= 1;

@@ -49,8 +49,17 @@ internal sealed class ListTable
 
     /// <summary>Several if the sender has added columns together, but then only those that have a value.</summary>
     public IEnumerable<string> CellsOf(string column, Row row) => _places[column].Count() > 1
-        ? _places[column].Select(place => row[place]).Where(cell => !Figure.IsNothing(cell))
+        ? _places[column].Select(place => row[place]).Where(cell => !Figure.IsNothing(cell) || Figure.IsUnknown(cell))
         : _places[column].Select(place => row[place]);
+
+    /// <summary>The first cell of a used column that has lost its value.</summary>
+    public (string Heading, string Value)? ErrorIn(Row row)
+    {
+        for (var place = 0; place < Count; place++)
+            if (_reviewed[place].Contains is not null && LostCells.IsError(row[place]))
+                return (OpenColumn.NameOf(_headings[place], place), row[place]);
+        return null;
+    }
 
     public bool IsFigure(string cell) => LooseFigure.IsIn(cell, _hints.Currency);
 

@@ -7,8 +7,8 @@ namespace Growr.Actors.Statements;
 /// <summary>Tells the figures of a column that nobody has named from its dates, phones, codes and texts.</summary>
 public static partial class LooseFigure
 {
-    /// <summary>Whether a cell has an amount, a rate or a count other than zero.</summary>
-    public static bool IsIn(string cell, Currency usual) => SizeOf(cell, usual) > 0;
+    /// <summary>Whether a cell has an amount, a rate or a count other than zero, or may have had one.</summary>
+    public static bool IsIn(string cell, Currency usual) => SizeOf(cell, usual) > 0 || LostCells.IsError(cell);
 
     /// <summary>The size of a figure, without its sign. It is a guess, because the separators are not known.</summary>
     /// <returns>Null for a cell without a figure.</returns>

@@ -31,7 +31,7 @@ internal sealed class RowAmounts(Columns columns, Amounts amounts, Currency usua
                 var type = row[columns[StatementColumn.Direction]];
                 _hasMinus |= figure.IsNegative;
                 _hasPlainDebit |= !figure.IsNegative && (figure.IsCredit ?? Directions.Mark(type)) == false;
-                _isTypeTelling |= (figure.IsCredit ?? Directions.Of(type)) is not null;
+                _isTypeTelling |= (figure.IsCredit ?? Directions.Of(type)) is not null || LostCells.IsError(type);
             }
         }
         if (!_hasBoth && !_hasMinus && columns[StatementColumn.Balance] >= 0)
@@ -69,6 +69,11 @@ internal sealed class RowAmounts(Columns columns, Amounts amounts, Currency usua
             return false;
         if (came.Length == 0 && value.Length == 0)
             return Fails("has no amount.", out reason);
+        if (received.IsZero && sent.IsZero && Array.Find([came, value], Figure.IsUnknown) is { } unknown)
+        {
+            value = unknown;
+            return Fails("has no amount.", out reason);
+        }
         if (sent.IsNegative && _isOutNegative)
             sent = -sent;
         reason =

@@ -27,6 +27,9 @@ internal sealed class RowKinds(Columns columns)
         var hasAmount = columns.Sums.Any(place => !Figure.IsNothing(row[place]));
         if (hasAmount)
             return !hasDate && (IsSum(row) || IsAlone(row)) ? RowKind.Nothing : RowKind.Movement;
+        if (hasDate && columns.Sums.Any(place => Figure.IsUnknown(row[place])) && !IsSum(row)
+            && !columns.All(StatementColumn.Description).Any(place => IsSum(row[place])))
+            return RowKind.Movement;
         if (columns.All(StatementColumn.Balance).Any(place => row[place].Length > 0))
             return RowKind.Balance;
         if (hasDate)

@@ -21,15 +21,17 @@ internal static class SheetRows
     /// <exception cref="StatementException">Not a workbook that can be read, or one that passes a limit.</exception>
     public static IEnumerable<IEnumerable<Row>> Read(WatchedFile file)
     {
+        var lost = Guarded(() => LookThrough(file));
         using var book = Guarded(() => Open(file));
         if (book.ResultsCount > SheetsMax)
             throw new StatementException($"This workbook has more than {SheetsMax} sheets. Send it in parts.");
         var content = new FileContent(file.Stop);
-        do yield return Rows(book).Select(content.Counted);
+        var sheet = 0;
+        do yield return Rows(book, lost.ElementAtOrDefault(sheet++) ?? new LostCells()).Select(content.Counted);
         while (Guarded(book.NextResult));
     }
 
-    private static IEnumerable<Row> Rows(IExcelDataReader book)
+    private static IEnumerable<Row> Rows(IExcelDataReader book, LostCells lost)
     {
         if (book.FieldCount > SheetColumnsMax)
             throw new StatementException(
@@ -42,17 +44,20 @@ internal static class SheetRows
                 );
             var cells = new string[Math.Min(book.FieldCount, FileContent.ColumnsMax)];
             for (var i = 0; i < cells.Length; i++)
-                cells[i] = TextOf(book, i);
+                cells[i] = TextOf(book, i) is { Length: > 0 } text ? text : lost.At(line, i);
             yield return new Row(line, cells);
         }
+    }
+
+    private static List<LostCells> LookThrough(WatchedFile file)
+    {
+        file.Position = 0;
+        return file.ReadByte() == 'P' ? WorkbookParts.Check(file) : XlsLostCells.In(file);
     }
 
     private static IExcelDataReader Open(WatchedFile file)
     {
         _ = CodePages.Windows; // the reader asks for it
-        file.Position = 0;
-        if (file.ReadByte() == 'P')
-            WorkbookParts.Check(file);
         file.Position = 0;
         return ExcelReaderFactory.CreateReader(file, new ExcelReaderConfiguration { LeaveOpen = true });
     }
@@ -126,7 +131,7 @@ internal static class SheetRows
     private static ReadOnlySpan<byte> OldWorkbook => [0xD0, 0xCF, 0x11, 0xE0];
 
     // A sheet for each day of a year, and as many columns as spreadsheets have.
-    private const int SheetsMax = 400;
+    public const int SheetsMax = 400;
     private const int SheetColumnsMax = 16_384;
     private const int LinesMax = 200_000;
 }

@@ -10,8 +10,9 @@ namespace Growr.Actors.Statements;
 /// </summary>
 internal static class WorkbookParts
 {
+    /// <returns>What the reader will not tell about each sheet.</returns>
     /// <exception cref="StatementException">Not a workbook, or one that passes a limit.</exception>
-    public static void Check(WatchedFile file)
+    public static List<LostCells> Check(WatchedFile file)
     {
         using var zip = new ZipArchive(file, ZipArchiveMode.Read, leaveOpen: true);
         var parts = file.Piece(() => zip.Entries);
@@ -25,29 +26,34 @@ internal static class WorkbookParts
                     + "period, or save it as CSV."
             );
         var (content, kept) = (new FileContent(file.Stop), 0);
+        var lost = new XlsxLostCells();
         foreach (var part in parts)
         {
+            lost.Begin(part.FullName);
             using var unpacked = part.Open();
             using var bytes = new WatchedFile(unpacked, file.Stop);
             try
             {
                 using var xml = new XmlNodes(bytes, content, settings => XmlReader.Create(bytes, settings));
-                Check(xml, ref kept);
+                Check(xml, lost, ref kept);
             }
             catch (XmlException)
             {
                 // Pictures are parts, too. Where the reader needs a damaged part, it stops at the same place.
             }
         }
+        return lost.Sheets();
     }
 
     /// <param name="xml">One part.</param>
+    /// <param name="lost">Is shown each node.</param>
     /// <param name="kept">Elements outside of rows.</param>
-    private static void Check(XmlNodes xml, ref int kept)
+    private static void Check(XmlNodes xml, XlsxLostCells lost, ref int kept)
     {
         var (rowDepth, textDepth, row, inRow, inText) = (int.MaxValue, int.MaxValue, 0, 0, 0);
         while (xml.Next())
         {
+            lost.See(xml.Now, row);
             if (!xml.IsElement)
                 continue;
             var (depth, name) = (xml.Now.Depth, xml.Now.LocalName);

@@ -18,7 +18,7 @@ internal sealed partial class ListedTerms(LoanTerms project, Currency currency)
     {
         var text = WithUnit(row, "rate");
         var (number, cell) = Split(text);
-        if (!cell.HasOnly(Units | Each | Flat | Declining | Percent | Interest | Rate))
+        if (number.Length == 0 || !cell.HasOnly(Units | Each | Flat | Declining | Percent | Interest | Rate))
             number = text;
         if (!TypedRate.TryRead(number, out RateE4 rate, out var problem))
             return Refused(problem);

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Growr.Actors.Lending;
 using Growr.Actors.Statements;
 
@@ -199,7 +200,7 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
     };
 
     /// <inheritdoc cref="ListedLabels.NotRunning"/>
-    public ImportFault? NotRunning(ListRow row) => row.Problem is null ? _labels.NotRunning(row) : null;
+    public ImportFault? NotRunning(ListRow row) => row.IsShifted ? null : _labels.NotRunning(row);
 
     /// <returns>The loan, or why the row is not taken.</returns>
     /// <exception cref="StatementException">A date or an amount can mean two things.</exception>
@@ -224,7 +225,8 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
         var nextDueOn = IsGiven(row["nextDueOn"]) || (row.HasColumn("nextDueOn") && late.Column is null)
             ? Day("nextDueOn", "2026-01-15")
             : null;
-        var terms = IsGiven(row["rate"]) ? project with { InterestRate = _terms.RateOf(row, faults) } : project;
+        // A dash can mean no interest, or the usual one.
+        var terms = row["rate"].Length > 0 ? project with { InterestRate = _terms.RateOf(row, faults) } : project;
         if (faults.Count > 0)
             return (null, faults[0]);
         if (amount is not { IsPositive: true } lent)
@@ -314,8 +316,10 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
 
     private Money None => Money.Zero(currency);
 
-    public static bool IsGiven(string cell) =>
-        cell.Any(char.IsLetterOrDigit) && !cell.Equals("n/a", StringComparison.OrdinalIgnoreCase);
+    /// <summary>False for an empty cell and a dash. "n/a" and "?" can hide a debt, so they must be read.</summary>
+    public static bool IsGiven(string cell) => !TypedText.Visible(cell).All(c =>
+        char.IsWhiteSpace(c) || c is '.' or '_' or '/' or '=' or '\u2212'
+        || char.GetUnicodeCategory(c) is UnicodeCategory.DashPunctuation or UnicodeCategory.CurrencySymbol);
 
     private static (ListedLoan?, ImportFault?) Fault(string field, string value, string message) =>
         (null, ImportFault.Invalid(field, value, message));
