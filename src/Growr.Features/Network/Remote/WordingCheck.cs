@@ -121,7 +121,7 @@ internal static partial class WordingCheck
 
     private static FundingSource SourceOf(ListedSource listed, JsonNode stated)
     {
-        var least = listed.Min ?? throw new FormatException("A source has a smallest payment.");
+        var least = listed.Min ?? throw new FormatException(nameof(listed.Min));
         return new()
         {
             Id = listed.Id,
@@ -209,6 +209,6 @@ internal static partial class WordingCheck
     private static readonly string[] LetterMarks = ["", "\u200B"];
 
     private const long FactorOne = 10_000;
-    private const string OfCompany = "You invest as this company.";
+    private const string OfCompany = "You invest as this company";
     private const int TermsCharsMax = 2_200;
 }
