@@ -28,6 +28,9 @@ public static class BookKeys
     /// <summary>Before the keys of all changes of the deposits that cover losses.</summary>
     public const string AllDepositsUsed = "d/";
 
+    /// <summary>Before the keys of the days from which missing cash is a debt, one for each project.</summary>
+    public const string AllCashOwed = "o/";
+
     /// <summary>Before the keys of all payments.</summary>
     public const string AllPayments = "pay/";
 
@@ -52,7 +55,7 @@ public static class BookKeys
     public static string UsedCash(ProjectKey project, long seq, DateOnly on) =>
         $"{UsedCashOf(project)}{Padded(seq)}/{on:O}";
 
-    public static string CashOwedFrom(ProjectKey project) => $"o/{project}/from";
+    public static string CashOwedFrom(ProjectKey project) => $"{AllCashOwed}{project}/from";
     public static string CostWriteOffsOf(ProjectKey project) => $"w/{project}/";
     public static string CostWriteOff(ProjectKey project, long seq) => $"{CostWriteOffsOf(project)}{Padded(seq)}";
 

@@ -34,7 +34,7 @@ internal static class CostDebts
                 + $"take nothing out until that is repaid. If the money has already left, enter it as running costs.");
     }
 
-    private static bool MayHaveDebt(FundingView account) =>
+    public static bool MayHaveDebt(FundingView account) =>
         account.Missing is { OwedFrom: not null } missing && missing.Gone().Lost().IsPositive;
 
     // A refund without an intent reaches the contracts of its source once the own capital there is used up.

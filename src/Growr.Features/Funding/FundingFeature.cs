@@ -1,3 +1,4 @@
+using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Node.Hosting;
 
@@ -10,5 +11,6 @@ internal sealed class FundingFeature : IFeature
         .Service<FundedLoans>().Made<IFundedLoans>(running => running.Get<FundedLoans>())
         .Service<JuniorSharing>().Service<SharingHistory>().Add(CostDebtProposal.Kind)
         .Job<CashSharing>().Made<ICashSharing>(running => running.Get<CashSharing>())
+        .Service<ICostRepayment, CostRepayment>()
         .Service<HealthLetters>().Made<IHealthLetters>(running => running.Get<HealthLetters>());
 }

@@ -2,7 +2,7 @@ using Growr.Actors.Funding;
 
 namespace Growr.Features.Loans;
 
-/// <summary>What a project can lend without the cash that it has set aside for cash-back.</summary>
+/// <summary>What a project can lend without the cash that is due for cash-back or the debt for costs.</summary>
 internal sealed class FreeCapital(GrowrNode node)
 {
     private readonly List<Approval> _underWay = [];
@@ -28,6 +28,7 @@ internal sealed class FreeCapital(GrowrNode node)
         }
         try
         {
+            await node.Get<ICostRepayment>().RepayAsync(tenant);
             var free = await ShortOfAsync(own, ahead.Sum(one => (decimal)Math.Max(0, one.Payout.MinorUnits)));
             if (free is null || ahead is [])
                 return await decide(free);

@@ -49,9 +49,10 @@ public sealed class CostDebtTests
             (await investor.GetAsync(place)).Says("KES 19,000.00 of your money has covered the lender's costs");
 
         await Lender.DoAsync(new AddRepayment(_loans[0], Kes("17000"), PaymentRail.Bank, "FT 1"));
+        await RefusesAsync(Codes.InsufficientFunds, Lender.ApplyAsync(await Lender.BorrowerAsync(), _own, "1000"));
+        await InvestorSeesAsync(debt: "2000", lost: "0", covered: "48000");
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new Refund(_own, Own("1"))));
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new ProposeRefund(_own, Own("1"), "Rent")));
-        await InvestorSeesAsync(debt: "2000", lost: "0", covered: "48000");
 
         await Lender.DoAsync(new AddRepayment(_loans[0], Kes("34000"), PaymentRail.Bank, "FT 2"));
         await Lender.DoAsync(new AddRepayment(_loans[1], Kes("51000"), PaymentRail.Bank, "FT 3"));
@@ -97,6 +98,8 @@ public sealed class CostDebtTests
         var proposal = Assert.Single((await Lender.AskAsync(new ListProposals())).Edges).Node;
         await Lender.DoAsync(new ConfirmProposal(proposal.Id), Lender.SecondAdmin);
         await InvestorSeesAsync(debt: null, lost: "17000", covered: "33000");
+        var line = (await Lender.AskAsync(new PlanRepayment(_shared)))!.Lines.Single(one => one.IntentId is not null);
+        Assert.Equal((Kes("17000"), Kes("0")), (line.Lost, (await Lender.AskAsync(new GetFunding(_shared)))!.Lost));
         await AccountsHaveAsync(debt: "0", lost: "17000");
         await AccountsHaveAsync(debt: "0", lost: "0", monthEnd);
     }
@@ -121,6 +124,7 @@ public sealed class CostDebtTests
         await AccountsHaveAsync(debt: "0", lost: "19000");
         await AccountsHaveAsync(debt: "19000", lost: "0", monthEnd);
         await Lender.DoAsync(new AddRepayment(_loans[0], Kes("5000"), PaymentRail.Bank, "FT 1"));
+        await RefusesAsync(Codes.InsufficientFunds, Lender.ApplyAsync(await Lender.BorrowerAsync(), _own, "1000"));
         await RefusesAsync(Codes.InsufficientFunds, Lender.DoAsync(new Refund(_own, Own("1"))));
         await InvestorSeesAsync(debt: null, lost: "14000", covered: "36000");
         var reversal = await Lender.DoAsync(new ReverseCashEntry(_salaries, "They were never paid."));

@@ -9,7 +9,7 @@ namespace Growr.Host.Tests.Simulation;
 /// <summary>A punctual group borrows from a second project, and the office's calendar upsets its meetings.</summary>
 internal static class GroupMoves
 {
-    private const int Instalments = 5;
+    private const int Instalments = 5, LentMax = 18_000;
 
     [Move(0)]
     public static async Task FormAsync(Play play)
@@ -27,6 +27,11 @@ internal static class GroupMoves
             await EnterCalendarAsync(play, office);
             office.GroupProject = await OfficeMoves.OpenAsync(office, "Market stalls", terms, capital);
         });
+        // The new capital first repays a debt for costs.
+        if (await LendingMoves.FreeAsync(play, play.Careful.GroupProject) < LentMax)
+            return;
+        if (await LendingMoves.FreeAsync(play.Careless, play.Careless.GroupProject) < LentMax)
+            await play.Careless.CorrectAsync();
         List<Borrower> members = [await LendAsync(play), await LendAsync(play)];
         play.Group = new(members, await play.BothAsync(office => SheetMoves.SaveGroupAsync(play, office, members)));
         await PlanMeetingAsync(play, play.Today.AddDays(7));

@@ -134,7 +134,7 @@ internal static class HeldMoves
     private static async Task<Borrower?> LendAgainAsync(Play play, Borrower earlier)
     {
         const decimal Amount = 3_000;
-        if (await LendingMoves.FreeAsync(play.Careful) < Amount
+        if (await LendingMoves.FreeAsync(play) < Amount
             || !await TermsMoves.AllowAsync(play, Amount, isLoan: true))
             return null;
         var borrower = new Borrower($"{earlier.Name} again", play.Dice.Next(), earlier.Person)

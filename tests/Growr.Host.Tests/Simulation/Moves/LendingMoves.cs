@@ -96,7 +96,7 @@ internal static class LendingMoves
     {
         var amount = play.Dice.Hundreds(30, 200);
         var duration = instalments ?? play.Dice.Pick(3, 4, 6, 12);
-        if (await FreeAsync(play.Careful) < amount)
+        if (await FreeAsync(play) < amount)
             return null;
         if (await FreeAsync(play.Careless) < amount)
             await play.Careless.CorrectAsync();
@@ -119,8 +119,15 @@ internal static class LendingMoves
         return play.BothAsync(office => office.DecideInInboxAsync(new CancelLoan(borrower.Loan[office], "Not needed")));
     }
 
-    public static async Task<decimal> FreeAsync(Office office) =>
-        (await office.AskAsync(new GetFunding(office.Project)))!.Available.Units();
+    /// <summary>What an approval in the careful office would find. The debt for costs is repaid before it.</summary>
+    public static async Task<decimal> FreeAsync(Play play, ProjectKey? project = null)
+    {
+        await play.BothAsync(office => office.Host.Gate.Get<ICostRepayment>().RepayAsync(office.Tenant));
+        return await FreeAsync(play.Careful, project);
+    }
+
+    public static async Task<decimal> FreeAsync(Office office, ProjectKey? project = null) =>
+        (await office.AskAsync(new GetFunding(project ?? office.Project)))!.Available.Units();
 
     public static async Task<Borrower> JoinAsync(Play play, Agent? agent = null)
     {

@@ -18,7 +18,7 @@ internal static class TopUpMoves
         await play.Careless.CorrectAsync();
         await OpenSecondProjectAsync(play);
         var amount = Math.Ceiling(loan.OutstandingAmount.Units() / 100) * 100 + 3_000;
-        if ((await play.Careful.AskAsync(new GetFunding(play.Careful.GroupProject!.Value)))!.Available.Units() < amount)
+        if (await LendingMoves.FreeAsync(play, play.Careful.GroupProject) < amount)
             return;
 
         play.Tell($"{borrower.Name} asks the second project for {amount:N2}, to settle her loan.");

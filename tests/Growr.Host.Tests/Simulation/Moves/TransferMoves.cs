@@ -85,7 +85,7 @@ internal static class TransferMoves
         await play.Careless.CorrectAsync();
         var payoff = (await play.Careful.AskAsync(new GetPayoff(running.Key)))!.Amount.Units();
         var amount = Math.Ceiling(payoff / 100) * 100 + play.Dice.Hundreds(30, 60);
-        if (amount > 50_000 || await LendingMoves.FreeAsync(play.Careful) < amount
+        if (amount > 50_000 || await LendingMoves.FreeAsync(play) < amount
             || (await play.Careless.LoanAsync(earlier)).Status != LoanStatus.Disbursed
             || !await TermsMoves.AllowAsync(play, amount, isLoan: true))
             return;

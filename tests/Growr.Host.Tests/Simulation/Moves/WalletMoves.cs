@@ -95,7 +95,7 @@ internal static class WalletMoves
     [Move]
     public static async Task LeaveBatchAsync(Play play)
     {
-        if (await LendingMoves.FreeAsync(play.Careful) < 40_000
+        if (await LendingMoves.FreeAsync(play) < 40_000
             || !await TermsMoves.AllowAsync(play, 40_000, isLoan: true))
             return;
         await play.BothAsync(PrepareAsync);
