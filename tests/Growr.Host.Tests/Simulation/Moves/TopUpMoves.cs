@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 
