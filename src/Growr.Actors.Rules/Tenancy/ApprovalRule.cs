@@ -30,7 +30,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         // The cash was taken, whatever has become of the admin who typed the sheet.
         ApprovingSheet = new(Approvers.TwoAccounts) { IfGone = null },
         CancellingSheet = new(Approvers.TwoAccounts),
-        RecordingRepayment = new(Approvers.TwoAccounts) { IfGone = OrdererIsGone },
+        RecordingRepayment = new(Approvers.TwoAccounts) { IfGone = OrdererIsGone, IsSafeguarded = true },
         ReversingPayment = new(Approvers.TwoAccounts),
         ChangingLoan = new(Approvers.TwoAccounts),
         PausingLoan = new(Approvers.OneAdmin),

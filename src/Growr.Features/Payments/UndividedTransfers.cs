@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Growr.Actors.Payments;
-using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 
 namespace Growr.Features.Payments;
@@ -62,11 +61,11 @@ internal sealed class UndividedTransfers(GrowrNode node, AccountsStore store)
 
     /// <summary>
     /// Whether a repayment takes what a finished division has left, which is held for others. Under BASIC that needs
-    /// no approval, because released programs do it, and one person can hold both accounts there anyway.
+    /// approval only with the extra safeguards, because released programs do it.
     /// </summary>
     public async Task<bool> NeedsApprovalAsync(Call call, HandEntry.Incoming money)
     {
-        if (call.Organization.ApprovalPolicy == ApprovalPolicy.Basic || money is { TransferTotal: null, Reuse: null })
+        if (!call.Organization.IsSafeguarded || money is { TransferTotal: null, Reuse: null })
             return false;
         if (await FindAsync(ProofIds.Of(call.Tenant, $"{money.Rail}", money.Proof), money.On)
             is not { IsIncoming: true, IsReported: false } transfer)
