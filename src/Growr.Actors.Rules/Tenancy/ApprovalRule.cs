@@ -26,7 +26,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         ClosingMonth = new(Approvers.TwoPersons),
         ChangingCashBook = new(Approvers.TwoAccounts),
         BackdatingCash = new(Approvers.OneAdmin),
-        ReceivingCash = new(Approvers.TwoAccounts) { IfGone = null },
+        ReceivingCash = new(Approvers.TwoAccounts) { IfGone = null, IsSafeguarded = true },
         // The cash was taken, whatever has become of the admin who typed the sheet.
         ApprovingSheet = new(Approvers.TwoAccounts) { IfGone = null },
         CancellingSheet = new(Approvers.TwoAccounts),

@@ -6,8 +6,9 @@ namespace Growr.Features.Payments;
 
 /// <summary>
 /// Enters cash of another person that you have counted. It is the office's now, and they get a text message. No loan
-/// changes: what they hand over too little stays theirs to answer for. Under the approval policy STRICT, the cash of
-/// a sheet that you have typed waits for their `answerHandover`, or for another admin's `confirmCashEntry`.
+/// changes: what they hand over too little stays theirs to answer for. Under STRICT, and under BASIC with
+/// `hasSafeguards`, the cash of a sheet that you have typed waits for their `answerHandover`, or for another admin's
+/// `confirmCashEntry`.
 /// </summary>
 /// <param name="AgentId">The person whose cash it was, also one who has left.</param>
 /// <param name="Amount">The amount, more than zero and at most what they hold.</param>
@@ -24,7 +25,7 @@ internal sealed record ReceiveCash(ActorId AgentId, Money Amount) : ApprovingCom
         var handover = new CashFloatCommands.HandOverCash(id, call.Command, call.User, call.NewId("handover"), Amount,
             await call.TodayAsync(), moved.NetOf(AgentId, Amount.Currency))
         {
-            NeedsApproval = call.Organization.ApprovalPolicy == ApprovalPolicy.Strict
+            NeedsApproval = ApprovalRule.ReceivingCash.Under(call.Organization) == Approvers.TwoPersons
                 && await HasTypedItAsync(call) && call.Node.Release.TryRequire(Releases.Fifth),
         };
         (await call.Node.Entities.Send(handover)).OrThrow();

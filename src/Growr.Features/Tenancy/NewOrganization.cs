@@ -40,8 +40,8 @@ internal sealed record NewOrganization
     public ApprovalPolicy? ApprovalPolicy { get; init; }
 
     /// <summary>
-    /// True if, under BASIC too, recording a payout takes separate people, a reset account waits a day, and an agent
-    /// above `agentCashMax` gets no code.
+    /// True if, under BASIC too, payouts, held money and the cash of typed sheets take separate people, a reset account
+    /// waits a day, and an agent above `agentCashMax` gets no code.
     /// </summary>
     public bool? HasSafeguards { get; init; }
 

@@ -55,8 +55,8 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     public PublicProfile? PublicProfile { get; init; }
 
     /// <summary>
-    /// Whether, under BASIC too, recording a payout takes separate people, a reset account waits a day, and an agent
-    /// above `agentCashMax` gets no code.
+    /// Whether, under BASIC too, payouts, held money and the cash of typed sheets take separate people, a reset account
+    /// waits a day, and an agent above `agentCashMax` gets no code.
     /// </summary>
     public bool HasSafeguards { get; init; }
 

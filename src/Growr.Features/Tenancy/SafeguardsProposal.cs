@@ -14,7 +14,8 @@ internal sealed class SafeguardsProposal() : InboxProposalKind<string>(ApprovalR
         call.Get<Proposals>().SubmitAsync(call with { ClientId = call.NewId(Subject) }, Kind, Subject, "off");
 
     public static string RulesIn(Words T) =>
-        T["Payouts take separate people, reset accounts wait a day, and agents over their limit take no more cash."];
+        T["Payouts take separate people, reset accounts wait a day, and agents over their limit take no more cash."]
+        + " " + T["Using held money, and receiving the cash of a sheet that you typed, take separate people too."];
 
     public override Task<ProposalText> DescribeAsync(Call call, Words T, string change) =>
         Task.FromResult(new ProposalText(

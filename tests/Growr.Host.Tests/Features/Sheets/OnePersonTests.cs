@@ -28,4 +28,18 @@ public sealed class OnePersonTests(CashPhoneHouse house) : SheetStory(house), IC
         Assert.Equal(Codes.Forbidden, await CodeOfAsync(Lender.DoAsync(confirm, own)));
         Assert.Equal(PaymentStatus.Confirmed, (await Lender.DoAsync(confirm)).Status);
     }
+
+    [Fact]
+    public async Task With_the_extra_safeguards_the_agent_confirms_the_handover_of_what_an_admin_typed()
+    {
+        await GatherAsync(members: 2);
+        await Lender.DoAsync(Lender.Safeguards(isOn: true));
+        await Meeting.DoAsync(Meeting.Filled(await Meeting.OpenAsync(), 550, 550));
+
+        var waiting = await Lender.DoAsync(new ReceiveCash(Meeting.Agent.User, Kes("1100")));
+
+        Assert.Equal(Kes("1100"), waiting.Held);
+        var answer = new AnswerHandover(waiting.ProposalId!, IsCorrect: true);
+        Assert.Equal(CashEntryStatus.Posted, (await Lender.DoAsync(answer, Meeting.Agent)).Status);
+    }
 }
