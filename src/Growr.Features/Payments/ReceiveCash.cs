@@ -39,17 +39,18 @@ internal sealed record ReceiveCash(ActorId AgentId, Money Amount) : ApprovingCom
     // Cash that was invented stays in an agent's book while real cash passes through, until the book is empty once.
     private async Task<bool> HasTypedItAsync(Call call)
     {
-        foreach (var (admin, day) in await call.Get<ITypedCash>().LastDaysAsync(call.Tenant, AgentId))
-            if (await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.ReceivingCash, Typed(admin, day))
-                    is not null
-                && !(await CashBox.OpenAsync(call, AgentId, Amount.Currency)).WasEmptySince(day))
+        var admins = call.Get<Accounts.AdminAccounts>();
+        foreach (var days in await call.Get<ITypedCash>().DaysAsync(call.Tenant, AgentId))
+        {
+            var (typist, receiver) = (await admins.FindAsync(days.Key), await admins.FindAsync(call.User));
+            var own = days.Where(day =>
+                ApprovalRule.RefusalOf(Approvers.TwoPersons, typist, Typed(day), receiver) is not null).ToList();
+            if (own is not [] && !(await CashBox.OpenAsync(call, AgentId, Amount.Currency)).WasEmptySince(own.Max()))
                 return true;
+        }
         return false;
     }
 
     // A sheet is typed on its day or later, and in some time zones that day begins before it does in UTC.
-    // LIMIT: only an admin's last sheet counts. One that was typed after their account's confirmation hides earlier
-    // ones from this check, though not from the approval of those sheets.
-    private static FirstAct Typed(ActorId admin, DateOnly day) =>
-        new(admin, _ => ActTime.Since(new(day.AddDays(-1), TimeOnly.MinValue, TimeSpan.Zero)));
+    private static ActTime Typed(DateOnly day) => ActTime.Since(new(day.AddDays(-1), TimeOnly.MinValue, TimeSpan.Zero));
 }

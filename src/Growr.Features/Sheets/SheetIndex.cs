@@ -39,11 +39,11 @@ internal sealed class SheetIndex(GrowrNode node, AccountsStore store) : ITypedCa
         .Select(rows => new { rows.Key, At = rows.Min(row => row.OpenedAt) })
         .ToDictionaryAsync(one => new ActorId(one.Key), one => one.At));
 
-    public Task<Dictionary<ActorId, DateOnly>> LastDaysAsync(TenantId tenant, ActorId agent) => store.DoAsync(db => db
-        .Sheets.Where(row => row.TenantId == tenant.Value && row.AgentId == agent.Value)
-        .Where(row => row.SentBy != "" && row.SentBy != row.AgentId).GroupBy(row => row.SentBy)
-        .Select(rows => new { rows.Key, Day = rows.Max(row => row.Day) })
-        .ToDictionaryAsync(last => new ActorId(last.Key), last => DateOnly.FromDayNumber(last.Day)));
+    public Task<ILookup<ActorId, DateOnly>> DaysAsync(TenantId tenant, ActorId agent) => store.DoAsync(async db =>
+        (await db.Sheets.Where(row => row.TenantId == tenant.Value && row.AgentId == agent.Value)
+            .Where(row => row.SentBy != "" && row.SentBy != row.AgentId)
+            .Select(row => new { row.SentBy, row.Day }).Distinct().ToListAsync())
+        .ToLookup(typed => new ActorId(typed.SentBy), typed => DateOnly.FromDayNumber(typed.Day)));
 
     /// <summary>Runs after each command. If a crash comes between, its sender has no answer and sends it again.
     /// </summary>

@@ -1,5 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Support;
@@ -41,5 +43,23 @@ public sealed class OnePersonTests(CashPhoneHouse house) : SheetStory(house), IC
         Assert.Equal(Kes("1100"), waiting.Held);
         var answer = new AnswerHandover(waiting.ProposalId!, IsCorrect: true);
         Assert.Equal(CashEntryStatus.Posted, (await Lender.DoAsync(answer, Meeting.Agent)).Status);
+    }
+
+    [Fact]
+    public async Task A_sheet_from_after_an_accounts_confirmation_hides_no_earlier_one_from_the_handover()
+    {
+        await GatherAsync(members: 2);
+        var invited = await Lender.AdminAsync(by: Lender.Admin);
+        await Lender.ChooseAsync(ApprovalPolicy.Strict);
+        await Meeting.DoAsync(Meeting.Filled(await Meeting.OpenAsync(), 550, 550), invited);
+        await PassAsync(1);
+        await Lender.DoAsync(new ConfirmAdmin(invited.User), Lender.Operator);
+        await PassAsync(6);
+        await Meeting.DoAsync(Meeting.Filled(await Meeting.OpenAsync(), 550, 550), invited);
+
+        var waiting = await Lender.DoAsync(new ReceiveCash(Meeting.Agent.User, Kes("1100")));
+
+        Assert.Equal(Kes("2200"), waiting.Held);
+        Assert.NotNull(waiting.ProposalId);
     }
 }
