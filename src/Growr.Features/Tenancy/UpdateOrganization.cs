@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 
 namespace Growr.Features.Tenancy;
 
@@ -8,6 +9,10 @@ internal sealed record UpdateOrganization(OrganizationTexts Changes, int Expecte
 {
     protected override async Task<OrganizationView> RunAsync(Call call)
     {
+        // This change applies at once, and would end the caller's own wait after a reset.
+        if (Changes.ApprovalPolicy == ApprovalPolicy.Basic
+            && call.Organization is { ApprovalPolicy: ApprovalPolicy.Sole, HasSafeguards: false })
+            await call.RequireNoResetAsync(call.Organization);
         var calendar = await CalendarChangeAsync(call);
         if (calendar is not null && call.Organization.Version == ExpectedVersion)
             await calendar.MarkAsync(call);

@@ -27,6 +27,7 @@ internal sealed record AddMember(NewMember Member) : Command<Invited>
         if (contact.IsPhone)
             contact = (await call.Get<UserAccounts>().KnownAsync(contact.Value))!;
         call.RequireReleaseFor(Member.Type);
+        await call.RequireMayInviteAsync(Member.Type, tenant);
         var invited = (await call.Get<Invitations>().InviteAsync(
             Member.Type, tenant, Member.CheckedName, contact, NewMember.CheckedLocale(Member.Locale), call.User,
             call.InviterTo(tenant), call.Command, call.Scope == Scope.BorrowersToInvite ? call.User : null,

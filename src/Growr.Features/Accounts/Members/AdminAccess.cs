@@ -59,6 +59,13 @@ internal static class AdminAccess
             ? null
             : ResetHold.RefusalOf((await call.Get<UserAccounts>().FindAsync(call.User))?.Reset?.At, call.Now);
 
+    /// <summary>An account that waits after a reset could otherwise act through an admin whom it invites.</summary>
+    /// <exception cref="RefusedError">FORBIDDEN.</exception>
+    public static Task RequireMayInviteAsync(this Call call, UserType type, TenantId tenant) =>
+        type == UserType.OriginatorAdmin
+            ? call.RequireNoResetAsync(call.Node.FindOrganization(tenant))
+            : Task.CompletedTask;
+
     /// <summary>Tells all admins of an organization what has happened to an account, if it is an admin's.</summary>
     public static Task TellAdminsAsync(this Call call, Notice notice, User about) =>
         about.Type == UserType.OriginatorAdmin

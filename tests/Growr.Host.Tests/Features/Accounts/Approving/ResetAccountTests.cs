@@ -44,6 +44,25 @@ public sealed class ResetAccountTests(WalletHouse house) : IClassFixture<WalletH
     }
 
     [Fact]
+    public async Task A_reset_admin_escapes_the_wait_neither_by_a_new_admin_nor_by_BASIC()
+    {
+        var lender = (await house.OfficeAsync("KES")).Lender;
+        var admin = await lender.AdminAsync(lender.Operator);
+        var open = await lender.DoAsync(new AddMember(
+            new() { Type = UserType.OriginatorAdmin, Name = "Ruth", Email = $"{Ids.NewRandom()}@ahero.example" }));
+        await lender.ChooseAsync(ApprovalPolicy.Sole);
+        await lender.DoAsync(new ResetSecondFactor(admin.User), lender.Operator);
+
+        await RefusesAsync(Held, lender.AdminAsync(by: admin));
+        await RefusesAsync(Held, lender.DoAsync(new ResendInvitation(open.User.Id), admin));
+        await RefusesAsync(Held, lender.WishAsync(ApprovalPolicy.Basic, admin));
+
+        house.Portal.Clock.Advance(TimeSpan.FromDays(1));
+        await lender.WishAsync(ApprovalPolicy.Basic, admin);
+        Assert.Equal(ApprovalPolicy.Basic, lender.Stored().ApprovalPolicy);
+    }
+
+    [Fact]
     public async Task A_reset_investor_waits_a_day_and_whoever_confirms_the_new_account_sees_the_reset()
     {
         var office = await house.OfficeAsync("KES");
