@@ -7,8 +7,8 @@ using Growr.Features.Loans;
 namespace Growr.Features.Credentials;
 
 /// <summary>
-/// Ends the history in a borrower's wallet when a day with a default or write-off is closed. A wallet shows it to other
-/// lenders without asking us, so only the status list can tell them.
+/// Ends the history in a borrower's wallet or exported file when a day with a default or write-off is closed. Both are
+/// shown to other lenders without asking us, so only the status list can tell them.
 /// </summary>
 internal sealed class WalletDefaults(GrowrNode node, AccountsStore store, LoanLookup lookup, CreditHistories histories)
     : Job<TenantId>("wallet-defaults")
@@ -37,10 +37,18 @@ internal sealed class WalletDefaults(GrowrNode node, AccountsStore store, LoanLo
     {
         foreach (var stored in events.Where(one => one.Event is LoanEvents.LoanDefaulted or LoanEvents.LoanWrittenOff))
             if (await node.Lending.Find(stored.Entity.Tenant, new(stored.Entity.Key)) is { } loan
-                && await lookup.BorrowerOfAsync(stored.Entity.Tenant, loan) is { } borrower
-                && WalletGateway.IdOf(borrower.Tenant, borrower.Id) is var record
-                && await node.Wallets.Find(record) is { Custodian: Custodian.Self } or { Copy: not null })
-                await histories.UpdateAsync(record);
+                && await lookup.BorrowerOfAsync(stored.Entity.Tenant, loan) is { } borrower)
+                await EndHistoryAsync(WalletGateway.IdOf(borrower.Tenant, borrower.Id));
         return null;
+    }
+
+    private async Task EndHistoryAsync(EntityId record)
+    {
+        if (await node.Wallets.Find(record) is { Custodian: Custodian.Self } or { Copy: not null })
+            await histories.UpdateAsync(record);
+        // A borrower who has used up the day's new histories must not keep the old one that way.
+        else if ((await node.Wallets.KeyHistoryAsync(record)).IsOwnKeyKnown
+            && !await histories.TryUpdateAsync(record, isLook: false))
+            await histories.EndAsync(record, new(Ids.NewRandom()), ActorId.System);
     }
 }

@@ -115,6 +115,21 @@ public sealed class WalletMoveTests(LendingHouse house) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_default_ends_the_history_in_an_exported_file()
+    {
+        var (first, second) = (await _lender.LendAsync(_member), await _lender.LendAsync(_member));
+        await RepayAsync(_lender, first);
+        await DoAsync(new ExportWallet("seven goats went over the hill"));
+        Assert.Equal([Valid], await StatesAsync(CreditHistories.Category));
+
+        (await house.Node.Lending.Send(new LoanCommands.EndDay(LendingGateway.IdOf(_lender.Tenant, second),
+            new("late"), ActorId.System, house.Clock.Today.AddYears(1)))).OrThrow();
+        await new EndOfDay(house.Node, _lender.Tenant).CloseAsync(house.Clock.Today);
+
+        await Wait.UntilAsync(async () => await StatesAsync(CreditHistories.Category) is [Superseded, Valid]);
+    }
+
+    [Fact]
     public async Task A_reset_revokes_the_lost_credentials_and_keeps_history_and_debts()
     {
         await RepayAsync(_lender, await _lender.LendAsync(_member));
