@@ -20,7 +20,7 @@ internal sealed class PayoutObstacles(
     public async Task<Refusal?> OfLoanAsync(LoanView loan) =>
         await OfBorrowerAsync(loan) ?? (loan.ResultId is { } result
             ? await node.Presentations.LostSince(PresentationGateway.IdOf(loan.OrganizationId, result), loan.Unproven,
-                needsNewList: node.FindOrganization(loan.OrganizationId)?.ApprovalPolicy != ApprovalPolicy.Basic)
+                needsNewList: node.FindOrganization(loan.OrganizationId)?.IsSafeguarded != false)
             : null);
 
     /// <summary>What is the borrower's own goes back whatever has become of their credentials.</summary>
