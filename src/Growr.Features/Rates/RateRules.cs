@@ -23,10 +23,12 @@ internal static class RateRules
 
     /// <summary>
     /// Whether the sources value a token clearly higher than its receiver does: their median, or else each recent one.
+    /// Null without a recent one.
     /// </summary>
-    public static bool IsPoor(Rational offered, IReadOnlyList<ExchangeRate> ofSources, DateTimeOffset now) =>
+    public static bool? IsPoor(Rational offered, IReadOnlyList<ExchangeRate> ofSources, DateTimeOffset now) =>
         (Median(ofSources, now) ?? ofSources.Where(one => now - one.At < AgeMax).MinBy(one => one.Price())) is { } own
-        && own.Price() > offered * FairFactorMax;
+            ? own.Price() > offered * FairFactorMax
+            : null;
 
     /// <summary>
     /// Whether at least half of the recent sources that price a dollar token value it clearly below a dollar; null if

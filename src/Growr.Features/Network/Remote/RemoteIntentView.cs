@@ -82,9 +82,9 @@ public sealed record RemoteIntentView(
 
     /// <summary>
     /// What you should know: CONFLICT, BLOCKED, BEHIND, PAY_TO_CHANGED, OTHER_TERMS, BAD_ANSWER, MANY_PROJECTS,
-    /// POOR_RATE or WORSE_RATE; those of `ledger`, such as OVERDUE, BREACH, LENDS_IN_BREACH and AT_RISK; the lender's
-    /// public ones while you have money there; and about the book of loans DIFFERS, FORKED, RESTARTED, UNREADABLE or
-    /// NEARLY_FULL.
+    /// POOR_RATE, UNCHECKED_RATE or WORSE_RATE; those of `ledger`, such as OVERDUE, BREACH, LENDS_IN_BREACH and
+    /// AT_RISK; the lender's public ones while you have money there; and about the book of loans DIFFERS, FORKED,
+    /// RESTARTED, UNREADABLE or NEARLY_FULL.
     /// </summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
 

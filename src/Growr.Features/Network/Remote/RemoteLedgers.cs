@@ -59,7 +59,9 @@ internal sealed class RemoteLedgers(
         if (view.Warnings.Any(code => code is LedgerWarnings.NotHeard or LedgerWarnings.Overdue)
             && !(deal.Row.HeardAt >= _startedAt) && node.Now < _startedAt + FirstVisitsWithin)
             return;
-        var others = view.Warnings.Except(view.Ledger.Warnings.Select(one => one.Code));
+        // An unchecked rate concerns only the person who has the quote on the screen.
+        var others = view.Warnings.Except(
+            view.Ledger.Warnings.Select(one => one.Code).Append(RemoteViews.UncheckedRate));
         await post.TellAsync(
             deal.Id, [.. view.Ledger.Warnings, .. others.Select(code => new LedgerWarning(code))],
             // A conflict has a letter of its own.

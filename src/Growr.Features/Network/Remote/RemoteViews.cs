@@ -21,7 +21,7 @@ internal sealed class RemoteViews(
     LightningSettings lightning, Explorers explorers, PriceCache prices, TimeProvider clock, RemoteLines lines,
     OwnNetwork network, Lenders watched, FundProposals proposals, PostedRates posted)
 {
-    public const string PoorRate = "POOR_RATE";
+    public const string PoorRate = "POOR_RATE", UncheckedRate = "UNCHECKED_RATE";
 
     public async Task<RemoteIntentView> OfAsync(RemoteDeal deal)
     {
@@ -99,6 +99,7 @@ internal sealed class RemoteViews(
 
     private async Task<IEnumerable<string>> WarningsAsync(RemoteDeal deal, Statement? kept, CheckedPlace place)
     {
+        var isPoor = await HasPoorRateAsync(place.Quote);
         (string Code, bool Applies)[] all =
         [
             ("CONFLICT", deal.Lender.IsInConflict),
@@ -112,7 +113,8 @@ internal sealed class RemoteViews(
                 || (place is { To: not null, Quote: null } && kept!.Current().Quote is not null)),
             ("MANY_PROJECTS", deal.Status is IntentStatus.Requested or IntentStatus.Invited
                 && await intents.HasManyAsync(deal)),
-            (PoorRate, await HasPoorRateAsync(place.Quote)),
+            (PoorRate, isPoor == true),
+            (UncheckedRate, isPoor is null),
             ("WORSE_RATE", place.IsInContract && await posted.AreWorseAsync(deal, kept!)),
         ];
         return all.Where(one => one.Applies).Select(one => one.Code).Concat(
@@ -124,9 +126,14 @@ internal sealed class RemoteViews(
         from warning in lender.Facts.Warnings(clock.GetUtcNow())
         select JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{warning}");
 
-    private async Task<bool> HasPoorRateAsync(PayQuote? quote) =>
-        quote?.PayTo is { Rate: { } rate } to && clock.GetUtcNow() < to.Until && RateRules.IsPoor(
-            ExchangeRate.PriceOf(rate), await prices.RatesAsync(to.Token, quote.Amount.Currency), clock.GetUtcNow());
+    /// <returns>Null if there is a rate to check, and no price to check it with.</returns>
+    private async Task<bool?> HasPoorRateAsync(PayQuote? quote)
+    {
+        if (quote?.PayTo is not { Rate: { } rate } to || !(clock.GetUtcNow() < to.Until))
+            return false;
+        var own = await prices.RatesAsync(to.Token, quote.Amount.Currency);
+        return RateRules.IsPoor(ExchangeRate.PriceOf(rate), own, clock.GetUtcNow());
+    }
 
     /// <summary>
     /// Whether the lender calls a contract signed that the investor has not signed. A restored node may have forgotten

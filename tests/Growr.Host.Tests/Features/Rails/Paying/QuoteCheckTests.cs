@@ -36,8 +36,8 @@ public sealed class QuoteCheckTests
     [InlineData("50 50", 0, false)]
     [InlineData("106", 0, true)]
     [InlineData("100 200", 0, false)]
-    [InlineData("200 200", 10, false)]
-    public void A_price_of_100_is_poor_if_recent_sources_give_over_105(string prices, int minutesLater, bool isPoor)
+    [InlineData("200 200", 10, null)]
+    public void A_price_of_100_is_poor_if_recent_sources_give_over_105(string prices, int minutesLater, bool? isPoor)
     {
         var at = DateTimeOffset.UnixEpoch;
         var own = prices.Split(' ')
