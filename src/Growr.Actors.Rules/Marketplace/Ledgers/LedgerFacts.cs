@@ -52,6 +52,12 @@ public sealed record LedgerFacts(
 
     /// <summary>Those of the <see cref="LedgerLimits"/> that lines and entries do not show.</summary>
     public IReadOnlyList<(string Name, Fullness Fullness)> Limits { get; init; } = [];
+
+    /// <summary>Whether the lender has long been silent, and the investor expects nothing more from it.</summary>
+    public bool IsAbandoned() =>
+        Silence >= AbandonedAfter && Ledger.Of(this) is { IsOut: false } or { OwnValue.IsZero: true };
+
+    private static readonly TimeSpan AbandonedAfter = TimeSpan.FromDays(180);
 }
 
 /// <summary>The sums of a project's signed rows.</summary>

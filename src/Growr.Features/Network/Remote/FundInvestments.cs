@@ -7,8 +7,8 @@ namespace Growr.Features.Network.Remote;
 
 /// <summary>A fund's investments, for what every organization has: webhooks, an export and a deletion.</summary>
 internal sealed class FundInvestments(
-    AccountsStore store, Holders holders, RemoteIntents intents, RemotePapers papers, RemoteViews views)
-    : IFundInvestments, IExportedFile, IDeletionGuard
+    AccountsStore store, Holders holders, RemoteIntents intents, RemotePapers papers, RemoteViews views,
+    RemoteLines lines) : IFundInvestments, IExportedFile, IDeletionGuard
 {
     /// <summary>For rows with a holder ID in <c>UserId</c>.</summary>
     public static TableOwner OfHolders { get; } = new() { Where = IsOfFund };
@@ -35,7 +35,7 @@ internal sealed class FundInvestments(
 
     public async Task RequireDeletableAsync(TenantId tenant)
     {
-        if ((await OfAsync(tenant)).Exists(deal => deal.State.Binds))
+        if (await lines.BindAsync(await OfAsync(tenant)))
             throw new RefusedError(Codes.IllegalState,
                 "This fund has a contract or capital at a lender. It cannot be deleted until that is settled.");
     }

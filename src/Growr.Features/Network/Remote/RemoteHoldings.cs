@@ -29,7 +29,7 @@ internal sealed class RemoteHoldings(
     }
 
     public async Task<bool> BindAsync(ActorId investor) =>
-        (await intents.OfAsync(await holders.OfPersonAsync(investor))).Exists(deal => deal.State.Binds);
+        await lines.BindAsync(await intents.OfAsync(await holders.OfPersonAsync(investor)));
 
     public async Task<FundedLoanSums?> LoanSumsAsync(Caller investor, string organizationDid, ProjectKey project)
     {

@@ -41,6 +41,15 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
             deal, kept, deal.State.IsBehind ? await papers.StatementAsync(deal, deal.State.Latest) : kept);
     }
 
+    /// <summary>Whether one of them has a contract or capital that its holder has not abandoned.</summary>
+    public async Task<bool> BindAsync(IEnumerable<RemoteDeal> deals)
+    {
+        foreach (var deal in deals)
+            if (deal.State.Binds && !(await FactsAsync(deal)).IsAbandoned())
+                return true;
+        return false;
+    }
+
     public SealedLine Seal(RemoteDeal deal, LedgerLine line) =>
         new(line.Id, line.Replaces, intents.Seal(deal.Id, line));
 
