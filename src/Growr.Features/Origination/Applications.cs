@@ -52,7 +52,7 @@ internal sealed class Applications(
         var proven = await notes.HashesAsync(tenant, project.Key, shown, await borrower.CredentialsAsync());
         var known = await holders.OfAsync(borrower.Id);
         var identities = known.Union(proven).ToList();
-        var answer = await applicants.RunAsync([borrower.Id.Value, .. identities], () =>
+        var answer = await applicants.RunAsync([borrower.Id.Value, .. new IdentityMarks(identities).Hashes], () =>
             project.Offer.ApprovalMode == ApprovalMode.Auto
                 ? capital.ApproveAsync(tenant, project.Key,
                     new LoanContract(project.Offer.LoanTerms, application.Amount, application.Duration).Payout,

@@ -20,4 +20,7 @@ public enum IdentityKind
 
     /// <summary>The name of an account that no credential has identified.</summary>
     AccountName,
+
+    /// <summary>A name without one of its parts, with the birth date. It is compared with whole names.</summary>
+    ShortName,
 }

@@ -9,7 +9,7 @@ namespace Growr.Actors.Identity.Eligibility;
 public sealed class IdentityMarks(IReadOnlyCollection<string> marks)
 {
     /// <summary>The signs of <see cref="IdentityKind"/>. A document has none.</summary>
-    public const char Likeness = '~', ProvenName = '?', AccountName = '!';
+    public const char Likeness = '~', ProvenName = '?', AccountName = '!', ShortName = '-';
 
     public static FailedCheck SamePerson { get; } = new(Checks.OtherAccounts, Codes.NotEligible,
         "somebody with the same identity has a loan under another account.");
@@ -23,15 +23,21 @@ public sealed class IdentityMarks(IReadOnlyCollection<string> marks)
     /// <summary>Whether a credential has shown a name and a birth date.</summary>
     public bool AreIdentifying => marks.Any(mark => mark[0] == ProvenName);
 
+    /// <summary>The marks without their signs. Accounts that can find each other have one in common.</summary>
+    public IEnumerable<string> Hashes =>
+        marks.Select(mark => mark.TrimStart(Likeness, ProvenName, AccountName, ShortName));
+
     /// <summary>An account with one of these marks is the same person's.</summary>
     public IReadOnlyList<string> OfSamePerson =>
-        [.. marks.Where(mark => mark[0] is not (Likeness or ProvenName or AccountName)
+        [.. marks.Where(mark => mark[0] is not (Likeness or ProvenName or AccountName or ShortName)
             && !marks.Contains(Likeness + mark))];
 
     /// <summary>An account with one of these marks may be the same person's.</summary>
     public IReadOnlyList<string> OfNamesakes =>
     [
-        .. marks.Where(mark => mark[0] == Likeness).SelectMany(mark => new[] { mark, mark[1..] }),
+        .. marks.Where(mark => mark[0] == Likeness)
+            .SelectMany(mark => new[] { mark, mark[1..], ShortName + mark[1..] }),
+        .. marks.Where(mark => mark[0] == ShortName).Select(mark => Likeness + mark[1..]),
         .. marks.Where(mark => mark[0] == ProvenName).Select(mark => AccountName + mark[1..]),
     ];
 
@@ -40,6 +46,7 @@ public sealed class IdentityMarks(IReadOnlyCollection<string> marks)
         IdentityKind.Likeness => Likeness + hash,
         IdentityKind.ProvenName => ProvenName + hash,
         IdentityKind.AccountName => AccountName + hash,
+        IdentityKind.ShortName => ShortName + hash,
         _ => hash,
     };
 }

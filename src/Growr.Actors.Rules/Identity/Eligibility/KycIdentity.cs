@@ -44,9 +44,17 @@ public static class KycIdentity
         var typed = $"name\0{Plain(given)}\0{Plain(family)}\0{birthdate}";
         foreach (var form in new[] { TypedText.Composed(typed), TypedText.Decomposed(typed) }.Distinct())
             yield return new(IdentityKind.Likeness, form);
-        yield return new(IdentityKind.Likeness, $"person\0{Words($"{given} {family}")}\0{birthdate}");
+        var words = Words($"{given} {family}");
+        yield return new(IdentityKind.Likeness, $"person\0{words}\0{birthdate}");
         yield return OfAccount($"{given} {family}") with { Kind = IdentityKind.ProvenName };
+        foreach (var shorter in WithoutOnePart(words.Split(' ')))
+            yield return new(IdentityKind.ShortName, $"person\0{shorter}\0{birthdate}");
     }
+
+    // One part alone is too common to point to a person.
+    private static IEnumerable<string> WithoutOnePart(string[] parts) => parts.Length < 3
+        ? []
+        : Enumerable.Range(0, parts.Length).Select(left => string.Join(' ', parts.Where((_, at) => at != left)));
 
     private static string Plain(string name) =>
         string.Join(' ', name.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).ToUpperInvariant();

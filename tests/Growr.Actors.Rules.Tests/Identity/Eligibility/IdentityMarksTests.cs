@@ -18,6 +18,8 @@ public sealed class IdentityMarksTests
     [InlineData("Amina", "Ng'ang'a", Born, "NATIONAL_ID", "124", "namesake")]
     [InlineData("NGANGA", " amína ", Born, null, null, "namesake")]
     [InlineData("Amina", "Otieno", Born, "VOTER_CARD", "123", "namesake")]
+    [InlineData("Amina Wanjiru", "Ng'ang'a", Born, null, null, "namesake")]
+    [InlineData("Amina Wanjiru", "Ng'ang'a", "1990-04-03", null, null, "other")]
     [InlineData("Amina", "Ng'ang'a", "1990-04-03", null, null, "other")]
     [InlineData("Amina", "Otieno", Born, null, null, "other")]
     public void Only_the_same_document_is_the_same_person(
@@ -25,6 +27,13 @@ public sealed class IdentityMarksTests
     {
         var other = Marks(given, family, born, type, number);
         Assert.Equal((expected, expected), (Compare(Amina, other), Compare(other, Amina)));
+    }
+
+    [Fact]
+    public void Twins_who_share_two_of_three_names_are_not_namesakes()
+    {
+        var one = Marks("Amina Wanjiru", "Otieno", Born, null, null);
+        Assert.Equal("other", Compare(one, Marks("Grace Wanjiru", "Otieno", Born, null, null)));
     }
 
     [Fact]
