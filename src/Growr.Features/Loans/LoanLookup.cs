@@ -53,12 +53,16 @@ internal sealed class LoanLookup(
         return [.. (await UnrepaidAsync(tenant, names)).Select(MonthlyBurden.Of)];
     }
 
-    /// <summary>The same for an applicant, whose key need not be read again.</summary>
+    /// <summary>The same for an applicant, without the loan that a top-up settles.</summary>
     public async Task<ImmutableArray<Money>> BurdensAsync(
-        TenantId tenant, Applicant borrower, EligibilityCriteria criteria)
+        TenantId tenant, Applicant borrower, EligibilityCriteria criteria, TopUpWish? topUp)
     {
         using var names = criteria.Affordability is null ? null : await borrower.NamesNowAsync();
-        return [.. (await UnrepaidAsync(tenant, names)).Select(MonthlyBurden.Of)];
+        var loans = await UnrepaidAsync(tenant, names);
+        // Only since this release does the agreement bind the payout to settle that loan.
+        if (topUp?.LightestOf(loans) is { } settled && node.Release.TryRequire(Releases.Sixth))
+            loans = [.. loans.Where(loan => loan.Key != settled.Key)];
+        return [.. loans.Select(MonthlyBurden.Of)];
     }
 
     private async Task<IReadOnlyList<LoanView>> FindAsync(TenantId tenant, IEnumerable<LoanKey> keys)

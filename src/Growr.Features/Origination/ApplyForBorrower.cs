@@ -38,7 +38,8 @@ internal sealed record ApplyForBorrower(
         var planned = PlannedLoan.Dated(
             PlannedLoan.Nearest(project.Offer, asked.Amount, asked.Duration), call.Organization,
             asked.DueDates?.FirstOn, asked.DueDates?.DayOfMonth, today, isRepeat: true);
-        var shown = await new BehalfShowing(call, applicant, Key).VerifyAsync(project, asked, planned, today);
+        var shown = await new BehalfShowing(call, applicant, Key, TopUpWish.Of(asked.Amount, IsTopUp, Settles))
+            .VerifyAsync(project, asked, planned, today);
         var application = new LoanApplication(
             call.NewId("loan-ref"), project.Key, asked.Amount, asked.Duration, applicant.Subject, shown.Evidence,
             PayoutTargets.Sealed(call, applicant, loan, payoutTo), today)

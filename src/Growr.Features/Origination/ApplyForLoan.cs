@@ -92,7 +92,8 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
             Loan = PlannedLoan.FactsOf(planned, Application.Amount, Application.Duration, today),
             MonthlyBurden = priced => MonthlyBurden.Of(planned, today, priced),
             AskPartners = submitted => call.Get<IPartnerDebts>().AskAsync(submitted, walletConsent: null),
-            OtherBurdens = await call.Get<LoanLookup>().BurdensAsync(call.Tenant, applicant, criteria),
+            OtherBurdens = await call.Get<LoanLookup>().BurdensAsync(call.Tenant, applicant, criteria,
+                TopUpWish.Of(Application.Amount, Application.IsTopUp, Application.Settles)),
             Today = today,
         });
         return ((PresentationReplies.Verified)reply.OrThrow()).Result;

@@ -13,7 +13,7 @@ namespace Growr.Features.Origination;
 /// Shows and checks, for somebody who has the borrower's code, what she herself would have shown. Her code is a consent for one use, which her
 /// record notes; who applies for her sees the result and nothing that led to it.
 /// </summary>
-internal sealed class BehalfShowing(Call call, Applicant borrower, string key)
+internal sealed class BehalfShowing(Call call, Applicant borrower, string key, TopUpWish? topUp)
 {
     public async Task<(VerificationOutcome Evidence, EligibilityCriteria Criteria)> VerifyAsync(ProjectView project, BehalfView asked, LoanContract planned, DateOnly today)
     {
@@ -32,7 +32,7 @@ internal sealed class BehalfShowing(Call call, Applicant borrower, string key)
             Presentations = await ShownAsync(opened, criteria, asked), SubjectDid = borrower.Subject, Bind = borrower.BindAsync,
             Loan = PlannedLoan.FactsOf(planned, asked.Amount, asked.Duration, today), MonthlyBurden = priced => MonthlyBurden.Of(planned, today, priced), Today = today,
             AskPartners = submitted => call.Get<IPartnerDebts>().AskAsync(submitted, walletConsent: null),
-            OtherBurdens = await call.Get<LoanLookup>().BurdensAsync(call.Tenant, borrower, criteria),
+            OtherBurdens = await call.Get<LoanLookup>().BurdensAsync(call.Tenant, borrower, criteria, topUp),
         })).OrThrow();
         return (LoanEvidence.Of(verified.Result, criteria), criteria);
     }

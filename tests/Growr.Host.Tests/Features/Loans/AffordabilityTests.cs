@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Features.Credentials;
 using Growr.Features.Loans;
+using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;
 
@@ -19,23 +20,8 @@ public sealed class AffordabilityTests(LendingHouse house)
     public async Task A_borrower_who_pays_3000_a_month_can_take_2000_more_but_not_2001_or_twice_at_once()
     {
         var lender = await FoundAsync(house.Gate, number: NextNumber(), hasProject: false);
-        var (dear, free) = (await ProjectAsync("Dear", 200), await ProjectAsync("Free", 0));
-        var member = await lender.BorrowerAsync();
-        await lender.DoAsync(new IssueVC(new()
-        {
-            Category = "financial-data",
-            BorrowerId = member.Id,
-            Claims = new()
-            {
-                ["provider_type"] = "MOBILE_MONEY",
-                ["period_start"] = "2025-09-01",
-                ["period_end"] = "2025-11-30",
-                ["currency"] = "KES",
-                ["avg_monthly_inflow"] = "18000.00",
-                ["avg_monthly_outflow"] = "8000.00",
-                ["transactions_count"] = 214,
-            },
-        }));
+        var (dear, free) = (await ProjectAsync(lender, "Dear", 200), await ProjectAsync(lender, "Free", 0));
+        var member = await EarnerAsync(lender);
         var cancelled = await lender.ApplyAsync(member, free, "15000");
         Assert.Equal(Kes("5000"), MonthlyBurden.Of(cancelled));
         await lender.DoAsync(new CancelLoan(cancelled.Key, "Too much"), member.Caller);
@@ -56,8 +42,44 @@ public sealed class AffordabilityTests(LendingHouse house)
 
         async Task<Exception?> TryAsync(ProjectKey project, string amount) =>
             await Record.ExceptionAsync(() => lender.ApplyAsync(member, project, amount));
+    }
 
-        Task<ProjectKey> ProjectAsync(string name, int rate) => lender.ProjectAsync(
-            name, _ => new() { Type = LoanType.Flat, InterestRate = RateE4.FromPercent(rate) }, HalfOfIncome);
+    [Fact]
+    public async Task A_top_up_takes_the_place_of_the_loan_that_it_settles()
+    {
+        var lender = await FoundAsync(house.Gate, number: NextNumber(), hasProject: false);
+        var (project, member) = (await ProjectAsync(lender, "Free", 0), await EarnerAsync(lender));
+        var running = await lender.LendAsync(member, project);
+
+        var declined = await Assert.ThrowsAsync<RefusedError>(
+            () => lender.ApplyAsync(member, project, "15003", isTopUp: true));
+        var topUp = await lender.ApplyAsync(member, project, "15000", isTopUp: true);
+
+        Assert.Equal(Checks.Affordable, Assert.Single(declined.Checks).Check);
+        Assert.Equal((LoanStatus.Approved, running), (topUp.Status, topUp.Settles!.LoanKey));
+    }
+
+    private static Task<ProjectKey> ProjectAsync(Lender lender, string name, int rate) => lender.ProjectAsync(
+        name, _ => new() { Type = LoanType.Flat, InterestRate = RateE4.FromPercent(rate) }, HalfOfIncome);
+
+    private static async Task<Member> EarnerAsync(Lender lender)
+    {
+        var member = await lender.BorrowerAsync();
+        await lender.DoAsync(new IssueVC(new()
+        {
+            Category = "financial-data",
+            BorrowerId = member.Id,
+            Claims = new()
+            {
+                ["provider_type"] = "MOBILE_MONEY",
+                ["period_start"] = "2025-09-01",
+                ["period_end"] = "2025-11-30",
+                ["currency"] = "KES",
+                ["avg_monthly_inflow"] = "18000.00",
+                ["avg_monthly_outflow"] = "8000.00",
+                ["transactions_count"] = 214,
+            },
+        }));
+        return member;
     }
 }
