@@ -9,7 +9,7 @@ namespace Growr.Features.Rails.Spending;
 /// counted from the payouts that are stored.
 /// </summary>
 internal sealed class PayoutDrafts(
-    GrowrNode node, Wallets wallets, SpendingStore rows, Payees payees, ExchangeRates rates)
+    GrowrNode node, Wallets wallets, SpendingStore rows, Payees payees, ExchangeRates rates, DollarPegs pegs)
 {
     public static readonly Refusal MayBePaid =
         new(Codes.IllegalState, "This may have been paid already. Look at the payouts from wallets first.");
@@ -20,6 +20,7 @@ internal sealed class PayoutDrafts(
         var (rail, paying) = (new SpendingRail(wallet.Tenant, wallet.Kind), (IPaying)wallets.Open(wallet));
         if (!paying.Tokens.Contains(token ??= paying.Tokens[0]))
             throw RefusedError.Invalid("token", $"This wallet can pay in: {string.Join(", ", paying.Tokens)}.");
+        Require(await pegs.RefusalAsync(token, order.Amount.Currency));
         var part = await FirstPartAsync(wallet, row, order, token, feeRate);
         var (draft, wish) = (part.Draft, part.Wish);
         if (paying is IPayingByInvoice hot)

@@ -3,6 +3,7 @@ using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Watching;
+using Growr.Features.Rates;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails.Spending;
@@ -10,7 +11,7 @@ namespace Growr.Features.Rails.Spending;
 /// <summary>Hands what a payout has stored to its rail, if its rules allow that, and asks a hot wallet.</summary>
 internal sealed class PayoutSender(
     GrowrNode node, Wallets wallets, SpendingStore rows, Payees payees, SpendingHolds holds, RailReports reports,
-    AccountsStore store)
+    AccountsStore store, DollarPegs pegs)
 {
     private static readonly TimeSpan FailedAskedFor = TimeSpan.FromDays(3);
 
@@ -37,8 +38,15 @@ internal sealed class PayoutSender(
         return (await rows.PayoutsAsync(rail, one => one.IsListed && one.Debt == payout.Row.Debt))
             .Exists(one => one.View.Doubt == PayoutDoubt.PaidAfterAll)
             ? PayoutDrafts.MayBePaid
-            : await payees.ObstacleAsync(payout.Id, payout.View.Order, payout.View.OrderedBy.By);
+            : await payees.ObstacleAsync(payout.Id, payout.View.Order, payout.View.OrderedBy.By)
+                ?? await LostPegAsync(payout.View);
     }
+
+    // The office may send the tokens days after it was told their amount.
+    private async Task<Refusal?> LostPegAsync(WalletPayoutView payout) =>
+        payout.Drafts is [.., { Manner: PayoutManner.Transfer } draft]
+            ? await pegs.RefusalAsync(draft.Tokens.Token, payout.Order.Amount.Currency)
+            : null;
 
     public async Task RunAsync(SpendingRail rail, KnownPayout payout, CancellationToken stop)
     {

@@ -85,9 +85,8 @@ internal sealed class PayPlaces(
     {
         if (order.Amount is not { } amount)
             return asked with { Units = order.Units };
-        if (await pegs.IsLostAsync(token.Name, amount.Currency))
-            throw new RefusedError(
-                Codes.RailUnavailable, $"{token.Name} is worth less than a dollar now. Choose another way to pay.");
+        if (await pegs.RefusalAsync(token.Name, amount.Currency) is { } lost)
+            throw new RefusedError(lost);
         var rate = order.Like?.Quote?.Rate
             ?? await rates.FindAsync(tenant, token.Name, amount.Currency) ?? throw NoRate;
         // Wallets let people type eight decimals.

@@ -37,7 +37,7 @@ public sealed class SchemaTests
             "moneyBalances", "monthClosings", "monthsToConfirm",
             "myCodes", "myOrganizations", "namesakes", "nearLimits", "partners", "pauses",
             "paymentWays", "payoutRails", "rails", "ratesToConfirm", "restoreHolds",
-            "sessions", "statementLayouts", "vcOffers", "waitingCredentials",
+            "sessions", "statementLayouts", "uncheckedTokens", "vcOffers", "waitingCredentials",
             "walletBalances", "walletWays", "webhooks"], whole);
     }
 
