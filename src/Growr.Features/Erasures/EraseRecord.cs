@@ -30,6 +30,7 @@ internal sealed record EraseRecord : Command<bool>
         if (await call.Get<FundedLoans>().IsAnyUnsettledAsync(loans))
             throw new RefusedError(Codes.IllegalState, "The organization still owes you credit, cash-back or a "
                 + "deposit, and needs your record to pay it. Ask the office for the money first.");
+        await RecentRepayments.RequireFinalAsync(call, loans);
         var record = call.OwnRecordId();
         // A repeat that comes late finds the next record, which keeps what it has.
         if (await call.Node.Wallets.Find(record) is { IsErased: false } next && next.Moves.Contains(call.Command))
