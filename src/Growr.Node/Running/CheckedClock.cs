@@ -2,7 +2,7 @@ namespace Growr.Node.Running;
 
 /// <summary>
 /// The clock of a lending node. It follows the machine's clock, unless that jumps ahead by over a day, or at the start
-/// is over a month past the last accepted instant. The date is then in doubt, and time goes on from that instant, so
+/// is too far past the last accepted instant. The date is then in doubt, and time goes on from that instant, so
 /// that no code ever sees the doubted time by accident.
 /// The journal stamps its rows by this clock, so its newest row has the accepted instant for the next start.
 /// </summary>
@@ -25,17 +25,19 @@ internal sealed class CheckedClock(TimeProvider machine) : TimeProvider
 
     public override long TimestampFrequency => machine.TimestampFrequency;
 
-    /// <summary>Whether a node that was off between the two instants doubts the second.</summary>
+    /// <summary>Whether every lending node that was off between the two instants doubts the second.</summary>
     public static bool IsTooFar(DateTimeOffset? accepted, DateTimeOffset now) => now - accepted > GapMax;
 
     /// <param name="accepted">When the newest event was stored; null if there is none.</param>
     /// <param name="lends">Whether the node has an organization whose days follow the calendar.</param>
     /// <param name="wasInDoubt">Whether the node ended in doubt. Its jump must not pass as time for which it was off.
     /// </param>
-    public void Begin(DateTimeOffset? accepted, Func<bool> lends, bool wasInDoubt = false)
+    /// <param name="isSafeguarded">Whether all those organizations have the extra safeguards.</param>
+    public void Begin(DateTimeOffset? accepted, Func<bool> lends, bool wasInDoubt = false, bool isSafeguarded = false)
     {
         _lends = lends;
-        _accepted = new(accepted ?? machine.GetUtcNow(), machine.GetTimestamp(), wasInDoubt ? JumpMax : GapMax);
+        var aheadMax = wasInDoubt ? JumpMax : isSafeguarded ? SafeguardedGapMax : GapMax;
+        _accepted = new(accepted ?? machine.GetUtcNow(), machine.GetTimestamp(), aheadMax);
         // Once a reading is accepted, the node runs, and only the smaller jump is allowed.
         Read();
     }
@@ -72,6 +74,9 @@ internal sealed class CheckedClock(TimeProvider machine) : TimeProvider
     private static readonly TimeSpan GapMax = TimeSpan.FromDays(GapDaysMax);
     private static readonly TimeSpan JumpMax = TimeSpan.FromDays(1);
     private static readonly TimeSpan NotedEvery = TimeSpan.FromSeconds(1);
+
+    // A weekend must pass without a question, and the newest event can be from the midnight that began Friday.
+    private static readonly TimeSpan SafeguardedGapMax = TimeSpan.FromDays(4);
 }
 
 internal static class CheckedTime

@@ -46,6 +46,14 @@ public sealed class CheckedClockTests
         Assert.Equal(isInDoubt, clock.IsInDoubt);
     }
 
+    [Theory, InlineData(4, false), InlineData(5, true), InlineData(31, true)]
+    public void With_safeguards_a_start_accepts_a_weekend_off_but_not_a_wrong_month(int days, bool isInDoubt)
+    {
+        var clock = new CheckedClock(_right);
+        clock.Begin(_right.GetUtcNow().AddDays(-days), () => true, isSafeguarded: true);
+        Assert.Equal(isInDoubt, clock.IsInDoubt);
+    }
+
     [Fact]
     public void A_machine_that_starts_in_the_past_may_set_its_clock_to_the_end_of_its_time_off()
     {
