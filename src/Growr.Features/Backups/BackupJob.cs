@@ -49,7 +49,7 @@ internal sealed class BackupJob : Job<BackupOwner>
     /// <summary>The newest archive of each other node that was in the place at the start.</summary>
     public IReadOnlyList<string> OfOtherNodes { get; private set; } = [];
 
-    public bool IsOnDataDisk => Settings?.Place?.SharesDiskWith(_node.Settings.DataFolder) == true;
+    public bool IsOnDataDisk => Settings?.Place?.IsLostWith(_node.Settings.DataFolder) == true;
 
     private OrganizationCopies Copies => _node.Get<OrganizationCopies>();
 

@@ -37,11 +37,11 @@ internal sealed class FolderPlace(string folder) : IBackupPlace
 
     public Stream Open(string name, long lengthBytes, CancellationToken stop) => File.OpenRead(PathOf(name));
 
-    // LIMIT: A file that was just written comes from the system's cache, so only later readings test the disk.
     public Task<string?> HashAsync(string name, long lengthBytes, CancellationToken stop) =>
         UseAsync<string?>(async () =>
         {
             await using var file = PrivateFile.Read(PathOf(name));
+            FileCache.Drop(file.SafeFileHandle);
             try { return Convert.ToHexStringLower(await SHA256.HashDataAsync(file, stop)); }
             // A bad sector is damage to this file, and no fault of the whole place.
             catch (IOException) { return null; }
@@ -55,6 +55,8 @@ internal sealed class FolderPlace(string folder) : IBackupPlace
     });
 
     public bool SharesDiskWith(string dataFolder) => Disks.AreSame(folder, dataFolder);
+
+    public bool IsLostWith(string dataFolder) => Disks.ShareDrives(folder, dataFolder);
 
     private string PathOf(string name) => Path.Combine(folder, name);
 

@@ -41,4 +41,7 @@ internal interface IBackupPlace
         Task.FromResult<string?>(null);
 
     bool SharesDiskWith(string dataFolder) => false;
+
+    /// <summary>Whether one broken drive destroys both, even if each has its own file system and free space.</summary>
+    bool IsLostWith(string dataFolder) => false;
 }
