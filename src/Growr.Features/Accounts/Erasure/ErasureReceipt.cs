@@ -25,7 +25,9 @@ internal sealed record ErasureReceipt(ActorId UserId, DateTimeOffset ErasedAt, I
                 "accounting"), new("references of payments, reasons for dismissing unmatched money, and reasons and "
                 + "loan numbers from before release 1.2.0", "stored events are never rewritten")] : [],
             .. user.Type == UserType.Investor ? (ReadOnlySpan<KeptData>)[new("investments under the user's ID, with "
-                + "contracts, messages and addresses for repayments", "accounting of the organizations")] : [],
+                + "contracts, messages and addresses for repayments", "accounting of the organizations"),
+                new("name and e-mail address at the new host of a lender that has moved",
+                    "that host erases them only when it is asked")] : [],
             new("entries of the audit log under the user's ID", "proof of what was done"),
             new("backups made before, until they are 30 days old", "recovery"),
         ]);
