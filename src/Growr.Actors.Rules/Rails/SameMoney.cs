@@ -26,6 +26,12 @@ public static partial class SameMoney
         && Hash().Match(reference).Groups[2].Value is var place
         && (place == "" || place == Hash().Match(proof).Groups[2].Value);
 
+    /// <summary>Whether a reference has a proof's transaction with a slip. Two real hashes never are so close.
+    /// </summary>
+    public static bool Misspells(string? reference, string proof) =>
+        reference is not null && TransactionOf(reference) is { } typed && TransactionOf(proof) is { } real
+        && typed != real && MayBeMistyped(typed, real);
+
     /// <summary>People use other rates, and enter money days later. Weekly instalments are not alike.</summary>
     public static bool IsAlike(Money amount, DateOnly on, Money other, DateOnly otherOn) =>
         amount.Currency == other.Currency && IsNear(on, otherOn)

@@ -5,6 +5,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Registers;
 using Microsoft.EntityFrameworkCore;
@@ -15,7 +16,8 @@ namespace Growr.Features.Rails.Watching;
 /// Keeps money from counting once by its arrival and once by an admin's entry, in either order. Where the node
 /// watches, an entry must name its transaction. Of two that only look alike, the second needs an admin's word.
 /// </summary>
-internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsStore store) : IEntryGuard
+internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsStore store, LoanLookup lookup)
+    : IEntryGuard
 {
     public static RefusedError MayBeEntered => new(Codes.Duplicate, "Somebody may have entered this money by hand. "
         + "Take that entry back first, or say that this is a separate payment.", "isSeparate");
@@ -61,8 +63,9 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
         foreach (var form in SameMoney.FormsOf(money.Proof))
             if ((await node.ProofHolders.CountingAsync(tenant, form)).Exists(one => !IsSeen(one.Split('/')[^1])))
                 return ArrivalDoubt.ReferenceUsed;
-        var entries = booking is null ? [] : (await EntriesAsync(tenant, booking.For)).FindAll(one => !IsSeen(one.Key));
-        return entries.Exists(one => SameMoney.Names(one.Proof, money.Proof)) ? ArrivalDoubt.ReferenceUsed
+        var entries =
+            booking is null ? [] : (await WithOtherLoansAsync(tenant, booking.For)).FindAll(one => !IsSeen(one.Key));
+        return entries.Exists(one => MayName(one.Proof, money.Proof)) ? ArrivalDoubt.ReferenceUsed
             : entries.Exists(one => SameMoney.IsAlike(one.Amount, one.On, booking!.Value.Amount, booking.ValueDate))
                 ? ArrivalDoubt.EnteredAlike
             : null;
@@ -104,11 +107,13 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
         if (await IsWatchedAsync(tenant, entry) && !await IsTransactionAsync(tenant, entry.Proof))
             return RefusedError.Invalid("proof", "The node finds such payments itself. So that this one counts once, "
                 + "give only its transaction ID, or on Lightning its payment hash.");
+        var isByWallet = IsWallet(entry.Rail);
         // Most loans have no such money, and need no look at the books.
-        if (entry.IsSeparate || (entry.For.LoanKey is { } loan
+        if (entry.IsSeparate || (!isByWallet && entry.For.LoanKey is { } loan
             && !(await node.Lending.Find(tenant, loan, null))!.Payments.Any(one => IsSeen(one.PaymentKey.Value))))
             return null;
-        return (await EntriesAsync(tenant, entry.For)).Find(one => IsSeen(one.Key) && !one.IsMobile
+        var known = await (isByWallet ? WithOtherLoansAsync(tenant, entry.For) : EntriesAsync(tenant, entry.For));
+        return known.Find(one => IsSeen(one.Key) && one.Rail != PaymentRail.MobileMoney
             && SameMoney.IsAlike(one.Amount, one.On, entry.Amount, entry.On)) is { } alike
             ? new RefusedError(Codes.Duplicate, $"The node has booked {alike.Amount} from a wallet at about that "
                 + $"time. Enter this only if it is a separate payment, and say so.", "isSeparate")
@@ -121,7 +126,7 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
         if (entry.For.SourceId is { } source && PayPlaces.OwnersOf(entry.For.ProjectKey, source) is var owners)
             return await store.DoAsync(db =>
                 db.Places.AnyAsync(row => row.TenantId == tenant.Value && row.Owner!.StartsWith(owners)));
-        return entry.Rail is not (null or PaymentRail.Bank or PaymentRail.MobileMoney)
+        return IsWallet(entry.Rail)
             && (await wallets.KnownAsync(tenant)).Find(one => one.Rail == entry.Rail) is { } kind
             && (await wallets.RowsAsync(tenant, kind)).Exists(row => row.Number > 0);
     }
@@ -136,11 +141,30 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
         return !await store.DoAsync(db => db.Places.AnyAsync(row => row.Place == paid && row.TenantId == tenant.Value));
     }
 
-    private async Task<List<SightingRow>> NamedAsync(TenantId tenant, string reference) =>
-        SameMoney.TransactionOf(reference) is { } hash
-            ? (await store.DoAsync(db => db.SightingsOf(tenant).Where(row => row.Hash == hash).ToListAsync()))
-                .FindAll(row => SameMoney.Names(reference, row.Proof))
-            : [];
+    private async Task<List<SightingRow>> NamedAsync(TenantId tenant, string reference)
+    {
+        if (SameMoney.TransactionOf(reference) is not { } hash)
+            return [];
+        // Two wrong characters leave one third of a hash intact.
+        var (start, middle, end) = (hash[..21], hash[21..42], hash[42..]);
+        var close = await store.DoAsync(db => db.SightingsOf(tenant)
+            .Where(row => row.Hash!.StartsWith(start) || row.Hash!.Contains(middle) || row.Hash!.EndsWith(end))
+            .ToListAsync());
+        return close.FindAll(row => MayName(reference, row.Proof));
+    }
+
+    // The first of the two may have gone to another loan of the borrower, or paid one off.
+    private async Task<List<Entry>> WithOtherLoansAsync(TenantId tenant, PlacePurpose to)
+    {
+        var entries = await EntriesAsync(tenant, to);
+        if (to.LoanKey is not { } loan
+            || await lookup.BorrowerOfAsync(tenant, (await node.Lending.Find(tenant, loan, null))!) is not { } borrower)
+            return entries;
+        foreach (var other in (await lookup.LoansOfAsync(tenant, borrower.Id)).Where(one => one.Key != loan))
+            entries.AddRange((await EntriesAsync(tenant, PlacePurpose.OfLoan(other.ProjectKey, other.Key)))
+                .Where(one => one.Rail is null ? IsSeen(one.Key) : IsWallet(one.Rail)));
+        return entries;
+    }
 
     // What counts or waits, without cash, which its borrower has confirmed.
     private async Task<List<Entry>> EntriesAsync(TenantId tenant, PlacePurpose to)
@@ -151,7 +175,7 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
                 .. from one in (await node.Funding.Find(tenant, to.ProjectKey))?.Rows ?? []
                    let row = one.Row
                    where one.Status != FundingRowStatus.Reverted && MayBeFor(row, to)
-                   select new Entry(row.Key.Value, row.Amount, row.ValueDate, row.Proof, IsMobile: false),
+                   select new Entry(row.Key.Value, row.Amount, row.ValueDate, row.Proof, Rail: null),
             ];
         var books = node.BooksOf(tenant);
         await books.WholeAsync();
@@ -162,11 +186,11 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
             .. from one in booked
                where one is { Direction: PaymentDirection.Repayment, Rail: not PaymentRail.Cash }
                    && one.Status is PaymentStatus.Pending or PaymentStatus.Confirmed
-               select new Entry(one.Key.Value, one.Amount, one.On, one.Proof, one.Rail == PaymentRail.MobileMoney),
+               select new Entry(one.Key.Value, one.Amount, one.On, one.Proof, one.Rail),
             // The books can be a moment behind.
             .. from one in (await node.Lending.Find(tenant, loan, null))!.Payments
                where !one.IsReversed && !booked.Exists(known => known.Key == one.PaymentKey)
-               select new Entry(one.PaymentKey.Value, one.Amount, one.On, null, IsMobile: false),
+               select new Entry(one.PaymentKey.Value, one.Amount, one.On, null, Rail: null),
         ];
     }
 
@@ -176,10 +200,16 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
             ? row.IntentId == intent.Value
             : row.FundingId is null || to.SourceId is null || row.FundingId == to.SourceId);
 
+    private static bool MayName(string? reference, string proof) =>
+        SameMoney.Names(reference, proof) || SameMoney.Misspells(reference, proof);
+
+    private static bool IsWallet(PaymentRail? rail) =>
+        rail is not (null or PaymentRail.Bank or PaymentRail.MobileMoney);
+
     private static bool IsSeen(string key) => Arrival.Behind(new EntityId(default, "", key)) is not null;
 
     private static RefusedError Seen =>
         new(Codes.Duplicate, "The node has seen this transaction itself. Look for it under Wallets.", "proof");
 
-    private sealed record Entry(string Key, Money Amount, DateOnly On, string? Proof, bool IsMobile);
+    private sealed record Entry(string Key, Money Amount, DateOnly On, string? Proof, PaymentRail? Rail);
 }

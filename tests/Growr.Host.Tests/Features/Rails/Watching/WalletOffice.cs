@@ -49,7 +49,7 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
 
     /// <summary>The same organization with another project.</summary>
     public async Task<WalletOffice> WithProjectAsync(
-        string currency = "SAT", long funds = 50_000_000, bool isPublic = true)
+        string currency = "SAT", long funds = 50_000_000, bool isPublic = true, int openLoans = 1)
     {
         var (office, today) = (this with { Currency = Currency.Parse(currency) }, await TodayAsync());
         var project = await DoAsync(new CreateProject(new()
@@ -64,6 +64,7 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
             LoanMaxDuration = 12,
             LoanMinAmount = office.Of(100),
             LoanMaxAmount = office.Of(20_000_000),
+            OpenLoansPerBorrowerMax = openLoans,
             ApprovalMode = ApprovalMode.Auto,
             LoanTerms = new() { Type = LoanType.Declining, InterestRate = RateE4.FromPercent(18) },
         }));
@@ -154,10 +155,11 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
         return (invited.Intent.Id, contract.Hash, investor);
     }
 
-    /// <summary>A new borrower's signed loan, with no payout under way.</summary>
-    public async Task<(LoanKey Key, Member Borrower)> SignedAsync(long amount = 600_000, PayoutTo? to = null)
+    /// <summary>A signed loan, by default of a new borrower, with no payout under way.</summary>
+    public async Task<(LoanKey Key, Member Borrower)> SignedAsync(
+        long amount = 600_000, PayoutTo? to = null, Member? borrower = null)
     {
-        var member = await Lender.BorrowerAsync();
+        var member = borrower ?? await Lender.BorrowerAsync();
         var request = await DoAsync(new CreatePresentationRequest(Project), member.Caller);
         var loan = await DoAsync(new ApplyForLoan(new()
         {
@@ -174,9 +176,9 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
     }
 
     /// <summary>The same, paid out by hand.</summary>
-    public async Task<(LoanKey Key, Member Borrower)> LoanAsync(long amount = 600_000)
+    public async Task<(LoanKey Key, Member Borrower)> LoanAsync(long amount = 600_000, Member? borrower = null)
     {
-        var loan = await SignedAsync(amount);
+        var loan = await SignedAsync(amount, borrower: borrower);
         var payout = await DoAsync(new AddDisbursement(loan.Key));
         await DoAsync(new ConfirmDisbursement(payout.Key, Proof: $"t{Ids.NewRandom()[..8]}"), Lender.SecondAdmin);
         return loan;
