@@ -14,7 +14,6 @@ internal static class ImportedAccount
         var none = Money.Zero(contract.Amount.Currency);
         var periods = Periods(contract, disbursedOn, opening).ToImmutableArray();
         var terms = WithGraceLeft(contract.Terms, contract.DurationPeriods - periods.Length, periods.Length);
-        // LIMIT: what was paid of interest and penalties before is not known, so the cap counts from here on.
         var added = contract.HasEarlierRules ? none : Money.Max(none, opening.Principal - contract.Amount);
         var room = Money.Max(none, contract.CostMax - added - opening.Interest - opening.Penalty);
         var (principal, interest) =
@@ -52,6 +51,26 @@ internal static class ImportedAccount
     }
 
     /// <summary>
+    /// The interest that the contract's plan had before the oldest unpaid instalment, without what is still owed of it;
+    /// null for none. LIMIT: no plan shows the penalties that were paid, or the interest of a loan with one instalment,
+    /// so the caps ignore them.
+    /// </summary>
+    public static Money? CostBefore(LoanContract contract, DateOnly disbursedOn, LoanOpening opening)
+    {
+        if (contract.Terms.IsOneInstalment)
+            return null;
+        var none = Money.Zero(contract.Amount.Currency);
+        var plan = RepaymentSchedule.Of(contract with { HasEarlierRules = false }, disbursedOn);
+        // A borrower who has paid ahead can have fewer instalments left than the dates show.
+        var past = plan.Rows.Take(contract.DurationPeriods - opening.Instalments)
+            .Where(row => row.DueOn < opening.NextDueOn)
+            .Aggregate(none, (sum, row) => sum + row.Interest + row.CapitalisedInterest);
+        var paid = Money.Min(past, plan.Total - contract.Amount - opening.Interest)
+            - Money.Max(none, opening.Principal - contract.Amount);
+        return paid.IsPositive ? paid : null;
+    }
+
+    /// <summary>
     /// Whether the oldest instalment is due, and the balance is that of the contract's plan after a part of it was
     /// paid. Then the rest of it is the arrears, and the later instalments stay what they were.
     /// </summary>
@@ -83,7 +102,7 @@ internal static class ImportedAccount
     {
         var (terms, none) = (contract.Terms, Money.Zero(contract.Amount.Currency));
         // The loan's own rules may change; what it was imported with does not.
-        var left = RepaymentSchedule.Of(contract with { HasEarlierRules = true }, disbursedOn).Rows
+        var left = RepaymentSchedule.Of(contract with { HasEarlierRules = true, CostBefore = null }, disbursedOn).Rows
             .Skip(contract.DurationPeriods - opening.Instalments).ToList();
         var principal = left.Aggregate(none, (sum, row) => sum + row.Principal);
         var oldest = Periods(contract, disbursedOn, opening).First();

@@ -46,7 +46,9 @@ internal static class Importing
             : import.Opening with { Instalment = null };
         var contract = ContractOf(import.Application, import.Terms, opening);
         var isPartlyPaid = ImportedAccount.IsOldestPartlyPaid(contract, import.DisbursedOn, opening);
-        var account = LoanAccount.Open(contract with { KeepsInstalments = isPartlyPaid }, import.DisbursedOn);
+        var costBefore = loan.AwaitsUpgrade ? null : ImportedAccount.CostBefore(contract, import.DisbursedOn, opening);
+        var account = LoanAccount.Open(
+            contract with { KeepsInstalments = isPartlyPaid, CostBefore = costBefore }, import.DisbursedOn);
         var imported = new LoanImported(
             meta,
             loan.Key,
@@ -59,6 +61,7 @@ internal static class Importing
         )
         {
             KeepsInstalments = isPartlyPaid,
+            CostBefore = costBefore,
         };
         var days = account.ArrearsOn(opening.On).DaysPastDue;
         return days > import.Terms.DefaultAfterDays

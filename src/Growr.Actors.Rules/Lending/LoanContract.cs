@@ -52,6 +52,9 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     /// <summary>An imported loan goes on with its instalments; the oldest one was paid in part.</summary>
     public bool KeepsInstalments { get; init; }
 
+    /// <summary>The part of the cap that a loan had used up before its import; null for none.</summary>
+    public Money? CostBefore { get; init; }
+
     /// <summary>Whatever is asked for is a multiple of this many minor units, so that there are coins for it.</summary>
     internal long Multiple => IsAsReleased ? 1 : Terms.CurrencyMultiple;
 
@@ -67,8 +70,9 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     /// <summary>What a community loan deposits with its repayments.</summary>
     public Money RiskDeposit => Amount.Share(Terms.RiskDepositRate, RoundingMode.Down, Multiple);
 
-    /// <summary>The most that interest and penalties may come to.</summary>
-    public Money CostMax => Amount.Share(Terms.TotalCostCap, RoundingMode.Down, Multiple);
+    /// <summary>The most that interest and penalties may come to, apart from <see cref="CostBefore"/>.</summary>
+    public Money CostMax =>
+        Amount.Share(Terms.TotalCostCap, RoundingMode.Down, Multiple) - (CostBefore ?? Money.Zero(Amount.Currency));
 
     /// <summary>The most interest that the plan may ask for.</summary>
     internal Money InterestMax => Money.Min(CostMax, InterestLimit ?? CostMax);

@@ -32,6 +32,10 @@ public static class LoanEvents
         /// <inheritdoc cref="LoanContract.KeepsInstalments"/>
         [Since(Releases.Third)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool KeepsInstalments { get; init; }
+
+        /// <inheritdoc cref="LoanContract.CostBefore"/>
+        [Since(Releases.Sixth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? CostBefore { get; init; }
     }
 
     /// <summary>The import was wrong: the loan is cancelled, and its number is free again.</summary>

@@ -178,8 +178,11 @@ internal static class LoanHistory
     private static Loan Import(Loan loan, LoanImported e)
     {
         var application = e.Application;
-        var contract =
-            Importing.ContractOf(application, e.Terms, e.Opening) with { KeepsInstalments = e.KeepsInstalments };
+        var contract = Importing.ContractOf(application, e.Terms, e.Opening) with
+        {
+            KeepsInstalments = e.KeepsInstalments,
+            CostBefore = e.CostBefore,
+        };
         var account = LoanAccount.Open(contract, e.DisbursedOn);
         if (account.Outstanding != e.Outstanding)
             throw new InvalidOperationException("The arithmetic no longer gives what was stored for an imported loan.");

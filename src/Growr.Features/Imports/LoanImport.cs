@@ -177,7 +177,8 @@ internal sealed class LoanImport(
         Money? OwedBeside(Money tried)
         {
             var trial = ImportOf(run, key, With(tried), NobodysDid);
-            return Loan.Empty(trial.EntityId).Decide(trial, Meta(trial))
+            // The report knows no cap. If paid interest lowered what is to come, future interest could pass as owed.
+            return Loan.Empty(trial.EntityId).ForPreviousRelease().Decide(trial, Meta(trial))
                 is Decision<ILoanEvent>.Accepted { Events: [LoanEvents.LoanImported imported, ..] }
                 ? earned.In(loan.Opening.Interest, imported.Outstanding - trial.Opening.Total)
                 : loan.Opening.Interest;

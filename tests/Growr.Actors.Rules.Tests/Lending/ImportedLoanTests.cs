@@ -171,6 +171,36 @@ public sealed class ImportedLoanTests
     }
 
     [Fact]
+    public void Interest_that_was_paid_before_counts_towards_the_cap_also_with_a_new_plan()
+    {
+        // Four instalments have paid 1,060.60 of the cap of 1,600.00.
+        var (stories, import) = (new LoanStories(), Declining());
+        import = import with { Terms = import.Terms with { TotalCostCap = RateE4.FromPercent(8) } };
+        var loan = stories.Do(Loan.Empty(Id), import);
+        Assert.Equal(
+            (Kesh("12167.50"), Kesh("12539.40")), (loan.Account!.PayoffOn(On), loan.Account.PayoffOn(On.AddYears(2))));
+        loan = stories.Replanned(loan, Terms with { Type = LoanType.Declining }, 10, On);
+        Assert.Equal(Kesh("12539.40"), loan.Account!.Outstanding);
+    }
+
+    [Theory]
+    [InlineData(false, "15400.00", Releases.Sixth)]
+    [InlineData(true, "15440.00", Releases.Second)]
+    public void Interest_that_was_paid_before_leaves_less_for_late_fees_unless_an_earlier_release_imports(
+        bool isEarlier, string payoff, string release)
+    {
+        // The flat interest of 3,600.00 is the whole cap, and 1,200.00 of it are paid.
+        var (stories, import) = (new LoanStories(), Declining(left: 8));
+        var loan = stories.Do(isEarlier ? Loan.Empty(Id).ForPreviousRelease() : Loan.Empty(Id), import with
+        {
+            Terms = import.Terms with { Type = LoanType.Flat, TotalCostCap = RateE4.FromPercent(18) },
+            Opening = import.Opening with { Principal = Kesh("13000"), Interest = Kesh("2400"), Penalty = Kesh("0") },
+        });
+        Assert.Equal(Kesh(payoff), loan.Account!.PayoffOn(On.AddYears(2)));
+        Assert.Equal(Version.Parse(release), SinceAttribute.Of(stories.Events[0]));
+    }
+
+    [Fact]
     public void Two_admins_take_a_wrong_import_back_once_no_payment_counts_on_it()
     {
         var stories = new LoanStories();
@@ -330,6 +360,8 @@ public sealed class ImportedLoanTests
     {
         var contract = Importing.ContractOf(import.Application, import.Terms, import.Opening);
         var isPartlyPaid = ImportedAccount.IsOldestPartlyPaid(contract, import.DisbursedOn, import.Opening);
-        return LoanAccount.Open(contract with { KeepsInstalments = isPartlyPaid }, import.DisbursedOn);
+        var costBefore = ImportedAccount.CostBefore(contract, import.DisbursedOn, import.Opening);
+        return LoanAccount.Open(
+            contract with { KeepsInstalments = isPartlyPaid, CostBefore = costBefore }, import.DisbursedOn);
     }
 }
