@@ -77,7 +77,7 @@ internal sealed class Applications(
             // Before the loan, so that no crash leaves one that the next application would not find.
             var mayBegin = failures.TrueForAll(failure => failure.Code == Codes.StatusUnavailable);
             await store.WriteAsync([subjects.Noting(tenant, borrower.Subject, borrower.Id, mayBegin ? key : null),
-                .. Identities.Noting(borrower.Id, proven.Except(known))]);
+                .. Identities.Noting(borrower.Id, notes.Storable(proven).Except(known))]);
             var reply = await ApplyAsync(With(application.Verification, [.. failures]));
             // A repeat finds other things by now. It says what was said first, so that it gets the first answer.
             return reply is Replies.Refused { Refusal.Code: Codes.Conflict }
