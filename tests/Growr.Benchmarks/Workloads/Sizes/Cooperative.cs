@@ -60,7 +60,8 @@ internal sealed class Cooperative(GrowrNode node, TenantId tenant)
                 {
                     // Wallets sign with it, and the node takes nothing old.
                     clock.Advance(TimeProvider.System.GetUtcNow() - clock.GetUtcNow());
-                    person = cast.Member($"Member {i}", clock.GetUtcNow());
+                    // People with one birth date who share two parts of a name would apply one at a time.
+                    person = cast.Member($"Member{i}", clock.GetUtcNow());
                 }
                 using (person)
                     await LendAsync(visits, person);

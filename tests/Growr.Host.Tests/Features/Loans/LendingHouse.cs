@@ -164,7 +164,8 @@ public sealed class LendingHouse : IAsyncLifetime
         string phone, string standing = "GOOD", string name = "Some One", string? provenName = null)
     {
         _shared.Wait();
-        var person = _cast.Member(provenName ?? $"Some One {phone}", Clock.GetUtcNow(), standing);
+        // People with one birth date who share all but one part of a name would apply one at a time.
+        var person = _cast.Member(provenName ?? $"Someone{phone}", Clock.GetUtcNow(), standing);
         _people.Add(person);
         return (await MemberAsync("BORROWER", phone, name), person);
     }
