@@ -8,6 +8,9 @@ namespace Growr.Features.Erasures;
 /// </summary>
 internal static class RecentRepayments
 {
+    public static Refusal CouldBounce => new(Codes.IllegalState, "A repayment of the last 30 days could still bounce, "
+        + "so nothing is erased yet. Ask again later, or ask the office to erase your account.");
+
     /// <exception cref="RefusedError">ILLEGAL_STATE.</exception>
     public static async Task RequireFinalAsync(Call call, IEnumerable<LoanView> loans)
     {
@@ -17,8 +20,7 @@ internal static class RecentRepayments
         foreach (var paid in loans.SelectMany(loan => loan.Payments).Where(one => !one.IsReversed && one.On > since))
             if (await call.Node.Payments.Find(call.Tenant, paid.PaymentKey)
                 is { Facts.Rail: PaymentRail.Bank or PaymentRail.MobileMoney })
-                throw new RefusedError(Codes.IllegalState, "A repayment of the last 30 days could still bounce, so "
-                    + "nothing is erased yet. Ask again later, or ask the office to erase your account.");
+                throw new RefusedError(CouldBounce);
     }
 
     private const int BounceDays = 30;

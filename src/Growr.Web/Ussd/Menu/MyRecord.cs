@@ -108,7 +108,8 @@ internal static class MyRecord
         }
         catch (RefusedError refused) when (refused.Refusal is { Code: Codes.IllegalState, Retryable: false })
         {
-            return d.Ask("rec.del.loan", [], choice =>
+            var couldBounce = refused.Refusal.Message == RecentRepayments.CouldBounce.Message;
+            return d.Ask(couldBounce ? "rec.del.wait" : "rec.del.loan", [], choice =>
                 choice == "1" ? StayAsync() : choice == "0" ? d.End("bye") : Step.NotUnderstood);
         }
 
