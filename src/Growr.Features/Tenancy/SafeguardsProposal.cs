@@ -15,7 +15,10 @@ internal sealed class SafeguardsProposal() : InboxProposalKind<string>(ApprovalR
 
     public static string RulesIn(Words T) =>
         T["Payouts take separate people, reset accounts wait a day, and agents over their limit take no more cash."]
-        + " " + T["Using held money, and receiving the cash of a sheet that you typed, take separate people too."];
+        + " " + T["Held money, the rest of a transfer and the cash of a sheet that you typed take separate people too."]
+        + " " + T["For 30 days after a repayment that could bounce, only the office can erase the borrower."]
+        + " " + T["A payout waits for a recent status of other lenders' credentials."]
+        + " " + T["If Growr was off for over four days, it may ask for today's date."];
 
     public override Task<ProposalText> DescribeAsync(Call call, Words T, string change) =>
         Task.FromResult(new ProposalText(
