@@ -93,7 +93,7 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
         if (waiting is not { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending }
             || waiting.Proof is null)
             return false;
-        foreach (var row in (await NamedAsync(tenant, waiting.Proof)).Where(row => row.SeenAt >= waiting.AddedAt))
+        foreach (var row in (await MeantAsync(tenant, waiting.Proof)).Where(row => row.SeenAt >= waiting.AddedAt))
             if (await ArrivalAsync(row) is { Status: ArrivalStatus.Booking or ArrivalStatus.Booked })
                 return true;
         return false;
@@ -101,7 +101,7 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
 
     private async Task<RefusedError?> RefusalAsync(TenantId tenant, HandEntry.Incoming entry)
     {
-        var named = await NamedAsync(tenant, entry.Proof);
+        var named = await MeantAsync(tenant, entry.Proof);
         if (named.Exists(row => !entry.IsSeparate || Reference.IsSame(row.Proof, entry.Proof)))
             return Seen;
         if (await IsWatchedAsync(tenant, entry) && !await IsTransactionAsync(tenant, entry.Proof))
@@ -141,16 +141,25 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
         return !await store.DoAsync(db => db.Places.AnyAsync(row => row.Place == paid && row.TenantId == tenant.Value));
     }
 
-    private async Task<List<SightingRow>> NamedAsync(TenantId tenant, string reference)
+    private async Task<List<SightingRow>> NamedAsync(TenantId tenant, string reference) =>
+        SameMoney.TransactionOf(reference) is { } hash
+            ? (await store.DoAsync(db => db.SightingsOf(tenant).Where(row => row.Hash == hash).ToListAsync()))
+                .FindAll(row => SameMoney.Names(reference, row.Proof))
+            : [];
+
+    // No index finds a mistyped hash, so only the newest sightings are searched for one.
+    private async Task<List<SightingRow>> MeantAsync(TenantId tenant, string reference)
     {
         if (SameMoney.TransactionOf(reference) is not { } hash)
             return [];
         // Two wrong characters leave one third of a hash intact.
         var (start, middle, end) = (hash[..21], hash[21..42], hash[42..]);
         var close = await store.DoAsync(db => db.SightingsOf(tenant)
+            .OrderByDescending(row => row.SeenAt).Take(SearchedMax)
             .Where(row => row.Hash!.StartsWith(start) || row.Hash!.Contains(middle) || row.Hash!.EndsWith(end))
             .ToListAsync());
-        return close.FindAll(row => MayName(reference, row.Proof));
+        var named = await NamedAsync(tenant, reference);
+        return [.. named, .. close.Where(row => SameMoney.Misspells(reference, row.Proof))];
     }
 
     // The first of the two may have gone to another loan of the borrower, or paid one off.
@@ -204,7 +213,7 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
         SameMoney.Names(reference, proof) || SameMoney.Misspells(reference, proof);
 
     private static bool IsWallet(PaymentRail? rail) =>
-        rail is not (null or PaymentRail.Bank or PaymentRail.MobileMoney);
+        rail is not (null or PaymentRail.Cash or PaymentRail.Bank or PaymentRail.MobileMoney);
 
     private static bool IsSeen(string key) => Arrival.Behind(new EntityId(default, "", key)) is not null;
 
@@ -212,4 +221,6 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
         new(Codes.Duplicate, "The node has seen this transaction itself. Look for it under Wallets.", "proof");
 
     private sealed record Entry(string Key, Money Amount, DateOnly On, string? Proof, PaymentRail? Rail);
+
+    private const int SearchedMax = 5_000;
 }
