@@ -11,7 +11,7 @@ namespace Growr.Features.Network.Remote;
 /// <summary>What a visit does for our investors: it delivers their waiting steps, and asks for statements.</summary>
 internal sealed class LenderVisit(
     RemoteIntents intents, MetLenders lenders, LenderCalls calls, StatementIntake statements, Holders holders,
-    LineDelivery lines, TimeProvider clock) : IVisitStep
+    LineDelivery lines, RemoteLines ledgers, TimeProvider clock) : IVisitStep
 {
     // Two visits at once could hand in their statements in the wrong order, and the lender would seem behind.
     private readonly ConcurrentDictionary<(string, string), SemaphoreSlim> _turns = [];
@@ -56,7 +56,7 @@ internal sealed class LenderVisit(
     private async Task<Intake> TalkAsync(NodeVisit visit, MetLenderRow met)
     {
         var (investor, deals) = (await holders.FindAsync(new(met.HolderId)), await intents.OfAsync(met));
-        if (investor is null && !deals.Exists(one => one.State.Binds))
+        if (investor is null && !await ledgers.BindAsync(deals))
             return Intake.None;
         await TellOfConflictAsync(met, deals);
         var (intake, givenUp) = (Intake.None, new List<RemoteIntentCommands.GiveUp>());

@@ -175,4 +175,32 @@ public sealed class RemoteInvestingTests(TwoNodes nodes) : IClassFixture<TwoNode
         await nodes.VisitAsync();
         Assert.False(isCalled);
     }
+
+    [Fact]
+    public async Task An_investor_who_abandons_a_silent_lender_is_erased_and_then_nobody_calls_in_their_name()
+    {
+        var (deal, secret) = (await nodes.UpToAsync(Move.Fund), $"secret: \"{ApiClient.Password}\"");
+        var (id, did, isCalled) = (deal.Id, deal.Seen.Text("investorDid"), false);
+        nodes.Instead = (call, honest) =>
+        {
+            if (call.Investor != did)
+                return honest();
+            isCalled |= call.Action == InvestAction.Statements;
+            return Task.FromResult<CallAnswer>(new CallAnswer.Refused(PeerCalls.NotNow));
+        };
+        await nodes.VisitAsync();
+        var heardAt = nodes.Clock.GetUtcNow().AddDays(-181);
+        await nodes.Fund.Gate.Get<AccountsStore>().ChangeAsync(db => db.RemoteIntents.Where(row => row.Id == id)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.HeardAt, heardAt)));
+        Assert.Equal(Codes.IllegalState, await deal.Investor.RefusalAsync("eraseUser", secret));
+
+        await deal.Investor.DoAsync("valueRemoteInvestment",
+            $"id: \"{id}\", amount: {Office.Kes(0)}, on: \"2025-07-01\", reason: \"Nobody answers.\"");
+        await deal.Investor.DoAsync("eraseUser", secret);
+        await nodes.VisitAsync();
+
+        isCalled = false;
+        await nodes.VisitAsync();
+        Assert.False(isCalled);
+    }
 }
