@@ -104,6 +104,17 @@ public sealed partial class PhonePayingTests
         Assert.Equal(["WORSE_RATE"], posted.Warnings.AsEnumerable());
     }
 
+    [Fact]
+    public async Task An_investor_on_another_node_is_warned_of_a_rate_that_the_own_sources_do_not_list()
+    {
+        await InShillingsAsync("TZS");
+        Assert.Empty((await SignAsync(await OfferAsync(FundingNetwork.Bitcoin), RegtestChain.NewAddress())).Warnings);
+
+        var quoted = await DoAsync(new AnnounceRemoteFunding(_deal.Id));
+
+        Assert.True(quoted is { Warnings: ["UNCHECKED_RATE"], Progress.Quote: not null });
+    }
+
     private void Lie(Func<StatedIntent, StatedIntent> lie) => house.Nodes.Lie(
         _deal, said => said with { Intents = [.. said.Intents.SkipLast(1), lie(said.Intents[^1])] }, Signer);
 

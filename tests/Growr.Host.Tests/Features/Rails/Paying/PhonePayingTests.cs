@@ -73,9 +73,9 @@ public sealed partial class PhonePayingTests(PayerHouse house, Chromium chromium
         _inspector.Report("paying");
     }
 
-    private async Task InShillingsAsync()
+    private async Task InShillingsAsync(string currency = "KES")
     {
-        Office = await Office.WithProjectAsync("KES");
+        Office = await Office.WithProjectAsync(currency);
         foreach (var admin in new[] { Office.Lender.Admin, Office.Lender.SecondAdmin })
             await Office.DoAsync(new SetExchangeRate("BTC", Office.Currency, "10000000", IsUnusual: true), admin);
     }
