@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Security.Cryptography;
 using Growr.Features.Backups.Archives;
 using Growr.Features.Backups.Places;
@@ -41,23 +40,23 @@ public sealed class BackupDiskTests
     }
 
     [Fact]
-    public async Task A_backup_that_was_just_written_is_read_back_from_its_disk()
+    public async Task A_backup_is_hashed_as_its_disk_has_it_and_not_as_it_was_cached()
     {
-        // The temporary folder can be in memory.
-        var (place, name) = (new FolderPlace(AppContext.BaseDirectory), Path.GetRandomFileName());
-        var stop = TestContext.Current.CancellationToken;
-        using var content = new MemoryStream(RandomNumberGenerator.GetBytes(1 << 20));
-        await place.PutAsync(name, content, _ => { }, stop);
-        var before = BytesFromDisks();
+        using var folder = new TestFolder();
+        var path = folder.Write("backup", "written");
+        // Not every file system has a disk below its cache, so the test plays one that has damaged the file.
+        var place = new FolderPlace(folder.Path)
+        {
+            DropCache = file =>
+            {
+                FileCache.Drop(file);
+                using var disk = File.OpenHandle(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
+                RandomAccess.Write(disk, "damaged"u8, fileOffset: 0);
+            },
+        };
 
-        await place.HashAsync(name, content.Length, stop);
+        var hash = await place.HashAsync("backup", lengthBytes: 7, TestContext.Current.CancellationToken);
 
-        var read = BytesFromDisks() - before;
-        await place.DeleteAsync(name, stop);
-        Assert.InRange(read, content.Length / 2, long.MaxValue);
+        Assert.Equal(Convert.ToHexStringLower(SHA256.HashData("damaged"u8)), hash);
     }
-
-    private static long BytesFromDisks() => long.Parse(
-        File.ReadLines("/proc/self/io").Single(line => line.StartsWith("read_bytes:", StringComparison.Ordinal))
-            .Split(' ')[1], CultureInfo.InvariantCulture);
 }

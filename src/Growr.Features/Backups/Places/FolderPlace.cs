@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Growr.Actors.Feeds;
 using Growr.Features.Backups.Archives;
+using Microsoft.Win32.SafeHandles;
 
 namespace Growr.Features.Backups.Places;
 
@@ -11,6 +12,9 @@ internal sealed class FolderPlace(string folder) : IBackupPlace
     public const string DraftSuffix = ".unfinished";
 
     public string Name => folder;
+
+    /// <summary>Runs before a file is hashed, so that the hash is of the bytes on the disk.</summary>
+    public Action<SafeFileHandle> DropCache { get; init; } = FileCache.Drop;
 
     public Task<Dictionary<string, long>> ListAsync(CancellationToken stop) => UseAsync(() =>
         Task.FromResult(new DirectoryInfo(folder).EnumerateFiles().Where(file => file.Exists)
@@ -41,7 +45,7 @@ internal sealed class FolderPlace(string folder) : IBackupPlace
         UseAsync<string?>(async () =>
         {
             await using var file = PrivateFile.Read(PathOf(name));
-            FileCache.Drop(file.SafeFileHandle);
+            DropCache(file.SafeFileHandle);
             try { return Convert.ToHexStringLower(await SHA256.HashDataAsync(file, stop)); }
             // A bad sector is damage to this file, and no fault of the whole place.
             catch (IOException) { return null; }
