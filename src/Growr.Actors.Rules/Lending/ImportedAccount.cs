@@ -51,15 +51,34 @@ internal static class ImportedAccount
     }
 
     /// <summary>
-    /// The interest that the contract's plan had before the oldest unpaid instalment, without what is still owed of it;
-    /// null for none. LIMIT: no plan shows the penalties that were paid, or the interest of a loan with one instalment,
-    /// so the caps ignore them.
+    /// Lowers the caps by what was paid before. The list may have only a part of the interest, such as this year's, so
+    /// that of the plan is the least that counts.
     /// </summary>
-    public static Money? CostBefore(LoanContract contract, DateOnly disbursedOn, LoanOpening opening)
+    public static LoanContract WithCapsUsed(LoanContract contract, LoanCommands.Import import)
     {
-        if (contract.Terms.IsOneInstalment)
-            return null;
+        var (opening, none) = (import.Opening, Money.Zero(contract.Amount.Currency));
+        var planned = InterestBefore(contract, import.DisbursedOn, opening);
+        var penalties = import.PenaltiesPaid ?? none;
+        var listed = Money.Max(planned, import.InterestPaid ?? none) + penalties;
+        // What the list calls owed stays owed, even if the earlier payments have used up the cap.
+        var cost = Money.Max(planned, Money.Min(listed, contract.CostMax - opening.Interest - opening.Penalty));
+        return contract with
+        {
+            CostBefore = Some(cost),
+            PenaltiesBefore = Some(Money.Min(penalties, contract.PenaltyMax)),
+        };
+
+        static Money? Some(Money used) => used.IsPositive ? used : null;
+    }
+
+    /// <summary>
+    /// The interest that the contract's plan had before the oldest unpaid instalment, without what is still owed of it.
+    /// </summary>
+    private static Money InterestBefore(LoanContract contract, DateOnly disbursedOn, LoanOpening opening)
+    {
         var none = Money.Zero(contract.Amount.Currency);
+        if (contract.Terms.IsOneInstalment)
+            return none;
         var plan = RepaymentSchedule.Of(contract with { HasEarlierRules = false }, disbursedOn);
         // A borrower who has paid ahead can have fewer instalments left than the dates show.
         var past = plan.Rows.Take(contract.DurationPeriods - opening.Instalments)
@@ -67,7 +86,7 @@ internal static class ImportedAccount
             .Aggregate(none, (sum, row) => sum + row.Interest + row.CapitalisedInterest);
         var paid = Money.Min(past, plan.Total - contract.Amount - opening.Interest)
             - Money.Max(none, opening.Principal - contract.Amount);
-        return paid.IsPositive ? paid : null;
+        return Money.Max(none, paid);
     }
 
     /// <summary>

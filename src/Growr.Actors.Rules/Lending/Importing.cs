@@ -46,9 +46,9 @@ internal static class Importing
             : import.Opening with { Instalment = null };
         var contract = ContractOf(import.Application, import.Terms, opening);
         var isPartlyPaid = ImportedAccount.IsOldestPartlyPaid(contract, import.DisbursedOn, opening);
-        var costBefore = loan.AwaitsUpgrade ? null : ImportedAccount.CostBefore(contract, import.DisbursedOn, opening);
-        var account = LoanAccount.Open(
-            contract with { KeepsInstalments = isPartlyPaid, CostBefore = costBefore }, import.DisbursedOn);
+        if (!loan.AwaitsUpgrade)
+            contract = ImportedAccount.WithCapsUsed(contract, import);
+        var account = LoanAccount.Open(contract with { KeepsInstalments = isPartlyPaid }, import.DisbursedOn);
         var imported = new LoanImported(
             meta,
             loan.Key,
@@ -61,7 +61,8 @@ internal static class Importing
         )
         {
             KeepsInstalments = isPartlyPaid,
-            CostBefore = costBefore,
+            CostBefore = contract.CostBefore,
+            PenaltiesBefore = contract.PenaltiesBefore,
         };
         var days = account.ArrearsOn(opening.On).DaysPastDue;
         return days > import.Terms.DefaultAfterDays
@@ -76,7 +77,11 @@ internal static class Importing
     public static IEnumerable<RefusalReason> Faults(LoanKey key, Import import)
     {
         var (application, opening, currency) = (import.Application, import.Opening, import.Application.Amount.Currency);
-        Money[] parts = [opening.Principal, opening.Interest, opening.Fee, opening.Penalty];
+        Money[] parts =
+        [
+            opening.Principal, opening.Interest, opening.Fee, opening.Penalty,
+            import.InterestPaid ?? Money.Zero(currency), import.PenaltiesPaid ?? Money.Zero(currency),
+        ];
         if (key.Value.Length > Ids.KeyLengthMax)
             yield return new("loanKey", $"at most {Ids.KeyLengthMax} characters.");
         if (!Ids.IsValid(application.LoanRef))

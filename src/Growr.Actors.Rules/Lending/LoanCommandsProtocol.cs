@@ -39,7 +39,14 @@ public static class LoanCommands
     /// <param name="DisbursedOn">When the borrower got the money.</param>
     /// <param name="Opening">What is owed.</param>
     public sealed record Import(EntityId EntityId, CommandId CommandId, ActorId By, LoanApplication Application,
-        LoanTerms Terms, DateOnly DisbursedOn, LoanOpening Opening) : ILoanCommand;
+        LoanTerms Terms, DateOnly DisbursedOn, LoanOpening Opening) : ILoanCommand
+    {
+        /// <summary>The interest that was paid before; null if the list does not have it.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? InterestPaid { get; init; }
+
+        /// <summary>The same for penalties.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? PenaltiesPaid { get; init; }
+    }
 
     /// <summary>DRAFT to APPROVED in MANUAL mode; INSUFFICIENT_FUNDS leaves it DRAFT.</summary>
     public sealed record Approve(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On) : ILoanCommand

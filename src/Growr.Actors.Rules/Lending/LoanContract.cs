@@ -55,6 +55,9 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     /// <summary>The part of the cap that a loan had used up before its import; null for none.</summary>
     public Money? CostBefore { get; init; }
 
+    /// <summary>The same for the cap on penalties.</summary>
+    public Money? PenaltiesBefore { get; init; }
+
     /// <summary>Whatever is asked for is a multiple of this many minor units, so that there are coins for it.</summary>
     internal long Multiple => IsAsReleased ? 1 : Terms.CurrencyMultiple;
 
@@ -80,8 +83,9 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     /// <summary>The most interest that may become principal; null for no limit.</summary>
     internal Money? CapitalisedMax => HasEarlierRules ? null : InterestMax;
 
-    /// <summary>The most that penalties may come to.</summary>
-    public Money PenaltyMax => Amount.Share(Terms.Penalty.Cap, RoundingMode.Down, Multiple);
+    /// <summary>The most that penalties may come to, apart from <see cref="PenaltiesBefore"/>.</summary>
+    public Money PenaltyMax =>
+        Amount.Share(Terms.Penalty.Cap, RoundingMode.Down, Multiple) - (PenaltiesBefore ?? Money.Zero(Amount.Currency));
 
     /// <summary>The cash-back for repaying a total on time. It is never more than the loan has cost.</summary>
     public Money CashBackFor(Money repaid)

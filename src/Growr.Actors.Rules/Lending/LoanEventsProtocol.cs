@@ -33,16 +33,17 @@ public static class LoanEvents
         [Since(Releases.Third)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool KeepsInstalments { get; init; }
 
-        /// <inheritdoc cref="LoanContract.CostBefore"/>
+        /// <summary>What the loan had used up of its two caps before the import; null for none.</summary>
         [Since(Releases.Sixth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? CostBefore { get; init; }
+        [Since(Releases.Sixth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? PenaltiesBefore { get; init; }
     }
 
     /// <summary>The import was wrong: the loan is cancelled, and its number is free again.</summary>
     [Since(Releases.Third)]
     public sealed record ImportTakenBack(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On,
-        string Reason)
-        : ILoanEvent;
+        string Reason) : ILoanEvent;
 
     /// <summary>The project holds the amount; in AUTO mode its funds are asked next.</summary>
     public sealed record ReservationGranted(EventMeta Meta, LoanKey LoanKey, LoanTerms Terms, int CriteriaVersion, ApprovalMode ApprovalMode)

@@ -182,6 +182,7 @@ internal static class LoanHistory
         {
             KeepsInstalments = e.KeepsInstalments,
             CostBefore = e.CostBefore,
+            PenaltiesBefore = e.PenaltiesBefore,
         };
         var account = LoanAccount.Open(contract, e.DisbursedOn);
         if (account.Outstanding != e.Outstanding)

@@ -37,6 +37,8 @@ internal sealed partial class FurtherColumns(
         var words = WordsAt(place);
         if (IsInstalment(words))
             return words.HasAny(Amount | Units) || HasAmounts(place) ? "instalment" : null;
+        if (PaidChargeOf(words) is { } paid)
+            return HasPercent(place) ? null : paid;
         return LoanHeading.Of(ListHeading.Unused(headings[place].Heading), words) switch
         {
             { IsUnclear: true } => null,
@@ -47,6 +49,13 @@ internal sealed partial class FurtherColumns(
             _ => null,
         };
     }
+
+    private static string? PaidChargeOf(LoanWord words) => (words & ~(Total | Amount | Loan | Number)) switch
+    {
+        Interest | Paid => "interestPaid",
+        Penalty | Paid => "penaltiesPaid",
+        _ => null,
+    };
 
     private static bool IsInstalment(LoanWord words) =>
         (words.HasAny(Instalments) || (words.HasAny(Payment) && words.HasAny(Units)))

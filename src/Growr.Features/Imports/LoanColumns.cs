@@ -168,6 +168,9 @@ internal sealed class LoanColumns
         "interest" => "The interest that is still owed.",
         "fee" => "The fees that are still owed.",
         "penalty" => "The penalties that are still owed.",
+        "interestPaid" => "The interest that was paid before. It counts towards the limit for interest and penalties.",
+        "penaltiesPaid" =>
+            "The penalties that were paid before. They count towards the limit for interest and penalties.",
         "total" => "All that is still owed: principal, interest, fees and penalties.",
         "paidOutOn" => "The day on which the loan was paid out.",
         "nextDueOn" => "The due date of the oldest instalment that is not paid.",

@@ -293,6 +293,9 @@ internal sealed class LoanImport(
             {
                 Application = row.Import.Application with { SubjectDid = applicant.Subject, Reference = number },
             };
+            // A member with an earlier release cannot read these.
+            if ((import.InterestPaid ?? import.PenaltiesPaid) is not null && !node.Release.TryRequire(Releases.Sixth))
+                import = import with { InterestPaid = null, PenaltiesPaid = null };
             var done = (Replies.Done)(await node.Lending.Send(import)).OrThrow();
             node.BooksOf(tenant).Promise(import.EntityId, done.Version);
         }
@@ -330,7 +333,11 @@ internal sealed class LoanImport(
             loan.Terms,
             loan.PaidOutOn,
             loan.Opening
-        );
+        )
+        {
+            InterestPaid = loan.InterestPaid,
+            PenaltiesPaid = loan.PenaltiesPaid,
+        };
     }
 
     /// <summary>The same whenever the list is sent: by the number of the loan, or else by what stays of it.</summary>

@@ -25,6 +25,9 @@ internal sealed record ListedLoan(
 
     /// <summary>It is set if the listed interest may include that of future instalments.</summary>
     public EarnedInterest? Earned { get; init; }
+
+    public Money? InterestPaid { get; init; }
+    public Money? PenaltiesPaid { get; init; }
 }
 
 /// <summary>Reads the rows of a list of running loans. What a row does not name is as the project has it.</summary>
@@ -57,6 +60,8 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
             new("arrears", ListValue.Amount, "=arrears"),
             new("principalLate", ListValue.Amount, "=principal overdue"),
             new("interestLate", ListValue.Amount, "=interest overdue"),
+            new("interestPaid", ListValue.Amount, "=interest paid"),
+            new("penaltiesPaid", ListValue.Amount, "=penalties paid"),
             new(null, ListValue.Text, Others),
             new(
                 "number",
@@ -213,6 +218,7 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
         var faults = new List<ImportFault>();
         var (capital, balance, total) = (Amount("capital"), Amount("balance"), Amount("total"));
         var (interest, fee, penalty) = (Amount("interest") ?? None, Amount("fee") ?? None, Amount("penalty") ?? None);
+        var (interestPaid, penaltiesPaid) = (Amount("interestPaid"), Amount("penaltiesPaid"));
         // "Principal" is what was lent beside a balance, and what is owed beside the amount.
         var amount = Amount("amount") ?? capital;
         var principal = Amount("principal") ?? (row["amount"].Length > 0 ? capital : null);
@@ -260,7 +266,11 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
             return (null, faults[0]);
         var (loan, fault) = schedule.Complete(new ListedLoan(
             row["number"] is { Length: > 0 } number ? number : null, lent, Duration: 0, terms, paidOutOn!.Value,
-            new LoanOpening(on, owed, interest, fee, penalty, NextDueOn: on, Instalments: 0)));
+            new LoanOpening(on, owed, interest, fee, penalty, NextDueOn: on, Instalments: 0))
+        {
+            InterestPaid = interestPaid,
+            PenaltiesPaid = penaltiesPaid,
+        });
         if (loan is not null && _terms.IsOtherTerm(row, loan.Duration))
             fault = ListedSchedule.OtherLength(Cell.Of(row, "term"), loan.Duration);
         fault ??= loan?.Opening.NextDueOn > on ? _labels.CalledLate(row) : null;

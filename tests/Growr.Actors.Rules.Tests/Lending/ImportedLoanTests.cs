@@ -200,6 +200,25 @@ public sealed class ImportedLoanTests
         Assert.Equal(Version.Parse(release), SinceAttribute.Of(stories.Events[0]));
     }
 
+    [Theory]
+    [InlineData(LoanType.Declining, "500", "2000", "16939.40", "0")]
+    [InlineData(LoanType.Bullet, "900", "300", "18800", "1700")]
+    [InlineData(LoanType.Bullet, "30000", "3000", "167.50", "0")]
+    public void Listed_charges_that_were_paid_count_towards_the_caps_and_never_lower_the_balance(
+        LoanType type, string interest, string penalties, string costLeft, string penaltiesLeft)
+    {
+        // The caps are 20,000.00 and 2,000.00, and the declining plan shows 1,060.60 of paid interest.
+        var import = Declining(left: type == LoanType.Bullet ? 1 : 7);
+        var account = new LoanStories().Do(Loan.Empty(Id), import with
+        {
+            Terms = import.Terms with { Type = type, BulletInterest = BulletInterest.AtEnd },
+            InterestPaid = Kesh(interest),
+            PenaltiesPaid = Kesh(penalties),
+        }).Account!;
+        Assert.Equal((Kesh(costLeft), Kesh(penaltiesLeft)), (account.Contract.CostMax, account.Contract.PenaltyMax));
+        Assert.Equal(Kesh("12167.50"), account.PayoffOn(On));
+    }
+
     [Fact]
     public void Two_admins_take_a_wrong_import_back_once_no_payment_counts_on_it()
     {
@@ -360,8 +379,8 @@ public sealed class ImportedLoanTests
     {
         var contract = Importing.ContractOf(import.Application, import.Terms, import.Opening);
         var isPartlyPaid = ImportedAccount.IsOldestPartlyPaid(contract, import.DisbursedOn, import.Opening);
-        var costBefore = ImportedAccount.CostBefore(contract, import.DisbursedOn, import.Opening);
         return LoanAccount.Open(
-            contract with { KeepsInstalments = isPartlyPaid, CostBefore = costBefore }, import.DisbursedOn);
+            ImportedAccount.WithCapsUsed(contract, import) with { KeepsInstalments = isPartlyPaid },
+            import.DisbursedOn);
     }
 }

@@ -20,6 +20,10 @@ public sealed class FurtherColumnTests
         "Late payment penalty|Late payment charges|Penalty (5%)|Penal interest|Default interest|Intérêts moratoires")]
     [InlineData("interest", "700", "Interest receivable|Intereses por cobrar")]
     [InlineData("fee", "700", "Insurance due|Otros cargos|Gharama")]
+    [InlineData("interestPaid", "700",
+        "Interest paid|Total Interest Repaid|Intérêts payés|Intereses pagados|Riba iliyolipwa")]
+    [InlineData("penaltiesPaid", "700",
+        "Penalties paid|Penal interest paid|Pénalités payées|Multas pagadas|Faini zilizolipwa")]
     [InlineData("rate", "12", "ROI|TNA")]
     [InlineData("total", "12500", "Payoff amount|Total debt|Deuda total")]
     public void A_rare_heading_is_understood(string column, string cell, string headings) =>

@@ -132,6 +132,17 @@ public sealed class OfficeListsTests(LendingHouse house)
         Assert.Equal(["2026-01-15 2028-11-15 126533.38", "2025-11-15 2028-10-15 130148.62", "interest"], rows);
     }
 
+    [Fact]
+    public async Task Charges_that_a_report_calls_paid_lower_the_interest_to_come_and_make_none_of_it_owed()
+    {
+        var told = await SendAsync(house.Admin, $"loans?on=2025-12-31&projectKey={await ProjectAsync("Paid charges")}",
+            $"{Loan}Total Interest Balance,Interest paid,Penalties paid\n"
+            + "Q-1,100000,2025-11-15,36,97884.76,2026-01-15,28648.62,2000,75000");
+        Assert.Equal(["NEW"], Outcomes(told));
+        // 23,000 are left of the cap of 100,000.
+        Assert.Equal("120884.76", TextOf(told.GetProperty("rows")[0], "outstanding", "amount"));
+    }
+
     [Theory]
     [InlineData("First name,Last name,Office name", "Rose,Auma,Kisumu East", "Rose Auma")]
     [InlineData("First name,Last name,Ward name", "Rose,Auma,Kisumu East", "Rose Auma")]
