@@ -20,7 +20,7 @@ internal sealed class DebtGuard(LoanLookup lookup, FundedLoans funded) : IErasur
             throw new RefusedError(Codes.IllegalState, "Money is still owed: the rest of a loan that was written off, "
                 + "or credit, cash-back or a deposit that the borrower has not got back. Nothing is erased and no new "
                 + "loan begins until it is paid. Ask again then, or take the request back with `withdrawErasure`.");
-        if (person.Id == call.User)
-            await RecentRepayments.RequireFinalAsync(call, loans);
+        if (person.Id == call.User && await RecentRepayments.CanBounceAsync(call, loans))
+            throw new RefusedError(RecentRepayments.CouldBounce);
     }
 }

@@ -30,7 +30,9 @@ internal sealed record EraseRecord : Command<bool>
         if (await call.Get<FundedLoans>().IsAnyUnsettledAsync(loans))
             throw new RefusedError(Codes.IllegalState, "The organization still owes you credit, cash-back or a "
                 + "deposit, and needs your record to pay it. Ask the office for the money first.");
-        await RecentRepayments.RequireFinalAsync(call, loans);
+        if (await RecentRepayments.CanBounceAsync(call, loans))
+            throw new RefusedError(Codes.IllegalState, "A repayment of the last 30 days could still bounce, so "
+                + "nothing is erased yet. Ask again later, or ask the office to erase your account.");
         var record = call.OwnRecordId();
         // A repeat that comes late finds the next record, which keeps what it has.
         if (await call.Node.Wallets.Find(record) is { IsErased: false } next && next.Moves.Contains(call.Command))

@@ -8,19 +8,24 @@ namespace Growr.Features.Erasures;
 /// </summary>
 internal static class RecentRepayments
 {
+    /// <summary>For the erasure of an account, whose request stays and stops new loans.</summary>
     public static Refusal CouldBounce => new(Codes.IllegalState, "A repayment of the last 30 days could still bounce, "
-        + "so nothing is erased yet. Ask again later, or ask the office to erase your account.");
+        + "so nothing is erased yet, and no new loan can begin. Ask again later, ask the office to erase your account, "
+        + "or take the request back with `withdrawErasure`.");
 
-    /// <exception cref="RefusedError">ILLEGAL_STATE.</exception>
-    public static async Task RequireFinalAsync(Call call, IEnumerable<LoanView> loans)
+    public static async Task<bool> CanBounceAsync(Call call, IEnumerable<LoanView> loans)
     {
         if (!call.Organization.IsSafeguarded)
-            return;
+            return false;
         var since = (await call.Node.Dates.OfAsync(call.Tenant))?.AddDays(-BounceDays);
-        foreach (var paid in loans.SelectMany(loan => loan.Payments).Where(one => !one.IsReversed && one.On > since))
+        var dayOf = await call.Node.Dates.DaysOfAsync(call.Organization);
+        foreach (var paid in loans.SelectMany(loan => loan.Payments).Where(one => !one.IsReversed))
+            // A cheque can count from a day long before the bank gets it.
             if (await call.Node.Payments.Find(call.Tenant, paid.PaymentKey)
-                is { Facts.Rail: PaymentRail.Bank or PaymentRail.MobileMoney })
-                throw new RefusedError(CouldBounce);
+                    is { Facts.Rail: PaymentRail.Bank or PaymentRail.MobileMoney } payment
+                && (paid.On > since || dayOf(payment.AddedAt) > since))
+                return true;
+        return false;
     }
 
     private const int BounceDays = 30;

@@ -1,5 +1,7 @@
+using System.Text;
 using Growr.Actors.Common;
 using Growr.Features.Erasures;
+using Growr.Features.Imports;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Features.Accounts.Approving;
@@ -26,7 +28,29 @@ public sealed class EarlyErasureTests(LendingHouse house)
         var ofAccount = await lender.RefusalAsync(new EraseUser(Secret: Lender.Pin), member.Caller);
 
         Assert.Contains("could still bounce", ofRecord.Message, StringComparison.Ordinal);
-        Assert.Contains("could still bounce", ofAccount.Message, StringComparison.Ordinal);
+        Assert.Contains("bounce, so nothing is erased yet, and no new", ofAccount.Message, StringComparison.Ordinal);
         await lender.DoAsync(new EraseUser(member.Id));
+    }
+
+    [Fact]
+    public async Task A_backdated_cheque_waits_from_the_day_of_its_entry()
+    {
+        var lender = await Lender.FoundAsync(house.Gate, number: Lender.NextNumber());
+        var member = await lender.BorrowerAsync();
+        var on = (await house.Gate.Node.Dates.OfAsync(lender.Tenant))!.Value.AddDays(-40);
+        using var list = new MemoryStream(Encoding.UTF8.GetBytes(
+            "Phone,Loan No,Loan amount,Date issued,Term,Principal balance,Next due date\n"
+            + $"{member.Phone},LN-7,6000,{on:O},3,6000,{on.AddMonths(1):O}"));
+        using var turn = new SemaphoreSlim(1);
+        var form = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = lender.Project, On = on };
+        await house.Gate.Get<LoanImport>()
+            .RunAsync(lender.Admin, new(list, turn, Timeout.InfiniteTimeSpan, default), form);
+        var loan = house.Gate.Get<LoanLookup>().ImportedKeyOf(lender.Tenant, "LN-7")!.Value;
+        await lender.DoAsync(new AddRepayment(loan, Lender.Kes("6000"), PaymentRail.Bank, "CHEQUE 8", ValueDate: on));
+        await lender.DoAsync(lender.Safeguards(isOn: true));
+
+        var refusal = await lender.RefusalAsync(new EraseRecord(), member.Caller);
+
+        Assert.Contains("could still bounce", refusal.Message, StringComparison.Ordinal);
     }
 }
