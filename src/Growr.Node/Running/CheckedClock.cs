@@ -32,7 +32,7 @@ internal sealed class CheckedClock(TimeProvider machine) : TimeProvider
     /// <param name="lends">Whether the node has an organization whose days follow the calendar.</param>
     /// <param name="wasInDoubt">Whether the node ended in doubt. Its jump must not pass as time for which it was off.
     /// </param>
-    /// <param name="isSafeguarded">Whether all those organizations have the extra safeguards.</param>
+    /// <param name="isSafeguarded">Whether some of them close days here, and all of those have the safeguards.</param>
     public void Begin(DateTimeOffset? accepted, Func<bool> lends, bool wasInDoubt = false, bool isSafeguarded = false)
     {
         _lends = lends;

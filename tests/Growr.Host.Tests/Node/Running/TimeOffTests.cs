@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
@@ -8,8 +9,9 @@ namespace Growr.Host.Tests.Node.Running;
 [Slow]
 public sealed class TimeOffTests
 {
-    [Theory, InlineData(true), InlineData(false)]
-    public async Task A_start_in_the_next_month_is_doubted_only_if_all_organizations_have_safeguards(bool haveAll)
+    [Theory, InlineData(true, false, true), InlineData(false, false, false), InlineData(true, true, false)]
+    public async Task A_start_in_the_next_month_is_doubted_only_if_all_organizations_have_safeguards_and_one_is_left(
+        bool haveAll, bool haveMoved, bool isInDoubt)
     {
         using var folder = new TestFolder();
         var machine = new MachineClock { Right = new TestClock() };
@@ -17,12 +19,16 @@ public sealed class TimeOffTests
         {
             await AddAsync(node, number: 0, hasSafeguards: true);
             await AddAsync(node, number: 1, hasSafeguards: haveAll);
+            var move = new OrganizationChange.Move("https://b.example") { Command = new("move") };
+            if (haveMoved)
+                foreach (var organization in node.Organizations.ToList())
+                    node.ChangeOrganization(organization.Id, move).OrThrow();
         }
 
         machine.DaysAhead = 30;
         await using var restarted = await StartAsync();
 
-        Assert.Equal(haveAll, restarted.Settings.Clock.IsInDoubt);
+        Assert.Equal(isInDoubt, restarted.Settings.Clock.IsInDoubt);
 
         Task<GrowrNode> StartAsync() => OwnNode.StartAsync(
             new NodeSettings { DataFolder = folder.Path, Clock = new CheckedClock(machine), Log = new TestLog() });
