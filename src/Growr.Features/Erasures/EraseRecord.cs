@@ -10,7 +10,8 @@ namespace Growr.Features.Erasures;
 
 /// <summary>
 /// Destroys your record with its key and all credentials, in every copy. Refused while you have an open loan or are
-/// owed money, and after a loan was written off.
+/// owed money, after a loan was written off, and for 30 days after a repayment by bank or mobile money was entered.
+/// Under BASIC, that wait needs `hasSafeguards`.
 /// </summary>
 [Needs(Act.ReadCreditRecord), Essential]
 internal sealed record EraseRecord : Command<bool>

@@ -10,7 +10,9 @@ namespace Growr.Features.Erasures;
 /// <summary>
 /// Erases a person for good, with their credit record: yourself, or with `userId` a person in your organization.
 /// Refused while a borrower has an open loan, owes money or is owed some (from then on no new loan can begin), an agent
-/// holds cash, or an investor has a contract or capital in a project. Admins must leave with `removeMember` first.
+/// holds cash, or an investor has a contract or capital in a project, unless it is given up at a vanished lender.
+/// Borrowers who erase themselves wait in the same way for the 30 days of `eraseRecord`. Admins must leave with
+/// `removeMember` first.
 /// </summary>
 /// <param name="UserId">The person; by default yourself.</param>
 /// <param name="Secret">Your PIN or password, when you erase yourself.</param>

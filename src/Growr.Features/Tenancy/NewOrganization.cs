@@ -39,10 +39,7 @@ internal sealed record NewOrganization
     /// <summary>What a decision that needs approval takes; by default BASIC.</summary>
     public ApprovalPolicy? ApprovalPolicy { get; init; }
 
-    /// <summary>
-    /// True if, under BASIC too, payouts, held money and the cash of typed sheets take separate people, a reset account
-    /// waits a day, and an agent above `agentCashMax` gets no code.
-    /// </summary>
+    /// <summary>True turns on the extra safeguards, which the organization's field `hasSafeguards` lists.</summary>
     public bool? HasSafeguards { get; init; }
 
     public Organization With(TenantId id)

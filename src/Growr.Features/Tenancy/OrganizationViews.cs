@@ -55,8 +55,10 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     public PublicProfile? PublicProfile { get; init; }
 
     /// <summary>
-    /// Whether, under BASIC too, payouts, held money and the cash of typed sheets take separate people, a reset account
-    /// waits a day, and an agent above `agentCashMax` gets no code.
+    /// Whether these rules apply under BASIC too. Payouts, held money, the rest of a transfer, approving a repayment,
+    /// and receiving an admin's or a typed sheet's cash take separate people. A reset account waits a day, and an agent
+    /// above `agentCashMax` gets no code. A payout needs a recent status of other lenders' credentials. Borrowers
+    /// cannot erase themselves while a repayment can bounce, and `dateInDoubt` can begin after four days off.
     /// </summary>
     public bool HasSafeguards { get; init; }
 
