@@ -9,7 +9,7 @@ internal sealed record Step(DateOnly On, Move Move, int Dice);
 /// <summary>What happens to one cooperative. The seed also decides the terms of its loans.</summary>
 internal sealed record Story(int Seed, ImmutableList<Step> Steps)
 {
-    private const int PerNode = 10;
+    private const int PerNode = 10, WithFundPerNode = 3;
 
     public static readonly DateOnly Start = new(2027, 1, 1);
 
@@ -63,10 +63,11 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
         Enumerable.Range(1, 31).Select(day.AddDays).First(next => OfficeDays.Contains(next.Day));
 
     /// <summary>The stories of some seeds, divided among nodes. Those of a node are equally long, because the jobs of
-    /// an ended one would go on. All of them have a fund, or none, because funds copy the books of every office.
-    /// </summary>
+    /// an ended one would go on. All of them have a fund, or none. Few have one, because each fund reads the books
+    /// of every office on the node.</summary>
     public static IEnumerable<Story[]> ByNode(IEnumerable<int> seeds) => seeds.Select(Of)
-        .GroupBy(story => (story.End, story.HasFund)).SelectMany(alike => alike.Chunk(PerNode))
+        .GroupBy(story => (story.End, story.HasFund))
+        .SelectMany(alike => alike.Chunk(alike.Key.HasFund ? WithFundPerNode : PerNode))
         .OrderBy(stories => stories[0].Seed);
 
     /// <summary>Three months in which each move of a fund is drawn, and no other.</summary>
