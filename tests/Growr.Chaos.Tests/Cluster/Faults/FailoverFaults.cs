@@ -69,10 +69,12 @@ internal static class FailoverFaults
         await scene.RestartMembersAsync(usesOneName: true);
         await scene.SendPayoutsAsync();
         await former.SetAsync("default_transaction_read_only", "on");
-        // Transactions that have begun can still write, and the standby must get that.
+        // Transactions that have begun can still write, and the standby must get that. A backup's query, whose client
+        // has left, can hang for minutes while it sends its rows.
         var since = await former.ValueAsync<string>("SELECT clock_timestamp()::text");
         await Wait.UntilAsync("no transaction can write", () => former.ValueAsync<bool>($"""
-            SELECT NOT EXISTS (SELECT FROM pg_stat_activity WHERE client_addr IS NOT NULL AND xact_start < '{since}')
+            SELECT NOT EXISTS (SELECT FROM pg_stat_activity WHERE client_addr IS NOT NULL AND xact_start < '{since}'
+                AND (backend_xid IS NOT NULL OR wait_event IS DISTINCT FROM 'ClientWrite'))
             """));
         await scene.Cluster.Database.CaughtUpAsync();
         await former.SetAsync("synchronous_standby_names", "");
