@@ -57,9 +57,18 @@ internal static class History
                 break;
             case 15: coop.Deliver(loan, isConfirmed: b % 3 != 0); break;
             case 16: coop.GiveBack(loan); break;
-            case 17: coop.Import(7 + a % 9, Shillings(5_017_00 + b * 37_01)); break;
+            case 17: coop.ImportAsReleased(7 + a % 9, Shillings(5_017_00 + b * 37_01)); break;
             default: coop.Publish(isPublic: a % 3 != 0); break;
         }
+    }
+
+    // The pinned books need the events of release 1.4.0, whose imports do not count earlier interest towards the cap.
+    private static void ImportAsReleased(this Coop coop, int person, Money amount)
+    {
+        var awaitsUpgrade = coop.Ledger.AwaitsUpgrade;
+        coop.Ledger.AwaitsUpgrade = true;
+        coop.Import(person, amount);
+        coop.Ledger.AwaitsUpgrade = awaitsUpgrade;
     }
 
     private static void Lend2(this Coop coop, int person, Money amount)
