@@ -33,7 +33,8 @@ internal static class DatabaseCommand
         File.Delete(Path.Combine(folder, ServerMark.OfKeys));
         FolderFlush.Flush(folder);
         print.Say("The next start takes the database as it is. Changes that it lacks are given up.");
-        print.Say("That start still compares the database with the books, and reports entries that are lost.");
+        print.Say("That start still compares the database with the books. If they have entries that it lacks, a single "
+            + "process refuses to start, and you must restore the newest backup.");
         return 0;
     }
 }

@@ -18,6 +18,7 @@ internal sealed class DatabaseWatch : IDisposable
     private volatile ILogger? _log;
     private ServerMark? _mark;
     private string? _server, _problem;
+    private bool _isLossRenewed;
 
     private DatabaseWatch(PostgresDatabase database, string markPath, ServerMark? mark)
     {
@@ -68,13 +69,20 @@ internal sealed class DatabaseWatch : IDisposable
 
     public void Dispose() => _watching.Dispose();
 
-    // A database that was restored from a backup is another one, and has safeguards of its own.
     private static bool HasLost(PostgresDatabase database, ServerMark mark) =>
-        mark.Loss is { } loss
-        && database.Primary.Report.InUse is { } server
-        && server.History.Installation == mark.History.Installation
-        && server.DatabaseNumber == loss.DatabaseNumber
+        database.Primary.Report.InUse is { } server
+        && mark.LossOn(server) is { } loss
         && !database.Use(connection => Receipts.AreIn(connection, loss.Confirmed));
+
+    // The server that was refused has the later timeline, so only receipts keep it out if it ever starts again. Each
+    // run replaces them with its own, because the database drops old ones.
+    private LostReceipts? KeptLoss(ServerFacts server)
+    {
+        if (_mark?.LossOn(server) is not { } loss) return null;
+        if (_isLossRenewed || _database.Primary.Receipts?.Confirmed() is not { Count: > 0 } confirmed) return loss;
+        _isLossRenewed = true;
+        return loss with { Confirmed = confirmed };
+    }
 
     private void Hear(ServerReport report)
     {
@@ -85,7 +93,7 @@ internal sealed class DatabaseWatch : IDisposable
             _lost.TrySetException(new UserError(DatabaseAdvice.OfLoss(sight.Host.Name)));
             return;
         }
-        if (report.InUse is { } server) Store(new ServerMark(server.History));
+        if (report.InUse is { } server) Store(new ServerMark(server.History) { Loss = KeptLoss(server) });
         if (_log is { } log) Tell(log, DatabaseHealth.Of(report, _database.AwaitsStandby, IsOfKeys));
     }
 

@@ -12,8 +12,14 @@ internal sealed record ServerMark(ServerHistory History)
     /// <summary>The files in a data folder, for the two databases that a node can have.</summary>
     public const string OfData = "database.server", OfKeys = "keys-database.server";
 
-    /// <summary>Set when the database has gone back under the running process.</summary>
+    /// <summary>Set once the database has gone back under the running process, until the loss is accepted.</summary>
     public LostReceipts? Loss { get; init; }
+
+    /// <summary>A database that was restored from a backup is another one, and has safeguards of its own.</summary>
+    public LostReceipts? LossOn(ServerFacts server) =>
+        server.History.Installation == History.Installation && server.DatabaseNumber == Loss?.DatabaseNumber
+            ? Loss
+            : null;
 
     /// <summary>Keeps this process from servers that are earlier than those that a folder has used.</summary>
     /// <exception cref="UserError">A mark is damaged.</exception>

@@ -51,6 +51,32 @@ public sealed class LostChangeTests
     }
 
     [Fact]
+    public async Task A_server_that_was_refused_stays_refused_after_the_former_primary_has_come_back()
+    {
+        await using var pair = await StartAsync(isSynchronous: false);
+        await using (var node = await pair.StartNodeAsync())
+        {
+            await pair.CatchUpAsync();
+            await pair.Second.StopAsync();
+            await Task.Run(() => node.Folder.Journal.Change(connection => connection.Run(Touch)));
+            await pair.First.StopAsync();
+            await pair.Second.ContinueAsync();
+            await pair.PromoteAsync();
+            await Assert.ThrowsAsync<UserError>(() => node.DatabaseLost.WaitAsync(Wait.Patience));
+        }
+        await pair.Second.StopAsync();
+        await pair.First.ContinueAsync();
+        await using (var back = await pair.StartNodeAsync())
+            await pair.WriteAsync(back);
+
+        await pair.Second.ContinueAsync();
+        // The connections of this process outlive a node, and would stay on the first server.
+        var anew = $"{pair.Both};Application Name=anew";
+        var refused = await Assert.ThrowsAsync<UserError>(() => pair.StartNodeAsync(anew));
+        Assert.Contains($"{NameOf(pair.Second.Port)} lacks changes that this process has stored", refused.Message);
+    }
+
+    [Fact]
     public async Task A_commit_that_the_standby_never_confirmed_is_neither_acknowledged_nor_missed()
     {
         await using var pair = await StartAsync();
