@@ -22,8 +22,8 @@ internal static class DatabaseAdvice
                 + "). Check that it runs, that it exists, and that this node may use it.";
 
     public static string OfLoss(string? host) =>
-        $"The database at {host} lacks changes that this process has stored, so the process stops. Bring back the "
-        + "former primary, or restore the newest backup. To give those changes up, run "
+        $"The database at {host} lacks changes that this process has stored, so the process stops. Stop that server "
+        + "and bring back the former primary, or restore the newest backup. To give those changes up, run "
         + $"{AcceptCommand}, and start again.";
 
     /// <summary>What is wrong with the hosts; null if nothing is, or nothing is known yet.</summary>
@@ -59,11 +59,12 @@ internal static class DatabaseAdvice
     private static string StepOf(ServerReport report)
     {
         var states = report.Hosts.Select(host => host.State).ToList();
+        var hasStandby = states.Contains(HostState.Standby);
         return states.Contains(HostState.Rival)
             ? "Neither is a successor of the other. Stop the wrong one, or take it out of the connection string."
-            : states.Contains(HostState.FormerPrimary) || states.Contains(HostState.OtherInstallation)
+            : states.Contains(HostState.FormerPrimary) || states.Contains(HostState.OtherInstallation) && !hasStandby
             ? $"Start the latest primary. If it is lost for good, stop this process, and run {AcceptCommand}."
-            : states.Contains(HostState.Standby) ? "Start the primary, or promote a standby."
+            : hasStandby ? "Start the primary, or promote a standby."
             : "Check that the primary runs, and that this node may use it.";
     }
 

@@ -47,6 +47,12 @@ public sealed class ServerChoiceTests
         Assert.Equal(isLeft, Judge(hosts, "x1", used.Facts!.Run).Ends(used.Host, used.Facts));
     }
 
+    [Theory]
+    [InlineData("x1 x2", 2)]
+    [InlineData("x1 y9", 1)]
+    public void Another_installation_is_no_second_primary(string hosts, int primaries) =>
+        Assert.Equal(primaries, Judge(hosts, "x1").Primaries);
+
     [Fact]
     public void A_server_that_was_restarted_is_checked_like_another_one()
     {

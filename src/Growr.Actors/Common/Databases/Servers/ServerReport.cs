@@ -21,10 +21,10 @@ public sealed record ServerReport(ImmutableArray<HostReport> Hosts)
     /// <summary>The primary with the latest history; null if there is none, or more than one.</summary>
     public HostReport? Best => Hosts.FirstOrDefault(host => host.State is HostState.Primary or HostState.WentBack);
 
-    /// <summary>How many different servers take writes.</summary>
-    public int Primaries =>
-        Hosts.Select(host => host.Sight.Facts).Where(facts => facts?.IsWritable == true).DistinctBy(facts => facts!.Run)
-            .Count();
+    /// <summary>How many different servers of this installation take writes.</summary>
+    public int Primaries => Hosts.Where(host => host.State != HostState.OtherInstallation)
+        .Select(host => host.Sight.Facts).Where(facts => facts?.IsWritable == true).DistinctBy(facts => facts!.Run)
+        .Count();
 
     /// <summary>Whether a server that is in use must be left.</summary>
     public bool Ends(DatabaseHost host, ServerFacts used)

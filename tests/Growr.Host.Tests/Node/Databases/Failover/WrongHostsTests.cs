@@ -55,6 +55,7 @@ public sealed class WrongHostsTests
         await pair.CatchUpAsync();
         await pair.First.StopAsync();
         Assert.Contains("belongs to another installation", await RefusalAsync(pair, $"{mixed};Application Name=a"));
+        Assert.EndsWith("promote a standby.", await RefusalAsync(pair, At(other.Port, pair.Second.Port)));
 
         await Bash.RunAsync(
             """ "$bin/pg_dump" "$from" | "$bin/psql" -X -q -1 -v ON_ERROR_STOP=1 -f - "$to" """, other.SocketFolder,
