@@ -73,7 +73,7 @@ internal sealed partial class SheetJob(
             return;
         if (news.Kind == SheetNewsKind.Short)
         {
-            if (news.Line.Paid < news.Line.Sent || !HasPaidOtherwise(loan, sheet.On))
+            if (news.Line.Paid < news.Line.Sent || !HasPaidOtherwise(loan, sheet.On, await node.TodayAsync(tenant)))
                 await visits.AddShortAsync(sheet, to, news.Turn, texts.Reaches(to));
             return;
         }
@@ -87,9 +87,11 @@ internal sealed partial class SheetJob(
         await texts.AddAsync(to, $"{sheet.Id}:{news.Id}", MessageKind.News, text, isAwaited: false);
     }
 
-    // A payment after the meeting must not hide one that the agent has kept.
-    private static bool HasPaidOtherwise(LoanView loan, DateOnly meetingOn) =>
-        loan.Schedule.All(line => line.Due > meetingOn || line.SettledOn <= meetingOn);
+    // A payment after the meeting must not hide one that the agent has kept. A deposit is due beside the schedule.
+    private static bool HasPaidOtherwise(LoanView loan, DateOnly meetingOn, DateOnly today) =>
+        loan.Schedule.All(line => line.Due > meetingOn || line.SettledOn <= meetingOn)
+        && !(loan.AmountDue > loan.Schedule.Where(line => line.Due <= today)
+            .Aggregate(Money.Zero(loan.ContractAmount.Currency), (sum, line) => sum + line.Unpaid()));
 
     private async Task<List<User>> UnreachedAsync(TenantId tenant, SheetView sheet)
     {

@@ -25,9 +25,10 @@ internal sealed class Meeting(Lender lender)
     public List<LoanKey> Loans { get; } = [];
     public GroupView Group { get; private set; } = null!;
 
-    public static async Task<Meeting> GatherAsync(Lender lender, int members = 3, string? sharedName = null)
+    public static async Task<Meeting> GatherAsync(
+        Lender lender, int members = 3, string? sharedName = null, int depositPercent = 0)
     {
-        var (meeting, project) = (new Meeting(lender), await ProjectAsync(lender));
+        var (meeting, project) = (new Meeting(lender), await ProjectAsync(lender, depositPercent));
         for (var number = 0; number < members; number++)
         {
             var member = await lender.BorrowerAsync(
@@ -79,19 +80,21 @@ internal sealed class Meeting(Lender lender)
 
     public async Task<AgentCash> CashAsync() => (await lender.AskAsync(new ListAgentCash(), Agent)).Edges[0].Node;
 
-    private static async Task<ProjectKey> ProjectAsync(Lender lender)
+    private static async Task<ProjectKey> ProjectAsync(Lender lender, int depositPercent)
     {
         var like = (await lender.AskAsync(new GetProject(lender.Project)))!.Offer;
         var key = (await lender.DoAsync(new CreateProject(like with
         {
             Name = "Market women",
             LoanMaxDuration = 20,
+            DebtSharing = depositPercent > 0 ? DebtSharing.Community : like.DebtSharing,
             LoanTerms = new()
             {
                 Type = LoanType.Flat,
                 InterestRate = RateE4.FromPercent(26),
                 PeriodUnit = PeriodUnit.Week,
                 DayCount = DayCount.Actual364,
+                RiskDepositRate = RateE4.FromPercent(depositPercent),
                 Penalty = new() { LateFee = Kes("50") },
             },
         }))).Key;

@@ -62,6 +62,25 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
     }
 
     [Fact]
+    public async Task A_member_whose_line_lacks_only_the_deposit_is_listed_too()
+    {
+        await GatherAsync(members: 2, depositPercent: 2);
+        House.Inbox.IsAway = true;
+        try
+        {
+            await Meeting.SendAsync(await Meeting.OpenAsync(), 550, 560);
+            await House.IdleAsync();
+            Assert.NotNull((await Lender.LoanAsync(Meeting.Loans[0])).Schedule[0].SettledOn);
+            var listed = Assert.Single((await Lender.AskAsync(new ListMembersToVisit())).Edges);
+            Assert.Equal(Meeting.Members[0].Id, listed.Node.MemberId);
+        }
+        finally
+        {
+            House.Inbox.IsAway = false;
+        }
+    }
+
+    [Fact]
     public async Task A_sheet_that_never_comes_stops_new_ones_and_its_members_are_told_after_seven_quiet_days()
     {
         await GatherAsync(members: 2);

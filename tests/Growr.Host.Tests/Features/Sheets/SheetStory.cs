@@ -16,10 +16,10 @@ public abstract class SheetStory(CashPhoneHouse house)
     internal Lender Lender => Meeting.Lender;
 
     /// <summary>Goes to the day of the first instalment, and forgets the messages until then.</summary>
-    internal async Task GatherAsync(int members = 3, int days = 7)
+    internal async Task GatherAsync(int members = 3, int days = 7, int depositPercent = 0)
     {
         var lender = await Lender.FoundAsync(house.Gate, house.Inbox.CodeAsync, Interlocked.Increment(ref _founded));
-        Meeting = await Meeting.GatherAsync(lender, members);
+        Meeting = await Meeting.GatherAsync(lender, members, depositPercent: depositPercent);
         await PassAsync(days);
         Meeting.Members.Append(lender.Agent).ToList().ForEach(one => house.Inbox.Unread(one.Phone));
     }
