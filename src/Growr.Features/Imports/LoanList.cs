@@ -291,7 +291,8 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
         {
             if (!IsGiven(row[column]))
                 return null;
-            if (row.TryAmount(column, out var read) && read.Currency == currency)
+            if (row.TryAmount(column, out var read) && read.Currency == currency
+                && !(read.IsNegative && column is ("interestPaid" or "penaltiesPaid")))
                 return read;
             faults.Add(
                 ImportFault.Invalid(
