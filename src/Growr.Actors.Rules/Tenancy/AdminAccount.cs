@@ -34,10 +34,17 @@ public sealed record AdminAccount(ActorId Id, ImmutableArray<ActorId> SetUpBy)
         With(other.Behind) with { SetUpAt = SetUpBy.IsEmpty || at is null ? at : SetUpAt };
 
     /// <summary>From now on, what is done in the account counts as its owner's.</summary>
-    public AdminAccount Confirmed(DateTimeOffset now) => new(Id, [])
+    /// <param name="now">When it is confirmed.</param>
+    /// <param name="resetAt">Its last reset, where <see cref="ResetHold"/> applies. Whoever confirms may have been
+    /// deceived, so the acts of that day still count as those of whoever could sign in.</param>
+    public AdminAccount Confirmed(DateTimeOffset now, DateTimeOffset? resetAt = null)
     {
-        Former = SetUpBy.IsEmpty || SetUpAt >= now ? Former : Former.Add(new(SetUpBy, SetUpAt, now)),
-    };
+        var until = resetAt + PayoutHold.Length is { } end && now < end ? end : now;
+        return new(Id, [])
+        {
+            Former = SetUpBy.IsEmpty || SetUpAt >= until ? Former : Former.Add(new(SetUpBy, SetUpAt, until)),
+        };
+    }
 
     private AdminAccount With(IEnumerable<ActorId> others) =>
         this with { SetUpBy = [.. SetUpBy.Union(others).Where(one => one != Id)] };
@@ -46,7 +53,7 @@ public sealed record AdminAccount(ActorId Id, ImmutableArray<ActorId> SetUpBy)
 /// <summary>A time in which other admins could sign in to an account.</summary>
 /// <param name="By">Those admins.</param>
 /// <param name="From">Null for ever since the account was made.</param>
-/// <param name="Until">The confirmation. An act of that very instant comes after it.</param>
+/// <param name="Until">The confirmation, or the end of a wait. An act of that very instant comes after it.</param>
 public sealed record SetUpPeriod(ImmutableArray<ActorId> By, DateTimeOffset? From, DateTimeOffset Until)
 {
     public bool Overlaps(ActTime time) => time.Earliest < Until && !(time.Latest < From);

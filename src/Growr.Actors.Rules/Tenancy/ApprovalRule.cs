@@ -17,8 +17,12 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         RecordingPayout = new(Approvers.TwoAccounts) { IfGone = null, IsSafeguarded = true },
         SettlingPayout = new(Approvers.TwoPersons),
         DismissingSpend = new(Approvers.TwoPersons),
-        ConnectingWallet = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
-        ConnectingProvider = new(Approvers.OneAdmin),
+        ConnectingWallet = new(Approvers.TwoPersons)
+        {
+            IfGone = ProposerIsGone with { Code = Codes.Forbidden },
+            RedirectsMoney = true,
+        },
+        ConnectingProvider = new(Approvers.OneAdmin) { RedirectsMoney = true },
         // Only the sole decisions of earlier releases have it.
         ResumingWithoutProof = new(Approvers.OneAdmin),
         AssigningArrival = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
@@ -48,13 +52,13 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         NamingAccount = new(Approvers.OneAdmin) { IfGone = null },
         RefundingOutOfOrder = new(Approvers.TwoAccounts),
         WritingOffCosts = new(Approvers.TwoAccounts),
-        ConfirmingAccount = new(Approvers.OneAdmin),
+        ConfirmingAccount = new(Approvers.OneAdmin) { RedirectsMoney = true },
         SendingCopies = new(Approvers.TwoPersons),
         MovingOrganization = new(Approvers.TwoPersons),
         StoppingCopies = new(Approvers.TwoPersons),
         StayingAtHost = new(Approvers.TwoPersons),
         SigningInvestment = new(Approvers.TwoPersons),
-        ChangingAccount = new(Approvers.TwoPersons),
+        ChangingAccount = new(Approvers.TwoPersons) { RedirectsMoney = true },
         EndingSafeguards = new(Approvers.TwoPersons),
         RelaxingPolicy = new(Approvers.TwoPersons);
 
@@ -65,10 +69,14 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         "The admin who proposed this has left or is blocked. Reject it, and propose it again.");
 
     public static Refusal BegunAsOnePerson { get; } = new(Codes.Forbidden, "This was entered while its account and "
-        + "yours counted as one person. Withdraw it and enter it again, or ask a third admin.");
+        + "yours counted as one person. Ask a third admin, or withdraw it and enter it again, at least a day after "
+        + "any reset.");
 
     /// <summary>The answer when the first admin has left or is blocked; null if the proposal still counts.</summary>
     public Refusal? IfGone { get; private init; } = ProposerIsGone;
+
+    /// <summary>True if an account that waits after a reset cannot give the first approval either.</summary>
+    public bool RedirectsMoney { get; private init; }
 
     /// <summary>True if the extra safeguards make it take two persons under BASIC too.</summary>
     private bool IsSafeguarded { get; init; }

@@ -42,7 +42,8 @@ internal sealed record CountersignContract(IntentId IntentId, string ContractHas
         var refusal = await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.NamingAccount, entry);
         if (refusal == ApprovalRule.BegunAsOnePerson)
             throw new RefusedError(Codes.Forbidden, "The account in this contract was entered while its admin and you "
-                + "counted as one person. Add the source again for a new contract, or ask a third admin to sign.");
+                + "counted as one person. Ask a third admin to sign, or add the source again for a new contract, at "
+                + "least a day after any reset.");
         if (refusal is not null)
             throw new RefusedError(Codes.Forbidden, "The account in this contract was entered by you, or by an admin "
                 + "who is not confirmed as a separate person. Another admin must check it and sign.");

@@ -42,7 +42,8 @@ internal sealed record ReceiveCash(ActorId AgentId, Money Amount) : ApprovingCom
         var admins = call.Get<Accounts.AdminAccounts>();
         foreach (var days in await call.Get<ITypedCash>().DaysAsync(call.Tenant, AgentId))
         {
-            var (typist, receiver) = (await admins.FindAsync(days.Key), await admins.FindAsync(call.User));
+            var typist = await admins.FindAsync(days.Key);
+            var receiver = (await admins.FindAsync(call.User)).During(ActTime.At(call.Now));
             var own = days.Where(day =>
                 ApprovalRule.RefusalOf(Approvers.TwoPersons, typist, Typed(day), receiver) is not null).ToList();
             if (own is not [] && !(await CashBox.OpenAsync(call, AgentId, Amount.Currency)).WasEmptySince(own.Max()))

@@ -76,6 +76,22 @@ public sealed class AdminAccountTests
     public void A_reset_account_waits_a_day(int hours, string? code) =>
         Assert.Equal(code, ResetHold.RefusalOf(Hour(0), Hour(hours))?.Code);
 
+    [Theory]
+    [InlineData(0, 0, true)]
+    [InlineData(1, 23, true)]
+    [InlineData(1, 24, false)]
+    [InlineData(30, 29, true)]
+    [InlineData(30, 30, false)]
+    public void An_act_in_the_day_of_waiting_counts_as_that_of_whoever_reset_the_account(
+        int confirmed, int act, bool isRefused)
+    {
+        var account = Confirmed("chao").OpenedBy(Amina, Hour(0)).Confirmed(Hour(confirmed), resetAt: Hour(0));
+        Assert.Equal((isRefused, false), (IsRefused(Amina), IsRefused(Brian)));
+
+        bool IsRefused(AdminAccount second) =>
+            ApprovalRule.RefusalOf(Approvers.TwoPersons, account, ActTime.At(Hour(act)), second) is not null;
+    }
+
     private static DateTimeOffset Hour(int number) => DateTimeOffset.UnixEpoch.AddHours(number);
 
     private static AdminAccount Confirmed(string id) => new(new ActorId(id), []);

@@ -54,7 +54,8 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
     /// <param name="id">Of an admin.</param>
     /// <param name="by">Another admin; null for an operator.</param>
     /// <param name="command">A repeat confirms nothing that was changed since.</param>
-    public Task<Answer<User>> ConfirmAsync(ActorId id, ActorId? by, CommandId command) =>
+    /// <param name="isSafeguarded">True where a reset account waits a day.</param>
+    public Task<Answer<User>> ConfirmAsync(ActorId id, ActorId? by, CommandId command, bool isSafeguarded = false) =>
         store.DoAsync<Answer<User>>(async db =>
         {
             // The code of an open invitation may still be in the hands of whoever invited.
@@ -67,12 +68,14 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
                 return reused.Refusal;
             if (taken is Answer<bool>.Granted { Value: true })
                 return users.Shown(row);
-            if (by is { } admin && !(await FindAsync(db, admin)).IsApartFrom(new(id, SetUpBy(row))))
+            if (by is { } admin
+                && !(await FindAsync(db, admin)).During(ActTime.At(clock.GetUtcNow()))
+                    .IsApartFrom(new(id, SetUpBy(row))))
                 return UserAccounts.Dropped(db, new Refusal(Codes.Forbidden, "One person may be behind this account "
                     + "and yours. Ask an admin who has set up neither of them, or an operator, to confirm it."));
             // Tables keep the times of acts in whole milliseconds.
             var now = DateTimeOffset.FromUnixTimeMilliseconds(clock.GetUtcNow().ToUnixTimeMilliseconds());
-            Keep(row, AccountOf(row).Confirmed(now));
+            Keep(row, AccountOf(row).Confirmed(now, isSafeguarded ? row.ResetAt : null));
             // The maker of an unused code could otherwise take the account once it counts as a second person.
             row.EndCode();
             return users.Shown(row);
@@ -92,7 +95,7 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
             row.ProfileVersion++;
         var account = AccountOf(row);
         if (by is { } admin)
-            account = account.OpenedBy(await FindAsync(db, admin), now);
+            account = account.OpenedBy((await FindAsync(db, admin)).During(ActTime.At(now)), now);
         else if (row.Type == UserType.OriginatorAdmin)
             account = (await OperatorsAsync(db, row.TenantId)).Aggregate(account, (so, one) => so.OpenedBy(one, now));
         Keep(row, account);

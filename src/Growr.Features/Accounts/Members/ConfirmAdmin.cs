@@ -25,7 +25,9 @@ internal sealed record ConfirmAdmin(ActorId UserId, int? ExpectedVersion = null)
                 $"This profile has changed and is now at version {admin.Version}. Read it again.", "expectedVersion");
         if (await policies.GiveNoticeAsync(call, admin))
             return admin;
-        admin = (await call.Get<AdminAccounts>().ConfirmAsync(UserId, call.AsAdmin(), call.Command)).OrThrow();
+        var isSafeguarded = call.Node.FindOrganization(admin.Tenant) is { IsSafeguarded: true };
+        admin = (await call.Get<AdminAccounts>().ConfirmAsync(UserId, call.AsAdmin(), call.Command, isSafeguarded))
+            .OrThrow();
         await policies.CountAsync(admin, call.Command);
         return admin;
     }

@@ -44,6 +44,29 @@ public sealed class ResetAccountTests(WalletHouse house) : IClassFixture<WalletH
     }
 
     [Fact]
+    public async Task Whoever_resets_an_admin_confirms_no_act_of_that_day_even_after_the_account_is_confirmed()
+    {
+        var office = await house.OfficeAsync("KES");
+        var lender = office.Lender;
+        var source = await office.SourceAsync(FundingNetwork.Bank, "KES");
+        var admin = await lender.AdminAsync(lender.Operator);
+        var (intent, investor) = await office.IntentAsync(source, 900, "7788");
+        var loan = await office.SignedAsync(6_000);
+        await lender.ChooseAsync(ApprovalPolicy.Strict);
+        await lender.DoAsync(new ChangeDetails(intent, "9900", Password), investor);
+        await lender.DoAsync(new ResetSecondFactor(admin.User), lender.Admin);
+        await lender.DoAsync(new ConfirmAdmin(admin.User), lender.Operator);
+
+        await RefusesAsync(Held, lender.DoAsync(new ConfirmInvestorAccount(intent, "9900"), admin));
+        var payout = await lender.DoAsync(new AddDisbursement(loan.Key), admin);
+        var confirm = new ConfirmDisbursement(payout.Key, Proof: "QK1234");
+
+        house.Portal.Clock.Advance(TimeSpan.FromDays(1));
+        await RefusesAsync("This was entered while", lender.DoAsync(confirm, lender.Admin));
+        Assert.Equal(lender.SecondAdmin.User, (await lender.DoAsync(confirm, lender.SecondAdmin)).ConfirmedBy);
+    }
+
+    [Fact]
     public async Task A_reset_admin_escapes_the_wait_neither_by_a_new_admin_nor_by_BASIC()
     {
         var lender = (await house.OfficeAsync("KES")).Lender;
