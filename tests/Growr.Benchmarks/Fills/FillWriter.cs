@@ -126,7 +126,8 @@ internal static class FillWriter
             for (var i = 0; i < row.Length; i++) insert.Parameters[i].Value = row[i];
             insert.ExecuteNonQuery();
         }
-        file.Run("COMMIT; PRAGMA journal_mode = WAL");
+        // The node has marked the empty journal with its own release, as it has the books.
+        file.Run("COMMIT; PRAGMA user_version = 0; PRAGMA journal_mode = WAL");
     }
 
     /// <summary>The node has marked its empty books with its own release, which would keep the last one out.</summary>
