@@ -131,7 +131,8 @@ public sealed class LateTopUpTests : IAsyncLifetime
 
         var today = _node.Clock.Today;
         var totals = (await _lender.AskAsync(new ListPayments(Direction: PaymentDirection.Repayment))).Totals.Single();
-        Assert.Equal((await _lender.LoanAsync(earlier)).RepaidAmount - Kes("300"), totals.KeptBack);
+        var settled = await _lender.LoanAsync(earlier);
+        Assert.Equal(settled.RepaidAmount + settled.CreditBalance - Kes("300"), totals.KeptBack);
         Assert.Equal(Kes("300"), totals.Paid);
         Assert.Equal(Kes("300"), (await _lender.AskAsync(new GetLendingFigures())).Single().Collected);
         Assert.Equal(Kes("300"), (await _lender.AskAsync(new ListCollectionsByMonth(today, today))).Single().Paid);
