@@ -35,7 +35,7 @@ internal sealed class NodeState(GrowrNode node) : IDisposable
         var before = _parts;
         _parts = _tables
             .Rows("SELECT name FROM sqlite_master WHERE type = 'table' AND name <> 'audit'", row => row.GetString(0))
-            .ToDictionary(table => table, table => string.Join('\n', _tables.Rows($"SELECT * FROM [{table}]", TextOf)));
+            .ToDictionary(table => table, TextOf);
         _parts["the journal"] = $"{node.Journal.NewestOffset()}";
         if (node.Settings.Find<NetworkSettings>() is not null)
             LeaveOutVisits();
@@ -59,8 +59,19 @@ internal sealed class NodeState(GrowrNode node) : IDisposable
     private IEnumerable<FileInfo> KeyFiles() => new DirectoryInfo(node.Settings.DataFolder).GetDirectories("custody")
         .SelectMany(folder => folder.GetFiles("*", SearchOption.AllDirectories));
 
-    private static string TextOf(IDataRecord row) => string.Join('|', Enumerable.Range(0, row.FieldCount)
+    private string TextOf(string table) =>
+        string.Join('\n', _tables.Rows($"SELECT * FROM [{table}]", row => TextOf(table, row)));
+
+    private static string TextOf(string table, IDataRecord row) => string.Join('|', Enumerable.Range(0, row.FieldCount)
+        .Where(column => !WrittenByWatching.Contains($"{table}.{row.GetName(column)}"))
         .Select(row.GetValue).Select(value => value is byte[] bytes ? Convert.ToBase64String(bytes) : value));
+
+    // A real chain node answers in its own time, also during a repeat.
+    private static readonly HashSet<string> WrittenByWatching =
+    [
+        "wallets.Cursor", "wallets.Height", "wallets.ReadUntil", "wallets.Trouble", "wallets.TroubleSince",
+        "wallets.PlacesVersion", "wallets.Version", "wallet_places.IsPaid",
+    ];
 
     private const string WrittenByVisits =
         "^(follow|watched_|investors_books|network_(?!listings)|remote_(?!proposals|hand_overs))";
