@@ -96,6 +96,8 @@ public sealed partial class PhonePayingTests
         var quoted = await HeardAsync(one => one.Progress!.Quote is not null);
         Assert.Empty(quoted.Warnings);
 
+        // Statements are ordered by their arrival, and this clock stands still.
+        house.Nodes.Clock.Advance(TimeSpan.FromSeconds(1));
         // The lender posts the payment at its real rate, and not at the one that it has shown.
         house.Nodes.Instead = null;
         await house.Chain.PayAsync(quoted.PayTo!.Address!, 1_600_000);
