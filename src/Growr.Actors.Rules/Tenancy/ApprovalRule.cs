@@ -98,14 +98,14 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
     /// <param name="second">The account that confirms now.</param>
     public static Refusal? RefusalOf(
         Approvers needed, AdminAccount first, ActTime time, AdminAccount second) => needed switch
-    {
-        Approvers.OneAdmin => null,
-        _ when first.Id == second.Id =>
-            new(Codes.Forbidden, "You cannot confirm your own proposal. Another admin has to do it."),
-        Approvers.TwoPersons when !first.IsApartFrom(second) =>
-            new(Codes.Forbidden, "One person may be behind your account and the one that proposed this. Ask a third "
-                + "admin or an operator to confirm the account that was invited or changed."),
-        Approvers.TwoPersons when !first.During(time).IsApartFrom(second) => BegunAsOnePerson,
-        _ => null,
-    };
+        {
+            Approvers.OneAdmin => null,
+            _ when first.Id == second.Id =>
+                new(Codes.Forbidden, "You cannot confirm your own proposal. Another admin has to do it."),
+            Approvers.TwoPersons when !first.IsApartFrom(second) =>
+                new(Codes.Forbidden, "One person may be behind your account and the one that proposed this. Ask a "
+                    + "third admin or an operator to confirm the account that was invited or changed."),
+            Approvers.TwoPersons when !first.During(time).IsApartFrom(second) => BegunAsOnePerson,
+            _ => null,
+        };
 }
