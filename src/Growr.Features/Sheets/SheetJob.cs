@@ -103,7 +103,7 @@ internal sealed partial class SheetJob(
     }
 
     private async Task<(LoanView Loan, User Person)?> BorrowerAsync(TenantId tenant, SheetLine line) =>
-        await node.Lending.Find(tenant, line.LoanKey) is { } loan
+        await node.Lending.Find(tenant, line.LoanKey, await node.TodayAsync(tenant)) is { } loan
         && await lookup.BorrowerOfAsync(tenant, loan) is { } person
             ? (loan, person)
             : null;

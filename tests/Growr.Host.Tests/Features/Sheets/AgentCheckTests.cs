@@ -81,6 +81,27 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
     }
 
     [Fact]
+    public async Task A_member_who_paid_her_instalment_early_is_listed_if_her_line_lacks_the_deposit()
+    {
+        await GatherAsync(members: 2, days: 6, depositPercent: 2);
+        await PayByCodeAsync(0, "550");
+        await PassAsync(1);
+        House.Inbox.IsAway = true;
+        try
+        {
+            var sheet = await Meeting.SendAsync(await Meeting.OpenAsync(), 0, 560);
+            await House.IdleAsync();
+            Assert.Equal(Kes("10"), sheet.Lines[0].Due);
+            var listed = Assert.Single((await Lender.AskAsync(new ListMembersToVisit())).Edges);
+            Assert.Equal(Meeting.Members[0].Id, listed.Node.MemberId);
+        }
+        finally
+        {
+            House.Inbox.IsAway = false;
+        }
+    }
+
+    [Fact]
     public async Task A_sheet_that_never_comes_stops_new_ones_and_its_members_are_told_after_seven_quiet_days()
     {
         await GatherAsync(members: 2);
