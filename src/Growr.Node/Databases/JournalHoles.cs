@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
-using Microsoft.Extensions.Logging;
 
 namespace Growr.Node.Databases;
 
@@ -18,16 +16,11 @@ internal sealed class JournalHoles(GrowrNode node) : Job<WholeNode>("journal-hol
     /// <summary>The findings that were accepted, among the keys.</summary>
     public const string AcceptedName = "accepted-damage.json";
 
-    private volatile ImmutableDictionary<TenantId, string> _found = ImmutableDictionary<TenantId, string>.Empty;
-
     public override bool RunsInDoubt => true;
 
     public override TimeSpan FindEvery => TimeSpan.FromDays(1);
 
     protected override TimeSpan EndWithin => TimeSpan.Zero;
-
-    /// <summary>What an operator is told about an organization with a hole; null for any other.</summary>
-    public string? WhyStopped(TenantId tenant) => _found.GetValueOrDefault(tenant);
 
     /// <summary>The finding for the entities of one owner, in the words of a backup.</summary>
     public static string SentenceOf(string what, string example, int count) =>
@@ -42,20 +35,11 @@ internal sealed class JournalHoles(GrowrNode node) : Job<WholeNode>("journal-hol
         foreach (var entities in incomplete.GroupBy(entity => new TenantId(entity.Split('/')[0])))
         {
             var sentence = SentenceOf(Finding, entities.Min(StringComparer.Ordinal)!, entities.Count());
-            if (!accepted.Contains(sentence)) Stop(entities.Key, sentence);
+            if (!accepted.Contains(sentence)) node.Guard.Stop(entities.Key, $"{sentence} {Advice}");
         }
         return Task.FromResult(Next.Done);
     }
 
-    private void Stop(TenantId tenant, string sentence)
-    {
-        // The events of a deleted organization go piece by piece.
-        if (_found.ContainsKey(tenant) || node.Tenancy.Deletions.Has(tenant)
-            || node.FindOrganization(tenant) is not { } organization)
-            return;
-        var why = $"{sentence} Restore the newest good backup. If that loses more, make a backup now, and restore it "
-            + "with --accept-damage.";
-        _found = _found.SetItem(tenant, why);
-        node.Settings.Log.LogError("{Organization} is stopped. {Reason}", organization.Label, why);
-    }
+    private const string Advice =
+        "Restore the newest good backup. If that loses more, make a backup now, and restore it with --accept-damage.";
 }

@@ -60,7 +60,7 @@ public sealed class GrowrNode : IAsyncDisposable
     {
         (_folder, Settings, Features, ProofGuard) = (folder, settings, features, new(folder.Journal));
         _copies = new(Path.Combine(folder.Path, BookCopies.FolderName), found => Actors.Log.Error("{Found}", found));
-        Holes = new JournalHoles(this);
+        Guard = new(tenant => Tenancy.Deletions.Has(tenant) ? null : FindOrganization(tenant), settings.Log);
         (_host, _hosted) = (NodeActors.Build(this), new HostedServices(this));
     }
 
@@ -160,9 +160,9 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>ISO 3166-1 code of an organization's country; null for people who belong to none.</summary>
     internal string? CountryOf(TenantId tenant) => Organizations.FirstOrDefault(one => one.Id == tenant)?.Country;
 
-    /// <summary>Those that live on this member of a cluster; all where there is none.</summary>
+    /// <summary>Those that live on this member of a cluster, or all without one; none that is stopped.</summary>
     internal IEnumerable<Organization> OrganizationsHere =>
-        Organizations.Where(one => one.Move is null && Homes?.IsHome(one.Id) != false);
+        Organizations.Where(one => one.Move is null && Homes?.IsHome(one.Id) != false && !Guard.HasStopped(one.Id));
 
     /// <inheritdoc cref="MemberHomes.NextArrival"/>
     internal Task NextArrival => Homes?.NextArrival ?? NodeFolder.Never;
@@ -176,8 +176,8 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Whether the operator has suspended an organization.</summary>
     public bool IsSuspended(TenantId tenant) => _folder.Organizations.Find(tenant)?.Status == OrganizationStatus.Suspended;
 
-    /// <summary>Why an organization is not served: the database lacks some of its data. Null for one that is.</summary>
-    internal string? WhyStopped(TenantId tenant) => Homes?.Fence.WhyNotStored(tenant) ?? Holes.WhyStopped(tenant);
+    /// <summary>Why an organization is not served, and what to do. Null for one that is.</summary>
+    internal string? WhyStopped(TenantId tenant) => Homes?.Fence.WhyNotStored(tenant) ?? Guard.WhyStopped(tenant);
 
     /// <summary>Whether an organization only tries things out.</summary>
     public bool IsSandbox(TenantId tenant) => _folder.Organizations.Find(tenant)?.IsSandbox == true;
@@ -186,7 +186,8 @@ public sealed class GrowrNode : IAsyncDisposable
     internal CancellationToken Stopping => Get<IHostApplicationLifetime>().ApplicationStopping;
 
     internal NodeFolder Folder => _folder;
-    internal JournalHoles Holes { get; }
+    internal OrganizationGuard Guard { get; }
+    internal JournalHoles Holes => field ??= new(this);
     internal KeyStore Keys => _folder.Keys;
     internal UnlockedKeys UnlockedKeys => _folder.UnlockedKeys;
     internal DataRelease Release => _folder.Release;
@@ -362,7 +363,7 @@ public sealed class GrowrNode : IAsyncDisposable
     {
         if (!_books.ContainsKey(tenant))
             _books.TryAdd(tenant, await OpenBooksAsync(_folder.Organizations.Find(tenant)!));
-        await LearnAsync(tenant);
+        await Issuers.LearnAsync(tenant);
         _swarm?.Announce(_books[tenant]);
     }
 
@@ -389,9 +390,6 @@ public sealed class GrowrNode : IAsyncDisposable
         if (Homes is not null) await Homes.DisposeAsync();
         _folder.Dispose();
     }
-
-    /// <summary>What the node keeps in memory of an organization's identity.</summary>
-    internal Task LearnAsync(TenantId tenant) => Issuers.LearnAsync(tenant);
 
     /// <summary>The public book that also has the status lists of an organization.</summary>
     internal string? StatusBook(TenantId tenant) =>

@@ -43,7 +43,7 @@ internal sealed class NodeMetrics : IDisposable
         _meter.CreateObservableGauge("growr.days.ahead", () => -DaysBehind(node).Min(), null,
             "The most days that a business date is ahead of the clock.");
         _meter.CreateObservableGauge("growr.organizations.incomplete",
-            () => node.Organizations.Count(organization => node.Holes.WhyStopped(organization.Id) is not null), null,
+            () => node.Organizations.Count(organization => node.Guard.HasStopped(organization.Id)), null,
             "Organizations that are stopped, because their journal has a hole.");
         DatabaseMetrics.Observe(_meter, node.Folder.Databases);
         var certificates = Certificates(node.Settings, ofApi).ToList();

@@ -1,0 +1,85 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using System.Runtime.Serialization;
+using System.Security.Cryptography;
+using Akka.Actor;
+using Growr.Actors.Common;
+using Growr.Actors.Feeds;
+using Growr.Actors.Tenancy;
+using Microsoft.Extensions.Logging;
+
+namespace Growr.Node.Running;
+
+/// <summary>
+/// Keeps one organization's fault from the others, wherever the node goes through all of them. A stopped organization
+/// stays so until the process starts again. Faults of the node pass through, and stop nobody. Safe for many threads.
+/// </summary>
+/// <param name="find">Gives null for an organization that is being deleted, whose data goes piece by piece.</param>
+/// <param name="log">Hears each reason once.</param>
+internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILogger log)
+{
+    private readonly ConcurrentDictionary<TenantId, string> _stopped = [];
+
+    /// <summary>What is wrong and what to do, for the operator; null unless it was stopped here.</summary>
+    public string? WhyStopped(TenantId tenant) => _stopped.GetValueOrDefault(tenant);
+
+    public bool HasStopped(TenantId tenant) => _stopped.ContainsKey(tenant);
+
+    public void Stop(TenantId tenant, string why)
+    {
+        if (find(tenant) is { } organization && _stopped.TryAdd(tenant, why))
+            log.LogError("{Organization} is stopped. {Reason}", organization.Label, why);
+    }
+
+    /// <summary>Stops an organization if a fault shows that its data is damaged, or its time zone is missing.</summary>
+    /// <returns>Whether the fault shows that.</returns>
+    public bool StopIfDamaged(TenantId tenant, Exception fault)
+    {
+        if (ReasonOf(fault) is not { } why) return false;
+        Stop(tenant, why);
+        return true;
+    }
+
+    /// <summary>Does what an organization cannot work without. Any fault of its own stops it.</summary>
+    public void Require(TenantId tenant, Action work)
+    {
+        try { work(); }
+        catch (Exception fault) when (!IsOfNode(fault))
+        {
+            Stop(tenant, ReasonOf(fault) ?? $"Its data cannot be used ({fault.Message}). {Restore}");
+        }
+    }
+
+    /// <summary>One organization's part of an answer or a search about all; empty if that part fails.</summary>
+    /// <remarks>Only damage stops it, so that no request can stop an organization by what it asks.</remarks>
+    public IReadOnlyList<T> Read<T>(TenantId tenant, Func<IEnumerable<T>> read)
+    {
+        try { return [.. read()]; }
+        // Only that book is out of service, and it has its own alert.
+        catch (CoreOutOfServiceException) { return []; }
+        catch (Exception fault) when (!IsOfNode(fault))
+        {
+            if (!StopIfDamaged(tenant, fault) && find(tenant) is { } organization)
+                log.LogError(fault, "{Organization} cannot be read, and is left out", organization.Label);
+            return [];
+        }
+    }
+
+    private static bool IsOfNode(Exception? fault) => fault is not null && (fault
+        is StorageException or DbException or IOException or UnauthorizedAccessException or OutOfMemoryException
+        or OperationCanceledException or ObjectDisposedException or TimeoutException or AskTimeoutException
+        or TypeInitializationException or DllNotFoundException or FencedException or RefusedError or UserError
+        || (fault is AggregateException && IsOfNode(fault.InnerException)));
+
+    private static string? ReasonOf(Exception? fault) => fault switch
+    {
+        null => null,
+        TimeZoneNotFoundException or InvalidTimeZoneException =>
+            $"{fault.Message} Update the system's package tzdata, and start the node again.",
+        SerializationException => $"One of its events cannot be read ({fault.Message}). {Restore}",
+        CryptographicException => $"One of its keys is damaged ({fault.Message}). {Restore}",
+        _ => ReasonOf(fault.InnerException),
+    };
+
+    private const string Restore = "Restore the newest good backup.";
+}
