@@ -10,7 +10,7 @@ namespace Growr.Features.Accounting;
 /// `confirmAdmin`.
 /// </summary>
 /// <param name="Id">ID of the proposal.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record ConfirmMonthClosing(string Id) : ApprovingCommand<MonthClosing>
 {
     protected override async Task<MonthClosing> RunAsync(Call call)

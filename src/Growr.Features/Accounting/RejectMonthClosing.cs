@@ -8,7 +8,7 @@ namespace Growr.Features.Accounting;
 /// Rejects or withdraws the proposal to close a month, which is then open again. False if there is no such proposal.
 /// </summary>
 /// <param name="Id">ID of the proposal.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.KeptAnswer)]
 internal sealed record RejectMonthClosing(string Id) : Command<bool>
 {
     protected override Task<bool> RunAsync(Call call) => call.Get<AccountsStore>().DoAsync(async db =>

@@ -9,7 +9,7 @@ namespace Growr.Features.Accounting;
 /// Under STRICT a table counts once a second admin has sent it too. Sending the table in force rejects a proposal.
 /// </summary>
 /// <param name="Table">The whole table.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record SetProvisionTable(ProvisionTable Table) : ApprovingCommand<ProvisionTable>
 {
     protected override async Task<ProvisionTable> RunAsync(Call call)
