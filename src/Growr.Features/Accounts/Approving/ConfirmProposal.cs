@@ -4,7 +4,7 @@ namespace Growr.Features.Accounts.Approving;
 
 /// <summary>Approves one of `proposals`, and makes its change. CONFLICT if it is no longer open.</summary>
 /// <param name="Id">ID of the proposal that you have read.</param>
-[Needs(Act.MoveLoans), Essential, OpenAfterMove]
+[Needs(Act.MoveLoans), Essential, OpenAfterMove, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record ConfirmProposal(string Id) : ApprovingCommand<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

@@ -8,7 +8,7 @@ namespace Growr.Features.Accounts.Approving;
 /// `confirmAdmin` has confirmed them again.
 /// </summary>
 /// <param name="UserId">ID of the admin's account.</param>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record DeclareOperator(ActorId UserId) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)

@@ -4,7 +4,7 @@ namespace Growr.Features.Accounts.Approving;
 
 /// <summary>Rejects or withdraws one of `proposals`. Any admin can. CONFLICT if it is no longer open.</summary>
 /// <param name="Id">ID of the proposal that you have read.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record RejectProposal(string Id) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

@@ -8,7 +8,7 @@ namespace Growr.Features.Accounts;
 /// The node sends the code to that person. If it cannot, the code is in the answer, and you hand it over. All admins of
 /// an organization are told of a new one; see `confirmAdmin`.
 /// </summary>
-[Needs(Act.ManageUsers), ForKeys(ApiRight.ManageMembers)]
+[Needs(Act.ManageUsers), ForKeys(ApiRight.ManageMembers), OnRepeat(Repeat.RunAgain)]
 internal sealed record AddMember(NewMember Member) : Command<Invited>
 {
     protected override async Task<Invited> RunAsync(Call call)

@@ -5,7 +5,7 @@ namespace Growr.Features.Accounts;
 /// <summary>
 /// Makes a new code for a person who has not registered yet, at most three times a day. The old code stops working.
 /// </summary>
-[Needs(Act.ManageUsers), ForKeys(ApiRight.ManageMembers)]
+[Needs(Act.ManageUsers), ForKeys(ApiRight.ManageMembers), OnRepeat(Repeat.RunAgain)]
 internal sealed record ResendInvitation(ActorId UserId) : Command<Invited>
 {
     protected override async Task<Invited> RunAsync(Call call)

@@ -8,7 +8,7 @@ namespace Growr.Features.Accounts;
 /// </summary>
 /// <param name="BorrowerId">ID of the borrower's account.</param>
 /// <param name="AgentId">The agent; leave it out to assign none.</param>
-[Needs(Act.AssignBorrowers), ForKeys(ApiRight.ManageMembers)]
+[Needs(Act.AssignBorrowers), ForKeys(ApiRight.ManageMembers), OnRepeat(Repeat.RunAgain)]
 internal sealed record AssignBorrower(ActorId BorrowerId, ActorId? AgentId = null) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)

@@ -12,7 +12,7 @@ namespace Growr.Features.Accounts;
 /// <param name="AgentId">The agent who visits them from now on.</param>
 /// <param name="BorrowerIds">IDs of up to 100 borrowers.</param>
 /// <param name="FromAgentId">The agent who has visited them so far.</param>
-[Needs(Act.AssignBorrowers)]
+[Needs(Act.AssignBorrowers), OnRepeat(Repeat.RunAgain)]
 internal sealed record AssignBorrowers(
     ActorId AgentId, ImmutableArray<ActorId>? BorrowerIds = null, ActorId? FromAgentId = null) : Command<int>
 {

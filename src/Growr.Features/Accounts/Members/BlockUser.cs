@@ -4,7 +4,7 @@ using Growr.Features.Accounts.Delivery;
 namespace Growr.Features.Accounts;
 
 /// <summary>Blocks an account and ends all its sessions.</summary>
-[Needs(Act.ManageUsers), ForKeys(ApiRight.ManageMembers), Essential, Undated]
+[Needs(Act.ManageUsers), ForKeys(ApiRight.ManageMembers), Essential, Undated, OnRepeat(Repeat.RunAgain)]
 internal sealed record BlockUser(ActorId UserId, string Reason) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)

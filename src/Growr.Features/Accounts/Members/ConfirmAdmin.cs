@@ -11,7 +11,7 @@ namespace Growr.Features.Accounts;
 /// </summary>
 /// <param name="UserId">ID of the admin's account.</param>
 /// <param name="ExpectedVersion">`version` of the account that you have checked; CONFLICT if it has changed.</param>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record ConfirmAdmin(ActorId UserId, int? ExpectedVersion = null) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)

@@ -12,7 +12,7 @@ namespace Growr.Features.Accounts;
 /// <param name="UserId">ID of the borrower's account.</param>
 /// <param name="Number">Up to 40 characters; leave it out for none.</param>
 /// <param name="Since">When the person became a member; leave it out if that is not known.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record CorrectMembership(ActorId UserId, string? Number = null, DateOnly? Since = null) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)

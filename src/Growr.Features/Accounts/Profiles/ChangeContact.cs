@@ -12,7 +12,7 @@ namespace Growr.Features.Accounts;
 /// <param name="Contact">The new phone number of an agent or borrower, or the new e-mail address of anybody
 /// else.</param>
 /// <param name="Otp">The one-time code that was sent.</param>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), OnRepeat(Repeat.RunAgain)]
 internal sealed record ChangeContact(ActorId UserId, string Contact, string Otp) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)

@@ -10,7 +10,7 @@ namespace Growr.Features.Accounts;
 /// <param name="UserId">ID of the person's account.</param>
 /// <param name="Contact">The new phone number of an agent or borrower, or the new e-mail address of anybody
 /// else.</param>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), OnRepeat(Repeat.RunAgain)]
 internal sealed record RequestContactChange(ActorId UserId, string Contact) : Command<ContactCode>
 {
     protected override async Task<ContactCode> RunAsync(Call call)

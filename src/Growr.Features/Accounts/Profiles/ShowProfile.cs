@@ -8,7 +8,7 @@ namespace Growr.Features.Accounts;
 /// </summary>
 /// <param name="UserId">ID of the person's account.</param>
 /// <param name="Reason">Why you look at the profile. The audit log notes it.</param>
-[Needs(Act.ReadUsers)]
+[Needs(Act.ReadUsers), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record ShowProfile(ActorId UserId, ProfileReason Reason) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call) =>

@@ -10,7 +10,7 @@ namespace Growr.Features.Accounts;
 /// <param name="Changes">Changes to a person's profile. What you leave out stays as it is.</param>
 /// <param name="ExpectedVersion">`version` of the record when you read it. CONFLICT if it has changed since.</param>
 /// <param name="UserId">The person; by default yourself.</param>
-[Needs(Act.ChangeUsers), ForKeys(ApiRight.ManageMembers)]
+[Needs(Act.ChangeUsers), ForKeys(ApiRight.ManageMembers), OnRepeat(Repeat.RunAgain)]
 internal sealed record UpdateUser(UserTexts Changes, int ExpectedVersion, ActorId? UserId = null) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)

@@ -3,7 +3,7 @@ namespace Growr.Features.Accounts;
 /// <summary>
 /// Makes a secret for an authenticator app. To replace an authenticator, send one of its codes or a recovery code.
 /// </summary>
-[OwnAccount, Essential]
+[OwnAccount, Essential, OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record BeginSecondFactor(string? SecondFactor = null) : Command<Authenticator>
 {
     protected override async Task<Authenticator> RunAsync(Call call) =>

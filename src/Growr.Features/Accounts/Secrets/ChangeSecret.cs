@@ -8,7 +8,7 @@ namespace Growr.Features.Accounts;
 /// </summary>
 /// <param name="CurrentSecret">Your password or PIN until now.</param>
 /// <param name="Secret">The new one.</param>
-[OwnAccount, TakesSecret, Essential]
+[OwnAccount, TakesSecret, Essential, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record ChangeSecret(string CurrentSecret, string Secret) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

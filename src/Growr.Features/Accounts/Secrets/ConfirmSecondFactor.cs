@@ -5,7 +5,7 @@ namespace Growr.Features.Accounts;
 /// a new one begins. If the answer with the recovery codes is lost, sign in with a code and set up the authenticator
 /// again.
 /// </summary>
-[OwnAccount, Essential]
+[OwnAccount, Essential, OnRepeat(Repeat.AlreadyDone)]
 internal sealed record ConfirmSecondFactor(string Code) : Command<SecondFactorView>
 {
     protected override async Task<SecondFactorView> RunAsync(Call call)

@@ -7,7 +7,7 @@ namespace Growr.Features.Accounts;
 /// can do this for people of their organization, agents for the borrowers they visit. If this node sends no text
 /// messages, or `phone` is a card number, an admin gets the code and hands it over.
 /// </summary>
-[Needs(Act.ManageUsers), Essential]
+[Needs(Act.ManageUsers), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ResetPIN(string Phone) : Command<PinReset>
 {
     protected override async Task<PinReset> RunAsync(Call call)

@@ -10,7 +10,7 @@ namespace Growr.Features.Accounts;
 /// counts as that of the admin who helped, until `confirmAdmin`.
 /// </summary>
 /// <param name="UserId">ID of the person's account.</param>
-[Needs(Act.ManageUsers), Essential]
+[Needs(Act.ManageUsers), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ResetPassword(ActorId UserId) : Command<PasswordReset>
 {
     protected override async Task<PasswordReset> RunAsync(Call call)

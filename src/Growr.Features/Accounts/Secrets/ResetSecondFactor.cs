@@ -8,7 +8,7 @@ namespace Growr.Features.Accounts;
 /// opens the account until a new authenticator is set up. Admins can do this for people of their organization,
 /// operators for admins, investors and other operators.
 /// </summary>
-[Needs(Act.ManageUsers), Essential]
+[Needs(Act.ManageUsers), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ResetSecondFactor(ActorId UserId) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)

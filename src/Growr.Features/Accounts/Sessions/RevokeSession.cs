@@ -1,7 +1,7 @@
 namespace Growr.Features.Accounts;
 
 /// <summary>Ends one of your sessions. Its tokens stop working.</summary>
-[OwnAccount, Essential]
+[OwnAccount, Essential, OnRepeat(Repeat.KeptAnswer)]
 internal sealed record RevokeSession(string Id) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)
