@@ -5,7 +5,7 @@ namespace Growr.Features.Backups;
 
 /// <summary>Begins a backup within a minute. It has ended when `isDue` of `backups` is false.</summary>
 /// <param name="OrganizationId">For the copies of this organization. Only operators can leave it out.</param>
-[Needs(Act.ManageUsers), OpenAfterMove]
+[Needs(Act.ManageUsers), OpenAfterMove, OnRepeat(Repeat.KeptAnswer)]
 internal sealed record BackUpNow(TenantId? OrganizationId = null) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

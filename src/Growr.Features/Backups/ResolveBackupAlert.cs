@@ -8,7 +8,7 @@ namespace Growr.Features.Backups;
 /// </summary>
 /// <param name="Id">ID of the alert.</param>
 /// <param name="OrganizationId">For the copies of this organization. Only operators can leave it out.</param>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), OnRepeat(Repeat.KeptAnswer)]
 internal sealed record ResolveBackupAlert(string Id, TenantId? OrganizationId = null) : Command<bool>
 {
     protected override Task<bool> RunAsync(Call call) => call.OwnerOfBackups(OrganizationId) is { } tenant

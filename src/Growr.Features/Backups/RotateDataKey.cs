@@ -7,7 +7,7 @@ namespace Growr.Features.Backups;
 /// Encrypts the personal data of your organization with a new key, and destroys the old one. For operators: the data of
 /// the node's own people.
 /// </summary>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), OnRepeat(Repeat.KeptAnswer)]
 internal sealed record RotateDataKey : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

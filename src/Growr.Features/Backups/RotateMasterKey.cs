@@ -3,7 +3,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Backups;
 
 /// <summary>Protects the organizations' keys with a new master key of the node, and destroys the old one.</summary>
-[Needs(Act.ManageNode)]
+[Needs(Act.ManageNode), OnRepeat(Repeat.KeptAnswer)]
 internal sealed record RotateMasterKey : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

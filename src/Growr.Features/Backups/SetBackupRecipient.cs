@@ -8,7 +8,7 @@ namespace Growr.Features.Backups;
 /// deleted after 30 days.
 /// </summary>
 /// <param name="Recipient">The public half of the key, from `newRecoveryKey` or age-keygen.</param>
-[Needs(Act.ManageNode)]
+[Needs(Act.ManageNode), OnRepeat(Repeat.KeptAnswer)]
 internal sealed record SetBackupRecipient(string Recipient) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

@@ -14,7 +14,7 @@ namespace Growr.Features.Backups;
 /// <param name="KeyEnding">If given, it must be the recovery key, or the `keyEnding` that was set with it.</param>
 /// <param name="HasLeft">Only for operators: true states that the organization already works at that node, as when this
 /// one was down. It then needs no good copy.</param>
-[Needs(Act.ManageUsers), Essential, OpenAfterMove]
+[Needs(Act.ManageUsers), Essential, OpenAfterMove, OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record MoveOrganization(TenantId Id, string To, string? KeyEnding = null, bool HasLeft = false)
     : ApprovingCommand<OrganizationView>
 {

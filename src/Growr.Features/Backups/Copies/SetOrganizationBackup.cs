@@ -14,7 +14,7 @@ namespace Growr.Features.Backups;
 /// <param name="AccessKey">A key that can list, write and delete there.</param>
 /// <param name="SecretKey">Its secret, which is never shown again.</param>
 /// <param name="KeyEnding">The last six characters of the recovery key, for the check before a move.</param>
-[Needs(Act.ManageOrganization), Essential]
+[Needs(Act.ManageOrganization), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record SetOrganizationBackup(
     string Recipient, string Bucket, string AccessKey, string SecretKey, string? KeyEnding = null)
     : ApprovingCommand<BackupStatus>

@@ -7,7 +7,7 @@ namespace Growr.Features.Backups;
 /// Turns your organization's copies off, and forgets the bucket's keys. A second admin must send the same command, or
 /// use `confirmProposal`. The copies in the bucket stay, and are no longer thinned out.
 /// </summary>
-[Needs(Act.ManageOrganization), Essential]
+[Needs(Act.ManageOrganization), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record StopOrganizationBackup : ApprovingCommand<BackupStatus>
 {
     protected override async Task<BackupStatus> RunAsync(Call call)
