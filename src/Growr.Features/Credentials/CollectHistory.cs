@@ -8,7 +8,7 @@ namespace Growr.Features.Credentials;
 /// Gives the wallet that keeps your record your current credit history, as an SD-JWT VC that replaces earlier ones.
 /// Null until one of your loans has ended.
 /// </summary>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record CollectHistory : Command<string?>
 {
     protected override async Task<string?> RunAsync(Call call)

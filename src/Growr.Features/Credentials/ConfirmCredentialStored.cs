@@ -8,7 +8,7 @@ namespace Growr.Features.Credentials;
 /// that this one renews.
 /// </summary>
 /// <param name="Id">ID of the credential.</param>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record ConfirmCredentialStored(string Id) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

@@ -16,7 +16,7 @@ namespace Growr.Features.Credentials;
 /// jwt).</param>
 /// <param name="Pin">Your PIN.</param>
 /// <param name="GivesUp">True to give up credentials of other issuers, which do not work with the new key.</param>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), OnRepeat(Repeat.RunAgain)]
 internal sealed record CopyRecordToWallet(string Proof, string Pin, bool GivesUp = false) : Command<CopiedRecord>
 {
     // The wallet is linked only after the transfer completes, so a browser that fails to store its copy can try again

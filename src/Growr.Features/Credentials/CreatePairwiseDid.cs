@@ -5,7 +5,7 @@ using Growr.Features.Projects;
 namespace Growr.Features.Credentials;
 
 /// <summary>Your DID in a project. It is always the same there, and a different one in each project.</summary>
-[Needs(Act.ReadNames)]
+[Needs(Act.ReadNames), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record CreatePairwiseDid(ProjectKey ProjectKey) : Command<PairwiseName>
 {
     protected override async Task<PairwiseName> RunAsync(Call call)

@@ -12,7 +12,7 @@ namespace Growr.Features.Credentials;
 /// <param name="Custodian">Who keeps the record; by default CUSTODIAL.</param>
 /// <param name="Proof">Proof of your own wallet's key, as for a credential of your organization (OpenID4VCI, proof type
 /// jwt).</param>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record CreateWallet(Custodian? Custodian = null, string? Proof = null) : Command<RecordOverview>
 {
     protected override async Task<RecordOverview> RunAsync(Call call)

@@ -4,7 +4,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Credentials;
 
 /// <summary>Removes a credential from your record.</summary>
-[Needs(Act.ReadCreditRecord), Essential]
+[Needs(Act.ReadCreditRecord), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record DeleteVC(string Id) : Command<RecordOverview>
 {
     protected override Task<RecordOverview> RunAsync(Call call) =>

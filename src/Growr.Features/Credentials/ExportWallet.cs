@@ -5,7 +5,7 @@ using Growr.Features.Accounts;
 namespace Growr.Features.Credentials;
 
 /// <summary>Exports your key and all credentials as a file that only the passphrase opens.</summary>
-[Needs(Act.ReadCreditRecord), Essential]
+[Needs(Act.ReadCreditRecord), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ExportWallet(string Passphrase) : Command<string>
 {
     protected override async Task<string> RunAsync(Call call)

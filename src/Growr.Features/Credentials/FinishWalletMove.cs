@@ -8,7 +8,7 @@ namespace Growr.Features.Credentials;
 /// CONFLICT if your record has gained a credential meanwhile.
 /// </summary>
 /// <param name="Did">DID of the copy that you stored. CONFLICT if another wallet has made a later one.</param>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record FinishWalletMove(string? Did = null) : Command<RecordOverview>
 {
     protected override async Task<RecordOverview> RunAsync(Call call)

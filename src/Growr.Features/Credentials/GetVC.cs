@@ -12,7 +12,7 @@ namespace Growr.Features.Credentials;
 /// <param name="Offer">Instead of a credential: the link of an issuer outside this node (OpenID4VCI), which issues one
 /// to your key.</param>
 /// <param name="TransactionCode">The code that the issuer gave you for the offer, if there is one.</param>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), OnRepeat(Repeat.RunAgain)]
 internal sealed record GetVC(string? Credential = null, string? Offer = null, string? TransactionCode = null)
     : Command<CredentialView>
 {

@@ -9,7 +9,7 @@ namespace Growr.Features.Credentials;
 /// If the purpose is "loan application", the organization's staff can check the credentials with `validateVC`. Your
 /// record notes each use.
 /// </summary>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), OnRepeat(Repeat.RunAgain)]
 internal sealed record GrantConsent(NewConsent Consent, string Pin) : Command<RecordOverview>
 {
     protected override async Task<RecordOverview> RunAsync(Call call)

@@ -3,7 +3,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Credentials;
 
 /// <summary>Gives an exported wallet to this node, which keeps it from then on.</summary>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record ImportWallet(string File, string Passphrase) : Command<RecordOverview>
 {
     protected override Task<RecordOverview> RunAsync(Call call)

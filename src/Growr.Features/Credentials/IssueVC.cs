@@ -16,7 +16,7 @@ namespace Growr.Features.Credentials;
 /// <param name="Credential">The credential.</param>
 /// <param name="WaitsForWallet">True to issue it also if the borrower keeps the record in a wallet. It is then among
 /// their `waitingCredentials`.</param>
-[Needs(Act.IssueCredentials), ForKeys(ApiRight.IssueCredentials)]
+[Needs(Act.IssueCredentials), ForKeys(ApiRight.IssueCredentials), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record IssueVC(NewCredential Credential, bool WaitsForWallet = false) : Command<IssuedCredential>
 {
     protected override async Task<IssuedCredential> RunAsync(Call call)

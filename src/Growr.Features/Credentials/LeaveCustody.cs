@@ -6,7 +6,7 @@ namespace Growr.Features.Credentials;
 /// Takes your record away from this node. Send the exported file to show that you have everything; then the node
 /// destroys its copy.
 /// </summary>
-[Needs(Act.ReadCreditRecord), Essential]
+[Needs(Act.ReadCreditRecord), Essential, OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record LeaveCustody(string File, string Passphrase) : Command<RecordOverview>
 {
     protected override Task<RecordOverview> RunAsync(Call call) =>

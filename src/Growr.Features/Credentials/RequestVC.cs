@@ -4,7 +4,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Credentials;
 
 /// <summary>Asks your organization for a credential. Returns all your open requests.</summary>
-[Needs(Act.IssueCredentials)]
+[Needs(Act.IssueCredentials), OnRepeat(Repeat.RunAgain)]
 internal sealed record RequestVC(string Category) : Command<IReadOnlyList<CredentialWish>>
 {
     protected override async Task<IReadOnlyList<CredentialWish>> RunAsync(Call call)

@@ -11,7 +11,7 @@ namespace Growr.Features.Credentials;
 /// organization's credentials for that key are revoked, and the node keeps the record again. Loans and history stay.
 /// </summary>
 /// <param name="BorrowerId">ID of the borrower.</param>
-[Needs(Act.IssueCredentials)]
+[Needs(Act.IssueCredentials), OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record ResetWallet(ActorId BorrowerId) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

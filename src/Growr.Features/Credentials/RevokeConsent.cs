@@ -4,7 +4,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Credentials;
 
 /// <summary>Withdraws a consent.</summary>
-[Needs(Act.ReadCreditRecord), Essential]
+[Needs(Act.ReadCreditRecord), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record RevokeConsent(string Id) : Command<RecordOverview>
 {
     protected override Task<RecordOverview> RunAsync(Call call) =>

@@ -8,7 +8,7 @@ namespace Growr.Features.Credentials;
 /// issued again for it.
 /// </summary>
 /// <param name="GivesUp">True to give up credentials of other issuers, which do not work with the new key.</param>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record RotateHolderKey(bool GivesUp = false) : Command<RecordOverview>
 {
     protected override async Task<RecordOverview> RunAsync(Call call)

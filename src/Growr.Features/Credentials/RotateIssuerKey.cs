@@ -6,7 +6,7 @@ namespace Growr.Features.Credentials;
 /// Makes a new key for the credentials that your organization issues, and returns its ID. Credentials signed before
 /// stay valid.
 /// </summary>
-[Needs(Act.IssueCredentials)]
+[Needs(Act.IssueCredentials), OnRepeat(Repeat.RunAgain)]
 internal sealed record RotateIssuerKey : Command<string>
 {
     protected override async Task<string> RunAsync(Call call)

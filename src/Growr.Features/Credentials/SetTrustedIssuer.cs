@@ -7,7 +7,7 @@ namespace Growr.Features.Credentials;
 /// Sets what your organization accepts from an issuer, in the projects named or in all. Without categories, the issuer
 /// is no longer trusted there. Settings for other projects stay, unless you set it for all.
 /// </summary>
-[Needs(Act.ManageProjects)]
+[Needs(Act.ManageProjects), OnRepeat(Repeat.RunAgain)]
 internal sealed record SetTrustedIssuer(IssuerToTrust Issuer) : Command<IReadOnlyList<Trusted>>
 {
     protected override async Task<IReadOnlyList<Trusted>> RunAsync(Call call)

@@ -11,7 +11,7 @@ namespace Growr.Features.Credentials;
 /// <param name="IsOpen">True to issue this kind from now on, false to stop.</param>
 /// <param name="Price">What a borrower pays the organization for one, in its currency. Leave it out if it is
 /// free.</param>
-[Needs(Act.IssueCredentials)]
+[Needs(Act.IssueCredentials), OnRepeat(Repeat.RunAgain)]
 internal sealed record SetVCOffer(string Category, bool IsOpen, Money? Price = null)
     : Command<IReadOnlyList<OfferedCategory>>
 {

@@ -4,7 +4,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Credentials;
 
 /// <summary>Suspends a credential. It does not count until it is resumed.</summary>
-[Needs(Act.IssueCredentials), ForKeys(ApiRight.IssueCredentials), Essential]
+[Needs(Act.IssueCredentials), ForKeys(ApiRight.IssueCredentials), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record SuspendVC(string Id, StatusReason Reason) : Command<IssuedCredential>
 {
     protected override Task<IssuedCredential> RunAsync(Call call) =>

@@ -12,7 +12,7 @@ namespace Growr.Features.Credentials;
 /// Checks what a borrower showed, or what the node shows with the borrower's consent. This uses up the request. The
 /// signed result names the checks, never the values of claims.
 /// </summary>
-[Needs(Act.VerifyCredentials)]
+[Needs(Act.VerifyCredentials), OnRepeat(Repeat.RunAgain)]
 internal sealed record ValidateVC(VCToValidate Shown) : Command<VerificationResult>
 {
     protected override async Task<VerificationResult> RunAsync(Call call)
