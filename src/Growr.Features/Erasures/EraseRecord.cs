@@ -13,7 +13,7 @@ namespace Growr.Features.Erasures;
 /// owed money, after a loan was written off, and for 30 days after a repayment by bank or mobile money was entered.
 /// Under BASIC, that wait needs `hasSafeguards`.
 /// </summary>
-[Needs(Act.ReadCreditRecord), Essential]
+[Needs(Act.ReadCreditRecord), Essential, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record EraseRecord : Command<bool>
 {
     protected override Task<bool> RunAsync(Call call) =>

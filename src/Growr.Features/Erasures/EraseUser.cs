@@ -16,7 +16,7 @@ namespace Growr.Features.Erasures;
 /// </summary>
 /// <param name="UserId">The person; by default yourself.</param>
 /// <param name="Secret">Your PIN or password, when you erase yourself.</param>
-[Needs(Act.ChangeUsers), Essential]
+[Needs(Act.ChangeUsers), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) : Command<ErasureReceipt>
 {
     protected override async Task<ErasureReceipt> RunAsync(Call call)

@@ -11,7 +11,7 @@ namespace Growr.Features.Erasures;
 /// admins, investors and other operators. All sessions end, and the phone number or e-mail address can be invited
 /// again.
 /// </summary>
-[Needs(Act.ManageUsers), Essential]
+[Needs(Act.ManageUsers), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record RemoveMember(ActorId UserId) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)

@@ -9,7 +9,7 @@ namespace Growr.Features.Erasures;
 /// default your own request.
 /// </summary>
 /// <param name="UserId">The person; by default yourself.</param>
-[Needs(Act.ChangeUsers)]
+[Needs(Act.ChangeUsers), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record WithdrawErasure(ActorId? UserId = null) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)
