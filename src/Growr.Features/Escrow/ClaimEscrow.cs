@@ -9,7 +9,7 @@ namespace Growr.Features.Escrow;
 /// </summary>
 /// <param name="IntentId">ID of the intent.</param>
 /// <param name="FeeRate">In sat/vB; by default the estimate of the Bitcoin node.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record ClaimEscrow(IntentId IntentId, int? FeeRate = null) : Command<IntentView>
 {
     protected override Task<IntentView> RunAsync(Call call)

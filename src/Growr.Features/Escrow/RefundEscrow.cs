@@ -10,7 +10,7 @@ namespace Growr.Features.Escrow;
 /// <param name="IntentId">ID of the intent.</param>
 /// <param name="FeeRate">In sat/vB; by default the estimate of the Bitcoin node.</param>
 /// <param name="IsEarly">True for a refund that does not wait, and needs two signatures.</param>
-[Needs(Act.HandleIntents), Essential]
+[Needs(Act.HandleIntents), Essential, OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record RefundEscrow(IntentId IntentId, int? FeeRate = null, bool IsEarly = false) : Command<IntentView>
 {
     protected override Task<IntentView> RunAsync(Call call)

@@ -9,7 +9,7 @@ namespace Growr.Features.Escrow;
 /// </summary>
 /// <param name="IntentId">ID of the intent.</param>
 /// <param name="Psbt">The signed PSBT, in Base64 or hex.</param>
-[Needs(Act.HandleIntents), Essential]
+[Needs(Act.HandleIntents), Essential, OnRepeat(Repeat.OwnAnswer)]
 internal sealed record SignEscrow(IntentId IntentId, string Psbt) : Command<IntentView>
 {
     protected override Task<IntentView> RunAsync(Call call) => call.Get<EscrowExits>().SignAsync(call, IntentId, Psbt);
