@@ -20,7 +20,7 @@ namespace Growr.Features.Funding;
 /// of your own.</param>
 /// <param name="IsCash">For an erased borrower: true records cash from the office's cash box, such as a refund that a
 /// restore has lost. Confirm it today, with the number of its receipt as the proof.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record AddReturn(
     LoanKey LoanKey, PaymentDirection Direction, Money Amount, DateOnly? ValueDate = null, bool IsOfficeCash = false,
     bool IsCash = false) : Command<PaymentView>

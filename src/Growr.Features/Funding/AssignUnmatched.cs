@@ -5,7 +5,7 @@ using Growr.Features.Payments;
 namespace Growr.Features.Funding;
 
 /// <summary>Assigns unmatched money to a source. It earns from today on.</summary>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), OnRepeat(Repeat.RunAgain)]
 internal sealed record AssignUnmatched(
     ProjectKey ProjectKey, FundingKey FundingKey, string SourceId, IntentId? IntentId = null) : Command<FundingRowView>
 {

@@ -11,7 +11,7 @@ namespace Growr.Features.Funding;
 /// <param name="Key">Key of the project.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
 /// <param name="AcceptLoss">True to close the project although senior capital has not been paid back.</param>
-[Needs(Act.ManageProjects)]
+[Needs(Act.ManageProjects), OnRepeat(Repeat.RunAgain)]
 internal sealed record CloseProject(ProjectKey Key, string Reason, bool AcceptLoss = false) : Command<ProjectShown>
 {
     protected override async Task<ProjectShown> RunAsync(Call call)

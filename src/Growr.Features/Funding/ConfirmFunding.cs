@@ -7,7 +7,7 @@ namespace Growr.Features.Funding;
 /// <summary>Approves an entry that `fund`, `refund` or `revertFunding` has answered with PROPOSED.</summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="FundingKey">The entry: `key` of its row in `proposedFunding`.</param>
-[Needs(Act.HandleFunding), Essential]
+[Needs(Act.HandleFunding), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmFunding(ProjectKey ProjectKey, FundingKey FundingKey) : ApprovingCommand<FundingRowView>
 {
     protected override async Task<FundingRowView> RunAsync(Call call)

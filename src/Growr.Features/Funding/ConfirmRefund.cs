@@ -8,7 +8,7 @@ namespace Growr.Features.Funding;
 /// <summary>Confirms a refund that another admin has entered with `proposeRefund`.</summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="FundingKey">The refund: `key` of its row in `outOfOrderRefunds`.</param>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmRefund(ProjectKey ProjectKey, FundingKey FundingKey) : ApprovingCommand<FundingRowView>
 {
     protected override async Task<FundingRowView> RunAsync(Call call)

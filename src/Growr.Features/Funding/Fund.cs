@@ -10,7 +10,7 @@ namespace Growr.Features.Funding;
 /// Enters money that arrived by bank. What cannot be assigned is kept as UNMATCHED, never refused; what counts gets a
 /// signed receipt. An investor's money that is dated over 35 days back needs `confirmFunding`, except under BASIC.
 /// </summary>
-[Needs(Act.HandleFunding), ForKeys(ApiRight.RecordFunding)]
+[Needs(Act.HandleFunding), ForKeys(ApiRight.RecordFunding), OnRepeat(Repeat.RunAgain)]
 internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Command<FundingRowView>
 {
     protected override Task<FundingRowView> RunAsync(Call call) => PostAsync(call, approved: null);

@@ -12,7 +12,7 @@ namespace Growr.Features.Funding;
 /// <param name="Funding">The money that was paid back.</param>
 /// <param name="Reason">Why it left in this order, up to 500 characters. Every investor who loses by it can read
 /// this, so name nobody.</param>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), OnRepeat(Repeat.RunAgain)]
 internal sealed record ProposeRefund(ProjectKey ProjectKey, OutgoingFunding Funding, string Reason)
     : Command<OutOfOrderRefund>
 {

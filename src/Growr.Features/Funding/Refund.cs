@@ -10,7 +10,7 @@ namespace Growr.Features.Funding;
 /// `intentId` and a `proof`, and `confirmFunding` if it is dated over 35 days back. The organization's own money
 /// is refused while it has a `costDebt` in any project.
 /// </summary>
-[Needs(Act.HandleFunding), Essential]
+[Needs(Act.HandleFunding), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : Command<FundingRowView>
 {
     protected override Task<FundingRowView> RunAsync(Call call) => PostAsync(call, approved: null);

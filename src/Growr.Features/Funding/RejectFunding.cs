@@ -6,7 +6,7 @@ namespace Growr.Features.Funding;
 /// <summary>Drops an entry of capital that waits for approval.</summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="FundingKey">The entry: `key` of its row in `proposedFunding`.</param>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), OnRepeat(Repeat.RunAgain)]
 internal sealed record RejectFunding(ProjectKey ProjectKey, FundingKey FundingKey) : Command<CapitalView>
 {
     protected override async Task<CapitalView> RunAsync(Call call)

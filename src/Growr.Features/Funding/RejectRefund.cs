@@ -6,7 +6,7 @@ namespace Growr.Features.Funding;
 /// <summary>Drops a refund that waits for a second admin.</summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="FundingKey">The refund: `key` of its row in `outOfOrderRefunds`.</param>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), OnRepeat(Repeat.RunAgain)]
 internal sealed record RejectRefund(ProjectKey ProjectKey, FundingKey FundingKey) : Command<CapitalView>
 {
     protected override async Task<CapitalView> RunAsync(Call call)

@@ -16,7 +16,7 @@ namespace Growr.Features.Funding;
 /// <param name="EnteredWrongly">True if the entry was a mistake: the reversal then has its day, and its reference can
 /// be used again. False for money that bounced.</param>
 /// <param name="ValueDate">The day on which the money bounced; by default today.</param>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), OnRepeat(Repeat.RunAgain)]
 internal sealed record RevertFunding(
     ProjectKey ProjectKey, FundingKey FundingKey, string Reason, bool EnteredWrongly = false,
     DateOnly? ValueDate = null) : Command<FundingRowView>

@@ -11,7 +11,7 @@ namespace Growr.Features.Funding;
 /// </summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record WriteOffCostDebt(ProjectKey ProjectKey, string Reason) : Command<CapitalView>
 {
     protected override async Task<CapitalView> RunAsync(Call call)
