@@ -8,7 +8,7 @@ namespace Growr.Features.Help;
 /// Notes that a borrower was called, and takes the request off the list. False if it does not wait for you any more.
 /// </summary>
 /// <param name="Id">ID of the request.</param>
-[Needs(Act.ReadLoans)]
+[Needs(Act.ReadLoans), OnRepeat(Repeat.KeptAnswer)]
 internal sealed record AnswerHelpRequest(string Id) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

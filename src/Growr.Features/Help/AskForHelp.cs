@@ -8,7 +8,7 @@ namespace Growr.Features.Help;
 /// Asks your organization to call you. While a request of the same kind waits, no second one is made. Always true.
 /// </summary>
 /// <param name="Kind">Why you want to be called.</param>
-[Needs(Act.ReadLoans, InSuspension = true)]
+[Needs(Act.ReadLoans, InSuspension = true), OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record AskForHelp(HelpKind Kind) : Command<bool>
 {
     protected override Task<bool> RunAsync(Call call)
