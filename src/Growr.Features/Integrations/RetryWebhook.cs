@@ -4,7 +4,7 @@ namespace Growr.Features.Integrations;
 
 /// <summary>Tries all messages that wait now, without their pauses. A webhook that has stopped goes on.</summary>
 /// <param name="Id">ID of the webhook.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record RetryWebhook(string Id) : Command<Webhook>
 {
     protected override async Task<Webhook> RunAsync(Call call) => await Webhook.OfAsync(

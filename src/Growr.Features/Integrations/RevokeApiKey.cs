@@ -4,7 +4,7 @@ namespace Growr.Features.Integrations;
 
 /// <summary>Ends an API key of your organization at once and for good, whoever has made it.</summary>
 /// <param name="Id">ID of the key.</param>
-[Needs(Act.ManageOrganization), Essential, Undated]
+[Needs(Act.ManageOrganization), Essential, Undated, OnRepeat(Repeat.OwnAnswer)]
 internal sealed record RevokeApiKey(ActorId Id) : Command<ApiKey>
 {
     protected override async Task<ApiKey> RunAsync(Call call)

@@ -7,7 +7,7 @@ namespace Growr.Features.Integrations;
 /// can change without losing any.
 /// </summary>
 /// <param name="Id">ID of the webhook.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record RotateWebhookSecret(string Id) : Command<WebhookSecret>
 {
     protected override async Task<WebhookSecret> RunAsync(Call call)

@@ -8,7 +8,7 @@ namespace Growr.Features.Integrations;
 /// Sends one signed message of the type webhook.test now, and answers what came of it. It is not tried again.
 /// </summary>
 /// <param name="Id">ID of the webhook.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record TestWebhook(string Id) : Command<WebhookTest>
 {
     protected override async Task<WebhookTest> RunAsync(Call call)
