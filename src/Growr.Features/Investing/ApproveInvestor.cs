@@ -5,7 +5,7 @@ using Growr.Features.Accounts.Delivery;
 namespace Growr.Features.Investing;
 
 /// <summary>Approves an investor's request, and invites the investor.</summary>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record ApproveInvestor(IntentId IntentId) : Command<IntentView>
 {
     protected override async Task<IntentView> RunAsync(Call call)

@@ -11,7 +11,7 @@ namespace Growr.Features.Investing;
 /// <param name="IntentId">ID of the intent.</param>
 /// <param name="InvestorAddress">An address on the network of the contract's source, or a bank account.</param>
 /// <param name="Password">Your password.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record ChangeDetails(IntentId IntentId, string InvestorAddress, string? Password = null)
     : Command<IntentView>
 {

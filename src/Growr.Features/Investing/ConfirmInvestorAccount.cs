@@ -10,7 +10,7 @@ namespace Growr.Features.Investing;
 /// </summary>
 /// <param name="IntentId">ID of the intent.</param>
 /// <param name="InvestorAddress">The account that you have checked; CONFLICT if another one waits by now.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmInvestorAccount(IntentId IntentId, string InvestorAddress) : ApprovingCommand<IntentView>
 {
     protected override async Task<IntentView> RunAsync(Call call)

@@ -10,7 +10,7 @@ namespace Growr.Features.Investing;
 /// Signs the contract for the organization, after the investor has signed. Under STRICT, the admin who entered its bank
 /// account or address cannot sign it.
 /// </summary>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record CountersignContract(IntentId IntentId, string ContractHash) : Command<IntentView>
 {
     protected override async Task<IntentView> RunAsync(Call call)

@@ -4,7 +4,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Investing;
 
 /// <summary>Declines the `newAccount` of an intent. Repayments go on to the previous account.</summary>
-[Needs(Act.HandleIntents), Essential]
+[Needs(Act.HandleIntents), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record DeclineInvestorAccount(IntentId IntentId) : Command<IntentView>
 {
     protected override async Task<IntentView> RunAsync(Call call)

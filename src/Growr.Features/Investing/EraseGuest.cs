@@ -7,7 +7,7 @@ namespace Growr.Features.Investing;
 /// messages stay. Refused while the investor has a signed contract or capital in a project.
 /// </summary>
 /// <param name="IntentId">ID of any intent of the investor.</param>
-[Needs(Act.HandleIntents), Essential]
+[Needs(Act.HandleIntents), Essential, OnRepeat(Repeat.OwnAnswer)]
 internal sealed record EraseGuest(IntentId IntentId) : Command<IntentView>
 {
     protected override async Task<IntentView> RunAsync(Call call)

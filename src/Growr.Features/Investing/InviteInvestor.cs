@@ -18,7 +18,7 @@ namespace Growr.Features.Investing;
 /// <param name="Name">Name of an investor who has no account yet.</param>
 /// <param name="Note">Note for the investor, up to 500 characters.</param>
 /// <param name="InvestorDid">The DID that an investor on another node got from `meetLender`.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record InviteInvestor(
     ProjectKey ProjectKey, ActorId? InvestorId = null, string? Email = null, string? Name = null, string? Note = null,
     string? InvestorDid = null) : Command<InvitedInvestor>

@@ -4,7 +4,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Investing;
 
 /// <summary>Rejects an investor. This is possible until the contract is signed.</summary>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record RejectInvestor(IntentId IntentId, string Reason) : Command<IntentView>
 {
     protected override async Task<IntentView> RunAsync(Call call)

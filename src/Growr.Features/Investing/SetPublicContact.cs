@@ -10,7 +10,7 @@ namespace Growr.Features.Investing;
 /// </summary>
 /// <param name="Text">One line of up to 500 characters, such as "Write to invest@example.org". Leave it out to remove
 /// it.</param>
-[Needs(Act.ManageProjects)]
+[Needs(Act.ManageProjects), OnRepeat(Repeat.RunAgain)]
 internal sealed record SetPublicContact(string? Text = null) : Command<string?>
 {
     protected override async Task<string?> RunAsync(Call call)

@@ -12,7 +12,7 @@ namespace Growr.Features.Investing;
 /// </summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="Terms">The days and limits. Whoever sees the project can read them.</param>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), OnRepeat(Repeat.RunAgain)]
 internal sealed record SetSeniorTerms(ProjectKey ProjectKey, SeniorTerms Terms) : Command<ProjectHealth>
 {
     protected override async Task<ProjectHealth> RunAsync(Call call)

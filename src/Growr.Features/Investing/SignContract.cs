@@ -15,7 +15,7 @@ namespace Growr.Features.Investing;
 /// <param name="ContractHash">`hash` of the document that was read: SHA-256 in lower-case hex.</param>
 /// <param name="Password">The password, 12 to 256 characters.</param>
 /// <param name="Signature">A detached JWS over the contract, made with the key that the contract names.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record SignContract(
     IntentId IntentId, string ContractHash, string? Password = null, string? Signature = null) : Command<IntentView>
 {

@@ -12,7 +12,7 @@ namespace Growr.Features.Investing;
 /// <param name="IntentId">ID of the intent.</param>
 /// <param name="Until">The last day of the waiver, at most 90 days from today.</param>
 /// <param name="Password">Your password, if your account has one.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record WaiveBreach(IntentId IntentId, DateOnly Until, string? Password = null) : Command<ProjectHealth>
 {
     protected override async Task<ProjectHealth> RunAsync(Call call)

@@ -4,7 +4,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Investing;
 
 /// <summary>Withdraws from a signed contract, as long as no money has arrived.</summary>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record WithdrawIntent(IntentId IntentId) : Command<IntentView>
 {
     protected override async Task<IntentView> RunAsync(Call call)
