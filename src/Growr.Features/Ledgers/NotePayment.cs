@@ -8,7 +8,7 @@ namespace Growr.Features.Ledgers;
 /// <param name="On">The day on which it left you.</param>
 /// <param name="Reference">The reference of the transfer.</param>
 /// <param name="Replaces">ID of your line that this one corrects.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record NotePayment(
     IntentId IntentId, Money Amount, DateOnly On, string Reference, string? Replaces = null) : Command<InvestorLedger>
 {
