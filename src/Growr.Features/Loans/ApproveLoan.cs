@@ -5,7 +5,7 @@ namespace Growr.Features.Loans;
 
 /// <summary>Approves a loan in status DRAFT. Its money is reserved from then on.</summary>
 /// <param name="Key">Key of the loan.</param>
-[Needs(Act.MoveLoans), ForKeys(ApiRight.DecideLoans)]
+[Needs(Act.MoveLoans), ForKeys(ApiRight.DecideLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ApproveLoan(LoanKey Key) : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call) =>

@@ -7,7 +7,7 @@ namespace Growr.Features.Loans;
 /// <summary>Cancels a loan before it is paid out. With a `misenteredPayout`, that can wait in `proposals`.</summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-[Needs(Act.ApplyForLoans), Essential]
+[Needs(Act.ApplyForLoans), Essential, OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record CancelLoan(LoanKey Key, string Reason) : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)

@@ -12,7 +12,7 @@ namespace Growr.Features.Loans;
 /// <param name="Payment">Key of a repayment that was reversed because it bounced. Cash cannot bounce, and neither can
 /// money that `moveToLoan` has moved.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ChargeBounceFee(LoanKey Key, PaymentKey Payment, string Reason) : Command<LoanView>
 {
     public static bool HasBounced(PaymentView? payment) => payment is

@@ -10,7 +10,7 @@ namespace Growr.Features.Loans;
 /// </summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="Proposal">Number of the proposal that you have read.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : ApprovingCommand<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)

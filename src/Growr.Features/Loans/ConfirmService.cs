@@ -7,7 +7,7 @@ namespace Growr.Features.Loans;
 /// <param name="Key">Key of the loan.</param>
 /// <param name="ServiceKey">The delivery: its key in `services` of the loan.</param>
 /// <param name="Otp">The one-time code that was sent.</param>
-[Needs(Act.CollectCash), Essential]
+[Needs(Act.CollectCash), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmService(LoanKey Key, ServiceKey ServiceKey, string Otp) : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)

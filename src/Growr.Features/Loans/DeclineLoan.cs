@@ -6,7 +6,7 @@ namespace Growr.Features.Loans;
 /// <summary>Declines a loan in status DRAFT.</summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-[Needs(Act.MoveLoans), ForKeys(ApiRight.DecideLoans)]
+[Needs(Act.MoveLoans), ForKeys(ApiRight.DecideLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record DeclineLoan(LoanKey Key, string Reason) : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)

@@ -13,7 +13,7 @@ namespace Growr.Features.Loans;
 /// <param name="FromOn">The first day.</param>
 /// <param name="UntilOn">The first day that counts again.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record PauseDelinquency(LoanKey Key, DateOnly FromOn, DateOnly UntilOn, string Reason)
     : Command<LoanView>
 {

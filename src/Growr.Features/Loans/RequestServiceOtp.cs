@@ -10,7 +10,7 @@ namespace Growr.Features.Loans;
 /// <param name="Service">What was delivered, 1 to 60 characters.</param>
 /// <param name="Quantity">Number of items, at least 1.</param>
 /// <param name="EvidenceHash">SHA-256 of a photo or a delivery note, in lower-case hex.</param>
-[Needs(Act.CollectCash)]
+[Needs(Act.CollectCash), OnRepeat(Repeat.RunAgain)]
 internal sealed record RequestServiceOtp(LoanKey Key, string Service, int Quantity, string? EvidenceHash = null)
     : Command<LoanView>
 {

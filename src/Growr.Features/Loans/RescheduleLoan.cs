@@ -16,7 +16,7 @@ namespace Growr.Features.Loans;
 /// begins. Interest is charged for the actual days.</param>
 /// <param name="DueDay">Day of the month on which instalments are due, 1 to 31. In shorter months it is the last
 /// day.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record RescheduleLoan(
     LoanKey Key, LoanTerms Terms, int Duration, string Reason, DateOnly? FirstDueOn = null, int? DueDay = null)
     : Command<LoanView>

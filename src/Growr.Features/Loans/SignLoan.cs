@@ -11,7 +11,7 @@ namespace Growr.Features.Loans;
 /// <param name="Pin">The PIN, 4 to 6 digits.</param>
 /// <param name="Signature">Instead of the PIN: a detached JWS over the agreement (RFC 7515, appendix F), signed with
 /// the did:key of your own wallet.</param>
-[Needs(Act.ApplyForLoans)]
+[Needs(Act.ApplyForLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record SignLoan(LoanKey Key, string ContractHash, string? Pin = null, string? Signature = null)
     : Command<LoanView>
 {

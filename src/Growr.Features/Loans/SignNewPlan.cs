@@ -12,7 +12,7 @@ namespace Growr.Features.Loans;
 /// <param name="Pin">The PIN, 4 to 6 digits.</param>
 /// <param name="Signature">Instead of the PIN: a detached JWS over the paper (RFC 7515, appendix F), signed with the
 /// did:key of your own wallet.</param>
-[Needs(Act.ApplyForLoans)]
+[Needs(Act.ApplyForLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record SignNewPlan(LoanKey Key, string ContractHash, string? Pin = null, string? Signature = null)
     : Command<LoanView>
 {

@@ -11,7 +11,7 @@ namespace Growr.Features.Loans;
 /// <param name="FromOn">First day of the pause.</param>
 /// <param name="UntilOn">First day after it.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record UndoPause(LoanKey Key, DateOnly FromOn, DateOnly UntilOn, string Reason) : Command<LoanView>
 {
     protected override Task<LoanView> RunAsync(Call call)

@@ -10,7 +10,7 @@ namespace Growr.Features.Loans;
 /// <param name="Key">Key of the loan.</param>
 /// <param name="Waiver">Number of one of the loan's `waivers`.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record UndoWaiver(LoanKey Key, int Waiver, string Reason) : Command<LoanView>
 {
     protected override Task<LoanView> RunAsync(Call call) =>

@@ -9,7 +9,7 @@ namespace Growr.Features.Loans;
 /// </summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record UndoWriteOff(LoanKey Key, string Reason) : Command<LoanView>
 {
     protected override Task<LoanView> RunAsync(Call call) =>

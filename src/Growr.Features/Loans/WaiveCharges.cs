@@ -13,7 +13,7 @@ namespace Growr.Features.Loans;
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
 /// <param name="ValueDate">The day from which it counts; by default the business date of the confirmation. Not in the
 /// future, and not before the loan.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record WaiveCharges(
     LoanKey Key, WaivedCharge Charge, Money Amount, string Reason, DateOnly? ValueDate = null) : Command<LoanView>
 {

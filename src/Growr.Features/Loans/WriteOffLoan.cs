@@ -10,7 +10,7 @@ namespace Growr.Features.Loans;
 /// loan must be in default, and later than its `writeOffAfterDays`.</param>
 /// <param name="ValueDate">The day from which it counts; by default the business date of the confirmation. Later
 /// payments become recoveries. If its month is closed, the loss is posted on the first open day.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record WriteOffLoan(LoanKey Key, string Reason, bool IsEarly = false, DateOnly? ValueDate = null)
     : Command<LoanView>
 {
