@@ -39,8 +39,6 @@ internal sealed record ExportMoment(long LastEvent, long LastAuditEntry)
             take(row);
         return moment;
 
-        long LastEventIn(DbConnection connection) => connection.Rows(
-            $"SELECT COALESCE(MAX(ordering), 0) FROM journal WHERE {tables.OwnerOf()} = @p1",
-            row => row.GetInt64(0), tenant)[0];
+        long LastEventIn(DbConnection connection) => connection.NewestOffsetOf(new TenantId(tenant));
     }
 }

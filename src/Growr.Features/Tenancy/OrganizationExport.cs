@@ -104,18 +104,9 @@ internal sealed class OrganizationExport(
         }
     }
 
-    private List<EventLine> EventsAfter(long offset)
-    {
-        var tables = node.Tenancy.Tables;
-        return tables.Events.Use(connection => connection.Rows(
-            $"""
-            SELECT ordering, persistence_id, sequence_number, manifest, message FROM journal
-            WHERE {tables.OwnerOf()} = @p1 AND ordering > @p2 AND ordering <= @p3 ORDER BY ordering LIMIT {RowsPerRead}
-            """,
-            row => new EventLine(row.GetInt64(0), EntityId.Parse(row.GetString(1)), row.GetInt64(2), row.GetString(3),
-                JsonElement.Parse((byte[])row.GetValue(4))),
-            Tenant.Value, offset, Moment.LastEvent));
-    }
+    private List<EventLine> EventsAfter(long offset) => node.Tenancy.Tables.Events
+        .Use(connection => connection.RawEventsOf(Tenant, offset, Moment.LastEvent, RowsPerRead))
+        .ConvertAll(raw => new EventLine(raw.Offset, raw.Entity, raw.Seq, raw.Manifest, JsonElement.Parse(raw.Json)));
 
     private async IAsyncEnumerable<object> AuditAsync()
     {

@@ -15,15 +15,12 @@ internal sealed record ClusterLengths(ulong DatabaseLength, ulong AgreedLength, 
 {
     public static ClusterLengths Read(DbConnection connection, TenantId tenant, ICoreReader copy)
     {
-        ulong Number(string query, object value) =>
-            (ulong)connection.Rows(query, row => row.GetInt64(0), value).FirstOrDefault();
-        // The journal makes its table when it is first used.
-        var hasJournal = connection.Has("journal");
+        var length = connection.Rows("SELECT length FROM book_commit WHERE core = @p1 ORDER BY number DESC LIMIT 1",
+            row => row.GetInt64(0), copy.Key.Span.ToArray()).FirstOrDefault();
         return new(
-            Number("SELECT length FROM book_commit WHERE core = @p1 ORDER BY number DESC LIMIT 1",
-                copy.Key.Span.ToArray()),
+            (ulong)length,
             MemberCoreStorage.AgreedLengthOf(copy),
-            hasJournal ? Number(NewestEvent, tenant.Value) : 0,
+            (ulong)connection.NewestOffsetOf(tenant),
             (ulong)BookWriter.OffsetOf(copy));
     }
 
@@ -35,7 +32,4 @@ internal sealed record ClusterLengths(ulong DatabaseLength, ulong AgreedLength, 
 
     private static BookFinding Old(string how) =>
         new("databaseOld", null, null, $"the database is an old copy: {how}.");
-
-    private const string NewestEvent =
-        "SELECT ordering FROM journal WHERE split_part(persistence_id, '/', 1) = @p1 ORDER BY ordering DESC LIMIT 1";
 }

@@ -98,7 +98,7 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
             if (now < asked.At || now > clock.GetUtcNow())
                 JoiningRules.RequireClock(now < asked.At ? asked.At : clock.GetUtcNow(), now);
             if (numbered < _newest.Number || fence.IsInDoubt && LacksNewest(connection))
-                throw WentBack(NewestIn(connection).Number);
+                throw WentBack(connection.NewestOffset());
         }
         catch (UserError)
         {
@@ -106,7 +106,7 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
             throw;
         }
         // A crash of the server can take back numbers that no stored event has.
-        var newest = numbered > _newest.Number ? NewestIn(connection) : _newest;
+        var newest = numbered > _newest.Number ? connection.NewestEvent() : _newest;
         if (hasStandby)
             AwaitStandby(connection);
         // Only now: a failover may rightly lose an event that the standby has not confirmed.
@@ -123,9 +123,7 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
 
     // A standby that was promoted has given out numbers ahead, so only the event itself shows what it lacks.
     private bool LacksNewest(NpgsqlConnection connection) =>
-        _newest.Number > 0
-        && connection.Rows("SELECT 1 FROM journal WHERE ordering = @p1", _ => true, _newest.Number) is []
-        && !DeletionRows.Has(connection, _newest.Owner);
+        _newest.Number > 0 && !connection.HasEventAt(_newest.Number) && !DeletionRows.Has(connection, _newest.Owner);
 
     /// <summary>The standby has everything that was committed before a commit that it confirms.</summary>
     private void AwaitStandby(NpgsqlConnection connection)
@@ -143,11 +141,6 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
         }
     }
 
-    private static (long Number, TenantId Owner) NewestIn(NpgsqlConnection connection) =>
-        connection.Has("journal")
-            ? connection.Rows(Newest, row => (row.GetInt64(0), new TenantId(row.GetString(1)))).FirstOrDefault()
-            : default;
-
     private UserError WentBack(long newest) =>
         new(
             $"The database is an old copy: it had event {_newest.Number} a moment ago, and now ends with {newest}. "
@@ -163,9 +156,6 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
             COALESCE(pg_sequence_last_value(pg_get_serial_sequence(to_regclass('journal')::text, 'ordering')), 0),
             current_setting('synchronous_standby_names') <> ''
         """;
-
-    private const string Newest =
-        "SELECT ordering, split_part(persistence_id, '/', 1) FROM journal ORDER BY ordering DESC LIMIT 1";
 
     private static readonly TimeSpan ValidFor = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan BetweenRenewals = TimeSpan.FromSeconds(1);

@@ -32,21 +32,10 @@ internal sealed class MissedNews(Database database, long newest, TimeProvider cl
         return fresh;
     }
 
-    // All other kinds make one row, which shows how far the journal goes.
     private List<(string? Entity, long Offset)> Read(DbConnection connection)
     {
         _hasTable = _hasTable || connection.Has("journal");
-        if (!_hasTable)
-            return [];
-        return connection.Rows(
-            """
-            SELECT CASE WHEN split_part(persistence_id, '/', 2) = ANY (@p2) THEN persistence_id END, max(ordering)
-            FROM journal WHERE ordering > @p1 GROUP BY 1
-            """,
-            row => (row.IsDBNull(0) ? null : row.GetString(0), row.GetInt64(1)),
-            _from,
-            MemberNews.Kinds
-        );
+        return _hasTable ? connection.GrownAfter(_from, MemberNews.Kinds) : [];
     }
 
     // The server ends a transaction whose writer is silent for some seconds.

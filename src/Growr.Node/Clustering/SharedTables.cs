@@ -122,7 +122,7 @@ internal static class SharedTables
         // Restored from a cluster that had no keys of people yet.
         if (File.Exists(Path.Combine(folder, NodeFolder.RestoredName)))
             return;
-        if (connection.Has("journal") && connection.Rows("SELECT 1 FROM journal LIMIT 1", row => 0).Count > 0)
+        if (connection.NewestOffset() > 0)
             throw new UserError(
                 "The database belongs to a node whose organizations and keys are in its data folder. Start the "
                     + "member with that folder first, and then the others."

@@ -12,7 +12,7 @@ namespace Growr.Node.Running;
 /// </summary>
 internal sealed class NodeIssuers(GrowrNode node, Database database)
 {
-    private readonly IssuerJournal _journal = new(database, WireSerializer.In(node.Actors));
+    private readonly JournalTails _journal = new(database, WireSerializer.In(node.Actors), IssuerFacts.Events);
     private readonly ConcurrentDictionary<TenantId, IssuerFacts> _facts = [];
     private readonly ConcurrentDictionary<EntityId, long> _readTo = [];
     private readonly Lock _turn = new();

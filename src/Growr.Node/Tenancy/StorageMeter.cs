@@ -36,12 +36,7 @@ internal sealed class StorageMeter(TenantId tenant, TenantTables tables, IDocume
     {
         if (_offset == 0 && Checkpoints?.Find(Owner) is { } found && found.Read(Part, typeof(long)) is long bytes)
             (_offset, _eventBytes, _storedBytes) = (found.Mark.Offset, bytes, bytes);
-        var events = $"""
-            SELECT COALESCE(SUM(length(message)), 0), COALESCE(MAX(ordering), @p2)
-            FROM journal WHERE {tables.OwnerOf()} = @p1 AND ordering > @p2
-            """;
-        var (added, newest) = tables.Events.Use(connection =>
-            connection.Rows(events, row => (row.GetInt64(0), row.GetInt64(1)), tenant.Value, _offset)[0]);
+        var (added, newest) = tables.Events.Use(connection => connection.SizeAfter(tenant, _offset));
         (_eventBytes, _offset) = (_eventBytes + added, newest);
         if (_eventBytes - _storedBytes > UnstoredBytesMax && Checkpoints is { } store)
             Keep(store);

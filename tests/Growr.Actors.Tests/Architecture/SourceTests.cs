@@ -43,6 +43,17 @@ public sealed class SourceTests
     }
 
     [Fact]
+    public void Only_the_journals_own_folder_has_SQL_for_its_table()
+    {
+        string[] statements = ["FROM journal", "JOIN journal", "INTO journal", "UPDATE journal"];
+        var folders = from path in Repository.Sources("src")
+                      let text = File.ReadAllText(path)
+                      where statements.Any(statement => text.Contains(statement, StringComparison.Ordinal))
+                      select Path.GetRelativePath(Repository.Root, Path.GetDirectoryName(path)!);
+        Assert.Equal([Path.Combine("src", "Growr.Actors", "Common", "Journal")], folders.Distinct());
+    }
+
+    [Fact]
     public void Nothing_is_left_for_later_in_the_sources()
     {
         string[] marks = ["TO" + "DO", "FIX" + "ME", "NotImplemented" + "Exception", "#pragma warning " + "disable", "#reg" + "ion"];

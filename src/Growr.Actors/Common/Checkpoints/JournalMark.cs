@@ -23,9 +23,8 @@ public sealed record JournalMark(long Offset, string Hash)
     private static JournalMark Find(Database journal, string condition, params ReadOnlySpan<object> values)
     {
         using var connection = journal.Open();
-        return !connection.Has("journal") ? Start : connection.Rows(
-            $"SELECT ordering, message FROM journal WHERE {condition}",
-            row => new JournalMark(row.GetInt64(0), Convert.ToHexStringLower(SHA256.HashData((byte[])row.GetValue(1)))),
-            values).SingleOrDefault(Start);
+        return connection.Has("journal") && connection.MessagesWhere(condition, values) is [var found]
+            ? new(found.Offset, Convert.ToHexStringLower(SHA256.HashData(found.Json)))
+            : Start;
     }
 }

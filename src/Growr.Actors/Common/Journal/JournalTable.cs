@@ -35,7 +35,7 @@ public static class JournalTable
     /// <summary>Lets new events follow all that are in the table, and all offsets that were given out before.</summary>
     public static void Finish(DbConnection connection, long offsetsUsed)
     {
-        var last = Math.Max(offsetsUsed, connection.Scalar("SELECT MAX(ordering) FROM journal") as long? ?? 0);
+        var last = Math.Max(offsetsUsed, connection.NewestOffset());
         if (last == 0) return;
         connection.Run(connection is SqliteConnection
             ? "DELETE FROM sqlite_sequence; INSERT INTO sqlite_sequence VALUES ('journal', @p1)"

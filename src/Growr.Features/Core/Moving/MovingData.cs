@@ -85,8 +85,7 @@ internal sealed class MovingData(NodeFeatures features, KeyStore secret, PersonK
 
     /// <summary>Streams the stored JSON of all its events.</summary>
     public IEnumerable<string> EventTexts() => Pages(
-        after => journal.Rows($"SELECT ordering, message FROM journal WHERE {Next("true")}",
-            row => (Offset: row.GetInt64(0), Json: (byte[])row.GetValue(1)), Tenant.Value, after),
+        after => journal.MessagesWhere(Next("true"), Tenant.Value, after),
         stored => stored.Offset).Select(stored => Encoding.UTF8.GetString(stored.Json));
 
     private static string IsOfKind(string kind) => $"persistence_id LIKE '%/{kind}/%'";

@@ -102,12 +102,9 @@ internal static class CopyClashes
 
     /// <summary>Public pages and investors find a project by its key alone.</summary>
     private static IEnumerable<string> OfProjects(StagedCopy copy, List<Organization> others, DbConnection journal) =>
-        from project in copy.Journal.Rows("SELECT DISTINCT persistence_id FROM journal WHERE persistence_id GLOB @p1",
-            row => EntityId.Parse(row.GetString(0)), $"{copy.Tenant}/{EntityKinds.Projects}/*")
-        let same = others.Select(other => $"{project with { Tenant = other.Id }}")
-        where journal.Has(RowBatch.Events)
-            && journal.Rows($"SELECT 1 FROM journal WHERE persistence_id IN ({ListOf(same)}) LIMIT 1", _ => true)
-                is not []
+        from project in copy.Journal.EntitiesOf(copy.Tenant, EntityKinds.Projects)
+        let same = others.ConvertAll(other => project with { Tenant = other.Id })
+        where journal.Has(RowBatch.Events) && journal.Existing(same) is not []
         select $"Another organization has a project with the key {project.Key}.";
 
     /// <summary>Values that are unique on a node, and rows that name a person of another organization.</summary>

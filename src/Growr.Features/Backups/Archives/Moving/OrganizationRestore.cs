@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 using Growr.Node.Documents;
@@ -137,7 +136,8 @@ internal sealed class OrganizationRestore(
         foreach (var batch in progress.UntilStopped(copy.EventsAfter(offsetsUsed))) events.Add(batch);
         foreach (var batch in progress.UntilStopped(copy.Rows())) accounts.Add(batch);
         JournalTable.Finish(events.Connection, offsetsUsed);
-        KeepDate(events.Connection, accepted);
+        // The node takes its accepted date from the newest row, and an old copy must not put that date in doubt.
+        events.Connection.SetNewestInstant(accepted);
     }
 
     private void Commit(Dictionary<Database, TableLoader> loaders)
@@ -154,10 +154,6 @@ internal sealed class OrganizationRestore(
         arrival.RemoveFiles(host);
         copy.GiveKeysTo(host.PersonKeys);
     }
-
-    // The node takes its accepted date from the newest row, and an old copy must not put that date in doubt.
-    private static void KeepDate(DbConnection journal, DateTimeOffset accepted) => journal.Run(
-        "UPDATE journal SET created = @p1 WHERE ordering = (SELECT MAX(ordering) FROM journal)", accepted.UtcTicks);
 
     private void Keep(string hash, byte[] file) =>
         host.Documents.Restore(copy.Tenant, hash, DocumentStore.Parse(file, hash));

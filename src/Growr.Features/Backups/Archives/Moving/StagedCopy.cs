@@ -83,7 +83,7 @@ internal sealed class StagedCopy : IDisposable
             using var secret = hostKeys.OpenSecret();
             var custody = new PersonKeyFiles(secret, hostKeys);
             GiveKeysTo(custody);
-            var events = (long)Journal.Scalar("SELECT COALESCE(MAX(ordering), 0) FROM journal")!;
+            var events = Journal.NewestOffset();
             var travelling = _features.TravellingTables().Select(table => table.Name).ToHashSet();
             foreach (var step in _features.All<RestoreStep>().Where(step => travelling.Contains(step.Table)))
                 step.Prepare(Tables, events);

@@ -62,7 +62,7 @@ internal sealed class NodeSnapshot : IDisposable
     /// <exception cref="UserError">The database is not this node's.</exception>
     public BackupNote Take(BackupNote note)
     {
-        var events = Number(RowBatch.Events, $"SELECT COALESCE(MAX(ordering), 0) FROM journal WHERE {IsOwn}");
+        var events = Number(RowBatch.Events, JournalQueries.NewestOffsetQuery(IsOwn));
         if (!_events.IsFile) RequireOwnDatabase(note.Node);
         _ = Accounts.Tables;
         return note with

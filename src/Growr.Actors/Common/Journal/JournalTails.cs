@@ -1,11 +1,10 @@
 using System.Data.Common;
 using System.Text.Json;
-using Growr.Actors.Common;
 
-namespace Growr.Node.Running;
+namespace Growr.Actors.Common;
 
-/// <summary>Reads the events behind <see cref="IssuerFacts"/>: one statement for any number of entities.</summary>
-internal sealed class IssuerJournal(Database database, WireSerializer wire)
+/// <summary>Reads the new events of some types: one statement for any number of entities.</summary>
+public sealed class JournalTails(Database database, WireSerializer wire, Type[] types)
 {
     private volatile bool _hasTable;
 
@@ -22,7 +21,7 @@ internal sealed class IssuerJournal(Database database, WireSerializer wire)
         // The journal makes its table when it is first used.
         if (!_hasTable && !(_hasTable = connection.Has("journal")))
             return [];
-        var manifests = string.Join(", ", IssuerFacts.Events.Select(type => $"'{wire.Types.Of(type).Manifest}'"));
+        var manifests = string.Join(", ", types.Select(type => $"'{wire.Types.Of(type).Manifest}'"));
         return connection.Rows<(EntityId, long, object?)>(
             $"""
             WITH known (id, seq) AS ({KnownQuery})
