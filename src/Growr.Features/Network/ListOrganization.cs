@@ -8,7 +8,7 @@ namespace Growr.Features.Network;
 /// Makes your organization known to the other nodes of the network, with its name, country and public books, and gives
 /// its DID. The first public project does the same. It cannot be taken back.
 /// </summary>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record ListOrganization : Command<string>
 {
     protected override async Task<string> RunAsync(Call call)

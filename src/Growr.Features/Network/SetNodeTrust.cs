@@ -11,7 +11,7 @@ namespace Growr.Features.Network;
 /// </summary>
 /// <param name="Did">The node's DID, as `growr network id` prints it there.</param>
 /// <param name="Trust">TRUSTED, BLOCKED, or UNKNOWN to take either back.</param>
-[Needs(Act.ManageNode), Essential]
+[Needs(Act.ManageNode), Essential, OnRepeat(Repeat.OwnAnswer)]
 internal sealed record SetNodeTrust(string Did, NodeTrust Trust) : Command<NetworkNode>
 {
     protected override async Task<NetworkNode> RunAsync(Call call)

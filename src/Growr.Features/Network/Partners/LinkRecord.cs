@@ -11,7 +11,7 @@ namespace Growr.Features.Network.Partners;
 /// </summary>
 /// <param name="OrganizationDid">DID of one of the `partners`.</param>
 /// <param name="Code">The code that `shareRecord` gave you there.</param>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record LinkRecord(string OrganizationDid, string Code) : Command<Keeper>
 {
     protected override async Task<Keeper> RunAsync(Call call)

@@ -6,7 +6,7 @@ namespace Growr.Features.Network.Partners;
 /// Stops answering and asking a partner, and ends the trust that `setPartner` gave its credentials. Always true.
 /// </summary>
 /// <param name="OrganizationDid">DID of the partner.</param>
-[Needs(Act.ManageOrganization), Essential]
+[Needs(Act.ManageOrganization), Essential, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record RemovePartner(string OrganizationDid) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

@@ -14,7 +14,7 @@ namespace Growr.Features.Network.Partners;
 /// <param name="OrganizationDid">DID of one of the `partners`.</param>
 /// <param name="Categories">Kinds of credentials that it may see, such as credit-history.</param>
 /// <param name="Pin">Your PIN.</param>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), OnRepeat(Repeat.RunAgain)]
 internal sealed record ShareRecord(string OrganizationDid, ImmutableArray<string> Categories, string Pin)
     : Command<SharedRecord>
 {

@@ -12,7 +12,7 @@ namespace Growr.Features.Network.Remote;
 /// </summary>
 /// <param name="Id">ID of the remote intent.</param>
 /// <param name="Amount">A part of it; by default all that its contract leaves to pay.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record AnnounceRemoteFunding(string Id, Money? Amount = null) : Command<RemoteIntentView>
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)

@@ -16,7 +16,7 @@ namespace Growr.Features.Network.Remote;
 /// <param name="Password">Your password.</param>
 /// <param name="InvestorAddress">The new bank account or address; by default it stays.</param>
 /// <param name="Contact">How the lender can reach you, up to 500 characters; by default it stays.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record ChangeRemoteDetails(
     string Id, string Password, string? InvestorAddress = null, string? Contact = null)
     : ApprovingCommand<RemoteIntentView>

@@ -13,7 +13,7 @@ namespace Growr.Features.Network.Remote;
 /// <param name="Charges">What banks have taken.</param>
 /// <param name="Reference">The reference of the transfer; by default that of the entry.</param>
 /// <param name="Replaces">ID of your line that this one corrects.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmRemoteRefund(
     string Id, Money Amount, DateOnly On, FundingKey? FundingKey = null, Money? Tax = null, Money? Charges = null,
     string? Reference = null, string? Replaces = null) : Command<RemoteIntentView>

@@ -8,7 +8,7 @@ namespace Growr.Features.Network.Remote;
 /// <param name="FundingKey">The lender's entry.</param>
 /// <param name="Reason">What is wrong, up to 500 characters. The lender reads it.</param>
 /// <param name="Replaces">ID of your line that this one corrects.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record DisputeRemoteEntry(
     string Id, FundingKey FundingKey, string Reason, string? Replaces = null) : Command<RemoteIntentView>
 {

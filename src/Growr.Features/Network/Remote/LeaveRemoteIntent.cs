@@ -9,7 +9,7 @@ namespace Growr.Features.Network.Remote;
 /// </summary>
 /// <param name="Id">ID of the remote intent.</param>
 /// <param name="Reason">Why, up to 500 characters. The lender gets it only if you have not signed.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record LeaveRemoteIntent(string Id, string Reason) : Command<RemoteIntentView>
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)

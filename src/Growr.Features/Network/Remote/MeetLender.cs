@@ -8,7 +8,7 @@ namespace Growr.Features.Network.Remote;
 /// not public. This node asks the lender for invitations from now on, and lists them in `remoteIntents`.
 /// </summary>
 /// <param name="OrganizationDid">DID of the lender.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record MeetLender(string OrganizationDid) : Command<string>
 {
     protected override async Task<string> RunAsync(Call call)

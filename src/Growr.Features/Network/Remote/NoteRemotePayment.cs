@@ -12,7 +12,7 @@ namespace Growr.Features.Network.Remote;
 /// <param name="On">The day on which it left you.</param>
 /// <param name="Reference">The reference of the transfer.</param>
 /// <param name="Replaces">ID of your line that this one corrects.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record NoteRemotePayment(
     string Id, Money Amount, DateOnly On, string Reference, string? Replaces = null) : Command<RemoteIntentView>
 {

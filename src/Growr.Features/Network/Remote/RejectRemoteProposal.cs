@@ -5,7 +5,7 @@ namespace Growr.Features.Network.Remote;
 
 /// <summary>Ends the `proposal` of an investment, which then needs two admins again. Each admin can do it.</summary>
 /// <param name="Id">ID of the remote intent.</param>
-[Needs(Act.HandleIntents), Essential]
+[Needs(Act.HandleIntents), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record RejectRemoteProposal(string Id) : Command<RemoteIntentView>
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)

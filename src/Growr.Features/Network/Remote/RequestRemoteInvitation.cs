@@ -12,7 +12,7 @@ namespace Growr.Features.Network.Remote;
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="Message">Message to the organization, up to 500 characters.</param>
 /// <param name="Amount">The amount that you have in mind. It is not binding.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record RequestRemoteInvitation(
     string OrganizationDid, ProjectKey ProjectKey, string Message, Money? Amount = null) : Command<RemoteIntentView>
 {

@@ -21,7 +21,7 @@ namespace Growr.Features.Network.Remote;
 /// By default, only one that DIFFERS is a CONFLICT.</param>
 /// <param name="WaitsForBackup">True signs nothing while `remoteKeyBackup` is awaited: the answer is ILLEGAL_STATE, and
 /// a backup begins.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record SignRemoteContract(
     string Id, string ContractHash, string Password, string? InvestorAddress = null, bool? AcceptsWording = null,
     bool? WaitsForBackup = null)

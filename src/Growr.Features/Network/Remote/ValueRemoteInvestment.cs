@@ -12,7 +12,7 @@ namespace Growr.Features.Network.Remote;
 /// <param name="On">The day at whose end it has this value.</param>
 /// <param name="Reason">Why, up to 500 characters.</param>
 /// <param name="Replaces">ID of your line that this one corrects.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record ValueRemoteInvestment(
     string Id, Money Amount, DateOnly On, string Reason, string? Replaces = null) : Command<RemoteIntentView>
 {

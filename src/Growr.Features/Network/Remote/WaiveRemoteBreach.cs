@@ -14,7 +14,7 @@ namespace Growr.Features.Network.Remote;
 /// <param name="Id">ID of the remote intent.</param>
 /// <param name="Until">The last day of the waiver, at most 90 days from today.</param>
 /// <param name="Password">Your password.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record WaiveRemoteBreach(string Id, DateOnly Until, string Password)
     : ApprovingCommand<RemoteIntentView>
 {

@@ -9,7 +9,7 @@ namespace Growr.Features.Network.Watching;
 /// </summary>
 /// <param name="OrganizationDid">DID of the organization.</param>
 /// <param name="NodeDid">DID of its new node, which this node must watch.</param>
-[Needs(Act.ManageNode)]
+[Needs(Act.ManageNode), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record AcceptNewHost(string OrganizationDid, string NodeDid) : Command<NetworkOrganization>
 {
     protected override async Task<NetworkOrganization> RunAsync(Call call)

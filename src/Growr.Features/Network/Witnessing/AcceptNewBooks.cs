@@ -8,7 +8,7 @@ namespace Growr.Features.Network.Witnessing;
 /// </summary>
 /// <param name="OrganizationDid">DID of the organization.</param>
 /// <param name="Reason">Why you believe that it was an accident. It is kept with the proofs, for operators.</param>
-[Needs(Act.ManageNode)]
+[Needs(Act.ManageNode), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record AcceptNewBooks(string OrganizationDid, string Reason) : Command<WitnessingStatus>
 {
     // No signature can tell an accident from fraud, so each operator decides alone. The decision covers all books that
