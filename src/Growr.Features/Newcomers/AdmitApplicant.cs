@@ -5,7 +5,7 @@ namespace Growr.Features.Newcomers;
 
 /// <summary>Invites a person who has asked to join as a borrower. It answers as `addMember` does.</summary>
 /// <param name="Id">ID of a request with a phone number, from `joinRequests`.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record AdmitApplicant(string Id) : Command<Invited>
 {
     protected override Task<Invited> RunAsync(Call call) => call.Get<JoinRequests>().AdmitAsync(

@@ -5,7 +5,7 @@ namespace Growr.Features.Newcomers;
 
 /// <summary>Invites a person who has asked to invest. It answers as `inviteInvestor` does.</summary>
 /// <param name="Id">ID of a request with an e-mail address, from `joinRequests`.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record AdmitInvestor(string Id) : Command<InvitedInvestor>
 {
     protected override Task<InvitedInvestor> RunAsync(Call call) => call.Get<JoinRequests>().AdmitAsync(

@@ -10,7 +10,7 @@ namespace Growr.Features.Newcomers;
 /// other.</param>
 /// <param name="Name">Your name, 1 to 120 characters.</param>
 /// <param name="Email">Your e-mail address.</param>
-[Anyone]
+[Anyone, OnRepeat(Repeat.KeptAnswer)]
 internal sealed record AskToInvest(ProjectKey ProjectKey, string Name, string Email) : Command<bool>, IAnonymous
 {
     protected override Task<bool> RunAsync(Call call)

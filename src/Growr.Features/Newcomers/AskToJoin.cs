@@ -10,7 +10,7 @@ namespace Growr.Features.Newcomers;
 /// <param name="ProjectKey">Key of a project that is open to newcomers; NOT_FOUND for any other.</param>
 /// <param name="Name">Your name, 1 to 120 characters.</param>
 /// <param name="Phone">Your mobile number: with + and the country code, or as dialled in the lender's country.</param>
-[Anyone]
+[Anyone, OnRepeat(Repeat.KeptAnswer)]
 internal sealed record AskToJoin(ProjectKey ProjectKey, string Name, string Phone) : Command<bool>, IAnonymous
 {
     protected override Task<bool> RunAsync(Call call)
