@@ -14,7 +14,7 @@ namespace Growr.Features.Nostr;
 /// <param name="Text">The post, up to 2,000 characters.</param>
 /// <param name="NamesNobody">True to confirm that single words which are also names of members mean no member. Two
 /// parts of one member's name are refused in any case.</param>
-[Needs(Act.ManageProjects), Costly]
+[Needs(Act.ManageProjects), Costly, OnRepeat(Repeat.RunAgain)]
 internal sealed record CreatePost(ProjectKey ProjectKey, string Text, bool NamesNobody = false) : Command<NostrPost>
 {
     protected override Task<NostrPost> RunAsync(Call call) => call.SignAsync(ProjectKey, async project =>

@@ -9,7 +9,7 @@ namespace Growr.Features.Nostr;
 /// </summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="NamesNobody">True to confirm that single words which are also names of members mean no member.</param>
-[Needs(Act.ManageProjects), Costly]
+[Needs(Act.ManageProjects), Costly, OnRepeat(Repeat.OwnAnswer)]
 internal sealed record CreateProfile(ProjectKey ProjectKey, bool NamesNobody = false) : Command<NostrProfile>
 {
     protected override Task<NostrProfile> RunAsync(Call call) => call.SignAsync(ProjectKey, async project =>
