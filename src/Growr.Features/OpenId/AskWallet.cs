@@ -9,7 +9,7 @@ namespace Growr.Features.OpenId;
 /// Asks your own wallet (OpenID4VP) for what a loan of a project needs. Returns a link for the wallet, which can answer
 /// once, within ten minutes.
 /// </summary>
-[Needs(Act.ApplyForLoans)]
+[Needs(Act.ApplyForLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record AskWallet(ProjectKey ProjectKey, LoanWish Loan) : Command<WalletLink>
 {
     protected override async Task<WalletLink> RunAsync(Call call)

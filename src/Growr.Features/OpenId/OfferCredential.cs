@@ -12,7 +12,7 @@ namespace Growr.Features.OpenId;
 /// Offers a credential to a borrower's own wallet (OpenID4VCI). Returns a link for the wallet. The borrower also needs
 /// a code, which the node sends by text message if it can.
 /// </summary>
-[Needs(Act.IssueCredentials)]
+[Needs(Act.IssueCredentials), OnRepeat(Repeat.RunAgain)]
 internal sealed record OfferCredential(NewCredential Credential) : Command<CredentialOfferView>
 {
     protected override async Task<CredentialOfferView> RunAsync(Call call)
