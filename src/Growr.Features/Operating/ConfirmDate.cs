@@ -7,7 +7,7 @@ namespace Growr.Features.Operating;
 /// organizations, for good. The operator and admins can do this, except those of a sandbox.
 /// </summary>
 /// <param name="Today">Today's date where you are. It must agree with the node's clock.</param>
-[Needs(Act.ManageUsers), Essential, Undated]
+[Needs(Act.ManageUsers), Essential, Undated, OnRepeat(Repeat.KeptAnswer)]
 internal sealed record ConfirmDate(DateOnly Today) : Command<bool>
 {
     public static bool IsFor(Role role, bool isInSandbox) =>

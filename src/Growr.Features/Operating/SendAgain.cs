@@ -5,7 +5,7 @@ namespace Growr.Features.Operating;
 
 /// <summary>Tries a message of `outbox` now, instead of after its pause. False if it does not wait any more.</summary>
 /// <param name="Id">ID of the message.</param>
-[Needs(Act.ManageNode)]
+[Needs(Act.ManageNode), OnRepeat(Repeat.KeptAnswer)]
 internal sealed record SendAgain(string Id) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

@@ -9,7 +9,7 @@ namespace Growr.Features.Operating;
 /// accepted there. Otherwise RAIL_UNAVAILABLE gives the reason.
 /// </summary>
 /// <param name="Contact">An e-mail address, or a phone number with its country code.</param>
-[Needs(Act.ManageNode), Undated]
+[Needs(Act.ManageNode), Undated, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record SendTestMessage(string Contact) : Command<bool>
 {
     private static readonly LockPolicy Hourly =

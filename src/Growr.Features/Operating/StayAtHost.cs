@@ -8,7 +8,7 @@ namespace Growr.Features.Operating;
 /// second admin must send the same command, or use `confirmProposal`. False while that is still to come.
 /// </summary>
 /// <param name="Host">As `laterHosts` names it.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record StayAtHost(string Host) : ApprovingCommand<bool>
 {
     protected override async Task<bool> RunAsync(Call call)
