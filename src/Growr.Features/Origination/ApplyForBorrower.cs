@@ -16,7 +16,7 @@ namespace Growr.Features.Origination;
 /// Other ways are open only to borrowers who apply themselves.</param>
 /// <param name="IsTopUp">True if its payout is to settle a running loan, whose place it then takes.</param>
 /// <param name="Settles">For a top-up: the loan that it settles; by default the smallest one that it can.</param>
-[Needs(Act.ApplyForLoans)]
+[Needs(Act.ApplyForLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ApplyForBorrower(
     ActorId BorrowerId, [property: Id] string Key, string Otp, PayoutTo? PayoutTo = null, bool IsTopUp = false,
     LoanKey? Settles = null) : Command<LoanView>

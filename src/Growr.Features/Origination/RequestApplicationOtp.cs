@@ -11,7 +11,7 @@ namespace Growr.Features.Origination;
 /// Asks a borrower whether you may apply for a loan in their name. The borrower gets a code by text message, and sees
 /// it under `myCodes`.
 /// </summary>
-[Needs(Act.ApplyForLoans)]
+[Needs(Act.ApplyForLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record RequestApplicationOtp(ActorId BorrowerId, ProjectKey ProjectKey, LoanWish Loan)
     : Command<BorrowerAsked>
 {
