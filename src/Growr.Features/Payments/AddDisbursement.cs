@@ -16,7 +16,7 @@ namespace Growr.Features.Payments;
 /// counts as rescheduled. For a loan with `isTopUp`, the default is the named or the only running loan.</param>
 /// <param name="WasNeverPaid">For a loan with a `misenteredPayout`: true states that the borrower never got that money.
 /// Otherwise this payout only records it again, and `sendPayout` is refused.</param>
-[Needs(Act.MoveLoans), ForKeys(ApiRight.RecordPayouts)]
+[Needs(Act.MoveLoans), ForKeys(ApiRight.RecordPayouts), OnRepeat(Repeat.RunAgain)]
 internal sealed record AddDisbursement(
     LoanKey LoanKey, DateOnly? ValueDate = null, LoanKey? Settles = null, bool WasNeverPaid = false)
     : Command<PaymentView>

@@ -7,7 +7,7 @@ namespace Growr.Features.Payments;
 /// <summary>Confirms or denies that you have handed over the cash that an admin has entered as received.</summary>
 /// <param name="Id">ID of the proposal, from `cashEntries`.</param>
 /// <param name="IsCorrect">False rejects the handover, and the cash stays yours to answer for.</param>
-[Needs(Act.CollectCash), Essential]
+[Needs(Act.CollectCash), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record AnswerHandover(string Id, bool IsCorrect) : Command<CashEntry>
 {
     protected override async Task<CashEntry> RunAsync(Call call)

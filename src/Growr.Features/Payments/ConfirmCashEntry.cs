@@ -6,7 +6,7 @@ namespace Growr.Features.Payments;
 
 /// <summary>Approves another admin's manual entry, reversal, handover, or back-dated deposit or withdrawal.</summary>
 /// <param name="Id">ID of the proposal.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmCashEntry(string Id) : ApprovingCommand<CashEntry>
 {
     protected override async Task<CashEntry> RunAsync(Call call)

@@ -9,7 +9,7 @@ namespace Growr.Features.Payments;
 /// </summary>
 /// <param name="AgentId">The person whose cash it was.</param>
 /// <param name="Reference">The bank's reference for the deposit.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmDeposit(ActorId AgentId, string Reference) : Command<CashEntry>
 {
     protected override async Task<CashEntry> RunAsync(Call call)

@@ -18,7 +18,7 @@ namespace Growr.Features.Payments;
 /// parts share one proof, rail and day, and together cannot exceed this.</param>
 /// <param name="ReusesReference">True if other money by bank rightly has this reference, such as a cheque number. The
 /// same amount on the same day is still refused.</param>
-[Needs(Act.CollectCash), Essential]
+[Needs(Act.CollectCash), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmDisbursement(
     PaymentKey Key, string? Code = null, string? Proof = null, DateOnly? ValueDate = null, Money? TransferTotal = null,
     bool ReusesReference = false) : ApprovingCommand<PaymentView>

@@ -9,7 +9,7 @@ namespace Growr.Features.Payments;
 /// <param name="ValueDate">The day of the deposit; by default the business date. Not in the future.</param>
 /// <param name="ReusesReference">True if other money by bank rightly has this reference. It needs `valueDate`. The same
 /// amount on the same day is still refused.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record DepositOfficeCash(
     Money Amount, string Reference, DateOnly? ValueDate = null, bool ReusesReference = false) : Command<OfficeCash>
 {

@@ -16,7 +16,7 @@ namespace Growr.Features.Payments;
 /// <param name="FromLoanKey">Key of the loan whose `creditBalance` is moved.</param>
 /// <param name="ValueDate">Only for held money: the day from which it counts. By default it is the day on which the
 /// money came, or on which the loan began if that is later. An overpayment counts from the business date.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record MoveToLoan(
     LoanKey LoanKey, Money Amount, string? HeldKey = null, LoanKey? FromLoanKey = null, DateOnly? ValueDate = null)
     : Command<PaymentView>

@@ -20,7 +20,7 @@ namespace Growr.Features.Payments;
 /// <param name="HeldKey">Only for HELD_PAYOUT: key of the entry in `heldMoney` whose money has left.</param>
 /// <param name="ReusesReference">Only for TRANSFER and HELD: true if other money by bank rightly has this reference.
 /// The same amount on the same day is still refused.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ProposeManualEntry(
     CashEntryKind Kind, PaymentRail Account, Money Amount, string Reference, DateOnly ValueDate, PaymentRail? To = null,
     ActorId? HolderId = null, HeldFor? HeldFor = null, string? HeldKey = null, bool ReusesReference = false)

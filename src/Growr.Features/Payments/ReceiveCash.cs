@@ -12,7 +12,7 @@ namespace Growr.Features.Payments;
 /// </summary>
 /// <param name="AgentId">The person whose cash it was, also one who has left.</param>
 /// <param name="Amount">The amount, more than zero and at most what they hold.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ReceiveCash(ActorId AgentId, Money Amount) : ApprovingCommand<CashFloatOf>
 {
     protected override async Task<CashFloatOf> RunAsync(Call call)

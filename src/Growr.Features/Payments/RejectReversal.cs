@@ -7,7 +7,7 @@ namespace Growr.Features.Payments;
 /// <summary>Rejects or withdraws the request to take a payment back. The payment goes on counting.</summary>
 /// <param name="Key">Key of the payment.</param>
 /// <param name="RequestId">`id` of the request that you have read; CONFLICT if it is no longer open.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record RejectReversal(PaymentKey Key, string? RequestId = null) : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)

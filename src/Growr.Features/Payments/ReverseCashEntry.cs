@@ -9,7 +9,7 @@ namespace Growr.Features.Payments;
 /// </summary>
 /// <param name="Key">Key of the entry in `cashEntries`.</param>
 /// <param name="Reason">The reason in words, up to 500 characters. It is kept for good, so name no borrower.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ReverseCashEntry(string Key, string Reason) : Command<CashEntry>
 {
     protected override async Task<CashEntry> RunAsync(Call call)

@@ -17,7 +17,7 @@ namespace Growr.Features.Payments;
 /// <param name="ValueDate">The day on which money that bounced went back. By default it is the business date, but the
 /// payment's own day for cash, and for money that a provider or wallet has reported.</param>
 /// <param name="RequestId">`id` of the request that you have read; CONFLICT if it is no longer open.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ReversePayment(
     PaymentKey Key, string Reason, bool? EnteredWrongly = null, DateOnly? ValueDate = null, string? RequestId = null)
     : ApprovingCommand<ReversalView>

@@ -8,7 +8,7 @@ namespace Growr.Features.Payments;
 /// the person who requested the code, and admins, can do this.
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
-[ForRepaying, Essential, Undated]
+[ForRepaying, Essential, Undated, OnRepeat(Repeat.RunAgain)]
 internal sealed record WithdrawPaymentCode(PaymentKey Key) : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
