@@ -5,7 +5,7 @@ namespace Growr.Features.Projects;
 
 /// <summary>Activates a project, which gives loans from then on.</summary>
 /// <param name="Key">Key of the project.</param>
-[Needs(Act.ManageProjects)]
+[Needs(Act.ManageProjects), OnRepeat(Repeat.RunAgain)]
 internal sealed record ActivateProject(ProjectKey Key) : Command<ProjectShown>
 {
     protected override async Task<ProjectShown> RunAsync(Call call)

@@ -5,7 +5,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Projects;
 
 /// <summary>Creates a project in status DRAFT.</summary>
-[Needs(Act.ManageProjects)]
+[Needs(Act.ManageProjects), OnRepeat(Repeat.RunAgain)]
 internal sealed record CreateProject(ProjectOffer Offer) : Command<ProjectShown>
 {
     protected override Task<ProjectShown> RunAsync(Call call)

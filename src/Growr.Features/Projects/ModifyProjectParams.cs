@@ -11,7 +11,7 @@ namespace Growr.Features.Projects;
 /// <param name="Changes">Changes to a project's conditions. Fields that you leave out stay the same. Once the project
 /// was activated, only `amount`, `endDate` and `eligibilityCriteria` can change.</param>
 /// <param name="ExpectedVersion">`version` of the record when you read it. CONFLICT if it has changed since.</param>
-[Needs(Act.ManageProjects)]
+[Needs(Act.ManageProjects), OnRepeat(Repeat.RunAgain)]
 internal sealed record ModifyProjectParams(ProjectKey Key, ProjectParams Changes, int? ExpectedVersion = null)
     : Command<ProjectShown>
 {

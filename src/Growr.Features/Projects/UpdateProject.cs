@@ -6,7 +6,7 @@ namespace Growr.Features.Projects;
 /// <summary>Changes the texts and pictures of a project. What you leave out stays as it is.</summary>
 /// <param name="Key">Key of the project.</param>
 /// <param name="Changes">Changes to the texts and pictures of a project. What you leave out stays as it is.</param>
-[Needs(Act.ManageProjects)]
+[Needs(Act.ManageProjects), OnRepeat(Repeat.RunAgain)]
 internal sealed record UpdateProject(ProjectKey Key, ProjectTexts Changes) : Command<ProjectShown>
 {
     protected override Task<ProjectShown> RunAsync(Call call)
