@@ -18,7 +18,7 @@ namespace Growr.Features.Rails;
 /// <param name="Prompt">True to ask the borrower on their phone. Providers without a paybill always do.</param>
 /// <param name="Provider">One of `paymentWays` or `walletWays`; by default the first that can do it.</param>
 /// <param name="Token">For a rail with several tokens; by default its first.</param>
-[ForRepaying, Essential]
+[ForRepaying, Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record AnnouncePayment(
     LoanKey LoanKey, Money Amount, bool Prompt = false, string? Provider = null, string? Token = null)
     : Command<AnnouncedPayment>

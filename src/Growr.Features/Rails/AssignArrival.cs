@@ -20,7 +20,7 @@ namespace Growr.Features.Rails;
 /// <param name="ProjectKey">The project of that source; by default the one that the money was sent to.</param>
 /// <param name="IsGift">True if capital for a source is a donation.</param>
 /// <param name="IsSeparate">True if an entry by hand that looks like this money is another payment.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record AssignArrival(
     [property: Id] string Key, LoanKey? LoanKey = null, DateOnly? ValueDate = null, IntentId? IntentId = null,
     string? SourceId = null, ProjectKey? ProjectKey = null, bool IsGift = false, bool IsSeparate = false)

@@ -8,7 +8,7 @@ namespace Growr.Features.Rails;
 /// is then reversed, and one that it confirms at last is booked.
 /// </summary>
 /// <param name="Key">Key of the arrival.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.OwnAnswer)]
 internal sealed record CheckArrival([property: Id] string Key) : Command<ArrivedMoney>
 {
     protected override async Task<ArrivedMoney> RunAsync(Call call)

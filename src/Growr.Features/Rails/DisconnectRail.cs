@@ -9,7 +9,7 @@ namespace Growr.Features.Rails;
 /// invoices: those that it has given stay watched.
 /// </summary>
 /// <param name="Provider">Name of the provider, as `rails` lists it.</param>
-[Needs(Act.ManageOrganization), Essential]
+[Needs(Act.ManageOrganization), Essential, OnRepeat(Repeat.OwnAnswer)]
 internal sealed record DisconnectRail(string Provider) : Command<RailView>
 {
     protected override async Task<RailView> RunAsync(Call call)

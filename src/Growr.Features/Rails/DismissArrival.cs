@@ -9,7 +9,7 @@ namespace Growr.Features.Rails;
 /// </summary>
 /// <param name="Key">Key of the arrival.</param>
 /// <param name="Reason">The reason in words, up to 500 characters. Name no person: it is kept for good.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record DismissArrival([property: Id] string Key, string Reason) : Command<ArrivedMoney>
 {
     protected override Task<ArrivedMoney> RunAsync(Call call) =>

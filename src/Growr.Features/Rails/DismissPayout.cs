@@ -7,7 +7,7 @@ namespace Growr.Features.Rails;
 /// put its loan right: until now it could not be paid out again.
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record DismissPayout(PaymentKey Key) : Command<SentMoney>
 {
     protected override async Task<SentMoney> RunAsync(Call call) =>

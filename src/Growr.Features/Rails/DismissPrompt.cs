@@ -5,7 +5,7 @@ namespace Growr.Features.Rails;
 
 /// <summary>Takes a prompt off `promptsWithoutReceipt`. Always true.</summary>
 /// <param name="Code">Its code.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record DismissPrompt([property: Id] string Code) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

@@ -18,7 +18,7 @@ namespace Growr.Features.Rails;
 /// <param name="DecimalSeparator">Decimal separator of amounts such as 10.000, if nothing in the file shows it.</param>
 /// <param name="IsComplete">True confirms that no payout is missing from a statement that does not show it by its days,
 /// its balances and a known payout. Otherwise such a statement is refused, under every policy.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.KeptAnswer)]
 internal sealed record ResumePayouts(
     string Provider, string Statement, ImmutableArray<string>? NotForLoans = null, DateOrder? DateOrder = null,
     DecimalSeparator? DecimalSeparator = null, bool? IsComplete = null) : Command<bool>

@@ -11,7 +11,7 @@ namespace Growr.Features.Rails;
 /// <param name="Provider">Name of the provider, as `rails` lists it.</param>
 /// <param name="Since">For a rail with wallets: read it again from this day, such as after a very deep reorganization.
 /// Booked money that is not found again gets the doubt NOT_CONFIRMED.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record RetryRail(string Provider, DateOnly? Since = null) : Command<RailView>
 {
     protected override async Task<RailView> RunAsync(Call call)

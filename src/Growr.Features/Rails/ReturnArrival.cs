@@ -8,7 +8,7 @@ namespace Growr.Features.Rails;
 /// `proposals`.
 /// </summary>
 /// <param name="Key">Key of the arrival.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record ReturnArrival([property: Id] string Key) : Command<ArrivedMoney>
 {
     protected override async Task<ArrivedMoney> RunAsync(Call call)

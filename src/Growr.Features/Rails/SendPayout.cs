@@ -12,7 +12,7 @@ namespace Growr.Features.Rails;
 /// <param name="Provider">One of `paymentWays`; by default the first that can do it.</param>
 /// <param name="Token">From a wallet: one of the tokens in `payoutRails`; by default the first.</param>
 /// <param name="FeeRate">For a PSBT, in sat/vB; by default the chain node's estimate.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record SendPayout(PaymentKey Key, string? Provider = null, string? Token = null, int? FeeRate = null)
     : ApprovingCommand<SentMoney>
 {

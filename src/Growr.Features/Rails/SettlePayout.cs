@@ -12,7 +12,7 @@ namespace Growr.Features.Rails;
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Proof">The provider's ID of the transfer, if the money has moved; leave it out if none has.</param>
 /// <param name="ValueDate">The day the money moved; by default the day of the order.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record SettlePayout(PaymentKey Key, string? Proof = null, DateOnly? ValueDate = null)
     : ApprovingCommand<SentMoney>
 {

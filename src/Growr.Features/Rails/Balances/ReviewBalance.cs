@@ -10,7 +10,7 @@ namespace Growr.Features.Rails.Balances;
 /// <param name="Provider">Name of the rail, such as LIGHTNING.</param>
 /// <param name="Token">Such as BTC.</param>
 /// <param name="Revision">As you have read it. CONFLICT if another difference has been found since.</param>
-[Needs(Act.ManageOrganization), Essential]
+[Needs(Act.ManageOrganization), Essential, OnRepeat(Repeat.OwnAnswer)]
 internal sealed record ReviewBalance(string Provider, string Token, int Revision) : Command<WalletBalance>
 {
     protected override Task<WalletBalance> RunAsync(Call call) => call.Get<AccountsStore>().DoAsync(async db =>

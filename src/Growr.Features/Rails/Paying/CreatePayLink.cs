@@ -12,7 +12,7 @@ namespace Growr.Features.Rails.Paying;
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Amount">The amount, more than zero and at most 10 % above what is owed.</param>
 /// <param name="Send">True to send the borrower its address, if the node has text messages and a public URL.</param>
-[ForRepaying, Essential]
+[ForRepaying, Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record CreatePayLink(LoanKey LoanKey, Money Amount, bool Send = false) : Command<CreatedPayLink>
 {
     protected override async Task<CreatedPayLink> RunAsync(Call call)

@@ -9,7 +9,7 @@ namespace Growr.Features.Rails.Spending;
 /// </summary>
 /// <param name="Provider">Name of the rail, such as BITCOIN.</param>
 /// <param name="Proof">As `unknownSpends` lists it.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record DismissSpend(string Provider, string Proof) : ApprovingCommand<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

@@ -13,7 +13,7 @@ namespace Growr.Features.Rails.Spending;
 /// <param name="IntentId">ID of the intent that is repaid.</param>
 /// <param name="Amount">The amount, more than zero, in the project's currency.</param>
 /// <param name="Kind">PRINCIPAL or YIELD; by default PRINCIPAL.</param>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), OnRepeat(Repeat.RunAgain)]
 internal sealed record OrderRefund(IntentId IntentId, Money Amount, FundingKind? Kind = null)
     : Command<SentMoney>
 {

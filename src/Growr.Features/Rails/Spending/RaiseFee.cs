@@ -9,7 +9,7 @@ namespace Growr.Features.Rails.Spending;
 /// </summary>
 /// <param name="Key">Key of the payout.</param>
 /// <param name="FeeRate">In sat/vB; by default the chain node's estimate.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record RaiseFee(PaymentKey Key, int? FeeRate = null) : Command<SentMoney>
 {
     protected override Task<SentMoney> RunAsync(Call call) => call.ChangePayoutAsync(Key, async (rail, payout) =>

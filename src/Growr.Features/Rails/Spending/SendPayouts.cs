@@ -14,7 +14,7 @@ namespace Growr.Features.Rails.Spending;
 /// <param name="Keys">Keys of up to 50 payments to borrowers, or of refunds to investors, with different
 /// receivers.</param>
 /// <param name="FeeRate">In sat/vB; by default the chain node's estimate.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record SendPayouts(ImmutableArray<PaymentKey> Keys, int? FeeRate = null)
     : ApprovingCommand<IReadOnlyList<SentMoney>>
 {

@@ -10,7 +10,7 @@ namespace Growr.Features.Rails.Spending;
 /// </summary>
 /// <param name="Key">Key of the payout.</param>
 /// <param name="Psbt">The signed PSBT, in Base64 or hex.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record SubmitSigned(PaymentKey Key, string Psbt) : Command<SentMoney>
 {
     public const int CharactersMax = 2_000_000;

@@ -12,7 +12,7 @@ namespace Growr.Features.Rails.Watching;
 /// </summary>
 /// <param name="IntentId">ID of the intent.</param>
 /// <param name="Amount">A part of it; by default all that its contract leaves to pay.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record AnnounceFunding(IntentId IntentId, Money? Amount = null) : Command<AnnouncedFunding>
 {
     protected override async Task<AnnouncedFunding> RunAsync(Call call)

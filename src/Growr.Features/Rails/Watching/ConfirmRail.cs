@@ -14,7 +14,7 @@ namespace Growr.Features.Rails.Watching;
 /// <param name="FirstAddress">The first receiving address, as your own wallet shows it; for capital, if loans have
 /// another account. Not for Lightning.</param>
 /// <param name="FirstLoansAddress">The same of the account for loans, if there is one.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmRail(
     string Provider, string ProposalId, string? FirstAddress = null, string? FirstLoansAddress = null)
     : ApprovingCommand<RailView>

@@ -9,7 +9,7 @@ namespace Growr.Features.Rails.Watching;
 /// </summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="SourceId">ID of its source.</param>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), OnRepeat(Repeat.KeptAnswer)]
 internal sealed record CreateListener(ProjectKey ProjectKey, string SourceId) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

@@ -6,7 +6,7 @@ namespace Growr.Features.Rails.Watching;
 /// <summary>Drops a wallet or a provider that waits for `confirmRail`. Any admin can.</summary>
 /// <param name="Provider">Name of the rail, such as BITCOIN.</param>
 /// <param name="ProposalId">ID of the proposal, as `rails` shows it.</param>
-[Needs(Act.ManageOrganization), Essential]
+[Needs(Act.ManageOrganization), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record RejectRail(string Provider, string ProposalId) : Command<RailView>
 {
     protected override async Task<RailView> RunAsync(Call call)
