@@ -12,7 +12,7 @@ namespace Growr.Features.Rates;
 /// <param name="Value">The price of one whole token, such as "11000000.50".</param>
 /// <param name="IsUnusual">Both admins must give true for a value over three times, or under a third of, what the
 /// sources say; without sources, of the last rate that was set.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record SetExchangeRate(string Token, Currency Currency, string Value, bool IsUnusual = false)
     : ApprovingCommand<RateStanding>
 {
