@@ -13,7 +13,7 @@ namespace Growr.Features.Reports;
 /// before it too. After a TIMEOUT, send the same request again.
 /// </summary>
 /// <param name="Month">Any day of the month.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ProposeMonthClosing(DateOnly Month) : Command<MonthClosing>
 {
     protected override async Task<MonthClosing> RunAsync(Call call)
