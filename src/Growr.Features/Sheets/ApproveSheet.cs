@@ -12,7 +12,7 @@ namespace Growr.Features.Sheets;
 /// </summary>
 /// <param name="Id">ID of the sheet.</param>
 /// <param name="ExpectedVersion">The version that you have read; CONFLICT if the sheet has changed since.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ApproveSheet(string Id, int? ExpectedVersion = null) : ApprovingCommand<ShownSheet>
 {
     protected override async Task<ShownSheet> RunAsync(Call call)

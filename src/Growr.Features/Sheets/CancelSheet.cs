@@ -11,7 +11,7 @@ namespace Growr.Features.Sheets;
 /// </summary>
 /// <param name="Id">ID of the sheet.</param>
 /// <param name="Reason">The reason in words, up to 500 characters. It is kept for good, so name no borrower.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record CancelSheet(string Id, string Reason) : ApprovingCommand<ShownSheet>
 {
     protected override async Task<ShownSheet> RunAsync(Call call)

@@ -12,7 +12,7 @@ namespace Growr.Features.Sheets;
 /// <param name="LoanKey">Key of a loan on it.</param>
 /// <param name="Amount">The amount; 0 for no payment.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-[Needs(Act.MoveLoans), Essential]
+[Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record CorrectSheet(string Id, LoanKey LoanKey, Money Amount, string Reason) : Command<ShownSheet>
 {
     protected override async Task<ShownSheet> RunAsync(Call call)

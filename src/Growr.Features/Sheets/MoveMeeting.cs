@@ -9,7 +9,7 @@ namespace Growr.Features.Sheets;
 /// </summary>
 /// <param name="Id">ID of the sheet.</param>
 /// <param name="On">The new day of the meeting, from today up to 7 days ahead.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record MoveMeeting(string Id, DateOnly On) : Command<ShownSheet>
 {
     protected override async Task<ShownSheet> RunAsync(Call call)

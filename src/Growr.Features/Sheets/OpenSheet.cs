@@ -14,7 +14,7 @@ namespace Growr.Features.Sheets;
 /// <param name="GroupId">ID of the group.</param>
 /// <param name="On">The day of the meeting, up to 7 days ahead. Only admins open a past day, up to a year back.
 /// </param>
-[Needs(Act.CollectCash)]
+[Needs(Act.CollectCash), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownSheet>
 {
     protected override Task<ShownSheet> RunAsync(Call call) =>

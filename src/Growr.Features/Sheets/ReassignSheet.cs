@@ -10,7 +10,7 @@ namespace Growr.Features.Sheets;
 /// </summary>
 /// <param name="Id">ID of the sheet.</param>
 /// <param name="AgentId">The agent who has taken the cash, also one who has left.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ReassignSheet(string Id, ActorId AgentId) : Command<ShownSheet>
 {
     protected override async Task<ShownSheet> RunAsync(Call call)

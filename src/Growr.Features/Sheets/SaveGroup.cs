@@ -8,7 +8,7 @@ namespace Growr.Features.Sheets;
 
 /// <summary>Makes or changes a group, and assigns its members to its agent. Its unsent sheets of today or later go
 /// to that agent too.</summary>
-[Needs(Act.AssignBorrowers)]
+[Needs(Act.AssignBorrowers), OnRepeat(Repeat.RunAgain)]
 internal sealed record SaveGroup(GroupFields Group) : Command<GroupView>
 {
     protected override async Task<GroupView> RunAsync(Call call)

@@ -12,7 +12,7 @@ namespace Growr.Features.Sheets;
 /// <param name="Lines">What each borrower has paid, in any order. A loan that is left out or has 0 gets no payment.
 /// </param>
 /// <param name="Total">The cash that was counted. It must equal the lines.</param>
-[Needs(Act.CollectCash, InSuspension = true), Essential]
+[Needs(Act.CollectCash, InSuspension = true), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record SubmitSheet(string Id, ImmutableArray<SheetAmount> Lines, Money Total) : Command<ShownSheet>
 {
     protected override async Task<ShownSheet> RunAsync(Call call)
