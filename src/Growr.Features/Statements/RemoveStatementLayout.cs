@@ -6,7 +6,7 @@ namespace Growr.Features.Statements;
 
 /// <summary>Removes a layout of statements.</summary>
 /// <param name="Name">Name of the layout.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record RemoveStatementLayout(string Name) : Command<IReadOnlyList<StatementLayout>>
 {
     protected override Task<IReadOnlyList<StatementLayout>> RunAsync(Call call) =>

@@ -8,7 +8,7 @@ namespace Growr.Features.Statements;
 /// Saves what the columns of a provider's statements contain, under a name; one of that name is replaced. It is used
 /// for every statement that has all of its headings.
 /// </summary>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record SaveStatementLayout(StatementLayout Layout) : Command<IReadOnlyList<StatementLayout>>
 {
     protected override Task<IReadOnlyList<StatementLayout>> RunAsync(Call call)
