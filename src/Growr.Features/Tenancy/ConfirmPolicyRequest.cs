@@ -10,7 +10,7 @@ namespace Growr.Features.Tenancy;
 /// </summary>
 /// <param name="OrganizationId">ID of the organization.</param>
 /// <param name="RequestId">ID of the request, as `policyRequests` of the organization shows it.</param>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmPolicyRequest(TenantId OrganizationId, string RequestId) : Command<OrganizationView>
 {
     protected override async Task<OrganizationView> RunAsync(Call call)

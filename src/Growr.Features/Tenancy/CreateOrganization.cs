@@ -6,7 +6,7 @@ namespace Growr.Features.Tenancy;
 /// <summary>
 /// Creates an organization with its own books. With `admin`, its first admin is invited too, as by `addMember`.
 /// </summary>
-[Needs(Act.ManageNode)]
+[Needs(Act.ManageNode), OnRepeat(Repeat.RunAgain)]
 internal sealed record CreateOrganization(NewOrganization Organization, NewAdmin? Admin = null)
     : Command<CreatedOrganization>
 {

@@ -11,7 +11,7 @@ namespace Growr.Features.Tenancy;
 /// </summary>
 /// <param name="Id">ID of the record.</param>
 /// <param name="Name">The exact name of the organization, to confirm that you mean this one.</param>
-[Needs(Act.ManageNode)]
+[Needs(Act.ManageNode), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record DeleteOrganization(TenantId Id, string Name) : Command<OrganizationDeletion>
 {
     protected override async Task<OrganizationDeletion> RunAsync(Call call)

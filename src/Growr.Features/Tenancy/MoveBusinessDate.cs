@@ -8,7 +8,7 @@ namespace Growr.Features.Tenancy;
 /// for its end.
 /// </summary>
 /// <param name="To">The new business date, at most 366 days ahead.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record MoveBusinessDate(DateOnly To) : Command<OrganizationView>
 {
     protected override async Task<OrganizationView> RunAsync(Call call)

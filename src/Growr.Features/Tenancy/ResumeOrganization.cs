@@ -7,7 +7,7 @@ namespace Growr.Features.Tenancy;
 /// Ends a suspension, or undoes a move. Projects stay deactivated until an admin activates them. After its last copy
 /// an organization may have worked elsewhere, so it gets the `restoreChecklist`, and its payouts are held.
 /// </summary>
-[Needs(Act.ManageNode)]
+[Needs(Act.ManageNode), OnRepeat(Repeat.RunAgain)]
 internal sealed record ResumeOrganization(TenantId Id, string Reason) : Command<OrganizationView>
 {
     protected override async Task<OrganizationView> RunAsync(Call call)

@@ -5,7 +5,7 @@ namespace Growr.Features.Tenancy;
 /// <summary>
 /// Replaces the quota of an organization. Repayments, signing in, exports and erasure work with a full quota, too.
 /// </summary>
-[Needs(Act.ManageNode)]
+[Needs(Act.ManageNode), OnRepeat(Repeat.RunAgain)]
 internal sealed record SetOrganizationQuota(TenantId Id, Quota Quota) : Command<OrganizationView>
 {
     protected override Task<OrganizationView> RunAsync(Call call) =>

@@ -9,7 +9,7 @@ namespace Growr.Features.Tenancy;
 /// Suspends an organization. Its admins are signed out and cannot sign in, its projects are deactivated, and nobody can
 /// join it or apply for a loan. Agents and borrowers can sign in, for repayments only.
 /// </summary>
-[Needs(Act.ManageNode)]
+[Needs(Act.ManageNode), OnRepeat(Repeat.RunAgain)]
 internal sealed record SuspendOrganization(TenantId Id, string Reason) : Command<OrganizationView>
 {
     protected override async Task<OrganizationView> RunAsync(Call call)

@@ -4,7 +4,7 @@ using Growr.Features.Accounts;
 namespace Growr.Features.Tenancy;
 
 /// <summary>Changes the details of your organization. CONFLICT if they have changed since you read them.</summary>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record UpdateOrganization(OrganizationTexts Changes, int ExpectedVersion) : Command<OrganizationView>
 {
     protected override async Task<OrganizationView> RunAsync(Call call)
