@@ -12,7 +12,7 @@ namespace Growr.Features.Timelines;
 /// <param name="BorrowerId">ID of the borrower's account.</param>
 /// <param name="Text">The note, up to 500 characters.</param>
 /// <param name="IsForAdmins">True to hide it from agents. For admins.</param>
-[Needs(Act.ReadLoans)]
+[Needs(Act.ReadLoans), OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record AddNote(ActorId BorrowerId, string Text, bool IsForAdmins = false) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

@@ -6,7 +6,7 @@ namespace Growr.Features.Timelines;
 /// <summary>Deletes a note for good: your own, or for admins anybody's. False if there is no such note.</summary>
 /// <param name="BorrowerId">ID of the borrower's account.</param>
 /// <param name="NoteId">ID of the note.</param>
-[Needs(Act.ReadLoans), Essential]
+[Needs(Act.ReadLoans), Essential, OnRepeat(Repeat.KeptAnswer)]
 internal sealed record RemoveNote(ActorId BorrowerId, string NoteId) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)
