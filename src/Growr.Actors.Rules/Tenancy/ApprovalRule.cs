@@ -17,12 +17,8 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         RecordingPayout = new(Approvers.TwoAccounts) { IfGone = null, IsSafeguarded = true },
         SettlingPayout = new(Approvers.TwoPersons),
         DismissingSpend = new(Approvers.TwoPersons),
-        ConnectingWallet = new(Approvers.TwoPersons)
-        {
-            IfGone = ProposerIsGone with { Code = Codes.Forbidden },
-            RedirectsMoney = true,
-        },
-        ConnectingProvider = new(Approvers.OneAdmin) { RedirectsMoney = true },
+        ConnectingWallet = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
+        ConnectingProvider = new(Approvers.OneAdmin),
         // Only the sole decisions of earlier releases have it.
         ResumingWithoutProof = new(Approvers.OneAdmin),
         AssigningArrival = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
@@ -52,13 +48,13 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         NamingAccount = new(Approvers.OneAdmin) { IfGone = null },
         RefundingOutOfOrder = new(Approvers.TwoAccounts),
         WritingOffCosts = new(Approvers.TwoAccounts),
-        ConfirmingAccount = new(Approvers.OneAdmin) { RedirectsMoney = true },
-        SendingCopies = new(Approvers.TwoPersons),
-        MovingOrganization = new(Approvers.TwoPersons),
+        ConfirmingAccount = new(Approvers.OneAdmin) { IsHeldAfterReset = true },
+        SendingCopies = new(Approvers.TwoPersons) { IsHeldAfterReset = true },
+        MovingOrganization = new(Approvers.TwoPersons) { IsHeldAfterReset = true },
         StoppingCopies = new(Approvers.TwoPersons),
         StayingAtHost = new(Approvers.TwoPersons),
-        SigningInvestment = new(Approvers.TwoPersons),
-        ChangingAccount = new(Approvers.TwoPersons) { RedirectsMoney = true },
+        SigningInvestment = new(Approvers.TwoPersons) { IsHeldAfterReset = true },
+        ChangingAccount = new(Approvers.TwoPersons) { IsHeldAfterReset = true },
         EndingSafeguards = new(Approvers.TwoPersons),
         RelaxingPolicy = new(Approvers.TwoPersons);
 
@@ -76,7 +72,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
     public Refusal? IfGone { get; private init; } = ProposerIsGone;
 
     /// <summary>True if an account that waits after a reset cannot give the first approval either.</summary>
-    public bool RedirectsMoney { get; private init; }
+    public bool IsHeldAfterReset { get; private init; }
 
     /// <summary>True if the extra safeguards make it take two persons under BASIC too.</summary>
     private bool IsSafeguarded { get; init; }

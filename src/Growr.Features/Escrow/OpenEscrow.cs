@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Investing;
 using Growr.Features.Rails.Watching;
 
@@ -19,6 +20,7 @@ internal sealed record OpenEscrow(IntentId IntentId, string InvestorKey, string?
         call.Needs(Scope.Own);
         var (desk, wallets) = (call.Get<IntentDesk>(), call.Get<Wallets>());
         var ((tenant, _, _), intent) = await desk.IntentAsync(call, IntentId);
+        await call.RequireNoResetAsync(call.Node.FindOrganization(tenant));
         var (rail, shown) = (wallets.Asked("BITCOIN")!, await desk.ShownAsync(call, tenant, intent));
         if (shown.ArbiterKey is not { } arbiter
             || intent.Contract is not { Investor.At: var signedAt, Commitment.FundingAddress: { } claimTo })

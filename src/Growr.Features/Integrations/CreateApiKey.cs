@@ -43,6 +43,7 @@ internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights
 
     private async Task AddAsync(Call call, ApiKeyRow key)
     {
+        await call.RequireNoResetAsync(call.Organization);
         if (Rights.IsEmpty)
             throw RefusedError.Invalid("rights", "Give the key at least one right, such as READ_LOANS.");
         if (Rights.Contains(ApiRight.ReadInvestments))

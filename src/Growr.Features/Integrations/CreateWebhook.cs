@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 
 namespace Growr.Features.Integrations;
 
@@ -14,6 +15,7 @@ internal sealed record CreateWebhook(string Url, ImmutableArray<WebhookTopic> To
 {
     protected override async Task<WebhookSecret> RunAsync(Call call)
     {
+        await call.RequireNoResetAsync(call.Organization);
         var (webhooks, id) = (call.Get<Webhooks>(), call.NewId("webhook"));
         if (Url.Length > UrlLengthMax || !Uri.TryCreate(Url.Trim(), UriKind.Absolute, out var place)
             || !webhooks.Post.MayAsk(place))

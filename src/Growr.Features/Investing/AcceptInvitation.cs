@@ -4,6 +4,7 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Documents;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
@@ -24,6 +25,8 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
         var (node, desk, form) = (call.Node, call.Get<IntentDesk>(), Commitment);
         var (id, intent) = await desk.IntentAsync(call, IntentId);
         var isRepeat = await node.Intents.HasDone(id, call.Command);
+        if (!isRepeat)
+            await call.RequireNoResetAsync(node.FindOrganization(id.Tenant));
         var project = isRepeat
             ? (await node.Projects.Find(id.Tenant, intent.ProjectKey))!
             : await call.TakingMoneyAsync(id.Tenant, intent);

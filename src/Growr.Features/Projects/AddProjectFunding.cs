@@ -1,6 +1,7 @@
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 
 namespace Growr.Features.Projects;
 
@@ -12,6 +13,8 @@ internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) :
 {
     protected override async Task<ProjectShown> RunAsync(Call call)
     {
+        if (Source is not { Bank: null, FundingAddress: null, RepaymentAddress: null, ArbiterKey: null })
+            await call.RequireNoResetAsync(call.Organization);
         Input.Plain(Source.Bank?.Name, "source.bank.name");
         Input.Plain(Source.Bank?.Account, "source.bank.account");
         foreach (var (field, problem) in FundingPlace.FaultsOf(Source))

@@ -1,5 +1,6 @@
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 
 namespace Growr.Features.Projects;
 
@@ -10,7 +11,11 @@ namespace Growr.Features.Projects;
 [Needs(Act.ManageProjects)]
 internal sealed record SetFundingStatus(ProjectKey Key, string SourceId, FundingStatus Status) : Command<ProjectShown>
 {
-    protected override Task<ProjectShown> RunAsync(Call call) =>
-        call.ChangeAsync(Key,
+    protected override async Task<ProjectShown> RunAsync(Call call)
+    {
+        if (Status == FundingStatus.Active)
+            await call.RequireNoResetAsync(call.Organization);
+        return await call.ChangeAsync(Key,
             id => new ProjectCommands.SetFundingStatus(id, call.Command, call.User, SourceId, Status));
+    }
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Runtime.InteropServices;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Rails.Watching;
 
@@ -35,6 +36,7 @@ internal sealed record ConnectRail(
     {
         call.NeedsLender();
         var own = call.Organization;
+        await call.RequireNoResetAsync(own);
         if (own.IsSandbox)
             throw new RefusedError(Codes.IllegalState, "A sandbox moves no money, so it cannot connect a provider.");
         if (call.Get<Wallets>().Asked(Provider) is { } watched)

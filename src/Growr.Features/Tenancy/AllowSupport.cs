@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 
 namespace Growr.Features.Tenancy;
 
@@ -10,7 +11,11 @@ namespace Growr.Features.Tenancy;
 [Needs(Act.ManageOrganization)]
 internal sealed record AllowSupport(DateTimeOffset? Until = null) : Command<OrganizationView>
 {
-    protected override Task<OrganizationView> RunAsync(Call call) =>
-        call.ShownAsync(call.Change(call.Tenant,
+    protected override async Task<OrganizationView> RunAsync(Call call)
+    {
+        if (Until is not null)
+            await call.RequireNoResetAsync(call.Organization);
+        return await call.ShownAsync(call.Change(call.Tenant,
             new OrganizationChange.AllowSupport(Until) { Command = call.Command }));
+    }
 }

@@ -41,7 +41,7 @@ internal sealed class Approvals(
     /// <exception cref="RefusedError">The caller cannot confirm it.</exception>
     public async Task<Approved> AgreeAsync(Call call, ApprovalRule rule, FirstAct? first, LoanKey? loan = null)
     {
-        if (rule.RedirectsMoney)
+        if (rule.IsHeldAfterReset)
             await call.RequireNoResetAsync(call.Organization);
         if (first is not null && first.By != call.User && await CountsAsync(first.By)
             && await RefusalAsync(call, rule, first) != ApprovalRule.BegunAsOnePerson)

@@ -20,6 +20,9 @@ internal sealed record CorrectInvitation(ActorId UserId, string Phone) : Command
         if (!UserLifecycle.UsesPhone(found.Type))
             throw RefusedError.Invalid("userId", "This person is invited by e-mail address. Withdraw the invitation, "
                 + "and invite the right address.");
+        // Whoever has reset the account of a key's owner does not have the key.
+        if (call.Caller.Key is null)
+            await call.RequireNoResetAsync(call.Node.FindOrganization(found.Tenant));
         var typed = Input.NewPhone(Phone, call.Node.CountryOf(found.Tenant));
         var phone = (await call.Get<UserAccounts>().KnownAsync(typed.Value))!;
         var corrected = (await call.Get<Members>().CorrectPhoneAsync(found, phone, call.Command)).OrThrow();

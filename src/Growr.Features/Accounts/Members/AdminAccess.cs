@@ -42,7 +42,7 @@ internal static class AdminAccess
                 + "growr operator recover on the node's machine to register a separate operator.");
     }
 
-    /// <summary>Call it before an admin or an investor approves, signs or changes where money goes.</summary>
+    /// <summary>Call it before an admin or investor approves, signs or changes where money or data goes.</summary>
     /// <param name="call">A repeat passes.</param>
     /// <param name="organization">The one that it concerns; null for a lender on another node.</param>
     /// <exception cref="RefusedError">FORBIDDEN; see <see cref="ResetHold"/>.</exception>
@@ -59,10 +59,10 @@ internal static class AdminAccess
             ? null
             : ResetHold.RefusalOf((await call.Get<UserAccounts>().FindAsync(call.User))?.Reset?.At, call.Now);
 
-    /// <summary>An account that waits after a reset could otherwise act through an admin whom it invites.</summary>
+    /// <summary>An account that waits after a reset could otherwise act or read through one that it invites.</summary>
     /// <exception cref="RefusedError">FORBIDDEN.</exception>
     public static Task RequireMayInviteAsync(this Call call, UserType type, TenantId tenant) =>
-        type == UserType.OriginatorAdmin
+        type is UserType.OriginatorAdmin or UserType.Auditor
             ? call.RequireNoResetAsync(call.Node.FindOrganization(tenant))
             : Task.CompletedTask;
 

@@ -73,6 +73,9 @@ internal static class MemberAccess
         var user = await call.OtherAsync(
             id, "You cannot change your own phone number or e-mail address. Ask another admin or an operator.");
         await call.RequireMayTakeAsync(user);
+        // Payouts go to this number, and so do the codes that confirm cash.
+        if (UserLifecycle.UsesPhone(user.Type))
+            await call.RequireNoResetAsync(call.Node.FindOrganization(user.Tenant));
         return (user, UserLifecycle.UsesPhone(user.Type)
             ? Input.NewPhone(contact, call.Node.CountryOf(user.Tenant))
             : Input.Email(contact));

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Network.Gossip;
 
 namespace Growr.Features.Network.Partners;
@@ -18,6 +19,7 @@ internal sealed record SetPartner(string OrganizationDid, ImmutableArray<string>
     protected override async Task<Partner> RunAsync(Call call)
     {
         call.NeedsLender();
+        await call.RequireNoResetAsync(call.Organization);
         if (call.Organization.IsSandbox)
             throw new RefusedError(Codes.IllegalState, "A sandbox cannot have partners.");
         if (Categories?.FirstOrDefault(one => CredentialCategory.Named(one) is null) is { } unknown)

@@ -2,6 +2,7 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Marketplace.Remote;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Investing;
 
 namespace Growr.Features.Network.Remote;
@@ -17,6 +18,7 @@ internal sealed record AcceptRemoteInvitation(string Id, CommitmentForm Commitme
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)
     {
+        await call.RequireNoResetAsync(call.Caller.IsOfFund ? call.Organization : null);
         var deal = await call.DealAsync(Id);
         var did = call.Get<LenderCalls>().KeyOf(deal.Investor, deal.OrganizationDid).Did();
         var commitment = Commitment with { InvestorDid = did, InvestorAddress = Commitment.InvestorAddress.Trim() };
