@@ -37,7 +37,10 @@ internal sealed class BackupArgument
                 place, named, keysFile, damage, () => _recoveryKey.Read(arguments), progress, stop);
         }
         var path = Path.GetFullPath(text);
+        var archive = BackupSource.File(path);
+        // A wrong file must not look like a missing passphrase, or like missing keys.
+        using (var file = new BackupFile(archive)) _ = file.Note;
         var secret = needsKeys ? _passphrase.Read(arguments) : _passphrase.Find(arguments);
-        return (BackupSource.File(path), secret is null ? null : KeysFile.OpenFor(path, keysFile, secret, progress));
+        return (archive, secret is null ? null : KeysFile.OpenFor(path, keysFile, secret, progress));
     }
 }

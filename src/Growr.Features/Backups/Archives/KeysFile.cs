@@ -69,8 +69,6 @@ internal static class KeysFile
     /// <inheritdoc cref="Open"/>
     public static NodeKeys OpenFor(string backup, string? named, string passphrase, Progress progress)
     {
-        // A wrong name of the backup must not look like missing keys.
-        using (var file = new BackupFile(BackupSource.File(backup))) _ = file.Note;
         var keys = Open(named ?? backup + Suffix, passphrase);
         if (named is null || !File.Exists(backup + Suffix)) return keys;
         try { return Open(backup + Suffix, passphrase).UpdatedBy(keys); }
