@@ -67,6 +67,17 @@ public sealed class FurtherColumnTests
         Assert.Equal(cells.Split(';')[0], list.Questions[0].Cell);
     }
 
+    [Theory]
+    [InlineData("Penalties paid", "penaltiesPaid"), InlineData("Interest paid", "interestPaid")]
+    public void A_negative_amount_paid_is_refused(string heading, string column)
+    {
+        var terms = new LoanTerms { Type = LoanType.Declining, InterestRate = RateE4.FromPercent(7) };
+        var (loan, fault) = new LoanList(terms, Kes, On).Read(List(heading, "-700").Rows.Single());
+        Assert.Null(loan);
+        Assert.NotNull(fault);
+        Assert.Equal((Codes.Validation, column, "-700"), (fault.Code, fault.Field, fault.Value));
+    }
+
     [Fact]
     public void Amounts_under_the_heading_Installment_are_not_a_number_of_instalments()
     {
