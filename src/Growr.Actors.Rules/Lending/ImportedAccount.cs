@@ -56,7 +56,8 @@ internal static class ImportedAccount
     /// </summary>
     public static LoanContract WithCapsUsed(LoanContract contract, LoanCommands.Import import)
     {
-        var (opening, none) = (import.Opening, Money.Zero(contract.Amount.Currency));
+        var opening = import.Opening;
+        var none = Money.Zero(contract.Amount.Currency);
         var planned = InterestBefore(contract, import.DisbursedOn, opening);
         var penalties = import.PenaltiesPaid ?? none;
         var listed = Money.Max(planned, import.InterestPaid ?? none) + penalties;

@@ -218,7 +218,8 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
         var faults = new List<ImportFault>();
         var (capital, balance, total) = (Amount("capital"), Amount("balance"), Amount("total"));
         var (interest, fee, penalty) = (Amount("interest") ?? None, Amount("fee") ?? None, Amount("penalty") ?? None);
-        var (interestPaid, penaltiesPaid) = (Amount("interestPaid"), Amount("penaltiesPaid"));
+        var interestPaid = Amount("interestPaid");
+        var penaltiesPaid = Amount("penaltiesPaid");
         // "Principal" is what was lent beside a balance, and what is owed beside the amount.
         var amount = Amount("amount") ?? capital;
         var principal = Amount("principal") ?? (row["amount"].Length > 0 ? capital : null);

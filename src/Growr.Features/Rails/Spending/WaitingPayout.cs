@@ -38,7 +38,8 @@ internal sealed record WaitingPayout(PayoutRow Row, WalletOrder Order, FirstAct 
     /// <summary>The command that stores its first draft.</summary>
     public IWalletPayoutCommand With(Call call, PayoutDraft draft)
     {
-        var (id, isAlone) = (Row.Entity(), Entry.By == call.User);
+        var id = Row.Entity();
+        var isAlone = Entry.By == call.User;
         return Order.Refund is null
             ? new WalletPayoutCommands.Order(id, call.Command, call.User, Order with { IsAlone = isAlone }, draft)
             : new WalletPayoutCommands.Prepare(id, call.Command, call.User, draft) { IsAlone = isAlone };

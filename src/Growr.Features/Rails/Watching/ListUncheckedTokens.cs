@@ -12,7 +12,8 @@ internal sealed record ListUncheckedTokens : Query<IReadOnlyList<string>>
 {
     protected override async Task<IReadOnlyList<string>> RunAsync(Call call)
     {
-        var (wallets, found) = (call.Get<Wallets>(), new List<string>());
+        var wallets = call.Get<Wallets>();
+        var found = new List<string>();
         foreach (var kind in wallets.Offered)
             foreach (var token in kind.Tokens.Where(one => one.IsDollar && !found.Contains(one.Name)))
                 if (await wallets.CurrentAsync(call.Tenant, kind) is not null

@@ -153,7 +153,9 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
         if (SameMoney.TransactionOf(reference) is not { } hash)
             return [];
         // Two wrong characters leave one third of a hash intact.
-        var (start, middle, end) = (hash[..21], hash[21..42], hash[42..]);
+        var start = hash[..21];
+        var middle = hash[21..42];
+        var end = hash[42..];
         var close = await store.DoAsync(db => db.SightingsOf(tenant)
             .OrderByDescending(row => row.SeenAt).Take(SearchedMax)
             .Where(row => row.Hash!.StartsWith(start) || row.Hash!.Contains(middle) || row.Hash!.EndsWith(end))

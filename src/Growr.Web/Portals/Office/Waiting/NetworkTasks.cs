@@ -10,7 +10,8 @@ internal sealed class NetworkTasks : IFeature
 
     private static async Task FindAsync(InboxItems inbox)
     {
-        var (visit, T) = (inbox.Visit, inbox.Visit.Words);
+        var visit = inbox.Visit;
+        var T = inbox.Visit.Words;
         if (!visit.IsInNetwork || !await visit.AskAsync(new HasBookInConflict()))
             return;
         var fault = T["Other nodes hold two versions of your public books, so your score is 0."];
