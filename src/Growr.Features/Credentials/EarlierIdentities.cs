@@ -28,25 +28,23 @@ internal sealed class EarlierIdentities(
             return Next.Done;
         foreach (var person in await identities.NamelessAsync(tenant))
         {
-            stop.ThrowIfCancellationRequested();
             // An erasure takes the same turn, so nothing is noted after it.
-            await applicants.RunAsync([person.Value], () => NoteAsync(tenant, person));
+            using var held = await applicants.AcquireAsync([person.Value], stop);
+            await NoteAsync(tenant, person);
         }
         return Next.Done;
     }
 
-    /// <returns>False for somebody who is erased.</returns>
-    private async Task<bool> NoteAsync(TenantId tenant, ActorId person)
+    private async Task NoteAsync(TenantId tenant, ActorId person)
     {
         var id = WalletGateway.IdOf(tenant, person);
         if (await node.Wallets.Find(id) is not { IsErased: false } record
             || await users.FindAsync(person) is not { } user)
-            return false;
+            return;
         var hashes = await notes.HashesAsync(tenant, project: default, answer: null, await KeptAsync(id, record));
         if (!new IdentityMarks(hashes).AreIdentifying)
             hashes.Add(identities.HashOf(tenant, KycIdentity.OfAccount(user.Name)));
         await identities.NoteAsync(person, hashes);
-        return true;
     }
 
     private async Task<ImmutableArray<HeldCredential>> KeptAsync(EntityId id, CreditRecordView record)

@@ -10,7 +10,7 @@ namespace Growr.Features.Network;
 internal sealed class OwnManifest(
     GrowrNode node, OwnNetwork network, OwnOrganizations organizations, AccountsStore store)
 {
-    private readonly KeyedLock _signing = new();
+    private readonly SemaphoreSlim _signing = new(1);
     private volatile NodeManifest? _signed;
     private long _highestSeq;
 
@@ -41,15 +41,20 @@ internal sealed class OwnManifest(
     public void Saw(NodeManifest own) => Interlocked.Exchange(ref _highestSeq, Math.Max(_highestSeq, own.Seq));
 
     /// <summary>Signs a new manifest if something has changed, or if it is time.</summary>
-    public Task<NodeManifest> RenewAsync() => _signing.RunAsync([nameof(OwnManifest)], async () =>
+    public async Task<NodeManifest> RenewAsync()
     {
-        await organizations.ListNewAsync();
-        organizations.ReadDueDates();
-        var listed = (await organizations.ListedAsync()).Take(OrganizationSet.CountMax)
-            .ToDictionary(one => one.Did, one => one.Manifest.Text);
-        var content = Content(OrganizationSet.Of(listed.Values));
-        return _signed = await store.DoAsync(db => StoreAsync(db, content, listed));
-    });
+        await _signing.WaitAsync();
+        try
+        {
+            await organizations.ListNewAsync();
+            organizations.ReadDueDates();
+            var listed = (await organizations.ListedAsync()).Take(OrganizationSet.CountMax)
+                .ToDictionary(one => one.Did, one => one.Manifest.Text);
+            var content = Content(OrganizationSet.Of(listed.Values));
+            return _signed = await store.DoAsync(db => StoreAsync(db, content, listed));
+        }
+        finally { _signing.Release(); }
+    }
 
     private async Task<NodeManifest> StoreAsync(AccountsDb db, NodeManifest content, Dictionary<string, string> listed)
     {

@@ -11,7 +11,7 @@ namespace Growr.Features.Network.Gossip;
 /// </summary>
 internal sealed class NodeStandings(OwnNetwork network, AccountsStore store, HostChanges hosts, TimeProvider clock)
 {
-    private readonly KeyedLock _reviewing = new();
+    private readonly SemaphoreSlim _reviewing = new(1);
     private long _touches;
     private (long Touches, long Number, long Hour)? _reviewed;
 
@@ -25,21 +25,27 @@ internal sealed class NodeStandings(OwnNetwork network, AccountsStore store, Hos
     }
 
     /// <summary>Brings the standings up to date. It costs one look while nothing has changed.</summary>
-    public Task ReviewAsync() => _reviewing.RunAsync([nameof(NodeStandings)], async () =>
+    public async Task ReviewAsync()
+    {
+        await _reviewing.WaitAsync();
+        try { await ReviewIfChangedAsync(); }
+        finally { _reviewing.Release(); }
+    }
+
+    private async Task ReviewIfChangedAsync()
     {
         var now = clock.GetUtcNow();
         // The number shows what other members of a cluster have stored.
         var state = (Interlocked.Read(ref _touches),
             await store.DoAsync(db => db.Directory.Select(row => row.LastNumber).SingleAsync()),
             now.UtcTicks / TimeSpan.TicksPerHour);
-        if (state == _reviewed || !network.VisitsHere) return false;
+        if (state == _reviewed || !network.VisitsHere) return;
         await store.DoAsync(ReviewTrustAsync);
         if (state.Item3 != _reviewed?.Hour) await store.ChangeAsync(db => ForgetAsync(db, now));
         await store.DoAsync(db => ReviewWatchedAsync(db, now));
         await hosts.FollowAsync();
         _reviewed = state;
-        return true;
-    });
+    }
 
     private async Task<bool> ReviewTrustAsync(AccountsDb db)
     {

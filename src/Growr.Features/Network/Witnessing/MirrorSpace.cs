@@ -11,7 +11,7 @@ namespace Growr.Features.Network.Witnessing;
 internal sealed class MirrorSpace(GrowrNode node, OwnNetwork network, AccountsStore store) : ILimitGauge
 {
     // A mirror is one process.
-    private readonly KeyedLock _turn = new();
+    private readonly SemaphoreSlim _turn = new(1);
 
     /// <summary>Sets space aside for a book of a size.</summary>
     /// <returns>False if the mirror, or the organization's share of it, is full.</returns>
@@ -74,6 +74,10 @@ internal sealed class MirrorSpace(GrowrNode node, OwnNetwork network, AccountsSt
     });
 
     // A unit may run twice. Serving and deleting a copy can both be repeated.
-    private Task<bool> InTurnAsync(Func<AccountsDb, Task<bool>> unit) =>
-        _turn.RunAsync([nameof(MirrorSpace)], () => store.DoAsync(unit));
+    private async Task<bool> InTurnAsync(Func<AccountsDb, Task<bool>> unit)
+    {
+        await _turn.WaitAsync();
+        try { return await store.DoAsync(unit); }
+        finally { _turn.Release(); }
+    }
 }

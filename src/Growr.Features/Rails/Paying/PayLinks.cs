@@ -72,8 +72,9 @@ internal sealed class PayLinks(
         await ReadAsync(code) is var (link, _, loan) && loan.Key == (only ?? loan.Key) ? link : throw NoSuchLink;
 
     /// <exception cref="RefusedError">The link takes no money, or no rail gives a place.</exception>
-    public Task<PayLink> QuoteAsync(string code, string? token) => _turns.RunAsync([code], async () =>
+    public async Task<PayLink> QuoteAsync(string code, string? token, CancellationToken stop)
     {
+        using var held = await _turns.AcquireAsync([code], stop);
         var (link, tenant, loan) = await ReadAsync(code);
         if (link.Ways is [])
             throw new RefusedError(Codes.IllegalState, "This link takes no more payments.");
@@ -95,7 +96,7 @@ internal sealed class PayLinks(
             return row.Quotes = string.Join(' ', given.Select(one => one.Code));
         });
         return await ShownAsync(code);
-    });
+    }
 
     /// <summary>About how much of a debt is paid and waits for confirmations.</summary>
     private async Task<Money> UnderWayAsync(TenantId tenant, LoanView loan)

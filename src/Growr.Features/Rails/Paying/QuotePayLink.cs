@@ -9,5 +9,5 @@ namespace Growr.Features.Rails.Paying;
 [Anyone, Essential]
 internal sealed record QuotePayLink(string Code, string? Token = null) : Command<PayLink>
 {
-    protected override Task<PayLink> RunAsync(Call call) => call.Get<PayLinks>().QuoteAsync(Code, Token);
+    protected override Task<PayLink> RunAsync(Call call) => call.Get<PayLinks>().QuoteAsync(Code, Token, call.Stop);
 }
