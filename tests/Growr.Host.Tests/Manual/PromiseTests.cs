@@ -19,7 +19,7 @@ public sealed partial class PromiseTests
     public void Every_invariant_names_tests_that_are_there()
     {
         var files = TestFiles();
-        var rows = Invariant().Matches(new ManualPage("docs/internals/invariants.md").Text);
+        var rows = Invariant().Matches(Invariants.Split(LocksHeading)[0]);
         Assert.NotEmpty(rows);
         Assert.All(rows, row =>
         {
@@ -29,6 +29,21 @@ public sealed partial class PromiseTests
         });
     }
 
+    [Fact]
+    public void Every_keyed_lock_is_in_the_table_of_locks_and_every_row_names_a_file()
+    {
+        var files = Directory.GetFiles(Path.Combine(Sources.Root, "src"), "*.cs", SearchOption.AllDirectories);
+        var listed = LockRow().Matches(Invariants.Split(LocksHeading)[1]).Select(row => row.Groups[1].Value).ToList();
+        var owners = files.Where(file => File.ReadAllText(file).Contains(" KeyedLock", StringComparison.Ordinal))
+            .Select(file => Path.GetFileNameWithoutExtension(file)).ToList();
+        Assert.Equal(["KeyedLock"], owners.Except(listed));
+        Assert.Empty(listed.Except(files.Select(file => Path.GetFileNameWithoutExtension(file))));
+    }
+
+    private const string LocksHeading = "\n## Locks\n";
+
+    private static string Invariants => new ManualPage("docs/internals/invariants.md").Text;
+
     private static ILookup<string?, string> TestFiles() =>
         Directory.GetDirectories(Path.Combine(Sources.Root, "tests"), "*.Tests")
             .SelectMany(project => Directory.GetFiles(project, "*Tests.cs", SearchOption.AllDirectories))
@@ -37,6 +52,9 @@ public sealed partial class PromiseTests
     /// <summary>A row of a table, but neither its heading nor the line below that.</summary>
     [GeneratedRegex(@"^\|(?! invariant \||-).*", RegexOptions.Multiline)]
     private static partial Regex Invariant();
+
+    [GeneratedRegex(@"^\| `(\w+)`", RegexOptions.Multiline)]
+    private static partial Regex LockRow();
 
     [GeneratedRegex(@"`(\w+Tests)`")]
     private static partial Regex TestClass();
