@@ -32,15 +32,12 @@ internal sealed record AddRepayment(
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
-        var (loan, key) = (await call.LoanAsync(LoanKey), call.NewPayment());
-        return await call.Get<UndatedRepayments>().EnterAsync(call, key, ValueDate,
-            (today, isInDoubt) => SendAsync(call, loan, key, today, isInDoubt));
-    }
-
-    private async Task<PaymentView> SendAsync(Call call, LoanView loan, PaymentKey key, DateOnly today, bool isInDoubt)
-    {
-        var reported = TransferTotal is null ? null : await call.Get<HandEntries>().ReportedAsync(call, Proof, loan);
-        var day = ValueDate is null ? reported?.On ?? today : today;
+        var loan = await call.LoanAsync(LoanKey);
+        var key = call.NewPayment();
+        var entries = call.Get<HandEntries>();
+        using var entryDay = await call.Get<UndatedRepayments>().BeginAsync(call, key, ValueDate);
+        var reported = TransferTotal is null ? null : await entries.ReportedAsync(call, Proof, loan);
+        var day = ValueDate is null ? reported?.On ?? entryDay.Today : entryDay.Today;
         var entry = new PaymentCommands.AddRepayment(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Rail, Amount, day, Input.Words(Proof))
         {
@@ -55,14 +52,14 @@ internal sealed record AddRepayment(
                 ? Reuse.OfPayment(entry.EntityId, Rail, entry.Proof, Amount, TransferTotal, Reuse.DayOf(ValueDate))
                 : null,
         };
-        return await call.Get<HandEntries>().EnterAsync(call, money, async () =>
+        return await entries.EnterAsync(call, money, async () =>
         {
-            var isDoubted = await call.Get<HandEntries>().IsDoubtedAsync(call, money)
+            var isDoubted = await entries.IsDoubtedAsync(call, money)
                 || (reported is null && await call.Get<UndividedTransfers>().NeedsApprovalAsync(call, money));
             if (isDoubted)
                 call.Node.Release.Require(Releases.Fifth);
             (await call.Node.Payments.Send(
-                entry with { ValueDate = ValueDate, AwaitsDate = isInDoubt, IsDoubted = isDoubted })).OrThrow();
+                entry with { ValueDate = ValueDate, AwaitsDate = entryDay.IsInDoubt, IsDoubted = isDoubted })).OrThrow();
             await call.ShownAsync(LoanKey);
             return await call.ShownAsync(key);
         });

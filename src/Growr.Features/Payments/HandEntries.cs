@@ -14,29 +14,19 @@ internal sealed class HandEntries(IEnumerable<IEntryGuard> guards)
     {
         var purpose = entry is HandEntry.Incoming money
             && (money.Rail == PaymentRail.MobileMoney || guards.Any(guard => guard.TakesTurns)) ? money.For : null;
-        var answer = await InTurnAsync(purpose, async () =>
+        T answer;
+        using (await _turns.AcquireAsync(KeysOf(purpose)))
         {
             foreach (var guard in guards)
                 if (await guard.RefusalAsync(call, entry) is { } refusal && !await entry.IsRepeatAsync(call))
                     throw refusal;
-            return await (entry.Transfer is { } transfer
-                ? call.Get<UndividedTransfers>().ChangeAsync(transfer, SendAsync)
-                : SendAsync());
-        });
+            answer = await (entry.Transfer is { } transfer
+                ? call.Get<UndividedTransfers>().ChangeAsync(transfer, () => SendAsync(call, entry, send))
+                : SendAsync(call, entry, send));
+        }
         foreach (var guard in guards)
             await guard.EnteredAsync(call, entry);
         return answer;
-
-        async Task<T> SendAsync()
-        {
-            if (entry is { Part: null, Reuse: null } || await entry.IsRepeatAsync(call))
-                return await send();
-            if (entry is { Part: var (typed, amount), Transfer: { } proof })
-                await call.Get<UndividedTransfers>().RequireRestAsync(proof, typed, amount);
-            return entry.Reuse is { } reuse
-                ? await call.Get<ReusedReferences>().EnterAsync(call, reuse, send)
-                : await send();
-        }
     }
 
     /// <inheritdoc cref="IEntryGuard.ReportedAsync"/>
@@ -58,7 +48,17 @@ internal sealed class HandEntries(IEnumerable<IEntryGuard> guards)
     }
 
     /// <summary>Checks and books in one turn for each loan, and for the capital of each project.</summary>
-    public Task<T> InTurnAsync<T>(PlacePurpose? purpose, Func<Task<T>> work) => purpose is null
-        ? work()
-        : _turns.RunAsync([purpose.LoanKey?.Value ?? purpose.ProjectKey.Value], work);
+    public Task<T> InTurnAsync<T>(PlacePurpose? purpose, Func<Task<T>> work) => _turns.RunAsync(KeysOf(purpose), work);
+
+    private static string[] KeysOf(PlacePurpose? purpose) =>
+        purpose is null ? [] : [purpose.LoanKey?.Value ?? purpose.ProjectKey.Value];
+
+    private static async Task<T> SendAsync<T>(Call call, HandEntry entry, Func<Task<T>> send)
+    {
+        if (entry is { Part: null, Reuse: null } || await entry.IsRepeatAsync(call))
+            return await send();
+        if (entry is { Part: var (typed, amount), Transfer: { } proof })
+            await call.Get<UndividedTransfers>().RequireRestAsync(proof, typed, amount);
+        return await (entry.Reuse is { } reuse ? call.Get<ReusedReferences>().EnterAsync(call, reuse, send) : send());
+    }
 }

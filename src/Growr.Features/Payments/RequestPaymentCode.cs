@@ -40,17 +40,18 @@ internal sealed record RequestPaymentCode(
         if (made is null && replaces is null)
             await call.Get<ICashLimit>().RequireRoomAsync(call);
         var isOfficeCash = made is null && await GoesToOfficeAsync(call, replaces);
-        var sent = await call.Get<UndatedRepayments>().EnterAsync(call, key, ValueDate, (today, isInDoubt) =>
-            made is null
-                ? codes.MakeAsync(call, LoanKey, key, () => RequestAsync(today, isInDoubt))
-                : RequestAsync(today, isInDoubt));
+        CodeSent sent;
+        using (var day = await call.Get<UndatedRepayments>().BeginAsync(call, key, ValueDate))
+            sent = await (made is null
+                ? codes.MakeAsync(call, LoanKey, key, () => RequestAsync(day))
+                : RequestAsync(day));
         if (made is { Status: PaymentStatus.Pending })
             await codes.RepeatAsync(call, made.Facts.LoanKey, key);
         return await call.WaitingAsync(loan, key, sent);
 
-        Task<CodeSent> RequestAsync(DateOnly today, bool isInDoubt) => call.Node.Payments.RequestCashCode(
-            call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Amount, today, ValueDate, isInDoubt,
-            replaces, isOfficeCash);
+        Task<CodeSent> RequestAsync(EntryDay day) => call.Node.Payments.RequestCashCode(
+            call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Amount, day.Today, ValueDate,
+            day.IsInDoubt, replaces, isOfficeCash);
     }
 
     // Cash that is entered again stays in the box that has it.

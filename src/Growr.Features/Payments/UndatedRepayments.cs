@@ -15,24 +15,30 @@ internal sealed class UndatedRepayments(GrowrNode node, AccountsStore store) : J
 
     private readonly KeyedLock _turns = new();
 
+    /// <summary>Begins an entry. Its payment is not dated until the result is disposed.</summary>
     /// <param name="call">Of the person who enters a repayment.</param>
     /// <param name="key">The key that the payment gets.</param>
     /// <param name="named">The value date that the person has named.</param>
-    /// <param name="enter">Makes the payment, given the day that counts as today and whether that is in doubt.</param>
-    public async Task<T> EnterAsync<T>(Call call, PaymentKey key, DateOnly? named, Func<DateOnly, bool, Task<T>> enter)
+    public async Task<EntryDay> BeginAsync(Call call, PaymentKey key, DateOnly? named)
     {
         var clock = node.Settings.Clock;
         var (wasInDoubt, today) = (clock.IsInDoubt, await call.TodayAsync());
-        if (!wasInDoubt && !clock.IsInDoubt) return await enter(today, false);
+        if (!wasInDoubt && !clock.IsInDoubt) return new(today, Held: null);
         var dayAt = await node.Dates.DaysOfAsync(call.Organization);
         var (shown, own) = (dayAt(clock.Unchecked.GetUtcNow()), dayAt(node.Now));
         if (named > shown) throw new RefusedError(ValueDate.ToCome(named.Value, shown));
-        return await _turns.RunAsync([key.Value], async () =>
+        var held = await _turns.AcquireAsync([key.Value]);
+        try
         {
             await store.WriteAsync(new Sql(Insert, key.Value, call.Tenant.Value, shown.DayNumber, own.DayNumber));
             Wake(call.Tenant);
-            return await enter(named > today ? named.Value : today, true);
-        });
+            return new(named > today ? named.Value : today, held);
+        }
+        catch
+        {
+            held.Dispose();
+            throw;
+        }
     }
 
     public override async Task<IEnumerable<TenantId>> FindAsync() =>
@@ -68,4 +74,12 @@ internal sealed class UndatedRepayments(GrowrNode node, AccountsStore store) : J
         INSERT INTO undated_repayments ("Id", "TenantId", "ClockDay", "NodeDay") VALUES (@p1, @p2, @p3, @p4)
         ON CONFLICT ("Id") DO NOTHING
         """;
+}
+
+/// <summary>The day that counts as today for a repayment, with the payment's lock if that day is in doubt.</summary>
+internal sealed record EntryDay(DateOnly Today, IDisposable? Held) : IDisposable
+{
+    public bool IsInDoubt => Held is not null;
+
+    public void Dispose() => Held?.Dispose();
 }
