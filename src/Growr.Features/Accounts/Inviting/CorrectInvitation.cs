@@ -9,7 +9,7 @@ namespace Growr.Features.Accounts;
 /// <param name="UserId">ID of the person's account.</param>
 /// <param name="Phone">The right number: with + and the country code, or as it is dialled in the organization's
 /// country.</param>
-[Needs(Act.ManageUsers), ForKeys(ApiRight.ManageMembers)]
+[Needs(Act.ManageUsers), ForKeys(ApiRight.ManageMembers), OnRepeat(Repeat.RunAgain)]
 internal sealed record CorrectInvitation(ActorId UserId, string Phone) : Command<Invited>
 {
     protected override async Task<Invited> RunAsync(Call call)
