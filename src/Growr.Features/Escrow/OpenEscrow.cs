@@ -12,7 +12,7 @@ namespace Growr.Features.Escrow;
 /// <param name="IntentId">ID of the intent.</param>
 /// <param name="InvestorKey">The xpub of a new account of your wallet, with its fingerprint and path.</param>
 /// <param name="Address">The address of an escrow that a restore has lost. Only that escrow is opened then.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record OpenEscrow(IntentId IntentId, string InvestorKey, string? Address = null) : Command<IntentView>
 {
     protected override async Task<IntentView> RunAsync(Call call)
