@@ -11,7 +11,7 @@ namespace Growr.Features.Integrations;
 /// <param name="Name">What the key is for, such as "Accounting system".</param>
 /// <param name="Rights">All that it may do; at least one. RECORD_PAYOUTS needs your `setUpBy` to be empty.</param>
 /// <param name="ExpiresAt">When it stops working; at most two years from now.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights, DateTimeOffset ExpiresAt)
     : Command<CreatedApiKey>
 {

@@ -10,7 +10,7 @@ namespace Growr.Features.Integrations;
 /// </summary>
 /// <param name="Url">A public address that begins with https://. Redirects are not followed.</param>
 /// <param name="Topics">What it hears of; at least one.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record CreateWebhook(string Url, ImmutableArray<WebhookTopic> Topics) : Command<WebhookSecret>
 {
     protected override async Task<WebhookSecret> RunAsync(Call call)
