@@ -16,7 +16,7 @@ namespace Growr.Features.Investing;
 /// Accepts an invitation with an amount, and returns the contract to sign. Calling this again makes a new contract, and
 /// the earlier one is void.
 /// </summary>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commitment) : Command<DocumentView>
 {
     protected override async Task<DocumentView> RunAsync(Call call)
