@@ -13,7 +13,7 @@ namespace Growr.Features.Network.Partners;
 /// </summary>
 /// <param name="OrganizationDid">DID of a lender of this node, or of one in `networkOrganizations`.</param>
 /// <param name="Categories">Kinds of its credentials that you trust, such as credit-history; by default none.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record SetPartner(string OrganizationDid, ImmutableArray<string>? Categories = null) : Command<Partner>
 {
     protected override async Task<Partner> RunAsync(Call call)

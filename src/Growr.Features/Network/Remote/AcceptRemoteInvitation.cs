@@ -13,7 +13,7 @@ namespace Growr.Features.Network.Remote;
 /// </summary>
 /// <param name="Id">ID of the remote intent.</param>
 /// <param name="Commitment">What you commit to. This node fills in `investorDid`.</param>
-[Needs(Act.HandleIntents)]
+[Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record AcceptRemoteInvitation(string Id, CommitmentForm Commitment) : Command<RemoteIntentView>
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)

@@ -12,7 +12,7 @@ namespace Growr.Features.Network.Remote;
 /// <param name="OrganizationId">ID of the fund.</param>
 /// <param name="Password">Your password.</param>
 /// <param name="UserId">ID of the blocked account; by default your own.</param>
-[Needs(Act.ChangeUsers)]
+[Needs(Act.ChangeUsers), OnRepeat(Repeat.OwnAnswer)]
 internal sealed record HandOverInvestments(TenantId OrganizationId, string Password, ActorId? UserId = null)
     : Command<HandOver>
 {
