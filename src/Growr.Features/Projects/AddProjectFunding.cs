@@ -8,7 +8,7 @@ namespace Growr.Features.Projects;
 /// <summary>Adds a source of capital to a project.</summary>
 /// <param name="Key">Key of the project.</param>
 /// <param name="Source">A source through which capital comes to a project.</param>
-[Needs(Act.ManageProjects)]
+[Needs(Act.ManageProjects), OnRepeat(Repeat.RunAgain)]
 internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) : Command<ProjectShown>
 {
     protected override async Task<ProjectShown> RunAsync(Call call)

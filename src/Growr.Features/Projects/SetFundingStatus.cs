@@ -8,7 +8,7 @@ namespace Growr.Features.Projects;
 /// <param name="Key">Key of the project.</param>
 /// <param name="SourceId">ID of the project's source of capital.</param>
 /// <param name="Status">Whether a source takes capital.</param>
-[Needs(Act.ManageProjects)]
+[Needs(Act.ManageProjects), OnRepeat(Repeat.RunAgain)]
 internal sealed record SetFundingStatus(ProjectKey Key, string SourceId, FundingStatus Status) : Command<ProjectShown>
 {
     protected override async Task<ProjectShown> RunAsync(Call call)
