@@ -26,7 +26,7 @@ namespace Growr.Features.Rails;
 /// provider's addresses as they are, and only pays out.</param>
 /// <param name="UsedBefore">For a wallet, after a restore: true if it was connected after the backup was made. It is
 /// then only watched, from the time of the backup.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record ConnectRail(
     string Provider, [Optional, DefaultParameterValue(null)] string? Url, ImmutableArray<RailSetting> Settings,
     Money? TrustedUpTo = null, ImmutableArray<string>? Callers = null, bool RenewAddress = false,

@@ -6,7 +6,7 @@ namespace Growr.Features.Rails.Paying;
 /// </summary>
 /// <param name="Code">From `createPayLink`.</param>
 /// <param name="Token">One of its `ways`; by default the first.</param>
-[Anyone, Essential]
+[Anyone, Essential, OnRepeat(Repeat.AlreadyDone)]
 internal sealed record QuotePayLink(string Code, string? Token = null) : Command<PayLink>
 {
     protected override Task<PayLink> RunAsync(Call call) => call.Get<PayLinks>().QuoteAsync(Code, Token, call.Stop);
