@@ -8,7 +8,7 @@ namespace Growr.Features.Tenancy;
 /// Without this permission operators see only admins.
 /// </summary>
 /// <param name="Until">When the permission ends, within a week. Leave it out to end it now.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record AllowSupport(DateTimeOffset? Until = null) : Command<OrganizationView>
 {
     protected override async Task<OrganizationView> RunAsync(Call call)
