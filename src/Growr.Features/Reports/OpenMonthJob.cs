@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Akka.Actor;
 using Growr.Actors.Accounting;
 using Growr.Features.Accounting;
@@ -18,7 +19,7 @@ internal sealed class OpenMonthJob(
     GrowrNode node, PeriodCounts counts, KeptCounts kept, Months months, ReportSettings settings)
     : Job<TenantId>("open-months")
 {
-    private HashSet<TenantId> _served = [];
+    private readonly ConcurrentDictionary<TenantId, bool> _begun = [];
 
     public override IReadOnlyCollection<string> Kinds { get; } = [EntityKinds.Days];
 
@@ -26,15 +27,16 @@ internal sealed class OpenMonthJob(
 
     public override TimeSpan AfterFault => FindEvery;
 
-    /// <summary>The organizations that have come since the last search, and those whose counts are left over.</summary>
+    /// <summary>The organizations that have had no run here yet, and those that have left.</summary>
     public override Task<IEnumerable<TenantId>> FindAsync()
     {
-        (var before, _served) = (_served, [.. node.Books.Keys.Where(node.Serves)]);
-        return Found([.. _served.Except(before), .. kept.Tenants.Except(_served)]);
+        var served = node.Books.Keys.Where(node.Serves).ToList();
+        return Found([.. served.Except(_begun.Keys), .. _begun.Keys.Concat(kept.Tenants).Except(served)]);
     }
 
     public override async Task<Next> RunAsync(TenantId key, CancellationToken stop)
     {
+        _begun[key] = true;
         try
         {
             if (node.FindOrganization(key) is not { } organization || !await IsLargeAsync(key))
@@ -52,7 +54,11 @@ internal sealed class OpenMonthJob(
 
     protected override IEnumerable<TenantId> WokenBy(TenantId tenant, IEnumerable<TenantId> waiting) => [tenant];
 
-    protected override void Forget(TenantId key) => kept.Forget(key);
+    protected override void Forget(TenantId key)
+    {
+        _begun.TryRemove(key, out _);
+        kept.Forget(key);
+    }
 
     private async Task<bool> IsLargeAsync(TenantId tenant) =>
         new LoanFilter().SumsIn(await node.ListsAsync(tenant)).Sum(sum => sum.Count) >= settings.PreparedFromLoans;

@@ -4,6 +4,7 @@ using Akka.Event;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Microsoft.Extensions.Logging;
 
@@ -22,7 +23,7 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     private readonly ClusterMetrics _metrics = new();
     private readonly HomeMap _map = new();
     private readonly ConcurrentDictionary<int, SlotHome> _here = [];
-    private readonly Signal _arrival = new();
+    private readonly ConcurrentQueue<TenantId> _arrived = [];
     private readonly Signal _interruption = new();
     private readonly TaskCompletionSource<Uri> _door = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _stopping = new();
@@ -62,9 +63,6 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     public IReadOnlyList<string> Losses { get; private set; } = [];
 
     public int SlotsHere => _here.Count;
-
-    /// <summary>Ends when the next organization has been opened here, with days to close.</summary>
-    public Task NextArrival => _arrival.Next;
 
     /// <summary>Ends when steps may have been cut short: a slot has come here, or the database was away.</summary>
     public Task NextInterruption => _interruption.Next;
@@ -120,6 +118,7 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
         _door.SetResult(door);
         Run(stop => EachSecondAsync(LookAfterAsync, stop));
         Run(stop => EachSecondAsync(OpenWaitingAsync, stop));
+        Run(stop => EachSecondAsync(FindWorkOfArrivedAsync, stop));
         var rehearsal = new HomeRehearsal(_node);
         Run(stop => EachSecondAsync(() => Task.FromResult(rehearsal.TryRun()), stop));
     }
@@ -187,7 +186,7 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
 
     internal void Open(int slot)
     {
-        _here[slot] = new SlotHome(_node, _arrival.Raise);
+        _here[slot] = new SlotHome(_node, _arrived.Enqueue);
         _metrics.Takeovers.Add(1);
         _interruption.Raise();
     }
@@ -249,6 +248,17 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
             }
         if (opened >= OpenedBeforeCollecting)
             SpareMemory.GiveBack();
+    }
+
+    /// <summary>A take-over brings many organizations, and those of one second share one search of each job.</summary>
+    private Task FindWorkOfArrivedAsync()
+    {
+        var newcomers = new HashSet<TenantId>();
+        while (_arrived.TryDequeue(out var tenant))
+            newcomers.Add(tenant);
+        if (newcomers.Count > 0)
+            _node.Get<Scheduler>().FindWorkOf(newcomers);
+        return Task.CompletedTask;
     }
 
     /// <summary>A member that must end hands its slots over first: its open requests may take long to fail.</summary>

@@ -11,7 +11,7 @@ namespace Growr.Node.Clustering;
 /// </summary>
 /// <param name="node">This member.</param>
 /// <param name="opened">Called after each organization.</param>
-internal sealed class SlotHome(GrowrNode node, Action opened)
+internal sealed class SlotHome(GrowrNode node, Action<TenantId> opened)
 {
     private readonly Dictionary<TenantId, Task> _opening = [];
     private readonly Dictionary<TenantId, TenantBooks> _open = [];
@@ -67,7 +67,10 @@ internal sealed class SlotHome(GrowrNode node, Action opened)
                     node.Dates.FallBehind(tenant);
                 _open[tenant] = node.WriteBooks(tenant);
             }
-            opened();
+            // Requests wait for the date, so it does not wait for the next search.
+            if (!organization.IsSandbox)
+                node.Dates.Closing?.Wake(tenant);
+            opened(tenant);
         }
         catch (Exception fault) when (fault is not AskTimeoutException)
         {

@@ -7,6 +7,7 @@ namespace Growr.Node.Jobs;
 /// <param name="name">Names the job in the log and in the gauge of failing jobs.</param>
 internal abstract class Job(string name)
 {
+    private static readonly AsyncLocal<bool> InRun = new();
     private readonly CancellationTokenSource _stopping = new();
     private readonly List<Task<Next>> _runs = [];
 
@@ -34,6 +35,9 @@ internal abstract class Job(string name)
 
     public CancellationToken Stopping => _stopping.Token;
 
+    /// <summary>Whether the caller is part of a run of any job.</summary>
+    protected static bool IsInBackground => InRun.Value;
+
     /// <summary>How long the end of the node waits for runs that are under way.</summary>
     protected virtual TimeSpan EndWithin => TimeSpan.FromSeconds(10);
 
@@ -57,14 +61,20 @@ internal abstract class Job(string name)
         lock (_runs)
         {
             _runs.RemoveAll(one => one.IsCompleted);
-            _runs.Add(Task.Run(run, Stopping));
+            _runs.Add(Task.Run(RunMarkedAsync, Stopping));
             return _runs[^1];
+        }
+
+        async Task<Next> RunMarkedAsync()
+        {
+            InRun.Value = true;
+            return await run();
         }
     }
 
     internal abstract Task<Next> RunKeyAsync(object key, Func<TenantId, bool> isServed);
 
-    internal abstract Task<object[]> FindKeysAsync();
+    internal abstract Task<object[]> FindKeysAsync(IReadOnlySet<TenantId>? newcomers);
 
     internal abstract object[] KeysWokenBy(TenantId tenant, IEnumerable<object> known);
 }

@@ -15,12 +15,23 @@ internal abstract class Job<TKey>(string name) : Job(name) where TKey : notnull
 
     /// <summary>
     /// The keys that may have work which nobody has announced, such as a change on another cluster member. It is asked
-    /// at the start, when an organization moves here, and every <see cref="Job.FindEvery"/>.
+    /// at the start, and every <see cref="Job.FindEvery"/>. It is also asked when organizations move here, and then the
+    /// keys of other organizations are ignored.
     /// </summary>
     public virtual Task<IEnumerable<TKey>> FindAsync() => Found(new WholeNode() is TKey only ? [only] : []);
 
     /// <summary>Runs a key soon. A key that is running runs once more.</summary>
     public void Wake(TKey key) => Scheduler.Tell(new SchedulerActor.Wake(this, key), ActorRefs.NoSender);
+
+    /// <summary>
+    /// A request waits for a key: it goes before the others until its next pause. This wakes nothing. Calls from other
+    /// jobs are ignored, because those work for all organizations at once.
+    /// </summary>
+    public void Hurry(TKey key)
+    {
+        if (!IsInBackground)
+            Scheduler.Tell(new SchedulerActor.Hurry(this, key), ActorRefs.NoSender);
+    }
 
     /// <summary>Runs a key now, and ends when it has nothing due. It does nothing while the job is off.</summary>
     public Task RunNowAsync(TKey key) => Scheduler.IsNobody()
@@ -28,7 +39,7 @@ internal abstract class Job<TKey>(string name) : Job(name) where TKey : notnull
         : Scheduler.Ask(new SchedulerActor.RunNow(this, key), Stopping);
 
     /// <summary>A key that has an organization runs only on the cluster member that serves it.</summary>
-    protected virtual TenantId? OwnerOf(TKey key) => key as TenantId? ?? (key as ITenantKey)?.Tenant;
+    protected virtual TenantId? OwnerOf(TKey key) => TenantIn(key);
 
     /// <summary>Drops what is kept in memory for a key whose organization is not served here.</summary>
     protected virtual void Forget(TKey key) { }
@@ -46,10 +57,16 @@ internal abstract class Job<TKey>(string name) : Job(name) where TKey : notnull
         return Task.FromResult(Next.Done);
     }
 
-    internal sealed override async Task<object[]> FindKeysAsync() => [.. (await FindAsync()).Distinct()];
+    internal sealed override async Task<object[]> FindKeysAsync(IReadOnlySet<TenantId>? newcomers) =>
+    [
+        .. (await FindAsync()).Distinct()
+            .Where(key => newcomers is null || TenantIn(key) is not { } tenant || newcomers.Contains(tenant)),
+    ];
 
     internal sealed override object[] KeysWokenBy(TenantId tenant, IEnumerable<object> known) =>
         [.. WokenBy(tenant, known.OfType<TKey>().Where(key => OwnerOf(key) == tenant))];
+
+    private static TenantId? TenantIn(TKey key) => key as TenantId? ?? (key as ITenantKey)?.Tenant;
 }
 
 /// <summary>A key of a job that belongs to an organization.</summary>

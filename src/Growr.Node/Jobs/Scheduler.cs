@@ -42,6 +42,10 @@ internal sealed class Scheduler
         return new Started(jobs);
     }
 
+    /// <summary>Each job searches once for the work of organizations that have moved here.</summary>
+    public void FindWorkOf(IReadOnlySet<TenantId> newcomers) =>
+        _actor.Tell(new SchedulerActor.Arrived(newcomers), ActorRefs.NoSender);
+
     /// <summary>Ends when no key is running or due.</summary>
     public Task IdleAsync() => _actor.Ask(new SchedulerActor.AwaitIdle());
 
@@ -53,11 +57,9 @@ internal sealed class Scheduler
 
 /// <summary>Says which organizations this process works for.</summary>
 /// <param name="Serves">Whether an organization is served here.</param>
-/// <param name="NextArrival">Ends when another organization has moved here.</param>
-internal sealed record JobPlace(Func<TenantId, bool> Serves, Func<Task> NextArrival)
+internal sealed record JobPlace(Func<TenantId, bool> Serves)
 {
     public SendingHold Hold { get; init; } = new();
 
-    public static JobPlace Of(GrowrNode node) =>
-        new(node.Serves, () => node.NextArrival) { Hold = node.Get<SendingHold>() };
+    public static JobPlace Of(GrowrNode node) => new(node.Serves) { Hold = node.Get<SendingHold>() };
 }

@@ -27,23 +27,16 @@ internal sealed class SchedulerActor : ReceiveActor
         On<Found>(WakeFound);
         On<Wake>(wake => WakeUp(wake.Job, wake.Key));
         On<RunNow>(now => WakeUp(now.Job, now.Key, Sender));
+        On<Hurry>(MoveAhead);
         On<EntitiesGrew>(WakeFor);
         On<Ran>(GoOn);
         On<Due>(EndPause);
         On<Remove>(remove => Drop(remove.Job));
         On<AwaitIdle>(_ => _awaitingIdle.Add(Sender));
-        On<Arrived>(_ =>
-        {
-            AwaitArrival();
-            Self.Tell(new Find([.. _jobs.Keys]));
-        });
+        On<Arrived>(arrived => _jobs.Keys.ToList().ForEach(job => WakeUp(job, new Search(arrived.Newcomers))));
     }
 
-    protected override void PreStart()
-    {
-        Context.System.EventStream.Subscribe(Self, typeof(EntitiesGrew));
-        AwaitArrival();
-    }
+    protected override void PreStart() => Context.System.EventStream.Subscribe(Self, typeof(EntitiesGrew));
 
     protected override void PostStop()
     {
@@ -57,8 +50,6 @@ internal sealed class SchedulerActor : ReceiveActor
         if (_awaitingIdle.Count > 0 && _jobs.Values.All(agenda => agenda.Running == 0))
             Answer(_awaitingIdle);
     });
-
-    private void AwaitArrival() => _ = _place.NextArrival().PipeTo(Self, success: () => new Arrived());
 
     private void WakeFound(Found found)
     {
@@ -92,18 +83,26 @@ internal sealed class SchedulerActor : ReceiveActor
             entry.IsWoken = true;
     }
 
+    // The key may be unknown yet, because the search that finds it is still running.
+    private void MoveAhead(Hurry hurry)
+    {
+        if (_jobs.TryGetValue(hurry.Job, out var agenda) && agenda.Awaited.Add(hurry.Key)
+            && agenda.Entries.TryGetValue(hurry.Key, out var entry) && agenda.Queue.Remove(entry))
+            Enqueue(entry);
+    }
+
     private void Enqueue(Entry entry)
     {
         entry.Timer?.Dispose();
         (entry.Stage, entry.Turn) = (Stage.Busy, entry.Turn + 1);
-        _jobs[entry.Job].Queue.Enqueue(entry);
+        _jobs[entry.Job].Add(entry);
         RunQueued(entry.Job);
     }
 
     private void RunQueued(Job job)
     {
         var (agenda, self) = (_jobs[job], Self);
-        while (agenda.Running < job.KeysAtOnceMax && agenda.Queue.TryDequeue(out var entry))
+        while (agenda.Take(job.KeysAtOnceMax) is { } entry)
         {
             agenda.Running++;
             entry.IsWoken = false;
@@ -118,13 +117,13 @@ internal sealed class SchedulerActor : ReceiveActor
     private Task<Next> RunAsync(Job job, object key, IActorRef scheduler) =>
         _clock.IsInDoubt && !job.RunsInDoubt ? Task.FromResult(Next.InDoubt)
         : _place.Hold.IsOn && job.SendsMessages ? Task.FromResult(Next.InDoubt)
-        : key is Search ? SearchAsync(job, scheduler)
+        : key is Search search ? SearchAsync(job, search, scheduler)
         : job.RunKeyAsync(key, _place.Serves);
 
-    private static async Task<Next> SearchAsync(Job job, IActorRef scheduler)
+    private static async Task<Next> SearchAsync(Job job, Search search, IActorRef scheduler)
     {
-        scheduler.Tell(new Found(job, await job.FindKeysAsync()), ActorRefs.NoSender);
-        return Next.After(job.FindEvery);
+        scheduler.Tell(new Found(job, await job.FindKeysAsync(search.Newcomers)), ActorRefs.NoSender);
+        return search.Newcomers is null ? Next.After(job.FindEvery) : Next.Done;
     }
 
     private void GoOn(Ran ran)
@@ -149,6 +148,9 @@ internal sealed class SchedulerActor : ReceiveActor
     {
         var (self, due) = (Self, new Due(entry, entry.Turn));
         entry.Stage = stage;
+        // After a fault the request still waits.
+        if (entry.Faults == 0)
+            _jobs[entry.Job].Awaited.Remove(entry.Key);
         if (pause is { } time)
             entry.Timer = _clock.CreateTimer(_ => self.Tell(due, self), null, time, Timeout.InfiniteTimeSpan);
         else
@@ -198,11 +200,13 @@ internal sealed class SchedulerActor : ReceiveActor
 
     internal sealed record RunNow(Job Job, object Key) : INoSerializationVerificationNeeded;
 
+    internal sealed record Hurry(Job Job, object Key) : INoSerializationVerificationNeeded;
+
     internal sealed record Remove(Job Job) : INoSerializationVerificationNeeded;
 
     internal sealed record AwaitIdle : INoSerializationVerificationNeeded;
 
-    private sealed record Arrived : INoSerializationVerificationNeeded;
+    internal sealed record Arrived(IReadOnlySet<TenantId> Newcomers) : INoSerializationVerificationNeeded;
 
     private sealed record Found(Job Job, object[] Keys) : INoSerializationVerificationNeeded;
 
@@ -210,10 +214,13 @@ internal sealed class SchedulerActor : ReceiveActor
 
     private sealed record Due(Entry Entry, long Turn) : INoSerializationVerificationNeeded;
 
-    /// <summary>Every job has this key besides its own. Its run finds the others.</summary>
-    private sealed class Search
+    /// <summary>Every job has such keys besides its own. Their runs find the others.</summary>
+    /// <param name="newcomers">Null for the regular search, which is for all organizations.</param>
+    private sealed class Search(IReadOnlySet<TenantId>? newcomers)
     {
-        public static readonly Search Key = new();
+        public static readonly Search Key = new(null);
+
+        public IReadOnlySet<TenantId>? Newcomers => newcomers;
 
         public override string ToString() => "its search for work";
     }
@@ -222,9 +229,33 @@ internal sealed class SchedulerActor : ReceiveActor
 
     private sealed class Agenda
     {
+        private readonly Queue<Entry> _ahead = [];
+
         public Dictionary<object, Entry> Entries { get; } = [];
-        public Queue<Entry> Queue { get; } = [];
+        public LinkedList<Entry> Queue { get; } = [];
+
+        /// <summary>The keys for which a request waits.</summary>
+        public HashSet<object> Awaited { get; } = [];
         public int Running { get; set; }
+
+        public void Add(Entry entry)
+        {
+            if (Awaited.Contains(entry.Key))
+                _ahead.Enqueue(entry);
+            else
+                Queue.AddLast(entry);
+        }
+
+        /// <summary>Awaited keys have as many places again, so that long runs of others do not hold them up.</summary>
+        public Entry? Take(int atOnceMax)
+        {
+            if (Running / 2 < atOnceMax && _ahead.TryDequeue(out var awaited))
+                return awaited;
+            if (Running >= atOnceMax || Queue.First is not { } first)
+                return null;
+            Queue.RemoveFirst();
+            return first.Value;
+        }
     }
 
     private sealed class Entry(Job job, object key)

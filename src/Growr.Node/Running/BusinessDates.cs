@@ -17,9 +17,12 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
     {
         while (!clock.IsInDoubt)
         {
-            if (_behind.TryGetValue(tenant, out var closed)
-                && await Task.WhenAny(closed.Task, Task.Delay(ClosingTime, clock)) != closed.Task)
-                throw new AskTimeoutException("The days that passed meanwhile are being closed.");
+            if (_behind.TryGetValue(tenant, out var closed))
+            {
+                Closing?.Hurry(tenant);
+                if (await Task.WhenAny(closed.Task, Task.Delay(ClosingTime, clock)) != closed.Task)
+                    throw new AskTimeoutException("The days that passed meanwhile are being closed.");
+            }
             if (await OfAsync(tenant) is var on && Closing?.NoticeMissedDays(tenant, on) != true)
                 return on;
         }

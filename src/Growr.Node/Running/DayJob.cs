@@ -29,7 +29,8 @@ internal abstract class DayJob(GrowrNode node, string name) : Job<TenantId>(name
 
     public sealed override async Task<Next> RunAsync(TenantId key, CancellationToken stop)
     {
-        if (node.Homes?.IsHome(key) == false || node.FindOrganization(key) is not { Move: null } organization)
+        if (node.Homes?.IsHome(key) == false || node.Guard.HasStopped(key)
+            || node.FindOrganization(key) is not { Move: null } organization)
         {
             node.Dates.CaughtUp(key);
             return Next.Done;

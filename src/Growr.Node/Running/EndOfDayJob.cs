@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Node.Jobs;
@@ -8,12 +9,13 @@ namespace Growr.Node.Running;
 /// <summary>
 /// Closes the business days of each organization in order, at its own midnight. A suspended organization is still
 /// repaid, so its days pass too. Organizations take turns, so that one with many open days keeps no other waiting.
+/// One for which a request waits goes first.
 /// </summary>
 internal sealed class EndOfDayJob(GrowrNode node) : DayJob(node, "end-of-day")
 {
-    private readonly Dictionary<TenantId, EndOfDay> _days = [];
+    private readonly ConcurrentDictionary<TenantId, EndOfDay> _days = [];
 
-    public override int KeysAtOnceMax => 1;
+    public override int KeysAtOnceMax => 4;
 
     // Requests wait for the date meanwhile.
     public override TimeSpan AfterFault => TimeSpan.FromSeconds(2);
@@ -41,8 +43,7 @@ internal sealed class EndOfDayJob(GrowrNode node) : DayJob(node, "end-of-day")
     protected override async Task<Next> MoveOnAsync(Organization organization, CancellationToken stop)
     {
         var tenant = organization.Id;
-        if (!_days.TryGetValue(tenant, out var days))
-            _days[tenant] = days = new EndOfDay(Node, tenant);
+        var days = _days.GetOrAdd(tenant, _ => new EndOfDay(Node, tenant));
         if (await Node.Dates.IsDueAsync(organization))
         {
             if (await Node.Dates.OfAsync(tenant) is not { } on)

@@ -2,7 +2,6 @@ using System.Diagnostics.Metrics;
 using Akka.Actor;
 using Growr.Features.Accounts.Delivery;
 using Growr.Node.Jobs;
-using Growr.Node.Running;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -16,8 +15,7 @@ internal static class BareScheduler
     public static ActorSystem Actors { get; } = ActorSystem.Create("jobs", "akka.loglevel = ERROR");
 
     public static Scheduler On(TimeProvider clock, ILogger? log = null, Meter? meter = null, JobPlace? place = null) =>
-        new(Actors, clock, log ?? NullLogger.Instance, meter ?? Unread,
-            place ?? new(_ => true, () => NodeFolder.Never));
+        new(Actors, clock, log ?? NullLogger.Instance, meter ?? Unread, place ?? new(_ => true));
 
     /// <summary>Tries every letter of a channel that is due once, one after the other.</summary>
     /// <returns>When the next one is due; null when none waits.</returns>

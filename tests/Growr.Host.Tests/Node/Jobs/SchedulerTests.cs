@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using Growr.Actors.Common;
 using Growr.Host.Tests.Support;
-using Growr.Node.Clustering;
 using Growr.Node.Jobs;
 using Growr.Node.Telemetry;
 
@@ -14,13 +13,12 @@ public sealed class SchedulerTests : IDisposable
     private readonly TestClock _clock = new();
     private readonly StringWriter _log = new();
     private readonly Meter _meter = new("Tests");
-    private readonly Signal _arrival = new();
     private readonly TaskCompletionSource<Next> _held = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Scheduler _scheduler;
     private volatile bool _isHome = true;
 
     public SchedulerTests() =>
-        _scheduler = BareScheduler.On(_clock, new NodeLog(_log), _meter, new(_ => _isHome, () => _arrival.Next));
+        _scheduler = BareScheduler.On(_clock, new NodeLog(_log), _meter, new(_ => _isHome));
 
     public void Dispose() => _meter.Dispose();
 
@@ -103,8 +101,58 @@ public sealed class SchedulerTests : IDisposable
         var job = await StartAsync(new(_ => Next.Done) { Keys = [_kisumu] });
         Assert.Empty(job.Runs);
         _isHome = true;
-        _arrival.Raise();
+        _scheduler.FindWorkOf(new HashSet<TenantId> { _kisumu });
         Assert.Equal(_kisumu, await job.FirstRun);
+    }
+
+    [Fact]
+    public async Task Newcomers_share_one_search_which_wakes_only_them_and_does_not_delay_the_regular_one()
+    {
+        var settled = new TenantId("settled");
+        var job = await StartAsync(new(_ => Next.Done) { Keys = [_kisumu, settled, _busia], Max = 1 });
+        Assert.Empty(await SecondsOfRunsAsync(job, 30));
+        _scheduler.FindWorkOf(new HashSet<TenantId> { _kisumu, _busia });
+        await _scheduler.IdleAsync();
+        Assert.Equal([_kisumu, _busia], job.Runs.Skip(3));
+        Assert.Equal(2, job.Searches);
+        Assert.Equal([30, 30, 30], await SecondsOfRunsAsync(job, 65));
+    }
+
+    [Fact]
+    public async Task A_key_for_which_a_request_waits_passes_all_others_and_a_long_run()
+    {
+        var runs = 0;
+        var job = await StartAsync(
+            new(key => key != _busia ? _held.Task : Task.FromResult(++runs < 2 ? Next.Now : Next.Done)) { Max = 1 });
+        job.Wake(_kisumu);
+        await job.FirstRun;
+        for (var other = 0; other < 100; other++)
+            job.Wake(new TenantId($"other-{other}"));
+        var awaited = job.RunNowAsync(_busia);
+        job.Hurry(_busia);
+        await awaited.WaitAsync(TimeSpan.FromMinutes(1));
+        Assert.Equal([_kisumu, _busia, _busia], job.Runs);
+        _held.SetResult(Next.Done);
+        await _scheduler.IdleAsync();
+        Assert.Equal(103, job.Runs.Count);
+    }
+
+    [Fact]
+    public async Task Another_job_cannot_move_a_key_ahead()
+    {
+        var job = await StartAsync(new(_ => _held.Task) { Max = 1 });
+        var last = new TenantId("last");
+        var other = await StartAsync(new(key =>
+        {
+            job.Hurry(key);
+            return Next.Done;
+        }));
+        foreach (var key in (TenantId[])[_kisumu, _busia, last])
+            job.Wake(key);
+        await other.RunNowAsync(last);
+        _held.SetResult(Next.Done);
+        await _scheduler.IdleAsync();
+        Assert.Equal([_kisumu, _busia, last], job.Runs);
     }
 
     [Fact]
@@ -170,6 +218,7 @@ public sealed class SchedulerTests : IDisposable
         public TenantId[] Keys { get; init; } = [];
         public int Max { get; init; } = int.MaxValue;
         public bool IsOff { get; init; }
+        public int Searches { get; private set; }
         public ConcurrentQueue<TenantId> Runs { get; } = [];
         public Task<TenantId> FirstRun => _ran.Task.WaitAsync(TimeSpan.FromMinutes(1));
         public override bool IsOn => !IsOff;
@@ -177,7 +226,11 @@ public sealed class SchedulerTests : IDisposable
         public override IReadOnlyCollection<string> Kinds => [EntityKinds.Loans];
         protected override TimeSpan EndWithin => Timeout.InfiniteTimeSpan;
 
-        public override Task<IEnumerable<TenantId>> FindAsync() => Found(Keys);
+        public override Task<IEnumerable<TenantId>> FindAsync()
+        {
+            Searches++;
+            return Found(Keys);
+        }
 
         public override Task<Next> RunAsync(TenantId key, CancellationToken stop)
         {
