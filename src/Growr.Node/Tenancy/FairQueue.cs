@@ -9,7 +9,10 @@ namespace Growr.Node.Tenancy;
 /// </summary>
 /// <param name="shared">Requests at a time that are divided among the busy organizations.</param>
 /// <param name="clock">Times the waiting.</param>
-internal sealed class FairQueue(int shared, TimeProvider clock)
+/// <param name="isScarce">
+/// Whether turns cost so much that an organization is sure of only one, and waiting gives it no more than its share.
+/// </param>
+internal sealed class FairQueue(int shared, TimeProvider clock, bool isScarce = false)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<TenantId, Lines> _busy = [];
@@ -21,7 +24,7 @@ internal sealed class FairQueue(int shared, TimeProvider clock)
     /// <param name="quota">Its requests at a time; null for no limit.</param>
     /// <param name="isEssential">Whether it has a line beside the others, so that they cannot hold it up.</param>
     /// <param name="stop">Leaves the line.</param>
-    /// <returns>Ends the turn when it is disposed. Null if the quota left no room in time.</returns>
+    /// <returns>Ends the turn when it is disposed. Null if there was no room in time.</returns>
     public async ValueTask<IDisposable?> EnterAsync(
         TenantId tenant, int? quota, bool isEssential, CancellationToken stop)
     {
@@ -29,12 +32,7 @@ internal sealed class FairQueue(int shared, TimeProvider clock)
         LinkedListNode<TaskCompletionSource> place;
         lock (_lock)
         {
-            Sweep();
-            if (!_busy.TryGetValue(tenant, out var lines))
-                _busy[tenant] = lines = new Lines(new Line(), new Line());
-            line = isEssential ? lines.Essential : lines.Usual;
-            line.Quota = quota ?? int.MaxValue;
-            Admit(line);
+            line = LineOf(tenant, quota, isEssential);
             if (HasRoom(line))
                 return Begin(line);
             if (quota is not null && line.Waiting.Count >= WaitingMax)
@@ -48,8 +46,21 @@ internal sealed class FairQueue(int shared, TimeProvider clock)
                 return new Turn(this, line);
             line.Waiting.Remove(place);
             stop.ThrowIfCancellationRequested();
+            if (isScarce)
+                return HasRoom(line) ? Begin(line) : null;
             // Only a quota refuses. Those ahead may be waiting for a server elsewhere, which costs nobody anything.
             return line.Running < line.Quota ? Begin(line) : null;
+        }
+    }
+
+    /// <summary>Takes a turn without waiting. An organization that is alone can have all shared turns.</summary>
+    /// <returns>Ends the turn when it is disposed. Null if there is no room.</returns>
+    public IDisposable? TryEnter(TenantId tenant)
+    {
+        lock (_lock)
+        {
+            var line = LineOf(tenant, quota: shared, isEssential: false);
+            return HasRoom(line) ? Begin(line) : null;
         }
     }
 
@@ -61,9 +72,21 @@ internal sealed class FairQueue(int shared, TimeProvider clock)
                 : (0, 0);
     }
 
+    private Line LineOf(TenantId tenant, int? quota, bool isEssential)
+    {
+        Sweep();
+        if (!_busy.TryGetValue(tenant, out var lines))
+            _busy[tenant] = lines = new Lines(new Line(), new Line());
+        var line = isEssential ? lines.Essential : lines.Usual;
+        line.Quota = quota ?? int.MaxValue;
+        Admit(line);
+        return line;
+    }
+
+    private int Share => Math.Max(isScarce ? 1 : ShareMin, shared / _busy.Count);
+
     private bool HasRoom(Line line) =>
-        line.Running < line.Quota
-        && (_busy.Count == 1 || _running < shared || line.Running < Math.Max(ShareMin, shared / _busy.Count));
+        line.Running < line.Quota && (_busy.Count == 1 || _running < shared || line.Running < Share);
 
     private Turn Begin(Line line)
     {

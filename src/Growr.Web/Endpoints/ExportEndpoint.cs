@@ -1,6 +1,7 @@
 using System.Globalization;
 using Growr.Actors.Tenancy;
 using Growr.Features.Exports;
+using Growr.Node.Tenancy;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -14,7 +15,7 @@ namespace Growr.Web.Endpoints;
 internal sealed class ExportEndpoint(CallerReader callers, Gate gate, OrganizationDownload download) : IEndpoint
 {
     private const string Path = "/export";
-    private readonly SemaphoreSlim _atOnce = new(AtOnceMax);
+    private readonly FairQueue _turns = new(AtOnceMax, TimeProvider.System, isScarce: true);
 
     public IEnumerable<HttpRoute> Routes => [new($"{Path}/{{*file}}", HandleAsync) { Name = Path }];
 
@@ -46,7 +47,7 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
                     $"There is no such export. There are {string.Join(", ", ExportTables.Names)}, "
                         + $"each as .csv and .xlsx, such as {Path}/payments.csv."
                 );
-        var hasTurn = false;
+        IDisposable? turn = null;
         try
         {
             var use = new FileUse("export", ToRead(Act.ReadLoans)) { Target = name };
@@ -55,8 +56,8 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
                 RequireWholeOrganization(call);
                 var (from, until) = Period(http.Request.Query);
                 var form = FormOf(http.Request.Query);
-                if (!(hasTurn = await _atOnce.WaitAsync(0, http.RequestAborted)))
-                    throw Busy(http);
+                turn = await _turns.EnterAsync(call.Tenant, AtOnceMax, isEssential: false, http.RequestAborted)
+                    ?? throw Busy(http);
                 return await ExportTables.ReadAsync(call, name, from, until, http.RequestAborted, form);
             });
             // Until the first row is there, a fault can still be answered as one.
@@ -70,8 +71,7 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
         }
         finally
         {
-            if (hasTurn)
-                _atOnce.Release();
+            turn?.Dispose();
         }
     }
 

@@ -4,6 +4,7 @@ using System.Net;
 using Akka.Actor;
 using Growr.Node.Clustering;
 using Growr.Node.Telemetry;
+using Growr.Node.Tenancy;
 using Growr.Web.Api;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -28,8 +29,8 @@ internal sealed class HomeForwarder : IDisposable
         .BuildServiceProvider();
     private readonly IHttpForwarder _forwarder;
     private readonly HttpMessageInvoker _client;
-    private readonly ConcurrentDictionary<Uri, SemaphoreSlim> _waiting = [];
-    private readonly SemaphoreSlim _searching;
+    private readonly ConcurrentDictionary<Uri, FairQueue> _waiting = [];
+    private readonly FairQueue _searching;
     private readonly ConcurrentDictionary<Uri, string> _faults = [];
     private readonly CancellationTokenSource _stopping = new();
 
@@ -38,7 +39,9 @@ internal sealed class HomeForwarder : IDisposable
     /// <param name="log">Hears why a member cannot be asked.</param>
     public HomeForwarder(MemberHttp member, MemberTls? tls, ILogger log)
     {
-        (_member, _log, _searching) = (member, log, new SemaphoreSlim(member.WaitingMax));
+        _member = member;
+        _log = log;
+        _searching = NewRoom();
         _forwarder = _services.GetRequiredService<IHttpForwarder>();
         var connections = new SocketsHttpHandler
         {
@@ -75,12 +78,12 @@ internal sealed class HomeForwarder : IDisposable
             var (isFound, home) = await FindAsync(tenant);
             if (isFound && home is null)
                 return false;
-            if (home is not null && await SendAsync(http, home))
+            if (home is not null && await SendAsync(http, tenant, home))
                 return true;
             _member.Homes.Forget(tenant);
             if (Stopwatch.GetElapsedTime(began) + pause > _member.Patience || _stopping.IsCancellationRequested)
                 throw new AskTimeoutException($"The home of {tenant} does not answer.");
-            using var _ = Waiting.In(_searching);
+            using var _ = Waiting.In(_searching, tenant);
             // Not all at the same moment, when a home comes back.
             await Task.Delay(pause * (0.5 + Random.Shared.NextDouble()), http.RequestAborted);
         }
@@ -108,13 +111,15 @@ internal sealed class HomeForwarder : IDisposable
         _stopping.Dispose();
     }
 
+    private FairQueue NewRoom() => new(_member.WaitingMax, TimeProvider.System, isScarce: true);
+
     /// <returns>Whether anybody knows the home, and where it is; null for this member.</returns>
     private async ValueTask<(bool IsFound, Uri? Home)> FindAsync(TenantId tenant)
     {
         var home = _member.Homes.FindAsync(tenant);
         if (home.IsCompletedSuccessfully)
             return (true, home.Result);
-        using var _ = Waiting.In(_searching);
+        using var _ = Waiting.In(_searching, tenant);
         try
         {
             return (true, await home);
@@ -127,9 +132,9 @@ internal sealed class HomeForwarder : IDisposable
 
     /// <returns>Whether the client has its answer; otherwise the home has done nothing.</returns>
     /// <exception cref="BadHttpRequestException">The client did not send its body as it should.</exception>
-    private async Task<bool> SendAsync(HttpContext http, Uri home)
+    private async Task<bool> SendAsync(HttpContext http, TenantId tenant, Uri home)
     {
-        using var waiting = Waiting.In(_waiting.GetOrAdd(home, _ => new SemaphoreSlim(_member.WaitingMax)));
+        using var waiting = Waiting.In(_waiting.GetOrAdd(home, _ => NewRoom()), tenant);
         var (passage, headers) = (new Passage(waiting), http.Response.Headers.ToArray());
         var body = http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>();
         // The home knows how much it takes.

@@ -19,7 +19,8 @@ internal sealed record MemberHttp(ITenantHomes Homes, IPEndPoint At)
 
     /// <summary>
     /// How many requests can wait for one home to begin its answer, and how many for a home to be found. A quarter of
-    /// the connections that a member takes: one slow home does not keep the clients of others out.
+    /// the connections that a member takes: one slow home does not keep the clients of others out. Beyond it, only
+    /// an organization that has less than an equal share gets in.
     /// </summary>
     public int WaitingMax { get; init; } = 500;
 

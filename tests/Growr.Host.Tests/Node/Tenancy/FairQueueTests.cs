@@ -66,6 +66,30 @@ public sealed class FairQueueTests
         Assert.Equal((0, 0), _queue.CountOf(Noisy));
     }
 
+    [Fact]
+    public async Task A_flood_of_scarce_turns_is_refused_beyond_its_share_and_a_neighbour_never()
+    {
+        var exports = new FairQueue(shared: 4, _clock, isScarce: true);
+        var flood = Enumerable.Range(0, 50).Select(_ => ExportAsync(Noisy)).ToList();
+        for (var times = 0; times < 22; times++)
+            (await ExportAsync(Quiet))!.Dispose();
+        var second = Enumerable.Range(0, 3).Select(_ => ExportAsync(Quiet)).ToList();
+        _clock.Advance(FairQueue.WaitMax);
+        Assert.Equal(4, (await Task.WhenAll(flood)).Count(turn => turn is not null));
+        Assert.Equal(2, (await Task.WhenAll(second)).Count(turn => turn is not null));
+
+        Task<IDisposable?> ExportAsync(TenantId tenant) => exports.EnterAsync(tenant, 4, false, default).AsTask();
+    }
+
+    [Fact]
+    public void A_room_that_one_organization_has_filled_still_takes_one_request_of_every_other()
+    {
+        var room = new FairQueue(shared: 2, _clock, isScarce: true);
+        Assert.Equal(2, Enumerable.Range(0, 50).Count(_ => room.TryEnter(Noisy) is not null));
+        Assert.All(Enumerable.Range(0, 10), number => Assert.NotNull(room.TryEnter(new($"quiet-{number}"))));
+        Assert.Null(room.TryEnter(new("quiet-0")));
+    }
+
     private Task<IDisposable?>[] Enter(TenantId tenant, int count, int? quota = null) =>
         [.. Enumerable.Range(0, count).Select(_ => _queue.EnterAsync(tenant, quota, false, default).AsTask())];
 }
