@@ -50,9 +50,6 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
     /// <summary>Null unless this call runs a command that gets a receipt, and has none yet.</summary>
     public CommandStamp? Stamp { get; init; }
 
-    /// <summary>Is called whenever the use case reads <see cref="Command"/>.</summary>
-    public Action? OnIdUsed { private get; init; }
-
     /// <summary>
     /// The last writes of a command, which need no commit of their own: if it succeeds, they are stored with its entry
     /// in the audit log, before the answer leaves. No constraint may refuse them.
@@ -73,7 +70,6 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
     {
         get
         {
-            OnIdUsed?.Invoke();
             var hash = ShortHashes.Sha256($"{User}\0{Input.Id(ClientId!, "commandId")}");
             return new($"api:{Convert.ToHexStringLower(hash.AsSpan(0, 20))}");
         }

@@ -50,9 +50,8 @@ internal abstract record ListQuery<TPage> : Query<TPage>, IPaging
 internal abstract record Command<TAnswer> : UseCase<TAnswer>
 {
     /// <summary>
-    /// Answers the repeat of a command that was carried out in full, and changes nothing. By default, a command that
-    /// has passed its ID to an entity or to <c>DoneCommands</c> runs again, because these ignore the repeat. Any other
-    /// command is not run. If its answer is a record, override this to read that record.
+    /// Answers the repeat of a command that was carried out in full, and changes nothing. It follows the receipt, which
+    /// was written as <see cref="OnRepeatAttribute"/> says, or by an older release.
     /// </summary>
     protected virtual Task<TAnswer> RepeatAsync(Call call) => call.Receipt switch
     {

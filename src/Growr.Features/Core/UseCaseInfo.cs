@@ -24,6 +24,7 @@ internal sealed class UseCaseInfo
         IsCostly = type.IsDefined(typeof(CostlyAttribute), inherit: false);
         IsOpenAfterMove = access == Access.Anyone || type.IsDefined(typeof(OpenAfterMoveAttribute));
         GetsReceipt = IsCommand && !IsWayIn && !type.IsDefined(typeof(WithoutReceiptAttribute));
+        OnRepeat = type.GetCustomAttribute<OnRepeatAttribute>();
         NeedsDate = IsCommand && !type.IsDefined(typeof(UndatedAttribute))
             && !(IsEssential && (IsWayIn || access == Access.OwnAccount));
         Arguments = [.. type.GetProperties().Where(property => property.CanWrite)];
@@ -70,6 +71,8 @@ internal sealed class UseCaseInfo
 
     /// <summary>Whether the gate recognizes its repeats, if its sender is signed in.</summary>
     public bool GetsReceipt { get; }
+
+    public OnRepeatAttribute? OnRepeat { get; }
 
     /// <summary>Whether it is refused while the node's date is in doubt.</summary>
     public bool NeedsDate { get; }

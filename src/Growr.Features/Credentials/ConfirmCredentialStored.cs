@@ -32,6 +32,4 @@ internal sealed record ConfirmCredentialStored(string Id) : Command<bool>
         await waiting.DeleteAsync(call.User, Id);
         return true;
     }
-
-    protected override Task<bool> RepeatAsync(Call call) => Task.FromResult(true);
 }

@@ -1,5 +1,4 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Core.Repeats;
 using Growr.Features.OpenId;
 
 namespace Growr.Features.Integrations;
@@ -36,4 +35,4 @@ internal sealed record TestWebhook(string Id) : Command<WebhookTest>
 /// <param name="IsDelivered">True if the receiver took it.</param>
 /// <param name="Status">HTTP status of the answer; null if there was none.</param>
 /// <param name="Problem">What went wrong, and what to do; null if it was delivered.</param>
-internal sealed record WebhookTest(bool IsDelivered, int? Status, string? Problem) : IKeptAnswer;
+internal sealed record WebhookTest(bool IsDelivered, int? Status, string? Problem);

@@ -4,15 +4,9 @@ namespace Growr.Features.Core.Repeats;
 /// <param name="Id">A keyed hash of the sender, the kind of command and the client's ID.</param>
 /// <param name="Digest">A keyed hash of the arguments.</param>
 /// <param name="At">When the command ended.</param>
-/// <param name="UsesId">Whether the command used its ID. Otherwise it cannot recognize its own repeat.</param>
-/// <param name="Answer">The answer in JSON, if it is a Boolean or an <see cref="IKeptAnswer"/>.</param>
+/// <param name="UsesId">Whether the command uses its ID. Otherwise it cannot recognize its own repeat.</param>
+/// <param name="Answer">The answer in JSON, if the command says <see cref="Repeat.KeptAnswer"/>.</param>
 internal sealed record CommandReceipt(string Id, string Digest, DateTimeOffset At, bool UsesId, string? Answer);
 
 /// <summary>The ID and digest that the receipt of a running command will have.</summary>
 internal sealed record CommandStamp(string Id, string Digest);
-
-/// <summary>
-/// Marks an answer that cannot be read again later, so that a repeat gets a copy. The copy is stored unencrypted, and
-/// must hold neither a secret nor personal data.
-/// </summary>
-internal interface IKeptAnswer;

@@ -42,10 +42,11 @@ internal sealed class RepeatGuard(CommandReceipts receipts)
         if (await receipts.FindAsync(receiptId) is { } receipt)
             return receipt.Digest == digest ? await RepeatAsync(call, receipt, run) : throw RefusedError.CommandReused;
 
-        var usesId = false;
-        var answer = await run(call with { OnIdUsed = () => usesId = true, Stamp = new(receiptId, digest) });
-        var kept = answer is bool or IKeptAnswer ? JsonSerializer.Serialize(answer) : null;
-        call.WithAudit.Add(CommandReceipts.Storing(new(receiptId, digest, call.Now, usesId, kept)));
+        var onRepeat = UseCaseInfo.Of(call.Asked!.GetType()).OnRepeat
+            ?? throw new InvalidOperationException($"{call.Asked} does not say how it is repeated.");
+        var answer = await run(call with { Stamp = new(receiptId, digest) });
+        var kept = onRepeat.Answer == Repeat.KeptAnswer ? JsonSerializer.Serialize(answer) : null;
+        call.WithAudit.Add(CommandReceipts.Storing(new(receiptId, digest, call.Now, onRepeat.UsesId, kept)));
         return answer;
     }
 

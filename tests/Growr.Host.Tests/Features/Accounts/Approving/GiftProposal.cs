@@ -37,7 +37,7 @@ internal sealed class GivenGifts
 
 /// <summary>Gives money away.</summary>
 /// <param name="Amount">How much.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record GiveGift(Money Amount) : ApprovingCommand<bool>
 {
     protected override async Task<bool> RunAsync(Call call) => ProposalOutcome.Done

@@ -1,4 +1,6 @@
+using System.Reflection;
 using Growr.Features.Core;
+using Growr.Features.Integrations;
 using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 
@@ -30,6 +32,24 @@ public sealed class EveryRepeatTests(StoryPlayer player) : IClassFixture<StoryPl
         var missing = all.Except(listed).ToList();
         Assert.True(missing is [], $"In {List}, name a test that carries out {string.Join(", ", missing)}.");
         Assert.Empty(listed.Except(all));
+    }
+
+    [Fact]
+    public void Every_command_with_a_receipt_says_how_it_is_repeated()
+    {
+        var commands = UseCaseInfo.In(Composition.Features).Where(info => info.IsCommand).ToList();
+        Assert.Empty(commands.Where(info => info.GetsReceipt == (info.OnRepeat is null)).Select(info => info.Name));
+        Assert.All(commands.Where(info => info.GetsReceipt), info =>
+        {
+            var method = info.Type.GetMethod("RepeatAsync", BindingFlags.Instance | BindingFlags.NonPublic)!;
+            var answer = method.ReturnType.GenericTypeArguments[0];
+            // The stories show whether a command can run again. An answer is kept only if it holds nothing private.
+            var expected = method.DeclaringType == info.Type ? Repeat.OwnAnswer
+                : answer == typeof(bool) || answer == typeof(WebhookTest) ? Repeat.KeptAnswer
+                : info.OnRepeat!.UsesId ? Repeat.RunAgain
+                : Repeat.AlreadyDone;
+            Assert.Equal((info.Name, expected), (info.Name, info.OnRepeat!.Answer));
+        });
     }
 
     [Theory, MemberData(nameof(Stories)), Requires(Need.Node)]

@@ -77,7 +77,7 @@ public sealed class RepeatGuardTests(PostgresServer server)
 
         // A restore may have lost the events of the newest commands, but no row that is older than their receipts.
         var seenAsRepeat = new List<bool>();
-        var ofEntity = new Careless("c") { Work = NoteAsync };
+        var ofEntity = new Careful("c") { Work = NoteAsync };
         await portal.Api.Gate.DoAsync(Sender, "2", ofEntity);
         await portal.Api.Gate.DoAsync(Sender, "2", ofEntity);
         portal.Node.Tenancy.Tables.Accounts.Change(tables => RestoredTables.Prepare(portal.Node.Features, tables, 0));
@@ -107,8 +107,8 @@ public sealed class RepeatGuardTests(PostgresServer server)
     }
 
     // ForDiallers keeps it out of the schema of nodes that load the features of this assembly.
-    [OwnAccount, ForDiallers]
-    private sealed record Careless(string Text, string? Password = null) : Command<string>
+    [OwnAccount, ForDiallers, OnRepeat(Repeat.AlreadyDone)]
+    private record Careless(string Text, string? Password = null) : Command<string>
     {
         internal Func<Call, Task> Work { get; init; } = null!;
 
@@ -118,4 +118,7 @@ public sealed class RepeatGuardTests(PostgresServer server)
             return "done";
         }
     }
+
+    [OwnAccount, ForDiallers, OnRepeat(Repeat.RunAgain)]
+    private sealed record Careful(string Text) : Careless(Text);
 }

@@ -1,5 +1,8 @@
 using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Core.Repeats;
@@ -10,6 +13,17 @@ internal sealed record RecordedCommand(Gate Gate, Caller Sender, string Id, UseC
     public UseCaseInfo Info => UseCaseInfo.Of(Command.GetType());
 
     public DateTimeOffset ForgottenAt { get; } = Gate.Node.Now + CommandMemory.Kept - TimeSpan.FromHours(1);
+
+    /// <summary>Whether an event or <c>DoneCommands</c> has its ID.</summary>
+    public async Task<bool> HasStoredIdAsync()
+    {
+        var node = Gate.Node;
+        var stored = new Call(Gate, Sender, Scope.None) { ClientId = Id }.Command.Value;
+        var find = $"SELECT 1 FROM journal WHERE instr(CAST(message AS TEXT), '{stored}') LIMIT 1";
+        if (node.Journal.NewestOffset() > 0 && node.Folder.Journal.UseNow(journal => journal.Scalar(find) is not null))
+            return true;
+        return await Gate.Get<AccountsStore>().DoAsync(db => db.FindAsync<CommandRow>(stored).AsTask()) is not null;
+    }
 }
 
 /// <summary>
@@ -23,7 +37,8 @@ internal sealed class Repeater(HashSet<string> mutations)
 
     private readonly AsyncLocal<bool> _isRepeating = new();
     private readonly List<(RecordedCommand Sent, List<string> Followers)> _recorded = [];
-    private readonly Dictionary<(string Mutation, Repeat When), string> _faults = [];
+    private readonly HashSet<(ActorId Sender, string Id)> _ids = [];
+    private readonly Dictionary<(string Mutation, Repetition When), string> _faults = [];
 
     public List<string> Faults() =>
     [
@@ -41,6 +56,7 @@ internal sealed class Repeater(HashSet<string> mutations)
             return;
         _isRepeating.Value = true;
         var name = sent.Info.Name;
+        var hasOwnId = _ids.Add((sent.Sender.User, sent.Id));
         var due = _recorded.FindAll(first => first.Sent.Gate == sent.Gate && first.Sent.Info is { IsWayIn: false }
             && sent.Gate.Node.Now < first.Sent.ForgottenAt && first.Followers.Count(name.Equals) < PerKind);
         var isNew = mutations.Contains(name) && _recorded.Count(first => first.Sent.Info == sent.Info) < PerKind;
@@ -51,19 +67,31 @@ internal sealed class Repeater(HashSet<string> mutations)
         if (isNew)
         {
             _recorded.Add((sent, []));
-            await RepeatAsync(sent, Repeat.AtOnce, "at once", state);
+            await RepeatAsync(sent, Repetition.AtOnce, "at once", state);
             // Strangers have no IDs of their own, so their request is known by all its arguments.
             if (sent.Sender.IsSignedIn && !sent.Info.IsWayIn && OtherArguments.For(sent.Command) is { } other)
-                await RepeatAsync(sent with { Command = other }, Repeat.Altered, "with other arguments", state);
+                await RepeatAsync(sent with { Command = other }, Repetition.Altered, "with other arguments", state);
+            if (hasOwnId && sent is { Sender.IsSignedIn: true, Info.OnRepeat: { } declared })
+                await CheckUseOfIdAsync(sent, declared.UsesId, state);
         }
         foreach (var (first, followers) in due)
         {
             followers.Add(name);
-            await RepeatAsync(first, Repeat.Later, $"after {name}", state);
+            await RepeatAsync(first, Repetition.Later, $"after {name}", state);
         }
     }
 
-    private async Task RepeatAsync(RecordedCommand sent, Repeat when, string moment, NodeState state)
+    // A command that uses its ID cannot succeed with an invalid one. Any other command stores nothing under its ID.
+    private async Task CheckUseOfIdAsync(RecordedCommand sent, bool usesId, NodeState state)
+    {
+        var name = sent.Info.Name;
+        if (usesId && !RepeatExcuses.NeedIdLate.Contains(name))
+            await RepeatAsync(sent with { Id = "not an ID" }, Repetition.InvalidId, "with an invalid ID", state);
+        else if (!usesId && await sent.HasStoredIdAsync())
+            _faults.TryAdd((name, Repetition.InvalidId), $"{name} stores its ID, but its OnRepeat does not say so");
+    }
+
+    private async Task RepeatAsync(RecordedCommand sent, Repetition when, string moment, NodeState state)
     {
         if (_faults.ContainsKey((sent.Info.Name, when)))
             return;
@@ -77,8 +105,9 @@ internal sealed class Repeater(HashSet<string> mutations)
         {
             _ when changes is not [] => $"changes {string.Join(", ", changes)}",
             (_, not (null or RefusedError)) => $"fails with {error}",
-            (Repeat.AtOnce, RefusedError) => $"is refused: {error.Message}",
-            (Repeat.Altered, null) => "is not refused",
+            (Repetition.AtOnce, RefusedError) => $"is refused: {error.Message}",
+            (Repetition.Altered, null) => "is not refused",
+            (Repetition.InvalidId, null) => "succeeds, although its OnRepeat says that it uses its ID",
             _ => null,
         };
         if (fault is not null)
@@ -86,9 +115,10 @@ internal sealed class Repeater(HashSet<string> mutations)
     }
 }
 
-internal enum Repeat
+internal enum Repetition
 {
     AtOnce,
     Altered,
+    InvalidId,
     Later,
 }
