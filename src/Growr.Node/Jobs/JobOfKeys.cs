@@ -27,10 +27,10 @@ internal abstract class Job<TKey>(string name) : Job(name) where TKey : notnull
     /// A request waits for a key: it goes before the others until its next pause. This wakes nothing. Calls from other
     /// jobs are ignored, because those work for all organizations at once.
     /// </summary>
-    public void Hurry(TKey key)
+    public void Prioritize(TKey key)
     {
         if (!IsInBackground)
-            Scheduler.Tell(new SchedulerActor.Hurry(this, key), ActorRefs.NoSender);
+            Scheduler.Tell(new SchedulerActor.Prioritize(this, key), ActorRefs.NoSender);
     }
 
     /// <summary>Runs a key now, and ends when it has nothing due. It does nothing while the job is off.</summary>

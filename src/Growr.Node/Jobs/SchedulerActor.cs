@@ -27,7 +27,7 @@ internal sealed class SchedulerActor : ReceiveActor
         On<Found>(WakeFound);
         On<Wake>(wake => WakeUp(wake.Job, wake.Key));
         On<RunNow>(now => WakeUp(now.Job, now.Key, Sender));
-        On<Hurry>(MoveAhead);
+        On<Prioritize>(MoveAhead);
         On<EntitiesGrew>(WakeFor);
         On<Ran>(GoOn);
         On<Due>(EndPause);
@@ -84,10 +84,10 @@ internal sealed class SchedulerActor : ReceiveActor
     }
 
     // The key may be unknown yet, because the search that finds it is still running.
-    private void MoveAhead(Hurry hurry)
+    private void MoveAhead(Prioritize wish)
     {
-        if (_jobs.TryGetValue(hurry.Job, out var agenda) && agenda.Awaited.Add(hurry.Key)
-            && agenda.Entries.TryGetValue(hurry.Key, out var entry) && agenda.Queue.Remove(entry))
+        if (_jobs.TryGetValue(wish.Job, out var agenda) && agenda.Awaited.Add(wish.Key)
+            && agenda.Entries.TryGetValue(wish.Key, out var entry) && agenda.Queue.Remove(entry))
             Enqueue(entry);
     }
 
@@ -200,7 +200,7 @@ internal sealed class SchedulerActor : ReceiveActor
 
     internal sealed record RunNow(Job Job, object Key) : INoSerializationVerificationNeeded;
 
-    internal sealed record Hurry(Job Job, object Key) : INoSerializationVerificationNeeded;
+    internal sealed record Prioritize(Job Job, object Key) : INoSerializationVerificationNeeded;
 
     internal sealed record Remove(Job Job) : INoSerializationVerificationNeeded;
 

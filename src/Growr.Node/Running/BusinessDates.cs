@@ -19,7 +19,7 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
         {
             if (_behind.TryGetValue(tenant, out var closed))
             {
-                Closing?.Hurry(tenant);
+                Closing?.Prioritize(tenant);
                 if (await Task.WhenAny(closed.Task, Task.Delay(ClosingTime, clock)) != closed.Task)
                     throw new AskTimeoutException("The days that passed meanwhile are being closed.");
             }

@@ -129,7 +129,7 @@ public sealed class SchedulerTests : IDisposable
         for (var other = 0; other < 100; other++)
             job.Wake(new TenantId($"other-{other}"));
         var awaited = job.RunNowAsync(_busia);
-        job.Hurry(_busia);
+        job.Prioritize(_busia);
         await awaited.WaitAsync(TimeSpan.FromMinutes(1));
         Assert.Equal([_kisumu, _busia, _busia], job.Runs);
         _held.SetResult(Next.Done);
@@ -144,7 +144,7 @@ public sealed class SchedulerTests : IDisposable
         var last = new TenantId("last");
         var other = await StartAsync(new(key =>
         {
-            job.Hurry(key);
+            job.Prioritize(key);
             return Next.Done;
         }));
         foreach (var key in (TenantId[])[_kisumu, _busia, last])
