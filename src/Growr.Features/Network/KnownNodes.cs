@@ -19,6 +19,15 @@ internal sealed class KnownNodes(AccountsStore store)
 
     public Task<List<KnownNode>> TrustedAsync() => WhereAsync(row => row.Trust == NodeTrust.Trusted);
 
+    /// <summary>The nodes that may hold the books of another: its witnesses, and the mirrors that we trust.</summary>
+    public async Task<List<KnownNode>> MirrorsOfAsync(KnownNode lender)
+    {
+        var witnesses = lender.Manifest.Witnesses.ToList();
+        var found = await WhereAsync(row =>
+            row.Trust == NodeTrust.Trusted || (row.Trust != NodeTrust.Blocked && witnesses.Contains(row.Did)));
+        return found.FindAll(node => node.Did != lender.Did && (witnesses.Contains(node.Did) || node.Manifest.Mirror));
+    }
+
     public Task<List<KnownNode>> NeighboursAsync() =>
         WhereAsync(row => row.NeighbourSince != null && row.Trust != NodeTrust.Blocked);
 

@@ -20,7 +20,7 @@ internal sealed class RegularVisit(
         }
         catch (PeerLostException)
         {
-            if (known.IsWatched) await AskWitnessesAsync(known, stop);
+            if (known.IsWatched) await AskMirrorsAsync(known, stop);
             foreach (var step in steps) await TryAsync(() => step.MissedAsync(known, stop), stop);
             return false;
         }
@@ -38,13 +38,14 @@ internal sealed class RegularVisit(
             TryAsync(async () => hasNews |= await part(visit), visit.Stop);
     }
 
-    private async Task AskWitnessesAsync(KnownNode missed, CancellationToken stop)
+    private async Task AskMirrorsAsync(KnownNode missed, CancellationToken stop)
     {
         var isRead = OrganizationReading.IsRead(missed);
-        foreach (var witness in missed.Manifest.Witnesses)
-            if (!isRead && await nodes.TrustAsync(witness) != NodeTrust.Blocked)
+        if (isRead) return;
+        foreach (var mirror in await nodes.MirrorsOfAsync(missed))
+            if (!isRead)
                 await TryAsync(async () =>
-                    isRead = await visits.RunAsync(witness, at => organizations.ReadAsync(at, missed), stop), stop);
+                    isRead = await visits.RunAsync(mirror.Did, at => organizations.ReadAsync(at, missed), stop), stop);
     }
 
     // What a part leaves undone is still due at the next visit. A peer's silence or refusal is not worth a log line.

@@ -1,6 +1,7 @@
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Witnessing;
 using Growr.Features.Core.Store;
+using Growr.Hypercore.Crypto;
 
 namespace Growr.Features.Network.Witnessing;
 
@@ -31,6 +32,19 @@ internal sealed class Cosigning(GrowrNode node, OwnNetwork network, AccountsStor
         var signed = Cosignature.Sign(network.Signer, organization.Did, heads, now);
         await Cosignatures.KeepAsync(db, signed);
         return signed;
+    });
+
+    /// <summary>Stores the head of a copy without signing it, if it continues the stored one.</summary>
+    public Task RecordAsync(string organization, CoreKey book) => store.DoAsync(async db =>
+    {
+        using var copy = await node.Copies.OpenAsync(book);
+        if (await db.MirroredBooks.FindAsync(organization, book.ToId()) is not { IsKept: true } row
+            || copy?.Core is not { ContiguousLengthBlocks: > 0 } core
+            || MirrorRules.NextHead(core, row.Signed) is not { } head)
+            return false;
+        row.SignedLength = (long)head.LengthBlocks;
+        row.SignedHash = head.TreeHash;
+        return true;
     });
 
     private async Task<CosignedHead?> AdvanceAsync(MirroredBookRow row)

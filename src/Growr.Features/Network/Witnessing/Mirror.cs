@@ -7,8 +7,9 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network.Witnessing;
 
-/// <summary>Copies the books of a watched organization over a connection to its node, whoever has dialled.</summary>
+/// <summary>Copies the books of a watched organization from its node, whoever has dialled, or from a mirror.</summary>
 internal sealed class Mirror(
+    GrowrNode node,
     OwnNetwork network,
     MirrorSpace space,
     Cosigning cosigning,
@@ -19,7 +20,7 @@ internal sealed class Mirror(
     /// <summary>How long one call of a lender copies. It must be answered within 30 seconds.</summary>
     public TimeSpan CallTimeMax { get; set; } = TimeSpan.FromSeconds(20);
 
-    /// <summary>The lengths up to which public books are held and signed. The head of a copy may be longer.</summary>
+    /// <summary>The lengths up to which public books are held and checked. The head of a copy may be longer.</summary>
     public async Task<IReadOnlyDictionary<CoreKey, ulong>> LengthsAsync(string organization) =>
         !network.Settings.IsMirror ? [] : await store.DoAsync(db => db.MirroredBooks
             .Where(row => row.Organization == organization && row.SignedHash != null)
@@ -36,7 +37,7 @@ internal sealed class Mirror(
         {
             // A full mirror still opens every book, because that compares it with the copy.
             foreach (var book in organization.ComparedBooks.OrderBy(book => book.ClosedAt is not null))
-                hasRoom &= await CopyAsync(organization.Did, book.Key, book, line, stop);
+                hasRoom &= await CopyAsync(organization.Did, book.Key, book, ulong.MaxValue, line, stop);
         }
         catch (BookConflictException found)
         {
@@ -44,6 +45,28 @@ internal sealed class Mirror(
             throw Cosigning.OtherHistory;
         }
         return hasRoom ? await cosigning.SignAsync(organization.Manifest) : throw Full;
+    }
+
+    /// <summary>
+    /// Copies what another mirror holds of the public books, and we lack. Nothing is signed, because a new cosignature
+    /// would make the books of a vanished lender look current.
+    /// </summary>
+    public async Task RefillAsync(
+        KnownOrganization organization, IReadOnlyDictionary<CoreKey, ulong> offered, NodeVisit visit)
+    {
+        var recorded = await LengthsAsync(organization.Did);
+        try
+        {
+            foreach (var book in organization.ComparedBooks)
+                if (offered.TryGetValue(book.Key, out var length)
+                    && (recorded.GetValueOrDefault(book.Key) < length || await HeldBlocksAsync(book.Key) < length)
+                    && await CopyAsync(organization.Did, book.Key, book, length, visit.Line, visit.Stop))
+                    await cosigning.RecordAsync(organization.Did, book.Key);
+        }
+        catch (BookConflictException found)
+        {
+            await conflicts.FoundAsync(organization.Did, found);
+        }
     }
 
     /// <summary>Copies encrypted books. Nothing proves whose they are, so they are not signed and mark nobody.
@@ -54,7 +77,7 @@ internal sealed class Mirror(
         try
         {
             foreach (var book in books)
-                if (!await CopyAsync(organization, book, listed: null, line, stop)) throw Full;
+                if (!await CopyAsync(organization, book, listed: null, ulong.MaxValue, line, stop)) throw Full;
         }
         catch (BookConflictException)
         {
@@ -64,7 +87,7 @@ internal sealed class Mirror(
     }
 
     private async Task<bool> CopyAsync(
-        string organization, CoreKey key, ListedBook? listed, IPeerLine line, CancellationToken stop)
+        string organization, CoreKey key, ListedBook? listed, ulong heldBlocks, IPeerLine line, CancellationToken stop)
     {
         if (!await space.TryReserveAsync(organization, key, sizeBytes: 0)) return false;
         using var book = await line.OpenAsync(key, stop);
@@ -78,8 +101,15 @@ internal sealed class Mirror(
             throw RefusedError.Invalid("fullBooks", "Only encrypted books can be named here.");
         }
         await space.ServeAsync(organization, key);
-        await book.CopyAllAsync(Math.Min(head.LengthBlocks, (ulong?)listed?.ClosedAt ?? ulong.MaxValue), stop);
+        var length = Math.Min(head.LengthBlocks, (ulong?)listed?.ClosedAt ?? ulong.MaxValue);
+        await book.CopyAllAsync(Math.Min(length, heldBlocks), stop);
         return true;
+    }
+
+    private async Task<ulong> HeldBlocksAsync(CoreKey book)
+    {
+        using var copy = await node.Copies.OpenAsync(book);
+        return copy?.Core.ContiguousLengthBlocks ?? 0;
     }
 
     private static RefusedError Full =>

@@ -1,11 +1,17 @@
 using Growr.Actors.Marketplace.Witnessing;
+using Growr.Actors.Swarm;
 using Growr.Hypercore.Crypto;
 
 namespace Growr.Features.Network.Witnessing;
 
-/// <summary>What a mirror does when it visits a watched node: it copies, signs, and fetches status lists.</summary>
+/// <summary>
+/// What a mirror does when it visits a watched node: it copies, signs, and fetches status lists. If the node is not
+/// reached, it copies from other mirrors.
+/// </summary>
 internal sealed class MirrorVisit(
     OwnNetwork network,
+    KnownNodes nodes,
+    Visits visits,
     KnownOrganizations organizations,
     Heads heads,
     Mirror mirror,
@@ -26,6 +32,30 @@ internal sealed class MirrorVisit(
             hasNews |= isSigned;
         }
         return hasNews;
+    }
+
+    public async Task MissedAsync(KnownNode missed, CancellationToken stop)
+    {
+        if (!network.Settings.IsMirror || !missed.IsWatched) return;
+        var lenders = (await organizations.OfNodeAsync(missed.Did)).FindAll(lender => !lender.IsInConflict);
+        if (lenders is []) return;
+        // In a new order each time, so that a mirror that stalls does not hold up the others.
+        foreach (var other in (await nodes.MirrorsOfAsync(missed)).Shuffle())
+            try
+            {
+                await visits.RunAsync(other.Did, visit => RefillAsync(visit, lenders), stop);
+            }
+            catch (Exception fault) when (fault is PeerLostException or RefusedError)
+            {
+                // The next mirror may have the blocks, and this one is asked again at the next visit.
+            }
+    }
+
+    private async Task RefillAsync(NodeVisit visit, List<KnownOrganization> lenders)
+    {
+        var offered = await heads.AskAsync(visit, lenders.Select(lender => lender.Did));
+        foreach (var lender in lenders.Where(lender => offered.ContainsKey(lender.Did)).Shuffle())
+            await mirror.RefillAsync(lender, offered[lender.Did], visit);
     }
 
     private async Task<bool> KeepAsync(

@@ -22,7 +22,7 @@ internal sealed class MirroredBookRow
     /// <summary>True while it has grown beyond the space that is left.</summary>
     public bool IsStopped { get; set; }
 
-    /// <summary>The head that was signed last. It is changed by compare-and-set.</summary>
+    /// <summary>The head that was signed, or copied from a mirror, last. It is changed by compare-and-set.</summary>
     public long SignedLength { get; set; }
     public string? SignedHash { get; set; }
 
