@@ -7,10 +7,9 @@ using Microsoft.Extensions.Logging;
 namespace Growr.Features.Backups;
 
 /// <summary>
-/// Makes a backup when one is due. In a cluster the oldest member makes it, and all report the same state. An
-/// organization's copy has a key of its own, so it delays no other backup.
+/// Makes a backup of the node when one is due. In a cluster the oldest member makes it, and all report the same state.
 /// </summary>
-internal sealed class BackupJob : Job<BackupOwner>
+internal sealed class BackupJob : Job<WholeNode>
 {
     // A node must start while its place is away. The first listing that succeeds then counts as its start.
     private static readonly TimeSpan StartWaitMax = TimeSpan.FromSeconds(10);
@@ -51,8 +50,6 @@ internal sealed class BackupJob : Job<BackupOwner>
 
     public bool IsOnDataDisk => Settings?.Place?.IsLostWith(_node.Settings.DataFolder) == true;
 
-    private OrganizationCopies Copies => _node.Get<OrganizationCopies>();
-
     private BackupKeeper Keeper => field ??= new(Settings!.Place!,
         _node.Keys.Writer("identity").KeyPair.PublicKey.ToHex()[..BackupName.IdChars], _node.Settings.Clock,
         _store.ChangeStateAsync);
@@ -76,13 +73,7 @@ internal sealed class BackupJob : Job<BackupOwner>
         Note((await _store.ReadAsync()).State);
     }
 
-    public override async Task<IEnumerable<BackupOwner>> FindAsync() =>
-        [default, .. (await Copies.WantedAsync()).Select(tenant => new BackupOwner(tenant))];
-
-    public override Task<Next> RunAsync(BackupOwner key, CancellationToken stop) =>
-        key.Organization is { } tenant ? Copies.RunAsync(tenant, stop) : BackUpNodeAsync(stop);
-
-    private async Task<Next> BackUpNodeAsync(CancellationToken stop)
+    public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)
     {
         if (!HasPlace) return Next.Done;
         var (row, before) = await _store.ReadAsync();
@@ -208,6 +199,3 @@ internal sealed class BackupJob : Job<BackupOwner>
                 last.Name, last.OpensUntil);
     }
 }
-
-/// <param name="Organization">Null for the whole node.</param>
-internal readonly record struct BackupOwner(TenantId? Organization);

@@ -11,7 +11,7 @@ internal sealed class BackupsFeature : IFeature
         .Service<BackupStore>()
         .Job<BackupJob>()
         .BeforeServing(on => on.Get<BackupJob>().CompareAtStartAsync())
-        .Service<CopyStore>().Service<OrganizationCopies>().Add(CopyProposal.Kind).Add(MoveProposal.Kind)
+        .Service<CopyStore>().Job<OrganizationCopies>().Add(CopyProposal.Kind).Add(MoveProposal.Kind)
         .Add(CopyStopProposal.Kind)
         .BeforeServing(on => on.Get<OrganizationCopies>().DropDraftsAsync())
         .Table<CopyRow>(CopyRow.Table, TableOwner.Organization, table =>

@@ -14,15 +14,17 @@ internal sealed record CopyPlan(
         MovedVersion = Organization.Move is null ? null : Organization.Version,
     };
 
-    public bool HasEnded => Organization.Move is { LastCopy: not null };
+    public MoveStage Stage => Organization.Move switch
+    {
+        null => MoveStage.NotMoving,
+        { LastCopy: not null } => MoveStage.Ended,
+        // The wish shows that this copy was begun after the move.
+        _ when State is { Stage: BackupStage.Stored, Damage: [], Current: not null } && State.Wish == Wish =>
+            MoveStage.LastCopyStored,
+        _ => MoveStage.AwaitsLastCopy,
+    };
 
     public DateTimeOffset NextAt => State.TriedAt + State.Pause(Interval);
-
-    /// <summary>A good copy that was begun after the move; null without one.</summary>
-    public string? LastCopy =>
-        Organization.Move is not null && State is { Stage: BackupStage.Stored, Damage: [] } && State.Wish == Wish
-            ? State.Current?.Name
-            : null;
 
     /// <summary>The bucket has a good copy that the present key opens, and the last try has not failed.</summary>
     public bool HasGoodCopy => (State.Fault is null || State.Stage == BackupStage.Stored)
@@ -32,13 +34,17 @@ internal sealed record CopyPlan(
     /// <summary>Only an operator can repair or accept damage, so for admins it is a fault and no alert.</summary>
     public IEnumerable<BackupAlert> Alerts => HasEnded ? [] : BackupAlert.AllOf(State.History, damage: []);
 
-    private TimeSpan Interval => Organization.Move is null || State.Stage == BackupStage.Stored ? Every : LastCopyRetry;
+    private bool HasEnded => Stage == MoveStage.Ended;
 
-    public bool IsDue(DateTimeOffset now) => !HasEnded && LastCopy is null && State.IsDue(Wish, Interval, now);
+    private TimeSpan Interval =>
+        Stage == MoveStage.NotMoving || State.Stage == BackupStage.Stored ? Every : LastCopyRetry;
+
+    public bool IsDue(DateTimeOffset now) =>
+        Stage is MoveStage.NotMoving or MoveStage.AwaitsLastCopy && State.IsDue(Wish, Interval, now);
 
     public BackupStatus StatusAt(DateTimeOffset now, string? progress)
     {
-        var isAwaited = Organization.Move is null ? State.Stage != BackupStage.Stored || IsDue(now) : !HasEnded;
+        var isAwaited = Stage == MoveStage.NotMoving ? State.Stage != BackupStage.Stored || IsDue(now) : !HasEnded;
         return new(Wish.Place, Wish.Recipient, State.LastGoodAt(), !HasEnded && State.IsOverdue(Every, now), isAwaited,
             progress, State.Fault ?? Alerts.FirstOrDefault()?.Message, [.. State.Kept])
         {
@@ -49,3 +55,6 @@ internal sealed record CopyPlan(
         };
     }
 }
+
+/// <summary>How far an organization has left this node. At the end, its move names the last copy.</summary>
+internal enum MoveStage { NotMoving, AwaitsLastCopy, LastCopyStored, Ended }

@@ -7,36 +7,40 @@ using Microsoft.Extensions.Logging;
 namespace Growr.Features.Backups;
 
 /// <summary>
-/// The part of the <see cref="BackupJob"/> that sends organizations their copies. A copy is a backup that contains one
-/// organization. After a move, one more is made: the last copy, with which the organization goes on elsewhere.
+/// Sends organizations their copies. A copy is a backup that contains one organization. After a move, one more is made:
+/// the last copy, with which the organization goes on elsewhere. The steps are in docs/internals/moving.md.
 /// </summary>
-internal sealed class OrganizationCopies(GrowrNode node, CopyStore store, ILogger<OrganizationCopies> log) : IDisposable
+internal sealed class OrganizationCopies(GrowrNode node, CopyStore store, ILogger<OrganizationCopies> log)
+    : Job<TenantId>("backups"), IDisposable
 {
     private static readonly TimeSpan RequestsEndWithin = TimeSpan.FromMinutes(2);
 
     private readonly ConcurrentDictionary<TenantId, string> _progress = [];
     private readonly SemaphoreSlim _writing = new(1);
 
+    /// <inheritdoc cref="BackupJob.RunsInDoubt"/>
+    public override bool RunsInDoubt => true;
+
     /// <summary>Removes what a crash has left, also of organizations that make no further copy here.</summary>
     public Task DropDraftsAsync() =>
         Task.Run(() => PrivateFile.RemoveFolder(NodePlace.Of(node.Settings).In(BackupRun.CopyDraftFolder)));
 
-    public async Task<IEnumerable<TenantId>> WantedAsync() => (await store.OwnersAsync()).Where(IsCopiedHere);
+    public override async Task<IEnumerable<TenantId>> FindAsync() => (await store.OwnersAsync()).Where(IsCopiedHere);
 
-    public async Task<Next> RunAsync(TenantId tenant, CancellationToken stop)
+    public override async Task<Next> RunAsync(TenantId tenant, CancellationToken stop)
     {
-        if (!IsCopiedHere(tenant) || await store.FindAsync(tenant) is not { HasEnded: false } plan)
+        if (!IsCopiedHere(tenant) || await store.FindAsync(tenant) is not { Stage: not MoveStage.Ended } plan)
             return Next.Done;
-        if (plan.LastCopy is { } name)
+        if (plan.Stage == MoveStage.LastCopyStored)
         {
-            node.Tenancy.Departures.NoteLastCopy(tenant, plan.Organization.Move!, name);
+            node.Tenancy.Departures.NoteLastCopy(tenant, plan.Organization.Move!, plan.State.Current!.Name);
             // The keys of the node's next backup list the move.
             await node.Get<BackupJob>().RequestAsync();
             return Next.Done;
         }
         if (!plan.IsDue(node.Now))
             return Next.At(plan.NextAt);
-        if (plan.Organization.Move is not null)
+        if (plan.Stage == MoveStage.AwaitsLastCopy)
             await FenceAsync(tenant, stop);
         try { await CopyAsync(plan, stop); }
         catch (RefusedError refused) when (refused.Refusal.Code == Codes.NotFound)
@@ -47,8 +51,6 @@ internal sealed class OrganizationCopies(GrowrNode node, CopyStore store, ILogge
         Wake(tenant);
         return Next.Done;
     }
-
-    public void Wake(TenantId tenant) => node.Get<BackupJob>().Wake(new(tenant));
 
     public async Task RequestAsync(TenantId tenant)
     {
@@ -72,6 +74,9 @@ internal sealed class OrganizationCopies(GrowrNode node, CopyStore store, ILogge
         ?? new(Place: null, Recipient: null, LastGoodAt: null, IsOverdue: true, IsDue: false, null, null, []);
 
     public void Dispose() => _writing.Dispose();
+
+    // The scheduler would pass over an organization that has moved, since the node no longer serves it.
+    protected override TenantId? OwnerOf(TenantId key) => null;
 
     // A node whose data may be outdated must not send it as the newest copy.
     private bool IsCopiedHere(TenantId tenant) => node.Homes?.HasSlotOf(tenant) != false && !node.Settings.IsDrill
@@ -118,7 +123,7 @@ internal sealed class OrganizationCopies(GrowrNode node, CopyStore store, ILogge
     /// <returns>Why the bucket cannot be listed; null if it was, or need not be.</returns>
     private async Task<string?> LookForLaterHostAsync(CopyPlan plan, BucketPlace place, CancellationToken stop)
     {
-        if (plan is not { Organization.Move: null, State.Kept: [var newest, ..] })
+        if (plan is not { Stage: MoveStage.NotMoving, State.Kept: [var newest, ..] })
             return null;
         IEnumerable<string> files;
         try { files = (await place.ListAsync(stop)).Keys; }

@@ -26,7 +26,7 @@ internal static class LeavingSteps
     /// <summary>The state of the copies when the job has done what is due.</summary>
     public static async Task<BackupStatus> TriedAsync(this Lender lender)
     {
-        await lender.Gate.Get<BackupJob>().RunNowAsync(new(lender.Tenant));
+        await lender.Gate.Get<OrganizationCopies>().RunNowAsync(lender.Tenant);
         return await lender.AskAsync(new GetBackups(lender.Tenant));
     }
 
