@@ -13,7 +13,7 @@ const string usage = """
     Growr.Benchmarks limits [--json]                         memory and growth of cost, ours alone, against their limits
     Growr.Benchmarks cluster [--small] [--keep DIR] [GROUP ...]    what a cluster costs, against its limits
     Growr.Benchmarks run GROUP [TIMES]                       our side of one group, one JSON object a line, costs on the error stream
-    Growr.Benchmarks floors [--small] [--keep DIR] [--program FILE] [--beside FILE] [--loans N] [GROUP ...]    growth and speed against their floors
+    Growr.Benchmarks floors [--small] [--keep DIR] [--program FILE] [--beside FILE] [--loans N] [--kills N] [GROUP ...]    growth and speed against their floors
     Growr.Benchmarks fill DIR LOANS                          a data folder of this size in DIR, kept for the day
     Growr.Benchmarks serve PORT BLOCKS                       announces a core to the DHT until the end of the standard input
     Growr.Benchmarks guests PORT NODE-KEY COUNT              connects many peers to a node, until the end of the standard input

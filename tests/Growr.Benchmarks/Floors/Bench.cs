@@ -25,6 +25,9 @@ internal sealed record Bench(Site Site, string Ours)
     /// <summary>The size of the large fill, if it is not the usual one.</summary>
     public int? LargeLoans { get; init; }
 
+    /// <summary>How often the group silence kills a member, if it is not the usual number.</summary>
+    public int? Kills { get; init; }
+
     /// <summary>Whether <see cref="Ours"/> is the earlier release, which cannot read the present books.</summary>
     private bool IsReleased { get; init; }
 

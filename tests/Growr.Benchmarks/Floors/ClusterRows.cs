@@ -59,7 +59,7 @@ internal static class ClusterRows
     public static async Task SilenceAsync(Bench bench)
     {
         Cluster[] sides = [await OpenAsync(bench.Ours), await OpenAsync(await bench.ReleasedAsync())];
-        var kills = bench.Pick(30, 2);
+        var kills = bench.Kills ?? bench.Pick(30, 2);
         var seconds = await KillAsync(bench, sides, kills);
         new Floor(1.3, 0.5).Print(
             $"silence after kill -9, {kills} in a row, beside {bench.Released}", seconds[0], seconds[1], "s");

@@ -19,6 +19,7 @@ internal static class FloorTable
           --beside FILE     the program to compare with; by default 1.4.0 for postgresql, 1.3.0 for start and
                             released, and otherwise 1.2.0
           --loans N         the number of running loans, in place of 100,000, or of 2,000 for old-lender and old-project
+          --kills N         the number of kills for silence, in place of 30
 
         Its groups: {string.Join(' ', Groups.Keys)}
         The groups backup and copy need GNU time. The groups waits and slow-disk need cc, because they preload a library
@@ -33,9 +34,8 @@ internal static class FloorTable
         var kept = ClusterFigures.TakePath(names, "--keep") ?? Path.Combine(Path.GetTempPath(), "growr-fills");
         var program = ClusterFigures.TakePath(names, "--program");
         var beside = ClusterFigures.TakePath(names, "--beside");
-        int? loans = ClusterFigures.Take(names, "--loans") is { } count
-            ? int.Parse(count, CultureInfo.InvariantCulture)
-            : null;
+        var loans = TakeNumber(names, "--loans");
+        var kills = TakeNumber(names, "--kills");
         if (names.Except(Groups.Keys).FirstOrDefault() is { } unknown)
         {
             await Console.Error.WriteLineAsync(
@@ -50,7 +50,7 @@ internal static class FloorTable
                     program ??= await Bench.PublishAsync("HEAD", stop);
                 var began = Stopwatch.StartNew();
                 await using var site = new Site { IsSmall = isSmall, Kept = kept, Stop = stop };
-                await Groups[name](new Bench(site, program ?? "") { Beside = beside, LargeLoans = loans });
+                await Groups[name](new(site, program ?? "") { Beside = beside, LargeLoans = loans, Kills = kills });
                 Site.Note($"{name} took {began.Elapsed.TotalSeconds:0} s");
             }, stop);
         return _hasFailed || stop.IsCancellationRequested ? 1 : 0;
@@ -69,6 +69,9 @@ internal static class FloorTable
             Console.WriteLine($"{name,-54} FAILED: {fault.Message.ReplaceLineEndings(" ")}");
         }
     }
+
+    private static int? TakeNumber(List<string> arguments, string option) =>
+        ClusterFigures.Take(arguments, option) is { } number ? int.Parse(number, CultureInfo.InvariantCulture) : null;
 
     /// <summary>Makes all that is kept for the day, which other groups would make when they need it.</summary>
     private static async Task PrepareAsync(Bench bench)
