@@ -4,7 +4,7 @@ using Growr.Actors.Common;
 namespace Growr.Node.Jobs;
 
 /// <summary>What the <see cref="Scheduler"/> knows of a job, whatever the type of its keys.</summary>
-/// <param name="name">Names the job in the log and in the gauge of failing jobs.</param>
+/// <param name="name">Names the job in the log and in the gauge of failing jobs. Jobs can share a name.</param>
 internal abstract class Job(string name)
 {
     private static readonly AsyncLocal<bool> InRun = new();

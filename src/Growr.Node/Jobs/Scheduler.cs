@@ -21,12 +21,12 @@ internal sealed class Scheduler
 
     public Scheduler(ActorSystem actors, TimeProvider clock, ILogger log, Meter meter, JobPlace place)
     {
-        var failing = new ConcurrentDictionary<string, int>();
+        var failing = new ConcurrentDictionary<Job, int>();
         _actor = actors.ActorOf(Props.Create(() => new SchedulerActor(clock, log, place, failing)));
         meter.CreateObservableGauge(
             "growr.jobs.failing",
-            () => failing.Select(job =>
-                new Measurement<int>(job.Value, new KeyValuePair<string, object?>("name", job.Key))),
+            () => failing.GroupBy(job => job.Key.Name, job => job.Value).Select(named =>
+                new Measurement<int>(named.Sum(), new KeyValuePair<string, object?>("name", named.Key))),
             description: "Keys of a background job whose last run has failed.");
     }
 

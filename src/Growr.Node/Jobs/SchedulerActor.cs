@@ -18,9 +18,9 @@ internal sealed class SchedulerActor : ReceiveActor
     private readonly TimeProvider _clock;
     private readonly ILogger _log;
     private readonly JobPlace _place;
-    private readonly ConcurrentDictionary<string, int> _failing;
+    private readonly ConcurrentDictionary<Job, int> _failing;
 
-    public SchedulerActor(TimeProvider clock, ILogger log, JobPlace place, ConcurrentDictionary<string, int> failing)
+    public SchedulerActor(TimeProvider clock, ILogger log, JobPlace place, ConcurrentDictionary<Job, int> failing)
     {
         (_clock, _log, _place, _failing) = (clock, log, place, failing);
         On<Find>(find => Array.ForEach(find.Jobs, job => WakeUp(job, Search.Key)));
@@ -72,7 +72,7 @@ internal sealed class SchedulerActor : ReceiveActor
         if (job.Stopping.IsCancellationRequested)
             return;
         if (!_jobs.TryGetValue(job, out var agenda))
-            (_jobs[job], _failing[job.Name]) = (agenda = new(), 0);
+            (_jobs[job], _failing[job]) = (agenda = new(), 0);
         if (!agenda.Entries.TryGetValue(key, out var entry))
             agenda.Entries[key] = entry = new(job, key);
         if (caller is not null)
@@ -172,7 +172,7 @@ internal sealed class SchedulerActor : ReceiveActor
     // A lasting fault is logged less and less often, so that it does not crowd out others.
     private void Count(Entry entry, Exception? fault)
     {
-        _failing[entry.Job.Name] += (fault is null ? 0 : 1) - Math.Sign(entry.Faults);
+        _failing[entry.Job] += (fault is null ? 0 : 1) - Math.Sign(entry.Faults);
         entry.Faults = fault is null ? 0 : entry.Faults + 1;
         if (int.IsPow2(entry.Faults))
             _log.LogWarning(fault, "The job {Job} failed for {Key} at try {Count}, and is tried again",
@@ -183,7 +183,7 @@ internal sealed class SchedulerActor : ReceiveActor
     {
         if (!_jobs.Remove(job, out var agenda))
             return;
-        _failing.TryRemove(job.Name, out _);
+        _failing.TryRemove(job, out _);
         foreach (var entry in agenda.Entries.Values)
             entry.Timer?.Dispose();
     }

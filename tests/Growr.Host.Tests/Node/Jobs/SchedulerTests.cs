@@ -73,6 +73,19 @@ public sealed class SchedulerTests : IDisposable
     }
 
     [Fact]
+    public async Task Jobs_with_one_name_are_counted_together_and_each_takes_only_its_own_count_away()
+    {
+        var first = await StartAsync(new(Fail) { Keys = [_kisumu] });
+        await StartAsync(new(Fail) { Keys = [_kisumu, _busia] });
+        Assert.Equal(3, Gauges.Read(_meter, "growr.jobs.failing"));
+        await first.StopAsync();
+        await _scheduler.IdleAsync();
+        Assert.Equal(2, Gauges.Read(_meter, "growr.jobs.failing"));
+
+        static Next Fail(TenantId key) => throw new FormatException(key.Value);
+    }
+
+    [Fact]
     public async Task A_slow_key_delays_no_other_and_runs_once_more_for_all_that_woke_it()
     {
         var job = await StartAsync(new(key => key == _kisumu ? _held.Task : Task.FromResult(Next.Done)));
