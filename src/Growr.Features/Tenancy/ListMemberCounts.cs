@@ -7,8 +7,11 @@ namespace Growr.Features.Tenancy;
 [Named("memberCounts"), Needs(Act.ManageNode)]
 internal sealed record ListMemberCounts : ListQuery<Page<MemberCount>>
 {
+    /// <summary>For the page of one organization.</summary>
+    internal TenantId? Only { get; init; }
+
     protected override async Task<Page<MemberCount>> RunAsync(Call call) =>
         this.PageOf(
-            (await call.Get<Members>().CountAsync()).Where(one => one.Type != UserType.Auditor), "member-count/",
+            (await call.Get<Members>().CountAsync(Only)).Where(one => one.Type != UserType.Auditor), "member-count/",
             one => $"{one.OrganizationId}/{one.Type}/{one.Status}");
 }

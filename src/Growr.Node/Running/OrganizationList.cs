@@ -10,24 +10,24 @@ namespace Growr.Node.Running;
 /// </summary>
 public abstract class OrganizationList
 {
-    private volatile MoveIndex _moves = new([], []);
+    private volatile IdIndex _index = new([], []);
 
     /// <summary>All organizations, in the order in which they were added.</summary>
     public abstract IReadOnlyList<Organization> Read();
 
     /// <summary>One organization; null when there is none of this id.</summary>
-    public Organization? Find(TenantId id) => Read().FirstOrDefault(one => one.Id == id);
-
-    /// <summary>Null unless it has moved. Loops over all organizations ask this, so it must not search.</summary>
-    public OrganizationMove? MoveOf(TenantId id)
+    public Organization? Find(TenantId id)
     {
+        // Loops over all organizations ask this, so it must not search.
         var all = Read();
-        var moves = _moves;
-        if (!ReferenceEquals(moves.Of, all))
-            _moves = moves = new(all, all.Where(organization => organization.Move is not null)
-                .ToDictionary(moved => moved.Id, moved => moved.Move!));
-        return moves.ById.GetValueOrDefault(id);
+        var index = _index;
+        if (!ReferenceEquals(index.Of, all))
+            _index = index = new(all, all.DistinctBy(known => known.Id).ToDictionary(known => known.Id));
+        return index.ById.GetValueOrDefault(id);
     }
+
+    /// <summary>Null unless it has moved.</summary>
+    public OrganizationMove? MoveOf(TenantId id) => Find(id)?.Move;
 
     /// <summary>Adds one.</summary>
     /// <exception cref="UserError">The id or the name is taken.</exception>
@@ -103,5 +103,5 @@ public abstract class OrganizationList
         return next;
     }
 
-    private sealed record MoveIndex(IReadOnlyList<Organization> Of, Dictionary<TenantId, OrganizationMove> ById);
+    private sealed record IdIndex(IReadOnlyList<Organization> Of, Dictionary<TenantId, Organization> ById);
 }

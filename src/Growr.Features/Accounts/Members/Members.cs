@@ -33,9 +33,13 @@ internal sealed class Members(AccountsStore store, AccountKeys keys, UserAccount
     });
 
     /// <summary>How many people each organization has who are not gone.</summary>
-    public Task<List<MemberCount>> CountAsync() => store.DoAsync(async db =>
+    /// <param name="only">Leaves out all other organizations.</param>
+    public Task<List<MemberCount>> CountAsync(TenantId? only = null) => store.DoAsync(async db =>
     {
-        var counts = await db.Users.Where(row => row.TenantId != UserAccounts.NodeTenant.Value && row.Status != UserStatus.Erased && row.Status != UserStatus.Left)
+        var rows = only?.Value is { } tenant
+            ? db.Users.Where(row => row.TenantId == tenant)
+            : db.Users.Where(row => row.TenantId != UserAccounts.NodeTenant.Value);
+        var counts = await rows.Where(row => row.Status != UserStatus.Erased && row.Status != UserStatus.Left)
             .GroupBy(row => new { row.TenantId, row.Type, row.Status }).Select(some => new { some.Key, Count = some.Count() }).ToListAsync();
         return counts.Select(one => new MemberCount(new TenantId(one.Key.TenantId), one.Key.Type, one.Key.Status, one.Count)).ToList();
     });
