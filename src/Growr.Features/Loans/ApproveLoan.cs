@@ -1,4 +1,5 @@
 using Growr.Actors.Lending;
+using Growr.Actors.Origination;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Loans;
@@ -8,18 +9,14 @@ namespace Growr.Features.Loans;
 [Needs(Act.MoveLoans), ForKeys(ApiRight.DecideLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ApproveLoan(LoanKey Key) : Command<LoanView>
 {
-    protected override async Task<LoanView> RunAsync(Call call) =>
-        await call.LoanAsync(Key) is { Status: LoanStatus.Draft, PayoutAmount: var payout } loan
-            ? await call.Get<FreeCapital>()
-                .ApproveAsync(call.Tenant, loan.ProjectKey, payout, free => DecideAsync(call, loan, free))
-            : await SendAsync(call);
-
-    private async Task<LoanView> DecideAsync(Call call, LoanView loan, Money? tooLittle)
+    protected override async Task<LoanView> RunAsync(Call call)
     {
+        if (await call.LoanAsync(Key) is not { Status: LoanStatus.Draft, PayoutAmount: var payout } loan)
+            return await SendAsync(call);
+        using var approval = await call.Get<FreeCapital>().BeginAsync(call.Tenant, loan.ProjectKey, payout);
         var senior = (await call.Node.Funding.Find(call.Tenant, loan.ProjectKey))?.Senior;
         var contract = new LoanContract(loan.Terms, loan.ContractAmount, loan.Duration) { DueDates = loan.DueDates };
-        var payout = loan.PayoutAmount;
-        var refusal = SeniorChecks.StopOf(senior) ?? (tooLittle is { } free
+        var refusal = SeniorChecks.StopOf(senior) ?? (approval.FreeIfShort is { } free
             ? new(Codes.InsufficientFunds, $"The project has too little free capital for {payout}: {free} is free.")
             : SeniorChecks.RoomFault(senior, contract, await call.TodayAsync(), durationMin: 1));
         if (refusal is not null && !await call.Node.Entities.HasDone(call.IdOf(Key), call.Command))

@@ -8,43 +8,41 @@ internal sealed class FreeCapital(GrowrNode node)
     private readonly List<Approval> _underWay = [];
 
     /// <summary>
-    /// Runs an approval. The account does not know the cash-back, so approvals that are under way count against what
-    /// is free. One that does not fit beside them waits for their outcome.
+    /// Begins an approval, which the caller disposes once its payout is reserved or refused. The account does not know
+    /// the cash-back, so approvals under way count against what is free. One that does not fit waits for their outcome.
     /// </summary>
-    /// <param name="tenant">The lender.</param>
-    /// <param name="project">The project.</param>
-    /// <param name="payout">What the approval reserves.</param>
-    /// <param name="decide">Gets what is free if that is less than the payout, or else null.</param>
-    public async Task<T> ApproveAsync<T>(
-        TenantId tenant, ProjectKey project, Money payout, Func<Money?, Task<T>> decide)
+    public async Task<Approval> BeginAsync(TenantId tenant, ProjectKey project, Money payout)
     {
-        var own = new Approval(tenant, project, payout, new(TaskCreationOptions.RunContinuationsAsynchronously));
+        var own = new Approval(tenant, project, payout);
         List<Approval> ahead;
         lock (_underWay)
         {
-            ahead = _underWay.FindAll(one =>
-                (one.Tenant, one.Project, one.Payout.Currency) == (tenant, project, payout.Currency));
+            _underWay.RemoveAll(approval => approval.Ended.IsCompleted);
+            ahead = _underWay.FindAll(other =>
+                (other.Tenant, other.Project, other.Payout.Currency) == (tenant, project, payout.Currency));
             _underWay.Add(own);
         }
         try
         {
             await node.Get<ICostRepayment>().RepayAsync(tenant);
-            var free = await ShortOfAsync(own, ahead.Sum(one => (decimal)Math.Max(0, one.Payout.MinorUnits)));
-            if (free is null || ahead is [])
-                return await decide(free);
-            await Task.WhenAll(ahead.Select(one => one.Ended.Task));
-            return await decide(await ShortOfAsync(own, aheadMinorUnits: 0));
+            own.FreeIfShort =
+                await ShortOfAsync(own, ahead.Sum(other => (decimal)Math.Max(0, other.Payout.MinorUnits)));
+            if (own.FreeIfShort is null || ahead is [])
+                return own;
+            await Task.WhenAll(ahead.Select(other => other.Ended));
+            own.FreeIfShort = await ShortOfAsync(own, aheadMinorUnits: 0);
+            return own;
         }
-        finally
+        catch
         {
-            lock (_underWay) _underWay.Remove(own);
-            own.Ended.SetResult();
+            own.Dispose();
+            throw;
         }
     }
 
     private async Task<Money?> ShortOfAsync(Approval approval, decimal aheadMinorUnits)
     {
-        var (tenant, project, payout, _) = approval;
+        var (tenant, project, payout) = approval;
         if (await node.Funding.Find(tenant, project) is not { } account)
             return Money.Zero(payout.Currency);
         // Cash-back is far below half of all money that has come in, which spares most applications the loans' sums.
@@ -58,5 +56,15 @@ internal sealed class FreeCapital(GrowrNode node)
         return (free - payout).MinorUnits < aheadMinorUnits ? free : null;
     }
 
-    private sealed record Approval(TenantId Tenant, ProjectKey Project, Money Payout, TaskCompletionSource Ended);
+    public sealed record Approval(TenantId Tenant, ProjectKey Project, Money Payout) : IDisposable
+    {
+        private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        /// <summary>What is free if that is less than the payout; otherwise null.</summary>
+        public Money? FreeIfShort { get; set; }
+
+        public Task Ended => _ended.Task;
+
+        public void Dispose() => _ended.TrySetResult();
+    }
 }

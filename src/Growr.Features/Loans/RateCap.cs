@@ -2,36 +2,20 @@ using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using static Growr.Actors.Origination.OrganizationChecks;
 
 namespace Growr.Features.Loans;
 
-/// <summary>
-/// Enforces an organization's cap on the effective yearly rate. Each loan is checked, and not its project, because a
-/// fee weighs more on a short one.
-/// </summary>
+/// <summary>Applies an organization's cap on the effective yearly rate to quotes and new plans.</summary>
 internal static class RateCap
 {
-    /// <summary>Checks an application at the borrower's own price; null if it is within the cap.</summary>
-    public static FailedCheck? FailureOf(Organization lender, ProjectOffer offer, LoanApplication application)
-    {
-        if (lender.YearlyRateMax is not { } max)
-            return null;
-        var contract = PlannedLoan.Nearest(offer, application.Amount, application.Duration) with
-        {
-            Terms = offer.LoanTerms.PricedAt(application.Verification.PricedRate),
-            DueDates = application.DueDates,
-        };
-        return RateOf(application.ProjectKey, contract, application.On) <= max ? null : new FailedCheck(
-            Checks.Limits, Codes.LimitExceeded, $"with all costs, this loan is above the cap of {max} % a year.");
-    }
-
     /// <summary>Prices a loan, and says whether even the best pricing tier leaves it above the cap.</summary>
     public static LoanQuote Quote(
         Organization lender, ProjectKey project, ProjectOffer offer, LoanContract loan, DateOnly on)
     {
         var isAbove = lender.YearlyRateMax is { } max && KeptCriteria.Of(offer.EligibilityCriteria).Criteria.Pricing
             .Select(tier => tier.InterestRate).OfType<string>().Select(rate => loan.Terms.PricedAt(RateE4.Parse(rate)))
-            .Prepend(loan.Terms).All(terms => RateOf(project, loan with { Terms = terms }, on) > max);
+            .Prepend(loan.Terms).All(terms => YearlyRateOf(loan with { Terms = terms }, on) > max);
         return LoanQuote.Of(project, loan, on) with { IsAboveCap = isAbove };
     }
 
@@ -50,13 +34,9 @@ internal static class RateCap
         var isDearer = after.OutstandingAmount > loan.OutstandingAmount
             || terms.InterestRate > (loan.PlanTerms ?? loan.Terms).InterestRate
             || (terms.Type == LoanType.Flat && (loan.PlanTerms ?? loan.Terms).Type != LoanType.Flat);
-        var rate = RateOf(loan.ProjectKey, new(plan, after.OutstandingPrincipal, duration) { DueDates = dates }, today);
+        var rate = YearlyRateOf(new(plan, after.OutstandingPrincipal, duration) { DueDates = dates }, today);
         if (isDearer && rate > max && !await call.Node.Entities.HasDone(id, call.Command))
             throw new RefusedError(Codes.LimitExceeded,
                 $"This plan costs more than the present one, and is above the cap of {max} % a year. Lower its rate.");
     }
-
-    // A rate that is too high to be calculated is above every cap.
-    private static RateE4 RateOf(ProjectKey project, LoanContract contract, DateOnly on) =>
-        LoanQuote.Of(project, contract, on).YearlyRateWithoutCashBack ?? new RateE4(long.MaxValue);
 }

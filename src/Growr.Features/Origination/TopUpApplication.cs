@@ -1,4 +1,5 @@
 using Growr.Actors.Lending;
+using Growr.Actors.Origination;
 using Growr.Actors.Payments;
 using Growr.Features.Loans;
 
@@ -27,24 +28,18 @@ internal sealed class TopUpApplication(Call call, Applicant borrower, LoanKey ke
         call.Node.Release.Require(Releases.Sixth);
         var failures = await Task.WhenAll(settlements.Select(settlement => FailureAsync(application, settlement)));
         var place = Math.Max(0, Array.IndexOf(failures, null));
-        var verification = application.Verification;
         return application with
         {
             Settles = new(settlements[place].LoanKey, settlements[place].Amount),
-            Verification = failures[place] is { } failure
-                ? verification with { IsEligible = false, Failures = [.. verification.Failures, failure] }
-                : verification,
+            Verification = application.Verification.With(failures[place] is { } failure ? [failure] : []),
         };
     }
 
     private async Task<FailedCheck?> FailureAsync(LoanApplication application, Settlement earlier)
     {
-        if (new LoanContract(terms, application.Amount, application.Duration).Payout <= earlier.Amount)
-            return new(Checks.OtherLoans, Codes.NotEligible,
-                $"a top-up must pay out more than the {earlier.Amount} that settle the earlier loan.");
-        return await call.Get<LateTopUps>()
-            .ObstacleAsync(call.Tenant, application.ProjectKey, earlier.LoanKey, application.On) is { } obstacle
-            ? new(Checks.OtherLoans, Codes.NotEligible, obstacle.Message)
-            : null;
+        var payout = new LoanContract(terms, application.Amount, application.Duration).Payout;
+        var obstacle = await call.Get<LateTopUps>()
+            .ObstacleAsync(call.Tenant, application.ProjectKey, earlier.LoanKey, application.On);
+        return OrganizationChecks.TopUpFailureOf(payout, earlier.Amount, obstacle);
     }
 }

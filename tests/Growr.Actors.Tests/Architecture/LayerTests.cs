@@ -1,5 +1,7 @@
 using System.Reflection;
 using Growr.Host.Run;
+using Mono.Cecil;
+using Mono.Cecil.Cil;
 
 namespace Growr.Actors.Tests.Architecture;
 
@@ -80,6 +82,18 @@ public sealed class LayerTests
                 && !used.Contains("HandEntries")
             select used.Key.Name;
         Assert.Equal(enterNothing, unguarded.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public void No_feature_decides_a_check_of_an_application()
+    {
+        using var features = ModuleDefinition.ReadModule(Named("Growr.Features").Location);
+        Assert.Empty(from method in features.GetTypes().SelectMany(type => type.Methods)
+                     where method.HasBody
+                     from instruction in method.Body.Instructions
+                     where instruction.OpCode == OpCodes.Newobj
+                         && instruction.Operand is MethodReference { DeclaringType.Name: "FailedCheck" }
+                     select method.FullName);
     }
 
     /// <summary>The features in the table of ARCHITECTURE.md. Those of one step may import each other.</summary>

@@ -27,6 +27,7 @@ public sealed class RoomTests
         ["Swarm"] = ["Common", "Feeds", "Network"],
         ["Marketplace"] = ["Common", "Books", .. DomainRooms],
         ["Accounting"] = ["Common", .. DomainRooms],
+        ["Origination"] = ["Common", .. DomainRooms],
         ["Books"] = ["Common", "Feeds", .. DomainRooms],
     };
 

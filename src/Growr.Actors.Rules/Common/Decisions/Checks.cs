@@ -11,7 +11,7 @@ public sealed record Check(int Number, string Holds, params ImmutableArray<strin
 /// <summary>
 /// The 16 checks of an application. Failures are collected, except that check 1 or 2 ends the checks. They are made by
 /// <c>EligibilityCheck</c> (2 to 10, 15, and 14 at partners), <c>Applying</c> (11), <c>LoanChecks</c> (1, 12 to 14
-/// within the project) and <c>Applications</c> (13, 14 and 16 within the organization).
+/// within the project) and <c>OrganizationChecks</c> (1, 11 to 14 and 16 within the organization).
 /// </summary>
 public static class Checks
 {

@@ -201,15 +201,15 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         await _office.LoanAsync(6_000);
         await RefusesAsync(Codes.InsufficientFunds, _office.SignedAsync(5_941));
 
-        var (capital, stop) = (_office.Gate.Get<FreeCapital>(), TestContext.Current.CancellationToken);
-        var reserved = new TaskCompletionSource<Money?>();
-        var first = capital.ApproveAsync(
-            _office.Tenant, _office.Project, Kes(3_000), _ => reserved.Task.WaitAsync(stop));
-        var second = capital.ApproveAsync(_office.Tenant, _office.Project, Kes(3_000), Task.FromResult);
+        var capital = _office.Gate.Get<FreeCapital>();
+        using var first = await capital.BeginAsync(_office.Tenant, _office.Project, Kes(3_000));
+        var second = capital.BeginAsync(_office.Tenant, _office.Project, Kes(3_000));
         Assert.IsType<Replies.Done>(await _office.Gate.Node.Funding.Send(new FundingCommands.ReserveForLoan(
             FundingGateway.IdOf(_office.Tenant, _office.Project), new("first"), ActorId.System, new("l"), Kes(3_000))));
-        reserved.SetResult(null);
-        Assert.Equal([null, Kes(2_940)], await Task.WhenAll(first, second));
+        first.Dispose();
+        Assert.Null(first.FreeIfShort);
+        using (var waited = await second)
+            Assert.Equal(Kes(2_940), waited.FreeIfShort);
         await _office.SignedAsync(2_940);
     }
 

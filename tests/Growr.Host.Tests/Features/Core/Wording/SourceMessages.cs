@@ -126,6 +126,7 @@ internal static partial class SourceMessages
            from module in new[] { "Common", "Funding", "Identity", "Investing", "Lending", "Payments", "Projects" }
            select $"{project}/{module}",
         "Growr.Actors.Rules/Statements", "Growr.Actors.Rules/Tenancy", "Growr.Actors.Rules/Rails",
+        "Growr.Actors.Rules/Origination",
         "Growr.Actors.Rules/Marketplace/Remote", "Growr.Actors.Rules/Marketplace/Ledgers",
         "Growr.Node/Tenancy", "Growr.Features", "Growr.Web/Api", "Growr.Web/Endpoints", "Growr.Web/Http",
     ];

@@ -1,33 +1,15 @@
+using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
-using Growr.Actors.Projects;
 
-namespace Growr.Features.Loans;
+namespace Growr.Actors.Origination;
 
 /// <summary>
 /// What senior terms say to a new loan. The account decides the same when it reserves the payout, but it does not know
 /// which other duration would fit.
 /// </summary>
-internal static class SeniorChecks
+public static class SeniorChecks
 {
-    /// <summary>Room is needed only for an approval, and asked for only if the payout is free.</summary>
-    public static FailedCheck? FailureOf(
-        SeniorStanding? senior, ProjectOffer offer, LoanApplication application, bool isFree)
-    {
-        if (StopOf(senior) is { } stop)
-            return new(Checks.ProjectOpen, stop.Code, stop.Message);
-        if (senior is null || !isFree || offer.ApprovalMode != ApprovalMode.Auto)
-            return null;
-        var contract = PlannedLoan.Nearest(offer, application.Amount, application.Duration) with
-        {
-            Terms = offer.LoanTerms.PricedAt(application.Verification.PricedRate),
-            DueDates = application.DueDates,
-        };
-        return RoomFault(senior, contract, application.On, offer.LoanMinDuration) is { } fault
-            ? new(Checks.Funds, fault.Code, fault.Message)
-            : null;
-    }
-
     public static Refusal? StopOf(SeniorStanding? senior) =>
         senior?.State == HealthState.Stopped ? SeniorRules.Stopped : null;
 
