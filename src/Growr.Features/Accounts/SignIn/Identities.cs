@@ -27,11 +27,12 @@ internal sealed class Identities(AccountsStore store, AccountKeys keys)
     /// <summary>The same as a part of another commit. A proven name takes the place of the account's.</summary>
     public static IEnumerable<Sql> Noting(ActorId user, IEnumerable<string> hashes)
     {
-        foreach (var hash in hashes)
+        foreach (var some in hashes.Chunk(HashesAtOnce))
         {
-            yield return new("""INSERT INTO identities ("Hash", "UserId") VALUES (@p1, @p2) ON CONFLICT DO NOTHING""",
-                hash, user.Value);
-            if (hash[0] == IdentityMarks.ProvenName)
+            var rows = string.Join(", ", some.Select((_, index) => $"(@p{index + 2}, @p1)"));
+            yield return new($"""INSERT INTO identities ("Hash", "UserId") VALUES {rows} ON CONFLICT DO NOTHING""",
+                [user.Value, .. some]);
+            if (some.Any(hash => hash[0] == IdentityMarks.ProvenName))
                 yield return new("""DELETE FROM identities WHERE "UserId" = @p1 AND "Hash" LIKE @p2""",
                     user.Value, $"{IdentityMarks.AccountName}%");
         }
