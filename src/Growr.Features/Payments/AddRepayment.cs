@@ -58,8 +58,8 @@ internal sealed record AddRepayment(
                 || (reported is null && await call.Get<UndividedTransfers>().NeedsApprovalAsync(call, money));
             if (isDoubted)
                 call.Node.Release.Require(Releases.Fifth);
-            (await call.Node.Payments.Send(
-                entry with { ValueDate = ValueDate, AwaitsDate = entryDay.IsInDoubt, IsDoubted = isDoubted })).OrThrow();
+            var dated = entry with { ValueDate = ValueDate, AwaitsDate = entryDay.IsInDoubt };
+            (await call.Node.Payments.Send(dated with { IsDoubted = isDoubted })).OrThrow();
             await call.ShownAsync(LoanKey);
             return await call.ShownAsync(key);
         });
