@@ -28,7 +28,7 @@ internal sealed class AccountKeys(KeyStore keys, KeyRing ring, KeyOwners? owners
         var isOfNode = tenant == MembershipRules.Node || tenant == Caller.Public.Tenant;
         if (isOfNode || _owners.Find(tenant) is not { } organization) return new(_shared);
         if (!organization.HasOwnKeys) return _organizations.GetOrAdd(tenant, new OrganizationKeys(_shared));
-        var own = new KeySet(keys, tenant);
+        var own = new KeySet(keys, tenant, RenewalsOf(tenant));
         var carried = new CarriedAnswers(own, () => _owners.CarriedBy(tenant));
         return _organizations.GetOrAdd(tenant, new OrganizationKeys(own, carried));
     }
@@ -41,6 +41,9 @@ internal sealed class AccountKeys(KeyStore keys, KeyRing ring, KeyOwners? owners
         tenant != MembershipRules.Node && (_owners.AllowsOwnKeys() || _owners.Find(tenant) is { HasOwnKeys: true })
             ? tenant
             : null;
+
+    /// <summary>How often an organization's keys for texts and PINs were replaced.</summary>
+    public int RenewalsOf(TenantId tenant) => ring.RenewalsOf(tenant).Count;
 
     /// <summary>A <see cref="SealedBox"/> in UTF-8. It opens in this row and field alone.</summary>
     public byte[] Seal(ISealedRow row, string field, string text)
@@ -64,7 +67,6 @@ internal sealed class AccountKeys(KeyStore keys, KeyRing ring, KeyOwners? owners
 
     /// <summary>
     /// For a command, which must be the same when it is sent again: the nonce follows from what is sealed and where, so all it shows is that a text came twice.
-    /// LIMIT: events keep it and are never written anew, so its key cannot be rotated.
     /// </summary>
     public string SealAlike(string place, string field, string text) => _shared.SealAlike(place, field, text);
 
@@ -75,8 +77,9 @@ internal sealed class AccountKeys(KeyStore keys, KeyRing ring, KeyOwners? owners
     public string Lookup(string purpose, string text) => _shared.Lookup(purpose, text);
 
     /// <summary>What is hashed instead of a PIN or password: without the node's secret nobody can try any.</summary>
-    public byte[] Peppered(TenantId? owner, string user, string secret) =>
-        (owner is null ? _shared : new KeySet(keys, owner)).Peppered(user, secret);
+    public byte[] Peppered(TenantId? owner, int renewals, string user, string secret) =>
+        (owner is null ? _shared : new KeySet(keys, owner, Math.Min(renewals, OrganizationSeeds.RenewalsMax)))
+        .Peppered(user, secret);
 
     /// <summary>The secret of a token that follows from something only its owner has.</summary>
     public byte[] TokenSecret(string purpose, string text) => _shared.TokenSecret(purpose, text);

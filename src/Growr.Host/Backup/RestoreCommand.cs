@@ -35,6 +35,10 @@ internal static class RestoreCommand
         {
             Description = "Add the organization of a copy to a stopped node, or replace one that has moved.",
         };
+        var newKeys = new Option<bool>("--new-keys")
+        {
+            Description = "Give the organization of a copy new keys for its texts and PINs, as after a theft.",
+        };
         var keysDatabase = new KeysDatabaseOption();
         var keyFile = new KeyFileOption();
         var json = BackupCommand.Json();
@@ -42,6 +46,7 @@ internal static class RestoreCommand
         var command = new Command("restore", "Restore a backup into an empty folder.") { data, keys, damage, json };
         command.Options.Add(drill);
         command.Options.Add(add);
+        command.Options.Add(newKeys);
         database.AddTo(command);
         keysDatabase.AddTo(command);
         keyFile.AddTo(command);
@@ -66,6 +71,8 @@ internal static class RestoreCommand
                 await file.OpenAsync(arguments, arguments.GetValue(keys), needsKeys: true, newerDamage, progress, stop);
             if (isDrill)
                 opened!.MarkAsDrill();
+            if (arguments.GetValue(newKeys))
+                CopyKeys.Renew(opened!);
             var acceptsDamage = arguments.GetValue(damage);
             if (adds && arguments.GetValue(drill))
             {

@@ -8,6 +8,9 @@ namespace Growr.Node.Custody;
 /// </summary>
 internal static class OrganizationSeeds
 {
+    /// <summary>A text is tried with each renewal, so a stranger's copy must not bring any number of them.</summary>
+    public const int RenewalsMax = 100;
+
     private static readonly string[] AccountKeys = ["seal", "lookup", "secret", "ids"];
 
     /// <summary>The key of its did:key, which also signs its copies.</summary>
@@ -20,4 +23,19 @@ internal static class OrganizationSeeds
         .. AccountKeys.Select(purpose => $"accounts/{tenant}/{purpose}"),
         .. Enumerable.Range(0, issuerKeys).Select(number => $"issuer/{tenant}/{number}"),
     ];
+
+    /// <summary>
+    /// The random seeds that have replaced its keys for texts and PINs, oldest first. None is destroyed, because events
+    /// are never encrypted again.
+    /// </summary>
+    public static List<string> RenewalsOf(this KeyRing ring, TenantId tenant)
+    {
+        var seeds = ring.SeedsOf(tenant).ToHashSet();
+        return [.. Enumerable.Range(1, RenewalsMax).Select(number => Renewal(tenant, number))
+            .TakeWhile(seeds.Contains)];
+    }
+
+    public static string Renewal(TenantId tenant, int number) => $"accounts/{tenant}/{UseOfRenewal(number)}";
+
+    public static string UseOfRenewal(int number) => $"renewal/{number}";
 }

@@ -7,6 +7,7 @@ using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Node.Running;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
+using Growr.Node.Custody;
 using Growr.Node.Running;
 using Microsoft.Data.Sqlite;
 
@@ -59,7 +60,8 @@ internal sealed class RecordedOffice(string format)
 
         using var secret = KeyStore.Open(folder.Path, mayCreate: false);
         var organization = Assert.Single(new OrganizationFile(folder.Path).Read());
-        var ofNode = new AccountKeys(secret, null!, KeyOwners.None with { Find = _ => organization });
+        var ring = new KeyRing(secret, Path.Combine(folder.Path, NodeFolder.CustodyName, KeyRing.Name));
+        var ofNode = new AccountKeys(secret, ring, KeyOwners.None with { Find = _ => organization });
         var keys = ofNode.Of(organization.Id);
         using var tables = new SqliteConnection($"Data Source={folder.Path}/accounts.db;Pooling=False");
         tables.CreateFunction("moved", (string place, string field, string? box) =>

@@ -23,18 +23,19 @@ internal sealed class SecretHasher(AccountKeys keys, HashCost cost) : IDisposabl
     public long Derived => Interlocked.Read(ref _derived);
 
     /// <summary>Written <c>argon2id$KiB$passes$salt$hash</c>, so that what is stored can still be read when the figures grow.</summary>
-    /// <remarks>With an organization's own pepper it begins <c>argon2id@ID$</c>.</remarks>
+    /// <remarks>With an organization's own pepper it begins <c>argon2id@ID$</c>, or <c>argon2id@ID#N$</c> after N
+    /// renewals.</remarks>
     public Task<string> HashAsync(TenantId tenant, string user, string secret) =>
-        HashAsync(keys.PepperOwner(tenant), user, secret, RandomNumberGenerator.GetBytes(SaltBytes));
+        HashAsync(PepperOf(tenant), user, secret, RandomNumberGenerator.GetBytes(SaltBytes));
 
     /// <summary>
-    /// Hashes a secret that was just proven again, with its organization's pepper. The salt stays, because a new salt
-    /// ends the dialogues and sign-ins that are under way.
+    /// Hashes a secret that was just proven again, with its organization's newest pepper. The salt stays, because a new
+    /// salt ends the dialogues and sign-ins that are under way.
     /// </summary>
     /// <returns>Null if the hash stays as it is.</returns>
     public async Task<string?> RehashAsync(TenantId tenant, string user, string secret, string stored) =>
-        stored.StartsWith(SharedPrefix, StringComparison.Ordinal) && keys.PepperOwner(tenant) is { } owner
-            ? await HashAsync(owner, user, secret, Convert.FromBase64String(SaltOf(stored)!))
+        PepperOf(tenant) is { Owner: not null } newest && !stored.StartsWith($"{newest}$", StringComparison.Ordinal)
+            ? await HashAsync(newest, user, secret, Convert.FromBase64String(SaltOf(stored)!))
             : null;
 
     /// <summary>The salt changes whenever somebody chooses a secret.</summary>
@@ -55,34 +56,36 @@ internal sealed class SecretHasher(AccountKeys keys, HashCost cost) : IDisposabl
     {
         if (stored?.Split('$') is not [var name, var memory, var passes, var salt, var hash])
         {
-            await DeriveAsync(owner: null, user, secret, new byte[SaltBytes], cost.MemoryKiB, cost.Passes);
+            await DeriveAsync(Pepper.OfNode, user, secret, new byte[SaltBytes], cost.MemoryKiB, cost.Passes);
             return false;
         }
-        TenantId? owner = name == Name ? null : new TenantId(name[(Name.Length + 1)..]);
         var derived = await DeriveAsync(
-            owner, user, secret, Convert.FromBase64String(salt), Number(memory), Number(passes));
+            Pepper.Named(name), user, secret, Convert.FromBase64String(salt), Number(memory), Number(passes));
         return CryptographicOperations.FixedTimeEquals(derived, Convert.FromBase64String(hash));
     }
 
     public void Dispose() => _turns.Dispose();
 
-    private async Task<string> HashAsync(TenantId? owner, string user, string secret, byte[] salt)
+    private Pepper PepperOf(TenantId tenant) =>
+        keys.PepperOwner(tenant) is { } owner ? new(owner, keys.RenewalsOf(owner)) : Pepper.OfNode;
+
+    private async Task<string> HashAsync(Pepper pepper, string user, string secret, byte[] salt)
     {
-        var name = owner is null ? Name : $"{Name}@{owner}";
-        var hash = await DeriveAsync(owner, user, TypedText.Composed(secret), salt, cost.MemoryKiB, cost.Passes);
+        var hash = await DeriveAsync(pepper, user, TypedText.Composed(secret), salt, cost.MemoryKiB, cost.Passes);
         return string.Create(CultureInfo.InvariantCulture,
-            $"{name}${cost.MemoryKiB}${cost.Passes}${Convert.ToBase64String(salt)}${Convert.ToBase64String(hash)}");
+            $"{pepper}${cost.MemoryKiB}${cost.Passes}${Convert.ToBase64String(salt)}${Convert.ToBase64String(hash)}");
     }
 
     private async Task<byte[]> DeriveAsync(
-        TenantId? owner, string user, string secret, byte[] salt, int memoryKiB, int passes)
+        Pepper pepper, string user, string secret, byte[] salt, int memoryKiB, int passes)
     {
         Interlocked.Increment(ref _derived);
         await _turns.WaitAsync();
         try
         {
             var argon = new Argon2id(new Argon2Parameters { DegreeOfParallelism = 1, MemorySize = memoryKiB, NumberOfPasses = passes });
-            return await Task.Run(() => argon.DeriveBytes(keys.Peppered(owner, user, secret), salt, HashBytes));
+            return await Task.Run(() =>
+                argon.DeriveBytes(keys.Peppered(pepper.Owner, pepper.Renewals, user, secret), salt, HashBytes));
         }
         finally { _turns.Release(); }
     }
@@ -92,6 +95,21 @@ internal sealed class SecretHasher(AccountKeys keys, HashCost cost) : IDisposabl
     private const string Name = "argon2id";
     private const int SaltBytes = 16;
     private const int HashBytes = 32;
+
+    private sealed record Pepper(TenantId? Owner, int Renewals)
+    {
+        public static Pepper OfNode { get; } = new(null, 0);
+
+        public static Pepper Named(string name) => name.Split('@', '#') switch
+        {
+            [_, var owner, var renewals] => new(new TenantId(owner), Number(renewals)),
+            [_, var owner] => new(new TenantId(owner), 0),
+            _ => OfNode,
+        };
+
+        public override string ToString() =>
+            Owner is null ? Name : Renewals == 0 ? $"{Name}@{Owner}" : $"{Name}@{Owner}#{Renewals}";
+    }
 }
 
 /// <summary>What a new hash costs. No option changes it; only tests lower it.</summary>

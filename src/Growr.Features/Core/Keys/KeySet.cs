@@ -3,36 +3,58 @@ using System.Security.Cryptography;
 using System.Text;
 using Growr.Actors.Feeds;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Custody;
 
 namespace Growr.Features.Core;
 
 /// <summary>The four keys behind <see cref="AccountKeys"/> or <see cref="OrganizationKeys"/>.</summary>
 /// <param name="keys">Has their seeds.</param>
 /// <param name="owner">The organization; null for the keys of the node.</param>
-internal sealed class KeySet(KeyStore keys, TenantId? owner)
+/// <param name="renewals">How often its keys for texts and PINs were replaced.</param>
+internal sealed class KeySet(KeyStore keys, TenantId? owner, int renewals = 0)
 {
     private const int NonceBytes = 12;
     private const int TagBytes = 16;
+    private const string SealingUse = "seal";
 
     private readonly byte[] _sealing = Key(keys, owner, "seal");
     private readonly KeyedHash _lookups = new(Key(keys, owner, "lookup"));
     private readonly KeyedHash _secrets = new(Key(keys, owner, "secret"));
     private readonly KeyedHash _ids = new(Key(keys, owner, "ids"));
 
+    // The newest comes first.
+    private readonly List<KeyedHash> _renewals = [.. Enumerable.Range(1, renewals).Reverse()
+        .Select(number => new KeyedHash(Key(keys, owner, OrganizationSeeds.UseOfRenewal(number))))];
+
     public string SealAlike(string place, string field, string text)
     {
-        var nonce = _lookups.Of($"nonce\0{place}/{field}\0{text}");
-        return Base64Url.EncodeToString(Seal(_sealing, nonce, $"{place}/{field}", text));
+        var newest = _renewals is [var first, ..] ? first : null;
+        // With the former key, a thief could confirm a guessed text by its nonce.
+        var nonce = (newest ?? _lookups).Of($"nonce\0{place}/{field}\0{text}");
+        return Base64Url.EncodeToString(Seal(newest?.Of(SealingUse) ?? _sealing, nonce, $"{place}/{field}", text));
     }
 
     public string OpenAlike(string place, string field, string box) =>
         Open(place, field, Base64Url.DecodeFromChars(box));
 
-    public string Open(string place, string field, byte[] box) => Open(_sealing, $"{place}/{field}", box);
+    public string Open(string place, string field, byte[] box)
+    {
+        foreach (var renewal in _renewals)
+            try
+            {
+                return Open(renewal.Of(SealingUse), $"{place}/{field}", box);
+            }
+            catch (AuthenticationTagMismatchException)
+            {
+                // A box does not name its key, so the next older one is tried.
+            }
+        return Open(_sealing, $"{place}/{field}", box);
+    }
 
     public string Lookup(string purpose, string text) => Convert.ToHexStringLower(_lookups.Of($"{purpose}\0{text}"));
 
-    public byte[] Peppered(string user, string secret) => _secrets.Of($"{user}\0{secret}");
+    public byte[] Peppered(string user, string secret) =>
+        _renewals is [var newest, ..] ? newest.Of($"pepper\0{user}\0{secret}") : _secrets.Of($"{user}\0{secret}");
 
     public byte[] TokenSecret(string purpose, string text) => _secrets.Of($"token {purpose}\0{text}");
 

@@ -16,7 +16,8 @@ public sealed class KeyUseTests
         | BindingFlags.Static | BindingFlags.DeclaredOnly;
 
     // Data keys travel, and opening makes nothing.
-    private static readonly string[] Harmless = ["Of", "PepperOwner", "Seal", "Open", "KeyOf", "OpenAlike", "ToString"];
+    private static readonly string[] Harmless =
+        ["Of", "PepperOwner", "RenewalsOf", "Seal", "Open", "KeyOf", "OpenAlike", "ToString"];
 
     [Fact]
     public void Every_use_of_the_keys_says_what_becomes_of_it_in_a_move()

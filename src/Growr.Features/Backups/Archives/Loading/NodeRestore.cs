@@ -85,8 +85,8 @@ internal sealed class NodeRestore(
 
     private void Load(IEnumerable<ArchivePart> parts, NodePlace into, BackupNote note)
     {
-        // Older releases do not know the mark of a drill, and would send.
-        if (keys.IsOfDrill)
+        // Older releases do not know the mark of a drill, and would send. Nor do they know renewed keys.
+        if (keys.IsOfDrill || CopyKeys.AreRenewed(keys))
             note = note with { OldestRelease = Releases.Present };
         using var loader = new NodeLoader(features, into, note);
         loader.Begin();

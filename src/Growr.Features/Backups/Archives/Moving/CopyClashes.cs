@@ -67,7 +67,8 @@ internal static class CopyClashes
         StagedCopy copy, IEnumerable<Organization> organizations, NodeKeys keys, DbConnection journal)
     {
         using var secret = keys.OpenSecret();
-        if (new KeyRing(secret, keys).Destroyed.Contains(copy.Tenant) || DeletionRows.Has(journal, copy.Tenant))
+        var ring = new KeyRing(secret, keys);
+        if (ring.Destroyed.Contains(copy.Tenant) || DeletionRows.Has(journal, copy.Tenant))
             yield return "It was deleted here, and its ID is never used again. Choose another node.";
         foreach (var other in organizations)
         {
@@ -76,6 +77,10 @@ internal static class CopyClashes
             var hasAlikeId = other.Id.Value.Equals(copy.Tenant.Value, StringComparison.OrdinalIgnoreCase);
             if (hasSameKey ? other.Id != copy.Tenant : hasAlikeId)
                 yield return $"It claims the ID or the key of {other.Label}.";
+            // The node's backups need these keys, and the organization must not fall back to stolen ones.
+            else if (other.Id == copy.Tenant && other.Status == OrganizationStatus.Moved
+                && !ring.RenewalsOf(other.Id).TrueForAll(name => copy.SharesKey(secret, name)))
+                yield return "It has got new keys since this copy was made. Use a later copy, or another node.";
         }
     }
 

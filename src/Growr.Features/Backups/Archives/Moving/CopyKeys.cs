@@ -23,14 +23,49 @@ internal static class CopyKeys
         var copy = NewSecret(note);
         using var hostSecret = host.OpenSecret();
         using var secret = copy.OpenSecret();
-        new PersonKeyFiles(secret, copy)
-            .Adopt(new PersonKeyFiles(hostSecret, host), tenant, OrganizationSeeds.NamesOf(tenant, issuerKeys));
+        var source = new PersonKeyFiles(hostSecret, host);
+        new PersonKeyFiles(secret, copy).Adopt(source, tenant, SeedNames(source.Ring, tenant, issuerKeys));
         copy.Erasures = [.. host.Erasures.Where(erasure => erasure.Tenant == tenant)];
         copy.Put(RepeatedErasures.ListName, [.. RepeatedErasures.In(host).Where(erasure => erasure.Tenant == tenant)]);
         copy.Put(RepeatedMoves.ListName, [.. RepeatedMoves.In(host).Where(move => move.Record.Tenant == tenant)]);
         if (host.IsOfDrill) copy.MarkAsDrill();
         return copy;
     }
+
+    /// <summary>
+    /// Gives the organization of a copy new keys for texts and PINs. They exist only in memory until its arrival stores
+    /// them, so no former host knows them, and an interrupted arrival leaves nothing that needs them.
+    /// </summary>
+    /// <exception cref="UserError">These are the keys of a whole node, or they have too many renewals.</exception>
+    public static void Renew(NodeKeys keys)
+    {
+        using var secret = keys.OpenSecret();
+        var ring = new KeyRing(secret, keys);
+        if (ring.Owners.ToList() is not [var tenant]
+            || secret.Writer(OrganizationSeeds.IdentityOf(tenant)).KeyPair.PublicKey.ToHex() != keys.Node)
+            throw new UserError("--new-keys is only for the copy of one organization. Write one with growr backup "
+                + "--organization.", UserError.Usage);
+        var number = ring.RenewalsOf(tenant).Count + 1;
+        if (number > OrganizationSeeds.RenewalsMax)
+            throw new UserError(
+                $"An organization can get new keys only {OrganizationSeeds.RenewalsMax} times. Leave out --new-keys.");
+        var name = OrganizationSeeds.Renewal(tenant, number);
+        var seed = RandomNumberGenerator.GetBytes(KeyPair.SeedBytes);
+        secret.Adopt(name, () => KeyPair.FromSeed(seed));
+        ring.Adopt(ring, tenant, [.. ring.SeedsOf(tenant), name]);
+    }
+
+    /// <summary>Whether any organization in these keys has got new ones by <see cref="Renew"/>.</summary>
+    public static bool AreRenewed(NodeKeys keys)
+    {
+        using var secret = keys.OpenSecret();
+        var ring = new KeyRing(secret, keys);
+        return ring.Owners.Any(owner => ring.RenewalsOf(owner) is not []);
+    }
+
+    /// <summary>Whether two secrets, with the seeds of their rings, have the same key under a name.</summary>
+    public static bool Share(KeyStore copy, KeyStore host, string name) =>
+        copy.Writer(name).CoreKey == host.Writer(name).CoreKey;
 
     /// <exception cref="InvalidDataException">They name somebody else, or lack a seed.</exception>
     public static void RequireOwn(NodeKeys keys, TenantId tenant)
@@ -42,7 +77,7 @@ internal static class CopyKeys
             .Concat(keys.Erasures.Concat(RepeatedErasures.In(keys)).Select(erasure => erasure.Tenant))
             .Concat(RepeatedMoves.In(keys).Select(move => move.Record.Tenant));
         if (owners.Any(owner => owner != tenant) || ring.Destroyed.Any()
-            || !seeds.IsSubsetOf(OrganizationSeeds.NamesOf(tenant, IdentityLimits.IssuerKeysMax + seeds.Count))
+            || !seeds.IsSubsetOf(SeedNames(ring, tenant, IdentityLimits.IssuerKeysMax + seeds.Count))
             || !keys.Files.Keys.All(path => IsOwn(path, tenant)))
             throw new InvalidDataException("It has keys that are not the organization's.");
         if (!seeds.IsSupersetOf(OrganizationSeeds.NamesOf(tenant, issuerKeys: 1))
@@ -67,6 +102,9 @@ internal static class CopyKeys
                 host.Change(keys => keys.Write(name, (host.Read<T[]>(name)?.Content ?? []).Union(entries).ToArray()));
         }
     }
+
+    private static IEnumerable<string> SeedNames(KeyRing ring, TenantId tenant, int issuerKeys) =>
+        OrganizationSeeds.NamesOf(tenant, issuerKeys).Concat(ring.RenewalsOf(tenant));
 
     private static bool IsOwn(string path, TenantId tenant) => path.Split('/') switch
     {

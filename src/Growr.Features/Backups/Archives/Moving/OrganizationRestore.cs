@@ -149,7 +149,7 @@ internal sealed class OrganizationRestore(
         host.Organizations.Remove(copy.Tenant, _ => true);
         Departures.Unlist(host.PersonKeys.Custody, copy.Tenant);
         foreach (var loader in loaders.Values) loader.Commit();
-        host.Release.Require(Releases.Fifth);
+        host.Release.Require(copy.HasRenewedKeys ? Releases.Sixth : Releases.Fifth);
         progress.Tell("Storing its keys.");
         arrival.RemoveFiles(host);
         copy.GiveKeysTo(host.PersonKeys);

@@ -45,6 +45,8 @@ internal sealed class StagedCopy : IDisposable
 
     public bool HasCanonicalProofs => File.Exists(_scratch.In(ProofForms.MarkName));
 
+    public bool HasRenewedKeys => _keys.Ring.RenewalsOf(Tenant) is not [];
+
     private NodeSnapshot Snapshot => _snapshot ??= new(_scratch, _check.Findings, only: Tenant);
 
     /// <param name="features">Declare what may travel.</param>
@@ -101,6 +103,8 @@ internal sealed class StagedCopy : IDisposable
         }
         catch (Exception fault) when (IsOfContent(fault)) { throw Refusal(_check.Backup, fault); }
     }
+
+    public bool SharesKey(KeyStore host, string name) => CopyKeys.Share(_secret, host, name);
 
     public void GiveKeysTo(PersonKeyFiles host) => host.Adopt(_keys, Tenant, _keys.Ring.SeedsOf(Tenant));
 
