@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
 namespace Growr.Actors.Tenancy;
@@ -17,11 +18,20 @@ public sealed record Quota
     /// <summary>Bytes of events, documents, people and audit log at which nothing new can begin.</summary>
     public long? StoredBytes { get; init; }
 
+    /// <summary>
+    /// Text messages in a month of UTC, beyond which reminders and news of credentials are not sent. All others still
+    /// are, such as codes and receipts.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Sixth)]
+    public int? TextsPerMonth { get; init; }
+
     /// <summary>VALIDATION for a limit that allows nothing; null if all are possible.</summary>
     public Refusal? Fault() =>
         FaultOf("commandsPerSecond", CommandsPerSecond)
         ?? FaultOf("concurrentRequests", ConcurrentRequests)
-        ?? FaultOf("storedBytes", StoredBytes);
+        ?? FaultOf("storedBytes", StoredBytes)
+        ?? FaultOf("textsPerMonth", TextsPerMonth);
 
     private static Refusal? FaultOf(string name, long? limit) =>
         limit < 1

@@ -171,6 +171,7 @@ internal sealed class TextQueue(
             && (to.WantsReminders || !isOptional) && node.FindOrganization(to.Tenant) is { } organization)
             again = !isAwaited && Reminders.NextDecent(now, organization.TimeZone) is var morning && morning > now
                 ? morning
+                : isOptional && await messages.StopAtQuotaAsync(organization.Quota, to, row.Id, row.Kind) ? null
                 : now + await TryAsync(to, row);
         await Store.ChangeAsync(db => again is { } due
             ? db.Texts.Where(one => one.Id == row.Id).ExecuteUpdateAsync(set =>

@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core.Metering;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Operating;
@@ -10,7 +11,7 @@ internal sealed class LimitsFeature : IFeature
 }
 
 /// <summary>Measures an organization's calendar and its quota.</summary>
-internal sealed class OrganizationGauge(GrowrNode node) : ILimitGauge
+internal sealed class OrganizationGauge(GrowrNode node, UsageMeter usage) : ILimitGauge
 {
     public async Task<List<LimitReading>> OfAsync(Organization organization)
     {
@@ -19,6 +20,8 @@ internal sealed class OrganizationGauge(GrowrNode node) : ILimitGauge
         if (organization.Quota?.StoredBytes is { } bytesMax)
             readings.Add(
                 new(LimitKind.StoredBytes, new(await node.Tenancy.Quotas.StoredBytesAsync(organization.Id), bytesMax)));
+        if (organization.Quota?.TextsPerMonth is { } textsMax)
+            readings.Add(new(LimitKind.Texts, await usage.TextsAsync(organization.Id, textsMax)));
         return readings;
     }
 }

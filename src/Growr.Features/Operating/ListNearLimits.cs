@@ -43,6 +43,9 @@ internal enum LimitKind
     /// <summary>What the organization stores, against its quota.</summary>
     StoredBytes,
 
+    /// <summary>The organization's text messages of this month, against its quota.</summary>
+    Texts,
+
     /// <summary>The organization's public projects and months. Beyond the limit, other nodes hide it.</summary>
     PublicRows,
 

@@ -23,6 +23,9 @@ internal sealed class CallerReader(
     /// <inheritdoc cref="GrowrNode.WhyStopped"/>
     public Func<TenantId, string?> WhyStopped { get; init; } = _ => null;
 
+    /// <summary>Hears of each request that a session or a key has made.</summary>
+    public Action<TenantId> Count { get; init; } = _ => { };
+
     /// <summary>Of programs of others.</summary>
     public ApiKeys? Keys { get; init; }
 
@@ -56,6 +59,7 @@ internal sealed class CallerReader(
     {
         users.Take(http, caller.Actor.Value);
         if (WhyStopped(caller.Tenant) is not null) throw new RefusedError(StoppedRouter.Told);
+        Count(caller.Tenant);
         if (Gossip is not null && caller.Tenant == MembershipRules.Node) await Gossip.CatchUpAsync();
         return Completed(caller with { IsSuspended = isSuspended(caller.Tenant) }, http);
     }

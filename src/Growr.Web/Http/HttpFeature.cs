@@ -1,4 +1,5 @@
 using Growr.Features.Integrations;
+using Growr.Features.Operating;
 using Growr.Node.Hosting;
 
 namespace Growr.Web.Http;
@@ -26,6 +27,7 @@ internal sealed class HttpFeature : IFeature
             IsDeleted = node.Tenancy.Deletions.Has,
             WhyStopped = node.WhyStopped,
             Gossip = node.Gossip,
+            Count = node.Get<RequestCounter>().Count,
             Keys = node.Get<ApiKeys>(),
         };
     }

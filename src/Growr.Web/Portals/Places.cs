@@ -43,6 +43,7 @@ internal static class Places
             (new("office/settings", T["Settings"], Icons.Sliders), isFundAdmin),
             (new("node", T["Health"], Icons.Pulse), isOperator),
             (new("node/organizations", T["Organizations"], Icons.Building, hosting), isOperator),
+            (new("node/usage", T["Usage"], Icons.Chart, hosting), isOperator),
             (new("node/people", T["People"], Icons.People, hosting), isOperator),
             (new("node/network", T["Network"], Icons.Globe, hosting), isOperator),
             (new("node/backups", T["Backups"], Icons.Box, care), isOperator),

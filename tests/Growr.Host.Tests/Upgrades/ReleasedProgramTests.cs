@@ -162,8 +162,8 @@ public sealed class ReleasedProgramTests(PostgresServer server, ITestOutputHelpe
 
     private async Task RefusedAsync(string program, string folder, string why, params string[] options)
     {
-        // A running node updates open_steps by itself. This release also fills tables that the first does not know.
-        List<string> Stored() => _database is null ? [] : TableContents.Of(_database, except: "open_steps")
+        // A running node updates two tables by itself. This release also fills tables that the first does not know.
+        List<string> Stored() => _database is null ? [] : TableContents.Of(_database, "open_steps", "usage_counts")
             .FindAll(line => _running is null || program == Present || _releasedTables.Contains(TableOf(line)));
         var before = Stored();
         await using var refused = Run(program, folder, options);

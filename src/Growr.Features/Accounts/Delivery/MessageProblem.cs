@@ -29,4 +29,7 @@ public enum MessageProblem
 
     /// <summary>The gateway gave no clear answer, so the message may have been sent.</summary>
     Unconfirmed,
+
+    /// <summary>It was not sent, because the organization had used its quota of text messages for the month.</summary>
+    OverQuota,
 }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core.Metering;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Features.Texts;
@@ -22,6 +23,7 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     private readonly Func<TenantId, Sender> _nameOf;
     private readonly TimeProvider _clock;
     private readonly ILogger _log;
+    private readonly UsageMeter _usage;
 
     // The user whose letter each busy lane is sending.
     private readonly ConcurrentDictionary<OutboxLane, string> _sending = [];
@@ -32,6 +34,7 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     {
         (_users, _codes, _nameOf, _clock, _log, Metrics) = (users, codes, nameOf, clock, log, metrics);
         _posts = posts.ToDictionary(post => post.Channel);
+        _usage = new UsageMeter(store, clock);
     }
 
     public SmsMetrics Metrics { get; }
@@ -108,10 +111,11 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     /// <param name="letter">What.</param>
     /// <param name="id">The same for the same letter.</param>
     /// <param name="within">How long that may take; <see cref="NowWithin"/> unless told.</param>
+    /// <param name="payer">The organization in whose usage it counts, if any.</param>
     /// <returns>Whether this node has a way there, and the gateway's ID of the message.</returns>
     /// <exception cref="UndeliveredException">It was not taken.</exception>
     public async Task<(bool IsSent, string? GatewayId)> SendNowAsync(
-        Contact to, Letter letter, string id, TimeSpan? within = null)
+        Contact to, Letter letter, string id, TimeSpan? within = null, TenantId? payer = null)
     {
         if (ChannelTo(to) is not { } channel) return (false, null);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Stopping);
@@ -120,6 +124,7 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         {
             var gatewayId = await _posts[channel].SendAsync(to, letter, id, stop.Token);
             Count(channel, null);
+            await CountUsageAsync(payer, channel, letter, id);
             return (true, gatewayId);
         }
         catch (OperationCanceledException late) when (!Stopping.IsCancellationRequested)
@@ -238,6 +243,7 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
             {
                 isTried = true;
                 gatewayId = await _posts[row.Channel].SendAsync(ready.To, ready.Letter, ready.Id, stop);
+                await CountUsageAsync(ready.Payer, row.Channel, ready.Letter, ready.Id);
             }
         }
         catch (UndeliveredException undelivered) { fault = undelivered; }
@@ -267,14 +273,34 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         if (channel == Channel.Sms) Metrics.Count(problem);
     }
 
+    // The message has gone, so a fault here must not have it sent again.
+    private async Task CountUsageAsync(TenantId? payer, Channel channel, Letter letter, string id)
+    {
+        if (payer is not { } tenant || tenant == UserAccounts.NodeTenant) return;
+        try
+        {
+            await (channel == Channel.Sms
+                ? _usage.CountAsync(tenant, UsageKind.Texts, id, Gsm.PartsOf(letter.Text))
+                : _usage.CountAsync(tenant, UsageKind.Emails, id, 1));
+        }
+        catch (Exception fault) when (fault is StorageException or DbException or DbUpdateException)
+        {
+            _log.LogWarning(fault, "a message of organization {Tenant} could not be counted", tenant);
+        }
+    }
+
     /// <summary>What is to be sent to whom; null when that code is worth nothing any more, or there is no way there.</summary>
-    private Task<(Contact To, Letter Letter, string Id)?> LetterAsync(DispatchRow row) => Store.DoAsync<(Contact, Letter, string)?>(async db =>
+    private Task<ReadyLetter?> LetterAsync(DispatchRow row) => Store.DoAsync<ReadyLetter?>(async db =>
     {
         if (!_posts.ContainsKey(row.Channel)) return null;
         var isAsked = row.FromTenant == AskedFrom;
         var found = isAsked ? await _users.RenewAsync(db, row.UserId, new CommandId(row.Command)) : await db.Users.AsNoTracking().SingleOrDefaultAsync(user => user.Id == row.Receiver());
         if (found is not { } user || !IsStillTrue(row.Notice, user.Status)) return null;
-        if (row.Notice is { } notice) return (_users.ContactOf(user), Letter.Of(notice, user.Locale, _nameOf(new TenantId(row.FromTenant))), $"{user.Id}-{row.Command[^16..]}");
+        var payer = new TenantId(isAsked ? user.TenantId : row.FromTenant);
+        var from = _nameOf(payer);
+        if (row.Notice is { } notice)
+            return new(
+                _users.ContactOf(user), Letter.Of(notice, user.Locale, from), $"{user.Id}-{row.Command[^16..]}", payer);
         var subject = EntityId.Of(new TenantId(user.TenantId), "users", user.Id);
         var code = isAsked || row.Channel == Channel.Email
             ? _users.AskedCode(user, new CommandId(row.Command))
@@ -282,12 +308,13 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         if (user.InvitationHash is not { } hash || !OneTimeCodes.IsSame(hash, _codes.Hash(subject, code)) || user.InvitationExpiresAt <= _clock.GetUtcNow()) return null;
         var shown = _users.Shown(user);
         var to = Contact.Stored(shown.SignsInWith!);
-        var from = _nameOf(new TenantId(isAsked ? user.TenantId : row.FromTenant));
         var letter = user.Status == UserStatus.Active ? Letter.NewSecret(row.Channel, user.Locale, from, code)
             : _users.Waits(user, to) ? Letter.TakenContact(row.Channel, user.Locale, from, shown.Name)
             : Letter.Invitation(row.Channel, user.Locale, from, shown.Name, code);
-        return (to, letter, $"{user.Id}-{hash[..16]}");
+        return new(to, letter, $"{user.Id}-{hash[..16]}", payer);
     });
+
+    private sealed record ReadyLetter(Contact To, Letter Letter, string Id, TenantId Payer);
 
     private static bool IsStillTrue(Notice? notice, UserStatus status) => notice switch
     {

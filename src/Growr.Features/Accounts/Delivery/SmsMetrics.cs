@@ -16,7 +16,7 @@ internal sealed class SmsMetrics
             "growr.sms.failed", description: "Failed tries and failed deliveries of text messages, by reason.");
         // An alarm sees the first increase only if there was a value before.
         _sent.Add(0);
-        foreach (var problem in Enum.GetValues<MessageProblem>())
+        foreach (var problem in Enum.GetValues<MessageProblem>().Except([MessageProblem.OverQuota]))
             _failed.Add(0, Reason(problem));
     }
 

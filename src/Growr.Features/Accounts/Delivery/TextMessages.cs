@@ -1,3 +1,5 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Core.Metering;
 using Growr.Features.Core.Store;
 using Growr.Features.Texts;
 using Microsoft.EntityFrameworkCore;
@@ -5,7 +7,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>Text messages that are sent at once, and noted for the office.</summary>
-internal sealed class TextMessages(Outbox outbox, AccountsStore store, DeliverySettings delivery, TimeProvider clock)
+internal sealed class TextMessages(
+    Outbox outbox, AccountsStore store, UsageMeter usage, DeliverySettings delivery, TimeProvider clock)
 {
     public static Refusal Blocked => new(Codes.RailUnavailable,
         "This phone has blocked our text messages. Its owner must allow them again, for example by replying START.");
@@ -55,7 +58,7 @@ internal sealed class TextMessages(Outbox outbox, AccountsStore store, DeliveryS
         }
         try
         {
-            var (isSent, gatewayId) = await outbox.SendNowAsync(Contact.Stored(phone), letter, id);
+            var (isSent, gatewayId) = await outbox.SendNowAsync(Contact.Stored(phone), letter, id, payer: user.Tenant);
             if (isSent)
                 await outbox.NoteAsync(user.Id.Value, id, kind, null, gatewayId, parts);
             return isSent;
@@ -65,6 +68,17 @@ internal sealed class TextMessages(Outbox outbox, AccountsStore store, DeliveryS
             await outbox.NoteAsync(user.Id.Value, id, kind, fault.Problem, parts: parts);
             throw;
         }
+    }
+
+    /// <summary>Gives a message up if its organization's quota is used, and notes that for the office.</summary>
+    /// <returns>False if it may be sent.</returns>
+    public async Task<bool> StopAtQuotaAsync(Quota? quota, User user, string id, MessageKind kind)
+    {
+        if (quota?.TextsPerMonth is not { } limit || (await usage.TextsAsync(user.Tenant, limit)).Used < limit)
+            return false;
+        await usage.CountAsync(user.Tenant, UsageKind.StoppedTexts, id, 1);
+        await outbox.NoteAsync(user.Id.Value, id, kind, MessageProblem.OverQuota);
+        return true;
     }
 
     /// <summary>Stores a delivery report. They come repeated and in any order; a delivery outweighs a failure.

@@ -34,7 +34,8 @@ internal sealed class ContactChanges(AccountsStore store, AccountKeys keys, User
     {
         try
         {
-            await SendAsync(contact, way => Letter.NewContact(way, user.Locale, outbox.NameOf(user.Tenant), code), $"{user.Id}-{hash[..16]}");
+            await SendAsync(user, contact, way => Letter.NewContact(way, user.Locale, outbox.NameOf(user.Tenant), code),
+                $"{user.Id}-{hash[..16]}");
             await WarnAsync(user, $"{user.Id}-{hash[16..32]}");
         }
         catch (UndeliveredException undelivered)
@@ -98,13 +99,14 @@ internal sealed class ContactChanges(AccountsStore store, AccountKeys keys, User
     private async Task WarnAsync(User user, string id)
     {
         var former = Contact.Stored(user.SignsInWith!);
-        try { await SendAsync(former, way => Letter.FormerContact(way, user.Locale, outbox.NameOf(user.Tenant)), id); }
+        var from = outbox.NameOf(user.Tenant);
+        try { await SendAsync(user, former, way => Letter.FormerContact(way, user.Locale, from), id); }
         catch (UndeliveredException gone) when (gone.IsFinal) { }
     }
 
-    private async Task SendAsync(Contact to, Func<Channel, Letter> letter, string id)
+    private async Task SendAsync(User user, Contact to, Func<Channel, Letter> letter, string id)
     {
-        if (outbox.ChannelTo(to) is { } channel) await outbox.SendNowAsync(to, letter(channel), id);
+        if (outbox.ChannelTo(to) is { } channel) await outbox.SendNowAsync(to, letter(channel), id, payer: user.Tenant);
     }
 
     private string CodeDoor(User user) => keys.Lookup("contact code", user.Id.Value);

@@ -40,7 +40,12 @@ internal sealed class PhoneCodes(AccountsStore store, UserAccounts users, Attemp
             throw;
         }
         var code = CodeOf(user, until);
-        try { await outbox.SendNowAsync(phone, Letter.SignIn(user.Locale, outbox.NameOf(new TenantId(user.TenantId)), code), $"{user.Id}-{codes.Hash(SubjectOf(user), code)[..16]}", TakenWithin); }
+        var tenant = new TenantId(user.TenantId);
+        try
+        {
+            await outbox.SendNowAsync(phone, Letter.SignIn(user.Locale, outbox.NameOf(tenant), code),
+                $"{user.Id}-{codes.Hash(SubjectOf(user), code)[..16]}", TakenWithin, tenant);
+        }
         // It may have been sent all the same: the code is good, and the try counts.
         catch (UndeliveredException slow) when (slow.MayBeTaken) { }
         catch (UndeliveredException fault)

@@ -9,6 +9,7 @@ using Growr.Features.Accounts.Delivery;
 using Growr.Features.Accounts.Social;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
+using Growr.Features.Operating;
 using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
@@ -47,8 +48,9 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         Assert.False(await house.Agent.IsInAsync());
         Assert.Equal(Codes.Duplicate, await house.Operator.CodeAsync(Create("Kisumu")));
         Assert.Empty(remains.Tables([.. canaries, "LateCanary"]));
-        // The operators' own audit log says what they did to it.
-        Assert.Equal(["audit", "growr_closed", "growr_deletion"], remains.Tables(id));
+        // The operators' own audit log says what they did to it, and they need its last bill.
+        await gate.Get<RequestCounter>().RunNowAsync(default);
+        Assert.Equal(["audit", "growr_closed", "growr_deletion", "usage_counts"], remains.Tables(id));
         Assert.Empty(remains.Files(canaries));
     }
 

@@ -75,7 +75,7 @@ public sealed class AuditorReadsTests
         }
     }
 
-    /// <summary>All events, and the rows of all tables but the audit log, which notes downloads.</summary>
+    /// <summary>All events, and the rows of all tables but those that note downloads and count requests.</summary>
     private static async Task<List<string>> RowsAsync(PortalNode node)
     {
         await node.Node.IdleAsync();
@@ -85,7 +85,7 @@ public sealed class AuditorReadsTests
         [
             $"journal {node.Node.Journal.NewestOffset()}",
             .. from table in tables
-               where table != "audit"
+               where table is not ("audit" or "usage_counts")
                from row in accounts.Rows($"SELECT * FROM \"{table}\"", Remains.TextOf)
                select $"{table} {row}",
         ];

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using Growr.Features.Core.Metering;
 
 namespace Growr.Features.Backups.Archives;
 
@@ -13,7 +14,8 @@ internal sealed class ContentFingerprint : IDisposable
         foreach (var part in parts)
         {
             // The index stands for the history, and the table of heads for the files of RocksDB, which always differ.
-            if (!part.IsHistory && part.Table != BackupRow.Table
+            // Usage grows even while people only read, which is not worth a backup.
+            if (!part.IsHistory && part.Table is not (BackupRow.Table or UsageRow.Table)
                 && Path.GetDirectoryName(part.Name) != NodeFolder.CoresName)
                 _hash.AppendData(part.Content);
             yield return part;

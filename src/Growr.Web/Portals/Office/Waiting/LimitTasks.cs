@@ -21,6 +21,9 @@ internal sealed class LimitTasks : IFeature
             T["The calendar has {0} of the holidays that it can have. Remove past ones.", used], "office/settings"),
         LimitKind.StoredBytes => new(
             T["Your organization has used {0} of its storage. Ask the operator for more.", used], "office/settings"),
+        LimitKind.Texts => new(
+            T["You have used {0} of this month's text messages. At the limit, reminders stop.", used],
+            "office/settings/usage"),
         LimitKind.PublicRows => new(
             T["Your public figures fill {0} of what other nodes read. End the projects that no longer lend.", used],
             "office/projects"),

@@ -11,7 +11,7 @@ namespace Growr.Host.Tests.Features.Core.Repeats;
 
 /// <summary>
 /// What an idle node has stored: its events, organizations, keys and tables, which include the messages that it sends.
-/// The audit log is left out, because it notes every request.
+/// The audit log and the usage are left out, because they note every request.
 /// </summary>
 internal sealed class NodeState(GrowrNode node) : IDisposable
 {
@@ -34,8 +34,8 @@ internal sealed class NodeState(GrowrNode node) : IDisposable
         await node.IdleAsync();
         var before = _parts;
         _parts = _tables
-            .Rows("SELECT name FROM sqlite_master WHERE type = 'table' AND name <> 'audit'", row => row.GetString(0))
-            .ToDictionary(table => table, TextOf);
+            .Rows("SELECT name FROM sqlite_master WHERE type = 'table'", row => row.GetString(0))
+            .Except(["audit", "usage_counts"]).ToDictionary(table => table, TextOf);
         _parts["the journal"] = $"{node.Journal.NewestOffset()}";
         if (node.Settings.Find<NetworkSettings>() is not null)
             LeaveOutVisits();
