@@ -1,8 +1,6 @@
-using Growr.Features.Erasures;
-
 namespace Growr.Features.Accounts;
 
-/// <summary>Knows why a feature still needs a person whom <see cref="EraseUser"/> is to erase.</summary>
+/// <summary>Knows why a feature still needs a person whom <c>EraseUser</c> is to erase.</summary>
 internal interface IErasureGuard
 {
     /// <summary>Runs before anything is erased. A borrower can no longer begin a loan by then.</summary>

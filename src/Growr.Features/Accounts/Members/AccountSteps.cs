@@ -1,5 +1,4 @@
 using Growr.Features.Core.Store;
-using Growr.Features.Erasures;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 
@@ -23,7 +22,7 @@ internal static class AccountSteps
     public static NodeBuilder OnNewOrganizationKey(this NodeBuilder node, OrganizationKeyStep encrypt) =>
         node.Add(encrypt);
 
-    /// <summary>Has the daily <see cref="Retention"/> delete the rows that have reached an age.</summary>
+    /// <summary>Has the daily <c>Retention</c> delete the rows that have reached an age.</summary>
     public static NodeBuilder DeletedAfter<TRow>(
         this NodeBuilder node, TimeSpan age, Func<AccountsDb, DateTimeOffset, IQueryable<TRow>> rowsBefore) =>
         node.Add(new RetentionStep((db, now) => rowsBefore(db, now - age).ExecuteDeleteAsync()));
