@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Credentials;
@@ -25,7 +24,6 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
     private readonly ConcurrentDictionary<TenantId, TrustRegistry> _trust = new();
     private readonly ConcurrentDictionary<TenantId, ImmutableArray<TrustedIssuer>> _listed = new();
     private readonly ConcurrentDictionary<string, string> _statusLists = new();
-    private readonly ConcurrentDictionary<(string Uri, string Issuer), BookReader> _statusBooks = new();
     private StatusListKeeper? _own;
     private NodeIssuers? _shared;
     private TenantId? _asker;
@@ -51,9 +49,6 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
 
     /// <summary>Keeps an issuer's signed status list; that of a list which was not given is read from its address.</summary>
     public void KeepStatusList(string uri, string token) => _statusLists[uri] = token;
-
-    /// <summary>Keeps a copy of an issuer's public book, for when its list cannot be had. That the book is the issuer's says a token of his; see <see cref="StatusListToken.BookOf"/>.</summary>
-    public void KeepStatusBook(string uri, string issuer, BookReader book) => _statusBooks[(uri, issuer)] = book;
 
     /// <summary>Takes over an organization's own list; it stands beside what <see cref="Trust"/> said.</summary>
     internal void UseTrustList(TenantId tenant, TrustView list) => _listed[tenant] =
@@ -134,10 +129,7 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
 
     // Credentials of this node's organizations stand as their index says, also those that name a place where the node was reached before.
     StatusList? IStatusListSource.FindInBook(string uri, string issuer) =>
-        IssuerHere(issuer) is { } own ? _own?.ListOf(own, StatusAddress.Split(uri).List)
-        : _statusBooks.TryGetValue((uri, issuer), out var book)
-            ? StatusRows.ListOf(book, StatusAddress.Split(uri).List)
-        : null;
+        IssuerHere(issuer) is { } own ? _own?.ListOf(own, StatusAddress.Split(uri).List) : null;
 
     private TrustRegistry RegistryOf(TenantId tenant) => new(
     [

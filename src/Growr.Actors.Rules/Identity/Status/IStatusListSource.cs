@@ -8,6 +8,6 @@ public interface IStatusListSource
     /// <summary>The same for one issuer. Issuers without a public URL can name the same address.</summary>
     string? Find(string uri, string issuer) => Find(uri);
 
-    /// <summary>The list of an issuer as a copy of its public signed book has it: for when nobody can be asked. Null without a copy.</summary>
+    /// <summary>The stored list of an issuer on this node, for when its address gives none; otherwise null.</summary>
     StatusList? FindInBook(string uri, string issuer) => null;
 }

@@ -8,7 +8,6 @@ using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
-using Growr.Actors.Identity.Status;
 using Growr.Features.OpenId;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Outbound;
@@ -140,25 +139,6 @@ public sealed class AbroadTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await nodes.Issuer.Admin.DataAsync($$"""mutation { suspendVC(commandId: "suspend", id: "{{issued}}", reason: UNDER_REVIEW) { state } }""");
         nodes.Lender.Clock.Advance(TimeSpan.FromMinutes(1));
         Assert.Equal("VC_SUSPENDED", await FailureAsync(borrower, "suspended"));
-    }
-
-    [Fact]
-    public async Task While_the_list_of_an_issuer_is_away_a_copy_of_its_public_book_says_how_its_credentials_stand()
-    {
-        var (issuer, tenant, verifiers) = (nodes.Issuer.Node, new TenantId(nodes.Issuer.Organization), nodes.Lender.Node.Verifiers);
-        using var wallet = new TestWallet(nodes.Issuer, 71);
-        Assert.True(HeldCredential.TryRead(await wallet.GetKycAsync(nodes.Issuer, "copied"), out var held));
-        var id = IssuingGateway.IdOf(tenant);
-        var revoked = await issuer.Issuing.SetStateAsync(new IssuerCommands.SetCredentialState(id, new CommandId("copied-ends"), ActorId.System, "copied", CredentialState.Revoked, StatusReason.FactsChanged));
-        var away = held.Content.Status! with { Uri = "https://away.example/status-lists/1" };
-        Assert.Equal((null, "ListUnavailable"), Stands());
-
-        var books = issuer.BooksOf(tenant);
-        await books.ShowAsync(id, Assert.IsType<IssuerReplies.Issued>(revoked).Version);
-        verifiers.KeepStatusBook(away.Uri, nodes.Issuer.Issuer, books.Handles.Single(book => book.Kind is { Name: "projects", IsPublic: true }).Read());
-        Assert.Equal((CredentialStatus.Revoked, null), Stands());
-
-        (int?, string?) Stands() => CredentialStatus.ValueOf(nodes.Issuer.Issuer, away, verifiers, verifiers, nodes.Lender.Clock.GetUtcNow());
     }
 
     [Fact]
