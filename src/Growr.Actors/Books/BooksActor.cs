@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.Serialization;
 using Akka.Actor;
 using Akka.Event;
 using Akka.Pattern;
@@ -241,6 +242,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         _isDraining = false;
         var (open, damage) = (_open, cause as CheckpointException);
         if (damage is not null) open?.GiveUp(damage);
+        if (cause is SerializationException) _journal.Unreadable(_tenant, cause);
         Close();
         // The journal has all that the checkpoint had, so callers notice only the delay.
         if (damage is not null && !_isMending) Drain();

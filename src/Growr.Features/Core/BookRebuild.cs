@@ -21,5 +21,5 @@ internal static class BookRebuild
         : node.Books.GetValueOrDefault(caller.Tenant)?.RebuiltAsync() ?? Task.CompletedTask;
 
     private static Task AllRebuiltAsync(GrowrNode node) =>
-        Task.WhenAll(node.Books.Values.Select(books => books.RebuiltAsync()));
+        Task.WhenAll(node.Books.Select(books => node.Guard.WaitAsync(books.Key, books.Value.RebuiltAsync)));
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Growr.Actors.Tenancy;
 using Growr.Features.Registers;
 
@@ -16,9 +17,8 @@ internal sealed record GetReceipt(FundingKey FundingKey) : Query<ReceiptView?>
             if (isAdmin && lender.Id != call.Tenant)
                 continue;
             var books = call.Node.BooksOf(lender.Id);
-            await (isAdmin ? books.CaughtUpAsync() : books.CaughtUpIfHereAsync());
-            var row = books.Read("funding").Rows("f/").FirstOrDefault(one => one.Value.Text("key") == FundingKey.Value)
-                .Value;
+            await (isAdmin ? books.CaughtUpAsync() : call.Node.Guard.WaitAsync(lender.Id, books.CaughtUpIfHereAsync));
+            var row = (isAdmin ? RowIn(books) : call.Node.Guard.Read(lender.Id, () => RowIn(books))).FirstOrDefault();
             if (row is not null && (isAdmin || (string?)row["investorRef"] == call.User.Value))
                 return (string?)row["receipt"] is { } receipt
                     ? new ReceiptView(FundingKey, new ProjectKey(row.Text("projectKey")), lender.Name, receipt)
@@ -26,4 +26,7 @@ internal sealed record GetReceipt(FundingKey FundingKey) : Query<ReceiptView?>
         }
         return null;
     }
+
+    private IEnumerable<JsonObject> RowIn(TenantBooks books) => books.Read("funding").Rows("f/")
+        .Select(row => row.Value).Where(row => row.Text("key") == FundingKey.Value).Take(1);
 }

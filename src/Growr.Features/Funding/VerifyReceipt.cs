@@ -22,7 +22,8 @@ internal sealed record VerifyReceipt(string Receipt) : Query<ReceiptCheck>
             return ReceiptCheck.No("This is not a receipt.");
         if (jws.IsSandbox)
             return ReceiptCheck.No("This receipt was signed by a sandbox, to try things out: no money came in.");
-        var organization = node.Organizations.FirstOrDefault(one => node.Verifiers.SignerOf(one.Id).Did() == did);
+        var organization = node.Organizations.FirstOrDefault(lender =>
+            node.Guard.Read<string>(lender.Id, () => [node.Verifiers.SignerOf(lender.Id).Did()]).Contains(did));
         VerificationKey? key = organization is not null ? node.Verifiers.SignerOf(organization.Id).Key
             : DidKey.TryParse(did, out var own) ? own : null;
         if (key is null)

@@ -64,7 +64,9 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
         var tenants = await store.DoAsync(db =>
             db.Listings.Where(row => did == null || row.Did == did).Select(row => row.TenantId).ToListAsync());
         return [.. tenants.Select(tenant => node.FindOrganization(new TenantId(tenant))).OfType<Organization>()
-            .Where(one => node.Has(one.Id)).Select(one => new OwnOrganization(one.Id, ManifestOf(one)))];
+            .Where(listed => node.Has(listed.Id))
+            .SelectMany(listed => node.Guard.Read<OwnOrganization>(
+                listed.Id, () => [new OwnOrganization(listed.Id, ManifestOf(listed))]))];
     }
 
     // Release 1.3.0 drops a second listing, and looks again only when a manifest changes. That must go on until the

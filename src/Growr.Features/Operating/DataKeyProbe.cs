@@ -8,8 +8,12 @@ namespace Growr.Features.Operating;
 /// </summary>
 internal sealed class DataKeyProbe(GrowrNode node, ILogger<DataKeyProbe> log)
 {
-    // One damaged row must not take the whole node out of service.
+    // Neither one damaged row nor one organization's damaged key may take the whole node out of service.
     private const string SomeNames = """SELECT "TenantId", "Id", "Name" FROM users LIMIT 10""";
+    private const string NamesOfSeveral = """
+        SELECT "TenantId", "Id", "Name" FROM users
+        WHERE "Id" IN (SELECT min("Id") FROM users GROUP BY "TenantId" LIMIT 100)
+        """;
 
     private bool _areOpened, _isLogged;
 
@@ -19,14 +23,19 @@ internal sealed class DataKeyProbe(GrowrNode node, ILogger<DataKeyProbe> log)
         var accounts = node.Tenancy.Tables.Accounts;
         if (_areOpened || node.Settings.Http is null || !accounts.UseNow(tables => tables.Has("users")))
             return Task.CompletedTask;
-        var names = accounts.UseNow(tables => tables.Rows(SomeNames,
-            row => new SealedName(row.GetString(0), row.GetString(1), (byte[])row[2])));
-        _areOpened = names is [] || names.Exists(name => name.OpensWith(node.Get<AccountKeys>()));
+        _areOpened = AnyOpens(SomeNames) || AnyOpens(NamesOfSeveral);
         if (_areOpened) return Task.CompletedTask;
         if (!_isLogged)
             log.LogError("The data keys are missing or do not open the accounts, so nobody can sign in. Stop the node, "
                 + "and put its folder custody back, or restore a backup with its keys.");
         _isLogged = true;
         throw new CryptographicException("The data keys do not open the accounts.");
+
+        bool AnyOpens(string query)
+        {
+            var names = accounts.UseNow(tables => tables.Rows(query,
+                row => new SealedName(row.GetString(0), row.GetString(1), (byte[])row[2])));
+            return names is [] || names.Exists(name => name.OpensWith(node.Get<AccountKeys>()));
+        }
     }
 }

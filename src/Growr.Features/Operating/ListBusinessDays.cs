@@ -2,12 +2,14 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Operating;
 
-/// <summary>The day that each organization is at. Sandboxes are left out: their days pass on request.</summary>
+/// <summary>The day that each organization is at. Sandboxes are left out: their days pass on request. So are
+/// organizations that damage or a missing time zone has stopped.</summary>
 [Named("businessDays"), Needs(Act.ManageNode), Costly]
 internal sealed record ListBusinessDays : ListQuery<Page<BusinessDayState>>
 {
     protected override Task<Page<BusinessDayState>> RunAsync(Call call) => this.PageOfAsync(
-        call.Node.Organizations.Where(one => !one.IsSandbox), "day/", one => one.Id.Value, async one =>
+        call.Node.Organizations.Where(one => !one.IsSandbox && !call.Node.Guard.HasStopped(one.Id)),
+        "day/", one => one.Id.Value, async one =>
         {
             var (dates, on) = (call.Node.Dates, await call.Node.Dates.OfAsync(one.Id));
             var behind = (dates.DayAt(one).DayNumber - on?.DayNumber) ?? 0;

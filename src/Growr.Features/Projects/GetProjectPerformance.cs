@@ -30,9 +30,8 @@ internal sealed record GetProjectPerformance(ProjectKey Key) : Query<ProjectPerf
     private ProjectPerformance? Published(GrowrNode node) => (
         from organization in node.Organizations
         where node.Has(organization.Id) && !organization.IsSandbox
-        let book = node.BooksOf(organization.Id).Read("loans", isPublic: true)
-        let newest = book.Rows(BookKeys.Aggregate(Key, "")).Select(row => row.Value).LastOrDefault()
-        where newest is not null
+        from newest in node.Guard.Read(organization.Id, () => node.BooksOf(organization.Id)
+            .Read("loans", isPublic: true).Rows(BookKeys.Aggregate(Key, "")).Select(row => row.Value).TakeLast(1))
         select ProjectPerformance.OfPublished(Key, newest)
     ).FirstOrDefault();
 }

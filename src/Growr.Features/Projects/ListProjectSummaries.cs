@@ -13,7 +13,8 @@ internal sealed record ListProjectSummaries(TenantId? OrganizationId = null) : L
         var found =
             from organization in call.Node.Organizations
             where call.Node.Has(organization.Id) && (OrganizationId is null || organization.Id == OrganizationId)
-            from row in call.Node.BooksOf(organization.Id).Read("projects").Rows(BookKeys.AllProjects)
+            from row in call.Node.Guard.Read(
+                organization.Id, () => call.Node.BooksOf(organization.Id).Read("projects").Rows(BookKeys.AllProjects))
             select ProjectSummary.Of(organization, row.Value);
         return Task.FromResult(this.PageOf(found, "summary/", project => project.Key.Value));
     }

@@ -33,6 +33,9 @@ internal sealed class NewsReader(GrowrNode node, NodeFolder folder, MissedNews m
         var newest = node.Organizations;
         if (ReferenceEquals(newest, _organizations))
             return;
+        // Another member may have accepted a time zone that this system lacks.
+        foreach (var organization in newest)
+            node.Guard.RequireTimeZone(organization);
         await node.Issuers.LearnNewAsync();
         await node.RefreshAsync();
         _organizations = newest;

@@ -14,7 +14,7 @@ internal static class OldDatabase
     {
         var losses = (
             from organization in node.Organizations
-            let why = node.WhyStopped(organization.Id)
+            let why = node.Homes?.Fence.WhyNotStored(organization.Id)
             where why is not null
             select $"{organization.Label} is stopped. {why} {Missing(node.BooksOf(organization.Id).WrittenTo)} If "
                 + $"there is none, stop all members and run growr book accept-loss {organization.Id}."

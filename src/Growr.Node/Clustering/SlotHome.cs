@@ -56,8 +56,8 @@ internal sealed class SlotHome(GrowrNode node, Action<TenantId> opened)
             var organization = node.Organizations.First(one => one.Id == tenant);
             await node.CatchUpBooksAsync(tenant);
             await node.OpenBooksAsync(tenant);
-            var isBehind = !organization.IsSandbox && await node.Dates.IsDueAsync(organization)
-                && await node.Dates.OfAsync(tenant) is not null;
+            var isBehind = !organization.IsSandbox && !node.Guard.HasStopped(tenant)
+                && await node.Dates.IsDueAsync(organization) && await node.Dates.OfAsync(tenant) is not null;
             lock (_turn)
             {
                 if (_isClosed)

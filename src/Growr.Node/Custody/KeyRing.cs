@@ -62,6 +62,19 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
         return Using([.. _opened.GetValue(wrapped, _ => With(rings, tenant, id, key => key.ToArray()))], use);
     }
 
+    /// <summary>Tries an organization's data keys. A master key that does not open is not its fault.</summary>
+    /// <exception cref="CryptographicException">One of them is damaged.</exception>
+    public void RequireSound(TenantId tenant)
+    {
+        var rings = _known.Content;
+        if (!rings.Tenants.TryGetValue(tenant.Value, out var keys) || !rings.Masters.All(Opens)) return;
+        foreach (var key in keys) With(rings, tenant, key.Id, _ => true);
+
+        bool Opens(WrappedKey master) => Using(Root(), secret =>
+            Envelope.TryOpen(secret, Place(RootId, "node", master.Id), master.Box, out var opened)
+            && Using(opened, _ => true));
+    }
+
     /// <summary>A further data key of an organization, from now on its newest.</summary>
     public string Add(TenantId tenant) => Change(rings => WithNext(rings, tenant)).Tenants[tenant.Value][^1].Id;
 

@@ -318,6 +318,8 @@ public sealed class GrowrNode : IAsyncDisposable
 
     private async Task<TenantBooks> OpenBooksAsync(Organization organization)
     {
+        Guard.RequireTimeZone(organization);
+        Guard.Require(organization.Id, () => PersonKeys.Ring.RequireSound(organization.Id));
         var books = await TenantBooks.OpenAsync(_feeds, organization, Settings.SharesFullBooks);
         return Homes is null ? Write(organization.Id, books) : books;
     }

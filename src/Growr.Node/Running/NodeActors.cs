@@ -23,7 +23,12 @@ internal static class NodeActors
         app.Services.AddSingleton<IHostLifetime, CommandLifetime>();
         app.Services.AddSingleton(node).AddSingleton(node.Features).AddSingleton(settings.Clock)
             .Add(node.Features.All<ServiceDescriptor>());
-        var entities = new EntityActors { Admit = folder.Release.Admit, Steps = node.ProofGuard.Around };
+        var entities = new EntityActors
+        {
+            Admit = folder.Release.Admit,
+            Steps = node.ProofGuard.Around,
+            Unreadable = node.Guard.HearUnreadable,
+        };
         foreach (var kind in node.Features.All<EntityKind>())
             kind.AddTo(entities, node);
         var messages = node.Features.Messages;

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Runtime.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Trust;
@@ -63,6 +64,17 @@ internal sealed class NodeIssuers(GrowrNode node, Database database)
 
     private void Learn(IReadOnlyCollection<TenantId> tenants)
     {
+        try { LearnTogether(tenants); }
+        // One statement for all does not tell whose event it is.
+        catch (SerializationException)
+        {
+            foreach (var tenant in tenants)
+                node.Guard.Require(tenant, () => LearnTogether([tenant]));
+        }
+    }
+
+    private void LearnTogether(IReadOnlyCollection<TenantId> tenants)
+    {
         var known = tenants
             .Distinct()
             .SelectMany(tenant => (EntityId[])[IssuingGateway.IdOf(tenant), TrustList.IdOf(tenant)])
@@ -70,18 +82,25 @@ internal sealed class NodeIssuers(GrowrNode node, Database database)
         var found = _journal.Read(known).ToLookup(row => row.Entity.Tenant);
         lock (_turn)
             foreach (var tenant in tenants)
-                Apply(tenant, found[tenant]);
+                node.Guard.Require(tenant, () => Apply(tenant, found[tenant]));
     }
 
     private void Apply(TenantId tenant, IEnumerable<(EntityId Entity, long Seq, object? Event)> rows)
     {
         var before = _facts.GetValueOrDefault(tenant);
-        var facts = before ?? IssuerFacts.Empty(tenant);
         // Another thread may have read the same rows.
-        foreach (var (entity, seq, @event) in rows.Where(row => row.Seq > _readTo.GetValueOrDefault(row.Entity)))
-            (facts, _readTo[entity]) = (@event is null ? facts : facts.Apply(@event), seq);
-        if (ReferenceEquals(facts, before))
-            return;
+        var unread = rows.Where(row => row.Seq > _readTo.GetValueOrDefault(row.Entity)).ToList();
+        var facts = unread.Aggregate(before ?? IssuerFacts.Empty(tenant),
+            (known, row) => row.Event is null ? known : known.Apply(row.Event));
+        if (!ReferenceEquals(facts, before))
+            Use(tenant, facts);
+        // Last, so that a fault skips no revocation.
+        foreach (var row in unread)
+            _readTo[row.Entity] = row.Seq;
+    }
+
+    private void Use(TenantId tenant, IssuerFacts facts)
+    {
         node.Identities.Use(tenant, facts.Keys);
         node.StatusLists.Use(tenant, facts.Status);
         node.Verifiers.UseTrustList(tenant, facts.Trusted);

@@ -40,6 +40,16 @@ internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILog
         return true;
     }
 
+    /// <summary>A loan or payment that cannot be read fails alone. These entities are needed for all work.</summary>
+    public void HearUnreadable(EntityId entity, Exception fault)
+    {
+        if (entity.Kind is EntityKinds.Days or EntityKinds.Issuers or EntityKinds.Trust)
+            StopIfDamaged(entity.Tenant, fault);
+    }
+
+    public void RequireTimeZone(Organization organization) =>
+        Require(organization.Id, () => TimeZoneInfo.FindSystemTimeZoneById(organization.TimeZone));
+
     /// <summary>Does what an organization cannot work without. Any fault of its own stops it.</summary>
     public void Require(TenantId tenant, Action work)
     {
@@ -63,6 +73,14 @@ internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILog
                 log.LogError(fault, "{Organization} cannot be read, and is left out", organization.Label);
             return [];
         }
+    }
+
+    /// <summary>Waits for one organization among all. Damage stops it, and ends the wait.</summary>
+    public async Task WaitAsync(TenantId tenant, Func<Task> wait)
+    {
+        if (HasStopped(tenant)) return;
+        try { await wait(); }
+        catch (Exception fault) when (ReasonOf(fault) is { } why) { Stop(tenant, why); }
     }
 
     private static bool IsOfNode(Exception? fault) => fault is not null && (fault

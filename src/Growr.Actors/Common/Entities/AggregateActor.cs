@@ -149,6 +149,12 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         }
     }
 
+    protected override void OnRecoveryFailure(Exception reason, object? message = null)
+    {
+        _settings.Unreadable(_id, reason);
+        base.OnRecoveryFailure(reason, message);
+    }
+
     protected override void OnPersistFailure(Exception cause, object @event, long sequenceNr) =>
         Leave(cause, sequenceNr);
 

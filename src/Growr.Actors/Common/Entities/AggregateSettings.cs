@@ -6,6 +6,9 @@ public sealed record AggregateSettings(TimeProvider Clock, IEntityRouter Router)
     /// <summary>Asked before an event is stored: why it must wait for an upgrade; null if it need not.</summary>
     public Func<IDomainEvent, Refusal?> Admit { get; init; } = _ => null;
 
+    /// <summary>Hears why an entity could not be loaded from its events.</summary>
+    public Action<EntityId, Exception> Unreadable { get; init; } = (_, _) => { };
+
     /// <summary>How long an entity may stand idle before it leaves memory.</summary>
     public TimeSpan IdleUntilPassivated { get; init; } = TimeSpan.FromMinutes(2);
 

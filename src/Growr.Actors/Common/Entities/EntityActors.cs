@@ -11,6 +11,9 @@ public sealed class EntityActors
     /// <inheritdoc cref="AggregateSettings.Admit"/>
     public Func<IDomainEvent, Refusal?> Admit { get; init; } = _ => null;
 
+    /// <inheritdoc cref="AggregateSettings.Unreadable"/>
+    public Action<EntityId, Exception> Unreadable { get; init; } = (_, _) => { };
+
     /// <summary>Makes the router through which aggregates ask their steps.</summary>
     public Func<IEntityRouter, IEntityRouter> Steps { get; init; } = router => router;
 
@@ -20,7 +23,7 @@ public sealed class EntityActors
         where TCommand : class, IEntityCommand
         where TEvent : class, IDomainEvent =>
         Add(kind, (id, router) => AggregateProps<TState, TCommand, TEvent>(
-            id, new AggregateSettings(clock, Steps(router)) { Admit = Admit })
+            id, new AggregateSettings(clock, Steps(router)) { Admit = Admit, Unreadable = Unreadable })
             // A long entity may wait for the pages of its checkpoint.
             .WithDispatcher(TState.IsLong ? Dispatchers.DefaultDispatcherId : InPlaceDispatcher.Id));
 

@@ -31,6 +31,9 @@ public sealed class JournalReader
     /// <summary>Takes <see cref="JournalWatch.Follow"/>.</summary>
     internal IActorRef Watch { get; }
 
+    /// <summary>Hears that an organization's books cannot get past an event.</summary>
+    public Action<TenantId, Exception> Unreadable { get; init; } = (_, _) => { };
+
     /// <summary>Tells followers now of the events that are being gathered for a moment.</summary>
     public Task AnnounceAsync() => Watch.Ask(new JournalWatch.AnnounceNow());
 

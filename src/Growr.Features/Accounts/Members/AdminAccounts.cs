@@ -23,9 +23,11 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
         (await AdminsOf(db, admin.Tenant.Value).Where(row => row.Status == UserStatus.Active).ToListAsync())
         .Exists(row => new AdminAccount(new(row.Id), SetUpBy(row)).IsApartFrom(new(admin.Id, admin.SetUpBy))));
 
-    public Task<List<User>> UnconfirmedAsync() => store.DoAsync(async db => (await db.Users.AsNoTracking()
+    public Task<List<User>> UnconfirmedAsync(OrganizationGuard guard) => store.DoAsync(async db => (await db.Users
+        .AsNoTracking()
         .Where(row => row.Type == UserType.OriginatorAdmin && row.Status == UserStatus.Active
-            && row.SetUpBy != null && row.SetUpBy != "").ToListAsync()).ConvertAll(users.Shown));
+            && row.SetUpBy != null && row.SetUpBy != "").ToListAsync())
+        .FindAll(row => !guard.HasStopped(new(row.TenantId))).ConvertAll(users.Shown));
 
     /// <summary>
     /// Admins count as separate people only on an operator's word, or on that of an admin who has it. That word may

@@ -8,7 +8,7 @@ internal sealed record ListUnconfirmedAdmins : ListQuery<CountedPage<User>>
 {
     protected override async Task<CountedPage<User>> RunAsync(Call call)
     {
-        var admins = await call.Get<AdminAccounts>().UnconfirmedAsync();
+        var admins = await call.Get<AdminAccounts>().UnconfirmedAsync(call.Node.Guard);
         return new(this.PageOf(admins, "admin/", admin => admin.Id.Value), admins.Count);
     }
 }
