@@ -34,6 +34,11 @@ internal sealed class DatabaseWatch : IDisposable
 
     public DatabaseHealth Health => DatabaseHealth.Of(_database.Primary.Report, _database.AwaitsStandby, IsOfKeys);
 
+    /// <summary>Whether the server would take writes, but no standby confirms them.</summary>
+    public bool AwaitsStandby =>
+        _database.Primary.Report.InUse is { IsWritable: true, Standby: { IsSynchronous: true } standby }
+        && (_database.AwaitsStandby || standby.Names.IsEmpty);
+
     /// <summary>Fails with a <see cref="UserError"/> when the database has gone back.</summary>
     public Task Lost => _lost.Task;
 
@@ -68,6 +73,14 @@ internal sealed class DatabaseWatch : IDisposable
     public Task RequireWritableAsync() => _database.RequireWritableAsync();
 
     public void Dispose() => _watching.Dispose();
+
+    /// <summary>The log limits warnings by template, so those of a failover must not crowd out a second primary.
+    /// </summary>
+    internal static void Warn(ILogger log, string problem, int primaries)
+    {
+        if (primaries > 1) log.LogWarning("{SecondPrimary}", problem);
+        else log.LogWarning("{Problem}", problem);
+    }
 
     private static bool HasLost(PostgresDatabase database, ServerMark mark) =>
         database.Primary.Report.InUse is { } server
@@ -118,7 +131,7 @@ internal sealed class DatabaseWatch : IDisposable
         if (health.Server is { } server && (server != _server || health.Problem is null && _problem is not null))
             log.LogInformation("{Database} is at {Server}.", name, server);
         if (health.Problem is { } problem && problem != _problem)
-            log.LogWarning("{Problem}", IsOfKeys ? $"{name}: {problem}" : problem);
+            Warn(log, IsOfKeys ? $"{name}: {problem}" : problem, health.Primaries);
         _server = health.Server ?? _server;
         _problem = health.Problem;
     }

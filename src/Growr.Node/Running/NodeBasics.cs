@@ -14,7 +14,10 @@ internal sealed class NodeBasics : IFeature
         .Messages(CommonWire.Types).Messages(MemberWire.Types)
         .Actor(EntityKinds.Homes, (on, id) => HomeOf(id, on.Homes!), when: on => on.Homes is not null)
         .Made(on => new EntityGateway(on.Router, GrowrNode.Deadline))
-        .Made(on => new JournalReader(on.Actors, on.Folder.Journal))
+        .Made(on => new JournalReader(on.Actors, on.Folder.Journal)
+        {
+            Unreadable = (tenant, fault) => on.Guard.StopIfDamaged(tenant, fault),
+        })
         .Made(on => new OutsideWeb(on.Settings))
         .Made(on => new NodeTenancy(on, on.Folder, on.Journal))
         .Made(ReadinessOf);
@@ -23,7 +26,10 @@ internal sealed class NodeBasics : IFeature
 
     private static Readiness ReadinessOf(GrowrNode node) => new(
     [
-        new NodePart("the database", () => AskDatabasesAsync(node)),
+        new NodePart("the database", () => AskDatabasesAsync(node))
+        {
+            Cause = () => node.Folder.Databases.Any(watch => watch.AwaitsStandby) ? "the database's standby" : null,
+        },
         node.Homes is { } homes
             ? new NodePart("the cluster", homes.AnswerAsync)
             : new NodePart("the loans and payments", () => AskEntityAsync(node)),

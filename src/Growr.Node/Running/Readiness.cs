@@ -39,7 +39,10 @@ internal sealed class NodePart(string name, Func<Task> ask)
 {
     private Task _asked = Task.CompletedTask;
 
-    public string Name => name;
+    /// <summary>Names what the part itself waits for, if that is known.</summary>
+    public Func<string?> Cause { get; init; } = () => null;
+
+    public string Name => Cause() ?? name;
 
     public async Task<bool> AnswersAsync(TimeSpan within)
     {

@@ -28,6 +28,13 @@ public sealed class ReadinessTests
     }
 
     [Fact]
+    public async Task A_part_that_knows_what_it_waits_for_names_that()
+    {
+        var database = new NodePart("the database", () => throw new IOException("waits")) { Cause = () => "a standby" };
+        Assert.Equal("a standby", await new Readiness([database]).FindSilentAsync());
+    }
+
+    [Fact]
     public async Task A_part_that_hangs_does_not_get_a_second_question()
     {
         TaskCompletionSource asked = new(), answer = new();

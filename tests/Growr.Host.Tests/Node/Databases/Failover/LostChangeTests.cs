@@ -88,7 +88,7 @@ public sealed class LostChangeTests
         var storing = Task.Run(() => node.Folder.Journal.Change(connection => connection.Run(Touch)));
         await Wait.UntilAsync(async () => await pair.First.RunAsync(CancelWait) is true);
         await Assert.ThrowsAsync<StorageException>(() => storing);
-        Assert.Equal("the database", await node.Readiness.FindSilentAsync());
+        Assert.Equal("the database's standby", await node.Readiness.FindSilentAsync());
 
         await pair.First.KillAsync();
         await pair.Second.ContinueAsync();
