@@ -223,13 +223,13 @@ groups:
           summary: "No synchronous standby confirms commits."
           runbook: docs/operating/troubleshooting.md#the-database-has-no-standby
 
-      - alert: GrowrJournalIncomplete
-        expr: growr_organizations_incomplete > 0
+      - alert: GrowrOrganizationStopped
+        expr: growr_organizations_stopped > 0
         labels:
           severity: critical
         annotations:
-          summary: "Organizations are stopped: their journal has a hole."
-          runbook: docs/operating/troubleshooting.md#events-are-missing-from-a-history
+          summary: "An organization is stopped: some of its data cannot be used."
+          runbook: docs/operating/troubleshooting.md#an-organization-is-stopped
 
       - alert: GrowrNoMajority
         expr: growr_cluster_majority == 0

@@ -69,7 +69,7 @@ internal sealed record NodeStatus
     /// <summary>The PostgreSQL databases that it uses; none with SQLite.</summary>
     public required ImmutableArray<DatabaseHealth> Databases { get; init; }
 
-    /// <summary>Organizations that are not served, because some of their data is missing.</summary>
+    /// <summary>Organizations that are not served, because some of their data cannot be used.</summary>
     public required ImmutableArray<StoppedOrganization> StoppedOrganizations { get; init; }
 
     /// <summary>Its name in a cluster; null without one.</summary>
@@ -105,7 +105,7 @@ internal sealed record NodeStatus
 
 /// <summary>An organization that is not served.</summary>
 /// <param name="Name">Its name.</param>
-/// <param name="Reason">What is missing and how to go on, in English.</param>
+/// <param name="Reason">What is wrong and how to go on, in English.</param>
 internal sealed record StoppedOrganization(string Name, string Reason);
 
 /// <summary>A book that is out of service.</summary>

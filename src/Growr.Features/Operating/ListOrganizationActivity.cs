@@ -17,7 +17,7 @@ internal sealed record ListOrganizationActivity : ListQuery<Page<OrganizationAct
                 new OrganizationActivity(
                     organization.Id, organization.Name, organization.Status, Count(organization, UserType.Borrower),
                     Count(organization, UserType.OriginatorAdmin) + Count(organization, UserType.OriginatorAgent),
-                    await LastActiveAtAsync(call, organization.Id)));
+                    await LastActiveAtAsync(call, organization.Id), call.Node.WhyStopped(organization.Id)));
 
         int Count(Organization organization, UserType type) =>
             people[organization.Id].Where(count => count.Type == type).Sum(count => count.Count);
@@ -36,6 +36,7 @@ internal sealed record ListOrganizationActivity : ListQuery<Page<OrganizationAct
 /// <param name="Borrowers">Number of its borrowers, also those who are invited or blocked.</param>
 /// <param name="Staff">Number of its admins and agents, counted in the same way.</param>
 /// <param name="LastActiveAt">When the last successful action in its audit log happened; null without one.</param>
+/// <param name="StopReason">Why it is stopped and what to do, in English; null unless it is.</param>
 internal sealed record OrganizationActivity(
     TenantId OrganizationId, string Name, OrganizationStatus Status, int Borrowers, int Staff,
-    DateTimeOffset? LastActiveAt);
+    DateTimeOffset? LastActiveAt, string? StopReason);

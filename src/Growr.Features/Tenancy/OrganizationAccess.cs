@@ -21,8 +21,16 @@ internal static class OrganizationAccess
             : throw RefusedError.NotFound("No such organization.");
     }
 
-    public static async Task<OrganizationView> ShownAsync(this Call call, Organization one) =>
-        OrganizationView.Of(one, await call.Node.Dates.OfAsync(one.Id), call.Node.Verifiers.SignerOf(one.Id).Did());
+    public static async Task<OrganizationView> ShownAsync(this Call call, Organization one)
+    {
+        var node = call.Node;
+        var did = node.Guard.Read<string>(one.Id, () => [node.Verifiers.SignerOf(one.Id).Did()]);
+        var date = node.Guard.HasStopped(one.Id) ? null : await node.Dates.OfAsync(one.Id);
+        return OrganizationView.Of(one, date, did is [var known] ? known : "") with
+        {
+            StopReason = call.Caller.Role == Role.NodeOperator ? node.WhyStopped(one.Id) : null,
+        };
+    }
 
     /// <summary>Changes an organization, or throws why not.</summary>
     public static Organization Change(this Call call, TenantId id, OrganizationChange change) =>

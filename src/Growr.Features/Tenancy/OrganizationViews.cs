@@ -42,6 +42,12 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     /// <summary>The cash above which an agent gets no new collection sheet; null while sheets are off.</summary>
     public Money? AgentCashMax { get; init; }
 
+    /// <summary>
+    /// Why the node has stopped it and what to do, in English. Only operators get it. `status` does not show a stop,
+    /// and meanwhile `businessDate` can be null and `did` empty.
+    /// </summary>
+    public string? StopReason { get; init; }
+
     /// <summary>Null unless its status is MOVED.</summary>
     public OrganizationMove? Move { get; init; }
 

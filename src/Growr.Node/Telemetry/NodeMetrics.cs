@@ -42,9 +42,9 @@ internal sealed class NodeMetrics : IDisposable
             "The most days that a business date is behind the clock.");
         _meter.CreateObservableGauge("growr.days.ahead", () => -DaysBehind(node).Min(), null,
             "The most days that a business date is ahead of the clock.");
-        _meter.CreateObservableGauge("growr.organizations.incomplete",
+        _meter.CreateObservableGauge("growr.organizations.stopped",
             () => node.Organizations.Count(organization => node.Guard.HasStopped(organization.Id)), null,
-            "Organizations that are stopped, because their journal has a hole.");
+            "Organizations that are stopped, because some of their data cannot be used.");
         DatabaseMetrics.Observe(_meter, node.Folder.Databases);
         var certificates = Certificates(node.Settings, ofApi).ToList();
         _meter.CreateObservableGauge(
