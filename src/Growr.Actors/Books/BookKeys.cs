@@ -44,7 +44,6 @@ public static class BookKeys
     public static string DeclinedOf(ProjectKey project) => $"{AllDeclined}{project}/";
     public static string LoanEvents(LoanKey loan) => $"le/{loan}/";
     public static string PaymentsOf(LoanKey loan) => $"{AllPayments}{loan}/";
-    public static string FundingOf(ProjectKey project) => $"f/{project}/";
     public static string Funding(ProjectKey project, long seq) => $"f/{project}/{Padded(seq)}";
     public static string DepositsUsed(ProjectKey project, long seq) => $"{AllDepositsUsed}{project}/{Padded(seq)}";
     public static string LostCashOf(ProjectKey project) => $"g/{project}/";

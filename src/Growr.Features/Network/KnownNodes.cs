@@ -15,8 +15,6 @@ internal sealed class KnownNodes(AccountsStore store)
     public Task<NodeTrust> TrustAsync(string? did) =>
         store.DoAsync(db => db.Nodes.Where(row => row.Did == did).Select(row => row.Trust).SingleOrDefaultAsync());
 
-    public Task<List<KnownNode>> WatchedAsync() => WhereAsync(row => row.IsWatched);
-
     public Task<List<KnownNode>> TrustedAsync() => WhereAsync(row => row.Trust == NodeTrust.Trusted);
 
     /// <summary>The nodes that may hold the books of another: its witnesses, and the mirrors that we trust.</summary>

@@ -23,9 +23,6 @@ internal sealed class KnownOrganizations(AccountsStore store, TimeProvider clock
     /// <summary>Those of all watched nodes.</summary>
     public Task<List<KnownOrganization>> AllAsync() => WhereAsync(_ => true, node => node.IsWatched);
 
-    public Task MarkConflictAsync(string did) => store.ChangeAsync(db => db.KnownOrganizations
-        .Where(row => row.Did == did).ExecuteUpdateAsync(set => set.SetProperty(row => row.IsInConflict, true)));
-
     private async Task<List<KnownOrganization>> WhereAsync(
         Expression<Func<KnownOrganizationRow, bool>> isWanted, Expression<Func<NodeRow, bool>> isOfNode)
     {

@@ -15,8 +15,6 @@ internal static class Gsm
     // Each is sent as an escape and a second sign.
     private static readonly SearchValues<char> Extended = SearchValues.Create("\f^{}\\[~]|€");
 
-    public static bool IsBasic(string text) => !text.AsSpan().ContainsAnyExcept(Basic);
-
     /// <summary>One sign outside the alphabet makes all of a message UCS-2. No sign is divided between parts.</summary>
     public static int PartsOf(string text)
     {

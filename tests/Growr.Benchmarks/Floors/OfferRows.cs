@@ -57,7 +57,7 @@ internal static class OfferRows
             < peers.Length * projectsOfPeer)
         {
             await Task.Delay(500, late.Token);
-            foreach (var peer in await api.Gate.Get<KnownNodes>().WatchedAsync())
+            foreach (var peer in await api.Gate.WatchedAsync())
                 await api.Gate.Get<RoundJob>().VisitNowAsync(peer.Did);
         }
         await CostAsync((api.Gate, 1));

@@ -47,7 +47,7 @@ internal static class WatchWorkloads
             new NodeSettings { DataFolder = folder, Http = at, AsksLoopback = true }.With(network));
         await using var api = await ApiServer.StartAsync(node, at);
         using var late = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        while ((await api.Gate.Get<KnownNodes>().WatchedAsync()).Count < Peers) await Task.Delay(100, late.Token);
+        while ((await api.Gate.WatchedAsync()).Count < Peers) await Task.Delay(100, late.Token);
         await SearchAsync(api.Endpoint);
         var (before, began) = (Megabytes(), Stopwatch.GetTimestamp());
         foreach (var (peer, some) in peers.Zip(lenders)) peer.Show(some);

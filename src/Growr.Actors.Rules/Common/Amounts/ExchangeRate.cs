@@ -70,18 +70,13 @@ public sealed record ExchangeRate(string Token, Currency Currency, string Value,
     }
 
     /// <summary>The fewest tokens, to eight decimals, that are worth the amount: what a payer is asked for.</summary>
-    public TokenAmount TokensRoundingUp(Money amount, int digits) => Tokens(amount, digits, RoundingMode.Up);
-
-    /// <summary>The most tokens, to eight decimals, that are not worth more than the amount.</summary>
-    public TokenAmount TokensRoundingDown(Money amount, int digits) => Tokens(amount, digits, RoundingMode.Down);
-
-    // In steps of eight decimals: people must type the exact amount into a wallet, which may take no more.
-    private TokenAmount Tokens(Money amount, int digits, RoundingMode mode)
+    public TokenAmount TokensRoundingUp(Money amount, int digits)
     {
         if (amount.Currency != Currency)
             throw new ArgumentException($"A rate in {Currency} does not convert {amount.Currency}.", nameof(amount));
+        // In steps of eight decimals: people must type the exact amount into a wallet, which may take no more.
         var typed = Math.Min(digits, TokenAmount.BitcoinDigits);
-        var steps = (amount.Exact() / MinorUnitsPerUnit(typed)).Round(mode);
+        var steps = (amount.Exact() / MinorUnitsPerUnit(typed)).Round(RoundingMode.Up);
         return TokenAmount.Of(Token, steps * BigInteger.Pow(10, digits - typed), digits);
     }
 

@@ -49,9 +49,6 @@ public readonly record struct RateE4(long Value) : IComparable<RateE4>
     /// <summary>Percent without trailing zeros.</summary>
     public override string ToString() => ((decimal)Value / UnitsPerPercent).ToString("0.####", CultureInfo.InvariantCulture);
 
-    /// <summary>Percent with exactly four decimals, as reports show it.</summary>
-    public string ToFixedString() => ((decimal)Value / UnitsPerPercent).ToString("F4", CultureInfo.InvariantCulture);
-
     private const int UnitsPerPercent = 10_000;
     private const int TextLengthMax = 16;
 }

@@ -38,7 +38,7 @@ public sealed class IntentApiTests(LendingHouse house)
         Assert.Equal("FUNDED", await StatusAsync(investor, intent));
         Assert.Equal("ILLEGAL_STATE", await investor.CodeAsync($$"""mutation { withdrawIntent(commandId: "{{house.NewCommand()}}", intentId: "{{intent}}") { status } }"""));
         var books = house.Node.BooksOf(new TenantId(house.Organization));
-        Assert.Contains(hash, string.Concat(books.Read("funding").Rows(BookKeys.FundingOf(new ProjectKey(project))).Select(row => row.Value.ToJsonString())), StringComparison.Ordinal);
+        Assert.Contains(hash, string.Concat(books.Read("funding").Rows($"f/{project}/").Select(row => row.Value.ToJsonString())), StringComparison.Ordinal);
         var published = string.Concat(books.Read("funding", isPublic: true).Rows().Select(row => row.Value.ToJsonString()));
         foreach (var secret in (string[])[hash, intent, await IdAsync(investor)]) Assert.DoesNotContain(secret, published, StringComparison.Ordinal);
         Assert.Equal("5000.00", LendingHouse.TextOf((await investor.DataAsync("{ portfolio { edges { node { paidIn { amount } } } } }")).GetProperty("portfolio").GetProperty("edges")[0].GetProperty("node"), "paidIn", "amount"));

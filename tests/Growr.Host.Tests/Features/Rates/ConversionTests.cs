@@ -33,7 +33,6 @@ public sealed class ConversionTests
             var (asked, step) = (rate.TokensRoundingUp(owed, digits), BigInteger.Pow(10, Math.Max(0, digits - 8)));
             Assert.True(rate.WorthRoundingDown(asked) >= owed);
             Assert.True(rate.WorthRoundingDown(TokenAmount.Of("BTC", asked.Count() - step, digits)) < owed);
-            Assert.True(rate.WorthRoundingDown(rate.TokensRoundingDown(owed, digits)) <= owed);
         }
     }
 

@@ -24,7 +24,9 @@ public sealed class PhoneTextsTests
             File.WriteAllLines(Path.Combine(folder, "ussd-lengths.txt"), rows.Select(row =>
                 $"{row.Id,-20}{string.Concat(row.Texts.Select(text => $"{text.Length,4}"))}").Prepend(
                 $"{"",-20}{string.Concat(PhoneTexts.All.Select(texts => $"{texts.Code,4}"))}"));
-        Assert.DoesNotContain(rows.SelectMany(row => row.Texts), text => text.Length > limit || !Gsm.IsBasic(text));
+        // Only signs of the basic alphabet leave a message of 160 in one part.
+        Assert.DoesNotContain(rows.SelectMany(row => row.Texts),
+            text => text.Length > limit || Gsm.PartsOf(text.PadRight(160)) > 1);
         TestContext.Current.TestOutputHelper!.WriteLine($"portals: {rows.Count} texts for phones; the longest: "
             + string.Join(
                 ", ", PhoneTexts.All.Select((one, at) => $"{one.Code} {rows.Max(row => row.Texts[at].Length)}")));

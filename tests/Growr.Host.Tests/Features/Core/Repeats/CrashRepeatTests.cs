@@ -113,10 +113,10 @@ public sealed class CrashRepeatTests(WalletHouse house) : WatchedTests(house)
         await reader.StartAsync(Watcher.Of(host));
         await reader.Gate.VisitAsync(host.Did);
         var organizations = reader.Gate.Get<KnownOrganizations>();
-        await organizations.MarkConflictAsync(lender.Did);
+        await reader.Gate.MarkConflictAsync(lender.Did);
 
         await RepeatAsync(reader.Gate, Operator, new AcceptNewBooks(lender.Did, "An old backup."),
-            () => organizations.MarkConflictAsync(lender.Did));
+            () => reader.Gate.MarkConflictAsync(lender.Did));
 
         var known = (await organizations.FindAnyAsync(lender.Did))!;
         Assert.Equal((true, true), (known.HasFormerConflict, known.IsInConflict));

@@ -123,7 +123,7 @@ public sealed class AbsenceTests
         await nodes.RestartAsync(nodes.Lender, async () =>
         {
             await waiting.TakeAsync(Move.Request);
-            await nodes.Fund.Gate.Get<KnownOrganizations>().MarkConflictAsync(funded.Lender);
+            await nodes.Fund.Gate.MarkConflictAsync(funded.Lender);
             Assert.Contains("A warning about one of your lenders", await mail.NextAsync(), StringComparison.Ordinal);
         });
 

@@ -127,7 +127,7 @@ public sealed class RemotePagesTests(Chromium chromium, ITestOutputHelper output
 
     private async Task SeeBadNewsAsync(Visitor visitor, Investment deal)
     {
-        await _fund.Gate.Get<KnownOrganizations>().MarkConflictAsync(deal.Lender);
+        await _fund.Gate.MarkConflictAsync(deal.Lender);
         await visitor.Page.GotoAsync("/sign-in?by=email");
         await visitor.SendAsync("email", $"email={Email}", $"password={Password}");
         await visitor.GoAsync($"invest/remote/{deal.Id}");
