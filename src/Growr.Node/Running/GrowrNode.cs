@@ -158,14 +158,11 @@ public sealed class GrowrNode : IAsyncDisposable
     internal Organization? FindOrganization(TenantId tenant) => _folder.Organizations.Find(tenant);
 
     /// <summary>ISO 3166-1 code of an organization's country; null for people who belong to none.</summary>
-    internal string? CountryOf(TenantId tenant) => Organizations.FirstOrDefault(one => one.Id == tenant)?.Country;
+    internal string? CountryOf(TenantId tenant) => FindOrganization(tenant)?.Country;
 
     /// <summary>Those that live on this member of a cluster, or all without one; none that is stopped.</summary>
     internal IEnumerable<Organization> OrganizationsHere =>
         Organizations.Where(one => one.Move is null && Homes?.IsHome(one.Id) != false && !Guard.HasStopped(one.Id));
-
-    /// <inheritdoc cref="MemberHomes.NextArrival"/>
-    internal Task NextArrival => Homes?.NextArrival ?? NodeFolder.Never;
 
     /// <inheritdoc cref="MemberHomes.Ended"/>
     internal Task MembershipEnded => Homes?.Ended ?? NodeFolder.Never;
