@@ -11,9 +11,11 @@ using Microsoft.Extensions.Logging;
 namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>
-/// Sends what is to be sent, in the order it became due, a few letters at once, and again when it was not taken. What is to be sent is stored with the change that
-/// caused it, so neither is there without the other; when a node starts that shares it with nobody, all of it is due at once. Whoever sends a letter claims it before, for
-/// a minute at a time, so that other members of a cluster leave it alone until they must take it over. A letter may be sent twice, with the same code.
+/// Sends what is to be sent, each organization in turn, a few letters at once, and again when it was not taken. What is
+/// to be sent is stored with the change that caused it, so neither is there without the other; when a node starts that
+/// shares it with nobody, all of it is due at once. Whoever sends a letter claims it before, for a minute at a time, so
+/// that other members of a cluster leave it alone until they must take it over. A letter may be sent twice, with the
+/// same code.
 /// </summary>
 internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
 {
@@ -27,6 +29,9 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
 
     // The user whose letter each busy lane is sending.
     private readonly ConcurrentDictionary<OutboxLane, string> _sending = [];
+
+    // The senders that have had their turn in this round. They wait for the others, so that one import delays nobody.
+    private readonly ConcurrentDictionary<Channel, List<string>> _hadTurn = [];
 
     public Outbox(AccountsStore store, UserAccounts users, OneTimeCodes codes, SmsMetrics metrics,
         IEnumerable<IPost> posts, Func<TenantId, Sender> nameOf, TimeProvider clock, ILogger<Outbox> log)
@@ -172,6 +177,13 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         foreach (var channel in Enum.GetValues<Channel>()) Wake(FreeLane(channel));
     }
 
+    public override async Task<Next> RunAsync(OutboxLane key, CancellationToken stop)
+    {
+        var next = await base.RunAsync(key, stop);
+        if (next != Next.Now) _hadTurn.TryRemove(key.Channel, out _);
+        return next;
+    }
+
     protected override TimeSpan EndWithin => Timeout.InfiniteTimeSpan;
 
     public void Dispose()
@@ -186,8 +198,10 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     protected override IOrderedQueryable<DispatchRow> Rows(AccountsDb db, OutboxLane key)
     {
         var busy = _sending.Where(one => one.Key.Channel == key.Channel).Select(one => one.Value).ToList();
-        return db.Dispatches.Where(row => row.Channel == key.Channel && !busy.Contains(row.UserId))
-            .OrderBy(row => row.DueAt);
+        var rows = db.Dispatches.Where(row => row.Channel == key.Channel && !busy.Contains(row.UserId));
+        return _hadTurn.TryGetValue(key.Channel, out var senders)
+            ? rows.OrderBy(row => senders.Contains(row.FromTenant) ? 1 : 0).ThenBy(row => row.DueAt)
+            : rows.OrderBy(row => row.DueAt);
     }
 
     private async Task AddAsync(AccountsDb db, string user, Channel channel, string from, CommandId command, Notice? notice)
@@ -206,6 +220,8 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     {
         if (await StoreNextAsync(due[0], (_, claimed) => claimed.DueAt = Now + ClaimedFor) is not { } row) return;
         _sending[key] = row.UserId;
+        _hadTurn.AddOrUpdate(key.Channel, _ => [row.FromTenant],
+            (_, senders) => senders.Contains(row.FromTenant) ? [row.FromTenant] : [.. senders, row.FromTenant]);
         Wake(FreeLane(key.Channel));
         using var isOver = CancellationTokenSource.CreateLinkedTokenSource(stop);
         var claiming = ClaimFurtherAsync(row, isOver.Token);
