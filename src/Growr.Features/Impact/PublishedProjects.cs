@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Books;
-using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Impact;
@@ -14,28 +13,27 @@ internal sealed class PublishedProjects(GrowrNode node)
     /// <summary>The public books of a name. A sandbox has none, and those out of service are left out.</summary>
     public IEnumerable<(Organization Lender, BookHandle Book)> Books(string? name = null) =>
         from lender in node.Organizations
-        where node.Has(lender.Id)
-        from book in node.BooksOf(lender.Id).Handles
-        where book.Kind.IsPublic && (name is null || book.Kind.Name == name)
+        from book in BooksOf(lender, name)
         select (lender, book);
 
-    public IEnumerable<PublishedProject> All() =>
-        Books("loans").Join(Books("projects"), one => one.Lender.Id, one => one.Lender.Id,
-            (loans, projects) => Of(loans.Lender, loans.Book, projects.Book)).SelectMany(some => some);
+    public IEnumerable<PublishedProject> All() => node.Organizations.SelectMany(Of);
 
-    private PublishedProject[] Of(Organization lender, BookHandle loans, BookHandle projects)
+    /// <summary>Empty for an organization whose books cannot be read.</summary>
+    public IReadOnlyList<PublishedProject> Of(Organization lender) => node.Guard.Read(lender.Id, () =>
+        from loans in BooksOf(lender, "loans")
+        from projects in BooksOf(lender, "projects")
+        from project in Read(lender, loans, projects)
+        select project);
+
+    private IEnumerable<BookHandle> BooksOf(Organization lender, string? name) => node.Has(lender.Id)
+        ? node.BooksOf(lender.Id).Handles.Where(book => book.Kind.IsPublic && (name is null || book.Kind.Name == name))
+        : [];
+
+    private PublishedProject[] Read(Organization lender, BookHandle loans, BookHandle projects)
     {
-        try
-        {
-            object now = (lender.Version, loans.Core.Head.TreeHash, projects.Core.Head.TreeHash);
-            if (!_read.TryGetValue(lender.Id, out var known) || !known.Seen.Equals(now))
-                _read[lender.Id] = known = (now, [.. PublishedProject.In(lender, loans, projects.Read())]);
-            return known.Projects;
-        }
-        catch (CoreOutOfServiceException)
-        {
-            // One organization's book must not hide those of the others. Its operator has an alarm.
-            return [];
-        }
+        object now = (lender.Version, loans.Core.Head.TreeHash, projects.Core.Head.TreeHash);
+        if (!_read.TryGetValue(lender.Id, out var known) || !known.Seen.Equals(now))
+            _read[lender.Id] = known = (now, [.. PublishedProject.In(lender, loans, projects.Read())]);
+        return known.Projects;
     }
 }

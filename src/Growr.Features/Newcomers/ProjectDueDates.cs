@@ -13,13 +13,29 @@ internal sealed class ProjectDueDates(GrowrNode node)
 {
     private readonly ConcurrentDictionary<EntityId, (long Seq, SeniorTerms? Terms)> _read = [];
 
-    public ListedDueDates? Of(TenantId lender, ProjectKey project)
+    /// <summary>Reads the new events of some funding accounts. One query finds those that have grown.</summary>
+    /// <returns>The lenders whose events cannot be read.</returns>
+    public HashSet<TenantId> Follow(IReadOnlyCollection<EntityId> accounts) =>
+    [
+        .. from newest in node.Journal.VersionsOf(accounts)
+           where newest.Version > _read.GetValueOrDefault(newest.Entity).Seq
+           where node.Guard.Read<SeniorTerms?>(newest.Entity.Tenant, () => [ReadOn(newest.Entity)]) is []
+           select newest.Entity.Tenant,
+    ];
+
+    /// <summary>The dates as they were last read.</summary>
+    public ListedDueDates? Known(TenantId lender, ProjectKey project) =>
+        ListedDueDates.Of(project, _read.GetValueOrDefault(FundingGateway.IdOf(lender, project)).Terms);
+
+    public ListedDueDates? Of(TenantId lender, ProjectKey project) =>
+        ListedDueDates.Of(project, ReadOn(FundingGateway.IdOf(lender, project)));
+
+    private SeniorTerms? ReadOn(EntityId account)
     {
-        var account = FundingGateway.IdOf(lender, project);
         var known = _read.GetValueOrDefault(account);
         foreach (var stored in node.Journal.ReadAfter<SeniorTermsSet>(account, known.Seq))
             known = (stored.Seq, (stored.Event as SeniorTermsSet)?.Terms ?? known.Terms);
-        _read[account] = known;
-        return ListedDueDates.Of(project, known.Terms);
+        // A slower request must not replace what a later one has read.
+        return _read.AddOrUpdate(account, known, (_, other) => other.Seq > known.Seq ? other : known).Terms;
     }
 }

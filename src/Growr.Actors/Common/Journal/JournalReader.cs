@@ -130,6 +130,18 @@ public sealed class JournalReader
             names, _wire.Types.Of(typeof(TLast)).Manifest, _wire.Types.Of(typeof(TIgnored)).Manifest);
     });
 
+    /// <summary>The number of each entity's newest event; 0 before its first.</summary>
+    /// <exception cref="StorageException">The database cannot be read.</exception>
+    public List<(EntityId Entity, long Version)> VersionsOf(IReadOnlyCollection<EntityId> entities) =>
+        entities.Count == 0 ? [] : _database.Use(connection => connection.Rows(
+            $"""
+            SELECT wanted.value,
+                coalesce((SELECT max(sequence_number) FROM journal WHERE persistence_id = wanted.value), 0)
+            FROM {(connection is SqliteConnection ? "json_each(@p1) AS wanted" : "unnest(@p1) AS wanted(value)")}
+            """,
+            row => (EntityId.Parse(row.GetString(0)), row.GetInt64(1)),
+            Among(connection, entities).Names));
+
     /// <summary>The condition that an entity is among some, and its first parameter.</summary>
     private static (string Among, object Names) Among(DbConnection connection, IEnumerable<EntityId> entities)
     {
