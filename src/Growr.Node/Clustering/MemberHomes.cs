@@ -187,6 +187,10 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     internal void Open(int slot)
     {
         _here[slot] = new SlotHome(_node, _arrived.Enqueue);
+        // An organization that is moving to another host is never opened, but it stands still until its last copy.
+        foreach (var moving in _node.Organizations.Where(organization => organization.Move is { LastCopy: null }))
+            if (EntityExtractor.ShardOf(moving.Id) == slot)
+                _arrived.Enqueue(moving.Id);
         _metrics.Takeovers.Add(1);
         _interruption.Raise();
     }
