@@ -21,8 +21,9 @@ namespace Growr.Host.Tests.Upgrades;
 /// </summary>
 internal sealed class EveryQuery(List<Caller> callers, Dictionary<Type, string[]> values)
 {
-    // Asking changes what these report.
-    private static readonly string[] AboutRequests = ["auditLog", "organizationUsage", "newRecoveryKey"];
+    // Asking changes what these report, and a month's usage stays with the host.
+    private static readonly string[] AboutRequests =
+        ["auditLog", "organizationUsage", "monthlyUsage", "newRecoveryKey"];
 
     public static async Task<EveryQuery> OfAsync(Gate gate)
     {
