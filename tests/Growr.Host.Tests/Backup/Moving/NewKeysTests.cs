@@ -51,6 +51,27 @@ public sealed class NewKeysTests(CopiedOffice office) : IClassFixture<CopiedOffi
         static string NonceOf(string box) => box.Split(':')[2][..16];
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public void Adding_a_copy_keeps_older_releases_out_with_new_keys_and_without(bool renewsKeys)
+    {
+        using var folder = new TestFolder();
+        TestMove.Run(office.Host.Place, office.Neighbour.Tenant, new(folder.Path), office.Host.Clock);
+        // The books and the journal each have the mark, and neither can be lowered by the node.
+        Directory.Delete(Path.Combine(folder.Path, NodeFolder.CoresName), recursive: true);
+        ArchiveTests.Sql(folder, NodeFolder.JournalName, "PRAGMA user_version = 1004000");
+        Assert.False(NeedsSixth());
+
+        (renewsKeys ? office.Copy.WithKeys(CopyKeys.Renew) : office.Copy).ArriveAt(new(folder.Path));
+
+        Assert.True(NeedsSixth());
+
+        bool NeedsSixth()
+        {
+            using var host = new NodeFolder(folder.Path);
+            return host.Release.Needs(Releases.Sixth);
+        }
+    }
+
     [Fact]
     public async Task The_option_renews_the_keys_of_a_copy_and_is_refused_for_a_whole_node()
     {

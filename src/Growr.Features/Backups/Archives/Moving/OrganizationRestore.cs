@@ -149,7 +149,8 @@ internal sealed class OrganizationRestore(
         host.Organizations.Remove(copy.Tenant, _ => true);
         Departures.Unlist(host.PersonKeys.Custody, copy.Tenant);
         foreach (var loader in loaders.Values) loader.Commit();
-        host.Release.Require(copy.HasRenewedKeys ? Releases.Sixth : Releases.Fifth);
+        // Nothing has admitted its events, rows and keys, and they may have any form that this release can store.
+        host.Release.Require($"{Releases.NewestForms}");
         progress.Tell("Storing its keys.");
         arrival.RemoveFiles(host);
         copy.GiveKeysTo(host.PersonKeys);

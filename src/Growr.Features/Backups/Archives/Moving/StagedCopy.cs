@@ -45,8 +45,6 @@ internal sealed class StagedCopy : IDisposable
 
     public bool HasCanonicalProofs => File.Exists(_scratch.In(ProofForms.MarkName));
 
-    public bool HasRenewedKeys => _keys.Ring.RenewalsOf(Tenant) is not [];
-
     private NodeSnapshot Snapshot => _snapshot ??= new(_scratch, _check.Findings, only: Tenant);
 
     /// <param name="features">Declare what may travel.</param>
