@@ -118,7 +118,9 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
         _door.SetResult(door);
         Run(stop => EachSecondAsync(LookAfterAsync, stop));
         Run(stop => EachSecondAsync(OpenWaitingAsync, stop));
-        Run(stop => EachSecondAsync(FindWorkOfArrivedAsync, stop));
+        // The services end before these loops do.
+        var scheduler = _node.Get<Scheduler>();
+        Run(stop => EachSecondAsync(() => FindWorkOfArrivedAsync(scheduler), stop));
         var rehearsal = new HomeRehearsal(_node);
         Run(stop => EachSecondAsync(() => Task.FromResult(rehearsal.TryRun()), stop));
     }
@@ -187,6 +189,8 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     internal void Open(int slot)
     {
         _here[slot] = new SlotHome(_node, _arrived.Enqueue);
+        if (EntityExtractor.ShardOf(MembershipRules.Node) == slot)
+            _arrived.Enqueue(MembershipRules.Node);
         // An organization that is moving to another host is never opened, but it stands still until its last copy.
         foreach (var moving in _node.Organizations.Where(organization => organization.Move is { LastCopy: null }))
             if (EntityExtractor.ShardOf(moving.Id) == slot)
@@ -255,13 +259,13 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     }
 
     /// <summary>A take-over brings many organizations, and those of one second share one search of each job.</summary>
-    private Task FindWorkOfArrivedAsync()
+    private Task FindWorkOfArrivedAsync(Scheduler scheduler)
     {
         var newcomers = new HashSet<TenantId>();
         while (_arrived.TryDequeue(out var tenant))
             newcomers.Add(tenant);
         if (newcomers.Count > 0)
-            _node.Get<Scheduler>().FindWorkOf(newcomers);
+            scheduler.FindWorkOf(newcomers);
         return Task.CompletedTask;
     }
 
