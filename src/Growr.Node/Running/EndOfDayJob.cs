@@ -30,7 +30,8 @@ internal sealed class EndOfDayJob(GrowrNode node) : DayJob(node, "end-of-day")
     public bool NoticeMissedDays(TenantId tenant, DateOnly? on)
     {
         var hasMissed = !Stopping.IsCancellationRequested && Node.Homes?.IsHome(tenant) != false
-            && Node.FindOrganization(tenant) is { IsSandbox: false } organization
+            && !Node.Guard.HasStopped(tenant)
+            && Node.FindOrganization(tenant) is { IsSandbox: false, Move: null } organization
             && on < Node.Dates.DayAt(organization).AddDays(-1);
         if (hasMissed)
         {
