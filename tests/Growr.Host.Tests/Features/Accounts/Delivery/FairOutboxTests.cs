@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Features.Accounts.Delivery;
