@@ -69,7 +69,8 @@ internal sealed class NodeIssuers(GrowrNode node, Database database)
         catch (SerializationException)
         {
             foreach (var tenant in tenants)
-                node.Guard.Require(tenant, () => LearnTogether([tenant]));
+                try { LearnTogether([tenant]); }
+                catch (SerializationException damage) { node.Guard.StopIfDamaged(tenant, damage); }
         }
     }
 

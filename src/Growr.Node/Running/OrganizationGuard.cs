@@ -31,13 +31,16 @@ internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILog
             log.LogError("{Organization} is stopped. {Reason}", organization.Label, why);
     }
 
-    /// <summary>Stops an organization if a fault shows that its data is damaged, or its time zone is missing.</summary>
-    /// <returns>Whether the fault shows that.</returns>
-    public bool StopIfDamaged(TenantId tenant, Exception fault)
+    /// <exception cref="RefusedError">It is stopped.</exception>
+    public void RequireRunning(TenantId tenant)
     {
-        if (ReasonOf(fault) is not { } why) return false;
-        Stop(tenant, why);
-        return true;
+        if (HasStopped(tenant)) throw new RefusedError(StoppedRouter.Told);
+    }
+
+    /// <summary>Hears a fault of reading the journal. Only an event that cannot be decoded is damage there.</summary>
+    public void StopIfDamaged(TenantId tenant, Exception fault)
+    {
+        if (DamageIn(fault) is SerializationException damage) Stop(tenant, ReasonOf(damage));
     }
 
     /// <summary>A loan or payment that cannot be read fails alone. These entities are needed for all work.</summary>
@@ -56,7 +59,7 @@ internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILog
         try { work(); }
         catch (Exception fault) when (!IsOfNode(fault))
         {
-            Stop(tenant, ReasonOf(fault) ?? $"Its data cannot be used ({fault.Message}). {Restore}");
+            Stop(tenant, ReasonOf(DamageIn(fault) ?? fault));
         }
     }
 
@@ -69,34 +72,52 @@ internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILog
         catch (CoreOutOfServiceException) { return []; }
         catch (Exception fault) when (!IsOfNode(fault))
         {
-            if (!StopIfDamaged(tenant, fault) && find(tenant) is { } organization)
+            if (DamageIn(fault) is { } damage)
+                Stop(tenant, ReasonOf(damage));
+            else if (find(tenant) is { } organization)
                 log.LogError(fault, "{Organization} cannot be read, and is left out", organization.Label);
             return [];
         }
     }
 
-    /// <summary>Waits for one organization among all. Damage stops it, and ends the wait.</summary>
+    /// <summary>Waits for the books of one organization among all. Those of a stopped one may never catch up.</summary>
     public async Task WaitAsync(TenantId tenant, Func<Task> wait)
     {
-        if (HasStopped(tenant)) return;
         try { await wait(); }
-        catch (Exception fault) when (ReasonOf(fault) is { } why) { Stop(tenant, why); }
+        catch (Exception fault)
+        {
+            StopIfDamaged(tenant, fault);
+            if (!HasStopped(tenant)) throw;
+        }
     }
 
-    private static bool IsOfNode(Exception? fault) => fault is not null && (fault
-        is StorageException or DbException or IOException or UnauthorizedAccessException or OutOfMemoryException
-        or OperationCanceledException or ObjectDisposedException or TimeoutException or AskTimeoutException
-        or TypeInitializationException or DllNotFoundException or FencedException or RefusedError or UserError
-        || (fault is AggregateException && IsOfNode(fault.InnerException)));
+    // The outer fault decides. A broken TLS connection has a cryptographic one inside, and a missing zone a file's.
+    private static bool IsOfNode(Exception? fault) => fault switch
+    {
+        null or TimeZoneNotFoundException or SerializationException or CryptographicException => false,
+        StorageException or DbException or IOException or UnauthorizedAccessException or OutOfMemoryException
+            or OperationCanceledException or ObjectDisposedException or TimeoutException or AskTimeoutException
+            or TypeInitializationException or DllNotFoundException or FencedException or RefusedError
+            or UserError => true,
+        _ => IsOfNode(fault.InnerException),
+    };
 
-    private static string? ReasonOf(Exception? fault) => fault switch
+    private static Exception? DamageIn(Exception? fault) => fault switch
     {
         null => null,
+        _ when IsOfNode(fault) => null,
+        TimeZoneNotFoundException or InvalidTimeZoneException or SerializationException
+            or CryptographicException => fault,
+        _ => DamageIn(fault.InnerException),
+    };
+
+    private static string ReasonOf(Exception fault) => fault switch
+    {
         TimeZoneNotFoundException or InvalidTimeZoneException =>
             $"{fault.Message} Update the system's package tzdata, and start the node again.",
         SerializationException => $"One of its events cannot be read ({fault.Message}). {Restore}",
         CryptographicException => $"One of its keys is damaged ({fault.Message}). {Restore}",
-        _ => ReasonOf(fault.InnerException),
+        _ => $"Its data cannot be used ({fault.Message}). {Restore}",
     };
 
     private const string Restore = "Restore the newest good backup.";

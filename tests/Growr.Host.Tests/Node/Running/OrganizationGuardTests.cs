@@ -1,4 +1,5 @@
 using System.Runtime.Serialization;
+using System.Security.Cryptography;
 using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Host.Demo;
@@ -23,14 +24,30 @@ public sealed class OrganizationGuardTests
         [
             new StorageException(new IOException("away")), new IOException("full"), new OperationCanceledException(),
             new ObjectDisposedException("node"), new AskTimeoutException("late"),
+            new StorageException(new IOException("TLS", new CryptographicException())),
+            new InvalidOperationException("wrapped", new TimeoutException()),
+            new InvalidTimeZoneException("unread", new IOException("too many open files")),
         ];
         foreach (var fault in faults)
         {
             Assert.Same(fault, Record.Exception(() => _guard.Require(Tenant, () => throw fault)));
             Assert.Same(fault, Record.Exception(() => _guard.Read<int>(Tenant, () => throw fault)));
             Assert.Same(fault, await Record.ExceptionAsync(() => _guard.WaitAsync(Tenant, () => throw fault)));
+            _guard.HearUnreadable(EntityId.Of(Tenant, EntityKinds.Days, "first"), fault);
         }
         Assert.Null(_guard.WhyStopped(Tenant));
+    }
+
+    [Fact]
+    public async Task The_books_of_a_stopped_organization_are_waited_for_but_may_fail()
+    {
+        _guard.Stop(Tenant, "It is damaged.");
+        var books = new TaskCompletionSource();
+        var waiting = _guard.WaitAsync(Tenant, () => books.Task);
+        Assert.False(waiting.IsCompleted);
+
+        books.SetException(new AskTimeoutException("never"));
+        await waiting;
     }
 
     [Fact]
