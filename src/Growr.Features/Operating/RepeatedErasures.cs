@@ -27,7 +27,7 @@ internal sealed class RepeatedErasures(GrowrNode node, ILogger<RepeatedErasures>
         var keys = node.PersonKeys.Custody;
         var listed = In(keys).OrderBy(one => one.Part).ToList();
         // Some data is found through a borrower's loans, which lead to nobody once the record is erased.
-        foreach (var one in listed.Where(one => one.Part == ErasedPart.Account))
+        foreach (var one in listed.Where(one => one.Part == ErasedPart.Account && !node.Guard.HasStopped(one.Tenant)))
             if (!node.Tenancy.Deletions.Has(one.Tenant) && await node.Get<UserAccounts>().FindAsync(one.Person)
                 is { Type: UserType.Borrower, Status: not UserStatus.Erased } borrower)
                 foreach (var data in node.Get<IEnumerable<IBorrowerData>>()) await data.EraseAsync(borrower);
@@ -41,6 +41,7 @@ internal sealed class RepeatedErasures(GrowrNode node, ILogger<RepeatedErasures>
         var (tenant, person, part, _) = erasure;
         var command = new CommandId($"erase:{Ids.NewRandom()}");
         if (node.Tenancy.Deletions.Has(tenant)) return;
+        node.Guard.RequireRunning(tenant);
         if (part == ErasedPart.Guest) await node.Get<GuestAccounts>().EraseAsync(person);
         else if (part == ErasedPart.Record) await EraseRecordAsync(WalletGateway.IdOf(tenant, person), person, command);
         else if (await node.Get<UserAccounts>().FindAsync(person) is { Status: not UserStatus.Erased } user)

@@ -17,8 +17,9 @@ internal sealed class RepeatedMoves(GrowrNode node, ILogger<RepeatedMoves> log)
 
     public Task RunAsync() => node.PersonKeys.Custody.WorkOffAsync(ListName, In(node.PersonKeys.Custody), async move =>
     {
-        if (!node.Tenancy.Deletions.Has(move.Record.Tenant))
-            (await node.WalletMoves.RepeatAsync(move.Record, new($"move:{Ids.NewRandom()}"), move.Content)).OrThrow();
+        if (node.Tenancy.Deletions.Has(move.Record.Tenant)) return;
+        node.Guard.RequireRunning(move.Record.Tenant);
+        (await node.WalletMoves.RepeatAsync(move.Record, new($"move:{Ids.NewRandom()}"), move.Content)).OrThrow();
     }, (move, refused) => log.LogWarning(
         refused, "{Record} cannot take its newer key yet. The next start tries again.", move.Record));
 }

@@ -19,18 +19,23 @@ internal static class ProofForms
     {
         var mark = Path.Combine(folder.Path, MarkName);
         if (File.Exists(mark)) return;
+        var areAllClaimed = true;
         if (newest > 0)
-            foreach (var claim in await EarlierProofs.ReadAsync(system)) await ClaimAsync(claim, entities);
+            foreach (var claim in await EarlierProofs.ReadAsync(system))
+                areAllClaimed &= await ClaimAsync(claim, entities);
         // The first release may yet add more.
-        if (!folder.Release.AllowsFirst) await File.WriteAllBytesAsync(mark, []);
+        if (areAllClaimed && !folder.Release.AllowsFirst) await File.WriteAllBytesAsync(mark, []);
     }
 
-    private static async Task ClaimAsync(ProofCommands.ClaimProof claim, EntityGateway entities)
+    /// <returns>False for a stopped organization, which takes no payments before a later start.</returns>
+    private static async Task<bool> ClaimAsync(ProofCommands.ClaimProof claim, EntityGateway entities)
     {
         for (var tries = 1; ; tries++)
         {
             // DUPLICATE: two payments were confirmed by one proof, typed in two ways. The first keeps it.
-            if (await entities.Send(claim) is not Replies.Refused { Refusal: var refusal } || refusal.Code == Codes.Duplicate) return;
+            if (await entities.Send(claim) is not Replies.Refused { Refusal: { Code: not Codes.Duplicate } refusal })
+                return true;
+            if (refusal.Code == Codes.OrgStopped) return false;
             if (!refusal.Retryable || tries == TriesMax) throw new UserError($"The proofs of earlier payments cannot be read: {refusal.Message} Start the node again.");
         }
     }

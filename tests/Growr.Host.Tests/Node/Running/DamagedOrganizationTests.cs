@@ -3,9 +3,11 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Newcomers;
+using Growr.Features.Operating;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Support;
@@ -42,6 +44,7 @@ public sealed class DamagedOrganizationTests : IDisposable
         Assert.Contains("Update the system's package tzdata", node.WhyStopped(_zone.Tenant), StringComparison.Ordinal);
         Assert.Contains("One of its keys is damaged", node.WhyStopped(_key.Tenant), StringComparison.Ordinal);
         await using var api = await ApiServer.StartAsync(node, node.Settings.Http!);
+        Assert.Equal(_key.Agent.Id, Assert.Single(RepeatedErasures.In(node.PersonKeys.Custody)).Person);
         TenantId[] unreadable = [.. _histories.Values, .. _lastEvents.Keys];
         await Wait.UntilAsync(() => Array.TrueForAll(unreadable, node.Guard.HasStopped));
         Assert.All(unreadable, tenant =>
@@ -85,6 +88,9 @@ public sealed class DamagedOrganizationTests : IDisposable
         _key = await FoundAsync(api.Gate);
         for (var count = 0; count < 10; count++)
             await _key.InviteAsync("Mary Akoth");
+        // A restore leaves such a list for the next start.
+        Erasure[] erasures = [new(_key.Tenant, _key.Agent.Id, ErasedPart.Account)];
+        node.PersonKeys.Custody.Change(keys => keys.Write(RepeatedErasures.ListName, erasures));
         _zone = await FoundAsync(api.Gate, "Lost hens");
         _book = await FoundAsync(api.Gate, "Torn hens");
         _checkpoint = await FoundAsync(api.Gate, "Forgotten hens");
