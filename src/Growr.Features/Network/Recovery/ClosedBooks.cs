@@ -35,13 +35,18 @@ internal sealed class ClosedBooks(GrowrNode node, OwnNetwork network, Visits vis
     {
         var lacking = new List<(CoreKey, ulong)>();
         foreach (var organization in Node.Organizations)
-            foreach (var closed in (organization.ClosedBooks ?? []).Where(book => book.LengthBlocks > 0))
+        {
+            var closed = Node.Guard.Read(organization.Id, () =>
+                from book in organization.ClosedBooks ?? []
+                where book.LengthBlocks > 0
+                select (Node.Keys.ListingOf(organization.Id, book).Key, (ulong)book.LengthBlocks));
+            foreach (var (key, length) in closed)
             {
-                var key = Node.Keys.ListingOf(organization.Id, closed).Key;
                 using var copy = await Node.Copies.OpenAsync(key);
-                if (copy?.Core.ContiguousLengthBlocks >= (ulong)closed.LengthBlocks) await Node.Copies.ServeAsync(key);
-                else lacking.Add((key, (ulong)closed.LengthBlocks));
+                if (copy?.Core.ContiguousLengthBlocks >= length) await Node.Copies.ServeAsync(key);
+                else lacking.Add((key, length));
             }
+        }
         return lacking;
     }
 

@@ -68,7 +68,8 @@ internal sealed class RestoreCheck(
         var organizations = Node.Organizations.Where(one => !one.IsSandbox && Node.Has(one.Id)).ToList();
         try
         {
-            foreach (var one in organizations) await CompleteAsync(one.Id, stop);
+            foreach (var one in organizations.Where(lender => !Node.Guard.HasStopped(lender.Id)))
+                await CompleteAsync(one.Id, stop);
             await visits.RunAsync(witness, visit => CompareAsync(visit, organizations), stop);
             return true;
         }
@@ -86,7 +87,8 @@ internal sealed class RestoreCheck(
 
     private async Task CompareAsync(NodeVisit visit, List<Organization> organizations)
     {
-        var told = await heads.AskAsync(visit, organizations.Select(one => Node.Identities.KeyOf(one.Id).Did()));
+        var told = await heads.AskAsync(visit, organizations.SelectMany(lender =>
+            Node.Guard.Read<string>(lender.Id, () => [Node.Identities.KeyOf(lender.Id).Did()])));
         var claimed = told.Values.SelectMany(lengths => lengths).ToLookup(book => book.Key, book => book.Value);
         foreach (var organization in organizations)
         {
@@ -113,8 +115,11 @@ internal sealed class RestoreCheck(
             if ((held?.Core.Head.LengthBlocks ?? 0) < claimedBlocks)
                 throw new PeerLostException("The witness does not show what it claims to hold.");
             if (held?.Core.Head is not { } head) return false;
+            // A stopped organization's books may never be complete, so only those that seem short are waited for.
+            var isStopped = Node.Guard.HasStopped(tenant);
+            if (isStopped && CoreStandstill.IsPast(book.Core, head)) return false;
             // Another member may have written the book since this one has read it.
-            if (Node.Homes is not null) await CompleteAsync(tenant, visit.Stop);
+            if (isStopped || Node.Homes is not null) await CompleteAsync(tenant, visit.Stop);
             if (CoreStandstill.IsPast(book.Core, head)) return false;
             // This outlasts the process, and raises the alarm. The office needs the full books meanwhile.
             if (book.Kind.IsPublic)
