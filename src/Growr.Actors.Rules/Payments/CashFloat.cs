@@ -78,7 +78,7 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
                 ? AlreadyDone<ICashFloatEvent>()
                 : Refuse(Codes.Conflict, $"Deposit {deposit.Key} was entered with another amount, reference or day. "
                     + $"Enter a new one.");
-        var used = wanted.SharesReference ? null : IfUsed(deposit.Reference);
+        var used = wanted.SharesReference ? TwinFault(deposit) : IfUsed(deposit.Reference);
         if ((FaultOf(deposit.Amount, deposit.Reference, on, wanted.On) ?? used) is { } fault)
             return fault;
         var held = HeldOf(wanted.Collected);
@@ -93,13 +93,17 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
     private Decision<ICashFloatEvent> Withdraw(CashFloatCommands.WithdrawCash wanted, EventMeta meta)
     {
         var slip = new CashDeposit(wanted.Key, wanted.Amount, wanted.Reference.Trim(), wanted.ValueDate ?? wanted.On);
-        var used = wanted.SharesReference ? null : IfUsed(slip.Reference);
+        var used = wanted.SharesReference ? TwinFault(slip) : IfUsed(slip.Reference);
         if ((FaultOf(slip.Amount, slip.Reference, slip.On, wanted.On) ?? used) is { } fault)
             return fault;
         return Accept<ICashFloatEvent>(wanted.NeedsApproval
             ? new CashFloatEvents.EntryProposed(meta, slip.Key, FromBank(slip))
             : new CashFloatEvents.CashWithdrawn(meta, slip));
     }
+
+    private Refusal? TwinFault(CashDeposit slip) =>
+        new ReferenceUse(slip.Reference, slip.Amount, slip.On, IsAtBank: true)
+            .TwinFault(Entries.Where(entry => entry.HoldsReference()).Select(entry => entry.Facts.Use()));
 
     private Decision<ICashFloatEvent> HandOver(CashFloatCommands.HandOverCash wanted, EventMeta meta)
     {

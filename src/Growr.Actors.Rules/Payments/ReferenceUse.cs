@@ -27,13 +27,17 @@ public sealed record ReferenceUse(string Reference, Money Amount, DateOnly On, b
         var alike = others.Where(other => Common.Reference.IsSame(other.Reference, Reference)).ToList();
         if (!IsAtBank || alike.Exists(other => !other.IsAtBank))
             return Refusal.Invalid(Field, "Only payments by bank can share a reference.");
-        return alike.Exists(IsTwinOf)
-            ? new Refusal(Codes.Duplicate, $"{Amount} is already entered with this reference for {On:yyyy-MM-dd}. "
-                + $"If that entry is wrong, reverse it first.")
-            : null;
+        return TwinFault(alike);
     }
 
+    /// <summary>Refuses it if one of the others is the same money, entered once more.</summary>
+    public Refusal? TwinFault(IEnumerable<ReferenceUse> others) => others.Any(IsTwinOf)
+        ? new Refusal(Codes.Duplicate, $"{Amount} is already entered with this reference for {On:yyyy-MM-dd}. "
+            + $"If that entry is wrong, reverse it first.")
+        : null;
+
     private bool IsTwinOf(ReferenceUse other) => !other.IsVoid && other.Amount == Amount && other.On == On
+        && Common.Reference.IsSame(other.Reference, Reference)
         && !(IsPart && other.IsPart) && (Capital is null || other.Capital is null || other.Capital == Capital);
 
     private const string Field = "reusesReference";

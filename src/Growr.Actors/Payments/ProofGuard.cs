@@ -31,7 +31,13 @@ public sealed class ProofGuard(Database journal)
         try
         {
             var holders = new ProofHolders(entities, journal);
-            var others = await RivalsAsync(holders, claim);
+            var all = await holders.OfAsync(claim.EntityId);
+            if (MayReuse(claim, all))
+                return await TwinFaultAsync(holders, claim, all) is { } twin
+                    && !await entities.HasDone(claim.EntityId, claim.CommandId)
+                    ? new Replies.Refused(claim.CommandId, twin)
+                    : await entities.Send(claim);
+            var others = await RivalsAsync(holders, claim, all);
             if (others is [] || await entities.HasDone(claim.EntityId, claim.CommandId))
                 return await entities.Send(claim);
             var reference = await referenceOf(holders);
@@ -46,13 +52,25 @@ public sealed class ProofGuard(Database journal)
         }
     }
 
-    private static async Task<List<(EntityId Proof, string Holder)>> RivalsAsync(ProofHolders holders, ClaimProof claim)
+    // A float also holds the proof for slips that only look alike.
+    private static bool MayReuse(ClaimProof claim, List<(EntityId Proof, string Holder)> all) =>
+        all.Contains((claim.EntityId, claim.Holder))
+        && !(EntityId.TryParse(claim.Holder, out var holder) && holder.Kind == EntityKinds.Floats);
+
+    // Two members can each admit one of two equal entries. An entry is stored before it claims, so at least one of
+    // them finds the other here.
+    private static async Task<Refusal?> TwinFaultAsync(
+        ProofHolders holders, ClaimProof claim, List<(EntityId Proof, string Holder)> all)
     {
-        var all = await holders.OfAsync(claim.EntityId);
-        // It was allowed to reuse the reference. A float also holds the proof for slips that only look alike.
-        var isFloat = EntityId.TryParse(claim.Holder, out var holder) && holder.Kind == EntityKinds.Floats;
-        if (!isFloat && all.Contains((claim.EntityId, claim.Holder)))
-            return [];
+        var uses = new List<ReferenceUse>();
+        foreach (var other in all.Where(held => held.Holder != claim.Holder))
+            uses.AddRange(await holders.UsesAsync(other.Holder));
+        return uses is not [] && await holders.UsesAsync(claim.Holder) is [var own] ? own.TwinFault(uses) : null;
+    }
+
+    private static async Task<List<(EntityId Proof, string Holder)>> RivalsAsync(
+        ProofHolders holders, ClaimProof claim, List<(EntityId Proof, string Holder)> all)
+    {
         // The proof itself decides whether its transfers take another part.
         var transfers = claim.Transfer is null ? [] : await holders.TransfersAsync(claim.EntityId);
         return transfers.Exists(transfer => transfer.On == claim.Transfer!.On)

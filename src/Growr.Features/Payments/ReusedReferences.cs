@@ -4,7 +4,7 @@ namespace Growr.Features.Payments;
 
 /// <summary>
 /// Admits money under a reference that other money has, once a person has stated that the bank repeated it. The entry
-/// becomes a holder of the proof beforehand, so its own claim is granted as usual.
+/// becomes a holder of the proof beforehand, so its own claim is granted unless an equal entry has come meanwhile.
 /// </summary>
 /// <remarks>An entry that is refused afterwards stays a holder. It has no money, and at worst makes a person state the
 /// reuse once more.</remarks>

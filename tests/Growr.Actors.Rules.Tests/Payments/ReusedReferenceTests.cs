@@ -67,12 +67,25 @@ public sealed class ReusedReferenceTests
     {
         var id = CashFloat.IdOf(new TenantId("coop"), new ActorId("agent"));
         var first = new CashFloatCommands.DepositCash(id, Next(), Admin, "first", Kes(300), "CASH", Today, Kes(900));
-        var second = first with { CommandId = Next(), DepositKey = "second", SharesReference = true };
+        var twin = first with { CommandId = Next(), DepositKey = "second", SharesReference = true };
+        var second = twin with { Amount = Kes(200) };
 
         var book = CashFloat.Empty(id).After(first).After(second)
             .After(new CashFloatCommands.ConfirmDeposit(id, Next(), Admin, "CASH") { Key = key });
 
         Assert.Equal(seen, book.Entries.Single(entry => entry.SeenBy is not null).Key);
+    }
+
+    [Fact]
+    public void A_cash_book_takes_no_equal_slip_twice_even_if_the_bank_repeats_references()
+    {
+        var id = CashFloat.IdOf(new TenantId("coop"), new ActorId("agent"));
+        var first = new CashFloatCommands.DepositCash(id, Next(), Admin, "first", Kes(300), "CASH", Today, Kes(900));
+        var twin = first with { CommandId = Next(), DepositKey = "second", SharesReference = true };
+
+        var decision = CashFloat.Empty(id).After(first).Decide(twin, Decisions.Meta(twin));
+
+        Assert.Equal(Codes.Duplicate, Decisions.RefusalOf(decision).Code);
     }
 
     [Fact]

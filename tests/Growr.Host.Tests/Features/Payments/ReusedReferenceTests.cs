@@ -41,6 +41,26 @@ public sealed class ReusedReferenceTests(LedgerHouse house)
     }
 
     [Fact]
+    public async Task An_entry_that_a_former_home_has_admitted_does_not_count_beside_an_equal_one()
+    {
+        var lender = await house.FoundAsync();
+        var loan = await lender.LendAsync(await lender.BorrowerAsync());
+        var node = lender.Gate.Node;
+        var late = new PaymentCommands.AddRepayment(PaymentGateway.IdOf(lender.Tenant, new PaymentKey("late")),
+            new("late"), ActorId.System, loan, lender.Project, PaymentRail.Bank, Kes("700"), house.Today, "000978");
+        var share = new ProofCommands.ClaimProof(
+            ProofIds.Of(lender.Tenant, "Bank", late.Proof), new("share"), late.By, $"{late.EntityId}");
+        Assert.IsType<Replies.Done>(await node.Entities.Send(share with { IsApart = true }));
+        await lender.DoAsync(
+            new AddRepayment(loan, late.Amount, late.Rail, late.Proof, house.Today) { ReusesReference = true });
+
+        var reply = await node.Payments.Send(late);
+
+        Assert.Equal(Codes.Duplicate, Assert.IsType<Replies.Refused>(reply).Refusal.Code);
+        Assert.Equal(Kes("700"), (await lender.LoanAsync(loan)).RepaidAmount);
+    }
+
+    [Fact]
     public async Task A_standing_order_for_two_loans_is_divided_each_time()
     {
         var lender = await house.FoundAsync();
