@@ -10,7 +10,8 @@ public static class Locks
     public const long Claim = 0x67_72_6F_77_72;
 
     /// <summary>The first half of a number. The second is a slot, zero, or the hash of a name.</summary>
-    public const int Homes = 7402, Joining = 7403, MemberNames = 7405, Closed = 7408, Lists = 7420, People = 7421;
+    public const int Homes = 7402, Joining = 7403, MemberNames = 7405, Closed = 7408, Lists = 7420, People = 7421,
+        Quotes = 7422;
 
     /// <summary>Something that only one member at a time may change.</summary>
     public static readonly DatabaseLock Release = Turn(0), Organizations = Turn(1), Keys = Turn(2), Sealing = Turn(3),

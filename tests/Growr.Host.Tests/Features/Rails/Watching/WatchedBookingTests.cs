@@ -3,11 +3,14 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
+using Growr.Features.Core.Store;
 using Growr.Features.Funding;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Watching;
+using Growr.Features.Rates;
+using Microsoft.EntityFrameworkCore;
 using static Growr.Actors.Rails.ArrivalStatus;
 using static Growr.Host.Tests.Features.Rails.Watching.MemoryRail;
 
@@ -153,6 +156,33 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
 
         Assert.Equal(Office.Of(5_000 + 12_000), (await SeeAsync(paid with { Units = "200000" })).Amount);
         Assert.Equal(Office.Of(4_000), (await SeeAsync(Payment(paid.Place, paid.Units))).Amount);
+    }
+
+    [Fact]
+    public async Task Two_members_that_value_money_at_once_give_a_quote_to_one_payment()
+    {
+        Office = await Office.WithProjectAsync("KES");
+        await RateAsync("10000000");
+        var (_, paid) = await RepaymentAsync(5_000);
+        await RateAsync("8000000");
+        await SeeAsync(paid);
+        await SeeAsync(Payment(paid.Place, paid.Units));
+        var store = Office.Gate.Get<AccountsStore>();
+        var places = Office.Gate.Get<PayPlaces>();
+        var purpose = (await places.FirstAsync(Office.Tenant, Chain, paid.Place))!.Purpose;
+        await store.ChangeAsync(db =>
+            SentToPlace(db).ExecuteUpdateAsync(set => set.SetProperty(row => row.Quote, (string?)null)));
+        var rows = await store.DoAsync(db => SentToPlace(db).ToListAsync());
+
+        var values = await Task.WhenAll(rows.Select(row => Task.Run(() =>
+            new QuotedValues(Office.Gate.Node, places, Office.Gate.Get<ExchangeRates>(), store)
+                .OfAsync(row, purpose, Office.Of(1).Currency))));
+
+        Assert.Equal([Office.Of(4_000), Office.Of(5_000)],
+            values.Select(value => value!.Amount).OrderBy(amount => amount.MinorUnits));
+
+        IQueryable<SightingRow> SentToPlace(AccountsDb db) =>
+            db.SightingsOf(Office.Tenant).Where(row => row.Place == paid.Place);
     }
 
     [Fact]
