@@ -96,8 +96,4 @@ public sealed class LoanBook : IBook
     /// <summary>Whether a loan book has a loan with a status.</summary>
     public static bool Has(BookReader book, LoanKey key, LoanStatus status) =>
         StatusIndex.Has(book, key.Value, Rows.Value(status));
-
-    /// <summary>Keys of the loans with a status, from a loan book.</summary>
-    public static IEnumerable<LoanKey> WithStatus(BookReader book, LoanStatus status) =>
-        StatusIndex.KeysWith(book, Rows.Value(status)).Select(LoanKey.From);
 }

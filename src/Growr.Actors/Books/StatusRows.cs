@@ -1,8 +1,5 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
-using Growr.Actors.Identity;
 using Growr.Actors.Identity.Issuing;
-using Growr.Actors.Identity.Status;
 
 namespace Growr.Actors.Books;
 
@@ -17,20 +14,5 @@ public static class StatusRows
         if (entry.Event is not IssuerEvents.CredentialStateSet set) yield break;
         yield return new BookRow(BookKeys.Status(set.StatusIndex),
             new JsonObject { ["index"] = set.StatusIndex, ["value"] = set.ListValue(), ["v"] = 1 });
-    }
-
-    /// <summary>One whole list as a book has it now; null if the book has something else under these keys.</summary>
-    public static StatusList? ListOf(BookReader book, int list = 0)
-    {
-        var values = new int[IdentityLimits.StatusEntries];
-        foreach (var (key, row) in book.Rows(BookKeys.AllStatus))
-        {
-            var digits = key.AsSpan(BookKeys.AllStatus.Length);
-            if (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var place)) return null;
-            if (StatusAddress.ListOf(place) != list) continue;
-            if (row["value"] is not JsonValue told || !told.TryGetValue<int>(out var value) || value is < 0 or > 3) return null;
-            values[StatusAddress.IndexOf(place)] = value;
-        }
-        return StatusList.Of(bits: 2, values);
     }
 }

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
+using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Lending;
 using Growr.Hypercore.Bee;
@@ -50,10 +51,13 @@ public sealed class BookReaderTests
                 else batch.Put(Encoding.UTF8.GetBytes(row.Key), CanonicalJson.Bytes(row.Value));
             batch.Flush();
         }));
-        Assert.Equal([approved], LoanBook.WithStatus(reader, LoanStatus.Approved));
-        Assert.Equal([running], LoanBook.WithStatus(reader, LoanStatus.Disbursed));
-        Assert.Equal([repaid], LoanBook.WithStatus(reader, LoanStatus.Repaid));
-        Assert.Empty(LoanBook.WithStatus(reader, LoanStatus.Draft));
+        Assert.Equal([approved], LoansThatAre(LoanStatus.Approved));
+        Assert.Equal([running], LoansThatAre(LoanStatus.Disbursed));
+        Assert.Equal([repaid], LoansThatAre(LoanStatus.Repaid));
+        Assert.Empty(LoansThatAre(LoanStatus.Draft));
+
+        IEnumerable<LoanKey> LoansThatAre(LoanStatus status) =>
+            StatusIndex.KeysWith(reader, Rows.Value(status)).Select(LoanKey.From);
     }
 
     private static BookReader Reader(params string[] keys) => new(Core(bee =>

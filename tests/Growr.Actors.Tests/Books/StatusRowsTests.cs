@@ -1,6 +1,7 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
+using Growr.Actors.Identity;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Issuing;
@@ -20,7 +21,7 @@ public sealed class StatusRowsTests
     public void Whoever_has_a_copy_of_the_public_book_sees_how_a_credential_stands()
     {
         var book = BookOf(Issued("a", 4711), Issued("b", 9), Issued("c", 7), Set("a", 4711, CredentialState.Revoked), Set("b", 9, CredentialState.Suspended), Set("c", 7, CredentialState.Suspended), Set("c", 7, CredentialState.Valid));
-        var list = StatusRows.ListOf(book)!;
+        var list = ListOf(book);
         Assert.Equal([1, 2, 0, 0], new long[] { 4711, 9, 7, 8 }.Select(index => list[index]!.Value));
         Assert.Equal((Codes.VcRevoked, "Revoked"), FailureOf(4711, new Copy(list)));
         Assert.Equal((Codes.VcSuspended, "Suspended"), FailureOf(9, new Copy(list)));
@@ -33,7 +34,7 @@ public sealed class StatusRowsTests
     {
         const int place = 131_072 + 5;
         var book = BookOf(Issued("a", place), Set("a", place, CredentialState.Revoked));
-        Assert.Equal((0, 1), (StatusRows.ListOf(book)![5], StatusRows.ListOf(book, 1)![5]));
+        Assert.Equal((0, 1), (ListOf(book)[5], ListOf(book, 1)[5]));
     }
 
     [Fact]
@@ -41,6 +42,18 @@ public sealed class StatusRowsTests
     {
         var row = Assert.Single(BookOf(Issued("a", 5), Set("a", 5, CredentialState.Revoked)).Rows(BookKeys.AllStatus));
         Assert.Equal(("s/000005", """{"index":5,"v":1,"value":1}"""), (row.Key, CanonicalText(row.Value)));
+    }
+
+    private static StatusList ListOf(BookReader book, int list = 0)
+    {
+        var values = new int[IdentityLimits.StatusEntries];
+        foreach (var (_, row) in book.Rows(BookKeys.AllStatus))
+        {
+            var place = (int)row["index"]!;
+            if (StatusAddress.ListOf(place) == list)
+                values[StatusAddress.IndexOf(place)] = (int)row["value"]!;
+        }
+        return StatusList.Of(bits: 2, values);
     }
 
     private static (string, string)? FailureOf(long index, IStatusListSource lists)

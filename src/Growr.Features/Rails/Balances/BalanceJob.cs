@@ -42,14 +42,6 @@ internal sealed class BalanceJob(
         }
     }
 
-    /// <summary>Compares a balance whether or not that is due.</summary>
-    public async Task CompareNowAsync(PollKey key)
-    {
-        await RunNowAsync(key);
-        Forget(key);
-        await RunNowAsync(key);
-    }
-
     public override async Task<Next> RunAsync(PollKey key, CancellationToken stop)
     {
         if (node.Now < _due.GetValueOrDefault(key) || await ReadableAsync(key) is not var (line, basis)

@@ -104,7 +104,7 @@ public sealed class EndOfDayJobTests(ToldFolder told)
         await using var node = await OwnNode.StartAsync(
             new NodeSettings { DataFolder = folder.Path, Clock = clock, Log = new NodeLog(log) });
         var tenant = node.Organizations[0].Id;
-        var id = LendingGateway.IdOf(tenant, LoanBook.WithStatus(node.BooksOf(tenant).Read("loans"), LoanStatus.Defaulted).First());
+        var id = LendingGateway.IdOf(tenant, node.DefaultedLoanOf(tenant));
         var (first, before) = ((await node.Dates.OfAsync(tenant))!.Value, (await node.Lending.Find(tenant, new LoanKey(id.Key)))!.DaysPastDue);
         // Its answer to the end of the first day is taken by something else.
         Assert.IsType<Replies.Done>(await node.Lending.Send(
@@ -123,7 +123,7 @@ public sealed class EndOfDayJobTests(ToldFolder told)
         using var folder = told.Copy();
         await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = new DemoClock(Morning) });
         var tenant = node.Organizations[0].Id;
-        var (id, on) = (LendingGateway.IdOf(tenant, LoanBook.WithStatus(node.BooksOf(tenant).Read("loans"), LoanStatus.Defaulted).First()), (await node.Dates.OfAsync(tenant))!.Value);
+        var (id, on) = (LendingGateway.IdOf(tenant, node.DefaultedLoanOf(tenant)), (await node.Dates.OfAsync(tenant))!.Value);
         await node.Lending.Send(new LoanCommands.EndDay(id, new CommandId($"end-of-day:{on:yyyy-MM-dd}"), ActorId.System, on));
         var aged = (await node.Lending.Find(tenant, new LoanKey(id.Key)))!;
 

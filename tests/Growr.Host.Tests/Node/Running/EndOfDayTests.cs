@@ -70,5 +70,5 @@ public sealed class EndOfDayTests(ToldFolder told)
     }
 
     private static async Task<LoanView> LateLoanAsync(GrowrNode node, TenantId tenant) =>
-        (await node.Lending.Find(tenant, LoanBook.WithStatus(node.BooksOf(tenant).Read("loans"), LoanStatus.Defaulted).First()))!;
+        (await node.Lending.Find(tenant, node.DefaultedLoanOf(tenant)))!;
 }

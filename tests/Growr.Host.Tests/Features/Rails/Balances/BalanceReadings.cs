@@ -21,6 +21,15 @@ internal static class BalanceReadings
             one => (one.Provider, one.Balance.Token) == (provider, token));
     }
 
+    /// <summary>Compares a balance whether or not that is due.</summary>
+    private static async Task CompareNowAsync(this BalanceJob job, PollKey key)
+    {
+        await job.RunNowAsync(key);
+        // A job forgets when a key is due if its organization is not served.
+        await job.RunKeyAsync(key, isServed: _ => false);
+        await job.RunNowAsync(key);
+    }
+
     public static Task<WalletBalance> HoldsAsync(this PayingOffice office, long sat)
     {
         office.Outside.BalanceSat = sat;
