@@ -38,12 +38,6 @@ internal sealed record Limit(string Name, double Max)
         new("network-projects", 100),
         new("network-watch-memory", 300),
         new("network-repayment-shown", 2000),
-        new("member-idle-memory", 400),
-        new("member-idle-statements", 20),
-        new("member-first-p99", 150),
-        new("single-idle-memory", 400),
-        new("single-idle-statements", 20),
-        new("single-first-p99", 150),
         new("noisy-neighbour", 2),
     ];
 

@@ -11,7 +11,7 @@ using Growr.Benchmarks.Workloads.Clustering;
 const string usage = """
     Growr.Benchmarks side-by-side [--json] [WORKLOAD ...]    each workload on both stacks, in turns, three rounds
     Growr.Benchmarks limits [--json]                         memory and growth of cost, ours alone, against their limits
-    Growr.Benchmarks cluster [--small] [--keep DIR] [GROUP ...]    what a cluster costs, against its limits
+    Growr.Benchmarks cluster [--small] [GROUP ...]           what a cluster costs, against its limits
     Growr.Benchmarks run GROUP [TIMES]                       our side of one group, one JSON object a line, costs on the error stream
     Growr.Benchmarks floors [--small] [--keep DIR] [--program FILE] [--beside FILE] [--loans N] [--kills N] [GROUP ...]    growth and speed against their floors
     Growr.Benchmarks fill DIR LOANS                          a data folder of this size in DIR, kept for the day

@@ -50,6 +50,20 @@ internal static class FillWriter
             new(new(Ids.NewOrdered()), loans, applicants, isNeighbour, Ids.NewRandom());
     }
 
+    /// <summary>Makes an admin with a second factor.</summary>
+    public static async Task<SignedIn> SignInAsync(Gate gate, TenantId tenant, int number)
+    {
+        const UserType type = UserType.OriginatorAdmin;
+        var (email, command) = (Contact.Stored($"amina{number}@ahero.example"), new CommandId($"admin-{number}"));
+        var invited = await gate.Get<Invitations>().InviteAsync(
+            type, tenant, "Amina", email, "en", ActorId.System, tenant, command);
+        var (admin, otp) = (invited.OrThrow().User.Id, invited.OrThrow().Otp!);
+        (await gate.Get<UserAccounts>().RegisterAsync(email, [type], otp, AdminWork.Password, Attempt.New())).OrThrow();
+        var secret = (await gate.Get<SecondFactors>().BeginAsync(admin, null, command)).OrThrow().Secret;
+        (await gate.Get<SecondFactors>().ConfirmAsync(admin, AdminWork.CodeOf(secret))).OrThrow();
+        return (await gate.Get<Logins>().BeginAsync(admin, Proof.SecondFactor, Attempt.New())).OrThrow();
+    }
+
     private static async Task AddAsync(
         Gate gate, Fill fill, FilledLender lender, List<MadeEvent> events, CancellationToken stop)
     {
@@ -57,7 +71,7 @@ internal static class FillWriter
         var named = Cooperative.Named(lender.IsNeighbour ? "Neighbour" : "Lender");
         // Earlier releases cannot read an organization that has its own keys.
         await OlderOrganizations.AddAsync(node, named with { Id = lender.Tenant, TimeZone = Fill.Zone });
-        var admin = await Filling.SignInAsync(gate, lender.Tenant, lender.IsNeighbour ? 1 : 0);
+        var admin = await SignInAsync(gate, lender.Tenant, lender.IsNeighbour ? 1 : 0);
         await File.WriteAllTextAsync(Fill.TokenFile(folder, lender), admin.Refresh.Reveal(), stop);
         var keys = new PersonKeyFiles(node.Keys, new UnsyncedCustody(Path.Combine(folder, NodeFolder.CustodyName)));
         var history = new History(node, lender, keys, admin.User.Id, fill.Mode);

@@ -11,14 +11,19 @@ internal sealed record Floor(double? Worst, double Aim)
     /// <summary>Whether the ratio counts whole things, so that a fraction of one is not counted.</summary>
     public bool IsWhole { get; init; }
 
-    public void Print(string row, double figure, double beside, string unit)
+    public static void PrintWithoutAim(string row, double figure, double beside, string unit) =>
+        Console.WriteLine(Columns(row, figure, beside, unit, figure / beside));
+
+    public void Print(string row, double figure, double beside, string unit) =>
+        Print(row, figure, beside, unit, IsWhole ? Math.Floor(figure / beside) : figure / beside);
+
+    public void Print(string row, double figure, double beside, string unit, double ratio)
     {
-        var ratio = IsWhole ? Math.Floor(figure / beside) : figure / beside;
         var isMet = IsMoreBetter ? ratio >= (Worst ?? Aim) : ratio <= (Worst ?? Aim);
         var verdict = ratio <= 0 || beside <= 0 ? "TOO SMALL TO TELL"
             : Worst is null ? (isMet ? "aim met" : "aim not met")
             : isMet ? "met" : "MISSED";
-        Console.WriteLine($"{row,-54} {figure,9:0.00} {beside,9:0.00} {unit,-4} {ratio,6:0.00} "
+        Console.WriteLine($"{Columns(row, figure, beside, unit, ratio)} "
             + $"{(IsMoreBetter ? ">=" : "<=")} {Worst,5:0.00} {Aim,5:0.00}  {verdict}");
     }
 
@@ -29,4 +34,7 @@ internal sealed record Floor(double? Worst, double Aim)
             var figures = await measure();
             Print(row, figures[0], figures[1], unit);
         }, stop);
+
+    private static string Columns(string row, double figure, double beside, string unit, double ratio) =>
+        $"{row,-54} {figure,9:0.00} {beside,9:0.00} {unit,-4} {ratio,6:0.00}";
 }

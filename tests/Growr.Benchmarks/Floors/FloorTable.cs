@@ -23,7 +23,8 @@ internal static class FloorTable
 
         Its groups: {string.Join(' ', Groups.Keys)}
         The groups backup and copy need GNU time. The groups waits and slow-disk need cc, because they preload a library
-        that gives each sync a fixed time.
+        that gives each sync a fixed time. The groups tenants and tenants-cluster need Node.js, and port
+        {StandIns.ProviderUrl.Port} of loopback.
         """;
 
     /// <returns>The exit code: 1 if a row could not be measured. A floor that is missed is only printed.</returns>
@@ -109,6 +110,8 @@ internal static class FloorTable
         ["take-over"] = ClusterRows.TakeOverAsync,
         ["members"] = ClusterRows.MembersAsync,
         ["silence"] = ClusterRows.SilenceAsync,
+        ["tenants"] = TenantRows.OfOneProcessAsync,
+        ["tenants-cluster"] = TenantRows.OfClusterAsync,
         [BlockRows.Group] = BlockRows.ByAddressesAsync,
         [OfferRows.Group] = OfferRows.ByProjectsAsync,
         [FundRows.Group] = FundRows.BesideYoungAsync,

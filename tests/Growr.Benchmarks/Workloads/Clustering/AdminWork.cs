@@ -58,6 +58,15 @@ internal static class AdminWork
         (await admin.AskAsync(Create, new { id = Ids.NewRandom(), offer = NewOffer() }))
             .GetProperty("key").GetString()!;
 
+    /// <summary>Enters more of the organization's own capital.</summary>
+    public static async Task FundAsync(this Client admin, string key, DateOnly valueDate)
+    {
+        var funding = new { sourceId = "own", amount = Kes("100000"), proof = Ids.NewRandom(), valueDate };
+        var entry = await admin.AskAsync(Fund, new { id = Ids.NewRandom(), key, funding });
+        if (entry.GetProperty("status").GetString() != "CONFIRMED")
+            throw new InvalidOperationException($"An entry of capital is {entry}.");
+    }
+
     public static string CodeOf(string secret) =>
         Totp.Code(Totp.Secret(secret), Totp.StepAt(TimeProvider.System.GetUtcNow()));
 

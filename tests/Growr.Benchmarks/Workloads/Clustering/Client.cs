@@ -70,7 +70,7 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
         using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(Nodes[0].Endpoint, place));
         if (place.StartsWith("/office", StringComparison.Ordinal))
             request.Headers.Add("Cookie", $"__Host-growr={_access}");
-        else request.Headers.Authorization = new("Bearer", _access);
+        else if (_access is not null) request.Headers.Authorization = new("Bearer", _access);
         using var answer = await Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
         var body = await answer.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(stop);
         var (buffer, length) = (new byte[1 << 16], 0L);

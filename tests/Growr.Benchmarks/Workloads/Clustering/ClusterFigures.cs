@@ -8,7 +8,6 @@ internal static class ClusterFigures
     {
         var names = arguments.ToList();
         var isSmall = names.Remove("--small");
-        var kept = TakePath(names, "--keep");
         if (names.Except(Groups.Keys).FirstOrDefault() is { } unknown)
         {
             await Console.Error.WriteLineAsync(
@@ -20,7 +19,7 @@ internal static class ClusterFigures
         {
             foreach (var name in names is [] ? [.. Groups.Keys] : names)
             {
-                await using var site = new Site { IsSmall = isSmall, Kept = kept, Stop = stop };
+                await using var site = new Site { IsSmall = isSmall, Stop = stop };
                 foreach (var row in await Groups[name](site))
                     Console.WriteLine(Limit.All.Single(limit => limit.Name == row.Name).Compared(row, isJson: false));
             }
@@ -48,8 +47,6 @@ internal static class ClusterFigures
 
     private static readonly OrderedDictionary<string, Func<Site, Task<Measurement[]>>> Groups = new()
     {
-        ["member-idle"] = site => IdleOrganizations.MeasureAsync(site, isMember: true),
-        ["single-idle"] = site => IdleOrganizations.MeasureAsync(site, isMember: false),
         ["noisy"] = NoisyNeighbour.MeasureAsync,
     };
 }

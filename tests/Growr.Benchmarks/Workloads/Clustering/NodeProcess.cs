@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Text.Json;
 using System.Threading.Channels;
 
@@ -11,7 +12,9 @@ internal sealed class NodeProcess : IDisposable
     private readonly Channel<(string, TimeSpan)> _closed = Channel.CreateUnbounded<(string, TimeSpan)>();
     private readonly Process _process;
     private readonly string? _methodsFolder;
+    private readonly Lock _killing = new();
     private JsonElement _ready;
+    private bool _isKilled;
 
     /// <summary>Starts it. With a folder for that, the runtime lists each method that it compiles.</summary>
     public NodeProcess(string program, string folder, string[] options, string? methodsFolder)
@@ -30,8 +33,7 @@ internal sealed class NodeProcess : IDisposable
         _process.ErrorDataReceived += (_, line) =>
         {
             if (line.Data is null) _closed.Writer.TryComplete();
-            else if (line.Data.EndsWith(" is closed.", StringComparison.Ordinal))
-                _closed.Writer.TryWrite((line.Data, Processor));
+            else if (line.Data.EndsWith(" is closed.", StringComparison.Ordinal)) NoteClosed(line.Data);
             else Console.Error.WriteLine(line.Data);
         };
         _process.BeginErrorReadLine();
@@ -58,6 +60,12 @@ internal sealed class NodeProcess : IDisposable
 
     public double ResidentMegabytes => Refreshed().WorkingSet64 / 1e6;
 
+    /// <summary>Resident memory without mapped files, which the system can take back.</summary>
+    public double AnonymousMegabytes => double.Parse(
+        File.ReadLines($"/proc/{Id}/status").Single(line => line.StartsWith("RssAnon:", StringComparison.Ordinal))
+            .Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1],
+        CultureInfo.InvariantCulture) * 1024 / 1e6;
+
     public double PeakMegabytes => Refreshed().PeakWorkingSet64 / 1e6;
 
     public int CompiledMethods => File.ReadLines($"{_methodsFolder}/perf-{Id}.map")
@@ -68,11 +76,23 @@ internal sealed class NodeProcess : IDisposable
 
     public async Task ReadyAsync(CancellationToken stop)
     {
-        _ready = JsonElement.Parse(await _process.StandardOutput.ReadLineAsync(stop)
-            ?? throw new InvalidOperationException("The node ended before it was ready."));
-        Endpoint = new Uri(_ready.GetProperty("http").GetString()!);
+        await ListeningAsync(stop);
         await new Client([this], stop).AskAsync("{ __typename }");
         Started = Age;
+    }
+
+    /// <summary>In place of <see cref="ReadyAsync"/>: waits as a load balancer does, and asks the API nothing.
+    /// </summary>
+    public async Task HealthyAsync(CancellationToken stop)
+    {
+        await ListeningAsync(stop);
+        using var http = new HttpClient();
+        for (var began = Stopwatch.StartNew(); began.Elapsed < TimeSpan.FromMinutes(15); await Task.Delay(50, stop))
+        {
+            using var answer = await http.GetAsync(new Uri(Endpoint, "/health/ready"), stop);
+            if (answer.IsSuccessStatusCode) return;
+        }
+        throw new TimeoutException("The node listens, but does not become ready.");
     }
 
     /// <summary>Ends it as an operator does.</summary>
@@ -84,6 +104,7 @@ internal sealed class NodeProcess : IDisposable
 
     public void Kill()
     {
+        lock (_killing) _isKilled = true;
         _process.Kill();
         _process.WaitForExit();
     }
@@ -92,6 +113,20 @@ internal sealed class NodeProcess : IDisposable
     {
         Kill();
         _process.Dispose();
+    }
+
+    private async Task ListeningAsync(CancellationToken stop)
+    {
+        _ready = JsonElement.Parse(await _process.StandardOutput.ReadLineAsync(stop)
+            ?? throw new InvalidOperationException("The node ended before it was ready."));
+        Endpoint = new Uri(_ready.GetProperty("http").GetString()!);
+    }
+
+    // Lines still arrive after a kill, when the processor time can no longer be read.
+    private void NoteClosed(string line)
+    {
+        lock (_killing)
+            if (!_isKilled) _closed.Writer.TryWrite((line, Processor));
     }
 
     private Process Refreshed()

@@ -18,8 +18,8 @@ internal sealed class Site : IAsyncDisposable
     /// <summary>For trying the measurement itself: its figures mean nothing.</summary>
     public required bool IsSmall { get; init; }
 
-    /// <summary>Where filled data is kept between runs; null to fill it each time.</summary>
-    public required string? Kept { get; init; }
+    /// <summary>Where filled data is kept between runs; null for a measurement without any.</summary>
+    public string? Kept { get; init; }
 
     public required CancellationToken Stop { get; init; }
 
@@ -54,10 +54,17 @@ internal sealed class Site : IAsyncDisposable
     /// <summary>Starts a node without a cluster, or with these options; by default of the present program.</summary>
     public async Task<NodeProcess> StartAsync(string folder, string[] options, string? program = null)
     {
+        var node = Launch(folder, options, program);
+        await node.ReadyAsync(Stop);
+        return node;
+    }
+
+    /// <summary>The same without waiting for it.</summary>
+    public NodeProcess Launch(string folder, string[] options, string? program)
+    {
         program ??= Path.Combine(AppContext.BaseDirectory, "growr");
         var node = new NodeProcess(program, folder, options, CountsMethods ? NewFolder() : null);
         lock (_processes) _processes.Add(node);
-        await node.ReadyAsync(Stop);
         return node;
     }
 
@@ -69,13 +76,14 @@ internal sealed class Site : IAsyncDisposable
         Task.WhenAll(Enumerable.Range(0, count).Select(number =>
             StartMemberAsync(data, number, number == 0 ? data.Folder : NewFolder(), program)));
 
-    public Task<NodeProcess> StartMemberAsync(NodeData data, int number, string folder, string? program) => StartAsync(
-        folder,
-        [
-            "--database", data.Database, "--key-file", data.KeyFile, "--member", NodeData.Member(number),
-            "--cluster", $"127.0.0.1:{FreePort.Find()}",
-        ],
-        program);
+    public Task<NodeProcess> StartMemberAsync(NodeData data, int number, string folder, string? program) =>
+        StartAsync(folder, MemberOptions(data, number), program);
+
+    public static string[] MemberOptions(NodeData data, int number) =>
+    [
+        "--database", data.Database, "--key-file", data.KeyFile, "--member", NodeData.Member(number),
+        "--cluster", $"127.0.0.1:{FreePort.Find()}",
+    ];
 
     /// <summary>A further PostgreSQL, whose files can be replaced.</summary>
     public PostgresServer NewServer()
@@ -84,19 +92,14 @@ internal sealed class Site : IAsyncDisposable
         return _servers[^1];
     }
 
-    /// <summary>The statements that PostgreSQL ran for nodes during some work, the most frequent first.</summary>
-    public async Task<List<(long Calls, string Text)>> StatementsAsync(Func<Task> work)
-    {
-        Rows(_statistics!, "SELECT pg_stat_statements_reset()", _ => 0);
-        await work();
-        return Rows(
-            _statistics!,
-            """
-            SELECT calls, left(regexp_replace(query, '\s+', ' ', 'g'), 100) FROM pg_stat_statements
-            WHERE dbid <> (SELECT oid FROM pg_database WHERE datname = current_database()) ORDER BY calls DESC
-            """,
-            row => (row.GetInt64(0), row.GetString(1)));
-    }
+    /// <summary>The statements that PostgreSQL has run for a role so far, the most frequent first.</summary>
+    public List<(long Calls, string Text)> StatementsOf(string role) => Rows(
+        _statistics!,
+        $"""
+        SELECT calls, left(regexp_replace(query, '\s+', ' ', 'g'), 100) FROM pg_stat_statements
+        WHERE userid = (SELECT oid FROM pg_roles WHERE rolname = '{role}') ORDER BY calls DESC
+        """,
+        row => (row.GetInt64(0), row.GetString(1)));
 
     public async ValueTask DisposeAsync()
     {
