@@ -26,7 +26,7 @@ public sealed class MoneyCommandTests
         "LinkRecord",
         // These set an organization's access, limits and policy. Each office keeps its policy.
         "SetUpNode", "ConfirmPolicyRequest", "RejectPolicyRequest", "SetOrganizationQuota", "AllowSupport",
-        "SuspendOrganization", "ResumeOrganization",
+        "SuspendOrganization", "ResumeOrganization", "SetOrganizationNames",
         // This removes all books together, and has guards of its own for money that is still owed.
         "DeleteOrganization",
         // Only a sandbox can do this, and it moves no real money.

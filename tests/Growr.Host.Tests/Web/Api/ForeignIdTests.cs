@@ -18,7 +18,8 @@ public sealed class ForeignIdTests
 
     /// <summary>What takes more than ids to say anything, a wallet, an operator or ids of two kinds, or leaves nothing for others to reach.</summary>
     private static readonly string[] ReachedElsewhere = ["walletAnswer", "suspendOrganization", "resumeOrganization", "members", "eraseUser", "projectSummaries", "cashDeposits", "payments",
-        "setOrganizationQuota", "deleteOrganization", "organizationDeletion",
+        "setOrganizationQuota", "deleteOrganization", "organizationDeletion", "setOrganizationNames",
+        "organizationNames",
         "confirmReturn", "depositCash", "setTrustedIssuer", "createPairwiseDid", "requestInvitation",
         "deleteWebhook", "publicFigures", "publicLoans", "sendAgain", "answerHelpRequest",
         "payout", "settlePayout", "dismissPayout", "assignArrival", "checkArrival", "dismissArrival", "returnArrival",

@@ -135,6 +135,8 @@ internal sealed class OppositeStories : IAsyncLifetime
         await _lender.ChooseAsync(ApprovalPolicy.Basic);
         await DoAsync(new SetOrganizationQuota(_lender.Tenant, new() { ConcurrentRequests = 9 }), _lender.Operator);
         await DoAsync(new SetOrganizationQuota(_lender.Tenant, new()), _lender.Operator);
+        await DoAsync(new SetOrganizationNames(_lender.Tenant, SmsSender: "Ahero"), _lender.Operator);
+        await DoAsync(new SetOrganizationNames(_lender.Tenant), _lender.Operator);
         await DoAsync(new SuspendOrganization(_lender.Tenant, "Unpaid"), _lender.Operator);
         await DoAsync(new ResumeOrganization(_lender.Tenant, "Paid"), _lender.Operator);
         await DoAsync(new SuspendOrganization(_lender.Tenant, "Unpaid again"), _lender.Operator);
