@@ -163,7 +163,8 @@ internal sealed class TextQueue(
 
     private async Task SendAsync(TextRow row)
     {
-        var (now, isOptional) = (Now, row.Kind is MessageKind.Reminder or MessageKind.NewCredential);
+        var now = Now;
+        var isOptional = IsOptional(row);
         // At night only the answer to what somebody has just done goes out.
         var isAwaited = !isOptional && now < row.EndsAt - NewsFor + AwaitedFor;
         DateTimeOffset? again = null;
@@ -180,6 +181,9 @@ internal sealed class TextQueue(
             : db.Texts.Where(one => one.Id == row.Id).ExecuteDeleteAsync());
     }
 
+    /// <summary>Whether a reply of STOP ends such messages.</summary>
+    private static bool IsOptional(TextRow row) => row.Kind is MessageKind.Reminder or MessageKind.NewCredential;
+
     /// <returns>How long until the next try; null if there is none.</returns>
     private async Task<TimeSpan?> TryAsync(User to, TextRow row)
     {
@@ -191,8 +195,10 @@ internal sealed class TextQueue(
             set.SetProperty(one => one.DueAt, claimed).SetProperty(one => one.EndsAt, ends)));
         try
         {
+            var text = keys.OpenAlike(row.Id, "text", row.Text);
+            var takesReplies = IsOptional(row) || SmsSettings.AsksForReply(text);
             await messages.SendAsync(
-                to, new Letter("", keys.OpenAlike(row.Id, "text", row.Text)) { IsNews = true }, row.Id, row.Kind);
+                to, new Letter("", text) { IsNews = true, TakesReplies = takesReplies }, row.Id, row.Kind);
             return null;
         }
         catch (UndeliveredException fault)

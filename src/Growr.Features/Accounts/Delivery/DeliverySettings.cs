@@ -54,6 +54,9 @@ public sealed record SmsSettings(Uri Url, string? Token)
     internal (string, object?)[] ReplyWords =>
         [("stop", $"{Keyword} STOP".TrimStart()), ("start", $"{Keyword} START".TrimStart())];
 
+    /// <summary>Whether a text has one of the <see cref="ReplyWords"/>.</summary>
+    internal static bool AsksForReply(string text) => text.Split(' ').Any(word => word is "STOP" or "START");
+
     internal IPost Open(string? publicUrl) =>
         Gateway is null ? new SmsPost(this) : new GatewayPost(Gateway, this, ReportsTo(publicUrl));
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Naming;
 using Growr.Features.Core.Metering;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
@@ -116,13 +117,14 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     /// <param name="letter">What.</param>
     /// <param name="id">The same for the same letter.</param>
     /// <param name="within">How long that may take; <see cref="NowWithin"/> unless told.</param>
-    /// <param name="payer">The organization in whose usage it counts, if any.</param>
+    /// <param name="payer">The organization in whose name it is sent and in whose usage it counts, if any.</param>
     /// <returns>Whether this node has a way there, and the gateway's ID of the message.</returns>
     /// <exception cref="UndeliveredException">It was not taken.</exception>
     public async Task<(bool IsSent, string? GatewayId)> SendNowAsync(
         Contact to, Letter letter, string id, TimeSpan? within = null, TenantId? payer = null)
     {
         if (ChannelTo(to) is not { } channel) return (false, null);
+        letter = await WithSenderAsync(letter, payer, channel);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Stopping);
         stop.CancelAfter(within ?? NowWithin);
         try
@@ -257,8 +259,9 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         {
             if (await LetterAsync(row) is { } ready)
             {
+                var letter = await WithSenderAsync(ready.Letter, ready.Payer, row.Channel);
                 isTried = true;
-                gatewayId = await _posts[row.Channel].SendAsync(ready.To, ready.Letter, ready.Id, stop);
+                gatewayId = await _posts[row.Channel].SendAsync(ready.To, letter, ready.Id, stop);
                 await CountUsageAsync(ready.Payer, row.Channel, ready.Letter, ready.Id);
             }
         }
@@ -283,6 +286,12 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         var kind = row.Notice is null ? MessageKind.CodeToComeIn : MessageKind.News;
         if (isTried) await NoteAsync(row.Receiver(), row.Command, kind, fault?.Problem, gatewayId);
     }
+
+    private async Task<Letter> WithSenderAsync(Letter letter, TenantId? from, Channel channel) =>
+        from is { } tenant && !letter.TakesReplies
+        && await Store.DoAsync(async db => await db.Names.FindAsync(tenant.Value)) is { } names
+            ? letter with { From = channel == Channel.Sms ? names.SmsSender : names.MailName }
+            : letter;
 
     private void Count(Channel channel, MessageProblem? problem)
     {

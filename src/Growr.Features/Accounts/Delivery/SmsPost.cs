@@ -13,7 +13,11 @@ internal sealed class SmsPost(SmsSettings settings) : IPost
 
     public async Task<string?> SendAsync(Contact to, Letter letter, string id, CancellationToken stop)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, settings.Url) { Content = JsonContent.Create(new { to = to.Reached, text = letter.Text }) };
+        var fields = new Dictionary<string, string> { ["to"] = to.Reached, ["text"] = letter.Text };
+        if (letter.From is { } from)
+            fields["from"] = from;
+        using var request = new HttpRequestMessage(HttpMethod.Post, settings.Url);
+        request.Content = JsonContent.Create(fields);
         request.Headers.Add("Idempotency-Key", id);
         if (settings.Token is { Length: > 0 } token)
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);

@@ -49,7 +49,8 @@ internal sealed class SmtpPost(SmtpSettings settings, SmtpPatience patience) : I
     private MimeMessage MessageOf(Contact to, Letter letter, string id)
     {
         var message = new MimeMessage { MessageId = $"{id}@{new MailAddress(settings.From).Host}", Subject = letter.Subject, Body = new TextPart("plain") { Text = letter.Text } };
-        message.From.Add(MailboxAddress.Parse(settings.From));
+        var ofNode = MailboxAddress.Parse(settings.From);
+        message.From.Add(letter.From is { } name ? new MailboxAddress(name, ofNode.Address) : ofNode);
         message.To.Add(new MailboxAddress("", to.Value));
         // So that nobody's absence is answered (RFC 3834).
         message.Headers.Add(HeaderId.AutoSubmitted, "auto-generated");

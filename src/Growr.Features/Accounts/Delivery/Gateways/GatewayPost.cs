@@ -17,7 +17,7 @@ internal sealed class GatewayPost(ISmsGateway gateway, SmsSettings settings, str
 
     public async Task<string?> SendAsync(Contact to, Letter letter, string id, CancellationToken stop)
     {
-        var from = letter.IsNews ? settings.From : settings.CodesFrom ?? settings.From;
+        var from = letter.From ?? (letter.IsNews ? settings.From : settings.CodesFrom ?? settings.From);
         var (path, header, fields) = gateway.Request(settings, from, to.Reached, letter.Text, reportsTo);
         using var form = new WatchedForm(fields);
         using var request = new HttpRequestMessage(HttpMethod.Post, $"{settings.Url.AbsoluteUri.TrimEnd('/')}/{path}")
