@@ -37,7 +37,7 @@ internal sealed class UserAccounts(
     /// <param name="profile">Of an investor.</param>
     public async Task<Answer<User>> RegisterAsync(Contact contact, IReadOnlyCollection<UserType> types, string code, string secret, Attempt attempt, InvestorProfile? profile = null)
     {
-        var proven = await ProveCodeAsync(contact, types, UserStep.Register, code, secret, attempt.From);
+        var proven = await ProveCodeAsync(contact, types, UserStep.Register, code, secret, attempt.From, attempt.Site);
         if (proven is Answer<UserRow>.Refused wrong) return await DoneByAsync(contact, attempt, wrong.Refusal);
         var invited = ((Answer<UserRow>.Granted)proven).Value;
         if (isSuspended(new TenantId(invited.TenantId))) return Suspension.Refusal;
@@ -300,14 +300,17 @@ internal sealed class UserAccounts(
         : Convert.ToHexStringLower(keys.TokenSecret("new password", $"{row.Id}\0{command.Value}\0{row.SecretHash}").AsSpan(0, PasswordCodeBytes));
 
     /// <summary>Finds whom a code was sent to who is to choose a secret with it. Unknown contacts and wrong codes are told alike; each costs a try, but for a new password.</summary>
-    internal async Task<Answer<UserRow>> ProveCodeAsync(Contact contact, IReadOnlyCollection<UserType> types, UserStep step, string code, string? secret, string? from)
+    internal async Task<Answer<UserRow>> ProveCodeAsync(
+        Contact contact, IReadOnlyCollection<UserType> types, UserStep step, string code, string? secret, string? from,
+        TenantId? site = null)
     {
         if (secret is not null && SecretFault(contact, secret) is { } fault) return fault;
         var rows = await RowsAsync(contact);
         if (step != UserStep.ResetPassword) return await ProveCodeAsync(contact, rows, MayUse, code, from);
         return WithCode(rows.Where(MayUse), code) is { } known ? known : WrongCode;
 
-        bool MayUse(UserRow row) => types.Contains(row.Type) && UserLifecycle.After(row.Status, step) is not null;
+        bool MayUse(UserRow row) =>
+            types.Contains(row.Type) && UserLifecycle.After(row.Status, step) is not null && row.MayEnter(site);
     }
 
     /// <summary>Finds the one among some accounts of a contact that a code was made for.</summary>

@@ -24,13 +24,19 @@ internal sealed class Attempt
     /// <summary>The network it came from, for limits alone; null where nobody can tell.</summary>
     public string? From { get; }
 
+    /// <inheritdoc cref="Caller.Site"/>
+    public TenantId? Site { get; private init; }
+
     /// <param name="keys">The node's.</param>
     /// <param name="said">Everything that was sent, the client's id of the command among it.</param>
     /// <param name="from">The client's network; a repeat may come from another one.</param>
-    public static Attempt Of(AccountKeys keys, string said, string? from = null)
+    /// <param name="site">A copy of the request under another host name is not a repeat.</param>
+    public static Attempt Of(AccountKeys keys, string said, string? from = null, TenantId? site = null)
     {
+        said += site?.Value;
         var id = keys.Lookup("attempt", said);
-        return new Attempt(id, keys.MadeBy("session", ActorId.System, new CommandId(id)), keys.TokenSecret("attempt", said), from);
+        var session = keys.MadeBy("session", ActorId.System, new CommandId(id));
+        return new Attempt(id, session, keys.TokenSecret("attempt", said), from) { Site = site };
     }
 
     /// <summary>One that is never repeated.</summary>

@@ -79,7 +79,7 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
     public Attempt Attempt => Attempt.Of(
         Get<AccountKeys>(),
         JsonSerializer.Serialize<object?[]>([Asked!.ToString(), User.Value, ClientId, Asked], Wire),
-        Caller.From);
+        Caller.From, Caller.Site);
 
     /// <summary>An ID for something that this command makes; a repeat gets the same one.</summary>
     public string NewId(string kind) => Keys.MadeBy(kind, User, Command);

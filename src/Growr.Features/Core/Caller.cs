@@ -27,6 +27,9 @@ internal sealed record Caller(Role Role, ActorId User, TenantId Tenant, string? 
     /// </summary>
     public KeyGrant? Key { get; init; }
 
+    /// <summary>The organization under whose own host name the request came. Only its people sign in there.</summary>
+    public TenantId? Site { get; init; }
+
     /// <summary>The other node, in a <see cref="PeerCall{TAnswer}"/>.</summary>
     public CallingPeer? Peer { get; init; }
 

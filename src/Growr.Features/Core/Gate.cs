@@ -134,6 +134,8 @@ internal sealed class Gate(
     {
         using var span = Tracing.Begin(info.Name);
         using var running = info.IsCommand ? Running.Begin(caller.Tenant) : null;
+        if (caller.Site is not null && info.IsWayIn && !info.Type.IsDefined(typeof(UnderOwnNameAttribute), false))
+            throw new RefusedError(Codes.Forbidden, $"Do this at {node.Settings.PublicUrl}.");
         if (!info.IsOpenAfterMove)
             node.RequireNotMoved(caller.Tenant);
         if (!(info.IsCommand && info.IsEssential))

@@ -88,6 +88,11 @@ internal sealed class WithoutReceiptAttribute : Attribute;
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class OpenAfterMoveAttribute : Attribute;
 
+/// <summary>A way in that keeps to <see cref="Caller.Site"/>. Under an organization's host name no other is open.
+/// </summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal sealed class UnderOwnNameAttribute : Attribute;
+
 /// <summary>A query that goes through whole books, or asks servers elsewhere.</summary>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class CostlyAttribute : Attribute;

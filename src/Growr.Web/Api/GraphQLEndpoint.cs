@@ -16,7 +16,9 @@ internal sealed class GraphQLEndpoint(GraphQLRunner runner, CallerReader callers
     public const string Path = "/graphql";
 
     public IEnumerable<HttpRoute> Routes =>
-        [new(Path, HandleAsync) { Name = Path, TryTellTooLate = TryTellTooLateAsync }];
+    [
+        new(Path, HandleAsync) { Name = Path, TryTellTooLate = TryTellTooLateAsync, UnderOwnName = OwnNameUse.Served },
+    ];
 
     public async Task HandleAsync(HttpContext http)
     {

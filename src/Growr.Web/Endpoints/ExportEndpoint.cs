@@ -17,7 +17,8 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
     private const string Path = "/export";
     private readonly FairQueue _turns = new(AtOnceMax, TimeProvider.System, isScarce: true);
 
-    public IEnumerable<HttpRoute> Routes => [new($"{Path}/{{*file}}", HandleAsync) { Name = Path }];
+    public IEnumerable<HttpRoute> Routes =>
+        [new($"{Path}/{{*file}}", HandleAsync) { Name = Path, UnderOwnName = OwnNameUse.Served }];
 
     private async Task HandleAsync(HttpContext http)
     {

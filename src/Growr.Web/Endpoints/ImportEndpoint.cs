@@ -12,11 +12,10 @@ internal sealed class ImportEndpoint(
     MemberImport members, LoanImport loans, Gate gate, CallerReader callers, FileTurns files)
     : IEndpoint
 {
-    public IEnumerable<HttpRoute> Routes =>
-    [
-        new(MembersPath, http => HandleAsync(http, isOfLoans: false)) { Name = MembersPath },
-        new(LoansPath, http => HandleAsync(http, isOfLoans: true)) { Name = LoansPath },
-    ];
+    public IEnumerable<HttpRoute> Routes => [At(MembersPath, isOfLoans: false), At(LoansPath, isOfLoans: true)];
+
+    private HttpRoute At(string path, bool isOfLoans) =>
+        new(path, http => HandleAsync(http, isOfLoans)) { Name = path, UnderOwnName = OwnNameUse.Served };
 
     private async Task HandleAsync(HttpContext http, bool isOfLoans)
     {

@@ -14,7 +14,7 @@ internal sealed class StatementEndpoint(Gate gate, CallerReader callers, FileTur
 {
     public const string Path = "/statements";
 
-    public IEnumerable<HttpRoute> Routes => [new(Path, HandleAsync) { Name = Path }];
+    public IEnumerable<HttpRoute> Routes => [new(Path, HandleAsync) { Name = Path, UnderOwnName = OwnNameUse.Served }];
 
     private async Task HandleAsync(HttpContext http)
     {

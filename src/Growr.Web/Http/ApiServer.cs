@@ -90,6 +90,7 @@ internal sealed class ApiServer : IAsyncDisposable
         {
             TakesClients = _node.Settings.Has(MemberRoles.Gateway),
             ShowAsync = _node.Get<PortalFront>().ShowAsync,
+            ByHostAsync = _node.Get<HostNameFront>().AnswerAsync,
         };
 
     private async Task ListenAsync(HttpSettings offered)

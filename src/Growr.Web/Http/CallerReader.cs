@@ -1,6 +1,7 @@
 using System.Net;
 using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Integrations;
 using Growr.Node.Clustering;
 using Microsoft.AspNetCore.Http;
@@ -28,6 +29,9 @@ internal sealed class CallerReader(
 
     /// <summary>Of programs of others.</summary>
     public ApiKeys? Keys { get; init; }
+
+    /// <summary>Asked under an organization's host name, since a session does not show an operator's rights.</summary>
+    public UserAccounts? Accounts { get; init; }
 
     /// <exception cref="HttpProblem">401: a token was shown that opens nothing. 403: a cookie came from another site's
     /// page. 429: too many requests of this user.</exception>
@@ -66,19 +70,28 @@ internal sealed class CallerReader(
 
     private async Task<Caller?> FindAsync(HttpContext http, string? shown, bool isBearer)
     {
+        var site = HostNameFront.OwnerOf(http)?.Id;
         if (ApiKeyToken.Read(shown) is { } key)
-            return isBearer && Keys is not null && !IsDeleted(key.Tenant) && await Keys.UseAsync(key) is { } granted
+            return isBearer && Keys is not null && IsOpenTo(key.Tenant) && await Keys.UseAsync(key) is { } granted
                 ? new Caller(Role.OriginatorAdmin, granted.Owner, key.Tenant, Session: null) { Key = granted }
                 : null;
-        if (!SessionToken.TryParse(shown, out var token) || IsDeleted(token.Session.Tenant)
+        if (!SessionToken.TryParse(shown, out var token) || !IsOpenTo(token.Session.Tenant)
             || await sessions.UseAsync(token) is not { } grant)
+            return null;
+        if (site is { } owner && (await Accounts!.FindAsync(grant.User))?.MayEnter(owner) != true)
             return null;
         RequestLanguage.NoteAccount(http, grant.Locale);
         return Caller.Of(grant, token.Session.Key);
+
+        bool IsOpenTo(TenantId tenant) => !IsDeleted(tenant) && (site is null || site == tenant);
     }
 
-    private static Caller Completed(Caller caller, HttpContext http) =>
-        caller with { From = FromOf(http.Connection.RemoteIpAddress), Language = RequestLanguage.Of(http) };
+    private static Caller Completed(Caller caller, HttpContext http) => caller with
+    {
+        From = FromOf(http.Connection.RemoteIpAddress),
+        Language = RequestLanguage.Of(http),
+        Site = HostNameFront.OwnerOf(http)?.Id,
+    };
 
     internal static string? FromOf(IPAddress? address) =>
         address is null || IPAddress.IsLoopback(address) ? null : AddressLimit.NetworkOf(address).ToString();

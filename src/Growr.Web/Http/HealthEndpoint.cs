@@ -20,7 +20,7 @@ internal sealed class HealthEndpoint(Readiness readiness, ILogger<HealthEndpoint
     ];
 
     private static HttpRoute OfAnyMember(string path, RequestDelegate answer) =>
-        new(path, answer) { AnsweredBy = AnsweredBy.AnyMember };
+        new(path, answer) { AnsweredBy = AnsweredBy.AnyMember, UnderOwnName = OwnNameUse.Unchanged };
 
     private async Task TellReadyAsync(HttpContext http)
     {

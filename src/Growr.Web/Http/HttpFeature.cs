@@ -1,3 +1,4 @@
+using Growr.Features.Accounts;
 using Growr.Features.Integrations;
 using Growr.Features.Operating;
 using Growr.Node.Hosting;
@@ -13,7 +14,7 @@ internal sealed class HttpFeature : IFeature
         .Made(on => RatesOf(on.Get<HttpSettings>()))
         .Made(CallersOf)
         .Service<SessionEndpoint>(on => [on.Settings.PublicUrl]).Routes<SessionEndpoint>()
-        .Endpoint<HealthEndpoint>();
+        .Endpoint<HealthEndpoint>().Endpoint<HostNameFront>();
 
     private static RequestRates RatesOf(HttpSettings offered) =>
         new(offered.RequestsPerSecond, offered.RequestsPerSecondOfUser);
@@ -29,6 +30,7 @@ internal sealed class HttpFeature : IFeature
             Gossip = node.Gossip,
             Count = node.Get<RequestCounter>().Count,
             Keys = node.Get<ApiKeys>(),
+            Accounts = node.Get<UserAccounts>(),
         };
     }
 }

@@ -19,6 +19,9 @@ internal sealed class HttpFront(AddressLimit addresses, ApiMetrics metrics, ILog
     /// <summary>Writes a problem for a browser that loads a page.</summary>
     public Func<HttpContext, HttpProblem, Task> ShowAsync { get; init; } = (http, problem) => problem.WriteAsync(http);
 
+    /// <summary>Runs around the answer, on the member that gives it.</summary>
+    public Func<HttpContext, RequestDelegate, Task> ByHostAsync { get; init; } = (http, answer) => answer(http);
+
     /// <summary>Answers a client, or has it answered by the home of the organization it asks for.</summary>
     public Task ForClients(HttpContext http, RequestDelegate answer) => RequestSpan.OfClient(http, () =>
         AnswerAsync(http, NodeLog.CurrentTraceId ?? Ids.NewRandom(), async route =>
@@ -28,7 +31,7 @@ internal sealed class HttpFront(AddressLimit addresses, ApiMetrics metrics, ILog
                     "This member does not serve clients. Send the request to a member with the role gateway.");
             if (await route.IsCounted(http)) addresses.Take(http);
             if (homes is null || route.AnsweredBy != AnsweredBy.Home || !await PassOnAsync(http, route, homes))
-                await answer(http);
+                await ByHostAsync(http, answer);
         }));
 
     /// <summary>Answers a client of another member, which has counted the request and passed it on.</summary>
@@ -36,7 +39,7 @@ internal sealed class HttpFront(AddressLimit addresses, ApiMetrics metrics, ILog
         AnswerAsync(http, TakenIn.Read(http), async _ =>
         {
             await homes!.RequireHereAsync(http);
-            await answer(http);
+            await ByHostAsync(http, answer);
         }));
 
     /// <param name="http">The request.</param>

@@ -20,6 +20,8 @@ internal sealed record HttpRoute(string Pattern, RequestDelegate Answer)
 
     public AnsweredBy AnsweredBy { get; init; }
 
+    public OwnNameUse UnderOwnName { get; init; }
+
     /// <summary>Whether a request counts against the limit of its client's address.</summary>
     public Func<HttpContext, ValueTask<bool>> IsCounted { get; init; } = _ => new(true);
 

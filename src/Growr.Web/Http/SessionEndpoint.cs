@@ -15,7 +15,7 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
 {
     public const string Path = "/session";
 
-    public IEnumerable<HttpRoute> Routes => [new(Path, HandleAsync) { Name = Path }];
+    public IEnumerable<HttpRoute> Routes => [new(Path, HandleAsync) { Name = Path, UnderOwnName = OwnNameUse.Served }];
 
     /// <summary>Other sites cannot send it without asking first, and are never allowed to. Its value says nothing.</summary>
     public const string Header = "X-Growr-Browser";
@@ -142,7 +142,8 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
 
     private async Task RenewAsync(HttpContext http)
     {
-        if (http.Request.Cookies.TryGetValue(RefreshCookie, out var refresh) && await logins.RefreshAsync(refresh, Renewal) is Answer<SignedIn>.Granted { Value: var renewed })
+        if (http.Request.Cookies.TryGetValue(RefreshCookie, out var refresh)
+            && await RefreshAsync(http, refresh, Renewal) is Answer<SignedIn>.Granted { Value: var renewed })
         {
             // The other tab's answer has the new cookies for both. Who stole the old one gets nothing by following its owner.
             if (!renewed.IsRepeat) KeepTokens(http, renewed.Access.Reveal(), renewed.Refresh.Reveal());
@@ -160,7 +161,7 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
         // A second press, or a bad network, loses the first answer. The same browser gets the same cookies again.
         var command = FormTokens.KnownBrowser(http) is { } browser ? new CommandId(browser) : Renewal;
         if (http.Request.Cookies.TryGetValue(RefreshCookie, out var refresh)
-            && await logins.RefreshAsync(refresh, command) is Answer<SignedIn>.Granted { Value: var renewed }
+            && await RefreshAsync(http, refresh, command) is Answer<SignedIn>.Granted { Value: var renewed }
             && !(renewed.IsRepeat && command == Renewal))
         {
             Keep(http, renewed.Access.Reveal(), renewed.Refresh.Reveal());
@@ -179,6 +180,9 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
             ? $"{Root}sign-in"
             : $"{Root}sign-in?{Back}={Uri.EscapeDataString($"/{wanted}")}{ended}";
     }
+
+    private Task<Answer<SignedIn>> RefreshAsync(HttpContext http, string token, CommandId command) =>
+        logins.RefreshAsync(token, command, HostNameFront.OwnerOf(http)?.Id);
 
     private static async Task<string?> RefreshInAsync(HttpRequest request)
     {

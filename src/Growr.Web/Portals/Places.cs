@@ -9,7 +9,8 @@ internal static class Places
     {
         var (T, loans) = (visit.Words, visit.Caller.RightTo(Act.ReadLoans));
         var (isInvestor, isOperator) = (loans == Scope.FundedPseudonymously, visit.May(Act.ManageNode));
-        var isGuest = !visit.Caller.IsSignedIn && visit.Path.Split('/')[0] is "" or "borrow" or "projects" or "impact";
+        var isGuest = !visit.Caller.IsSignedIn && !visit.IsUnderOwnName
+            && visit.Path.Split('/')[0] is "" or "borrow" or "projects" or "impact";
         var isFundAdmin = visit.Caller.IsOfFund && visit.May(Act.ManageOrganization);
         var isOfficeAdmin = !visit.Caller.IsOfFund && visit.May(Act.ManageOrganization);
         var (lending, finance, hosting, care) = (T["Lending"], T["Finance"], T["Hosting"], T["Maintenance"]);

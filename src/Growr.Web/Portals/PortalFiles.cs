@@ -29,6 +29,7 @@ internal static class PortalFiles
         {
             When = (http, _) => HttpMethods.IsGet(http.Request.Method),
             AnsweredBy = AnsweredBy.Gateway,
+            UnderOwnName = OwnNameUse.Unchanged,
             // A village behind one address shares its limit, and a first visit takes three files.
             IsCounted = HttpRoute.Never,
         });

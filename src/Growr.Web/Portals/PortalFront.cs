@@ -35,6 +35,7 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
             Organization = _ => PortalRoute.IsForOperators(page.Template) ? MembershipRules.Node.Value : null,
             FindOrganization = page.IsPayLink ? OrganizationOfLinkAsync : null,
             IgnoresBearer = true,
+            UnderOwnName = page.IsUnderOwnName ? OwnNameUse.Served : OwnNameUse.Redirected,
         }));
 
     /// <summary>Shows a browser what a program gets as JSON. It reads nothing, because the store may be the problem.
@@ -118,7 +119,8 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         {
             turn.Taken = await gate.Node.Tenancy.Quotas.AdmitAsync(visit.Caller, route.IsEssential, visit.Stop);
             await visit.BeginAsync(HttpMethods.IsPost(http.Request.Method), route.TakesFile && Places.IsOffice(visit));
-            if (visit.Me is null && !route.IsPayLink && gate.Get<Market>().OnlyLender() is { } lender)
+            if (visit.Me is null && !route.IsPayLink
+                && (HostNameFront.OwnerOf(http) ?? gate.Get<Market>().OnlyLender()) is { } lender)
                 visit.OnlyLender = ShownLender.Of(lender);
             if (visit.Caller.IsLimited && !route.IsOpen && route.Page != typeof(SecondFactor)
                 && route.Page != typeof(SignOut))

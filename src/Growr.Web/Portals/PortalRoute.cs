@@ -30,6 +30,14 @@ internal sealed record PortalRoute(string Template, Type Page)
     /// <summary>Its code leads to the organization, and it looks the same whoever is signed in.</summary>
     public bool IsPayLink => Page == typeof(Access.PayLinkPage);
 
+    /// <summary>
+    /// Whether it is shown under an organization's host name. The other open pages show all lenders or where to pay,
+    /// and a browser keeps its wallet for one address.
+    /// </summary>
+    public bool IsUnderOwnName => IsOpen
+        ? Template == "/sign-in" || Template.Split('/')[1] is "" or "join" or "forgot"
+        : !IsForOperators(Template);
+
     public bool IsEssential => Page.IsDefined(typeof(EssentialPageAttribute));
 
     public bool TakesFile => Page.IsDefined(typeof(TakesFileAttribute));

@@ -54,13 +54,15 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <inheritdoc cref="PortalFront.Demo"/>
     public ReadyAccounts? Demo { get; init; }
 
-    /// <summary>For a guest: the node's lender, if it has exactly one.</summary>
+    public bool IsUnderOwnName => HostNameFront.OwnerOf(http) is not null;
+
+    /// <summary>For a guest: the owner of the host name, or the node's lender if it has exactly one.</summary>
     public Parts.ShownLender? OnlyLender { get; set; }
 
     public bool HasLargeText { get; } = PageChoices.HasLargeText(http);
 
     public SignInElsewhere Elsewhere =>
-        new(http, gate.Get<SocialSettings>().Providers, Absolute(SignInElsewhere.Return));
+        new(http, IsUnderOwnName ? [] : gate.Get<SocialSettings>().Providers, Absolute(SignInElsewhere.Return));
 
     /// <summary>Null without a session.</summary>
     public User? Me { get; private set; }
@@ -231,12 +233,13 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     public bool HasSeveralCountries => Countries.Skip(1).Any();
 
-    private IEnumerable<string> Countries =>
-        gate.Node.Organizations.OrderBy(one => one.IsSandbox).Select(one => one.Country).Distinct();
+    private IEnumerable<string> Countries => HostNameFront.OwnerOf(http) is { } owner
+        ? [owner.Country]
+        : gate.Node.Organizations.OrderBy(one => one.IsSandbox).Select(one => one.Country).Distinct();
 
     /// <summary>An address as somebody can be given it.</summary>
     public string Absolute(string path) => gate.Node.Settings.PublicUrl is var url
-        && url != NodeSettings.PublicUrlDefault
+        && (url != NodeSettings.PublicUrlDefault || IsUnderOwnName)
             ? $"{url.TrimEnd('/')}/{path}"
             : $"{http.Request.Scheme}://{http.Request.Host}/{path}";
 

@@ -3,7 +3,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Accounts;
 
 /// <summary>Registers an invited borrower and starts their credit record.</summary>
-[TakesSecret]
+[TakesSecret, UnderOwnName]
 internal sealed record RegisterBorrower(string Phone, string Otp, string Pin) : WayIn<SignedInView>
 {
     protected override async Task<SignedInView> RunAsync(Call call)

@@ -9,7 +9,7 @@ namespace Growr.Features.Accounts;
 /// <param name="Contact">The phone number or e-mail address that was invited.</param>
 /// <param name="Otp">The code of the invitation.</param>
 /// <param name="Secret">A new PIN for a phone number, a new password for an e-mail address.</param>
-[TakesSecret]
+[TakesSecret, UnderOwnName]
 internal sealed record RegisterInvited(string Contact, string Otp, string Secret) : WayIn<SignedInView>
 {
     protected override async Task<SignedInView> RunAsync(Call call)

@@ -3,7 +3,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Accounts;
 
 /// <summary>Registers an invited admin (with `email` and `password`) or agent (with `phone` and `pin`).</summary>
-[TakesSecret]
+[TakesSecret, UnderOwnName]
 internal sealed record RegisterOriginator(
     string Otp, string? Email = null, string? Phone = null, string? Password = null, string? Pin = null)
     : WayIn<SignedInView>

@@ -54,7 +54,8 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
     public async Task<Answer<(User User, IReadOnlyList<EntityId> Ended)>> ChooseAsync(Contact contact, string code, string secret, Attempt attempt)
     {
         var (step, why) = contact.IsPhone ? (UserStep.ResetPin, SessionEnd.PinReset) : (UserStep.ResetPassword, SessionEnd.PasswordReset);
-        var proven = await users.ProveCodeAsync(contact, [.. Enum.GetValues<UserType>().Where(type => UserLifecycle.UsesPhone(type) == contact.IsPhone)], step, code, secret, attempt.From);
+        var types = Enum.GetValues<UserType>().Where(type => UserLifecycle.UsesPhone(type) == contact.IsPhone).ToList();
+        var proven = await users.ProveCodeAsync(contact, types, step, code, secret, attempt.From, attempt.Site);
         if (proven is Answer<UserRow>.Refused wrong) return await UnlessRepeatedAsync(wrong.Refusal);
         var invited = ((Answer<UserRow>.Granted)proven).Value;
         var secretHash = await users.HashAsync(new(invited.TenantId), invited.Id, secret);

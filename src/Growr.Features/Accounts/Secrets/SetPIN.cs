@@ -4,7 +4,7 @@ namespace Growr.Features.Accounts;
 /// Sets a new PIN for a borrower or agent who forgot theirs, with the code that `resetPIN` sent. All other sessions
 /// end.
 /// </summary>
-[TakesSecret, Essential]
+[TakesSecret, Essential, UnderOwnName]
 internal sealed record SetPIN(string Phone, string Otp, string Pin) : WayIn<SignedInView>
 {
     protected override async Task<SignedInView> RunAsync(Call call)

@@ -4,7 +4,7 @@ namespace Growr.Features.Accounts;
 /// Sets a new password with the code of `getOTP` or `resetPassword`. All sessions end; sign in again with
 /// `loginByEmail`, and with the second factor if there is one.
 /// </summary>
-[TakesSecret, Essential]
+[TakesSecret, Essential, UnderOwnName]
 internal sealed record SetPassword(string Email, string Otp, string Password) : WayIn<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

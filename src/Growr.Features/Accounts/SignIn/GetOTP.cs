@@ -5,7 +5,7 @@ namespace Growr.Features.Accounts;
 /// for `setPassword`. Earlier codes stop working. At most three a day. The answer is the same whether or not there is
 /// such an account.
 /// </summary>
-[TakesSecret, Essential]
+[TakesSecret, Essential, UnderOwnName]
 internal sealed record GetOTP(string? Phone = null, string? Email = null) : WayIn<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

@@ -4,7 +4,7 @@ namespace Growr.Features.Accounts;
 /// Signs in with an e-mail address and a password. With an authenticator, send one of its codes or a recovery code as
 /// `secondFactor`.
 /// </summary>
-[TakesSecret, Essential]
+[TakesSecret, Essential, UnderOwnName]
 internal sealed record LoginByEmail(string Email, string Password, string? SecondFactor = null) : WayIn<SignedInView>
 {
     protected override async Task<SignedInView> RunAsync(Call call) =>

@@ -13,7 +13,7 @@ namespace Growr.Features.Accounts;
 /// <param name="OrganizationId">Where to sign in; by default the oldest account that the PIN fits.</param>
 /// <param name="OffersChoice">If true, a PIN that fits in several organizations gets CONFLICT, with one reason
 /// "ID: name" for each. Call again with one of them as `organizationId`.</param>
-[TakesSecret, Essential]
+[TakesSecret, Essential, UnderOwnName]
 internal sealed record LoginByPhone(
     string Phone, string Pin, string? Otp = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] TenantId? OrganizationId = null,

@@ -62,7 +62,7 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
 
         async Task<Answer<UserRow>?> KnownAsync(ICollection<string> open)
         {
-            foreach (var one in open.Select(door => rows[door]))
+            foreach (var one in open.Select(door => rows[door] is { } own && own.MayEnter(attempt.Site) ? own : null))
                 if (await hasher.IsRightAsync(one?.Id ?? "", secret, one?.SecretHash)) fits.Add(one!);
             if (fits.Find(one => one.TenantId == (organization?.Value ?? one.TenantId)) is not { } row) return null;
             // Codes are taken once: a repeat has shown its own the first time.
@@ -142,7 +142,7 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
     /// New tokens for an old refresh token, once. The second time the session ends, for whoever has the new ones. A command that is repeated within two minutes gets the same
     /// tokens as long as they were not used: they follow from the old token and the command, so whoever stole the old one alone gets nothing.
     /// </summary>
-    public async Task<Answer<SignedIn>> RefreshAsync(string text, CommandId command)
+    public async Task<Answer<SignedIn>> RefreshAsync(string text, CommandId command, TenantId? site = null)
     {
         if (!SessionToken.TryParse(text, out var token)) return NotSignedIn;
         var next = SessionToken.Of(token.Session, keys.TokenSecret("refresh", $"{token.Reveal()}\0{command.Value}"));
@@ -153,6 +153,8 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
             var (now, hash) = (clock.GetUtcNow(), token.Hash);
             var (shown, session) = (await db.RefreshTokens.FindAsync(hash), await db.Sessions.FindAsync(token.Session.Key));
             if (shown is null || session is null || shown.SessionId != session.Id || session.TenantId != token.Session.Tenant.Value || session.EndedAt is not null || now >= session.ExpiresAt || session.Version >= RefreshesMax) return NotSignedIn;
+            if (site is not null && (await db.Users.FindAsync(session.UserId))?.MayEnter(site) != true)
+                return NotSignedIn;
             if (shown.IsUsed)
             {
                 isRepeat = now < session.RefreshedAt + Attempt.RepeatedWithin && await db.RefreshTokens.FindAsync(next.Hash) is { IsUsed: false };

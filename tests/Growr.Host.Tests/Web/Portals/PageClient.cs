@@ -17,6 +17,9 @@ internal sealed partial class PageClient(Uri node)
     /// <summary>Without it, what is not a page is refused as for a program.</summary>
     public string? Accept { get; set; }
 
+    /// <summary>The name under which the node is asked; by default its address.</summary>
+    public string? HostName { get; init; }
+
     public static PageClient Of(ApiClient person) => new(person.Endpoint)
     {
         Cookies = person.TokenOrNull is null
@@ -62,6 +65,7 @@ internal sealed partial class PageClient(Uri node)
         lock (Cookies)
             request.Headers.Add("Cookie",
                 string.Join("; ", Cookies.Select(one => $"{one.Key}={one.Value}").Append("a=b")));
+        request.Headers.Host = HostName;
         if (Accept is not null)
             request.Headers.Add("Accept", Accept);
         (request.Content, request.Headers.ExpectContinue) = (body, body?.Headers.ContentLength > 1_000_000);
