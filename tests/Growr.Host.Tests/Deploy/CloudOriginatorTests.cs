@@ -106,7 +106,7 @@ public sealed class CloudOriginatorTests(ITestOutputHelper output) : IAsyncDispo
     private async Task<Uri> StartProxyAsync()
     {
         var (home, at) = (_keys.Here("/data"), $"http://127.0.0.1:{FreePort.Find()}");
-        var text = DeployFile.Text($"{Folder}/Caddyfile");
+        var text = ProxyTests.WithoutOwnNames(DeployFile.Text($"{Folder}/Caddyfile"));
         Replace("admin off", "admin off\n\tdefault_bind 127.0.0.1\n\tlog {\n\t\toutput discard\n\t}");
         foreach (var name in Names)
         {
