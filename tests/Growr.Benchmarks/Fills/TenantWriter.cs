@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
 using System.Text.Json;
@@ -30,35 +29,37 @@ internal static class TenantWriter
 {
     public const int LoansEach = 3;
 
-    /// <summary>The admins of the first, the middle and the last organization, who are signed in.</summary>
+    /// <summary>The admins of every fifth organization and the last, in order. They are signed in.</summary>
     public static FilledAdmin[] AdminsIn(string folder) =>
         JsonSerializer.Deserialize<FilledAdmin[]>(File.ReadAllText(AdminsFile(folder)))!;
 
-    public static async Task WriteAsync(NodeSettings place, int organizations, TextInbox texts, CancellationToken stop)
+    public static async Task WriteAsync(
+        NodeSettings place, int organizations, StandIns standIns, CancellationToken stop)
     {
         var began = Stopwatch.StartNew();
         var at = new IPEndPoint(IPAddress.Loopback, 0);
-        var delivery = new DeliverySettings(null, new SmsSettings(texts.Url, null) { SendsNews = true });
+        var delivery = new DeliverySettings(null, new SmsSettings(standIns.Texts.Url, null) { SendsNews = true });
         await using var node = await Nodes.StartAsync(place.With(delivery) with { Http = at, AsksLoopback = true });
         await using var api = await ApiServer.StartAsync(node, at, await MemberHttp.OfAsync(node));
         if (api.MemberAddress is { } door) node.Homes!.TakeRequestsAt(door);
         var gate = api.Gate;
-        var admins = new ConcurrentBag<FilledAdmin>();
+        var admins = new FilledAdmin?[organizations];
         var some = new ParallelOptions { MaxDegreeOfParallelism = 4, CancellationToken = stop };
         await Parallel.ForAsync(0, organizations, some, async (number, _) =>
         {
-            var lender = await FoundAsync(gate, number, texts).WaitAsync(stop);
-            if (number == 0 || number == organizations / 2 || number == organizations - 1)
+            var lender = await FoundAsync(gate, number, standIns).WaitAsync(stop);
+            if (number % 5 == 0 || number == organizations - 1)
             {
                 var admin = await FillWriter.SignInAsync(gate, lender.Tenant, number);
-                admins.Add(new FilledAdmin(admin.Refresh.Reveal(), lender.Project.Value));
+                admins[number] = new FilledAdmin(admin.Refresh.Reveal(), lender.Project.Value);
             }
         });
-        await File.WriteAllTextAsync(AdminsFile(place.DataFolder), JsonSerializer.Serialize(admins.ToArray()), stop);
+        var signedIn = JsonSerializer.Serialize(admins.OfType<FilledAdmin>());
+        await File.WriteAllTextAsync(AdminsFile(place.DataFolder), signedIn, stop);
         Site.Note($"{organizations} organizations were made in {began.Elapsed.TotalSeconds:0} s");
     }
 
-    private static async Task<Lender> FoundAsync(Gate gate, int number, TextInbox texts)
+    private static async Task<Lender> FoundAsync(Gate gate, int number, StandIns standIns)
     {
         var node = gate.Node;
         var organization = Cooperative.Named($"Cooperative {number}") with { TimeZone = Fill.Zone };
@@ -67,19 +68,20 @@ internal static class TenantWriter
         (await node.Dates.OpenAsync(organization, new CommandId("open"), ActorId.System)).OrThrow();
         var lender = new Lender(gate, organization.Id);
         var agent = 1 + number * (1 + LoansEach);
-        lender.Agent = await JoinAsync(lender, UserType.OriginatorAgent, agent, texts);
+        lender.Agent = await JoinAsync(lender, UserType.OriginatorAgent, agent, standIns.Texts);
         lender.Project = await lender.ProjectAsync("Dairy goats", isPublic: true);
+        foreach (var person in Enumerable.Range(agent + 1, LoansEach))
+        {
+            var borrower = await JoinAsync(lender, UserType.Borrower, person, standIns.Texts);
+            await lender.IssueAsync(borrower);
+            await lender.LendAsync(borrower);
+        }
+        // After the loans, so that their payouts by hand do not meet those of the provider.
         if (number % 10 == 0)
         {
             // The simulator of a later run would not know that a pull number was registered.
             var settings = MomoSim.MpesaSettings.Where(setting => setting.Key != "pullNumber").ToDictionary();
-            await lender.ConnectAsync(Daraja.Kind, StandIns.ProviderUrl, settings);
-        }
-        foreach (var person in Enumerable.Range(agent + 1, LoansEach))
-        {
-            var borrower = await JoinAsync(lender, UserType.Borrower, person, texts);
-            await lender.IssueAsync(borrower);
-            await lender.LendAsync(borrower);
+            await lender.ConnectAsync(Daraja.Kind, standIns.ProviderUrl, settings);
         }
         // Without these the market would have nothing to show.
         await lender.DoAsync(new UpdateProject(lender.Project, new() { IsOpenToNewcomers = true }));

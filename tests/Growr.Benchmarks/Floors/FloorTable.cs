@@ -23,8 +23,7 @@ internal static class FloorTable
 
         Its groups: {string.Join(' ', Groups.Keys)}
         The groups backup and copy need GNU time. The groups waits and slow-disk need cc, because they preload a library
-        that gives each sync a fixed time. The groups tenants and tenants-cluster need Node.js, and port
-        {StandIns.ProviderUrl.Port} of loopback.
+        that gives each sync a fixed time. The groups tenants and tenants-cluster need Node.js.
         """;
 
     /// <returns>The exit code: 1 if a row could not be measured. A floor that is missed is only printed.</returns>

@@ -4,29 +4,25 @@ using Growr.Host.Tests.Support;
 namespace Growr.Benchmarks.Floors;
 
 /// <summary>A gateway of text messages and the simulator of M-Pesa, both on loopback.</summary>
-internal sealed class StandIns(TextInbox texts, Process provider) : IAsyncDisposable
+internal sealed class StandIns(TextInbox texts, Process provider, Uri providerUrl) : IAsyncDisposable
 {
-    /// <summary>Kept data has this address, so the port is fixed. It is below those of <see cref="FreePort"/>.
-    /// </summary>
-    public static readonly Uri ProviderUrl = new("http://127.0.0.1:19880/");
-
     public TextInbox Texts => texts;
+
+    public Uri ProviderUrl => providerUrl;
 
     /// <summary>With these a node reaches both.</summary>
     public string[] Options => ["--ask-loopback", "--sms", $"{texts.Url}"];
 
+    /// <summary>Kept data has the simulator's address, so it takes the port of the last run if that is free.</summary>
     /// <exception cref="RunFailedException">The simulator does not listen.</exception>
-    public static async Task<StandIns> StartAsync()
+    public static async Task<StandIns> StartAsync(string kept)
     {
-        var start = new ProcessStartInfo("node", [Runner.PeerScript("momo-sim.mjs"), $"{ProviderUrl.Port}"])
-        {
-            RedirectStandardOutput = true,
-        };
-        var simulator = Process.Start(start)!;
-        if (await simulator.StandardOutput.ReadLineAsync() is not null)
-            return new StandIns(await TextInbox.OpenAsync(), simulator);
-        simulator.Dispose();
-        throw new RunFailedException($"The simulator of M-Pesa did not start. Is port {ProviderUrl.Port} free?");
+        var file = Path.Combine(Directory.CreateDirectory(kept).FullName, "provider-port");
+        var standIns = (File.Exists(file) ? await ListenAsync(await File.ReadAllTextAsync(file)) : null)
+            ?? await ListenAsync("0")
+            ?? throw new RunFailedException("The simulator of M-Pesa did not start.");
+        await File.WriteAllTextAsync(file, $"{standIns.ProviderUrl.Port}");
+        return standIns;
     }
 
     public async ValueTask DisposeAsync()
@@ -35,5 +31,18 @@ internal sealed class StandIns(TextInbox texts, Process provider) : IAsyncDispos
         await provider.WaitForExitAsync();
         provider.Dispose();
         await texts.DisposeAsync();
+    }
+
+    private static async Task<StandIns?> ListenAsync(string port)
+    {
+        var start = new ProcessStartInfo("node", [Runner.PeerScript("momo-sim.mjs"), port])
+        {
+            RedirectStandardOutput = true,
+        };
+        var simulator = Process.Start(start)!;
+        if (await simulator.StandardOutput.ReadLineAsync() is { } line)
+            return new StandIns(await TextInbox.OpenAsync(), simulator, new Uri(line.Split(' ')[^1]));
+        simulator.Dispose();
+        return null;
     }
 }

@@ -24,7 +24,7 @@ internal sealed class TenantBench(Bench bench, StandIns standIns) : IAsyncDispos
     public Task<string> StartedAsync(int organizations) => KeepAsync($"tenants-{organizations}", async folder =>
     {
         var place = new NodeSettings { DataFolder = folder };
-        await TenantWriter.WriteAsync(place, organizations, standIns.Texts, bench.Stop);
+        await TenantWriter.WriteAsync(place, organizations, standIns, bench.Stop);
         await SettleAsync(await StartAsync(folder));
     });
 
@@ -35,18 +35,18 @@ internal sealed class TenantBench(Bench bench, StandIns standIns) : IAsyncDispos
         return copy;
     }
 
-    /// <summary>The database of a cluster, and the folder of its only member after its first start.</summary>
-    public async Task<NodeData> CopyOfClusterAsync(int organizations)
+    /// <summary>A database, and the folder of its single node or only member after its first start.</summary>
+    public async Task<NodeData> CopyOnPostgresAsync(int organizations, bool isMember)
     {
-        var kept = await KeepAsync($"tenants-{organizations}-cluster", async folder =>
+        var kept = await KeepAsync($"tenants-{organizations}-{(isMember ? "cluster" : "postgresql")}", async folder =>
         {
             var written = await bench.Site.NewDataAsync();
-            await TenantWriter.WriteAsync(PlaceOf(written), organizations, standIns.Texts, bench.Stop);
+            await TenantWriter.WriteAsync(PlaceOf(written, isMember), organizations, standIns, bench.Stop);
             await TransferAsync(Save, written, folder);
         });
         var data = await bench.Site.NewDataAsync();
         await TransferAsync(Load, data, kept);
-        await SettleAsync(await StartMemberAsync(data, 0));
+        await SettleAsync(await StartOnPostgresAsync(data, isMember));
         Site.Rows(data.Database, "VACUUM ANALYZE", _ => 0);
         return data;
     }
@@ -63,6 +63,9 @@ internal sealed class TenantBench(Bench bench, StandIns standIns) : IAsyncDispos
     /// <summary>The first member has the folder of the data, and the others begin empty.</summary>
     public Task<NodeProcess> StartMemberAsync(NodeData data, int number) =>
         StartAsync(number == 0 ? data.Folder : bench.Site.NewFolder(), Site.MemberOptions(data, number));
+
+    public Task<NodeProcess> StartOnPostgresAsync(NodeData data, bool isMember) =>
+        isMember ? StartMemberAsync(data, 0) : StartAsync(data.Folder, "--database", data.Database);
 
     public Task QuietAsync(NodeProcess node) => Costs.QuietAsync(() => node.Processor, bench.Stop, secondsMax: 1_800);
 
@@ -85,14 +88,15 @@ internal sealed class TenantBench(Bench bench, StandIns standIns) : IAsyncDispos
         await node.StopAsync(bench.Stop);
     }
 
+    // Data that names another port would call whoever listens there now.
     private Task<string> KeepAsync(string state, Func<string, Task> make) =>
-        new Fill(TenantWriter.LoansEach).KeepAsync(bench.Site.Kept!, state, make);
+        new Fill(TenantWriter.LoansEach).KeepAsync(bench.Site.Kept!, $"{state}-{standIns.ProviderUrl.Port}", make);
 
-    private static NodeSettings PlaceOf(NodeData data) => new()
+    private static NodeSettings PlaceOf(NodeData data, bool isMember) => new()
     {
         DataFolder = data.Folder,
         Database = $"{data.Database};Options=-c synchronous_commit=off",
-        Member = new MemberSettings
+        Member = !isMember ? null : new MemberSettings
         {
             Name = NodeData.Member(0),
             Address = new DnsEndPoint("127.0.0.1", FreePort.Find()),

@@ -13,7 +13,7 @@ internal sealed class TenantRows(Bench bench, TenantBench tenants)
 
     public static async Task OfOneProcessAsync(Bench bench)
     {
-        await using var tenants = new TenantBench(bench, await StandIns.StartAsync());
+        await using var tenants = new TenantBench(bench, await StandIns.StartAsync(bench.Site.Kept!));
         var rows = new TenantRows(bench, tenants);
         foreach (var size in rows.Sizes) await tenants.StartedAsync(size);
         await rows.TryAsync("the start and the whole midnight", rows.StartAndMidnightAsync);
@@ -23,8 +23,12 @@ internal sealed class TenantRows(Bench bench, TenantBench tenants)
 
     public static async Task OfClusterAsync(Bench bench)
     {
-        await using var tenants = new TenantBench(bench, await StandIns.StartAsync());
-        await new TenantRows(bench, tenants).MembersAsync();
+        await using var tenants = new TenantBench(bench, await StandIns.StartAsync(bench.Site.Kept!));
+        var rows = new TenantRows(bench, tenants);
+        await rows.TryAsync("further members", rows.MembersAsync);
+        await rows.TryAsync("an idle member", () => TenantIdleRows.BesideLimitsAsync(bench, tenants, isMember: true));
+        await rows.TryAsync("an idle single node",
+            () => TenantIdleRows.BesideLimitsAsync(bench, tenants, isMember: false));
     }
 
     private async Task TryAsync(string name, Func<Task> measure)
@@ -118,9 +122,11 @@ internal sealed class TenantRows(Bench bench, TenantBench tenants)
             Fill.PassDay(folder);
             // A node refuses this date until it has closed the day before.
             var today = DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().ToOffset(-Fill.ZoneOffset).Date);
+            var admins = TenantWriter.AdminsIn(folder);
+            FilledAdmin[] asking = [admins[0], admins[admins.Length / 2], admins[^1]];
             var node = await tenants.StartAsync(folder);
             var ready = node.Age;
-            await Task.WhenAll(TenantWriter.AdminsIn(folder).Select(async filled =>
+            await Task.WhenAll(asking.Distinct().Select(async filled =>
             {
                 var admin = new Client([node], bench.Stop, filled.Token) { Patience = TimeSpan.FromMinutes(30) };
                 await admin.RenewAsync();
@@ -138,12 +144,12 @@ internal sealed class TenantRows(Bench bench, TenantBench tenants)
 
     private async Task MembersAsync()
     {
-        var few = await tenants.CopyOfClusterAsync(tenants.Few);
+        var few = await tenants.CopyOnPostgresAsync(tenants.Few, isMember: true);
         await tenants.QuietAsync(await tenants.StartMemberAsync(few, 0));
         var (_, statementsOfFew) = await JoinAsync(few, $"beside_{tenants.Few}");
         tenants.KillAll();
 
-        var many = await tenants.CopyOfClusterAsync(tenants.Many);
+        var many = await tenants.CopyOnPostgresAsync(tenants.Many, isMember: true);
         var first = await tenants.StartMemberAsync(many, 0);
         await tenants.QuietAsync(first);
         await Task.Delay(tenants.IdleTime, bench.Stop);

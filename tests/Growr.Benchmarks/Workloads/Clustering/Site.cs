@@ -92,6 +92,8 @@ internal sealed class Site : IAsyncDisposable
         return _servers[^1];
     }
 
+    public void ForgetStatements() => Rows(_statistics!, "SELECT pg_stat_statements_reset()", _ => 0);
+
     /// <summary>The statements that PostgreSQL has run for a role so far, the most frequent first.</summary>
     public List<(long Calls, string Text)> StatementsOf(string role) => Rows(
         _statistics!,

@@ -36,9 +36,6 @@ internal sealed class Cooperative(GrowrNode node, TenantId tenant)
             Currency = Kes,
         };
 
-    /// <summary>Opens one funded project, without loans or people.</summary>
-    public Task OpenAsync() => OpenProjectAsync("First project");
-
     /// <summary>Known after <see cref="LendAsync(int)"/>.</summary>
     public string AdminsCode { get; private set; } = "";
 
