@@ -12,8 +12,8 @@ internal static class RepeatExcuses
     /// <summary>Commands that use their ID, but can succeed or begin their work before they need it.</summary>
     public static readonly string[] NeedIdLate =
     [
-        "announceRemoteFunding", "dismissPayout", "dismissSpend", "leaveCustody", "openSheet", "sendTestMessage",
-        "writeOffCostDebt",
+        "announceRemoteFunding", "dismissPayout", "dismissSpend", "leaveCustody", "moveMeeting", "openSheet",
+        "sendTestMessage", "writeOffCostDebt",
     ];
 
     /// <summary>A repeated sign-in returns the same tokens, and counts as an attempt. A later one is new.</summary>
