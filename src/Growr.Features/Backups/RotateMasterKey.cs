@@ -8,6 +8,12 @@ internal sealed record RotateMasterKey : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)
     {
+        if (await Task.Run(call.Node.PersonKeys.Ring.FindOwnerOfDamagedKey) is { } owner)
+        {
+            var name = call.Node.FindOrganization(owner)?.Label ?? owner.Value;
+            throw new RefusedError(Codes.IllegalState,
+                $"The data key of {name} is damaged. Restore the newest good backup, then change the master key.");
+        }
         await Task.Run(call.Node.PersonKeys.RotateMaster);
         await call.Get<BackupJob>().RequestAsync();
         return true;

@@ -62,18 +62,38 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
         return Using([.. _opened.GetValue(wrapped, _ => With(rings, tenant, id, key => key.ToArray()))], use);
     }
 
-    /// <summary>Tries an organization's data keys. A master key that does not open is not its fault.</summary>
+    /// <summary>Tries an organization's data keys and seeds. A master key that does not open is not its fault.
+    /// </summary>
     /// <exception cref="CryptographicException">One of them is damaged.</exception>
     public void RequireSound(TenantId tenant)
     {
         var rings = _known.Content;
-        if (!rings.Tenants.TryGetValue(tenant.Value, out var keys) || !rings.Masters.All(Opens)) return;
-        foreach (var key in keys) With(rings, tenant, key.Id, _ => true);
-
-        bool Opens(WrappedKey master) => Using(Root(), secret =>
-            Envelope.TryOpen(secret, Place(RootId, "node", master.Id), master.Box, out var opened)
-            && Using(opened, _ => true));
+        if (!MastersOpen(rings)) return;
+        OpenDataKeys(rings, tenant);
+        foreach (var seed in (rings.Seeds ?? []).GetValueOrDefault(tenant.Value, []))
+            CryptographicOperations.ZeroMemory(
+                Using(Root(), secret => Open(secret, Place(RootId, "seed", seed.Id), seed)));
     }
+
+    /// <summary>Somebody whose stored data key is damaged. Null if there is none, or a master key is damaged.</summary>
+    public TenantId? FindOwnerOfDamagedKey()
+    {
+        var rings = Newest(custody).Content;
+        if (!MastersOpen(rings)) return null;
+        foreach (var owner in rings.Tenants.Keys.Select(id => new TenantId(id)))
+            try { OpenDataKeys(rings, owner); }
+            catch (CryptographicException) { return owner; }
+        return null;
+    }
+
+    private void OpenDataKeys(Rings rings, TenantId tenant)
+    {
+        foreach (var key in rings.Tenants.GetValueOrDefault(tenant.Value, [])) With(rings, tenant, key.Id, _ => true);
+    }
+
+    private bool MastersOpen(Rings rings) => rings.Masters.All(master => Using(Root(), secret =>
+        Envelope.TryOpen(secret, Place(RootId, "node", master.Id), master.Box, out var opened)
+        && Using(opened, _ => true)));
 
     /// <summary>A further data key of an organization, from now on its newest.</summary>
     public string Add(TenantId tenant) => Change(rings => WithNext(rings, tenant)).Tenants[tenant.Value][^1].Id;

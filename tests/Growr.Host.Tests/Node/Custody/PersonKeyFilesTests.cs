@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
@@ -99,6 +100,23 @@ public sealed class PersonKeyFilesTests : IDisposable
             if (!OperatingSystem.IsWindows()) Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(path));
         using var stranger = KeyStore.Ephemeral();
         Assert.Throws<CryptographicException>(() => new PersonKeyFiles(stranger, Folder).Find(Coop, Amina, key.Id));
+    }
+
+    [Fact]
+    public void A_damaged_seed_is_the_fault_of_its_organization_and_does_not_stop_a_rotation()
+    {
+        var ring = Open().Ring;
+        ring.Adopt(ring, Coop, [$"blinding/{Coop}"]);
+        ring.RequireSound(Coop);
+        var path = Path.Combine(Folder, KeyRing.Name);
+        var stored = JsonNode.Parse(File.ReadAllText(path))!;
+        stored["seeds"]![Coop.Value]![0]!["box"]!["tag"] = new string('A', 22);
+        File.WriteAllText(path, stored.ToJsonString());
+
+        var damaged = Open().Ring;
+        Assert.Throws<CryptographicException>(() => damaged.RequireSound(Coop));
+        damaged.RequireSound(new TenantId("other"));
+        Assert.Null(damaged.FindOwnerOfDamagedKey());
     }
 
     public void Dispose()
