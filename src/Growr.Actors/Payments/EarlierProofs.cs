@@ -1,6 +1,4 @@
-using Akka.Actor;
-using Akka.Persistence.Query;
-using Akka.Streams;
+using System.Runtime.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 
@@ -13,16 +11,17 @@ namespace Growr.Actors.Payments;
 public static class EarlierProofs
 {
     /// <summary>Claims that give these proofs to their holders under their canonical form as well, oldest first.</summary>
-    public static async Task<IReadOnlyList<ProofCommands.ClaimProof>> ReadAsync(ActorSystem system)
+    /// <param name="journal">Has the events of all organizations.</param>
+    /// <param name="types">Decodes them.</param>
+    /// <param name="unreadable">Hears of each damaged event. The claims of its organization are incomplete.</param>
+    /// <exception cref="StorageException">The database cannot be read.</exception>
+    public static IReadOnlyList<ProofCommands.ClaimProof> Read(
+        Database journal, WireTypes types, Action<TenantId, Exception> unreadable)
     {
-        var (journal, canonical, holders) = (
-            SqlJournal.ReaderIn(system),
-            new Dictionary<EntityId, EntityId>(),
-            new OrderedDictionary<EntityId, string>()
-        );
-        using var materializer = system.Materializer();
+        var canonical = new Dictionary<EntityId, EntityId>();
+        var holders = new OrderedDictionary<EntityId, string>();
         foreach (var kind in (string[])[EntityKinds.Payments, EntityKinds.Funding, EntityKinds.Floats])
-            await EachAsync(kind, (_, stored) =>
+            Each(kind, (_, stored) =>
             {
                 foreach (var (rail, text) in ProofsIn(stored))
                     if (
@@ -34,7 +33,7 @@ public static class EarlierProofs
             });
         if (canonical.Count == 0)
             return [];
-        await EachAsync(EntityKinds.Proofs, (id, stored) =>
+        Each(EntityKinds.Proofs, (id, stored) =>
         {
             if (!canonical.ContainsKey(id))
                 return;
@@ -53,14 +52,22 @@ public static class EarlierProofs
             )),
         ];
 
-        Task EachAsync(string kind, Action<EntityId, IDomainEvent> read) =>
-            journal
-                .CurrentEventsByTag(kind, Offset.NoOffset())
-                .RunForeach(
-                    stored => read(EntityId.Parse(stored.PersistenceId), (IDomainEvent)stored.Event),
-                    materializer
-                );
+        void Each(string kind, Action<EntityId, IDomainEvent> read)
+        {
+            for (var page = Page(journal, kind, 0); page is [.., var last]; page = Page(journal, kind, last.Offset))
+                foreach (var row in page)
+                    try { read(row.Entity, (IDomainEvent)types.Named(row.Manifest).Read(row.Json)); }
+                    catch (SerializationException damage) { unreadable(row.Entity.Tenant, damage); }
+        }
     }
+
+    private static List<(long Offset, EntityId Entity, string Manifest, byte[] Json)> Page(
+        Database journal, string kind, long after) => journal.Use(connection => connection.Rows(
+        $"""
+        SELECT ordering, persistence_id, manifest, message FROM journal
+        WHERE ordering > @p1 AND persistence_id LIKE '%/{kind}/%' ORDER BY ordering LIMIT {EventsPerRead}
+        """,
+        row => (row.GetInt64(0), EntityId.Parse(row.GetString(1)), row.GetString(2), (byte[])row.GetValue(3)), after));
 
     /// <summary>Whether an event contains a proof that was not typed in its canonical form.</summary>
     public static bool HasOtherSpelling(IDomainEvent stored) =>
@@ -82,4 +89,6 @@ public static class EarlierProofs
             CashFloatEvents.CashDeposited { Deposit: var deposit } => [(ProofIds.CashDeposit, deposit.Reference)],
             _ => [],
         };
+
+    private const int EventsPerRead = 1_000;
 }

@@ -250,7 +250,7 @@ public sealed class GrowrNode : IAsyncDisposable
             await node.Issuers.LearnNewAsync();
             // In a cluster the member that brought the data has done it.
             var isNewMember = homes is not null && folder.Cores.Keys.Count == 0;
-            await ProofForms.BringAsync(folder, isNewMember ? 0 : newest, system, node.Entities);
+            await ProofForms.BringAsync(node, isNewMember ? 0 : newest);
             await Parallel.ForEachAsync(node.Organizations, new ParallelOptions { MaxDegreeOfParallelism = OpenedAtATime }, async (organization, _) =>
             {
                 node._books[organization.Id] = await node.OpenBooksAsync(organization);

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 
@@ -10,19 +9,26 @@ namespace Growr.Node.Running;
 /// </summary>
 internal static class ProofForms
 {
-    /// <param name="folder">The data folder.</param>
+    /// <param name="node">Is starting. An organization with an unreadable event is stopped, since its proofs could be
+    /// used twice.</param>
     /// <param name="newest">Offset of the journal's newest event; 0 for a new node.</param>
-    /// <param name="system">Runs the proofs.</param>
-    /// <param name="entities">Reaches them.</param>
     /// <exception cref="UserError">The journal did not answer.</exception>
-    public static async Task BringAsync(NodeFolder folder, long newest, ActorSystem system, EntityGateway entities)
+    public static async Task BringAsync(GrowrNode node, long newest)
     {
+        var folder = node.Folder;
         var mark = Path.Combine(folder.Path, MarkName);
         if (File.Exists(mark)) return;
         var areAllClaimed = true;
         if (newest > 0)
-            foreach (var claim in await EarlierProofs.ReadAsync(system))
-                areAllClaimed &= await ClaimAsync(claim, entities);
+        {
+            var claims = EarlierProofs.Read(folder.Journal, WireSerializer.In(node.Actors).Types, (tenant, damage) =>
+            {
+                node.Guard.StopIfDamaged(tenant, damage);
+                areAllClaimed = false;
+            });
+            foreach (var claim in claims)
+                areAllClaimed &= await ClaimAsync(claim, node.Entities);
+        }
         // The first release may yet add more.
         if (areAllClaimed && !folder.Release.AllowsFirst) await File.WriteAllBytesAsync(mark, []);
     }

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
 using Growr.Features.Accounts;
+using Growr.Features.Backups;
 using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Newcomers;
@@ -33,6 +34,8 @@ public sealed class DamagedOrganizationTests : IDisposable
     private NodeSettings Settings =>
         new() { DataFolder = _folder.Path, Http = new(IPAddress.Loopback, 0), Log = new TestLog() };
 
+    private string ProofsMark => Path.Combine(_folder.Path, ProofForms.MarkName);
+
     [Fact, Slow]
     public async Task Whatever_is_damaged_in_one_organization_the_node_starts_and_the_others_work()
     {
@@ -43,6 +46,7 @@ public sealed class DamagedOrganizationTests : IDisposable
         await using var node = await OwnNode.StartAsync(Settings);
         Assert.Contains("Update the system's package tzdata", node.WhyStopped(_zone.Tenant), StringComparison.Ordinal);
         Assert.Contains("One of its keys is damaged", node.WhyStopped(_key.Tenant), StringComparison.Ordinal);
+        Assert.False(File.Exists(ProofsMark));
         await using var api = await ApiServer.StartAsync(node, node.Settings.Http!);
         Assert.Equal(_key.Agent.Id, Assert.Single(RepeatedErasures.In(node.PersonKeys.Custody)).Person);
         TenantId[] unreadable = [.. _histories.Values, .. _lastEvents.Keys];
@@ -59,6 +63,10 @@ public sealed class DamagedOrganizationTests : IDisposable
         await sound.LendAsync(await sound.BorrowerAsync());
         var market = await sound.AskAsync(new GetMarketSummary(), Caller.Public);
         Assert.Contains(market.Lenders, lender => lender.Own?.Id == sound.Tenant);
+        var rotation = await Assert.ThrowsAsync<RefusedError>(
+            () => sound.DoAsync(new RotateMasterKey(), sound.Operator));
+        Assert.StartsWith($"The data key of {node.FindOrganization(_key.Tenant)!.Label} is damaged. Restore",
+            rotation.Message, StringComparison.Ordinal);
         await AssertOperatorSeesAsync(api, stopped: unreadable.Length + 2);
     }
 
@@ -143,6 +151,8 @@ public sealed class DamagedOrganizationTests : IDisposable
     private void DamageFiles()
     {
         ToldFolder.Change(_folder, _projects, 'H', null, bytes => bytes[..7]);
+        // Without it, the start reads the payments of all organizations.
+        File.Delete(ProofsMark);
 
         var ringPath = Path.Combine(_folder.Path, "custody", KeyRing.Name);
         var ring = JsonNode.Parse(File.ReadAllText(ringPath))!;
