@@ -13,6 +13,7 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
 
     /// <summary>The business date by which something new is dated. Waits while days that passed before the node was there are closed.</summary>
     /// <exception cref="AskTimeoutException">They still are; ask again.</exception>
+    /// <exception cref="RefusedError">The organization was stopped meanwhile, so they stay open.</exception>
     public async Task<DateOnly?> TodayAsync(TenantId tenant)
     {
         while (!clock.IsInDoubt)
@@ -20,7 +21,9 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
             if (_behind.TryGetValue(tenant, out var closed))
             {
                 Closing?.Prioritize(tenant);
-                if (await Task.WhenAny(closed.Task, Task.Delay(ClosingTime, clock)) != closed.Task)
+                var first = await Task.WhenAny(closed.Task, Task.Delay(ClosingTime, clock));
+                Guard?.RequireRunning(tenant);
+                if (first != closed.Task)
                     throw new AskTimeoutException("The days that passed meanwhile are being closed.");
             }
             if (await OfAsync(tenant) is var on && Closing?.NoticeMissedDays(tenant, on) != true)
@@ -29,6 +32,8 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
         // Only readers get here: the gate refuses changes, and jobs wait.
         return await OfAsync(tenant);
     }
+
+    internal OrganizationGuard? Guard { private get; init; }
 
     /// <summary>Null on a node whose days do not close by themselves, such as a demo.</summary>
     internal EndOfDayJob? Closing { get; set; }

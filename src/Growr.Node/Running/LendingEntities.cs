@@ -15,7 +15,8 @@ internal sealed class LendingEntities : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Entity<BusinessDay, IBusinessDayCommand, IBusinessDayEvent>(EntityKinds.Days).Messages(BusinessDayWire.Types)
-        .Service<BusinessDates>().Service<SandboxDays>().Service<DateCheck>()
+        .Made(on => new BusinessDates(on.Entities, on.Get<TimeProvider>()) { Guard = on.Guard })
+        .Service<SandboxDays>().Service<DateCheck>()
         .Entity<Project, IProjectCommand, IProjectEvent>(EntityKinds.Projects).Messages(ProjectWire.Types)
         .Made(on => new ProjectGateway(on.Router, CriteriaProblems.Of, GrowrNode.Deadline))
         .Entity<Loan, ILoanCommand, ILoanEvent>(EntityKinds.Loans).Messages(LoanWire.Types)

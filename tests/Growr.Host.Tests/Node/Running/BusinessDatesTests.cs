@@ -1,7 +1,9 @@
 using System.Globalization;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Host.Demo;
 using Growr.Node.Running;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Growr.Host.Tests.Node.Running;
@@ -33,5 +35,18 @@ public sealed class BusinessDatesTests
             Currency = Currency.Parse("USD"),
         };
         Assert.Equal(day, $"{dates.DayAt(organization):yyyy-MM-dd}");
+    }
+
+    [Fact]
+    public async Task A_request_that_waits_for_the_date_is_refused_when_its_organization_is_stopped()
+    {
+        var tenant = new TenantId("ahero");
+        var guard = new OrganizationGuard(id => DemoCommand.Cooperative(id, 0), NullLogger.Instance);
+        var dates = new BusinessDates(null!, new FakeTimeProvider()) { Guard = guard };
+        dates.FallBehind(tenant);
+        var waiting = dates.TodayAsync(tenant);
+        guard.Stop(tenant, "One of its events cannot be read.");
+        dates.CaughtUp(tenant);
+        Assert.Equal(Codes.OrgStopped, (await Assert.ThrowsAsync<RefusedError>(() => waiting)).Refusal.Code);
     }
 }
