@@ -187,6 +187,8 @@ internal sealed class TextQueue(
     /// <returns>How long until the next try; null if there is none.</returns>
     private async Task<TimeSpan?> TryAsync(User to, TextRow row)
     {
+        // People cannot reply to an organization's own sender.
+        var sender = IsOptional(row) ? null : await messages.SenderOfAsync(to);
         // First: with a disk that takes no change the message would go out again and again.
         var claimed = Now + Outbox.NowWithin + Outbox.ClaimedFor;
         // Without a key it counts as over, unless this try finds that it was not taken.
@@ -196,9 +198,8 @@ internal sealed class TextQueue(
         try
         {
             var text = keys.OpenAlike(row.Id, "text", row.Text);
-            var takesReplies = IsOptional(row) || SmsSettings.AsksForReply(text);
-            await messages.SendAsync(
-                to, new Letter("", text) { IsNews = true, TakesReplies = takesReplies }, row.Id, row.Kind);
+            var letter = new Letter("", text) { IsNews = true, From = SmsSettings.AsksForReply(text) ? null : sender };
+            await messages.SendAsync(to, letter, row.Id, row.Kind);
             return null;
         }
         catch (UndeliveredException fault)

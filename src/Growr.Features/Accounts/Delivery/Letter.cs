@@ -20,9 +20,6 @@ internal sealed record Letter(string Subject, string Text)
     /// <summary>Whether it is about a loan. Codes and warnings about the account can have another sender.</summary>
     public bool IsNews { get; init; }
 
-    /// <summary>Whether people may answer it, which they cannot do to an organization's own sender.</summary>
-    public bool TakesReplies { get; init; }
-
     /// <summary>The organization's own SMS sender or mail name; null for the node's.</summary>
     public string? From { get; init; }
 

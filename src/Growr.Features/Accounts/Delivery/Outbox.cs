@@ -53,6 +53,14 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     /// <summary>What an organization is called in letters.</summary>
     public Sender NameOf(TenantId tenant) => _nameOf(tenant);
 
+    /// <summary>An organization's own SMS sender or mail name; null for the node's.</summary>
+    /// <remarks>Read it before a message is marked as sent, because reading can fail.</remarks>
+    public async Task<string?> SenderOfAsync(TenantId tenant, Channel channel)
+    {
+        var names = await Store.DoAsync(async db => await db.Names.FindAsync(tenant.Value));
+        return channel == Channel.Sms ? names?.SmsSender : names?.MailName;
+    }
+
     public bool Has(Channel channel) => _posts.ContainsKey(channel);
 
     /// <summary>By what a contact is reached; null when this node has no way there.</summary>
@@ -114,17 +122,16 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
 
     /// <summary>Sends what is worth nothing later, and is not kept: once, now.</summary>
     /// <param name="to">Who.</param>
-    /// <param name="letter">What.</param>
+    /// <param name="letter">What, with its sender; see <see cref="SenderOfAsync"/>.</param>
     /// <param name="id">The same for the same letter.</param>
     /// <param name="within">How long that may take; <see cref="NowWithin"/> unless told.</param>
-    /// <param name="payer">The organization in whose name it is sent and in whose usage it counts, if any.</param>
+    /// <param name="payer">The organization in whose usage it counts, if any.</param>
     /// <returns>Whether this node has a way there, and the gateway's ID of the message.</returns>
     /// <exception cref="UndeliveredException">It was not taken.</exception>
     public async Task<(bool IsSent, string? GatewayId)> SendNowAsync(
         Contact to, Letter letter, string id, TimeSpan? within = null, TenantId? payer = null)
     {
         if (ChannelTo(to) is not { } channel) return (false, null);
-        letter = await WithSenderAsync(letter, payer, channel);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Stopping);
         stop.CancelAfter(within ?? NowWithin);
         try
@@ -259,7 +266,7 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         {
             if (await LetterAsync(row) is { } ready)
             {
-                var letter = await WithSenderAsync(ready.Letter, ready.Payer, row.Channel);
+                var letter = ready.Letter with { From = await SenderOfAsync(ready.Payer, row.Channel) };
                 isTried = true;
                 gatewayId = await _posts[row.Channel].SendAsync(ready.To, letter, ready.Id, stop);
                 await CountUsageAsync(ready.Payer, row.Channel, ready.Letter, ready.Id);
@@ -286,12 +293,6 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         var kind = row.Notice is null ? MessageKind.CodeToComeIn : MessageKind.News;
         if (isTried) await NoteAsync(row.Receiver(), row.Command, kind, fault?.Problem, gatewayId);
     }
-
-    private async Task<Letter> WithSenderAsync(Letter letter, TenantId? from, Channel channel) =>
-        from is { } tenant && !letter.TakesReplies
-        && await Store.DoAsync(async db => await db.Names.FindAsync(tenant.Value)) is { } names
-            ? letter with { From = channel == Channel.Sms ? names.SmsSender : names.MailName }
-            : letter;
 
     private void Count(Channel channel, MessageProblem? problem)
     {

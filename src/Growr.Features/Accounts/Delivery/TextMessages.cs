@@ -19,13 +19,17 @@ internal sealed class TextMessages(
     /// <summary>Whether this node has a way to phones.</summary>
     public bool SendsSms => outbox.Has(Channel.Sms);
 
+    /// <inheritdoc cref="Outbox.SenderOfAsync"/>
+    public Task<string?> SenderOfAsync(User user) => outbox.SenderOfAsync(user.Tenant, Channel.Sms);
+
     /// <summary>Tells somebody by text message what is worth nothing later.</summary>
     /// <returns>Whether this node has a way to that phone; RAIL_UNAVAILABLE when it was not taken.</returns>
     public async Task<Answer<bool>> TellAsync(User user, Letter letter, string id)
     {
         try
         {
-            return await SendAsync(user, letter, id, MessageKind.CodeToConfirm);
+            return await SendAsync(
+                user, letter with { From = await SenderOfAsync(user) }, id, MessageKind.CodeToConfirm);
         }
         catch (UndeliveredException fault) when (fault.Problem == MessageProblem.Blocked)
         {

@@ -106,7 +106,9 @@ internal sealed class ContactChanges(AccountsStore store, AccountKeys keys, User
 
     private async Task SendAsync(User user, Contact to, Func<Channel, Letter> letter, string id)
     {
-        if (outbox.ChannelTo(to) is { } channel) await outbox.SendNowAsync(to, letter(channel), id, payer: user.Tenant);
+        if (outbox.ChannelTo(to) is not { } channel) return;
+        var sender = await outbox.SenderOfAsync(user.Tenant, channel);
+        await outbox.SendNowAsync(to, letter(channel) with { From = sender }, id, payer: user.Tenant);
     }
 
     private string CodeDoor(User user) => keys.Lookup("contact code", user.Id.Value);

@@ -33,17 +33,23 @@ internal sealed class PhoneCodes(AccountsStore store, UserAccounts users, Attemp
         var door = users.Door(MessageDoor, phone, user);
         if (await doors.TryAsync(door, LockPolicy.SignInMessage) is Answer<SecretLock>.Refused often) return often.Refusal;
         var until = clock.GetUtcNow() + Lifetime;
-        try { await SetAsync(user.Id, until); }
+        var tenant = new TenantId(user.TenantId);
+        string? sender;
+        try
+        {
+            sender = await outbox.SenderOfAsync(tenant, Channel.Sms);
+            await SetAsync(user.Id, until);
+        }
         catch
         {
             await doors.GiveBackAsync(door, LockPolicy.SignInMessage);
             throw;
         }
         var code = CodeOf(user, until);
-        var tenant = new TenantId(user.TenantId);
         try
         {
-            await outbox.SendNowAsync(phone, Letter.SignIn(user.Locale, outbox.NameOf(tenant), code),
+            var letter = Letter.SignIn(user.Locale, outbox.NameOf(tenant), code) with { From = sender };
+            await outbox.SendNowAsync(phone, letter,
                 $"{user.Id}-{codes.Hash(SubjectOf(user), code)[..16]}", TakenWithin, tenant);
         }
         // It may have been sent all the same: the code is good, and the try counts.
