@@ -15,6 +15,7 @@ internal sealed class OrganizationDownload(Gate gate, OrganizationExporter expor
 {
     public const string FileName = "organization.zip";
 
+    // There is no limit for all together, because slow readers would keep it from the others.
     private readonly HashSet<TenantId> _running = [];
 
     public async Task HandleAsync(HttpContext http, Caller caller)
@@ -40,7 +41,7 @@ internal sealed class OrganizationDownload(Gate gate, OrganizationExporter expor
             throw new HttpProblem(StatusCodes.Status400BadRequest, Codes.Validation,
                 $"{FileName} always contains everything. Leave out the parameters.");
         lock (_running)
-            if (_running.Count < AtOnceMax && _running.Add(tenant))
+            if (_running.Add(tenant))
                 return true;
         http.Response.Headers.RetryAfter = "60";
         throw new HttpProblem(StatusCodes.Status429TooManyRequests, Codes.RateLimited,
@@ -66,5 +67,4 @@ internal sealed class OrganizationDownload(Gate gate, OrganizationExporter expor
     }
 
     private static readonly FileUse Use = new("exportOrganization", Access.To(Act.ManageOrganization));
-    private const int AtOnceMax = 4;
 }

@@ -8,8 +8,10 @@ using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
 using Growr.Node.Tenancy;
 using Growr.Web.Api;
+using Growr.Web.Endpoints;
 using Growr.Web.Portals;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 
 namespace Growr.Host.Tests.Features.Tenancy;
@@ -102,6 +104,40 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
         int Running() => house.Node.Tenancy.Quotas.Requests.CountOf(new(id)).Running;
     }
 
+    [Fact, Slow]
+    public async Task A_flood_of_exports_is_refused_and_a_neighbour_never()
+    {
+        var admins = new List<ApiClient>();
+        foreach (var name in (string[])["Flood", "Wave", "Tide", "Surge"])
+            admins.Add((await house.OrganizationAsync(name)).Admin);
+        var unread = new List<(Pipe Body, Task Answer)>();
+        try
+        {
+            foreach (var admin in admins)
+            {
+                unread.Add(await BeginUnreadAsync(admin, "organization.zip"));
+                unread.Add(await BeginUnreadAsync(admins[0], "loans.csv"));
+            }
+            string[] files = ["organization.zip", "loans.csv", "payments.csv", "journal.csv", "funding.xlsx"];
+            var flood = Task.WhenAll(files.Concat(files).Select(file => StatusAsync(admins[0], file)));
+            foreach (var file in files)
+                Assert.Equal(HttpStatusCode.OK, await StatusAsync(house.Stranger, file));
+            Assert.All(await flood, status => Assert.Equal(HttpStatusCode.TooManyRequests, status));
+        }
+        finally
+        {
+            foreach (var download in unread)
+                await download.Body.Reader.CompleteAsync();
+        }
+        await Task.WhenAll(unread.Select(download => download.Answer));
+
+        static async Task<HttpStatusCode> StatusAsync(ApiClient by, string file)
+        {
+            using var answer = await by.SendAsync(null, to: new Uri(by.Endpoint, $"/export/{file}"));
+            return answer.StatusCode;
+        }
+    }
+
     [Fact]
     public async Task A_quota_is_stored_and_leaves_no_field_behind_when_it_is_removed()
     {
@@ -121,6 +157,25 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
         Assert.Empty(((string[])["me", "refreshToken", "addRepayment", "eraseUser", "blockUser"])
             .Concat(["refundEscrow", "signEscrow"]).Except(schema.Essential));
         Assert.DoesNotContain("applyForLoan", schema.Essential);
+    }
+
+    /// <summary>A download whose client stops reading. A socket's buffer would take all of a small one.</summary>
+    private async Task<(Pipe Body, Task Answer)> BeginUnreadAsync(ApiClient admin, string file)
+    {
+        var body = new Pipe(new PipeOptions(pauseWriterThreshold: 1, resumeWriterThreshold: 1));
+        var http = new DefaultHttpContext { Response = { Body = body.Writer.AsStream() } };
+        http.Request.Method = HttpMethods.Get;
+        http.Request.Headers.Authorization = $"Bearer {admin.Token}";
+        http.Request.RouteValues["file"] = file;
+        http.Features.Set<IHttpBodyControlFeature>(new BodyControl());
+        var answer = Task.Run(() => house.Gate.Get<ExportEndpoint>().Routes.Single().Answer(http));
+        await await Task.WhenAny(answer, body.Reader.ReadAsync().AsTask());
+        return (body, answer);
+    }
+
+    private sealed class BodyControl : IHttpBodyControlFeature
+    {
+        public bool AllowSynchronousIO { get; set; }
     }
 
     private static void AssertRetryable(string code, JsonElement answer)
