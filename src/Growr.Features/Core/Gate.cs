@@ -165,7 +165,7 @@ internal sealed class Gate(
             var call = admitted with { Asked = asked, ClientId = commandId, Stop = stop };
             if (audited is not null && caller.IsSignedIn)
                 call = call with { WithAudit = audited.Beside };
-            return info.TakesSecret ? signIns.ThroughAsync(caller.From, () => OnceAsync(call)) : OnceAsync(call);
+            return info.TakesSecret ? signIns.ThroughAsync(caller, () => OnceAsync(call)) : OnceAsync(call);
         }
 
         Task<object?> OnceAsync(Call call) =>

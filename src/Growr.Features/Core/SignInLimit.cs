@@ -1,3 +1,5 @@
+using Growr.Node.Tenancy;
+
 namespace Growr.Features.Core;
 
 /// <summary>
@@ -11,22 +13,22 @@ internal sealed class SignInLimit(int requestsPerSecond)
     public const int AtOnceMax = 100;
 
     private readonly RateLimit _addresses = new((requestsPerSecond + Share - 1) / Share);
-    private int _atOnce;
+    private readonly FairQueue _room = new(AtOnceMax, TimeProvider.System, isScarce: true);
 
-    /// <param name="from">The client's address; null for one that many clients share.</param>
+    /// <param name="caller">
+    /// Has the share of the organization of its host name or session. All others are one public, because a share that
+    /// followed the contact would show whether it has an account.
+    /// </param>
     /// <param name="answer">What is behind.</param>
     /// <exception cref="RefusedError">RATE_LIMITED.</exception>
-    public async Task<object?> ThroughAsync(string? from, Func<Task<object?>> answer)
+    public async Task<object?> ThroughAsync(Caller caller, Func<Task<object?>> answer)
     {
-        if (from is not null && !_addresses.TryTake(from))
+        if (caller.From is { } from && !_addresses.TryTake(from))
             throw Busy("Too many people are signing in from your address. Wait a second, then send the same request "
                 + "again.");
-        try
-        {
-            return Interlocked.Increment(ref _atOnce) <= AtOnceMax ? await answer()
-                : throw Busy("Too many people are signing in. Wait a second, then send the same request again.");
-        }
-        finally { Interlocked.Decrement(ref _atOnce); }
+        using var turn = _room.TryEnter(caller.Site ?? caller.Tenant)
+            ?? throw Busy("Too many people are signing in. Wait a second, then send the same request again.");
+        return await answer();
     }
 
     private static RefusedError Busy(string message) => new(new Refusal(Codes.RateLimited, message) { Retryable = true });
