@@ -22,4 +22,21 @@ public sealed class PassphraseWorkTests
         Assert.Equal(1, await first);
         Assert.Equal(4, await work.RunAsync(Amina, () => Task.FromResult(4)));
     }
+
+    [Fact]
+    public async Task A_neighbour_gets_the_next_free_turn_however_many_of_one_organization_wait()
+    {
+        var work = new PassphraseWork();
+        var first = new TaskCompletionSource<int>();
+        var rest = new TaskCompletionSource<int>();
+        var flood = Enumerable.Range(0, 10 * Environment.ProcessorCount).Select(number => work.RunAsync(
+            WalletGateway.IdOf(Amina.Tenant, new ActorId($"member-{number}")),
+            () => number == 0 ? first.Task : rest.Task)).ToList();
+        var neighbour = work.RunAsync(
+            WalletGateway.IdOf(new TenantId("quiet"), new ActorId("grace")), () => Task.FromResult(3));
+        first.SetResult(1);
+        Assert.Equal(3, await neighbour.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken));
+        rest.SetResult(2);
+        await Task.WhenAll(flood);
+    }
 }
