@@ -31,4 +31,21 @@ public sealed class NameLookUpsTests
         Assert.All(await Task.WhenAll(found), addresses => Assert.Equal([IPAddress.Loopback], addresses));
         Assert.Equal(0, pooled);
     }
+
+    [Fact]
+    public async Task A_flood_for_one_silent_name_holds_up_no_other_name()
+    {
+        var stop = TestContext.Current.CancellationToken;
+        using var answered = new ManualResetEventSlim();
+        var names = new NameLookUps(host =>
+        {
+            if (host == "silent.example") answered.Wait(stop);
+            return [IPAddress.Loopback];
+        });
+        var flood = Enumerable.Range(0, 2 * NameLookUps.AtOnceMax)
+            .Select(_ => names.FindAsync("silent.example", stop)).ToList();
+        Assert.Single(await names.FindAsync("quiet.example", stop).WaitAsync(TimeSpan.FromMinutes(1), stop));
+        answered.Set();
+        Assert.All(await Task.WhenAll(flood), addresses => Assert.Equal([IPAddress.Loopback], addresses));
+    }
 }
