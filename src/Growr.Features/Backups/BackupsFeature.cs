@@ -1,4 +1,5 @@
 using Growr.Features.Accounts;
+using Growr.Features.Backups.Archives;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 
@@ -9,7 +10,7 @@ internal sealed class BackupsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<BackupStore>()
-        .Job<BackupJob>()
+        .Job<BackupJob>().Job<IncomingJob>()
         .BeforeServing(on => on.Get<BackupJob>().CompareAtStartAsync())
         .Service<CopyStore>().Job<OrganizationCopies>().Add(CopyProposal.Kind).Add(MoveProposal.Kind)
         .Add(CopyStopProposal.Kind)

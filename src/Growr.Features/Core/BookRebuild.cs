@@ -20,6 +20,8 @@ internal static class BookRebuild
         : caller.Role == Role.Investor || (!caller.IsSignedIn && !access.NeedsSession) ? AllRebuiltAsync(node)
         : node.Books.GetValueOrDefault(caller.Tenant)?.RebuiltAsync() ?? Task.CompletedTask;
 
-    private static Task AllRebuiltAsync(GrowrNode node) =>
-        Task.WhenAll(node.Books.Select(books => node.Guard.WaitAsync(books.Key, books.Value.RebuiltAsync)));
+    // LIMIT: investors and the public see an organization that was just taken in grow, instead of waiting for it.
+    private static Task AllRebuiltAsync(GrowrNode node) => Task.WhenAll(
+        node.Books.Where(books => !books.Value.IsTakenIn)
+            .Select(books => node.Guard.WaitAsync(books.Key, books.Value.RebuiltAsync)));
 }

@@ -9,7 +9,7 @@ namespace Growr.Host.Backup;
 
 /// <summary>
 /// <c>growr restore</c>: an empty folder, with or without an empty database, becomes the node of a backup. The
-/// copy of one organization can also be added to a stopped node.
+/// copy of one organization can also be added to a stopped node, or handed to a running one.
 /// </summary>
 internal static class RestoreCommand
 {
@@ -35,6 +35,10 @@ internal static class RestoreCommand
         {
             Description = "Add the organization of a copy to a stopped node, or replace one that has moved.",
         };
+        var live = new Option<bool>("--live")
+        {
+            Description = "With --add, hand the copy to a running node, which takes it in while the others work.",
+        };
         var newKeys = new Option<bool>("--new-keys")
         {
             Description = "Give the organization of a copy new keys for its texts and PINs, as after a theft.",
@@ -46,6 +50,7 @@ internal static class RestoreCommand
         var command = new Command("restore", "Restore a backup into an empty folder.") { data, keys, damage, json };
         command.Options.Add(drill);
         command.Options.Add(add);
+        command.Options.Add(live);
         command.Options.Add(newKeys);
         database.AddTo(command);
         keysDatabase.AddTo(command);
@@ -60,6 +65,9 @@ internal static class RestoreCommand
                 throw new UserError("A drill keeps everything in files. Leave out --database.", UserError.Usage);
             if (!adds && (arguments.GetResult("--key-file") ?? arguments.GetResult("--keys-database")) is not null)
                 throw new UserError("--key-file and --keys-database are only for --add.", UserError.Usage);
+            var isLive = arguments.GetValue(live);
+            if (isLive && !adds)
+                throw new UserError("--live is only for --add.", UserError.Usage);
             var folder = Path.GetFullPath(arguments.GetValue(data)!);
             var into = new NodePlace(folder, isDrill ? null : database.Read(arguments));
             if (adds)
@@ -74,20 +82,31 @@ internal static class RestoreCommand
             if (arguments.GetValue(newKeys))
                 CopyKeys.Renew(opened!);
             var acceptsDamage = arguments.GetValue(damage);
+            var features = Composition.Features;
             if (adds && arguments.GetValue(drill))
             {
-                var tried =
-                    OrganizationRestore.Rehearse(Composition.Features, backup, opened!, into, progress, acceptsDamage);
-                TellOfTrial(tried, into, progress.Warnings, print);
+                TellOfTrial(Rehearse(), into, progress.Warnings, print);
                 return 0;
             }
-            var note = adds
-                ? OrganizationRestore.Add(Composition.Features, backup, opened!, into, progress, acceptsDamage)
-                : NodeRestore.Run(Composition.Features, backup, opened!, into, progress, acceptsDamage);
-            Tell(note, into, progress.Warnings, print);
+            if (isLive)
+            {
+                var tried = Rehearse();
+                HandedCopy.Give(into, backup, tried, opened!, acceptsDamage);
+                TellOfHandover(tried, into, progress.Warnings, print);
+            }
+            else
+            {
+                var note = adds
+                    ? OrganizationRestore.Add(features, backup, opened!, into, progress, acceptsDamage)
+                    : NodeRestore.Run(features, backup, opened!, into, progress, acceptsDamage);
+                Tell(note, into, progress.Warnings, print);
+            }
             if (backup.Origin is { Listed: [var newest, ..] } origin && newest != origin.Backup)
                 print.Say($"The place also has files of the newer {newest.Archive}. See growr backup list.");
             return 0;
+
+            BackupNote Rehearse() =>
+                OrganizationRestore.Rehearse(features, backup, opened!, into, progress, acceptsDamage, isLive);
         });
         return command;
     }
@@ -97,6 +116,22 @@ internal static class RestoreCommand
         if (print.IsJson) print.Json(new { data = at.Folder, at = note.At, events = note.Events, warnings });
         print.Say($"Nothing clashes, so {at.Folder} could take {BackupCommand.Content(note, "the node")}. This was a "
             + "trial, and nothing was loaded.");
+    }
+
+    private static void TellOfHandover(BackupNote note, NodePlace at, IReadOnlyList<string> warnings, Output print)
+    {
+        if (print.IsJson) print.Json(new { data = at.Folder, at = note.At, events = note.Events, warnings });
+        print.Say($"Within a minute, the node begins to take in {BackupCommand.Content(note, "the node")}. Its page "
+            + "Organizations shows how far it has come.");
+        TellOfArrival(print);
+    }
+
+    private static void TellOfArrival(Output print)
+    {
+        print.Say("Its admins find a checklist on Today. Payouts wait until they have replaced their providers' "
+            + "secrets and reconciled a statement.");
+        print.Say("Ask the former host whether investors have erased their accounts since then, and erase those "
+            + "here too.");
     }
 
     private static void Tell(BackupNote note, NodePlace into, IReadOnlyList<string> warnings, Output print)
@@ -114,10 +149,7 @@ internal static class RestoreCommand
         }
         if (note.Organization is not null)
         {
-            print.Say("Its admins find a checklist on Today. Payouts wait until they have replaced their providers' "
-                + "secrets and reconciled a statement.");
-            print.Say("Ask the former host whether investors have erased their accounts since then, and erase those "
-                + "here too.");
+            TellOfArrival(print);
             print.Say("Start the node with its usual options. It then writes new books for the organization: "
                 + $"growr run --data {folder}{database}");
             return;

@@ -133,7 +133,6 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
                 Seeds = (rings.Seeds ?? []).Add(tenant.Value, [.. wrapped]),
             };
         });
-        WithSeedsIn(root, _known);
     }
 
     /// <summary>Forgets the keys of an organization that may arrive again.</summary>
@@ -153,10 +152,12 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
     private static Rings Without(Rings rings, TenantId tenant) =>
         rings with { Tenants = rings.Tenants.Remove(tenant.Value), Seeds = rings.Seeds?.Remove(tenant.Value) };
 
-    // Organizations arrive only while a node is stopped, so no other member adds seeds later.
-    private static Kept<Rings> WithSeedsIn(KeyStore keys, Kept<Rings> rings)
+    private static IEnumerable<WrappedKey> SeedsIn(Rings? rings) => (rings?.Seeds ?? []).Values.SelectMany(own => own);
+
+    // Only new seeds are adopted, because the keys of the others are in use.
+    private static Kept<Rings> WithSeedsIn(KeyStore keys, Kept<Rings> rings, Rings? before = null)
     {
-        var seeds = (rings.Content.Seeds ?? []).Values.SelectMany(own => own);
+        var seeds = SeedsIn(rings.Content).Except(SeedsIn(before));
         // The key that opens the seeds cannot be one of them.
         foreach (var wrapped in seeds.Where(seed => seed.Id != RootName))
             keys.Adopt(wrapped.Id, () => Using(
@@ -217,7 +218,7 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
     private void Use(Kept<Rings> rings)
     {
         lock (_turn)
-            if (rings.Version > _known.Version) _known = rings;
+            if (rings.Version > _known.Version) _known = WithSeedsIn(root, rings, _known.Content);
     }
 
     private static Kept<Rings> Newest(ICustody custody) => custody.Read<Rings>(Name)

@@ -103,11 +103,9 @@ internal sealed class PersonKeyFiles(KeyStore root, ICustody custody) : IPersonK
         Ring.Adopt(source.Ring, tenant, seeds);
         var people = source.Custody.Change(keys => keys.NamesIn(FolderOf(tenant)))
             .Select(name => source.Custody.Read<PersonKeyring>(name)?.Content).OfType<PersonKeyring>();
-        custody.Change(keys =>
-        {
-            foreach (var person in people) keys.Write(NameOf(tenant, new(person.Person)), person);
-            return true;
-        });
+        // One at a time: people of other organizations wait for their keys meanwhile.
+        foreach (var person in people)
+            custody.Change(keys => keys.Write(NameOf(tenant, new(person.Person)), person));
     }
 
     /// <summary>Where the keys of an organization's people are.</summary>

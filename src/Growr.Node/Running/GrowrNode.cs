@@ -318,6 +318,7 @@ public sealed class GrowrNode : IAsyncDisposable
         Guard.RequireTimeZone(organization);
         Guard.Require(organization.Id, () => PersonKeys.Ring.RequireSound(organization.Id));
         var books = await TenantBooks.OpenAsync(_feeds, organization, Settings.SharesFullBooks);
+        books.IsTakenIn = _jobs is not null && organization.ArrivedAt is not null;
         return Homes is null ? Write(organization.Id, books) : books;
     }
 

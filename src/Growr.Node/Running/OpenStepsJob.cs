@@ -27,7 +27,8 @@ internal sealed class OpenStepsJob(GrowrNode node) : Job<WholeNode>("open-steps"
         var next = node.Homes?.NextInterruption ?? NodeFolder.Never;
         _ = next.ContinueWith(_ => Wake(key), stop, TaskContinuationOptions.None, TaskScheduler.Default);
         await ProcessResumer.ResumeAsync(node.Actors, node.Folder.Journal,
-            tenant => node.Homes?.HasSlotOf(tenant) != false && node.MoveOf(tenant) is null, stop);
+            tenant => node.Homes?.HasSlotOf(tenant) != false && node.MoveOf(tenant) is null
+                && !node.Guard.IsArriving(tenant), stop);
         _interrupted = next;
         return Next.Done;
     }

@@ -19,11 +19,18 @@ namespace Growr.Node.Running;
 internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILogger log)
 {
     private readonly ConcurrentDictionary<TenantId, string> _stopped = [];
+    private volatile string? _arriving;
 
     /// <summary>What is wrong and what to do, for the operator; null unless it was stopped here.</summary>
-    public string? WhyStopped(TenantId tenant) => _stopped.GetValueOrDefault(tenant);
+    public string? WhyStopped(TenantId tenant) =>
+        _stopped.GetValueOrDefault(tenant) ?? (IsArriving(tenant) ? "It is being taken in." : null);
 
-    public bool HasStopped(TenantId tenant) => _stopped.ContainsKey(tenant);
+    public bool HasStopped(TenantId tenant) => _stopped.ContainsKey(tenant) || IsArriving(tenant);
+
+    /// <summary>An organization that is being taken in counts as stopped, until this is called with null.</summary>
+    public void HoldArriving(TenantId? tenant) => _arriving = tenant?.Value;
+
+    public bool IsArriving(TenantId tenant) => _arriving is { } id && id == tenant.Value;
 
     public void Stop(TenantId tenant, string why)
     {

@@ -38,6 +38,9 @@ public sealed class TenantBooks
     /// <summary>Whether another member has written them before, and made promises that are not known here.</summary>
     internal bool IsTakenOver { get; set; }
 
+    /// <summary>Whether their organization has arrived while this process ran.</summary>
+    internal bool IsTakenIn { get; set; }
+
     /// <summary>Books that are neither read nor written until somebody mends them.</summary>
     public IReadOnlyList<BookOutOfService> OutOfService { get; }
 

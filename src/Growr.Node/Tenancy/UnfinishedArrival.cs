@@ -6,7 +6,7 @@ using Growr.Node.Running;
 namespace Growr.Node.Tenancy;
 
 /// <summary>
-/// The note that an organization is being added to a stopped node. Its data goes to several files or databases, and it
+/// The note that an organization is being added to a node. Its data goes to several files or databases, and it
 /// is listed last. If the note is left and the organization is not listed, the next start removes what was stored. The
 /// note lies among the keys, which the members of a cluster share.
 /// </summary>
@@ -21,6 +21,8 @@ internal sealed record UnfinishedArrival(TenantId Tenant, string[] Investors)
 
     public void Begin(ICustody custody) => custody.Change(keys => keys.Write(Name, this));
 
+    public static UnfinishedArrival? In(ICustody custody) => custody.Read<UnfinishedArrival>(Name)?.Content;
+
     public static void End(ICustody custody) => custody.Change(keys =>
     {
         keys.Destroy(Name);
@@ -32,7 +34,13 @@ internal sealed record UnfinishedArrival(TenantId Tenant, string[] Investors)
     {
         var scratch = Path.Combine(folder.Path, ScratchName);
         if (Directory.Exists(scratch)) Directory.Delete(scratch, recursive: true);
-        if (folder.PersonKeys.Custody.Read<UnfinishedArrival>(Name)?.Content is not { } left) return;
+        Settle(folder, features);
+    }
+
+    /// <summary>Ends the note, and removes the organization's data unless it is listed.</summary>
+    public static void Settle(NodeFolder folder, NodeFeatures features)
+    {
+        if (In(folder.PersonKeys.Custody) is not { } left) return;
         if (folder.Organizations.Find(left.Tenant) is null) left.Undo(folder, features);
         End(folder.PersonKeys.Custody);
     }

@@ -41,4 +41,41 @@ public static class JournalTable
             ? "DELETE FROM sqlite_sequence; INSERT INTO sqlite_sequence VALUES ('journal', @p1)"
             : $"SELECT setval({Sequence}, @p1)", last);
     }
+
+    public static int Count(DbConnection connection) =>
+        connection.Rows("SELECT count(*) FROM journal", row => (int)row.GetInt64(0))[0];
+
+    /// <summary>Takes rising offsets that no writer will get, for events that are added while the node runs.</summary>
+    /// <param name="connection">For a file, in a transaction that has its lock.</param>
+    /// <param name="count">How many.</param>
+    public static List<long> Reserve(DbConnection connection, int count)
+    {
+        if (connection is not SqliteConnection)
+            return connection.Rows(
+                $"SELECT nextval({Sequence}) FROM generate_series(1, @p1) ORDER BY 1", row => row.GetInt64(0), count);
+        var used = OffsetsUsed(connection);
+        Finish(connection, used + count);
+        return [.. Enumerable.Range(1, count).Select(place => used + place)];
+    }
+
+    /// <summary>The entities whose newest event leaves a step open. It reads the whole table.</summary>
+    public static List<string> WithOpenStep(DbConnection connection) => connection.Rows(
+        $"""
+        SELECT persistence_id FROM journal AS one WHERE tags LIKE '%{OpenSteps.Tag}%' AND NOT EXISTS (
+            SELECT 1 FROM journal WHERE persistence_id = one.persistence_id AND sequence_number > one.sequence_number)
+        """,
+        row => row.GetString(0));
+
+    /// <summary>Call it after the last event with an offset from <see cref="Reserve"/>.</summary>
+    /// <param name="connection">In a transaction.</param>
+    /// <param name="offsets">Those of the events.</param>
+    /// <param name="open">Their entities with an open step. The search for those may have passed the offsets.</param>
+    /// <param name="now">A start takes its date from the newest row, and old events must not put it in doubt.</param>
+    public static void NoteAdded(
+        DbConnection connection, IReadOnlyList<long> offsets, IEnumerable<string> open, DateTimeOffset now)
+    {
+        if (offsets is not [.., var last]) return;
+        connection.Run("UPDATE journal SET created = @p1 WHERE ordering = @p2", now.UtcTicks, last);
+        OpenSteps.Add(connection, open, last);
+    }
 }

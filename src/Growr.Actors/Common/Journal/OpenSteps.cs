@@ -15,9 +15,7 @@ internal sealed class OpenSteps(Database database)
         if (database.NewestOffset() == 0)
             return [];
         using var connection = database.OpenForWriting();
-        connection.Run(
-            "CREATE TABLE IF NOT EXISTS open_steps (persistence_id VARCHAR(255) NOT NULL PRIMARY KEY, ordering BIGINT NOT NULL)"
-        );
+        MakeTable(connection);
         var readTo = connection
             .Rows("SELECT ordering FROM open_steps WHERE persistence_id = @p1", row => row.GetInt64(0), ReadTo)
             .FirstOrDefault();
@@ -51,6 +49,18 @@ internal sealed class OpenSteps(Database database)
         );
     }
 
+    /// <summary>Notes entities whose step is open at an offset.</summary>
+    public static void Add(DbConnection connection, IEnumerable<string> entities, long offset)
+    {
+        MakeTable(connection);
+        foreach (var entity in entities) connection.Run(Note, entity, offset);
+    }
+
+    private static void MakeTable(DbConnection connection) => connection.Run("""
+        CREATE TABLE IF NOT EXISTS open_steps
+            (persistence_id VARCHAR(255) NOT NULL PRIMARY KEY, ordering BIGINT NOT NULL)
+        """);
+
     // Short, because the journal waits meanwhile.
     private static void Remember(
         DbConnection connection,
@@ -64,22 +74,22 @@ internal sealed class OpenSteps(Database database)
         // Another member of a cluster may have read further meanwhile. The first row makes members take turns.
         foreach (var (ordering, entity, isOpen) in changed.Prepend((readTo, ReadTo, true)))
             connection.Run(
-                isOpen
-                    ? """
-                        INSERT INTO open_steps (persistence_id, ordering) VALUES (@p1, @p2)
-                        ON CONFLICT (persistence_id) DO UPDATE SET ordering = excluded.ordering
-                        WHERE open_steps.ordering < excluded.ordering
-                        """
-                    : "DELETE FROM open_steps WHERE persistence_id = @p1 AND ordering <= @p2",
+                isOpen ? Note : "DELETE FROM open_steps WHERE persistence_id = @p1 AND ordering <= @p2",
                 entity,
                 ordering
             );
         transaction.Commit();
     }
 
+    private const string Note = """
+        INSERT INTO open_steps (persistence_id, ordering) VALUES (@p1, @p2)
+        ON CONFLICT (persistence_id) DO UPDATE SET ordering = excluded.ordering
+        WHERE open_steps.ordering < excluded.ordering
+        """;
+
     // No entity is called so.
     private const string ReadTo = "";
-    private const string Tag = $";{EventTagger.OpenStep};";
+    public const string Tag = $";{EventTagger.OpenStep};";
     private const int EventsPerReadMax = 10_000;
 
     // PostgreSQL numbers events before they are committed: one may appear behind those that were read.

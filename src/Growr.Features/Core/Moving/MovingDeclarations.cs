@@ -23,6 +23,10 @@ internal static class MovingDeclarations
         /// <summary>Checks or changes the rows of a copy, after the steps of a restore and before any is stored.
         /// </summary>
         public NodeBuilder OnArrival(Action<MovingData> step) => node.Add(new ArrivalStep(step));
+
+        /// <summary>Work of a start that is done again when a running node has taken in an organization.</summary>
+        public NodeBuilder BeforeServingAndAfterArrival(Func<GrowrNode, Task> work) =>
+            node.BeforeServing(work).Add(new OpeningStep(work));
     }
 
     public static IEnumerable<FeatureTable> TravellingTables(this NodeFeatures features) =>
@@ -38,3 +42,5 @@ internal sealed record OffsetColumn(string Table, string Column, string Where);
 internal sealed record LeavingStep(Action<MovingData> Run);
 
 internal sealed record ArrivalStep(Action<MovingData> Run);
+
+internal sealed record OpeningStep(Func<GrowrNode, Task> RunAsync);

@@ -23,7 +23,7 @@ internal sealed class WatchingFeature : IFeature
         .Service<QuotedValues>()
         .Service<WatchedMoney>().Service<IEntryGuard, SightingGuard>()
         .Job<WalletWatcher>().Job<WalletPolls>().Job<SightingQueue>().Job<WalletMetrics>()
-        .BeforeServing(on => on.Get<Wallets>().FindUseAsync()).Exported<WalletsFile>()
+        .BeforeServingAndAfterArrival(on => on.Get<Wallets>().FindUseAsync()).Exported<WalletsFile>()
         .Carried(MovedWalletKeys.Carry).OnArrival(MovedWalletKeys.Arrive)
         .Travels("wallets", "wallet_places", "wallet_codes", "wallet_sightings")
         .StaysBehind("wallet_proposals")

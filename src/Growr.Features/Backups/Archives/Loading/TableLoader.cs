@@ -5,16 +5,21 @@ using Npgsql;
 namespace Growr.Features.Backups.Archives;
 
 /// <summary>Fills a database in one transaction. Without <see cref="Commit"/> it stays as it was.</summary>
-internal sealed class TableLoader(Database database) : IDisposable
+/// <param name="connection">In a transaction. A caller that ends it itself neither commits nor disposes this.</param>
+internal sealed class TableLoader(DbConnection connection) : IDisposable
 {
     private readonly Dictionary<string, Dictionary<string, Type>> _types = [];
 
-    public DbConnection Connection { get; } = database.With(TableSnapshot.Patient with
+    public TableLoader(Database database) : this(database.With(TableSnapshot.Patient with
     {
         DeletesSecurely = database.Options.DeletesSecurely,
         Setup = database.IsFile ? "PRAGMA cache_size = -16000; BEGIN"
             : $"{PostgresDatabase.DurableCommits}; {PostgresDatabase.NoTimeLimits}; BEGIN",
-    }).Open();
+    }).Open())
+    {
+    }
+
+    public DbConnection Connection => connection;
 
     /// <summary>Columns that are newer than the rows get their defaults.</summary>
     /// <exception cref="UserError">The rows are newer than the table.</exception>
@@ -33,7 +38,7 @@ internal sealed class TableLoader(Database database) : IDisposable
 
     public void Commit()
     {
-        foreach (var table in _types.Keys.Where(_ => !database.IsFile))
+        foreach (var table in _types.Keys.Where(_ => Connection is NpgsqlConnection))
             Connection.Run($"ANALYZE {TableSnapshot.Quoted(table)}");
         Connection.Run("COMMIT");
     }

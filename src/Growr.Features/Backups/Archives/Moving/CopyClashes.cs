@@ -19,7 +19,8 @@ internal static class CopyClashes
 
     /// <summary>Lets a copy <see cref="StagedCopy.Arrive"/> at a node, and compares the two.</summary>
     /// <exception cref="UserError">It names all clashes.</exception>
-    public static void RequireArrival(NodeFeatures features, StagedCopy copy, NodePlace node, BackupNote ofNode)
+    public static void RequireArrival(
+        NodeFeatures features, StagedCopy copy, NodePlace node, BackupNote ofNode, bool isLive = false)
     {
         using var host = new NodeSnapshot(node, new());
         host.Take(ofNode);
@@ -34,6 +35,7 @@ internal static class CopyClashes
         RequireNone(copy, OfIdentity(copy, organizations, keys, journal));
         var others = organizations.Where(other => other.Id != copy.Tenant).ToList();
         RequireNone(copy, OfListing(copy, organizations)
+            .Concat(isLive ? OfRunningNode(copy, organizations, node) : [])
             .Concat(copy.Arrive(keys, accounts, ofNode.At))
             .Concat(OfProjects(copy, others, journal))
             .Concat(OfHolders(copy, organizations, accounts))
@@ -91,6 +93,20 @@ internal static class CopyClashes
                 yield return "It is here already, and only an organization that has moved is replaced.";
             else if (other.Id != copy.Tenant && other.Name == copy.Organization.Name)
                 yield return "Another organization has its name. Rename one of them.";
+    }
+
+    private static IEnumerable<string> OfRunningNode(
+        StagedCopy copy, IEnumerable<Organization> organizations, NodePlace node)
+    {
+        const string Advice = "Stop the node, and leave out --live.";
+        if (node.Database is not null)
+            yield return $"Only a node on files takes it in while it runs. {Advice}";
+        // The process remembers an organization's entities, books and revocations until it ends.
+        if (organizations.Any(other => other.Id == copy.Tenant && other.Status == OrganizationStatus.Moved))
+            yield return $"A running node cannot replace an organization. {Advice}";
+        if (copy.NeedsStart)
+            yield return "It has erasures, new keys of credit records or proofs of release 1.0 that only a start "
+                + $"applies. {Advice}";
     }
 
     /// <summary>Persons and funds hold investments under their IDs, so one must not pass for the other.</summary>

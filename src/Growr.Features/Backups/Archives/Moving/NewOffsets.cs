@@ -12,7 +12,8 @@ internal static class NewOffsets
     /// <summary>Passes the events on. After the last one, each <see cref="OffsetColumn"/> names the same events.
     /// </summary>
     public static IEnumerable<RowBatch> Renumber(
-        NodeFeatures features, IEnumerable<RowBatch> events, DbConnection tables, long last)
+        NodeFeatures features, IEnumerable<RowBatch> events, DbConnection tables, long last,
+        Queue<long>? reserved = null)
     {
         var cells = new Queue<(OffsetColumn Column, long Row, long Offset)>(features.All<OffsetColumn>()
             .SelectMany(column => tables.Rows(
@@ -25,7 +26,8 @@ internal static class NewOffsets
             foreach (var row in batch.Rows)
             {
                 RewriteUpTo((long)row[place]! - 1);
-                row[place] = ++last;
+                last = reserved?.Dequeue() ?? last + 1;
+                row[place] = last;
             }
             yield return batch;
         }

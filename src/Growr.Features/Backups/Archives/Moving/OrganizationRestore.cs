@@ -48,7 +48,8 @@ internal sealed class OrganizationRestore(
     /// <returns>What was in the copy.</returns>
     /// <exception cref="UserError">It could not be added.</exception>
     public static BackupNote Rehearse(
-        NodeFeatures features, BackupSource backup, NodeKeys keys, NodePlace at, Progress progress, bool acceptsDamage)
+        NodeFeatures features, BackupSource backup, NodeKeys keys, NodePlace at, Progress progress, bool acceptsDamage,
+        bool isLive = false)
     {
         var ofNode = NoteOf(at, clock: null);
         try
@@ -58,14 +59,14 @@ internal sealed class OrganizationRestore(
             var scratch = at.In(UnfinishedArrival.ScratchName);
             PrivateFile.RemoveFolder(scratch);
             using var copy = StagedCopy.Load(features, check, note, scratch);
-            CopyClashes.RequireArrival(features, copy, at, ofNode);
+            CopyClashes.RequireArrival(features, copy, at, ofNode, isLive);
             return note;
         }
         catch (Exception fault) when (Explained(fault) is { } explained) { throw explained; }
     }
 
     /// <exception cref="UserError">There is no node.</exception>
-    private static BackupNote NoteOf(NodePlace node, TimeProvider? clock)
+    public static BackupNote NoteOf(NodePlace node, TimeProvider? clock)
     {
         using var secret = NodeArchive.SecretOf(node);
         return new()
@@ -77,7 +78,7 @@ internal sealed class OrganizationRestore(
         };
     }
 
-    private static BackupNote OpenCopy(ArchiveCheck check, NodePlace node, bool acceptsDamage)
+    public static BackupNote OpenCopy(ArchiveCheck check, NodePlace node, bool acceptsDamage)
     {
         var note = ArchiveCheck.Open(check.Backup, check.Keys, check.Progress, acceptsDamage);
         if (note.Organization is null)
@@ -142,9 +143,7 @@ internal sealed class OrganizationRestore(
 
     private void Commit(Dictionary<Database, TableLoader> loaders)
     {
-        var investors = copy.Tables.Rows(
-            """SELECT "Id" FROM users WHERE "TenantId" <> @p1""", row => row.GetString(0), copy.Tenant.Value);
-        var arrival = new UnfinishedArrival(copy.Tenant, [.. investors]);
+        var arrival = copy.Arrival();
         arrival.Begin(host.PersonKeys.Custody);
         host.Organizations.Remove(copy.Tenant, _ => true);
         Departures.Unlist(host.PersonKeys.Custody, copy.Tenant);

@@ -4,6 +4,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Operating;
 using Growr.Node.Custody;
 using Growr.Node.Hosting;
+using Growr.Node.Tenancy;
 using Microsoft.Data.Sqlite;
 
 namespace Growr.Features.Backups.Archives;
@@ -44,6 +45,10 @@ internal sealed class StagedCopy : IDisposable
     public DbConnection Journal => Snapshot.Journal.Connection;
 
     public bool HasCanonicalProofs => File.Exists(_scratch.In(ProofForms.MarkName));
+
+    /// <summary>Whether it brings work that a node does only at its start, before it serves anybody.</summary>
+    public bool NeedsStart => !HasCanonicalProofs || RepeatedErasures.In(_check.Restored) is not []
+        || RepeatedMoves.In(_check.Restored) is not [];
 
     private NodeSnapshot Snapshot => _snapshot ??= new(_scratch, _check.Findings, only: Tenant);
 
@@ -102,6 +107,10 @@ internal sealed class StagedCopy : IDisposable
         catch (Exception fault) when (IsOfContent(fault)) { throw Refusal(_check.Backup, fault); }
     }
 
+    /// <summary>The note for undoing its arrival. Call it after <see cref="Arrive"/>.</summary>
+    public UnfinishedArrival Arrival() => new(Tenant,
+        [.. Tables.Rows("""SELECT "Id" FROM users WHERE "TenantId" <> @p1""", row => row.GetString(0), Tenant.Value)]);
+
     public bool SharesKey(KeyStore host, string name) => CopyKeys.Share(_secret, host, name);
 
     public void GiveKeysTo(PersonKeyFiles host) => host.Adopt(_keys, Tenant, _keys.Ring.SeedsOf(Tenant));
@@ -111,11 +120,15 @@ internal sealed class StagedCopy : IDisposable
         """, _ => true, person.Value, Tenant.Value) is not []);
 
     /// <summary>Its events, with the offsets that follow one. Call it once, and before <see cref="Rows"/>.</summary>
-    public IEnumerable<RowBatch> EventsAfter(long offset) =>
-        NewOffsets.Renumber(_features, Snapshot.OwnEvents().Select(part => RowBatch.In(part)!), Tables, offset);
+    public IEnumerable<RowBatch> EventsAfter(long offset) => NewOffsets.Renumber(_features, Events(), Tables, offset);
+
+    /// <summary>The same with offsets that were reserved for them.</summary>
+    public IEnumerable<RowBatch> EventsAt(IEnumerable<long> offsets) =>
+        NewOffsets.Renumber(_features, Events(), Tables, last: 0, new Queue<long>(offsets));
 
     /// <summary>Its rows, with the investors and whatever else its arrival adds to the node's own.</summary>
-    public IEnumerable<RowBatch> Rows() => Snapshot.Accounts.RowsOf(Tenant, _features.All<FeatureTable>()
+    public IEnumerable<RowBatch> Rows(Func<string, bool>? ofTable = null) => Snapshot.Accounts
+        .RowsOf(Tenant, _features.All<FeatureTable>().Where(table => ofTable?.Invoke(table.Name) != false)
             .Select(table => table.Name == "users" ? table with { Owner = TableOwner.Nobody } : table))
         .Select(part => RowBatch.In(part)!);
 
@@ -127,6 +140,8 @@ internal sealed class StagedCopy : IDisposable
         _secret.Dispose();
         PrivateFile.RemoveFolder(_scratch.Folder);
     }
+
+    private IEnumerable<RowBatch> Events() => Snapshot.OwnEvents().Select(part => RowBatch.In(part)!);
 
     private void Fill(BackupNote note)
     {

@@ -109,6 +109,8 @@ internal sealed class NodeArchive(
 
     private WrittenArchive? WriteOnce(KeyPair identity, Func<Stream> create, ArchiveIndex? full, bool replaysBooks)
     {
+        // The parts of a node are read one after the other, so they could have half of an arriving organization.
+        var arrivals = IncomingJob.RequireIdle(node);
         var findings = new Findings();
         var books = BookHeads.Read(node, scratch, findings);
         using var snapshot = new NodeSnapshot(node, findings);
@@ -130,6 +132,7 @@ internal sealed class NodeArchive(
         using var archive = create();
         var hash = BackupFile.Write(archive, note, parts, Damage, identity, scratch);
         (archive as FileStream)?.Flush(flushToDisk: true);
+        if (IncomingJob.RequireIdle(node) != arrivals) throw IncomingJob.Busy;
 
         var index = snapshot.Index();
         var content = fingerprint.Finish(index, keys);

@@ -1,0 +1,64 @@
+using Growr.Actors.Feeds;
+using Growr.Hypercore.Crypto;
+using Growr.Node.Custody;
+using Growr.Node.Tenancy;
+
+namespace Growr.Features.Backups.Archives;
+
+/// <summary>
+/// A copy that a command has left in the folder of a running node. Its keys are encrypted with the node's secret, so
+/// the node never sees the passphrase or the recovery key.
+/// </summary>
+internal sealed record HandedCopy(TenantId Tenant, bool AcceptsDamage)
+{
+    /// <summary>The names of its folder before and after the node has begun.</summary>
+    public const string WaitingName = "arrival.waiting", RunningName = "arrival.running";
+
+    private const string AboutName = "about.json", ArchiveName = "archive", KeysName = "keys";
+
+    /// <exception cref="UserError">Nothing was handed over.</exception>
+    public static void Give(NodePlace node, BackupSource copy, BackupNote note, NodeKeys keys, bool acceptsDamage)
+    {
+        if (Directory.Exists(node.In(WaitingName)))
+            throw new UserError("Another copy already waits for the node. Repeat this when the node has taken it in.");
+        using var secret = NodeArchive.SecretOf(node);
+        var draft = node.In(UnfinishedArrival.ScratchName);
+        try
+        {
+            PrivateFile.RemoveFolder(draft);
+            PrivateFile.CreateFolder(draft);
+            using (var source = copy.Open())
+            {
+                using var file = PrivateFile.Create(Path.Combine(draft, ArchiveName));
+                source.CopyTo(file);
+                file.Flush(flushToDisk: true);
+            }
+            KeysFile.Write(Path.Combine(draft, KeysName), note with { At = keys.At }, keys, PassphraseOf(secret));
+            CustodyFile.Write(Path.Combine(draft, AboutName), new HandedCopy(note.Organization!.Value, acceptsDamage));
+            Directory.Move(draft, node.In(WaitingName));
+            FolderFlush.Flush(node.Folder);
+        }
+        catch (Exception fault) when (NodeRestore.Explained(fault) is { } explained) { throw explained; }
+        finally { PrivateFile.RemoveFolder(draft); }
+    }
+
+    /// <summary>Null if its removal was cut short.</summary>
+    public static HandedCopy? In(string folder) => CustodyFile.Read<HandedCopy>(Path.Combine(folder, AboutName));
+
+    public static BackupSource ArchiveIn(string folder) => BackupSource.File(Path.Combine(folder, ArchiveName));
+
+    public static NodeKeys KeysIn(string folder, KeyStore secret) =>
+        KeysFile.Open(Path.Combine(folder, KeysName), PassphraseOf(secret));
+
+    public static void Remove(string folder)
+    {
+        CustodyFile.Destroy(Path.Combine(folder, KeysName));
+        PrivateFile.RemoveFolder(folder);
+    }
+
+    private static string PassphraseOf(KeyStore secret) => KeyRing.Using(new byte[KeyPair.SeedBytes], key =>
+    {
+        secret.CopyEncryptionKey("arrival", key);
+        return Convert.ToHexStringLower(key);
+    });
+}

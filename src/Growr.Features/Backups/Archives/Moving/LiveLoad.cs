@@ -1,0 +1,108 @@
+using System.Data.Common;
+using Growr.Actors.Tenancy;
+using Growr.Node.Documents;
+using Growr.Node.Tenancy;
+
+namespace Growr.Features.Backups.Archives;
+
+/// <summary>
+/// Stores a checked copy in a running node, and lists its organization last. What nobody reads comes first, and the
+/// rows through which requests and jobs find the organization come at once. If it throws, an
+/// <see cref="UnfinishedArrival"/> names what must be removed.
+/// </summary>
+/// <param name="node">Goes on working.</param>
+/// <param name="copy">Has passed <see cref="CopyClashes"/>.</param>
+/// <param name="nodeKey">The node's newest data key before the copy's investors were sealed.</param>
+/// <param name="stop">Ends it between two batches.</param>
+internal sealed class LiveLoad(GrowrNode node, StagedCopy copy, string nodeKey, CancellationToken stop)
+{
+    // About a megabyte.
+    private const int BatchesPerTurn = 32;
+
+    // A writer that finds a file of SQLite locked looks again after 150 ms.
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
+
+    private NodeFolder Host => node.Folder;
+
+    private TenantTables Tables => node.Tenancy.Tables;
+
+    /// <exception cref="UserError">The node cannot take it now.</exception>
+    public void Run()
+    {
+        // Nothing has admitted its events, rows and keys, and they may have any form that this release can store.
+        node.Release.Require($"{Releases.NewestForms}");
+        StoreInFiles();
+        RequireSameKey();
+        Host.Organizations.Add(copy.Organization);
+    }
+
+    private void StoreInFiles()
+    {
+        StoreKeys();
+        StoreDocuments();
+        var offsets = Tables.Events.Change(null, Reserve);
+        AddInTurns(Tables.Events, copy.EventsAt(offsets));
+        var open = JournalTable.WithOpenStep(copy.Journal);
+        Tables.Events.Change(events => JournalTable.NoteAdded(events, offsets, open, node.Now));
+        AddInTurns(Tables.Accounts, copy.Rows(table => table == GrowingTable.Audit));
+        // LIMIT: the others' changes wait for this transaction, which grows with the organization's people and notes.
+        Tables.Accounts.Change(accounts => Add(accounts, copy.Rows(table => table != GrowingTable.Audit)));
+    }
+
+    private void StoreKeys()
+    {
+        var custody = Host.PersonKeys.Custody;
+        node.Guard.HoldArriving(copy.Tenant);
+        var arrival = copy.Arrival();
+        arrival.Begin(custody);
+        Departures.Unlist(custody, copy.Tenant);
+        arrival.RemoveFiles(Host);
+        copy.GiveKeysTo(Host.PersonKeys);
+        copy.GiveListsTo(custody);
+    }
+
+    private void StoreDocuments()
+    {
+        foreach (var (hash, document) in Documents()) Host.Documents.Restore(copy.Tenant, hash, document);
+    }
+
+    private IEnumerable<(string Hash, SignedDocument Document)> Documents() =>
+        from batch in UntilStopped(copy.Documents())
+        from row in batch.Rows
+        let hash = (string)row[0]!
+        select (hash, DocumentStore.Parse((byte[])row[1]!, hash));
+
+    private List<long> Reserve(DbConnection events)
+    {
+        DeletionFence.OpenJournal(events, copy.Tenant);
+        return JournalTable.Reserve(events, JournalTable.Count(copy.Journal));
+    }
+
+    private void AddInTurns(Database file, IEnumerable<RowBatch> batches)
+    {
+        var room = DiskRoom.In(Host.Path, Host.Path);
+        foreach (var some in batches.Chunk(BatchesPerTurn))
+        {
+            room.Require(bytes: 0);
+            file.Change(connection => Add(connection, some));
+            stop.WaitHandle.WaitOne(Pause);
+        }
+    }
+
+    private void Add(DbConnection connection, IEnumerable<RowBatch> batches)
+    {
+        var loader = new TableLoader(connection);
+        foreach (var batch in UntilStopped(batches)) loader.Add(batch);
+    }
+
+    private IEnumerable<RowBatch> UntilStopped(IEnumerable<RowBatch> batches) =>
+        new Progress(_ => { }, stop).UntilStopped(batches);
+
+    // A rotation seals again only the rows that it sees, and then destroys the old key.
+    private void RequireSameKey()
+    {
+        Host.PersonKeys.Ring.Refresh();
+        if (Host.PersonKeys.Ring.NewestOf(MembershipRules.Node) != nodeKey)
+            throw new UserError("The node's data key was replaced meanwhile. Repeat the command.");
+    }
+}
