@@ -67,6 +67,9 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     /// <summary>Ends when steps may have been cut short: a slot has come here, or the database was away.</summary>
     public Task NextInterruption => _interruption.Next;
 
+    /// <summary>An organization that was taken in may bring open steps to a slot that is here already.</summary>
+    public void ResumeSteps() => _interruption.Raise();
+
     /// <inheritdoc cref="ClusterMember.Ended"/>
     public Task Ended => _cluster.Ended;
 

@@ -18,6 +18,9 @@ internal sealed class NewsReader(GrowrNode node, NodeFolder folder, MissedNews m
         _due.UnionWith(heard);
         if (looks)
             _due.UnionWith(missed.Look());
+        // The keys of an organization that was just taken in must be known before its issuer is.
+        if (_due.Any(id => node.FindOrganization(id.Tenant) is null))
+            await Task.Run(folder.Refresh);
         await node.Issuers.LearnAsync([.. _due.Where(id => id.Kind != EntityKinds.Projects).Select(id => id.Tenant)]);
         if (_due.Count > 0)
             node.Actors.EventStream.Publish(new MemberNews([.. _due], OfOrganizations: false));

@@ -319,6 +319,7 @@ public sealed class GrowrNode : IAsyncDisposable
         Guard.Require(organization.Id, () => PersonKeys.Ring.RequireSound(organization.Id));
         var books = await TenantBooks.OpenAsync(_feeds, organization, Settings.SharesFullBooks);
         books.IsTakenIn = _jobs is not null && organization.ArrivedAt is not null;
+        if (books.IsTakenIn) Homes?.ResumeSteps();
         return Homes is null ? Write(organization.Id, books) : books;
     }
 

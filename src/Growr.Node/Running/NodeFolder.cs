@@ -115,8 +115,11 @@ public sealed class NodeFolder : IDisposable
                     _databases.Add(DatabaseWatch.Begin(keysDatabase, File(ServerMark.OfKeys)));
                 System.IO.File.WriteAllBytes(File(ClusterMark), []);
                 if (member is not null) Pause = SharedPause.Join(shared, Pause);
-                Organizations = new OrganizationRows(shared);
+                var organizations = new OrganizationRows(shared);
+                Organizations = organizations;
                 PersonKeys = new PersonKeyFiles(Keys, new CustodyRows(keys));
+                // One that another member has taken in brings its own keys. Derived ones would give it another DID.
+                organizations.BeforeNew = PersonKeys.Ring.Refresh;
                 Documents = new DocumentRows(shared);
             }
             Organizations.Admit = Release.Admit;

@@ -31,16 +31,15 @@ public abstract class OrganizationList
 
     /// <summary>Adds one.</summary>
     /// <exception cref="UserError">The id or the name is taken.</exception>
-    public void Add(Organization organization) =>
-        StoreAdmitted(known =>
-            known.Any(other => other.Id == organization.Id || other.Name == organization.Name)
-                ? throw new UserError(
-                    $"This node already has an organization {organization.Name}. Choose another name."
-                )
-            : WasDeleted(organization.Id)
-                ? throw new UserError("This organization was deleted. To make a new one, send another commandId.")
-            : organization
-        );
+    public void Add(Organization organization) => StoreAdmitted(known => RequireNew(known, organization));
+
+    /// <exception cref="UserError">The id or the name is taken.</exception>
+    protected Organization RequireNew(IReadOnlyList<Organization> known, Organization organization) =>
+        known.Any(other => other.Id == organization.Id || other.Name == organization.Name)
+            ? throw new UserError($"This node already has an organization {organization.Name}. Choose another name.")
+        : WasDeleted(organization.Id)
+            ? throw new UserError("This organization was deleted. To make a new one, send another commandId.")
+        : organization;
 
     /// <summary>Whether an ID was in use once. Books under it again would contradict those that peers have.</summary>
     internal Func<TenantId, bool> WasDeleted { get; set; } = _ => false;

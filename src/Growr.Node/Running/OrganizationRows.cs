@@ -38,6 +38,9 @@ internal sealed class OrganizationRows : OrganizationList
     /// <summary>Called after this member may have changed an organization.</summary>
     public Action? Stored { get; set; }
 
+    /// <summary>Called before an organization that was not known here can be found.</summary>
+    public Action? BeforeNew { get; set; }
+
     public override IReadOnlyList<Organization> Read() => _known.List;
 
     /// <summary>Learns what other members have changed.</summary>
@@ -46,6 +49,15 @@ internal sealed class OrganizationRows : OrganizationList
     {
         lock (_turn)
             _known = _database.Use(connection => Newest(connection, _known));
+    }
+
+    /// <summary>Adds one at the end of the caller's transaction, so that it appears together with its data.</summary>
+    /// <exception cref="UserError">The id or the name is taken.</exception>
+    public void AddIn(DbConnection connection, Organization organization)
+    {
+        connection.Lock(Locks.Organizations);
+        var known = Newest(connection, _known);
+        Write(connection, RequireNew(known.List, organization), known.Version + 1);
     }
 
     protected override void Store(Func<IReadOnlyList<Organization>, Organization?> rule)
@@ -95,6 +107,8 @@ internal sealed class OrganizationRows : OrganizationList
             row => (Id: row.GetString(0), Version: row.GetInt64(1), Content: row.GetString(2)),
             known.Version
         );
+        if (changed.Exists(row => row.Content is not "" && Find(new TenantId(row.Id)) is null))
+            BeforeNew?.Invoke();
         foreach (var gone in changed.Where(one => one.Content is ""))
             Removed(new TenantId(gone.Id));
         return changed.Count == 0

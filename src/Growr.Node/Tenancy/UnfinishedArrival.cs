@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Growr.Actors.Common;
 using Growr.Node.Custody;
 using Growr.Node.Hosting;
@@ -34,13 +35,36 @@ internal sealed record UnfinishedArrival(TenantId Tenant, string[] Investors)
     {
         var scratch = Path.Combine(folder.Path, ScratchName);
         if (Directory.Exists(scratch)) Directory.Delete(scratch, recursive: true);
-        Settle(folder, features);
+        // A member that is still loading settles its own arrival.
+        TrySettle(folder, features);
     }
 
     /// <summary>Ends the note, and removes the organization's data unless it is listed.</summary>
-    public static void Settle(NodeFolder folder, NodeFeatures features)
+    /// <returns>False while its transaction is open in PostgreSQL.</returns>
+    public static bool TrySettle(NodeFolder folder, NodeFeatures features)
+    {
+        if (In(folder.PersonKeys.Custody) is null) return true;
+        if (!folder.Journal.IsFile) return TryInTurn(folder.Journal, _ => Settle(folder, features));
+        Settle(folder, features);
+        return true;
+    }
+
+    /// <summary>Runs a long transaction of PostgreSQL once, unless an arrival is being loaded or settled.</summary>
+    /// <exception cref="DbException">Nobody knows whether it is stored.</exception>
+    public static bool TryInTurn(Database server, Action<DbConnection> work) =>
+        server.With(PostgresDatabase.Unlimited).ChangeNow(null, connection =>
+        {
+            if (connection.Scalar($"SELECT pg_try_advisory_xact_lock({Locks.Arrival})") is not true) return false;
+            // It is idle while keys are stored, but a member that is cut off must not keep the lock for ever.
+            connection.Run("SET LOCAL idle_in_transaction_session_timeout = '1h'");
+            work(connection);
+            return true;
+        });
+
+    private static void Settle(NodeFolder folder, NodeFeatures features)
     {
         if (In(folder.PersonKeys.Custody) is not { } left) return;
+        (folder.Organizations as OrganizationRows)?.Refresh();
         if (folder.Organizations.Find(left.Tenant) is null) left.Undo(folder, features);
         End(folder.PersonKeys.Custody);
     }

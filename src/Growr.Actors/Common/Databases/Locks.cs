@@ -15,7 +15,7 @@ public static class Locks
 
     /// <summary>Something that only one member at a time may change.</summary>
     public static readonly DatabaseLock Release = Turn(0), Organizations = Turn(1), Keys = Turn(2), Sealing = Turn(3),
-        Tables = Turn(4), Deletions = Turn(8), Members = Turn(9), FundingAddresses = Turn(10);
+        Tables = Turn(4), Deletions = Turn(8), Members = Turn(9), FundingAddresses = Turn(10), Arrival = Turn(11);
 
     private static DatabaseLock Turn(int number) => new(7404, number);
 }

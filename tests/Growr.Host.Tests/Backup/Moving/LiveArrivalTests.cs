@@ -15,7 +15,7 @@ namespace Growr.Host.Tests.Backup.Moving;
 
 /// <summary>A copy joins a node while its other organizations work.</summary>
 [Slow]
-public sealed class LiveArrivalTests(CopiedOffice office) : IClassFixture<CopiedOffice>
+public sealed class LiveArrivalTests(CopiedOffice office, PostgresServer server) : IClassFixture<CopiedOffice>
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
@@ -67,6 +67,11 @@ public sealed class LiveArrivalTests(CopiedOffice office) : IClassFixture<Copied
     [Fact]
     public Task A_load_that_fails_leaves_nothing_and_can_be_repeated() => FailOnceAsync(database: null,
         "CREATE TRIGGER refuse BEFORE INSERT ON users BEGIN SELECT RAISE(ABORT, 'full'); END", "DROP TRIGGER refuse");
+
+    [Fact, Requires(Need.PostgreSql)]
+    public async Task A_load_that_fails_leaves_nothing_on_PostgreSQL() => await FailOnceAsync(
+        await server.NewDatabaseAsync(), "ALTER TABLE users ADD CONSTRAINT refuse CHECK (false) NOT VALID",
+        "ALTER TABLE users DROP CONSTRAINT refuse");
 
     [Fact]
     public async Task An_interrupted_load_holds_up_backups_until_the_next_start_ends_it()

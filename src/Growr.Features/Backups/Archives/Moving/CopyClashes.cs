@@ -35,7 +35,7 @@ internal static class CopyClashes
         RequireNone(copy, OfIdentity(copy, organizations, keys, journal));
         var others = organizations.Where(other => other.Id != copy.Tenant).ToList();
         RequireNone(copy, OfListing(copy, organizations)
-            .Concat(isLive ? OfRunningNode(copy, organizations, node) : [])
+            .Concat(isLive ? OfRunningNode(copy, organizations) : [])
             .Concat(copy.Arrive(keys, accounts, ofNode.At))
             .Concat(OfProjects(copy, others, journal))
             .Concat(OfHolders(copy, organizations, accounts))
@@ -95,12 +95,9 @@ internal static class CopyClashes
                 yield return "Another organization has its name. Rename one of them.";
     }
 
-    private static IEnumerable<string> OfRunningNode(
-        StagedCopy copy, IEnumerable<Organization> organizations, NodePlace node)
+    private static IEnumerable<string> OfRunningNode(StagedCopy copy, IEnumerable<Organization> organizations)
     {
         const string Advice = "Stop the node, and leave out --live.";
-        if (node.Database is not null)
-            yield return $"Only a node on files takes it in while it runs. {Advice}";
         // The process remembers an organization's entities, books and revocations until it ends.
         if (organizations.Any(other => other.Id == copy.Tenant && other.Status == OrganizationStatus.Moved))
             yield return $"A running node cannot replace an organization. {Advice}";

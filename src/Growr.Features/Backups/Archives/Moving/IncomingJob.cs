@@ -41,7 +41,8 @@ internal sealed class IncomingJob(GrowrNode node, ILogger<IncomingJob> log) : Jo
             return await EndAsync(stop);
         if (!Directory.Exists(Waiting) || node.Settings.Clock.IsInDoubt)
             return Next.Done;
-        await SettleAsync(stop);
+        if (!await TrySettleAsync(stop))
+            return Next.After(AfterFault);
         Directory.Move(Waiting, Running);
         FolderFlush.Flush(Data.Folder);
         try
@@ -81,7 +82,9 @@ internal sealed class IncomingJob(GrowrNode node, ILogger<IncomingJob> log) : Jo
     /// <summary>The list of organizations decides how a try has ended, also after a crash or a lost answer.</summary>
     private async Task<Next> EndAsync(CancellationToken stop)
     {
-        await SettleAsync(stop);
+        if (!await TrySettleAsync(stop))
+            return Next.After(AfterFault);
+        node.Folder.Refresh();
         if (HandedCopy.In(Running) is { Tenant: var tenant })
             if (node.FindOrganization(tenant) is { Move: null } organization)
             {
@@ -99,20 +102,27 @@ internal sealed class IncomingJob(GrowrNode node, ILogger<IncomingJob> log) : Jo
         return Next.Now;
     }
 
-    private async Task SettleAsync(CancellationToken stop)
+    private async Task<bool> TrySettleAsync(CancellationToken stop)
     {
         // In short transactions first, because a file has one writer at a time.
-        if (UnfinishedArrival.In(node.PersonKeys.Custody) is { } left && node.FindOrganization(left.Tenant) is null)
+        if (node.Folder.Journal.IsFile && UnfinishedArrival.In(node.PersonKeys.Custody) is { } left
+            && node.FindOrganization(left.Tenant) is null)
             await new RowPurge(node.Tenancy.Tables).RunAsync(left.Tenant, [], stop);
-        UnfinishedArrival.Settle(node.Folder, node.Features);
+        return UnfinishedArrival.TrySettle(node.Folder, node.Features);
     }
 
     /// <summary>Does for one organization what a start does for all. It can be repeated.</summary>
     private async Task OpenAsync(Organization organization, CancellationToken stop)
     {
         var tenant = organization.Id;
-        await node.OpenBooksAsync(tenant);
         foreach (var step in node.Features.All<OpeningStep>()) await step.RunAsync(node);
+        if (node.Homes is not null)
+        {
+            // Its home does the rest, as after a failover.
+            await node.RefreshAsync();
+            return;
+        }
+        await node.OpenBooksAsync(tenant);
         var closing = organization.IsSandbox ? null : node.Dates.Closing;
         // The days since its copy are closed before anything new is dated.
         if (closing is not null) node.Dates.FallBehind(tenant);

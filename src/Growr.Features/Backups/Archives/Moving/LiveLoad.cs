@@ -26,14 +26,51 @@ internal sealed class LiveLoad(GrowrNode node, StagedCopy copy, string nodeKey, 
 
     private TenantTables Tables => node.Tenancy.Tables;
 
+    private OrganizationRows? Shared => Host.Organizations as OrganizationRows;
+
+    private static UserError Overtaken => new("Another member has begun to take in a copy. Repeat the command.");
+
     /// <exception cref="UserError">The node cannot take it now.</exception>
     public void Run()
     {
         // Nothing has admitted its events, rows and keys, and they may have any form that this release can store.
-        node.Release.Require($"{Releases.NewestForms}");
-        StoreInFiles();
+        // Members of older releases would not learn its keys either.
+        if (!node.Release.TryRequire($"{Releases.NewestForms}"))
+            throw new UserError($"Upgrade all members to release {Releases.NewestForms}, and repeat the command.");
+        if (Host.Journal.IsFile) StoreInFiles();
+        else if (!UnfinishedArrival.TryInTurn(Host.Journal, StoreInServer)) throw Overtaken;
+        if (Shared is { } listed)
+            listed.Stored?.Invoke();
+        else
+        {
+            RequireSameKey();
+            Host.Organizations.Add(copy.Organization);
+        }
+    }
+
+    // Nobody waits for new rows in PostgreSQL, so one transaction has them all. Other members see everything at once.
+    private void StoreInServer(DbConnection server)
+    {
+        Shared?.Refresh();
+        if (UnfinishedArrival.In(Host.PersonKeys.Custody) is not null || node.FindOrganization(copy.Tenant) is not null
+            || node.Tenancy.Deletions.Has(copy.Tenant))
+            throw Overtaken;
+        StoreKeys();
+        if (Shared is null) StoreDocuments();
+        else
+            foreach (var (hash, document) in Documents()) DocumentRows.Write(server, copy.Tenant.Value, hash, document);
+        var offsets = Reserve(server);
+        Add(server, copy.EventsAt(offsets).Concat(copy.Rows()));
+        var open = JournalTable.WithOpenStep(copy.Journal);
+        // Others wait for the locks that follow.
+        server.Run("SET LOCAL idle_in_transaction_session_timeout = '5s'");
+        JournalTable.NoteAdded(server, offsets, open, node.Now);
+        if (Host.Journal.Holder is { } holder && $"{server.Scalar(PostgresDatabase.HolderQuery)}" != holder)
+            throw new UserError("Another process has taken the database.");
+        if (Shared is not { } organizations) return;
+        server.Lock(Locks.Sealing with { IsShared = true });
         RequireSameKey();
-        Host.Organizations.Add(copy.Organization);
+        organizations.AddIn(server, copy.Organization);
     }
 
     private void StoreInFiles()
@@ -52,7 +89,8 @@ internal sealed class LiveLoad(GrowrNode node, StagedCopy copy, string nodeKey, 
     private void StoreKeys()
     {
         var custody = Host.PersonKeys.Custody;
-        node.Guard.HoldArriving(copy.Tenant);
+        // In a cluster, its home serves it only after opening it.
+        if (node.Homes is null) node.Guard.HoldArriving(copy.Tenant);
         var arrival = copy.Arrival();
         arrival.Begin(custody);
         Departures.Unlist(custody, copy.Tenant);
