@@ -12,8 +12,11 @@ internal sealed class SignInLimit(int requestsPerSecond)
     /// <summary>The last of them waits two seconds for a machine with two cores.</summary>
     public const int AtOnceMax = 100;
 
+    /// <summary>With the shares of all organizations that come while the room is full.</summary>
+    public const int Ceiling = 4 * AtOnceMax;
+
     private readonly RateLimit _addresses = new((requestsPerSecond + Share - 1) / Share);
-    private readonly FairQueue _room = new(AtOnceMax, TimeProvider.System, isScarce: true);
+    private readonly FairQueue _room = new(AtOnceMax, TimeProvider.System, isScarce: true, ceiling: Ceiling);
 
     /// <param name="caller">
     /// Has the share of the organization of its host name or session. All others are one public, because a share that

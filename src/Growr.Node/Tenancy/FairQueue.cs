@@ -12,11 +12,16 @@ namespace Growr.Node.Tenancy;
 /// <param name="isScarce">
 /// Whether turns cost so much that an organization is sure of only one, and waiting gives it no more than its share.
 /// </param>
-internal sealed class FairQueue(int shared, TimeProvider clock, bool isScarce = false)
+/// <param name="ceiling">
+/// Turns at a time however many organizations are busy. When it is reached nobody is sure of a turn, and the next free
+/// one goes to the organization that has the fewest and has waited longest.
+/// </param>
+internal sealed class FairQueue(int shared, TimeProvider clock, bool isScarce = false, int ceiling = int.MaxValue)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<TenantId, Lines> _busy = [];
     private int _running;
+    private long _tickets;
     private long _sweptAt = clock.GetTimestamp();
 
     /// <summary>Waits for a turn.</summary>
@@ -37,6 +42,8 @@ internal sealed class FairQueue(int shared, TimeProvider clock, bool isScarce = 
                 return Begin(line);
             if (quota is not null && line.Waiting.Count >= WaitingMax)
                 return null;
+            if (line.Waiting.Count == 0)
+                line.Ticket = ++_tickets;
             place = line.Waiting.AddLast(new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
         }
         await place.Value.Task.WaitAsync(WaitMax, clock, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -49,7 +56,7 @@ internal sealed class FairQueue(int shared, TimeProvider clock, bool isScarce = 
             if (isScarce)
                 return HasRoom(line) ? Begin(line) : null;
             // Only a quota refuses. Those ahead may be waiting for a server elsewhere, which costs nobody anything.
-            return line.Running < line.Quota ? Begin(line) : null;
+            return IsBelowLimits(line) ? Begin(line) : null;
         }
     }
 
@@ -85,8 +92,10 @@ internal sealed class FairQueue(int shared, TimeProvider clock, bool isScarce = 
 
     private int Share => Math.Max(isScarce ? 1 : ShareMin, shared / _busy.Count);
 
+    private bool IsBelowLimits(Line line) => line.Running < line.Quota && _running < ceiling;
+
     private bool HasRoom(Line line) =>
-        line.Running < line.Quota && (_busy.Count == 1 || _running < shared || line.Running < Share);
+        IsBelowLimits(line) && (_busy.Count == 1 || _running < shared || line.Running < Share);
 
     private Turn Begin(Line line)
     {
@@ -100,6 +109,7 @@ internal sealed class FairQueue(int shared, TimeProvider clock, bool isScarce = 
         while (line.Waiting.First is { } next && HasRoom(line))
         {
             line.Waiting.RemoveFirst();
+            line.Ticket = ++_tickets;
             Begin(line);
             next.Value.SetResult();
         }
@@ -109,12 +119,21 @@ internal sealed class FairQueue(int shared, TimeProvider clock, bool isScarce = 
     {
         lock (_lock)
         {
+            var wasFull = _running == ceiling;
             line.Running--;
             _running--;
             line.EndedAt = clock.GetTimestamp();
-            Admit(line);
+            if (wasFull)
+                foreach (var waiting in WaitingLines())
+                    Admit(waiting);
+            else
+                Admit(line);
         }
     }
+
+    private IOrderedEnumerable<Line> WaitingLines() => _busy.Values
+        .SelectMany(lines => new[] { lines.Usual, lines.Essential }).Where(line => line.Waiting.Count > 0)
+        .OrderBy(line => line.Running).ThenBy(line => line.Ticket);
 
     private void Sweep()
     {
@@ -125,7 +144,8 @@ internal sealed class FairQueue(int shared, TimeProvider clock, bool isScarce = 
             if (IsIdle(lines.Usual) && IsIdle(lines.Essential))
                 _busy.Remove(tenant);
 
-        bool IsIdle(Line line) => line.Running == 0 && clock.GetElapsedTime(line.EndedAt) >= BusyFor;
+        bool IsIdle(Line line) =>
+            line.Running == 0 && line.Waiting.Count == 0 && clock.GetElapsedTime(line.EndedAt) >= BusyFor;
     }
 
     private sealed record Lines(Line Usual, Line Essential);
@@ -136,6 +156,7 @@ internal sealed class FairQueue(int shared, TimeProvider clock, bool isScarce = 
         public int Quota { get; set; }
         public int Running { get; set; }
         public long EndedAt { get; set; }
+        public long Ticket { get; set; }
     }
 
     private sealed class Turn(FairQueue queue, Line line) : IDisposable

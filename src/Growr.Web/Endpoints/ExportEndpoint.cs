@@ -15,7 +15,7 @@ namespace Growr.Web.Endpoints;
 internal sealed class ExportEndpoint(CallerReader callers, Gate gate, OrganizationDownload download) : IEndpoint
 {
     private const string Path = "/export";
-    private readonly FairQueue _turns = new(AtOnceMax, TimeProvider.System, isScarce: true);
+    private readonly FairQueue _turns = new(AtOnceMax, TimeProvider.System, isScarce: true, ceiling: Ceiling);
 
     public IEnumerable<HttpRoute> Routes =>
         [new($"{Path}/{{*file}}", HandleAsync) { Name = Path, UnderOwnName = OwnNameUse.Served }];
@@ -145,4 +145,5 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
 
     // Each reads whole books.
     private const int AtOnceMax = 4;
+    private const int Ceiling = 16;
 }

@@ -1,5 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Tenancy;
+using Growr.Node.Tenancy;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -15,34 +16,30 @@ internal sealed class OrganizationDownload(Gate gate, OrganizationExporter expor
 {
     public const string FileName = "organization.zip";
 
-    // There is no limit for all together, because slow readers would keep it from the others.
-    private readonly HashSet<TenantId> _running = [];
+    private readonly FairQueue _turns = new(AtOnceMax, TimeProvider.System, isScarce: true, ceiling: AtOnceMax);
 
     public async Task HandleAsync(HttpContext http, Caller caller)
     {
-        var hasTurn = false;
+        IDisposable? turn = null;
         try
         {
-            await gate.HandleFileAsync(caller, Use, _ => Task.FromResult(hasTurn = TakeTurn(http, caller.Tenant)));
+            await gate.HandleFileAsync(caller, Use, async _ => turn = await TakeTurnAsync(http, caller.Tenant));
             using var export = await exporter.BeginAsync(caller.Tenant);
             await SendAsync(http, export);
         }
         finally
         {
-            if (hasTurn)
-                lock (_running)
-                    _running.Remove(caller.Tenant);
+            turn?.Dispose();
         }
     }
 
-    private bool TakeTurn(HttpContext http, TenantId tenant)
+    private async Task<IDisposable> TakeTurnAsync(HttpContext http, TenantId tenant)
     {
         if (http.Request.Query.Count > 0)
             throw new HttpProblem(StatusCodes.Status400BadRequest, Codes.Validation,
                 $"{FileName} always contains everything. Leave out the parameters.");
-        lock (_running)
-            if (_running.Add(tenant))
-                return true;
+        if (await _turns.EnterAsync(tenant, quota: 1, isEssential: false, http.RequestAborted) is { } turn)
+            return turn;
         http.Response.Headers.RetryAfter = "60";
         throw new HttpProblem(StatusCodes.Status429TooManyRequests, Codes.RateLimited,
             "Another export is being written. Try again in a minute.");
@@ -67,4 +64,5 @@ internal sealed class OrganizationDownload(Gate gate, OrganizationExporter expor
     }
 
     private static readonly FileUse Use = new("exportOrganization", Access.To(Act.ManageOrganization));
+    private const int AtOnceMax = 4;
 }

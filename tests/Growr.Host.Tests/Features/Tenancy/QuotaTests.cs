@@ -105,7 +105,7 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
     }
 
     [Fact, Slow]
-    public async Task A_flood_of_exports_is_refused_and_a_neighbour_never()
+    public async Task A_flood_of_exports_is_refused_and_a_neighbour_only_when_the_process_is_full()
     {
         var admins = new List<ApiClient>();
         foreach (var name in (string[])["Flood", "Wave", "Tide", "Surge"])
@@ -113,15 +113,16 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
         var unread = new List<(Pipe Body, Task Answer)>();
         try
         {
-            foreach (var admin in admins)
-            {
+            foreach (var admin in admins[..3])
                 unread.Add(await BeginUnreadAsync(admin, "organization.zip"));
+            for (var count = 0; count < 4; count++)
                 unread.Add(await BeginUnreadAsync(admins[0], "loans.csv"));
-            }
             string[] files = ["organization.zip", "loans.csv", "payments.csv", "journal.csv", "funding.xlsx"];
             var flood = Task.WhenAll(files.Concat(files).Select(file => StatusAsync(admins[0], file)));
             foreach (var file in files)
                 Assert.Equal(HttpStatusCode.OK, await StatusAsync(house.Stranger, file));
+            unread.Add(await BeginUnreadAsync(admins[3], "organization.zip"));
+            Assert.Equal(HttpStatusCode.TooManyRequests, await StatusAsync(house.Stranger, "organization.zip"));
             Assert.All(await flood, status => Assert.Equal(HttpStatusCode.TooManyRequests, status));
         }
         finally

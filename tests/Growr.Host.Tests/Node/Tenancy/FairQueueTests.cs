@@ -90,6 +90,23 @@ public sealed class FairQueueTests
         Assert.Null(room.TryEnter(new("quiet-0")));
     }
 
+    [Fact]
+    public async Task At_the_ceiling_a_free_turn_goes_to_who_has_fewest_and_has_waited_longest()
+    {
+        var exports = new FairQueue(shared: 2, _clock, isScarce: true, ceiling: 2);
+        var flood = Enumerable.Range(0, 5).Select(_ => ExportAsync(Noisy)).ToList();
+        var others = Enumerable.Range(0, 100).Select(number => ExportAsync(new($"quiet-{number}"))).ToList();
+        Assert.Equal((0, 1), exports.CountOf(new("quiet-0")));
+        (await flood[0])!.Dispose();
+        Assert.Equal((1, 0), exports.CountOf(new("quiet-0")));
+        (await others[0])!.Dispose();
+        Assert.Equal((1, 0), exports.CountOf(new("quiet-1")));
+        _clock.Advance(FairQueue.WaitMax);
+        Assert.All(await Task.WhenAll(flood.Skip(2).Concat(others.Skip(2))), turn => Assert.Null(turn));
+
+        Task<IDisposable?> ExportAsync(TenantId tenant) => exports.EnterAsync(tenant, 2, false, default).AsTask();
+    }
+
     private Task<IDisposable?>[] Enter(TenantId tenant, int count, int? quota = null) =>
         [.. Enumerable.Range(0, count).Select(_ => _queue.EnterAsync(tenant, quota, false, default).AsTask())];
 }

@@ -35,4 +35,19 @@ public sealed class SignInLimitTests
 
         Task<object?> EnterAsync(Caller caller) => limit.ThroughAsync(caller, () => open.Task);
     }
+
+    [Fact]
+    public async Task The_room_has_an_end_however_many_organizations_come()
+    {
+        var limit = new SignInLimit(0);
+        var open = new TaskCompletionSource<object?>();
+        var inside = Enumerable.Range(0, SignInLimit.Ceiling).Select(EnterAsync).ToList();
+        var late = EnterAsync(SignInLimit.Ceiling);
+        open.SetResult(1);
+        await Task.WhenAll(inside);
+        await Assert.ThrowsAsync<RefusedError>(() => late);
+
+        Task<object?> EnterAsync(int number) =>
+            limit.ThroughAsync(Caller.Public with { Site = new TenantId($"lender-{number}") }, () => open.Task);
+    }
 }
