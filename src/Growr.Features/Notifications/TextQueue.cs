@@ -187,6 +187,9 @@ internal sealed class TextQueue(
     /// <returns>How long until the next try; null if there is none.</returns>
     private async Task<TimeSpan?> TryAsync(User to, TextRow row)
     {
+        // All reads come before the claim, because a fault after it can drop the message.
+        if (await messages.IsSentAsync(to, row.Id))
+            return null;
         // People cannot reply to an organization's own sender.
         var sender = IsOptional(row) ? null : await messages.SenderOfAsync(to);
         // First: with a disk that takes no change the message would go out again and again.

@@ -28,6 +28,8 @@ internal sealed class TextMessages(
     {
         try
         {
+            if (user.Phone is not null && await IsSentAsync(user, id))
+                return true;
             return await SendAsync(
                 user, letter with { From = await SenderOfAsync(user) }, id, MessageKind.CodeToConfirm);
         }
@@ -43,7 +45,8 @@ internal sealed class TextMessages(
         }
     }
 
-    /// <summary>Sends a text message once, now, and notes that for the office.</summary>
+    /// <summary>Sends a text message now, and notes that for the office.</summary>
+    /// <remarks>It reads nothing before it sends. Ask <see cref="IsSentAsync"/> first.</remarks>
     /// <returns>Whether this node has a way to that phone.</returns>
     /// <exception cref="UndeliveredException">It was not taken.</exception>
     public async Task<bool> SendAsync(User user, Letter letter, string id, MessageKind kind)
@@ -53,13 +56,9 @@ internal sealed class TextMessages(
         if (RepeatedCommand.IsRunning)
             return outbox.ChannelTo(Contact.Stored(phone)) is not null;
         var parts = Gsm.PartsOf(letter.Text);
+        // The office sees this if the node ends before the answer.
         if (SendsRepeats)
-        {
-            if (await IsSentAsync($"{user.Id}/{id}"))
-                return true;
-            // The office sees this if the node ends before the answer.
             await outbox.NoteAsync(user.Id.Value, id, kind, MessageProblem.Unconfirmed, parts: parts);
-        }
         try
         {
             var (isSent, gatewayId) = await outbox.SendNowAsync(Contact.Stored(phone), letter, id, payer: user.Tenant);
@@ -103,7 +102,12 @@ internal sealed class TextMessages(
             outbox.Metrics.Count(problem);
     }
 
-    private Task<bool> IsSentAsync(string id) => store.DoAsync(db => db.SentMessages.AnyAsync(row =>
-        row.Id == id && row.IsTaken
-        && !db.Set<DeliveryReportRow>().Any(report => report.Id == row.ReportId && report.Problem != null)));
+    /// <summary>Whether a message must be held back because it would reach the phone a second time.</summary>
+    public async Task<bool> IsSentAsync(User user, string id)
+    {
+        var key = $"{user.Id}/{id}";
+        return SendsRepeats && await store.DoAsync(db => db.SentMessages.AnyAsync(row =>
+            row.Id == key && row.IsTaken
+            && !db.Set<DeliveryReportRow>().Any(report => report.Id == row.ReportId && report.Problem != null)));
+    }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Text;
+using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
@@ -78,6 +79,19 @@ public sealed class NamedGatewayTests(PostgresServer server) : IAsyncLifetime
         await PassAsync(minutes: 5);
         Assert.Single(Receipts);
         Assert.Equal((false, null, MessageProblem.Unconfirmed), await StatusAsync());
+    }
+
+    [Fact]
+    public async Task A_receipt_is_kept_while_the_database_cannot_say_whether_it_was_sent()
+    {
+        await OpenAsync(Twilio);
+        var store = _lender.Gate.Get<AccountsStore>();
+        await store.WriteAsync(new Sql("ALTER TABLE delivery_reports RENAME TO away"));
+        await SendReceiptAsync();
+        Assert.Empty(Receipts);
+        await store.WriteAsync(new Sql("ALTER TABLE away RENAME TO delivery_reports"));
+        await PassAsync(minutes: 5);
+        Assert.Single(Receipts);
     }
 
     [Fact]
