@@ -99,7 +99,7 @@ public sealed class NodeTests : IDisposable
 
     private static async Task<int> CountTagged(TestNode node, string tag)
     {
-        var journal = SqlJournal.ReaderIn(node.System);
+        var journal = PluginReader.In(node.System);
         using var materializer = node.System.Materializer();
         return await journal.CurrentEventsByTag(tag, Offset.NoOffset()).RunAggregate(0, (count, _) => count + 1, materializer);
     }

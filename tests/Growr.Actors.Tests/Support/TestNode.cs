@@ -31,6 +31,7 @@ public sealed class TestNode : IAsyncDisposable
         app.Services.AddAkka(ClusterHosting.SystemName, akka => entities(akka
             .WithClusterOfOne(port: 0, types)
             .WithGrowrJournal(journal)
+            .AddHocon(PluginReader.HoconOf(journal), HoconAddMode.Prepend)
             .AddHocon("akka { loglevel = WARNING, stdout-loglevel = WARNING }", HoconAddMode.Prepend)));
         var host = app.Build();
         await host.StartAsync();

@@ -1,14 +1,11 @@
 using System.Text;
-using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Hosting;
 using Akka.Persistence.Hosting;
 using Akka.Persistence.Journal;
-using Akka.Persistence.Query;
 using Akka.Persistence.Sql;
 using Akka.Persistence.Sql.Config;
-using Akka.Persistence.Sql.Query;
 using Growr.Actors.Common.Checkpoints;
 using LinqToDB;
 using LinqToDB.DataProvider.PostgreSQL;
@@ -18,8 +15,6 @@ namespace Growr.Actors.Common;
 /// <summary>The journal every entity writes to: Akka.Persistence.Sql over SQLite, in WAL mode, synced at each commit, or over PostgreSQL.</summary>
 public sealed class SqlJournal(Database database) : JournalOptions(isDefault: true)
 {
-    private const string QueryPluginId = "akka.persistence.query.journal.sql";
-
     public override string Identifier { get; set; } = "sql";
 
     protected override Config InternalDefaultConfig => SqlPersistence.DefaultJournalConfiguration;
@@ -38,29 +33,7 @@ public sealed class SqlJournal(Database database) : JournalOptions(isDefault: tr
         return base.Build(sb);
     }
 
-    /// <summary>What stored events are read with. The plugin gives the journal five seconds to be ready, which a busy machine may not have.</summary>
-    public static SqlReadJournal ReaderIn(ActorSystem system)
-    {
-        for (var tries = 1; ; tries++)
-        {
-            try { return PersistenceQuery.Get(system).ReadJournalFor<SqlReadJournal>(QueryPluginId); }
-            catch (AggregateException late) when (late.InnerException is AskTimeoutException && tries < TriesMax) { }
-        }
-    }
-
-    internal static Config QueryConfig(Database database) => ConfigurationFactory.ParseString($$"""
-        {{QueryPluginId}} {
-          connection-string = {{Quoted(database.ConnectionString)}}
-          provider-name = "{{ProviderOf(database)}}"
-          tag-read-mode = Csv
-          refresh-interval = 50ms
-          journal-sequence-retrieval.query-delay = 50ms
-        }
-        """);
-
     private static string ProviderOf(Database database) => database.IsFile ? ProviderName.SQLiteMS : "PostgreSQL.15";
-
-    private const int TriesMax = 12;
 
     private static string Quoted(string text) => $"\"{text.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"";
 }
@@ -88,7 +61,6 @@ public static class JournalHosting
         .AddSetup(new JournalSetup(database, homes, clock ?? TimeProvider.System))
         .WithJournal(new SqlJournal(database) { AutoInitialize = database.NeedsTable() }, journal =>
             journal.AddWriteEventAdapter<EventTagger>("tagger", [typeof(IDomainEvent), typeof(Tagged)]))
-        .AddHocon(SqlJournal.QueryConfig(database), HoconAddMode.Prepend)
         // Short entities take no snapshots; the default store would make a folder where the program was started.
         .AddHocon("akka.persistence.snapshot-store.plugin = akka.persistence.no-snapshot-store", HoconAddMode.Prepend)
         .AddHocon($"""
@@ -97,7 +69,7 @@ public static class JournalHosting
                 """, HoconAddMode.Prepend)
             .AddHocon(SqlPersistence.DefaultConfiguration, HoconAddMode.Append);
 
-    // The plugin makes the table and reads by tags. Left to itself, it would choose a server of its own.
+    // The plugin makes the table. Left to itself, it would choose a server of its own.
     private static DataOptions OptionsOf(PostgresDatabase server) => new DataOptions()
         .UseProvider(ProviderName.PostgreSQL15)
         .UseConnectionFactory(
