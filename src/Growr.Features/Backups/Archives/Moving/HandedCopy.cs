@@ -50,11 +50,10 @@ internal sealed record HandedCopy(TenantId Tenant, bool AcceptsDamage)
     public static NodeKeys KeysIn(string folder, KeyStore secret) =>
         KeysFile.Open(Path.Combine(folder, KeysName), PassphraseOf(secret));
 
-    public static void Remove(string folder)
-    {
-        CustodyFile.Destroy(Path.Combine(folder, KeysName));
-        PrivateFile.RemoveFolder(folder);
-    }
+    /// <summary>It has them until its data is listed or removed.</summary>
+    public static bool HasKeys(string folder) => File.Exists(Path.Combine(folder, KeysName));
+
+    public static void DestroyKeys(string folder) => CustodyFile.Destroy(Path.Combine(folder, KeysName));
 
     private static string PassphraseOf(KeyStore secret) => KeyRing.Using(new byte[KeyPair.SeedBytes], key =>
     {

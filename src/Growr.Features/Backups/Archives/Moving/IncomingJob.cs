@@ -28,7 +28,7 @@ internal sealed class IncomingJob(GrowrNode node, ILogger<IncomingJob> log) : Jo
 
     /// <summary>The result differs after each try, so a backup can tell that none has run beside it.</summary>
     /// <exception cref="UserError">A try is running.</exception>
-    public static string RequireIdle(NodePlace place) => Directory.Exists(place.In(HandedCopy.RunningName))
+    public static string RequireIdle(NodePlace place) => HandedCopy.HasKeys(place.In(HandedCopy.RunningName))
         ? throw Busy
         : Convert.ToHexString(PrivateFile.Steady(place.In($"{NodeFolder.CustodyName}/{StateName}")) ?? []);
 
@@ -84,6 +84,8 @@ internal sealed class IncomingJob(GrowrNode node, ILogger<IncomingJob> log) : Jo
     {
         if (!await TrySettleAsync(stop))
             return Next.After(AfterFault);
+        // Backups go on from here, even if the organization can never be opened.
+        HandedCopy.DestroyKeys(Running);
         node.Folder.Refresh();
         if (HandedCopy.In(Running) is { Tenant: var tenant })
             if (node.FindOrganization(tenant) is { Move: null } organization)
@@ -98,7 +100,7 @@ internal sealed class IncomingJob(GrowrNode node, ILogger<IncomingJob> log) : Jo
                 log.LogWarning("{Tenant} was not taken in, because its loading failed or was interrupted.", tenant);
             }
         node.Guard.HoldArriving(null);
-        HandedCopy.Remove(Running);
+        PrivateFile.RemoveFolder(Running);
         return Next.Now;
     }
 
