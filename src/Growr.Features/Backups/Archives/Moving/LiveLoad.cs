@@ -91,7 +91,8 @@ internal sealed class LiveLoad(GrowrNode node, StagedCopy copy, string nodeKey, 
         var custody = Host.PersonKeys.Custody;
         // In a cluster, its home serves it only after opening it.
         if (node.Homes is null) node.Guard.HoldArriving(copy.Tenant);
-        var arrival = copy.Arrival();
+        // In a cluster no row is stored before the listing, so an investor who is found came with another copy.
+        var arrival = Shared is null ? copy.Arrival() : new UnfinishedArrival(copy.Tenant, []);
         arrival.Begin(custody);
         Departures.Unlist(custody, copy.Tenant);
         arrival.RemoveFiles(Host);
