@@ -10,6 +10,7 @@ using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
+using Growr.Node.Tenancy;
 
 namespace Growr.Host.Tests.Backup.Moving;
 
@@ -89,6 +90,24 @@ public sealed class LiveArrivalTests(CopiedOffice office, PostgresServer server)
         Assert.False(TestBackup.Of(host.Place.Folder).Note.IsDamaged);
         await host.Node.AdvanceAsync(TimeSpan.FromDays(1));
         Assert.Null(await StageAsync(host.Find(neighbour)));
+    }
+
+    [Fact]
+    public async Task A_backup_does_not_need_the_keys_of_an_arrival_that_fails_later()
+    {
+        await using var host = new TestHost();
+        await Lender.FoundAsync(await host.StartAsync(), number: 2, hasProject: false);
+        await host.Node.IdleAsync();
+        new UnfinishedArrival(Tenant, []).Begin(host.Node.PersonKeys.Custody);
+        var key = $"{Tenant.Value}/{host.Node.PersonKeys.Ring.NewestOf(Tenant)}";
+        var during = TestBackup.Of(host.Place.Folder);
+        Assert.Contains(key, during.Keys.DataKeys);
+
+        UnfinishedArrival.Clear(host.Node.Folder, host.Node.Features);
+
+        var later = TestBackup.Of(host.Place.Folder).Keys;
+        Assert.DoesNotContain(key, later.DataKeys);
+        later.RequireFor(during.Note);
     }
 
     [Fact]

@@ -4,6 +4,7 @@ using Growr.Hypercore.Crypto;
 using Growr.Node.Clustering;
 using Growr.Node.Databases;
 using Growr.Node.Hosting;
+using Growr.Node.Tenancy;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
@@ -117,7 +118,7 @@ internal sealed class NodeArchive(
         var note = snapshot.Take(NoteOf(identity, full) with { OldestRelease = books.OldestRelease });
         var keys = NodeKeys.Collect(
             node, node.Database is null ? null : SharedTables.KeysOf(node.Database, node.KeysDatabase), note);
-        note = note with { DataKeys = keys.DataKeys };
+        note = note with { DataKeys = DataKeysFor(snapshot, keys) };
         var madeWith = string.Join(' ', note.DataKeys.Order(StringComparer.Ordinal).Prepend(note.Growr));
         if (full is not null && (full.MadeWith != madeWith || !snapshot.HasOnlyGrownSince(full))) return null;
 
@@ -143,6 +144,15 @@ internal sealed class NodeArchive(
         return new(note with { Damage = Damage() }, keys, index with { Hash = hash, MadeWith = madeWith }, content);
 
         IReadOnlyList<string> Damage() => [.. findings.Sentences.Except(keys.AcceptedDamage)];
+    }
+
+    // Another member may be taking in an organization. If that fails, later keys must still open this archive.
+    private static IReadOnlyList<string> DataKeysFor(NodeSnapshot snapshot, NodeKeys keys)
+    {
+        if (UnfinishedArrival.In(keys) is not { } arrival
+            || snapshot.Organizations().Any(listed => listed.Id == arrival.Tenant))
+            return keys.DataKeys;
+        return [.. keys.DataKeys.Where(key => !key.StartsWith($"{arrival.Tenant.Value}/", StringComparison.Ordinal))];
     }
 
     private BackupNote NoteOf(KeyPair identity, ArchiveIndex? full) => new()
