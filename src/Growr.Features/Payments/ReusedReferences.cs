@@ -12,23 +12,35 @@ internal sealed class ReusedReferences(GrowrNode node)
 {
     private readonly KeyedLock _turns = new();
 
-    /// <summary>Checks and sends in one turn for each reference, so that two equal entries cannot both pass.</summary>
+    /// <summary>
+    /// Checks and sends in one turn for each organization, on all members, so that two equal entries cannot both pass.
+    /// </summary>
     /// <exception cref="RefusedError">VALIDATION, DUPLICATE.</exception>
-    public Task<T> EnterAsync<T>(Call call, Reuse reuse, Func<Task<T>> send)
+    /// <exception cref="StorageException">The database is away, or another member takes too long.</exception>
+    public async Task<T> EnterAsync<T>(Call call, Reuse reuse, Func<Task<T>> send)
     {
         var proof = ProofIds.Of(call.OwnTenant, reuse.Rail, reuse.Use.Reference);
-        return _turns.RunAsync([$"{call.Tenant}/{Reference.Canonical(reuse.Use.Reference)}"], async () =>
-        {
-            // A float has other entries, and any other holder is this entry itself.
-            var own = reuse.Rail == ProofIds.CashDeposit ? null : reuse.Holder;
-            var others = await node.ProofHolders.UsesAsync(call.Tenant, reuse.Use.Reference, except: own);
-            if (reuse.Use.FaultBeside(others) is { } fault)
-                throw new RefusedError(fault);
-            node.Release.Require(Releases.Sixth);
-            var share = new ProofCommands.ClaimProof(proof, new(Ids.NewRandom()), call.User, reuse.Holder);
-            (await node.Entities.Send(share with { IsApart = true })).OrThrow();
-            return await send();
-        });
+        using var turn = await _turns.AcquireAsync([call.Tenant.Value]);
+        // A request on a former home goes on beside those of the new one.
+        await using var alone = node.Folder.Journal is PostgresDatabase server
+            ? await server.HoldBrieflyAsync(new DatabaseLock(Locks.References, EntityExtractor.ShardOf(call.Tenant)))
+            : null;
+        // A float has other entries, and any other holder is this entry itself.
+        var own = reuse.Rail == ProofIds.CashDeposit ? null : reuse.Holder;
+        await CompareAsync(call.Tenant, reuse.Use, own);
+        node.Release.Require(Releases.Sixth);
+        var share = new ProofCommands.ClaimProof(proof, new(Ids.NewRandom()), call.User, reuse.Holder);
+        (await node.Entities.Send(share with { IsApart = true })).OrThrow();
+        // Until now, money that states no reuse could take the reference. A slip has no later claim that would notice.
+        if (own is null)
+            await CompareAsync(call.Tenant, reuse.Use, own);
+        return await send();
+    }
+
+    private async Task CompareAsync(TenantId tenant, ReferenceUse use, string? except)
+    {
+        if (use.FaultBeside(await node.ProofHolders.UsesAsync(tenant, use.Reference, except)) is { } fault)
+            throw new RefusedError(fault);
     }
 }
 

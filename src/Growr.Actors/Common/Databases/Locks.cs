@@ -11,7 +11,7 @@ public static class Locks
 
     /// <summary>The first half of a number. The second is a slot, zero, or the hash of a name.</summary>
     public const int Homes = 7402, Joining = 7403, MemberNames = 7405, Closed = 7408, Lists = 7420, People = 7421,
-        Quotes = 7422;
+        Quotes = 7422, References = 7423;
 
     /// <summary>Something that only one member at a time may change.</summary>
     public static readonly DatabaseLock Release = Turn(0), Organizations = Turn(1), Keys = Turn(2), Sealing = Turn(3),
