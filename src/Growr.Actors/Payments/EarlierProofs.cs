@@ -54,20 +54,11 @@ public static class EarlierProofs
 
         void Each(string kind, Action<EntityId, IDomainEvent> read)
         {
-            for (var page = Page(journal, kind, 0); page is [.., var last]; page = Page(journal, kind, last.Offset))
-                foreach (var row in page)
-                    try { read(row.Entity, (IDomainEvent)types.Named(row.Manifest).Read(row.Json)); }
-                    catch (SerializationException damage) { unreadable(row.Entity.Tenant, damage); }
+            foreach (var row in journal.EventsOfKind(kind))
+                try { read(row.Entity, (IDomainEvent)types.Named(row.Manifest).Read(row.Json)); }
+                catch (SerializationException damage) { unreadable(row.Entity.Tenant, damage); }
         }
     }
-
-    private static List<(long Offset, EntityId Entity, string Manifest, byte[] Json)> Page(
-        Database journal, string kind, long after) => journal.Use(connection => connection.Rows(
-        $"""
-        SELECT ordering, persistence_id, manifest, message FROM journal
-        WHERE ordering > @p1 AND persistence_id LIKE '%/{kind}/%' ORDER BY ordering LIMIT {EventsPerRead}
-        """,
-        row => (row.GetInt64(0), EntityId.Parse(row.GetString(1)), row.GetString(2), (byte[])row.GetValue(3)), after));
 
     /// <summary>Whether an event contains a proof that was not typed in its canonical form.</summary>
     public static bool HasOtherSpelling(IDomainEvent stored) =>
@@ -89,6 +80,4 @@ public static class EarlierProofs
             CashFloatEvents.CashDeposited { Deposit: var deposit } => [(ProofIds.CashDeposit, deposit.Reference)],
             _ => [],
         };
-
-    private const int EventsPerRead = 1_000;
 }

@@ -101,6 +101,22 @@ public static class JournalQueries
         connection.Rows("SELECT DISTINCT persistence_id FROM journal WHERE persistence_id GLOB @p1",
             row => EntityId.Parse(row.GetString(0)), $"{tenant}/{kind}/*");
 
+    /// <summary>The events of one kind of entity in all organizations, oldest first and not decoded.</summary>
+    internal static IEnumerable<(long Offset, EntityId Entity, string Manifest, byte[] Json)> EventsOfKind(
+        this Database journal, string kind)
+    {
+        for (var page = After(0); page is [.., var last]; page = After(last.Offset))
+            foreach (var row in page) yield return row;
+
+        List<(long Offset, EntityId, string, byte[])> After(long offset) => journal.Use(connection => connection.Rows(
+            $"""
+            SELECT ordering, persistence_id, manifest, message FROM journal
+            WHERE ordering > @p1 AND persistence_id LIKE '%/{kind}/%' ORDER BY ordering LIMIT 1000
+            """,
+            row => (row.GetInt64(0), EntityId.Parse(row.GetString(1)), row.GetString(2), (byte[])row.GetValue(3)),
+            offset));
+    }
+
     /// <summary>Those of some entities that have events. Much cheaper than starting each to ask it.</summary>
     internal static List<EntityId> Existing(this Database journal, IReadOnlyList<EntityId> entities)
     {
