@@ -32,9 +32,8 @@ internal static class IntentSteps
             CountersignContract when isReached && intent.Contract!.Originator is not null => AlreadyDone<IIntentEvent>(),
             CountersignContract sign when isReached => Signed(intent, sign.Hash, new ContractCountersigned(meta, intent.Id, sign.Signature)),
             WithdrawIntent when intent.Status == IntentStatus.Signed => Accept<IIntentEvent>(new IntentWithdrawn(meta, intent.Id)),
-            AskForAccount ask when isReached => intent.AccountChanges < ContractsMax
-                ? Accept<IIntentEvent>(new AccountAsked(meta, intent.Id, ask.Address))
-                : Refuse(Codes.LimitExceeded, "The account of this contract cannot be changed again."),
+            // The accounts need no limit, because only an admin's confirmation adds one.
+            AskForAccount ask when isReached => Accept<IIntentEvent>(new AccountAsked(meta, intent.Id, ask.Address)),
             CheckAccount check => intent.NewAccount?.Address == check.Address
                 ? Accept<IIntentEvent>(new AccountChecked(meta, intent.Id, check.IsApproved))
                 : Refuse(Codes.Conflict, "The investor does not ask for this account now. Look again."),

@@ -122,6 +122,20 @@ public sealed class ProjectInvestorTests
     }
 
     [Fact]
+    public void The_account_for_repayments_can_change_each_month_for_thirty_years()
+    {
+        var state = In(Funded);
+        for (var month = 1; month <= 360; month++)
+        {
+            var ask = new IntentCommands.AskForAccount(Pair, new($"ask-{month}"), Investor, First, $"box {month}");
+            var check = new IntentCommands.CheckAccount(Pair, new($"check-{month}"), Admin, First, ask.Address);
+            state = state.After(ask).After(check with { IsApproved = true });
+        }
+
+        Assert.Equal(("box 1", "box 360"), (state.Intents[0].AccountAfter(1), state.Intents[0].AccountAfter(360)));
+    }
+
+    [Fact]
     public void An_intent_of_somebody_else_is_not_there()
     {
         var foreign = Approve() with { IntentId = new IntentId("other.1") };
