@@ -116,6 +116,17 @@ public sealed class LedgerLimitsTests
     }
 
     [Fact]
+    public void Thirty_years_in_which_each_of_those_entries_changes_twice_stay_below_the_warning()
+    {
+        var entries = Enumerable.Range(0, Months + 2 * Weeks).Select(number => Payment($"f{number}", 1)).ToList();
+        var waiting = entries.Select(entry => entry with { Status = FundingRowStatus.Unmatched });
+
+        var changes = LedgerLimits.ChangesOf(waiting.Concat(entries), entries.Select(Reverted));
+
+        Assert.Equal((6_960L, false), (changes.Used, changes.IsNearLimit));
+    }
+
+    [Fact]
     public void Thirty_years_of_a_new_project_each_month_stay_below_the_warning_for_all_statements()
     {
         // Each pays its yield monthly for two years, and then its capital.

@@ -5,6 +5,7 @@ using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Swarm;
 using Growr.Features.Core.Store;
 using Growr.Features.Investing;
@@ -77,6 +78,10 @@ public sealed class LongInvestmentTests(TwoNodes nodes) : IClassFixture<TwoNodes
         var id = deal.Id;
         var own = await store.DoAsync(db => db.RemoteIntents.AsNoTracking().SingleAsync(row => row.Id == id));
         Assert.InRange(own.StatementChars, 1_000, 20_000);
+        var funded = (await nodes.Fund.Gate.Get<RemoteIntents>().FundedAsync()).Single(one => one.Row.Id == id);
+        var facts = await nodes.Fund.Gate.Get<RemoteLines>().FactsAsync(funded);
+        Assert.Equal(new Fullness(funded.Row.StatementChars, Statement.CharsMax),
+            facts.Limits.Single(limit => limit.Name == LedgerLimits.StatementSize).Fullness);
 
         // With the length of the first statement, this is 80 % of what a visit can fetch.
         await store.DoAsync(db => Task.FromResult(db.RemoteIntents.Add(new()
