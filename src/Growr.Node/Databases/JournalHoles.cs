@@ -7,6 +7,7 @@ namespace Growr.Node.Databases;
 /// <summary>
 /// Finds the organizations whose journal lacks an event before a later one. Their balances would be wrong, so they are
 /// not served. The search reads the journal's whole index, and so runs beside the start instead of delaying it.
+/// Meanwhile no entity is loaded over a hole, because its replay asks <see cref="IsAccepted"/>.
 /// </summary>
 internal sealed class JournalHoles(GrowrNode node) : Job<WholeNode>("journal-holes")
 {
@@ -15,6 +16,9 @@ internal sealed class JournalHoles(GrowrNode node) : Job<WholeNode>("journal-hol
 
     /// <summary>The findings that were accepted, among the keys.</summary>
     public const string AcceptedName = "accepted-damage.json";
+
+    private readonly Lock _turn = new();
+    private readonly Dictionary<string, bool> _isAccepted = [];
 
     public override bool RunsInDoubt => true;
 
@@ -28,16 +32,36 @@ internal sealed class JournalHoles(GrowrNode node) : Job<WholeNode>("journal-hol
 
     public override Task<Next> RunAsync(WholeNode key, CancellationToken stop)
     {
-        var journal = node.Folder.Journal;
-        var incomplete = (journal.IsFile ? journal : journal.With(PostgresDatabase.Unlimited)).Incomplete();
+        var incomplete = Journal.Incomplete();
         if (incomplete is [] || stop.IsCancellationRequested) return Task.FromResult(Next.Done);
+        lock (_turn) Judge(incomplete);
+        return Task.FromResult(Next.Done);
+    }
+
+    /// <summary>A replay has met a hole. Unless the operator has accepted it, the organization stops.</summary>
+    public bool IsAccepted(EntityId entity)
+    {
+        lock (_turn)
+        {
+            // What was accepted is one sentence about all the holes of an organization.
+            if (!_isAccepted.ContainsKey($"{entity}")) Judge(Journal.IncompleteOf(entity.Tenant));
+            return _isAccepted.GetValueOrDefault($"{entity}");
+        }
+    }
+
+    private Database Journal =>
+        node.Folder.Journal.IsFile ? node.Folder.Journal : node.Folder.Journal.With(PostgresDatabase.Unlimited);
+
+    private void Judge(List<string> incomplete)
+    {
         var accepted = node.PersonKeys.Custody.Read<string[]>(AcceptedName)?.Content ?? [];
         foreach (var entities in incomplete.GroupBy(entity => new TenantId(entity.Split('/')[0])))
         {
             var sentence = SentenceOf(Finding, entities.Min(StringComparer.Ordinal)!, entities.Count());
-            if (!accepted.Contains(sentence)) node.Guard.Stop(entities.Key, $"{sentence} {Advice}");
+            var isAccepted = accepted.Contains(sentence);
+            if (!isAccepted) node.Guard.Stop(entities.Key, $"{sentence} {Advice}");
+            foreach (var entity in entities) _isAccepted[entity] = isAccepted;
         }
-        return Task.FromResult(Next.Done);
     }
 
     private const string Advice =

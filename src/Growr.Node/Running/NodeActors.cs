@@ -31,12 +31,14 @@ internal static class NodeActors
         };
         foreach (var kind in node.Features.All<EntityKind>())
             kind.AddTo(entities, node);
+        var holes = new HoleCheck(node.Holes.IsAccepted);
         var messages = node.Features.Messages;
         app.Services.AddAkka(ClusterHosting.SystemName, akka =>
             (settings.Member is { } member
                 ? akka.WithCluster(member, messages, TlsOf(settings))
                 : akka.WithClusterOfOne(port: 0, messages))
                 .WithGrowrJournal(folder.Journal, homes?.Fence, settings.Clock as CheckedClock)
+                .AddSetup(holes)
                 .WithCheckpoints(folder.Checkpoints)
                 .WithEntities(entities, homes is null ? null : homes.IsReady)
                 .AddHocon(FeedDispatcher.Hocon, HoconAddMode.Append)

@@ -84,6 +84,10 @@ public static class JournalQueries
     public static List<string> Incomplete(this Database journal) => journal.UseNow(connection =>
         !connection.Has("journal") ? [] : connection.Rows(IncompleteQuery("true"), row => row.GetString(0)));
 
+    /// <summary>The same for one organization, at the cost of its own events.</summary>
+    public static List<string> IncompleteOf(this Database journal, TenantId tenant) => journal.UseNow(connection =>
+        connection.Rows(IncompleteQuery(IsOwn(connection)), row => row.GetString(0), tenant.Value));
+
     /// <inheritdoc cref="Incomplete"/>
     public static string IncompleteQuery(string where) => $"SELECT persistence_id FROM journal WHERE {where} "
         + "GROUP BY 1 HAVING count(*) <> max(sequence_number) ORDER BY 1";

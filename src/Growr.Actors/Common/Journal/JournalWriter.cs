@@ -21,6 +21,7 @@ public sealed class JournalWriter : SqlWriteJournal
     private readonly AwakeEntities _awake = AwakeEntities.In(Context.System);
     private readonly Database _database;
     private readonly TimeProvider _clock;
+    private readonly HoleCheck? _holes;
 
     public JournalWriter(Config config) : base(config)
     {
@@ -28,6 +29,7 @@ public sealed class JournalWriter : SqlWriteJournal
         _rows = new ByteArrayJournalSerializer(journal, Context.System.Serialization, journal.PluginConfig.TagSeparator, Ids.NewRandom());
         var setup = Context.System.Settings.Setup.Get<JournalSetup>().Value;
         (_database, _clock) = (setup.Database, setup.Clock);
+        _holes = Context.System.Settings.Setup.Get<HoleCheck>() is { HasValue: true } found ? found.Value : null;
         _queue = new JournalQueue(_database.OpenForWriting, _database as PostgresDatabase, setup.Homes);
     }
 
@@ -40,17 +42,33 @@ public sealed class JournalWriter : SqlWriteJournal
         Action<IPersistentRepresentation> recoveryCallback)
     {
         var serialization = context.System.Serialization;
-        // SQLite answers on the caller's thread, which may be the journal's.
-        await using var connection = await _database.OpenAsync().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        await using var command = PlainSql.Command(connection, """
-            SELECT message, identifier, manifest, sequence_number FROM journal
-            WHERE persistence_id = @p1 AND sequence_number BETWEEN @p2 AND @p3 ORDER BY sequence_number LIMIT @p4
-            """, [persistenceId, fromSequenceNr, toSequenceNr, max]);
-        await using var row = await command.ExecuteReaderAsync();
-        while (await row.ReadAsync())
+        var (next, left) = (Math.Max(fromSequenceNr, 1), max);
+        // The check reads the database too, so the replay holds no connection meanwhile.
+        while (await ReplayUntilHoleAsync()) _holes?.RequireAccepted(EntityId.Parse(persistenceId));
+
+        async Task<bool> ReplayUntilHoleAsync()
         {
-            var @event = serialization.Deserialize((byte[])row.GetValue(0), row.GetInt32(1), row.GetString(2));
-            recoveryCallback(new Persistent(@event, row.GetInt64(3), persistenceId));
+            // SQLite answers on the caller's thread, which may be the journal's.
+            await using var connection =
+                await _database.OpenAsync().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            await using var command = PlainSql.Command(connection, """
+                SELECT message, identifier, manifest, sequence_number FROM journal
+                WHERE persistence_id = @p1 AND sequence_number BETWEEN @p2 AND @p3 ORDER BY sequence_number LIMIT @p4
+                """, [persistenceId, next, toSequenceNr, left]);
+            await using var row = await command.ExecuteReaderAsync();
+            while (await row.ReadAsync())
+            {
+                var number = row.GetInt64(3);
+                if (number != next)
+                {
+                    next = number;
+                    return true;
+                }
+                var @event = serialization.Deserialize((byte[])row.GetValue(0), row.GetInt32(1), row.GetString(2));
+                recoveryCallback(new Persistent(@event, number, persistenceId));
+                (next, left) = (next + 1, left - 1);
+            }
+            return false;
         }
     }
 

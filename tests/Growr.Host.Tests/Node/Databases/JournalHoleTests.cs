@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Backups.Archives;
 using Growr.Host.Tests.Support;
@@ -32,12 +33,35 @@ public sealed class JournalHoleTests(ToldFolder told)
             NodeKeys.AcceptDamage(node.PersonKeys.Custody, finding);
         }
         await using var accepted = await OwnNode.StartAsync(settings);
+        Assert.True(accepted.Holes.IsAccepted(EntityId.Parse(entity)));
         await accepted.Holes.RunNowAsync(new WholeNode());
         Assert.True(accepted.Serves(tenant));
     }
 
+    [Fact]
+    public async Task A_command_that_meets_a_hole_before_the_search_does_stops_the_organization()
+    {
+        using var folder = told.Copy();
+        await using var node = await OwnNode.StartAsync(new() { DataFolder = folder.Path, Log = new TestLog() });
+        await node.Holes.RunNowAsync(new WholeNode());
+        var entity = (string)node.Folder.Journal.Use(connection => connection.Scalar(FirstPayment))!;
+        node.Folder.Journal.Change(connection => connection.Run(
+            "DELETE FROM journal WHERE persistence_id = @p1 AND sequence_number = 1", entity));
+        var command = new PaymentCommands.HandToRail(EntityId.Parse(entity), new("late"), ActorId.System);
+
+        var first = Assert.IsType<Replies.Refused>(await node.Entities.Send(command));
+        var again = Assert.IsType<Replies.Refused>(await node.Entities.Send(command));
+
+        Assert.Equal((true, Codes.OrgStopped), (first.Refusal.Retryable, again.Refusal.Code));
+        Assert.StartsWith($"Events are missing from a history: {entity}. Restore",
+            node.WhyStopped(command.EntityId.Tenant), StringComparison.Ordinal);
+    }
+
     private static Task<CommandReply> OpenDaysAsync(GrowrNode node, TenantId tenant) => node.Entities.Send(
         new BusinessDayCommands.OpenDays(BusinessDay.IdOf(tenant), new("open"), ActorId.System, new(2026, 1, 12)));
+
+    private const string FirstPayment = "SELECT persistence_id FROM journal WHERE sequence_number = 2 "
+        + $"AND persistence_id LIKE '%/{EntityKinds.Payments}/%' ORDER BY ordering LIMIT 1";
 
     private const string LongHistory =
         "SELECT persistence_id FROM journal WHERE sequence_number = 3 AND persistence_id LIKE '%/loans/%' LIMIT 1";
