@@ -50,6 +50,15 @@ public sealed class JournalFailureTests : IDisposable
     }
 
     [Fact]
+    public async Task Behind_a_hole_that_is_passed_the_version_is_still_the_number_of_the_newest_event()
+    {
+        await using (var node = await StartAsync()) await node.Ask<Replies.Done>(Add("c1", 3));
+        Execute("DELETE FROM journal WHERE sequence_number = 2");
+        await using var again = await StartAsync();
+        Assert.Equal(4, (await again.Ask<Replies.Done>(Add("c2", 1))).Version);
+    }
+
+    [Fact]
     public async Task A_fault_of_the_rules_is_logged_once_with_its_entity_and_without_what_was_typed()
     {
         await using var node = await StartAsync();

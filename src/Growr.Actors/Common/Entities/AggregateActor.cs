@@ -92,7 +92,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         if (_isLeaving) return;
         try
         {
-            if (Unmarked(message) is TEvent @event) _entity = _entity.After(@event);
+            if (Unmarked(message) is TEvent @event) _entity = _entity.After(@event, LastSequenceNr);
             else if (message is SnapshotOffer { Snapshot: Checkpoint found } offer)
             {
                 (_checkpoint, _savedVersion) = (found, offer.Metadata.SequenceNr);

@@ -30,8 +30,11 @@ internal sealed class EntityState<TState, TCommand, TEvent>(TState state, Comman
             ? new(state, memory, version)
             : throw new CheckpointException("The checkpoint has another form.");
 
-    public EntityState<TState, TCommand, TEvent> After(TEvent @event) =>
-        new(state.Apply(@event), memory.Learn(@event, version + 1), version + 1);
+    public EntityState<TState, TCommand, TEvent> After(TEvent @event) => After(@event, version + 1);
+
+    /// <summary>The version is the event's number also behind a hole, because a checkpoint resumes after it.</summary>
+    public EntityState<TState, TCommand, TEvent> After(TEvent @event, long number) =>
+        new(state.Apply(@event), memory.Learn(@event, number), number);
 
     public IWire Answer(IEntityQuery query, DateTimeOffset now) => query is not FindCommand find ? state.Answer(query)
         : memory.Find(find.CommandId, now) is { } known ? new Replies.Done(find.CommandId, known.Version)
