@@ -70,6 +70,9 @@ internal sealed record BackupNote
     [JsonIgnore]
     public TenantId? Organization => Filter?.GetValueOrDefault(OrganizationFilter) is { } id ? new(id) : null;
 
+    /// <summary>The name of that organization. It is known after a rehearsal of its arrival.</summary>
+    [JsonIgnore] public string? OrganizationName { get; init; }
+
     /// <summary>The SHA-256 of the archive's list of sums. It is known once all parts were read.</summary>
     [JsonIgnore] public string Hash { get; init; } = "";
 

@@ -33,6 +33,7 @@ public sealed class LiveArrivalTests(CopiedOffice office, PostgresServer server)
         await RunAsync("backup", "--data", office.Host.Place.Folder, "--to", file, "--organization", Tenant.Value);
         string[] restore = ["restore", file, "--data", host.Place.Folder, "--live"];
         (await RunAsync(restore)).Fails("--live is only for --add", UserError.Usage);
+        (await RunAsync("restore", file, "--data", host.Place.Folder, "--add")).Fails("Add --live");
         Assert.Empty((await RunAsync([.. restore, "--add"])).Errors);
         (await RunAsync([.. restore, "--add"])).Fails("already waits");
 
@@ -80,7 +81,10 @@ public sealed class LiveArrivalTests(CopiedOffice office, PostgresServer server)
         await using var host = new TestHost();
         var neighbour = await Lender.FoundAsync(await host.StartAsync(), number: 2, hasProject: false);
         await host.StopAsync();
-        Hand(office.Copy, host.Place);
+        var copy = office.Copy;
+        var tried = OrganizationRestore.Rehearse(
+            copy.Features, copy.Source, copy.Keys, host.Place, Progress.None, acceptsDamage: false, isLive: true);
+        HandedCopy.Give(host.Place, copy.Source, tried, copy.Keys, acceptsDamage: false);
         Directory.Move(host.Place.In(HandedCopy.WaitingName), host.Place.In(HandedCopy.RunningName));
         Assert.Contains("is taking in", Assert.Throws<UserError>(() => TestBackup.Of(host.Place.Folder)).Message);
 
@@ -90,6 +94,8 @@ public sealed class LiveArrivalTests(CopiedOffice office, PostgresServer server)
         Assert.False(TestBackup.Of(host.Place.Folder).Note.IsDamaged);
         await host.Node.AdvanceAsync(TimeSpan.FromDays(1));
         Assert.Null(await StageAsync(host.Find(neighbour)));
+        Assert.Contains($"{office.Host.Node.FindOrganization(Tenant)!.Label} was not taken in", host.Log.Faults);
+        Assert.Contains("Repeat growr restore --add --live", host.Log.Faults);
     }
 
     [Fact]

@@ -9,7 +9,7 @@ namespace Growr.Features.Backups.Archives;
 /// A copy that a command has left in the folder of a running node. Its keys are encrypted with the node's secret, so
 /// the node never sees the passphrase or the recovery key.
 /// </summary>
-internal sealed record HandedCopy(TenantId Tenant, bool AcceptsDamage)
+internal sealed record HandedCopy(TenantId Tenant, bool AcceptsDamage, string? Name)
 {
     /// <summary>The names of its folder before and after the node has begun.</summary>
     public const string WaitingName = "arrival.waiting", RunningName = "arrival.running";
@@ -34,7 +34,8 @@ internal sealed record HandedCopy(TenantId Tenant, bool AcceptsDamage)
                 file.Flush(flushToDisk: true);
             }
             KeysFile.Write(Path.Combine(draft, KeysName), note with { At = keys.At }, keys, PassphraseOf(secret));
-            CustodyFile.Write(Path.Combine(draft, AboutName), new HandedCopy(note.Organization!.Value, acceptsDamage));
+            var about = new HandedCopy(note.Organization!.Value, acceptsDamage, note.OrganizationName);
+            CustodyFile.Write(Path.Combine(draft, AboutName), about);
             Directory.Move(draft, node.In(WaitingName));
             FolderFlush.Flush(node.Folder);
         }

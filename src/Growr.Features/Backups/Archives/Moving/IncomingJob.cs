@@ -87,7 +87,7 @@ internal sealed class IncomingJob(GrowrNode node, ILogger<IncomingJob> log) : Jo
         // Backups go on from here, even if the organization can never be opened.
         HandedCopy.DestroyKeys(Running);
         node.Folder.Refresh();
-        if (HandedCopy.In(Running) is { Tenant: var tenant })
+        if (HandedCopy.In(Running) is { Tenant: var tenant, Name: var name })
             if (node.FindOrganization(tenant) is { Move: null } organization)
             {
                 await OpenAsync(organization, stop);
@@ -97,7 +97,8 @@ internal sealed class IncomingJob(GrowrNode node, ILogger<IncomingJob> log) : Jo
             else
             {
                 Note(tenant, IncomingStage.Failed);
-                log.LogWarning("{Tenant} was not taken in, because its loading failed or was interrupted.", tenant);
+                log.LogWarning("{Organization} was not taken in, because its loading failed or was interrupted. What "
+                    + "was stored is removed. Repeat growr restore --add --live.", name ?? tenant.Value);
             }
         node.Guard.HoldArriving(null);
         PrivateFile.RemoveFolder(Running);

@@ -1,3 +1,4 @@
+using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 using Growr.Node.Documents;
@@ -24,8 +25,7 @@ internal sealed class OrganizationRestore(
         bool acceptsDamage = false, TimeProvider? clock = null)
     {
         var ofNode = NoteOf(into, clock);
-        var keyFile = NodeFolder.KeyFileOf(into.Folder, into.KeyFile);
-        using var host = new NodeFolder(into.Folder, into.Database, member: null, into.KeysDatabase, keyFile);
+        using var host = OpenStopped(into);
         try
         {
             var check = new ArchiveCheck(features, backup, keys, progress, acceptsDamage);
@@ -60,7 +60,7 @@ internal sealed class OrganizationRestore(
             PrivateFile.RemoveFolder(scratch);
             using var copy = StagedCopy.Load(features, check, note, scratch);
             CopyClashes.RequireArrival(features, copy, at, ofNode, isLive);
-            return note;
+            return note with { OrganizationName = copy.Organization.Label };
         }
         catch (Exception fault) when (Explained(fault) is { } explained) { throw explained; }
     }
@@ -87,6 +87,17 @@ internal sealed class OrganizationRestore(
         if (check.Keys.IsOfDrill && !DrillMark.IsIn(node.Folder))
             throw new UserError($"{check.Backup.Name} is the copy of a drill, so it cannot join a real node.");
         return note;
+    }
+
+    private static NodeFolder OpenStopped(NodePlace node)
+    {
+        var keyFile = NodeFolder.KeyFileOf(node.Folder, node.KeyFile);
+        try { return new NodeFolder(node.Folder, node.Database, member: null, node.KeysDatabase, keyFile); }
+        catch (StorageLockedException)
+        {
+            throw new UserError($"Another growr process is using {node.Folder}. Add --live to hand the copy to the "
+                + "running node, or stop it first.");
+        }
     }
 
     private static UserError? Explained(Exception fault) =>
