@@ -30,6 +30,8 @@ public sealed class OwnHostNameTests(OwnHostNameTests.House house) : IClassFixtu
         var front = await browser.GetAsync("");
         front.Says(house.Portal.Node.FindOrganization(Ahero.Tenant)!.Name);
         front.Says("I am a member");
+        front.Says("I work here");
+        (await browser.GetAsync("sign-in?by=email")).Says("E-mail address");
         Assert.DoesNotContain("Invest", front.Text, StringComparison.Ordinal);
 
         var signedIn = await browser.PostAsync("sign-in", "phone", $"phone={Ahero.Agent.Phone}", $"pin={Lender.Pin}");
