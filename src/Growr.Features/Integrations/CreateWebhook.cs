@@ -23,8 +23,11 @@ internal sealed record CreateWebhook(string Url, ImmutableArray<WebhookTopic> To
                 + "or password in it, such as https://example.com/growr.");
         if (Topics.IsEmpty)
             throw RefusedError.Invalid("topics", "Give at least one topic, such as LOANS.");
-        if (Topics.Any(topic => topic.IsForFunds() != call.Caller.IsOfFund))
-            throw RefusedError.Invalid("topics", "Only a fund can hear of investments, and it hears of nothing else.");
+        var forbidden = string.Join(", ", Topics.Where(topic => topic.IsForFunds() != call.Caller.IsOfFund).Distinct())
+            .ToUpperInvariant();
+        if (forbidden != "")
+            throw RefusedError.Invalid("topics",
+                $"Leave out {forbidden}. Only a fund can hear of investments, and it hears of nothing else.");
         var wanted = new WebhookRow
         {
             Id = id,

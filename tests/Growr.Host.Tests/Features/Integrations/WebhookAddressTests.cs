@@ -30,6 +30,18 @@ public sealed class WebhookAddressTests(LendingHouse house)
             (LendingHouse.TextOf(told, "code"), LendingHouse.TextOf(told, "field")));
     }
 
+    [Theory]
+    [InlineData("WARNINGS"), InlineData("GOATS")]
+    public async Task The_refusal_of_a_forbidden_or_unknown_topic_names_it(string topic)
+    {
+        string[] topics = ["LOANS", topic];
+        var answer = await house.Admin.AskAsync(
+            IntegrationCalls.CreateWebhook, new { id = house.NewCommand(), url = "https://coop.example/hook", topics });
+        var error = answer.GetProperty("errors")[0];
+        Assert.Equal(Codes.Validation, LendingHouse.TextOf(error.GetProperty("extensions"), "code"));
+        Assert.Contains(topic, LendingHouse.TextOf(error, "message"), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task An_address_is_looked_at_again_where_the_connection_is_made()
     {
