@@ -13,7 +13,8 @@ internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) :
 {
     protected override async Task<ProjectShown> RunAsync(Call call)
     {
-        if (Source is not { Bank: null, FundingAddress: null, RepaymentAddress: null, ArbiterKey: null })
+        // Contracts print the terms, which can name an account too.
+        if (Source is not { Bank: null, FundingAddress: null, RepaymentAddress: null, ArbiterKey: null, Terms: "" })
             await call.RequireNoResetAsync(call.Organization);
         Input.Plain(Source.Bank?.Name, "source.bank.name");
         Input.Plain(Source.Bank?.Account, "source.bank.account");

@@ -42,6 +42,7 @@ public sealed class ResetDestinationTests(WalletHouse house) : IClassFixture<Wal
         await lender.DoAsync(new SetFundingStatus(office.Project, bank.Id, FundingStatus.Inactive), admin);
         await lender.DoAsync(new AllowSupport(), admin);
         await WaitsAsync(new AddProjectFunding(office.Project, bank with { Id = "other" }));
+        await WaitsAsync(new AddProjectFunding(office.Project, own with { Id = "words", Terms = "Pay to 9900." }));
         await WaitsAsync(new SetFundingStatus(office.Project, bank.Id, FundingStatus.Active));
         await WaitsAsync(new ConnectRail("BITCOIN", null, []));
         await WaitsAsync(new RequestContactChange(borrower.Id, "+254711000999"));
