@@ -14,7 +14,7 @@ internal sealed record RotateIssuerKey : Command<string>
         call.NeedsIssuer();
         if (call.Node.Identities.WebNameOf(call.Tenant) is null)
             throw new RefusedError(Codes.IllegalState, "This organization's DID is its key, so the key cannot change. "
-                + "It can once the node's operator has set --public-url.");
+                + "It can once the node's operator has set --public-url to a domain name, not an IP address.");
         (await call.Node.Issuers.RotateKeyAsync(call.Tenant, call.Command, call.User)).OrThrow();
         return call.Node.Identities.IssuerOf(call.Tenant, call.Now).KeyId;
     }

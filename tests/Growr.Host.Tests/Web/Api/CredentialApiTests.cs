@@ -9,6 +9,13 @@ public sealed class CredentialApiTests(ApiNode node)
     private const string Issue = "mutation($id: ID!, $credential: NewCredentialInput!) { issueVC(commandId: $id, credential: $credential) { id category statusIndex state expiresAt } }";
 
     [Fact]
+    public async Task An_issuer_without_a_domain_name_is_told_what_a_new_key_needs()
+    {
+        var answer = await node.Admin.AskAsync("""mutation { rotateIssuerKey(commandId: "no-domain") }""");
+        Assert.Contains("a domain name, not an IP address", answer.GetRawText(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_credential_is_issued_shown_for_a_request_and_found_good()
     {
         var (borrower, id) = await BorrowerAsync("+254730000001");
