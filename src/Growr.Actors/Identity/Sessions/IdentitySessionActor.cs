@@ -21,11 +21,15 @@ public sealed class IdentitySessionActor : ReceiveActor
     private DateTimeOffset _storedEnd;
     private IDisposable? _unlocked;
     private EntityId _id;
+    private bool _isLeaving;
 
     public IdentitySessionActor(TimeProvider clock, UnlockedKeys keys, IStoredSessions? stored = null)
     {
         (_clock, _keys, _stored) = (clock, keys, stored);
         SetReceiveTimeout(LooksAtItself);
+        // The shard keeps these for the next actor.
+        Receive<ISessionMessage>(message => _isLeaving && message is (SessionCommands.Begin or SessionCommands.End),
+            message => Context.Parent.Forward(message));
         // An End that comes during the read waits for it, so the read cannot undo it.
         ReceiveAsync<SessionCommands.Use>(_ => stored is not null && _session is IdentitySession.Absent, ResumeAsync);
         Receive<ISessionMessage>(Answer);
@@ -33,7 +37,7 @@ public sealed class IdentitySessionActor : ReceiveActor
             _log.Warning(lost.Cause, "The use of {0} is not stored", _id));
         Receive<ReceiveTimeout>(_ =>
         {
-            if (_session.MayBeForgotten(clock.GetUtcNow())) Context.Parent.Tell(new Passivate(Stop.Instance));
+            if (_session.MayBeForgotten(clock.GetUtcNow())) Leave();
         });
         Receive<Stop>(_ => Context.Stop(Self));
     }
@@ -56,9 +60,20 @@ public sealed class IdentitySessionActor : ReceiveActor
         {
             // Without an answer the client is told to ask again. A refusal would sign it out.
             _log.Error(fault, "{0} cannot be read", use.EntityId);
+            Leave();
             return;
         }
+        // Anybody can make up tokens, so one without a session must not stay in memory.
+        if (_session is IdentitySession.Absent)
+            Leave();
         Answer(use);
+    }
+
+    private void Leave()
+    {
+        if (!_isLeaving)
+            Context.Parent.Tell(new Passivate(Stop.Instance));
+        _isLeaving = true;
     }
 
     private void Answer(ISessionMessage message)

@@ -71,17 +71,32 @@ public abstract class ResumedSessionStories(ApiNode node)
         Assert.Null(await ResumedAsync(client));
     }
 
+    [Fact]
+    public async Task A_made_up_token_leaves_no_actor_behind()
+    {
+        var token = SessionToken.New(SessionGateway.IdOf(new(node.Organization), Ids.NewRandom()));
+        Assert.Null(await node.Node.Sessions.UseAsync(token));
+        var found = await node.Node.Actors.ActorSelection($"{ShardOf(token.Session)}/*{token.Session.Key}")
+            .Ask<ActorIdentity>(new Identify(0), Within);
+        Assert.True(found.Subject is null || await found.Subject.WatchAsync().WaitAsync(Within));
+    }
+
     internal static SessionToken TokenOf(ApiClient client) =>
         SessionToken.TryParse(client.Token, out var token) ? token : throw new FormatException();
 
     private async Task<SessionGrant?> ResumedAsync(ApiClient client)
     {
-        var (id, within) = (TokenOf(client).Session, TimeSpan.FromSeconds(30));
-        var shard = $"/system/sharding/{EntityRouter.RegionName}/{EntityExtractor.ShardOf(id.Tenant)}";
-        var actor = await node.Node.Actors.ActorSelection($"{shard}/*{id.Key}").ResolveOne(within);
+        var id = TokenOf(client).Session;
+        var shard = ShardOf(id);
+        var actor = await node.Node.Actors.ActorSelection($"{shard}/*{id.Key}").ResolveOne(Within);
         // Through the shard, which then keeps the next message for a new actor.
         node.Node.Actors.ActorSelection(shard).Tell(new Akka.Cluster.Sharding.Passivate(PoisonPill.Instance), actor);
-        await actor.WatchAsync().WaitAsync(within);
+        await actor.WatchAsync().WaitAsync(Within);
         return await node.Node.Sessions.UseAsync(TokenOf(client));
     }
+
+    private static string ShardOf(EntityId id) =>
+        $"/system/sharding/{EntityRouter.RegionName}/{EntityExtractor.ShardOf(id.Tenant)}";
+
+    private static readonly TimeSpan Within = TimeSpan.FromSeconds(30);
 }
