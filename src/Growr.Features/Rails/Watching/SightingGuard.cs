@@ -60,7 +60,7 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
     public async Task<ArrivalDoubt?> DoubtAsync(SightingRow money, ArrivalBooking? booking)
     {
         var tenant = new TenantId(money.TenantId);
-        foreach (var form in SameMoney.FormsOf(money.Proof))
+        foreach (var form in SameMoney.FormsOf(money.Proof).Concat(await MisspellingsAsync(tenant, money.Proof)))
             if ((await node.ProofHolders.CountingAsync(tenant, form)).Exists(one => !IsSeen(one.Split('/')[^1])))
                 return ArrivalDoubt.ReferenceUsed;
         var entries =
@@ -162,6 +162,23 @@ internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsSto
             .ToListAsync());
         var named = await NamedAsync(tenant, reference);
         return [.. named, .. close.Where(row => SameMoney.Misspells(reference, row.Proof))];
+    }
+
+    // LIMIT: no index finds a mistyped hash, so each arrival scans the references of all payments of its organization.
+    private async Task<List<string>> MisspellingsAsync(TenantId tenant, string proof)
+    {
+        if (SameMoney.TransactionOf(proof) is not { } hash)
+            return [];
+        var lists = await node.ListsAsync(tenant);
+        // Two wrong characters leave one third of a hash intact.
+        var ofPayments =
+            from third in Reference.Canonical(hash).Chunk(22)
+            let query = new RowQuery().Where("sought_proof", "LIKE", $"%{new string(third)}%")
+            from payment in lists.Rows(Tables.Payments, query)
+            select payment.Proof;
+        var ofCapital = node.BooksOf(tenant).Read("funding").Rows(BookKeys.AllFunding)
+            .Select(row => (string?)row.Value["proof"]);
+        return [.. ofPayments.Concat(ofCapital).OfType<string>().Where(typed => SameMoney.Misspells(typed, proof))];
     }
 
     // The first of the two may have gone to another loan of the borrower, or paid one off.

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
+using Growr.Features.Funding;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 
@@ -18,6 +19,28 @@ public sealed class MistypedEntryTests(WalletHouse house) : WatchedTests(house)
 
         var later = MemoryRail.Payment(paid.Place, 50_000);
         await EnterAsync(loan, 700, Mistyped(later.Proof));
+        Assert.Equal(ArrivalDoubt.ReferenceUsed, (await SeeAsync(later)).Doubt);
+    }
+
+    [Fact]
+    public async Task A_mistyped_transaction_is_recognized_after_an_entry_for_somebody_else()
+    {
+        var (loan, paid) = await RepaymentAsync();
+        var intent = (await CapitalAsync()).Intent;
+        var other = (await Office.LoanAsync()).Key;
+        var entered = await EnterAsync(other, 700, Mistyped(paid.Proof));
+        await Office.DoAsync(new ConfirmRepayment(entered.Key, Proof: entered.Proof), Second);
+        Assert.Equal(ArrivalDoubt.ReferenceUsed, (await SeeAsync(paid)).Doubt);
+
+        var later = PaymentOf(await Office.PayToAsync(Chain, loan, 50_000));
+        await Office.DoAsync(new Fund(Office.Project, new()
+        {
+            SourceId = (await Office.Gate.Node.Intents.Find(Office.Tenant, intent))!.Contract!.Commitment.SourceId,
+            IntentId = intent.Value,
+            Amount = Office.Of(500_000),
+            Proof = Mistyped(later.Proof),
+            ValueDate = await Office.TodayAsync(),
+        }));
         Assert.Equal(ArrivalDoubt.ReferenceUsed, (await SeeAsync(later)).Doubt);
     }
 
