@@ -24,6 +24,10 @@ internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, Inten
         Input.Required(request.Signed.CommandId?.Value, "commandId");
         if (request.Account is not null)
             limits.TakeStep(request.Call.User);
+        // The lender blocks a node whose keys were stolen, so that a thief cannot do these in the investor's name.
+        if (request.Signed.Action is (InvestAction.WaiveBreach or InvestAction.ChangeDetails)
+            && await IsBlockedAsync(request))
+            throw new RefusedError(Codes.Forbidden, "This lender has blocked your node. Talk to the lender.");
         Task step = request.Signed.Action switch
         {
             InvestAction.RequestInvitation => _turns.RunAsync([request.Call.Tenant.Value], () => AskAsync(request)),
@@ -130,13 +134,16 @@ internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, Inten
     private async Task<bool> IsNewAsync(Call call, IntentId intent) =>
         !await call.Node.Intents.HasDone((await desk.IntentAsync(call, intent)).Id, call.Command);
 
-    /// <summary>A guest's node is also known when it does not say who it is this time.</summary>
     private async Task RefuseBlockedAsync(GuestRequest request)
     {
-        if (await nodes.TrustAsync(request.Sent.Node) == NodeTrust.Blocked
-            || await nodes.TrustAsync(request.Account?.NodeDid) == NodeTrust.Blocked)
+        if (await IsBlockedAsync(request))
             throw new RefusedError(Codes.Forbidden, "This lender takes no new investments from your node.");
     }
+
+    /// <summary>A guest's node is also known when it does not say who it is this time.</summary>
+    private async Task<bool> IsBlockedAsync(GuestRequest request) =>
+        await nodes.TrustAsync(request.Sent.Node) == NodeTrust.Blocked
+        || await nodes.TrustAsync(request.Account?.NodeDid) == NodeTrust.Blocked;
 
     private sealed record Noted(ProjectKey ProjectKey);
 

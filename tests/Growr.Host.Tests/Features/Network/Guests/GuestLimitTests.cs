@@ -53,6 +53,9 @@ public sealed class GuestLimitTests(OpenHouse open) : IClassFixture<OpenHouse>
         Assert.Equal(Codes.Forbidden, await CodeAsync(() => guest.AcceptAsync(intentId)));
         var unnamed = await open.GuestAsync() with { Key = guest.Key };
         Assert.Equal(Codes.Forbidden, await CodeAsync(() => unnamed.SignAsync(intentId)));
+        var wish = new { intentId, contact = "thief@example.org", until = "2030-01-01" };
+        foreach (var action in (InvestAction[])[InvestAction.ChangeDetails, InvestAction.WaiveBreach])
+            Assert.Equal(Codes.Forbidden, await CodeAsync(() => unnamed.StepAsync(action, wish)));
         await guest.AcceptAsync(intentId, "accept");
         var left = await guest.StepAsync(InvestAction.RejectInvitation, new { intentId, reason = "Blocked" });
         Assert.Equal(IntentStatus.RejectedByInvestor, left.Intents[0].Status);
