@@ -10,9 +10,9 @@ internal sealed record RotateMasterKey : Command<bool>
     {
         if (await Task.Run(call.Node.PersonKeys.Ring.FindOwnerOfDamagedKey) is { } owner)
         {
-            var name = call.Node.FindOrganization(owner)?.Label ?? owner.Value;
+            var label = call.Node.FindOrganization(owner)?.Label ?? owner.Value;
             throw new RefusedError(Codes.IllegalState,
-                $"The data key of {name} is damaged. Restore the newest good backup, then change the master key.");
+                $"The data key of {label} is damaged. Restore the newest good backup, then change the master key.");
         }
         await Task.Run(call.Node.PersonKeys.RotateMaster);
         await call.Get<BackupJob>().RequestAsync();
