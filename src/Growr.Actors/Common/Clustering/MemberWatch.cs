@@ -19,7 +19,6 @@ public sealed class MemberWatch : ReceiveActor, IWithTimers
     private readonly Cluster _cluster = Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly HashSet<Address> _asked = [];
-    private Task _hurry = Task.CompletedTask;
 
     public MemberWatch()
     {
@@ -70,8 +69,6 @@ public sealed class MemberWatch : ReceiveActor, IWithTimers
             _log.Error("The member at {0} is dead: its machine refuses connections.", member);
         ProvenDetector.Believe(Context.System, member);
         _cluster.Down(member);
-        if (_hurry.IsCompleted)
-            _hurry = ClusterTimers.HurryAsync(Context.System, member).PipeTo(Self);
     }
 
     private bool IsLeaving(Address address) =>
