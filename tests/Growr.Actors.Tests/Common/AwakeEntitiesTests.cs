@@ -64,6 +64,5 @@ public sealed class AwakeEntitiesTests : IDisposable
     private Task<TestNode> StartAsync(Func<AggregateSettings, AggregateSettings> change) =>
         TestNode.StartAsync(_folder, WireTypes.Of(CommonWire.Types, TallyWire.Types), akka => akka.WithEntities(
             new EntityActors().Add(A.Kind, (id, router) => EntityActors
-                .AggregateProps<Tally, ITallyCommand, ITallyEvent>(id, change(new(TimeProvider.System, router)))
-                .WithDispatcher(InPlaceDispatcher.Id))));
+                .AggregateProps<Tally, ITallyCommand, ITallyEvent>(id, change(new(TimeProvider.System, router))))));
 }

@@ -71,10 +71,9 @@ public static class ClusterHosting
         });
 
     // Entities passivate themselves: they know when a process step is still open.
-    private static readonly string Sharding = $$"""
-        {{InPlaceDispatcher.Hocon}}
+    private const string Sharding = """
         akka.cluster.sharding {
-          use-dispatcher = {{InPlaceDispatcher.Id}}
+          use-dispatcher = akka.actor.default-dispatcher
           state-store-mode = ddata
           remember-entities = off
           passivate-idle-entity-after = off

@@ -1,5 +1,4 @@
 using Akka.Actor;
-using Akka.Dispatch;
 
 namespace Growr.Actors.Common;
 
@@ -23,9 +22,7 @@ public sealed class EntityActors
         where TCommand : class, IEntityCommand
         where TEvent : class, IDomainEvent =>
         Add(kind, (id, router) => AggregateProps<TState, TCommand, TEvent>(
-            id, new AggregateSettings(clock, Steps(router)) { Admit = Admit, Unreadable = Unreadable })
-            // A long entity may wait for the pages of its checkpoint.
-            .WithDispatcher(TState.IsLong ? Dispatchers.DefaultDispatcherId : InPlaceDispatcher.Id));
+            id, new AggregateSettings(clock, Steps(router)) { Admit = Admit, Unreadable = Unreadable }));
 
     /// <summary>Any other actor; it ends itself by asking its parent for passivation.</summary>
     public EntityActors Add(string kind, Func<EntityId, IEntityRouter, Props> props)

@@ -29,7 +29,8 @@ public sealed class SqlJournal(Database database) : JournalOptions(isDefault: tr
         // The filter drops a process's events once another process wrote in between, as when a home moves and returns.
         // The unique key already keeps two writers of an entity apart.
         sb.AppendLine("replay-filter.mode = off");
-        sb.AppendLine($"plugin-dispatcher = {InPlaceDispatcher.Id}");
+        // By default a plugin has a thread of its own, which each write would have to wake.
+        sb.AppendLine("plugin-dispatcher = akka.actor.default-dispatcher");
         return base.Build(sb);
     }
 
@@ -63,11 +64,9 @@ public static class JournalHosting
             journal.AddWriteEventAdapter<EventTagger>("tagger", [typeof(IDomainEvent), typeof(Tagged)]))
         // Short entities take no snapshots; the default store would make a folder where the program was started.
         .AddHocon("akka.persistence.snapshot-store.plugin = akka.persistence.no-snapshot-store", HoconAddMode.Prepend)
-        .AddHocon($"""
-                {InPlaceDispatcher.Hocon}
-                akka.persistence.no-snapshot-store.plugin-dispatcher = {InPlaceDispatcher.Id}
-                """, HoconAddMode.Prepend)
-            .AddHocon(SqlPersistence.DefaultConfiguration, HoconAddMode.Append);
+        .AddHocon("akka.persistence.no-snapshot-store.plugin-dispatcher = akka.actor.default-dispatcher",
+            HoconAddMode.Prepend)
+        .AddHocon(SqlPersistence.DefaultConfiguration, HoconAddMode.Append);
 
     // The plugin makes the table. Left to itself, it would choose a server of its own.
     private static DataOptions OptionsOf(PostgresDatabase server) => new DataOptions()

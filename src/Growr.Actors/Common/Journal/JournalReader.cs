@@ -21,11 +21,7 @@ public sealed class JournalReader
     public JournalReader(ActorSystem system, Database database)
     {
         (_database, _wire, _awake) = (database, WireSerializer.In(system), AwakeEntities.In(system));
-        var watch = Props.Create(() => new JournalWatch(this));
-        // A command that only reads the journal has no entities, and so no such dispatcher.
-        Watch = system.ActorOf(
-            system.Dispatchers.HasDispatcher(InPlaceDispatcher.Id)
-                ? watch.WithDispatcher(InPlaceDispatcher.Id) : watch);
+        Watch = system.ActorOf(Props.Create(() => new JournalWatch(this)));
     }
 
     /// <summary>Takes <see cref="JournalWatch.Follow"/>.</summary>
