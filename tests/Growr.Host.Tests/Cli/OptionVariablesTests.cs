@@ -67,7 +67,8 @@ public sealed class OptionVariablesTests
     public void A_secret_can_be_in_a_file()
     {
         using var folder = new TestFolder();
-        var name = $"GROWR_{Path.GetFileName(folder.Path)}";
+        // A name that begins with GROWR_ would make every command that runs in this process warn of it.
+        var name = $"SECRET_{Path.GetFileName(folder.Path)}";
         Assert.Null(SecretVariable.Read(name));
         Environment.SetEnvironmentVariable($"{name}_FILE", folder.Write("secret", "s3cret\n"));
         Assert.Equal("s3cret", SecretVariable.Read(name));
