@@ -14,7 +14,12 @@ internal sealed partial class SentForm(IFormCollection form, Words words)
     /// <summary>The field that names which form of a page it is.</summary>
     public const string NameField = "form";
 
+    /// <summary>The button that asks for the form back, with an answer or more rows, and changes nothing.</summary>
+    public const string TryOutField = "tryOut";
+
     public string Name => this[NameField];
+
+    public bool IsTryOut => this[TryOutField] == "yes";
 
     /// <summary>The name before its colon.</summary>
     public string Kind => Name.Split(':')[0];

@@ -107,11 +107,19 @@ public sealed class TransferTests
         var page = $"office/money/transfer?group={group.Id}&rail=Bank&proof=FT2601";
         (await browser.PostAsync(page, "divide", "rail=Bank", "proof=FT2601", "transferTotal=100",
             $"valueDate={scene.Today:O}", $"part-{loans[0]}=60", $"part-{loans[1]}=60")).Says("add up to");
+        var searched = await browser.PostAsync("office/money/transfer?search=Amina", "divide", "proof=FT2601",
+            "transferTotal=100", $"part-{loans[1]}=61", "tryOut=yes", $"search={members[0].Phone}");
+        var kept = ShownForm.In(searched.Html).Single(form => form.Kind == "divide");
+        Assert.Equal(["FT2601", "100", "61", ""],
+            ((string[])["proof", "transferTotal", $"part-{loans[1]}", $"part-{loans[0]}"])
+            .Select(name => kept.Inputs.Single(input => input.Name == name).Value ?? ""));
 
         await scene.SendAsync(scene.Admin, page, "divide", "transferTotal=42400", $"part-{loans[1]}=0");
 
         Assert.Equal(due, (await lender.LoanAsync(loans[0])).RepaidAmount);
-        var listed = (await browser.GetAsync("office/inbox")).LinkTo("office/money/transfer");
+        var inbox = await browser.GetAsync("office/inbox");
+        inbox.Says("is not divided yet: FT2601");
+        var listed = inbox.LinkTo("office/money/transfer");
         await scene.SendAsync(scene.Admin, listed, "total", $"transferTotal={(due + due).ToDecimalString()}");
         var elsewhere = new AddRepayment(loans[1], due, PaymentRail.MobileMoney, "FT2601", TransferTotal: due + due);
         Assert.Equal(Codes.Duplicate, (await lender.RefusalAsync(elsewhere)).Code);

@@ -121,6 +121,9 @@ public sealed class SheetPageTests(ITestOutputHelper output)
         await node.PassAsync(days: 7);
         await SaysAsync("office/settings", "This node sends no receipts by text message.");
         var group = await scene.SendAsync(admin, "office/groups", "add", "name=Friday");
+        var searched = await (await scene.BrowserAsync()).PostAsync(group, "save",
+            "name=Saturday", $"memberIds-{meeting.Members[0].Id}=yes", "tryOut=yes", "find=Nobody");
+        Assert.Matches($@"(?s)""memberIds-{meeting.Members[0].Id}""[^>]*checked.*value=""Saturday""", searched.Html);
         await scene.SendAsync(admin, $"{group}?find=Halima", "save");
         await scene.SeeAsync("office", agent);
         await scene.SendAsync(agent, "office/round", "sheets");

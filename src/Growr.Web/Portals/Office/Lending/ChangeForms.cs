@@ -65,7 +65,7 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
         DateOnly? firstOn = form.Optional("firstDueOn") is null ? null : form.Day("firstDueOn");
         if (form.Optional("interestRate") is not null)
             terms = terms with { InterestRate = form.Percent("interestRate") };
-        if (form["tryOut"] == "yes")
+        if (form.IsTryOut)
             Tried = await visit.AskAsync(new PreviewReschedule(Key, duration, terms, firstOn))
                 ?? throw RefusedError.Invalid("duration", T["The loan cannot have this schedule."]);
         else

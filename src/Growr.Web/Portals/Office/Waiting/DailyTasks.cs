@@ -55,7 +55,8 @@ internal sealed class DailyTasks : IFeature
         var T = inbox.Visit.Words;
         var transfers = await inbox.Visit.AskAsync(new ListUndividedTransfers { First = InboxItems.KindMax });
         foreach (var transfer in inbox.Some(transfers))
-            inbox.Add(T["{0} of a transfer of {1} is not divided yet", transfer.Rest, transfer.Total],
+            inbox.Add(
+                T["{0} of a transfer of {1} is not divided yet: {2}", transfer.Rest, transfer.Total, transfer.Proof],
                 TransferPage.PathOf(transfer.Rail, transfer.Proof, transfer.On));
     }
 
