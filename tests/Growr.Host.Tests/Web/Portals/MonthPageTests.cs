@@ -7,6 +7,7 @@ using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals.Lending;
 
 namespace Growr.Host.Tests.Web.Portals;
 
@@ -82,6 +83,8 @@ public sealed partial class MonthPageTests(LendingHouse house)
         Assert.Matches(@"/F1 [^(]*\(Portfolio at risk \\\(PAR 90\\\)\)", (await admin.GetAsync($"{place}&as=pdf")).Html);
         (await admin.GetAsync("office/reports?from=2026-02-01&until=2026-01-01")).Says("cannot be before");
         (await admin.GetAsync("office/reports?from=9999-12-31")).Says("Choose a first day");
+        var year = (await admin.GetAsync("office/reports")).LinkTo("office/reports?from=");
+        Assert.Equal("office/reports?from=2026-01-01&until=2026-03-20", year);
     }
 
     [Fact]
