@@ -44,6 +44,9 @@ public sealed class LeavingPageTests
         await browser.PostAsync($"{Page}?key=new",
             paper.Form("keep", $"ending={ending}", $"bucket={bucket.Url}", "accessKey=office", "secretKey=secret"));
         (await browser.GetAsync(Page)).Says("Nothing changes until another admin confirms it.");
+        var reloaded = await browser.GetAsync(Page);
+        reloaded.Says($"Send our copies to {bucket.Url}");
+        Assert.DoesNotContain("button main", reloaded.Html);
         await scene.SeeAsync("office/inbox");
         await ConfirmAsync(lender, bucket.Url);
 
