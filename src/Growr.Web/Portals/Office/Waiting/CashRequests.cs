@@ -25,7 +25,8 @@ internal sealed class CashRequests : IFeature
         foreach (var entry in inbox.Some(waiting))
         {
             var (facts, proposal) = (entry.Facts, entry.Proposal!);
-            var what = $"{CashTable.KindOf(T, facts.Kind)}: {T.Of(facts.Amount)}, {T.Of(facts.On)}";
+            var what = $"{CashTable.KindOf(T, facts.Kind)}: {T.Of(facts.Amount)}, "
+                + $"{CashTable.AccountsOf(T, facts)}, {T.Of(facts.On)}";
             await inbox.AddAsync(entry.Rule(), proposal.By,
                 proposal.Reason is null
                     ? T["An entry of the cash book is to be posted"]

@@ -23,12 +23,15 @@ internal sealed class PaymentRequests : IFeature
         {
             var facts = request.Payment.Facts;
             if (await inbox.RowAsync(facts.LoanKey) is not { } row) continue;
-            var change = facts.Direction == PaymentDirection.Repayment
+            var isIncoming = facts.Direction == PaymentDirection.Repayment;
+            var change = isIncoming
                 ? AmountChange.Less(T["Paid so far"], Paid(row.Loan), facts.Amount)
                 : AmountChange.Less(T.Name(facts.Direction), facts.Amount, facts.Amount);
-            var again = request.EnteredWrongly ? $". {T["The money did arrive, and we will enter it again"]}." : "";
-            await inbox.AddAsync(ApprovalRule.ReversingPayment, request.By,
-                T["A payment of {0} is to be reversed", row.Borrower], $"office/loans/{facts.LoanKey}",
+            var again = request.EnteredWrongly ? $". {new ReversalWords(T, isIncoming).Mistake}." : "";
+            var title = isIncoming
+                ? T["A payment of {0} is to be reversed", row.Borrower]
+                : T["A payment to {0} is to be reversed", row.Borrower];
+            await inbox.AddAsync(ApprovalRule.ReversingPayment, request.By, title, $"office/loans/{facts.LoanKey}",
                 new InboxDetails(Described(T, facts) + again, request.Reason, change), request.At);
         }
     }

@@ -20,6 +20,48 @@ public sealed class ReentryPageTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task The_correction_of_a_payout_speaks_of_money_that_has_left()
+    {
+        var desk = await OpenAsync(house);
+        var payout = Payments + await ReadAsync(desk, "disbursement", "paymentKey");
+        (await desk.Admin.GetAsync(payout)).Reads("The money did leave", "Day on which the money came back");
+
+        await desk.Admin.DoAsync(payout, "reverse", "reason=Mistyped", "enteredWrongly=yes");
+        (await desk.Second.GetAsync("office/inbox"))
+            .Reads("A payment to Chebet Koech is to be reversed", "The money did leave");
+        (await desk.Second.GetAsync(desk.Loan)).Omits("did arrive");
+        await desk.Second.DoAsync(payout, "reverse", "reason=Mistyped", "enteredWrongly=yes");
+        await desk.Admin.DoAsync(desk.Loan, "payout", "valueDate=2026-01-12");
+
+        var page = await desk.Second.GetAsync(desk.Loan);
+        page.Says("This entry is wrong too");
+        page.Omits("No money has moved");
+    }
+
+    [Fact]
+    public async Task Cash_of_an_earlier_day_comes_with_a_reminder_of_the_late_fee_in_its_amount()
+    {
+        var desk = await OpenAsync(house);
+        (await desk.Agent.GetAsync(desk.Loan)).Omits("of late fees up to today");
+
+        await desk.Sandbox.MoveAsync(new(2026, 2, 20));
+
+        (await desk.Agent.GetAsync(desk.Loan)).Says("includes KES 100.00 of late fees up to today");
+    }
+
+    [Fact]
+    public async Task The_inbox_names_the_account_from_which_money_is_missing()
+    {
+        var desk = await OpenAsync(house);
+        await desk.Sandbox.DoAsync("proposeManualEntry", """
+            kind: SHORTAGE, account: BANK, amount: { amount: "5", currency: "KES" }, reference: "OB 1",
+            valueDate: "2026-01-12"
+            """);
+
+        (await desk.Second.GetAsync("office/inbox")).Says("Money stolen or missing: KES 5.00, Bank");
+    }
+
+    [Fact]
     public async Task Cash_of_an_erased_borrower_is_confirmed_with_its_receipt()
     {
         var desk = await OpenAsync(house);
