@@ -36,6 +36,7 @@ public sealed class ProtectionTests(LendingHouse house)
         await SetAsync(lender, new() { YearlyRateMax = RateE4.FromPercent(28) });
         var capped = await borrower.GetAsync("my/offers");
         capped.Says("Declining");
+        capped.Says(". With all costs");
         Assert.DoesNotContain("Flat", capped.Text);
         (await borrower.PostAsync($"my/offers/{projects[0]}", "quote", "amount=20000", "duration=12"))
             .Says("more than the legal cap");

@@ -102,6 +102,8 @@ internal static class OutsideScenes
             "id=Bank", "interestRate=9", "fundingMinAmount=1000", "account=0110 2233 4455");
         foreach (var page in (string[])["", "borrow", "projects", $"borrow/{project}", $"impact/projects/{project}"])
             await walk.AtAsync(guest, page);
+        Assert.Contains(
+            "href=\"projects\" aria-current=\"page\"", (await guest.GetAsync($"impact/projects/{project}")).Html);
         await guest.DoAsync($"borrow/{project}", "join", "name=Amina", "phone=0733000001");
         await guest.DoAsync($"impact/projects/{project}", "ask", "name=Lake Fund", "email=desk@lake.example");
         await walk.AtAsync(office.Pages, "office/newcomers");
