@@ -35,6 +35,7 @@ internal sealed record ConfirmRefund(ProjectKey ProjectKey, FundingKey FundingKe
         confirm = confirm with { IsAlone = approved == Approved.Alone, Loans = loans };
         (await call.Node.Funding.Send(confirm)).OrThrow();
         await call.Get<Approvals>().TellInvestorsAsync(call, ApprovalRule.RefundingOutOfOrder, approved, ProjectKey);
+        await HealthLetters.TellOfRefundAsync(call, account, proposal.Row);
         return await call.ShownAsync(ProjectKey, FundingKey, account.IntentsIn(proposal.Row));
     }
 }

@@ -1,4 +1,5 @@
 using Growr.Actors.Funding;
+using Growr.Actors.Projects;
 using Growr.Features.Accounts.Delivery;
 
 namespace Growr.Features.Funding;
@@ -17,15 +18,31 @@ internal sealed class HealthLetters(Outbox outbox) : IHealthLetters
             _ => Notice.TermsKept,
         };
         var id = new CommandId($"health-{account.ProjectKey}-{notice}-{senior.Since:yyyyMMdd}");
-        var owed = RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, senior.Today)).Lines
+        await outbox.TellAsync(notice, null, tenant, id);
+        foreach (var investor in InvestorsOf(account, _ => true))
+            await outbox.TellAsync(notice, investor, tenant, id);
+    }
+
+    /// <summary>The contracts let two admins pay junior capital during a breach, at the senior investors' risk.
+    /// </summary>
+    public static async Task TellOfRefundAsync(Call call, FundingView account, FundingRow refund)
+    {
+        if (account.Senior is not { State: not HealthState.Good } || account.IsSenior(refund.FundingId)
+            || !call.Node.Release.TryRequire(Releases.Sixth))
+            return;
+        foreach (var investor in InvestorsOf(account, line => line.Tranche == Tranche.Senior))
+            await call.Get<Outbox>().TellAsync(Notice.JuniorPaid, investor, call.Tenant, call.Command);
+    }
+
+    private static IEnumerable<ActorId> InvestorsOf(FundingView account, Func<RepaymentLine, bool> isMeant)
+    {
+        var owed = RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, account.Senior!.Today)).Lines.Where(isMeant)
             .Where(line => (line.Principal + line.Yield).IsPositive).Select(line => (line.SourceId, line.IntentId))
             .ToHashSet();
-        var investors = account.Rows
+        return account.Rows
             .Where(one => one.Status == FundingRowStatus.Confirmed
                 && owed.Contains((one.Row.FundingId!, one.Row.IntentId)))
-            .Select(one => one.Row.InvestorRef).Where(one => Ids.IsValid(one)).Distinct();
-        await outbox.TellAsync(notice, null, tenant, id);
-        foreach (var investor in investors)
-            await outbox.TellAsync(notice, new(investor!), tenant, id);
+            .Select(one => one.Row.InvestorRef).Where(one => Ids.IsValid(one)).Distinct()
+            .Select(one => new ActorId(one!));
     }
 }

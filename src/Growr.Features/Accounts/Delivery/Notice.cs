@@ -78,6 +78,9 @@ internal enum Notice
     /// <summary>To the same people: it keeps its terms again.</summary>
     TermsKept,
 
+    /// <summary>To a project's senior investors: admins have paid junior capital during a breach.</summary>
+    JuniorPaid,
+
     /// <summary>To an investor: a refund under senior terms has come back to the lender.</summary>
     RefundBounced,
 
