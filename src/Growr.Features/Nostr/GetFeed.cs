@@ -18,12 +18,15 @@ internal sealed record GetFeed(ProjectKey ProjectKey) : ListQuery<Page<NostrPost
         var project = await call.SeenProjectAsync(ProjectKey);
         if (!call.Get<ProjectIdentities>().IsOnNostr(project)) return this.EmptyPage<NostrPost>();
         var (isAdmin, replies) = (call.Manages(project), call.Get<ReplyCache>().Of(project.OrganizationId, ProjectKey));
+        var showsReplies = isAdmin
+            || await call.Get<Profiles>().FindAsync(project.OrganizationId, ProjectKey) is not { HidesReplies: true };
         return await this.NewestAsync(async (before, count) =>
         {
             var rows = await call.Get<AccountsStore>().DoAsync(db => db.PostsOf(project.OrganizationId, ProjectKey)
                 .AsNoTracking().Where(row => row.At < before && (isAdmin || row.SentAt != null)).Take(count)
                 .ToListAsync());
-            return rows.Select(NostrPost.Of).Select(post => post with { Replies = [.. replies[post.Id]] }).ToList();
+            return rows.Select(NostrPost.Of)
+                .Select(post => showsReplies ? post with { Replies = [.. replies[post.Id]] } : post).ToList();
         }, post => post.At);
     }
 }
@@ -35,7 +38,7 @@ internal sealed record GetFeed(ProjectKey ProjectKey) : ListQuery<Page<NostrPost
 /// <param name="IsPublished">Whether a relay has taken it.</param>
 /// <param name="Problem">Why it waits; null before the first try, and once it is published.</param>
 /// <param name="Replies">The latest replies with a valid signature, oldest first. Only the latest 20 posts have
-/// any.</param>
+/// any. After `hideReplies`, only admins get them.</param>
 internal sealed record NostrPost(
     string Id, string Text, DateTimeOffset At, bool IsPublished, NostrProblem? Problem,
     ImmutableArray<NostrReply> Replies)

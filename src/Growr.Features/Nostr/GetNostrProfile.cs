@@ -23,16 +23,23 @@ internal sealed record GetNostrProfile(ProjectKey ProjectKey) : Query<NostrProfi
 /// <param name="GiftSum">Their sum, in the project's currency.</param>
 internal sealed record NostrProfile(string Npub, string? LightningAddress, string? Lnurl, int GiftCount, Money GiftSum)
 {
+    /// <summary>Whether only its admins get the replies to its posts.</summary>
+    public bool HidesReplies { get; init; }
+
     public static async Task<NostrProfile?> FindAsync(Call call, ProjectShown project)
     {
         var identities = call.Get<ProjectIdentities>();
         if (identities.NpubOf(project) is not { } npub) return null;
+        var row = await call.Get<Profiles>().FindAsync(project.OrganizationId, project.Key);
         var name = await call.Get<GiftInvoices>().TakesGiftsAsync(project.OrganizationId, project.Key)
-            ? (await call.Get<Profiles>().FindAsync(project.OrganizationId, project.Key))?.Name
+            ? row?.Name
             : null;
         var gifts = await CountedGifts.OfAsync(call.Node, project);
         return new(npub, name is null ? null : identities.AddressOf(name),
             name is null ? null : Nip19.Write("lnurl", Encoding.UTF8.GetBytes(identities.LookUpOf(name))),
-            gifts.Count, gifts.Aggregate(Money.Zero(project.Offer.Amount.Currency), (sum, gift) => sum + gift.Amount));
+            gifts.Count, gifts.Aggregate(Money.Zero(project.Offer.Amount.Currency), (sum, gift) => sum + gift.Amount))
+        {
+            HidesReplies = row?.HidesReplies == true,
+        };
     }
 }

@@ -20,4 +20,7 @@ internal sealed class ProfileRow
 
     /// <summary>In Unix seconds. Relays replace a profile only by a later one.</summary>
     public long SignedAt { get; set; }
+
+    /// <summary>Whether only the project's admins are shown the replies to its posts.</summary>
+    public bool HidesReplies { get; set; }
 }

@@ -51,7 +51,7 @@ public sealed class MoneyCommandTests
         "SuspendVC", "ValidateVC", "AskWallet", "OfferCredential", "ConfirmCredentialStored",
         // These send or remove messages.
         "AnswerHelpRequest", "AskForHelp", "CreatePost", "CreateProfile", "RemoveNote", "SendAgain", "CreateWebhook",
-        "DeleteWebhook", "RetryWebhook", "TestWebhook", "SendTestMessage",
+        "DeleteWebhook", "RetryWebhook", "TestWebhook", "SendTestMessage", "HideReplies",
         // These look after the node's keys, backups and clock.
         "CreateApiKey", "RevokeApiKey", "RotateWebhookSecret", "RotateHolderKey", "RotateIssuerKey", "RotateRecordKey",
         "RotateDataKey", "RotateMasterKey", "BackUpNow", "ResolveBackupAlert", "SetBackupRecipient",

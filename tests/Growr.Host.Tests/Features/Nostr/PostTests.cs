@@ -156,4 +156,27 @@ public sealed class PostTests(NostrHouse house)
         }
         await house.Relay.CallAsync("drop");
     }
+
+    [Fact]
+    public async Task Admins_hide_all_replies_from_the_public_and_show_them_again()
+    {
+        var project = await NostrProject.ActivateAsync(house);
+        var post = await project.PostAsync("First honey");
+        var reply = NostrKey.New().Sign(1, post.At.ToUnixTimeSeconds(), [["e", post.Id]], "Amina never pays");
+        await house.Relay.CallAsync("inject", new { @event = reply.ToJson() });
+        await house.Gate.Get<ReplyCache>().RunNowAsync(new(project.Tenant, project.Key));
+        var (office, posts) = (await project.OfficeAsync(), $"office/projects/{project.Key}/posts");
+
+        await project.Lender.DoAsync(new HideReplies(project.Key));
+        Assert.DoesNotContain("Amina", await PublicAsync(), StringComparison.Ordinal);
+        (await office.GetAsync(posts)).Says("Amina never pays");
+
+        await office.DoAsync(posts, "show");
+        Assert.Contains("Amina never pays", await PublicAsync(), StringComparison.Ordinal);
+        await office.DoAsync(posts, "hide");
+        Assert.Empty(Assert.Single(await project.ListAsync(new GetFeed(project.Key), Caller.Public)).Replies);
+
+        async Task<string> PublicAsync() =>
+            (await new PageClient(house.Portal.Pages).GetAsync($"give/{project.Key}")).Text;
+    }
 }

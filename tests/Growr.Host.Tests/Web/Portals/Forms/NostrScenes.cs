@@ -1,3 +1,4 @@
+using Growr.Features.Nostr;
 using Growr.Features.Projects;
 using Growr.Host.Tests.Features.Nostr;
 
@@ -12,6 +13,8 @@ internal static class NostrScenes
         await house.InitializeAsync();
         var project = await NostrProject.ActivateAsync(house);
         await project.Lender.DoAsync(new UpdateProject(project.Key, new() { Description = "Led by Juma Omondi" }));
+        await walk.AtAsync(await project.OfficeAsync(), $"office/projects/{project.Key}/posts");
+        await project.Lender.DoAsync(new HideReplies(project.Key));
         await walk.AtAsync(await project.OfficeAsync(), $"office/projects/{project.Key}/posts");
     }
 }
