@@ -64,7 +64,8 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     /// Whether these rules apply under BASIC too. Payouts, held money, the rest of a transfer, approving a repayment,
     /// and receiving an admin's or a typed sheet's cash take separate people. A reset account waits a day, and an agent
     /// above `agentCashMax` gets no code. A payout needs a recent status of other lenders' credentials. Borrowers
-    /// cannot erase themselves while a repayment can bounce, and `dateInDoubt` can begin after four days off.
+    /// cannot erase themselves while a repayment can bounce, and `dateInDoubt` can begin after four days off. A week
+    /// of arrears can end the credit history in a wallet or file.
     /// </summary>
     public bool HasSafeguards { get; init; }
 

@@ -18,6 +18,7 @@ internal sealed class SafeguardsProposal() : InboxProposalKind<string>(ApprovalR
         + " " + T["Held money, the rest of a transfer and the cash of a sheet that you typed take separate people too."]
         + " " + T["For 30 days after a repayment that could bounce, only the office can erase the borrower."]
         + " " + T["A payout waits for a recent status of other lenders' credentials."]
+        + " " + T["After a week of arrears, a borrower may need a new credit history for their wallet or file."]
         + " " + T["If Growr was off for over four days, it may ask for today's date."];
 
     public override Task<ProposalText> DescribeAsync(Call call, Words T, string change) =>

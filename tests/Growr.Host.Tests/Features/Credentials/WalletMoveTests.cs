@@ -9,6 +9,7 @@ using Growr.Features.Credentials;
 using Growr.Features.Loans;
 using Growr.Features.OpenId;
 using Growr.Features.Payments;
+using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network.Partners;
 using Growr.Host.Tests.Support;
@@ -112,6 +113,31 @@ public sealed class WalletMoveTests(LendingHouse house) : IAsyncLifetime
         await Wait.UntilAsync(async () => await StatesAsync(CreditHistories.Category) is [Superseded, Valid]);
         Assert.True(HeldCredential.TryRead((await DoAsync(new CollectHistory()))!, out var history));
         Assert.Equal(1, (int)history.Content.CategoryClaims()["loans_defaulted"]!);
+    }
+
+    [Theory, InlineData(true, true), InlineData(false, true), InlineData(false, false)]
+    public async Task A_week_of_arrears_ends_the_history_in_a_wallet_or_file_under_safeguards(
+        bool isInWallet, bool hasSafeguards)
+    {
+        var (first, second) = (await _lender.LendAsync(_member), await _lender.LendAsync(_member));
+        if (isInWallet) await MoveAsync(key: 1);
+        await RepayAsync(_lender, first);
+        await (isInWallet ? DoAsync(new CollectHistory()) : (Task)DoAsync(new ExportWallet("seven goats went uphill")));
+        var due = (await _lender.LoanAsync(second)).NextDue!.On;
+        if (hasSafeguards) await _lender.DoAsync(_lender.Safeguards(isOn: true));
+        List<CredentialState> later = hasSafeguards ? [Superseded, Valid] : [Valid];
+
+        Assert.Equal([Valid], await StatesAfterAsync(daysLate: 6));
+        Assert.Equal(later, await StatesAfterAsync(daysLate: 7));
+        Assert.Equal(later, await StatesAfterAsync(daysLate: 8));
+
+        async Task<List<CredentialState>> StatesAfterAsync(int daysLate)
+        {
+            (await house.Node.Lending.Send(new LoanCommands.EndDay(LendingGateway.IdOf(_lender.Tenant, second),
+                new($"late-{daysLate}"), ActorId.System, due.AddDays(daysLate)))).OrThrow();
+            await house.Gate.Get<WalletDefaults>().RunNowAsync(_lender.Tenant);
+            return await StatesAsync(CreditHistories.Category);
+        }
     }
 
     [Fact]
