@@ -150,7 +150,12 @@ public static class IntentCommands
 
     /// <summary>The investor notes a payment, confirms a refund or disputes an entry. That moves no money.</summary>
     public sealed record NoteLine(
-        EntityId EntityId, CommandId CommandId, ActorId By, IntentId IntentId, SealedLine Line) : IOneIntentCommand;
+        EntityId EntityId, CommandId CommandId, ActorId By, IntentId IntentId, SealedLine Line) : IOneIntentCommand
+    {
+        /// <inheritdoc cref="IntentEvents.LineNoted.WithoutContractIn"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ProjectKey? WithoutContractIn { get; init; }
+    }
 
     /// <summary>The business date <paramref name="On"/> is over.</summary>
     /// <param name="EntityId">The investor in the project.</param>
@@ -206,7 +211,14 @@ public static class IntentEvents
     public sealed record CapitalNoted(EventMeta Meta, IntentId IntentId, IntentCapital Capital) : IIntentEvent;
 
     [Since(Releases.Fourth)]
-    public sealed record LineNoted(EventMeta Meta, IntentId IntentId, SealedLine Line) : IIntentEvent;
+    public sealed record LineNoted(EventMeta Meta, IntentId IntentId, SealedLine Line) : IIntentEvent
+    {
+        /// <summary>The project, if the line is about capital without a contract. The ID then names no intent.
+        /// </summary>
+        [Since(Releases.Sixth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ProjectKey? WithoutContractIn { get; init; }
+    }
 }
 
 public static class IntentQueries

@@ -21,6 +21,9 @@ public sealed record ProjectInvestor(EntityId Id, ImmutableArray<Intent> Intents
 
     public static ProjectInvestor Empty(EntityId id) => new(id, [], 0);
 
+    /// <summary>Stands for an intent in lines about capital without a contract. Intents count from 1.</summary>
+    public static IntentId WithoutContract(EntityId id) => new($"{id.Key}.0");
+
     public Decision<IIntentEvent> Decide(IIntentCommand command, EventMeta meta) => command switch
     {
         RequestInvitation request => Intents.Any(one => one.IsActive)
@@ -28,7 +31,8 @@ public sealed record ProjectInvestor(EntityId Id, ImmutableArray<Intent> Intents
             : Accept<IIntentEvent>(new InvitationRequested(meta, Next, request.ProjectKey, request.By, request.Amount, request.Message)),
         InviteInvestor invite => Invite(invite, meta),
         EndDay day => Accept<IIntentEvent>([.. Intents.Where(one => IntentSteps.IsOver(one, day)).Select(one => new IntentExpired(meta, one.Id))]),
-        NoteLine note when Intents.Any(one => one.Id == note.IntentId) => Note(note, meta),
+        NoteLine note when note.WithoutContractIn is not null || Intents.Any(one => one.Id == note.IntentId) =>
+            Note(note, meta),
         IOneIntentCommand one => Intents.FirstOrDefault(known => known.Id == one.IntentId) is { } intent
             ? IntentSteps.Decide(intent, one, meta)
             : Refuse(Codes.NotFound, $"There is no intent {one.IntentId} for this project."),
@@ -46,7 +50,8 @@ public sealed record ProjectInvestor(EntityId Id, ImmutableArray<Intent> Intents
 
     public IWire Answer(IEntityQuery query) => query switch
     {
-        IntentQueries.GetIntents => Intents.IsEmpty ? new Replies.Absent(Id) : new IntentsView(Intents, Version)
+        IntentQueries.GetIntents when Intents.IsEmpty && Lines.IsEmpty => new Replies.Absent(Id),
+        IntentQueries.GetIntents => new IntentsView(Intents, Version)
         {
             Lines = Lines.IsEmpty ? null : Lines,
         },
@@ -57,10 +62,13 @@ public sealed record ProjectInvestor(EntityId Id, ImmutableArray<Intent> Intents
 
     private Decision<IIntentEvent> Note(NoteLine note, EventMeta meta) =>
         Lines.Any(line => line.Id == note.Line.Id) ? AlreadyDone<IIntentEvent>()
-        : Intents.All(one => one.Contract?.Investor is null)
+        : note.WithoutContractIn is null && Intents.All(one => one.Contract?.Investor is null)
             ? Refuse(Codes.IllegalState, "There is no signed contract for this project yet.")
         : note.Line.RefusalAfter(Lines, LinesMax) is { } refusal ? refusal
-        : Accept<IIntentEvent>(new LineNoted(meta, note.IntentId, note.Line));
+        : Accept<IIntentEvent>(new LineNoted(meta, note.IntentId, note.Line)
+        {
+            WithoutContractIn = note.WithoutContractIn,
+        });
 
     private Decision<IIntentEvent> Invite(InviteInvestor invite, EventMeta meta) => Intents.FirstOrDefault(one => one.IsActive) switch
     {

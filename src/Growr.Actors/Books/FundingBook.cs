@@ -17,6 +17,7 @@ public sealed class FundingBook : IBook
         MissingCashEvents.LostCashWrittenOff written =>
             [new(BookKeys.CostWriteOff(written.ProjectKey, entry.Seq), Record(written, written.LostCash, written.On))],
         IFundingEvent { ProjectKey: var project } => Touched(entry).Select(touched => new BookRow(BookKeys.Funding(project, touched.Seq), Record(project, touched))),
+        IntentEvents.LineNoted { WithoutContractIn: { } project } noted => [IntentRows.OfLine(noted, project)],
         IIntentEvent { IntentId: var intent } => IntentRows.Of(entry, intent),
         _ => [],
     };

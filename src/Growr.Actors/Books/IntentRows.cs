@@ -28,15 +28,29 @@ public static class IntentRows
         };
     }
 
+    /// <summary>A line about capital without a contract is in no list of intents.</summary>
+    internal static BookRow OfLine(IntentEvents.LineNoted noted, ProjectKey project) =>
+        new(BookKeys.Index(Noted, "all", noted.IntentId.Value), new JsonObject
+        {
+            ["intentId"] = noted.IntentId.Value,
+            ["projectKey"] = project.Value,
+            ["investor"] = noted.Meta.By.Value,
+            ["v"] = 1,
+        });
+
     /// <summary>An investor's intents, with their projects and status.</summary>
     public static IEnumerable<(IntentId Id, ProjectKey Project, IntentStatus Status)> OfInvestor(BookReader book, ActorId investor) => Read(book, BookKeys.Index(Name, investor.Value, ""));
 
     /// <summary>The intents of all projects.</summary>
     public static IEnumerable<(IntentId Id, ProjectKey Project, IntentStatus Status)> All(BookReader book) => Read(book, BookKeys.AllIntents);
 
-    /// <summary>The intents about which an investor has written a line.</summary>
-    public static IEnumerable<(IntentId Id, ProjectKey Project)> WithLines(BookReader book) =>
-        Read(book, BookKeys.Index(Noted, "all", "")).Select(one => (one.Id, one.Project));
+    /// <summary>The start of the keys that <see cref="WithLines"/> reads.</summary>
+    public static string AllWithLines => BookKeys.Index(Noted, "all", "");
+
+    /// <summary>The IDs under which an investor has written a line.</summary>
+    public static IEnumerable<(IntentId Id, ProjectKey Project, ActorId Investor)> WithLines(BookReader book) =>
+        book.Rows(AllWithLines).Select(row => (new IntentId((string)row.Value["intentId"]!),
+            new ProjectKey((string)row.Value["projectKey"]!), new ActorId((string)row.Value["investor"]!)));
 
     /// <summary>The intents whose investor has ever asked for a new account.</summary>
     public static IEnumerable<IntentId> WithAskedAccount(BookReader book) =>

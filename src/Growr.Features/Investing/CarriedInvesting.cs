@@ -15,6 +15,8 @@ internal static class CarriedInvesting
                 IntentDesk.KeyBetween(carrying.Keys, requested.Investor, requested.ProjectKey);
             if (stored.Event is IntentEvents.InvestorInvited invited)
                 IntentDesk.KeyBetween(carrying.Keys, invited.Investor, invited.ProjectKey);
+            if (stored.Event is IntentEvents.LineNoted { WithoutContractIn: { } project } noted)
+                IntentDesk.KeyBetween(carrying.Keys, noted.Meta.By, project);
         }
         foreach (var guest in carrying.Rows<GuestRow>())
         {

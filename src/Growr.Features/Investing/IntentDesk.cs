@@ -78,11 +78,20 @@ internal sealed class IntentDesk(
     /// <summary>Carries a command out and shows the intent it was about; whoever lists next sees it.</summary>
     public async Task<IntentView> DoAsync(Call call, IIntentCommand command)
     {
+        var view = await SendAsync(command);
+        return await ShownAsync(call, command.EntityId.Tenant, command is IOneIntentCommand one
+            ? view.Intents.First(intent => intent.Id == one.IntentId)
+            : view.Intents[^1]);
+    }
+
+    /// <summary>Carries a command out, and waits until lists show it.</summary>
+    public async Task<IntentsView> SendAsync(IIntentCommand command)
+    {
         (await Node.Intents.Send(command)).OrThrow();
         var view = (await Node.Intents.Find(command.EntityId))!;
         await (Node.Gossip?.Books.ShowAsync(command.EntityId, view.Version)
             ?? Node.BooksOf(command.EntityId.Tenant).ShowAsync(command.EntityId, view.Version));
-        return await ShownAsync(call, command.EntityId.Tenant, command is IOneIntentCommand one ? view.Intents.First(intent => intent.Id == one.IntentId) : view.Intents[^1]);
+        return view;
     }
 
     public Task<IntentView> ShownAsync(Call call, TenantId tenant, Intent intent) =>

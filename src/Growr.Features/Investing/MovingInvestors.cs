@@ -9,7 +9,8 @@ namespace Growr.Features.Investing;
 /// <summary>What becomes of an organization's investors when it moves.</summary>
 internal static class MovingInvestors
 {
-    /// <summary>Local investors belong to the node. The copy takes along those who have signed a contract.</summary>
+    /// <summary>Local investors belong to the node. The copy takes along those who have signed a contract, or written
+    /// a line about capital without one.</summary>
     public static void TakeAlong(MovingData data)
     {
         var signers = data.Host.Has("users") ? SignersOf(data) : [];
@@ -45,6 +46,7 @@ internal static class MovingInvestors
             {
                 case IntentEvents.InvitationRequested asked: investors[asked.IntentId] = asked.Investor; break;
                 case IntentEvents.InvestorInvited invited: investors[invited.IntentId] = invited.Investor; break;
+                case IntentEvents.LineNoted { WithoutContractIn: not null } noted: signers.Add(noted.Meta.By); break;
                 case IntentEvents.ContractSigned signed when investors.TryGetValue(signed.IntentId, out var investor):
                     signers.Add(investor);
                     break;

@@ -3,7 +3,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Ledgers;
 
 /// <summary>Confirms what has reached you from a lender of this node.</summary>
-/// <param name="IntentId">ID of your intent.</param>
+/// <param name="IntentId">ID of your intent, or `ledgerId` of your ledger.</param>
 /// <param name="Amount">What has reached you. Zero says that nothing has, and so accepts a changed entry.</param>
 /// <param name="On">The day on which it reached you.</param>
 /// <param name="FundingKey">The lender's entry: a refund, or a payment of yours that came back. Leave it out for money

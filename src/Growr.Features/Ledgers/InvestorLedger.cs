@@ -16,6 +16,10 @@ public sealed record InvestorLedger(ProjectKey ProjectKey, string Project, strin
     /// <summary>ID of the newest signed intent at a lender of this node; null without one.</summary>
     public IntentId? IntentId { get; init; }
 
+    /// <summary>What to send as `intentId` with a line, also for capital without a contract; null for a lender of
+    /// another node.</summary>
+    public IntentId? LedgerId { get; init; }
+
     /// <summary>ID of the remote intent; null for a lender of this node.</summary>
     public string? RemoteId { get; init; }
 
@@ -39,6 +43,9 @@ public sealed record InvestorLedger(ProjectKey ProjectKey, string Project, strin
     /// <summary>The ID under which its warnings are kept.</summary>
     internal string InvestmentId { get; init; } = "";
 
+    /// <summary>How the office enters more capital that has no contract; null under a contract.</summary>
+    internal UncontractedCapital? WithoutContract { get; init; }
+
     /// <summary>The caller's, as an investor. With a DID, only those at that lender of another node.</summary>
     internal static async Task<List<InvestorLedger>> OfAsync(Call call, bool network, string? organizationDid = null)
     {
@@ -59,6 +66,8 @@ public sealed record InvestorLedger(ProjectKey ProjectKey, string Project, strin
 
     public override string ToString() => $"ledger in {ProjectKey}";
 }
+
+internal sealed record UncontractedCapital(ActorId Investor, string? SourceId);
 
 /// <summary>Knows the ledgers of investments on other nodes.</summary>
 internal interface ILedgersElsewhere

@@ -1,6 +1,7 @@
 using Growr.Actors.Books;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Investing;
 
 namespace Growr.Features.Ledgers;
@@ -14,16 +15,21 @@ internal sealed record ListInvestorNotes(ProjectKey? ProjectKey = null) : ListQu
     {
         if (call.Scope != Scope.OwnProjects || !call.Node.Has(call.Tenant))
             return this.EmptyPage<InvestorLedger>();
-        var noted = new List<Intent>();
-        foreach (var place in IntentRows.WithLines(call.Books.Read("funding"))
+        var noted = new List<Writer>();
+        foreach (var (id, project, investor) in IntentRows.WithLines(call.Books.Read("funding"))
             .Where(one => one.Project == (ProjectKey ?? one.Project))
-            .Select(one => IntentGateway.IdOf(call.Tenant, one.Id)).Distinct().ToList())
-            if (await call.Node.Intents.Find(place) is { Lines: not null } view)
-                noted.Add(view.Intents.Last(one => one.Contract?.Investor is not null));
-        return await this.PageOfAsync(noted, "notes/", intent => intent.Id.Value, async intent =>
-            await call.Get<LocalLedgers>().OfAsync(call.Tenant, intent.Investor, intent.ProjectKey) with
+            .DistinctBy(one => IntentGateway.IdOf(call.Tenant, one.Id)).ToList())
+            if (await call.Node.Intents.Find(IntentGateway.IdOf(call.Tenant, id)) is { Lines: not null } view)
+                noted.Add(new(id, project, investor,
+                    view.Intents.LastOrDefault(one => one.Contract?.Investor is not null)));
+        return await this.PageOfAsync(noted, "notes/", one => (one.Signed?.Id ?? one.Id).Value, async one =>
+            await call.Get<LocalLedgers>().OfAsync(call.Tenant, one.Investor, one.Project) with
             {
-                Investor = (await call.Get<IntentDesk>().ShownAsync(call, call.Tenant, intent)).Investor,
+                Investor = one.Signed is { } intent
+                    ? (await call.Get<IntentDesk>().ShownAsync(call, call.Tenant, intent)).Investor
+                    : (await call.Get<UserAccounts>().FindAsync(one.Investor))?.Name,
             });
     }
+
+    private sealed record Writer(IntentId Id, ProjectKey Project, ActorId Investor, Intent? Signed);
 }

@@ -21,13 +21,16 @@ internal sealed class LocalLedgers(
     {
         var place = desk.Between(investor, tenant, project);
         var view = await node.Intents.Find(place);
-        var (ledger, lender) = (Ledger.Of(await FactsAsync(tenant, investor, project)), node.FindOrganization(tenant)!);
+        var (facts, lender) = (await FactsAsync(tenant, investor, project), node.FindOrganization(tenant)!);
         var name = PrivacyFilter.Clean((await node.Projects.Find(tenant, project))!.Offer.Name);
-        // Without a contract the investor can write no line, and so could end no warning.
         var signed = view?.Intents.LastOrDefault(one => one.Contract?.Investor is not null);
-        return new(project, name, lender.Name, signed is not null ? ledger : ledger with { Warnings = [] })
+        return new(project, name, lender.Name, Ledger.Of(facts))
         {
             IntentId = signed?.Id,
+            LedgerId = signed?.Id ?? ProjectInvestor.WithoutContract(place),
+            WithoutContract = signed is null
+                ? new(investor, facts.Entries.LastOrDefault(entry => entry.SourceId is not null)?.SourceId)
+                : null,
             InvestmentId = place.Key,
             IsSandbox = lender.IsSandbox,
         };
@@ -35,15 +38,20 @@ internal sealed class LocalLedgers(
 
     /// <summary>Checks and stores a line of the caller. A guest's own node has checked what it means.</summary>
     /// <param name="call">The investor's.</param>
-    /// <param name="intentId">Any intent of theirs in the project.</param>
+    /// <param name="intentId">Any intent of theirs in the project, or the ID of its ledger.</param>
     /// <param name="signed">What a guest has sent; null for an investor with an account.</param>
     /// <param name="typed">Makes the line of an investor with an account.</param>
     public async Task<InvestorLedger> WriteAsync(
         Call call, IntentId intentId, StoredNote? signed, Func<LedgerFacts, LedgerLine> typed)
     {
         call.Needs(Scope.Own);
-        var (place, intent) = await desk.IntentAsync(call, intentId);
-        var facts = await FactsAsync(place.Tenant, call.User, intent.ProjectKey);
+        var (place, project, hasIntent) = await PlaceAsync(call, intentId);
+        var facts = await FactsAsync(place.Tenant, call.User, project);
+        if (!hasIntent)
+        {
+            node.Release.Require(Releases.Sixth);
+            facts = facts with { SignedOn = facts.SignedOn ?? facts.Entries.Min(entry => (DateOnly?)entry.ValueDate) };
+        }
         // A guest's node allows its tomorrow, and its clock can be ahead of ours.
         if (signed?.Line.FaultIn(facts.Currency, DateOnly.FromDateTime(node.Now.UtcDateTime).AddDays(2)) is { } fault)
             throw new RefusedError(fault);
@@ -51,14 +59,17 @@ internal sealed class LocalLedgers(
         {
             var box = desk.Sealed(place, JsonSerializer.Serialize(signed ?? new(line), PeerJson.WithoutNulls), Field);
             var note = new IntentCommands.NoteLine(
-                place, call.Command, call.User, intentId, new(line.Id, line.Replaces, box));
+                place, call.Command, call.User, intentId, new(line.Id, line.Replaces, box))
+            {
+                WithoutContractIn = hasIntent ? null : project,
+            };
             // The letter comes first, so that a crash repeats it and does not lose it.
             if (Disputes(facts with { Lines = [.. facts.Lines, line] }).Except(Disputes(facts)).Any()
                 && await WouldTakeAsync(note))
                 await outbox.TellAsync(Notice.EntryDisputed, null, place.Tenant, call.Command);
-            await desk.DoAsync(call, note);
+            await desk.SendAsync(note);
         }
-        return await OfAsync(place.Tenant, call.User, intent.ProjectKey);
+        return await OfAsync(place.Tenant, call.User, project);
 
         static IEnumerable<LedgerWarning> Disputes(LedgerFacts facts) =>
             Ledger.Of(facts).Warnings.Where(one => one.Code == LedgerWarnings.Disputed);
@@ -107,9 +118,22 @@ internal sealed class LocalLedgers(
            },
     ];
 
+    /// <exception cref="RefusedError">NOT_FOUND: it is neither the caller's intent, nor their ledger with entries.
+    /// </exception>
+    private async Task<(EntityId Place, ProjectKey Project, bool HasIntent)> PlaceAsync(Call call, IntentId id)
+    {
+        if (!call.Caller.IsGuest && id == ProjectInvestor.WithoutContract(IntentGateway.IdOf(call.Tenant, id)))
+            foreach (var (lender, project, _) in await Positions.EntriesAsync(call))
+                if (node.Has(lender.Id) && desk.Between(call.User, lender.Id, project) is var own
+                    && ProjectInvestor.WithoutContract(own) == id)
+                    return (own, project, false);
+        var (place, intent) = await desk.IntentAsync(call, id);
+        return (place, intent.ProjectKey, true);
+    }
+
     // A guest sends a refused line again every hour, which must not send a letter each time.
     private async Task<bool> WouldTakeAsync(IntentCommands.NoteLine note) =>
-        await node.Intents.Find(note.EntityId) is { } view
+        (await node.Intents.Find(note.EntityId) ?? new([], 0)) is var view
         && new ProjectInvestor(note.EntityId, view.Intents, view.Version) { Lines = view.Lines ?? [] }
             .Decide(note, EventMeta.OfStep(note.EntityId, 0, node.Now)) is not Decision<IIntentEvent>.Refused;
 

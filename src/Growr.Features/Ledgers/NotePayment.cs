@@ -3,7 +3,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Ledgers;
 
 /// <summary>Notes that you have sent money to a lender of this node, which is asked to book it.</summary>
-/// <param name="IntentId">ID of your intent.</param>
+/// <param name="IntentId">ID of your intent, or `ledgerId` of your ledger.</param>
 /// <param name="Amount">What you have sent. Zero, with `replaces`, takes a line back.</param>
 /// <param name="On">The day on which it left you.</param>
 /// <param name="Reference">The reference of the transfer.</param>

@@ -11,9 +11,13 @@ internal sealed class NotesFile(IntentGateway intents, LocalLedgers ledgers) : I
     public async IAsyncEnumerable<object> LinesAsync(TenantId tenant, BookValues books)
     {
         foreach (var place in books("funding", BookKeys.AllIntents, "intentId")
+            .Concat(books("funding", IntentRows.AllWithLines, "intentId"))
             .Select(id => IntentGateway.IdOf(tenant, new IntentId(id))).Distinct())
             if (await intents.Find(place) is { } view)
                 foreach (var (line, call) in ledgers.NotesOf(place, view))
-                    yield return new { IntentId = view.Intents[^1].Id, Line = line, Call = call };
+                {
+                    var id = view.Intents.LastOrDefault()?.Id ?? ProjectInvestor.WithoutContract(place);
+                    yield return new { IntentId = id, Line = line, Call = call };
+                }
     }
 }

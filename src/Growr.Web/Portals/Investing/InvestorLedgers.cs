@@ -19,7 +19,6 @@ internal static class InvestorLedgers
     {
         { RemoteId: { } id } => $"invest/remote/{id}",
         { Move.To: var host } => host,
-        { IntentId: null } => $"invest/projects/{ledger.ProjectKey}",
         _ => $"invest/projects/{ledger.ProjectKey}/intent",
     };
 }

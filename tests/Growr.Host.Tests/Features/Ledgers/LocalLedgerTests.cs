@@ -95,7 +95,42 @@ public sealed class LocalLedgerTests(LendingHouse house)
             .Says("The two days are further apart");
 
         IEnumerable<(IntentId, ProjectKey)> Noted() =>
-            IntentRows.WithLines(house.Node.BooksOf(lender.Tenant).Read("funding"));
+            IntentRows.WithLines(house.Node.BooksOf(lender.Tenant).Read("funding"))
+                .Select(one => (one.Id, one.Project));
+    }
+
+    [Fact]
+    public async Task An_investor_without_a_contract_disputes_and_confirms_and_the_office_sees_it()
+    {
+        var client = await house.MemberAsync("INVESTOR", "loose@ledgers.example", "Fund loose");
+        (_project, _investor, _office) =
+            (await house.ProjectAsync("Ledger loose"), PageClient.Of(client), PageClient.Of(house.Admin));
+        var (lender, key) = (new Lender(house.Gate, new(house.Organization)), new ProjectKey(_project));
+        var investor = new Caller(Role.Investor, new(await Deals.IdAsync(client)), MembershipRules.Node, "test");
+        var entry = await lender.DoAsync(new Fund(key, new()
+        {
+            SourceId = "own",
+            Amount = Lender.Kes("5000"),
+            InvestorRef = investor.User.Value,
+            Proof = "FT 90",
+            ValueDate = house.Clock.Today,
+        }));
+
+        await _investor.DoAsync(Own, "dispute:", "reason=We sent 6,000");
+        (await _office.GetAsync("office")).Says("Fund loose disputes an entry of");
+        (await _office.GetAsync(Investors)).Says("We sent 6,000");
+        await _investor.DoAsync(Own, "paid", "amount=1000", "on=2026-01-12", "reference=FT 91");
+        await _office.DoAsync(Investors, "noted:", "amount=1000", "proof=FT 91", "valueDate=2026-01-12");
+
+        var own = Assert.Single((await lender.AskAsync(new ListLedgers(), investor)).Edges).Node;
+        Assert.Equal([ItemState.Booked, ItemState.Disputed],
+            own.Ledger.Items.OrderBy(item => item.Amount.MinorUnits).Select(item => item.State));
+        Assert.Equal(LedgerWarnings.Disputed, Assert.Single(own.Ledger.Warnings).Code);
+        Assert.Empty((await lender.AskAsync(new ListIntents(key))).Edges);
+        var stranger = investor with { User = new(await Deals.IdAsync(house.Investor)) };
+        var refused = await Assert.ThrowsAsync<RefusedError>(() =>
+            lender.DoAsync(new DisputeEntry(own.LedgerId!.Value, entry.Row.Key, "Not mine"), stranger));
+        Assert.Equal(Codes.NotFound, refused.Refusal.Code);
     }
 
     [Fact]
