@@ -21,8 +21,23 @@ internal sealed class BookingDays(BookingCalendar calendar)
 
     public void Add(ILoanEvent @event, long offset)
     {
-        if (Place(@event, offset) is { } day)
-            Booked.Add(new(day, @event));
+        if (Place(@event, offset) is not { } day)
+            return;
+        if (@event is RepaymentRegistered paid && IsRecoveryOn(day, paid))
+            @event = new RecoveryReceived(
+                paid.Meta, paid.LoanKey, paid.PaymentKey, paid.Amount, paid.On, paid.Allocation, paid.OutstandingAfter);
+        Booked.Add(new(day, @event));
+    }
+
+    /// <summary>Whether the day still shows an earlier write-off, which was undone before the payment's entry.
+    /// </summary>
+    private bool IsRecoveryOn(DateOnly day, RepaymentRegistered paid)
+    {
+        if (day >= _statusOn || paid is not { TopUp: null, IsCorrected: false })
+            return false;
+        var losses = Booked.FindAll(one => one.Event is LoanWrittenOff or WriteOffUndone);
+        return losses.FindLast(one => one.On <= day)?.Event is LoanWrittenOff lost && paid.On > lost.On
+            && losses.Find(one => one.On > day)?.Event is WriteOffUndone { KeepsRecoveries: true };
     }
 
     private DateOnly? Place(ILoanEvent @event, long offset)

@@ -66,7 +66,10 @@ internal static class Correcting
     public static ILoanEvent[] UndoWriteOff(Loan loan, ActorId by, string? reason, DateOnly on, EventMeta meta)
     {
         var after = loan.Account!.Resumed().AdvanceTo(on);
-        var undone = new WriteOffUndone(meta, loan.Key, by, on, reason, after.Outstanding);
+        var undone = new WriteOffUndone(meta, loan.Key, by, on, reason, after.Outstanding)
+        {
+            KeepsRecoveries = !loan.AwaitsUpgrade,
+        };
         var paidOn = after.Facts.OfType<AccountFact.Repaid>().Select(one => one.On).DefaultIfEmpty(on).Max();
         return [undone, .. Repaying.Consequences(loan.Apply(undone), after, paidOn, meta)];
     }

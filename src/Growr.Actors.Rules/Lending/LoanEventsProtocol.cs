@@ -12,7 +12,7 @@ public interface ILoanEvent : IDomainEvent
 }
 
 /// <summary>What can become true of a loan. Replaying these gives the record.</summary>
-public static class LoanEvents
+public static partial class LoanEvents
 {
     public sealed record ApplicationReceived(EventMeta Meta, LoanKey LoanKey, LoanApplication Application) : ILoanEvent;
 
@@ -318,26 +318,6 @@ public static class LoanEvents
         : ILoanEvent;
 
     public sealed record ProposalRejected(EventMeta Meta, LoanKey LoanKey) : ILoanEvent;
-
-    public sealed record LoanWrittenOff(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On, Money Principal, string Reason)
-        : ILoanEvent
-    {
-        /// <summary>The loan was not in default, and undoing the write-off does not put it there.</summary>
-        [Since(Releases.Fourth)]
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsBeforeDefault { get; init; }
-
-        /// <summary>The day of its confirmation, if it counts from an earlier one.</summary>
-        [Since(Releases.Fifth)]
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? DecidedOn { get; init; }
-    }
-
-    /// <summary>
-    /// As if it had never been written off. Without a reason, a payment of an earlier day had settled it.
-    /// </summary>
-    [Since(Releases.Third)]
-    public sealed record WriteOffUndone(
-        EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On, string? Reason, Money OutstandingAfter)
-        : ILoanEvent;
 
     [Since(Releases.Third)]
     public sealed record ChargeWaived(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On,

@@ -78,6 +78,37 @@ public sealed class BookingDayTests
         Assert.Equal(LoanStatus.Disbursed, loan.Past().GoTo(loan.Today).State.Status);
     }
 
+    [Theory]
+    [InlineData(9, 14, 0)]
+    [InlineData(9, 15, 0)]
+    [InlineData(10, 25, 4_400)]
+    public void A_payment_is_posted_alike_whether_it_is_entered_before_or_after_a_write_off_is_undone(
+        int month, int day, int recovered)
+    {
+        var (punctual, late) = (ThreeMonths().On(Day(9, 15)), ThreeMonths().On(Day(9, 15)));
+        foreach (var loan in (BookedLoan[])[punctual, late])
+            loan.Loan = loan.Story.WriteOff(loan.Loan, loan.Today);
+        punctual.On(Day(10, 25)).Pay("found", "4400", Day(month, day));
+        foreach (var loan in (BookedLoan[])[punctual, late])
+            Assert.True(loan.On(Day(11, 2)).Try(loan.Story.Correct(new(CorrectionKind.UndoWriteOff), loan.Today)));
+
+        late.Pay("found", "4400", Day(month, day));
+
+        Assert.Equal(punctual.Journal(late.Today), late.Journal(late.Today));
+        Assert.Equal(-recovered, late.Of(Recoveries, Day(10, 31)));
+        Agrees(late);
+    }
+
+    [Fact]
+    public void A_write_off_that_an_earlier_release_has_undone_keeps_its_postings()
+    {
+        var loan = ThreeMonths().On(Day(9, 15));
+        loan.Loan = loan.Story.WriteOff(loan.Loan, loan.Today).ForPreviousRelease();
+        Assert.True(loan.On(Day(11, 2)).Try(loan.Story.Correct(new(CorrectionKind.UndoWriteOff), loan.Today)));
+        loan.Pay("found", "4400", Day(10, 25));
+        Assert.Equal(0, loan.Of(Recoveries, Day(10, 31)));
+    }
+
     [Fact]
     public void A_bounce_that_is_entered_late_frees_the_cash_back_on_the_day_of_the_default()
     {
