@@ -1,4 +1,5 @@
 using System.Text;
+using Growr.Actors.Common;
 using Org.BouncyCastle.Crypto.Digests;
 
 namespace Growr.Actors.Investing;
@@ -17,13 +18,17 @@ public static class RootstockAddress
     /// </summary>
     /// <param name="text">As it was typed.</param>
     /// <param name="chain">Null for any chain of Rootstock.</param>
-    public static bool IsValid(string text, int? chain = null)
-    {
-        int?[] chains = chain is null ? [null, MainChain, TestChain, LocalChain] : [null, chain];
-        return HasForm(text) && text[2..].Any(digit => digit != '0')
-            && (!text.Any(char.IsAsciiLetterUpper) || !text[2..].Any(char.IsAsciiLetterLower)
-                || chains.Any(one => WithChecksum(text, one) == text));
-    }
+    public static bool IsValid(string text, int? chain = null) =>
+        HasForm(text) && text[2..].Any(digit => digit != '0')
+        && (!text.Any(char.IsAsciiLetterUpper) || !text[2..].Any(char.IsAsciiLetterLower) || HasChecksum(text, chain));
+
+    /// <summary>Refuses a valid address without a checksum; null for any other text.</summary>
+    /// <remarks>Some wallets show only lower case, so the refusal has a form that passes.</remarks>
+    public static Refusal? RefusalWithoutChecksum(string text, string field) => IsValid(text) && !HasChecksum(text)
+        ? Refusal.Invalid(field, $"This Rootstock address has no checksum, so a typing error would go unnoticed. Copy "
+            + $"it from the wallet with its capital letters. If the wallet shows none, compare each character with "
+            + $"{WithChecksum(text, chain: null)}, and enter that.")
+        : null;
 
     /// <summary>An address with the checksum of a chain, or without a chain that of Ethereum.</summary>
     public static string WithChecksum(string address, int? chain)
@@ -43,5 +48,11 @@ public static class RootstockAddress
         digest.BlockUpdate(bytes);
         digest.DoFinal(hash);
         return hash;
+    }
+
+    private static bool HasChecksum(string address, int? chain = null)
+    {
+        int?[] chains = chain is null ? [null, MainChain, TestChain, LocalChain] : [null, chain];
+        return chains.Any(one => WithChecksum(address, one) == address);
     }
 }

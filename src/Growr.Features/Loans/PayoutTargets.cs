@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
@@ -23,7 +24,9 @@ internal sealed class PayoutTargets(
         CheckSandbox(borrower.Tenant, to);
         CheckCard(borrower, to);
         if (PayoutHold.RefusalOf(borrower.PinResetAt, to?.Rail ?? PaymentRail.Cash, node.Now) is { } refusal) throw new RefusedError(refusal);
-        return addresses.Checked(to) ?? CanonicalTarget.Of(to, node.CountryOf(borrower.Tenant));
+        var canonical = addresses.Checked(to) ?? CanonicalTarget.Of(to, node.CountryOf(borrower.Tenant));
+        CheckChecksum(borrower.Tenant, to);
+        return canonical;
     }
 
     /// <summary>Her code agrees to an amount, not to where it goes: so it goes into her hands or to her phone, unless that may be the phone of who applies.</summary>
@@ -50,6 +53,15 @@ internal sealed class PayoutTargets(
             throw RefusedError.Invalid("payoutTo.rail",
                 $"{CodeOf(to.Rail)} would send real money, and a sandbox has none. Name CASH, or BANK for a transfer "
                 + $"that an admin enters.");
+    }
+
+    private void CheckChecksum(TenantId tenant, PayoutTo? to)
+    {
+        if (to is { Rail: PaymentRail.Rootstock, Target: { } typed }
+            && node.FindOrganization(tenant) is { IsSafeguarded: true }
+            && RootstockAddress.RefusalWithoutChecksum(
+                TypedText.WithPlainDigits(TypedText.Visible(typed)).Trim(), "payoutTo.target") is { } refusal)
+            throw new RefusedError(refusal);
     }
 
     /// <summary>Whoever lends their phone to a member sees the PIN, and could name an account of their own.</summary>
