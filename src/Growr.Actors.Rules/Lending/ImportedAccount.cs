@@ -31,6 +31,8 @@ internal static class ImportedAccount
             Fee = opening.Fee,
             Penalty = opening.Penalty,
         };
+        if (opening.MovesPeriods)
+            rows = WithMovedPeriods(rows, contract.DueDates!.WorkingDays!, opening.On);
         return new LoanAccount
         {
             Contract = contract,
@@ -270,6 +272,19 @@ internal static class ImportedAccount
         // A day that was missed stays the day it was.
         InterestPeriod Payable(InterestPeriod period) =>
             period.DueOn > opening.On ? contract.Payable(period, disbursedOn) : period;
+    }
+
+    /// <summary>The amounts are those of the calendar's periods. Only the instalments to come move.</summary>
+    private static Instalment[] WithMovedPeriods(Instalment[] rows, WorkingDays days, DateOnly on)
+    {
+        if (Array.FindAll(rows, row => row.DueOn > on) is not [var first, ..] toCome)
+            return rows;
+        var moved = LoanContract.Moved(toCome.Select(row => row.Period), days, first.Period.FromOn);
+        return
+        [
+            .. rows.SkipLast(toCome.Length),
+            .. toCome.Zip(moved, (row, period) => row with { Period = period, AccruesFromOn = period.FromOn }),
+        ];
     }
 
     /// <summary>Grace periods that are over do not begin again.</summary>

@@ -36,7 +36,8 @@ internal static class Importing
     public static Decision<ILoanEvent> Decide(Loan loan, Import import, EventMeta meta)
     {
         if (loan.Application is { } known)
-            return known.Reference == import.Application.Reference && loan.Contract?.Opening == import.Opening
+            return known.Reference == import.Application.Reference && loan.Contract?.Opening is { } stored
+                && stored == import.Opening with { MovesPeriods = stored.MovesPeriods }
                 ? AlreadyDone<ILoanEvent>()
                 : Refuse(Codes.Duplicate, $"There is already another loan with the key {loan.Key}.");
         if (Faults(loan.Key, import).ToArray() is { Length: > 0 } faults)
@@ -44,6 +45,8 @@ internal static class Importing
         var opening = StatedInstalment.Fits(import.Terms, import.Application.Duration, import.Opening)
             ? import.Opening
             : import.Opening with { Instalment = null };
+        if (loan.AwaitsUpgrade || import.Application.DueDates?.For(import.Terms) is not { MovesPeriods: true })
+            opening = opening with { MovesPeriods = false };
         var contract = ContractOf(import.Application, import.Terms, opening);
         var isPartlyPaid = ImportedAccount.IsOldestPartlyPaid(contract, import.DisbursedOn, opening);
         if (!loan.AwaitsUpgrade)

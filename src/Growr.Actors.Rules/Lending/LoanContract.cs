@@ -101,7 +101,7 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
             ? Moved(Planned(disbursedOn, anchorOn), days, disbursedOn)
             : Planned(disbursedOn, anchorOn);
 
-    private static IEnumerable<InterestPeriod> Moved(
+    internal static IEnumerable<InterestPeriod> Moved(
         IEnumerable<InterestPeriod> periods, WorkingDays days, DateOnly fromOn)
     {
         foreach (var one in periods)

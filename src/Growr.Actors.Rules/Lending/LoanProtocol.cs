@@ -325,6 +325,10 @@ public sealed record LoanOpening(DateOnly On, Money Principal, Money Interest, M
     [Since(Releases.Fifth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? Instalment { get; init; }
 
+    /// <summary>True if the interest periods to come move with days off, so a daily loan ends later.</summary>
+    [Since(Releases.Sixth)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool MovesPeriods { get; init; }
+
     [JsonIgnore] public Money Total => Principal + Interest + Fee + Penalty;
 }
 

@@ -296,6 +296,8 @@ internal sealed class LoanImport(
             // A member with an earlier release cannot read these.
             if ((import.InterestPaid ?? import.PenaltiesPaid) is not null && !node.Release.TryRequire(Releases.Sixth))
                 import = import with { InterestPaid = null, PenaltiesPaid = null };
+            if (import.Opening.MovesPeriods && !node.Release.TryRequire(Releases.Sixth))
+                import = import with { Opening = import.Opening with { MovesPeriods = false } };
             var done = (Replies.Done)(await node.Lending.Send(import)).OrThrow();
             node.BooksOf(tenant).Promise(import.EntityId, done.Version);
         }
@@ -325,6 +327,8 @@ internal sealed class LoanImport(
             DueDates = run.DueDates,
             Reference = loan.Number,
         };
+        // A daily loan that skips days off ends later, which would contradict a stated maturity date.
+        var keepsEnd = loan is { HasEnd: true, Terms: { PeriodUnit: PeriodUnit.Day, PeriodEvery: < 7 } };
         return new LoanCommands.Import(
             LendingGateway.IdOf(run.Caller.Tenant, key),
             new CommandId($"import:{key}"),
@@ -332,7 +336,7 @@ internal sealed class LoanImport(
             application,
             loan.Terms,
             loan.PaidOutOn,
-            loan.Opening
+            loan.Opening with { MovesPeriods = !keepsEnd && run.DueDates?.For(loan.Terms).MovesPeriods == true }
         )
         {
             InterestPaid = loan.InterestPaid,

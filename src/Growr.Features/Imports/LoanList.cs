@@ -26,6 +26,9 @@ internal sealed record ListedLoan(
     /// <summary>It is set if the listed interest may include that of future instalments.</summary>
     public EarnedInterest? Earned { get; init; }
 
+    /// <summary>Whether the row states the maturity date.</summary>
+    public bool HasEnd { get; init; }
+
     public Money? InterestPaid { get; init; }
     public Money? PenaltiesPaid { get; init; }
 }
@@ -269,6 +272,7 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
             row["number"] is { Length: > 0 } number ? number : null, lent, Duration: 0, terms, paidOutOn!.Value,
             new LoanOpening(on, owed, interest, fee, penalty, NextDueOn: on, Instalments: 0))
         {
+            HasEnd = schedule.EndsOn is not null,
             InterestPaid = interestPaid,
             PenaltiesPaid = penaltiesPaid,
         });
