@@ -30,7 +30,7 @@ internal sealed class BalanceSweep(
             return cursor;
         try
         {
-            sweep = await PortionAsync(sweep with { Trouble = null });
+            sweep = await PortionAsync(sweep with { Trouble = null }, cursor.Calls);
         }
         // It stays in the cursor, or the next block would end the warning.
         catch (RailTroubleException trouble)
@@ -47,7 +47,7 @@ internal sealed class BalanceSweep(
             : throw RootstockRpc.Inconsistent();
     }
 
-    private async Task<Sweep> PortionAsync(Sweep sweep)
+    private async Task<Sweep> PortionAsync(Sweep sweep, IEnumerable<long> calls)
     {
         var began = Stopwatch.GetTimestamp();
         var addresses = places.Keys
@@ -58,15 +58,22 @@ internal sealed class BalanceSweep(
             {
                 if (index == AddressesAtOnceMax || Stopwatch.GetElapsedTime(began) > PortionMax)
                     return sweep with { Address = address, Reached = at };
-                at = await PassChangeAsync(address, at, sweep.To);
+                var to = places[address].Wallet == 0 ? NextStop(calls, at, sweep.To) : sweep.To;
+                at = await PassChangeAsync(address, at, to);
             }
         return Sweep.DoneUpTo(sweep.To);
     }
 
+    /// <summary>A contract's balance can return to an earlier one, so each block with a call is compared alone.
+    /// </summary>
+    private static long NextStop(IEnumerable<long> calls, long from, long to) =>
+        calls.SelectMany(call => new[] { call - 1, call }).Where(height => height > from).Append(to).Min();
+
     /// <summary>Examines the next block that changes an address, and returns how far the address is done.</summary>
     private async Task<long> PassChangeAsync(string address, long from, long to)
     {
-        // LIMIT: a typed address that is a contract sends without a nonce, so RBTC that came and left is not seen.
+        // LIMIT: RBTC that came and left a contract is not seen if it left in the same block, or at the call of another
+        // contract. Only a chain node that traces each block shows that.
         var last = await chain.StateAsync(address, to, stop);
         var first = last == default ? last : await chain.StateAsync(address, from, stop);
         if (first == last)

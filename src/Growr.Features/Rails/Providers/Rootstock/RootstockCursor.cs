@@ -13,6 +13,15 @@ internal sealed record RootstockCursor(
 {
     public const int Confirmations = 12, BlocksKept = 144;
 
+    // Anybody can call an address, and the cursor is stored with each block.
+    private const int CallsMax = 200;
+
+    /// <summary>
+    /// The blocks with a transaction to a typed address. If that is a contract, it may have sent RBTC there without a
+    /// nonce.
+    /// </summary>
+    public ImmutableSortedSet<long> Calls { get; init; } = [];
+
     public static RootstockCursor At(BlockHead head) =>
         new(head.Height, [MarkOf(head.Hash)], [], Sweep.DoneUpTo(head.Height));
 
@@ -23,11 +32,17 @@ internal sealed record RootstockCursor(
         ? throw new RailTroubleException("Rootstock has replaced more blocks than the node remembers. Ask the "
             + "operator to check the Rootstock node, then have the chain read again.")
         : new(Height - 1, Marks.RemoveAt(Marks.Count - 1), Found.RemoveAll(one => one.Height == Height),
-            Sweep.To < Height ? Sweep : Sweep.DoneUpTo(Math.Min(Sweep.From, Height - 1)));
+            Sweep.To < Height ? Sweep : Sweep.DoneUpTo(Math.Min(Sweep.From, Height - 1)))
+        {
+            Calls = Calls.Remove(Height),
+        };
 
-    public RootstockCursor Next(BlockHead head, IEnumerable<Sighting> payments) => EndsWith(head.Parent)
+    public RootstockCursor Next(BlockHead head, IEnumerable<Sighting> payments, bool hasCall) => EndsWith(head.Parent)
         ? new(head.Height, Marks.Add(MarkOf(head.Hash)),
             Found.AddRange(payments.Select(one => new FoundPayment(head.Height, one))), Sweep)
+        {
+            Calls = hasCall ? Calls.Add(head.Height) : Calls,
+        }
         : throw RootstockRpc.Inconsistent();
 
     /// <summary>What is gone, what is new, and what has other confirmations.</summary>
@@ -42,6 +57,7 @@ internal sealed record RootstockCursor(
     {
         Marks = [.. Marks.TakeLast(BlocksKept)],
         Found = Found.RemoveAll(one => one.Height <= Height - BlocksKept),
+        Calls = [.. Calls.Where(height => height > Sweep.From).Take(CallsMax)],
     };
 
     private IEnumerable<Sighting> Standing() => Found.Select(one =>

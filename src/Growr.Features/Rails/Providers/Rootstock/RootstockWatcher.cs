@@ -50,7 +50,9 @@ internal sealed class RootstockWatcher(RootstockChain chain, Watch watch, Cancel
             && (cursor.Height <= known || Stopwatch.GetElapsedTime(began) < ReadingMax))
         {
             var head = cursor.Height + 1 == tip.Height ? tip : await chain.SharedHeadAsync(cursor.Height + 1, stop);
-            cursor = cursor.Next(head, await PaymentsAsync(await chain.BlockAsync(head, stop)));
+            var block = await chain.BlockAsync(head, stop);
+            cursor = cursor.Next(head, await PaymentsAsync(block), hasCall: block.Transactions.Any(one =>
+                watch.Places.TryGetValue(one.To, out var place) && place.Wallet == 0));
         }
         return cursor;
     }

@@ -126,6 +126,25 @@ public sealed class RootstockWatcherTests(Anvil anvil) : ChainBench(anvil)
     }
 
     [Fact]
+    public async Task What_a_typed_address_that_is_a_contract_has_passed_on_is_found()
+    {
+        var wallet = NewAddress();
+        Places[wallet] = new(Wallet: 0, Branch.Capital, 0);
+        // It keeps what it gets, and sends all of it to the address in an input.
+        await Peer.AskAsync("anvil_setCode", wallet, "0x36156014576000600060006000476000355af1005b00");
+        await Peer.MineAsync(25);
+        await Peer.ForwardAsync(wallet, 3 * One);
+        await Peer.MineAsync();
+        await Peer.SendAsync(wallet, 0, $"0x{Word(NewAddress())}");
+        await PollAsync(70);
+        Assert.Equal("0x0", $"{await Peer.AskAsync("eth_getBalance", wallet, "latest")}");
+
+        var found = Assert.Single(await PollAsync());
+
+        Assert.Equal(($"{3 * One}", true), (found.Units, found.IsUnsure));
+    }
+
+    [Fact]
     public async Task A_reorganization_takes_back_what_a_contract_has_sent_and_its_blocks_are_compared_again()
     {
         await Peer.MineAsync(59);
