@@ -29,7 +29,7 @@ internal sealed record BackupHistory
     /// <summary>The own files that must be in the place, with their sizes.</summary>
     public ImmutableDictionary<string, long> Files { get; init; } = [];
 
-    /// <summary>The content of those files. Files that an earlier release has written have no entry.</summary>
+    /// <summary>The content of those files.</summary>
     public ImmutableDictionary<string, FileHash> Hashes { get; init; } = [];
 
     /// <summary>The files that were missing, or had another size or content, at the last listing.</summary>
@@ -69,12 +69,15 @@ internal sealed record BackupHistory
         var isBlind = check is { Last: > 0 } && listed.All.All(backup => Owns(backup) && backup.Position > check.Last);
         var expected = Files.RemoveRange((IsPlaceNew ? Files.Keys : GivenUp).Except(listed.Files.Keys));
         var lost = expected.Keys.Where(file => !listed.Files.ContainsKey(file) || HasChanged(file, listed)).ToList();
-        var files = expected.SetItems(OwnIn(listed).Files);
+        var own = OwnIn(listed).Files;
+        var files = expected.SetItems(own);
+        var unhashed = own.Where(file => !Hashes.ContainsKey(file.Key))
+            .ToDictionary(file => file.Key, file => new FileHash(file.Value, Sha256: null, now) { IsUnread = true });
         return this with
         {
             IsPlaceNew = false,
             Files = files,
-            Hashes = Hashes.RemoveRange(Hashes.Keys.Where(file => !files.ContainsKey(file))),
+            Hashes = Hashes.RemoveRange(Hashes.Keys.Where(file => !files.ContainsKey(file))).AddRange(unhashed),
             Lost = [.. lost.Except(GivenUp).OrderDescending(StringComparer.Ordinal)],
             GivenUp = [.. lost.Intersect(GivenUp)],
             Unknown = NewestOfEach(unknown.Concat(Parsed(Unknown))),

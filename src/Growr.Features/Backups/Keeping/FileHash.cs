@@ -2,9 +2,10 @@ namespace Growr.Features.Backups;
 
 /// <summary>What the node has sent under a name, and what it found when it last read that file back.</summary>
 /// <param name="Bytes">Its size.</param>
-/// <param name="Sha256">The hash of its encrypted content, in hex.</param>
+/// <param name="Sha256">The hash of its encrypted content, in hex; null until the first reading of a file that
+/// was sent before a restore, or by an earlier release.</param>
 /// <param name="TriedAt">When it was sent, or when the node last tried to read it.</param>
-internal sealed record FileHash(long Bytes, string Sha256, DateTimeOffset TriedAt)
+internal sealed record FileHash(long Bytes, string? Sha256, DateTimeOffset TriedAt)
 {
     // Providers charge for downloads. Only the twelve monthly backups get old enough to be read again.
     private static readonly TimeSpan ReadEvery = TimeSpan.FromDays(90);
@@ -33,6 +34,11 @@ internal sealed record FileHash(long Bytes, string Sha256, DateTimeOffset TriedA
 
     /// <param name="found">Null if the disk could not read it.</param>
     /// <param name="now">The moment of the reading.</param>
-    public FileHash ReadAs(string? found, DateTimeOffset now) =>
-        this with { IsAltered = found != Sha256, IsUnread = false, TriedAt = now };
+    public FileHash ReadAs(string? found, DateTimeOffset now) => this with
+    {
+        Sha256 = Sha256 ?? found,
+        IsAltered = found is null || found != (Sha256 ?? found),
+        IsUnread = false,
+        TriedAt = now,
+    };
 }

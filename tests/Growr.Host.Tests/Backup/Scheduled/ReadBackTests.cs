@@ -44,6 +44,21 @@ public sealed class ReadBackTests
     }
 
     [Fact]
+    public async Task The_backup_that_a_node_was_restored_from_is_compared_with_its_first_reading()
+    {
+        var lost = await StartAsync();
+        var restored = await lost.BackUpAsync();
+        var node = await lost.Restore(restored).StartAsync();
+        await node.BackUpAsync();
+        Assert.Empty(node.Alerts);
+        _place.Hashes[restored.Archive] = "other";
+
+        await node.BackUpAsync(afterHours: 90 * 24);
+
+        Assert.Equal([restored.Archive], node.State.History.Lost);
+    }
+
+    [Fact]
     public async Task Requests_read_the_newest_backup_at_most_once_an_hour()
     {
         var node = await StartAsync();
