@@ -90,7 +90,7 @@ internal sealed class AccountsFeature : IFeature
     /// <summary>The purpose of the codes that let somebody come in.</summary>
     public const string Invitation = "invitation";
 
-    public static OneTimeCodes CodesOf(GrowrNode node, string purpose) => new(new TenantKeys(node.Keys), purpose);
+    public static OneTimeCodes CodesOf(GrowrNode node, string purpose) => new(new TenantKeys(node), purpose);
 
     private static TableOwner OfSessions =>
         new() { Where = """ "SessionId" IN (SELECT "Id" FROM sessions WHERE "TenantId" = @p1)""" };

@@ -25,8 +25,8 @@ internal static class OrganizationSeeds
     ];
 
     /// <summary>
-    /// The random seeds that have replaced its keys for texts and PINs, oldest first. None is destroyed, because events
-    /// are never encrypted again.
+    /// The random seeds that have replaced its keys for texts, PINs and codes, oldest first. None is destroyed, because
+    /// events are never encrypted again.
     /// </summary>
     public static List<string> RenewalsOf(this KeyRing ring, TenantId tenant)
     {

@@ -20,9 +20,9 @@ internal sealed class LendingEntities : IFeature
         .Entity<Project, IProjectCommand, IProjectEvent>(EntityKinds.Projects).Messages(ProjectWire.Types)
         .Made(on => new ProjectGateway(on.Router, CriteriaProblems.Of, GrowrNode.Deadline))
         .Entity<Loan, ILoanCommand, ILoanEvent>(EntityKinds.Loans).Messages(LoanWire.Types)
-        .Made(on => new LendingGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline))
+        .Made(on => new LendingGateway(on.Router, new TenantKeys(on), GrowrNode.Deadline))
         .Entity<Behalf, IBehalfCommand, IBehalfEvent>(EntityKinds.Behalf).Messages(BehalfWire.Types)
-        .Made(on => new BehalfGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline))
+        .Made(on => new BehalfGateway(on.Router, new TenantKeys(on), GrowrNode.Deadline))
         .Entity<FundingAccount, IFundingCommand, IFundingEvent>(EntityKinds.Funding).Messages(FundingWire.Types)
         .Made(on => new FundingGateway(
             on.Router, tenant => new ReceiptSigner(on.Verifiers.SignerOf(tenant), on.IsSandbox(tenant)),
@@ -32,5 +32,5 @@ internal sealed class LendingEntities : IFeature
         .Entity<Payment, IPaymentCommand, IPaymentEvent>(EntityKinds.Payments).Messages(PaymentWire.Types)
         .Entity<Proof, IProofCommand, IProofEvent>(EntityKinds.Proofs).Messages(ProofWire.Types)
         .Entity<CashFloat, ICashFloatCommand, ICashFloatEvent>(EntityKinds.Floats).Messages(CashFloatWire.Types)
-        .Made(on => new PaymentGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline));
+        .Made(on => new PaymentGateway(on.Router, new TenantKeys(on), GrowrNode.Deadline));
 }

@@ -55,7 +55,7 @@ public sealed class OneTimeCodes(ITenantKeys keys, string purpose)
         CryptographicOperations.FixedTimeEquals(Encoding.ASCII.GetBytes(known), Encoding.ASCII.GetBytes(given));
 
     private byte[] Mac(TenantId tenant, string use, string subject, string text) =>
-        HMACSHA256.HashData(keys.BlindingKey(tenant), Encoding.UTF8.GetBytes($"{use}\0{subject}\0{text}"));
+        HMACSHA256.HashData(keys.CodeKey(tenant), Encoding.UTF8.GetBytes($"{use}\0{subject}\0{text}"));
 
     private const int DigitsCount = 6;
     private const ulong CodesCount = 1_000_000;
@@ -66,4 +66,7 @@ public interface ITenantKeys
 {
     /// <summary>32 bytes; the same for as long as its hashes are compared.</summary>
     byte[] BlindingKey(TenantId tenant);
+
+    /// <summary>32 bytes for one-time codes. They live only for days, so this key can be replaced.</summary>
+    byte[] CodeKey(TenantId tenant) => BlindingKey(tenant);
 }

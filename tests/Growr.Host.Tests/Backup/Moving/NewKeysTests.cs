@@ -36,6 +36,10 @@ public sealed class NewKeysTests(CopiedOffice office) : IClassFixture<CopiedOffi
         Assert.False(await office.Host.Node.Get<SecretHasher>().IsRightAsync(Person, Lender.Pin, newPin));
         Assert.Null(await renewed.Get<SecretHasher>().RehashAsync(Tenant, Person, Lender.Pin, newPin));
 
+        var (user, asked) = (EntityId.Of(Tenant, "users", Person), new CommandId("reset"));
+        Assert.NotEqual(CodesOf(office.Host.Node), CodesOf(renewed.Node));
+        Assert.NotEqual(HashOf(office.Host.Node), HashOf(renewed.Node));
+
         var move = new OrganizationChange.Move("https://b.example") { Command = new("move") };
         host.Node.ChangeOrganization(Tenant, move).OrThrow();
         await host.StopAsync();
@@ -47,6 +51,12 @@ public sealed class NewKeysTests(CopiedOffice office) : IClassFixture<CopiedOffi
         Assert.All([oldText, newText], box => Assert.Equal(Reason, moved.Get<AccountKeys>().OpenReason(Tenant, box)));
         foreach (var hash in (string[])[oldPin, newPin])
             Assert.True(await moved.Get<SecretHasher>().IsRightAsync(Person, Lender.Pin, hash));
+
+        // Six digits are the same by chance now and then, but not twice.
+        string CodesOf(GrowrNode node) =>
+            AccountsFeature.CodesOf(node, "a").Make(user, asked) + AccountsFeature.CodesOf(node, "b").Make(user, asked);
+
+        string HashOf(GrowrNode node) => AccountsFeature.CodesOf(node, "a").Hash(user, "123456");
 
         static string NonceOf(string box) => box.Split(':')[2][..16];
     }

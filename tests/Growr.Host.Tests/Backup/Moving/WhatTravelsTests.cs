@@ -27,7 +27,7 @@ public sealed class WhatTravelsTests
         // The node's identity and the root of its custody stay.
         "NodeSwarm", "KeyRing",
         // These use the seeds that travel.
-        "CopyKeys", "CopyWriter", "IssuerIdentities", "accounts/*/*",
+        "CopyKeys", "CopyWriter", "IssuerIdentities", "TenantKeys", "accounts/*/*",
     ];
 
     private static NodeFeatures Features => Composition.Features;
