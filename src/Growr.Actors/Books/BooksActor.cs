@@ -199,7 +199,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     {
         if (_open is null) _savedAt = 0;
         var open = _open ??= new OpenBooks(
-            _memory.OwnerIn(_tenant), _handles, _newFold().Forgetting(_journal.ReadOf), _checkpoints, _memory.Tables);
+            _memory.OwnerIn(_tenant), _handles, _newFold().Following(_journal), _checkpoints, _memory.Tables);
         IReadOnlyList<StoredEvent> events;
         (var reading, _ahead) = (_ahead ?? ReadAsync(open.Offset), null);
         try { events = await reading; }

@@ -15,6 +15,7 @@ public sealed class JournalFold(IReadOnlyDictionary<string, JournalFold.Kind> ki
     // Short entities. When the newer ones are too many, they become the older ones, and those are forgotten.
     private Dictionary<EntityId, Known> _newer = [], _older = [];
     private History _history = (_, _) => [];
+    private Func<EntityId, bool> _isHoleAccepted = _ => false;
     private int _newerMax = int.MaxValue;
     private long _offset;
 
@@ -25,6 +26,17 @@ public sealed class JournalFold(IReadOnlyDictionary<string, JournalFold.Kind> ki
     public JournalFold Forgetting(History history, int keptMax = 2_000)
     {
         (_history, _newerMax) = (history, keptMax / 2);
+        return this;
+    }
+
+    /// <summary>Forgets, and passes holes, as the journal of a running node allows.</summary>
+    internal JournalFold Following(JournalReader journal) =>
+        Forgetting(journal.ReadOf).PassingHoles(journal.IsHoleAccepted);
+
+    /// <summary>From now on it goes on behind missing events of the entities that are accepted, as they do.</summary>
+    public JournalFold PassingHoles(Func<EntityId, bool> isAccepted)
+    {
+        _isHoleAccepted = isAccepted;
         return this;
     }
 
@@ -109,7 +121,8 @@ public sealed class JournalFold(IReadOnlyDictionary<string, JournalFold.Kind> ki
     private object Apply(Dictionary<EntityId, Known> states, StoredEvent stored)
     {
         var (id, kind, before) = (stored.Entity, kinds[stored.Entity.Kind], states.GetValueOrDefault(stored.Entity));
-        if (stored.State is null && stored.Seq != (before?.Seq ?? 0) + 1)
+        var next = (before?.Seq ?? 0) + 1;
+        if (stored.State is null && stored.Seq != next && !(stored.Seq > next && _isHoleAccepted(id)))
             throw new InvalidDataException($"The journal of {id} jumps from event {before?.Seq ?? 0} to {stored.Seq}.");
         var state = stored.State ?? kind.Apply(before?.State ?? kind.Empty(id), stored.Event);
         states[id] = new Known(stored.Seq, state);

@@ -6,7 +6,7 @@ namespace Growr.Actors.Feeds;
 /// The signed head a core had before it was emptied to be written anew. Until the core is that long again and the same, peers
 /// do not find it: what was published once is never contradicted.
 /// </summary>
-internal sealed class RebuildPledge
+public sealed class RebuildPledge
 {
     /// <summary>The user data it is kept in.</summary>
     public const string Name = "growr/rebuilt-from";

@@ -1,7 +1,10 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
+using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
 using Growr.Node.Clustering;
+using Growr.Node.Custody;
+using Growr.Node.Databases;
 using Growr.Node.Running;
 using Growr.Node.Upgrades;
 
@@ -20,8 +23,8 @@ internal sealed class NewEditions(BookOwner owner, StoredBooks books, string? da
         ? new OrganizationFile(owner.Folder)
         : new OrganizationRows(new PostgresDatabase(owner.Database));
 
-    public bool HasStoppedBook(Organization organization) =>
-        books.Books.Any(book => book.Tenant == organization.Id && books.StandstillOf(book) is not null);
+    public bool HasStoppedBook(Organization organization) => books.Books.Any(book =>
+        book.Tenant == organization.Id && (books.StandstillOf(book) is not null || LacksEvents(book)));
 
     /// <exception cref="UserError">A member of the cluster is running.</exception>
     public void RequireStopped()
@@ -54,6 +57,11 @@ internal sealed class NewEditions(BookOwner owner, StoredBooks books, string? da
         ulong OnDisk(BookKind kind) => books.Books.Where(book => book.Tenant == before.Id && book.Kind == kind)
             .Select(book => books.Cores.Open(book.Key).Head.LengthBlocks).FirstOrDefault();
     }
+
+    /// <summary>A restored book that was signed with a lost event never reaches its signed head again.</summary>
+    private bool LacksEvents(StoredBook book) => new RebuildPledge(books.Cores.Open(book.Key)).IsOwed
+        && JournalHoles.HasAccepted(
+            new CustodyFolder(Path.Combine(owner.Folder, NodeFolder.CustodyName)), book.Tenant!.Value);
 }
 
 /// <summary>A public book that was closed at a length, and the key of the one that takes its place.</summary>

@@ -42,7 +42,8 @@ internal sealed class StoredJournal : IAsyncDisposable
     /// <summary>All events of an organization, as its books take them.</summary>
     public IEnumerable<JournalEntry> EntriesOf(TenantId tenant)
     {
-        var fold = AllBooks.Fold();
+        // A witness is asked because events are missing.
+        var fold = AllBooks.Fold().PassingHoles(_ => true);
         for (var events = Read(tenant, 0); events.Count > 0; events = Read(tenant, events[^1].Offset))
             foreach (var stored in events)
                 if (fold.Next(stored.Entity, stored.Seq, stored.Event, stored.Offset) is { } entry) yield return entry;

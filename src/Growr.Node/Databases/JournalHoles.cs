@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Node.Custody;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
 
@@ -30,6 +31,10 @@ internal sealed class JournalHoles(GrowrNode node) : Job<WholeNode>("journal-hol
     public static string SentenceOf(string what, string example, int count) =>
         $"{what}: {example}{(count > 1 ? $", and {count - 1} more." : ".")}";
 
+    /// <summary>Whether the operator has ever accepted a hole in an organization's journal.</summary>
+    public static bool HasAccepted(ICustody custody, TenantId tenant) => AcceptedIn(custody)
+        .Any(sentence => sentence.StartsWith($"{Finding}: {tenant}/", StringComparison.Ordinal));
+
     public override Task<Next> RunAsync(WholeNode key, CancellationToken stop)
     {
         var incomplete = Journal.Incomplete();
@@ -54,7 +59,7 @@ internal sealed class JournalHoles(GrowrNode node) : Job<WholeNode>("journal-hol
 
     private void Judge(List<string> incomplete)
     {
-        var accepted = node.PersonKeys.Custody.Read<string[]>(AcceptedName)?.Content ?? [];
+        var accepted = AcceptedIn(node.PersonKeys.Custody);
         foreach (var entities in incomplete.GroupBy(entity => new TenantId(entity.Split('/')[0])))
         {
             var sentence = SentenceOf(Finding, entities.Min(StringComparer.Ordinal)!, entities.Count());
@@ -63,6 +68,8 @@ internal sealed class JournalHoles(GrowrNode node) : Job<WholeNode>("journal-hol
             foreach (var entity in entities) _isAccepted[entity] = isAccepted;
         }
     }
+
+    private static string[] AcceptedIn(ICustody custody) => custody.Read<string[]>(AcceptedName)?.Content ?? [];
 
     private const string Advice =
         "Restore the newest good backup. If that loses more, make a backup now, and restore it with --accept-damage.";

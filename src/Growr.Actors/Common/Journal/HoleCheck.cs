@@ -6,6 +6,8 @@ namespace Growr.Actors.Common;
 /// <param name="isAccepted">Is asked on a thread of the pool, and may block.</param>
 public sealed class HoleCheck(Func<EntityId, bool> isAccepted) : Setup
 {
+    internal bool IsAccepted(EntityId entity) => isAccepted(entity);
+
     /// <exception cref="InvalidDataException">The entity must not be loaded.</exception>
     internal void RequireAccepted(EntityId entity)
     {

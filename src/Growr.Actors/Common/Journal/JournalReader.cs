@@ -15,12 +15,14 @@ public sealed class JournalReader
     private readonly Database _database;
     private readonly WireSerializer _wire;
     private readonly AwakeEntities _awake;
+    private readonly HoleCheck? _holes;
     private readonly Lock _turn = new();
     private volatile bool _isIndexed;
 
     public JournalReader(ActorSystem system, Database database)
     {
         (_database, _wire, _awake) = (database, WireSerializer.In(system), AwakeEntities.In(system));
+        _holes = system.Settings.Setup.Get<HoleCheck>() is { HasValue: true } found ? found.Value : null;
         Watch = system.ActorOf(Props.Create(() => new JournalWatch(this)));
     }
 
@@ -29,6 +31,9 @@ public sealed class JournalReader
 
     /// <summary>Hears that an organization's books cannot get past an event.</summary>
     public Action<TenantId, Exception> Unreadable { get; init; } = (_, _) => { };
+
+    /// <summary>Whether the operator has accepted that events of an entity are missing.</summary>
+    internal bool IsHoleAccepted(EntityId entity) => _holes?.IsAccepted(entity) == true;
 
     /// <summary>Tells followers now of the events that are being gathered for a moment.</summary>
     public Task AnnounceAsync() => Watch.Ask(new JournalWatch.AnnounceNow());

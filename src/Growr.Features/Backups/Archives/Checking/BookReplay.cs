@@ -24,6 +24,7 @@ internal sealed class BookReplay(WireTypes types, NodePlace node, NodeKeys keys,
     private const int EventsPerCollection = 20_000;
 
     private readonly Dictionary<TenantId, (JournalFold Fold, Book[] Books)> _open = [];
+    private readonly HashSet<TenantId> _misfits = [];
     private readonly List<StoredEvent> _waiting = [];
     private readonly KeyStore _secret = keys.OpenSecret();
 
@@ -41,7 +42,7 @@ internal sealed class BookReplay(WireTypes types, NodePlace node, NodeKeys keys,
     /// <param name="organization">Only those of its books are written that show an event.</param>
     /// <param name="heads">By the keys of the books in hex, or by their names in a copy.</param>
     public void Open(Organization organization, IReadOnlyDictionary<string, SignedHead> heads) =>
-        _open[organization.Id] = (AllBooks.Fold().Forgetting(HistoryOf),
+        _open[organization.Id] = (AllBooks.Fold().Forgetting(HistoryOf).PassingHoles(PassHole),
         [
             .. from kind in AllBooks.Kinds
                let name = BookCores.NameOf(organization.Id, kind, organization.BookEditions?.LastOrDefault())
@@ -82,6 +83,19 @@ internal sealed class BookReplay(WireTypes types, NodePlace node, NodeKeys keys,
     private IReadOnlyList<StoredEvent> HistoryOf(IEnumerable<EntityId> entities, long upTo) =>
         JournalReader.ReadFrom(_journal ??= node.OpenJournal().Open(), types, entities, upTo);
 
+    // The books that were begun after an accepted hole must still be compared.
+    private bool PassHole(EntityId entity)
+    {
+        NoteMisfit(entity.Tenant);
+        return true;
+    }
+
+    private void NoteMisfit(TenantId tenant)
+    {
+        if (_misfits.Add(tenant))
+            findings.Add(tenant.Value, "The events of an organization do not fit together", tenant.Value);
+    }
+
     private void Append()
     {
         foreach (var events in _waiting.GroupBy(one => one.Entity.Tenant).Where(own => _open.ContainsKey(own.Key)))
@@ -89,7 +103,7 @@ internal sealed class BookReplay(WireTypes types, NodePlace node, NodeKeys keys,
             catch (Exception fault) when (IsDamage(fault))
             {
                 _open.Remove(events.Key);
-                findings.Add(events.Key.Value, "The events of an organization do not fit together", events.Key.Value);
+                NoteMisfit(events.Key);
             }
         _waiting.Clear();
     }
