@@ -36,6 +36,9 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
             ?? throw new RefusedError(
                 Codes.NotFound, "The project has no open source of capital with this ID.", "commitment.sourceId");
         Check(source);
+        if (!isRepeat)
+            AddressChecksum.Require(
+                node.FindOrganization(id.Tenant), source, form.InvestorAddress, "commitment.investorAddress");
         var sources = call.Get<IWatchedSources>();
         var address = isRepeat || intent.Status is not (IntentStatus.Invited or IntentStatus.Confirmed)
             ? intent.Contract?.Commitment.FundingAddress

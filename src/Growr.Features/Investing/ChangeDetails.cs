@@ -1,6 +1,7 @@
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Projects;
 
 namespace Growr.Features.Investing;
 
@@ -27,6 +28,8 @@ internal sealed record ChangeDetails(IntentId IntentId, string InvestorAddress, 
         if (RepaymentAddress.FaultOf(source.NetworkName, account, terms.FundingAddress ?? source.FundingAddress)
             is { } fault)
             throw RefusedError.Invalid("investorAddress", fault);
+        if (account != (await desk.ShownAsync(call, id.Tenant, intent)).InvestorAddress)
+            AddressChecksum.Require(call.Node.FindOrganization(id.Tenant), source, account, "investorAddress");
         // A guest has signed the call with the key of the contract.
         if (!call.Caller.IsGuest)
             (await call.Get<Logins>().ProveAsync(call.User, Input.Required(Password, "password"))).OrThrow();

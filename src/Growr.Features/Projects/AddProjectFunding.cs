@@ -24,10 +24,7 @@ internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) :
             throw RefusedError.Invalid("source.networkName",
                 $"{Source.NetworkName.ToString().ToUpperInvariant()} would "
                 + $"take real money, and a sandbox has none. Name BANK; what comes in is entered by hand.");
-        if (Source is { NetworkName: FundingNetwork.Rootstock, FundingAddress: { } address }
-            && call.Organization.IsSafeguarded
-            && RootstockAddress.RefusalWithoutChecksum(address.Trim(), "source.fundingAddress") is { } refusal)
-            throw new RefusedError(refusal);
+        AddressChecksum.Require(call.Organization, Source, Source.FundingAddress, "source.fundingAddress");
         await call.Get<IWatchedSources>().CheckAsync(call.Tenant, Key, Source);
         foreach (var guard in call.All<ISourceGuard>())
             await guard.CheckAsync(call.Tenant, Source);

@@ -65,7 +65,7 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     /// and receiving an admin's or a typed sheet's cash take separate people. A reset account waits a day, and an agent
     /// above `agentCashMax` gets no code. A payout needs a recent status of other lenders' credentials. Borrowers
     /// cannot erase themselves while a repayment can bounce, and `dateInDoubt` can begin after four days off. A week
-    /// of arrears can end the credit history in a wallet or file.
+    /// of arrears can end the credit history in a wallet or file. A Rootstock address needs its checksum.
     /// </summary>
     public bool HasSafeguards { get; init; }
 

@@ -16,6 +16,7 @@ internal sealed class SafeguardsProposal() : InboxProposalKind<string>(ApprovalR
     public static string RulesIn(Words T) =>
         T["Payouts take separate people, reset accounts wait a day, and agents over their limit take no more cash."]
         + " " + T["Held money, the rest of a transfer and the cash of a sheet that you typed take separate people too."]
+        + " " + T["A Rootstock address needs its checksum."]
         + " " + T["For 30 days after a repayment that could bounce, only the office can erase the borrower."]
         + " " + T["A payout waits for a recent status of other lenders' credentials."]
         + " " + T["After a week of arrears, a borrower may need a new credit history for their wallet or file."]

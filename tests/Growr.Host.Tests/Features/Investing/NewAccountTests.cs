@@ -21,7 +21,7 @@ namespace Growr.Host.Tests.Features.Investing;
 public sealed class NewAccountTests(PayingHouse house) : IClassFixture<PayingHouse>
 {
     private const string Old = PayingOffice.Target, Password = WalletOffice.Password;
-    private static readonly string New = $"0x{new string('a', 40)}", Other = $"0x{new string('b', 40)}";
+    private static readonly string New = AddressOf('a'), Other = AddressOf('b');
 
     private Lender _lender = null!;
     private Caller _investor = null!;
@@ -105,6 +105,8 @@ public sealed class NewAccountTests(PayingHouse house) : IClassFixture<PayingHou
         }));
         return office;
     }
+
+    private static string AddressOf(char digit) => PayingOffice.WithChecksum($"0x{new string(digit, 40)}");
 
     private Task<IntentView> AskAsync(string account) =>
         _lender.DoAsync(new ChangeDetails(_id, account, Password), _investor);

@@ -8,6 +8,7 @@ using Growr.Features.Imports;
 using Growr.Features.Loans;
 using Growr.Features.Origination;
 using Growr.Features.Payments;
+using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
 
@@ -149,7 +150,7 @@ internal static class LendingMoves
             PaymentRail.Cash => null,
             PaymentRail.Bank => "0110223344",
             PaymentRail.MobileMoney => person.Phone,
-            _ => MemoryRail.AddressAt(borrower.Name, default, 0),
+            _ => PayingOffice.WithChecksum(MemoryRail.AddressAt(borrower.Name, default, 0)),
         });
         await new Lender(office.Host.Gate, office.Tenant).IssueAsync(person);
         var key = (await (rail == PaymentRail.Cash ? ByAgentAsync() : InPersonAsync())).Key;

@@ -128,7 +128,7 @@ internal static class WalletMoves
             TokenName = "BTC",
         };
         var slip = play.World.Receive(Purse.Wallet, play.Dice.Hundreds(100, 300), play.Today);
-        var investor = await CapitalMoves.SignAsync(play, source, slip.Amount, PayingOffice.Target);
+        var investor = await CapitalMoves.SignAsync(play, source, slip.Amount, PayingOffice.WithChecksum());
         await play.BothAsync(async office =>
         {
             var (id, caller) = investor.Contract[office];
@@ -147,7 +147,8 @@ internal static class WalletMoves
         var refunds = await play.BothAsync(async office =>
             (await office.DoAsync(new OrderRefund(investor.Contract[office].Id, 2_000m.Kes()))).Key);
         play.Tell("  Before it is sent, the investor asks for another address, which is declined and then confirmed.");
-        await ChangeAddressAsync(play.Careless, investor.Contract[play.Careless], $"0x{play.Today.DayNumber:x40}");
+        var address = PayingOffice.WithChecksum($"0x{play.Today.DayNumber:x40}");
+        await ChangeAddressAsync(play.Careless, investor.Contract[play.Careless], address);
         await SendAsync(play, refunds, 2_000);
     }
 

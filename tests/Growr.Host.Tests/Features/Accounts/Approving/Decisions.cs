@@ -217,7 +217,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
 
     private async Task<Confirm> OldRefundAsync()
     {
-        var intent = (await paying.InvestedAsync()).Id.Value;
+        var intent = (await paying.InvestedAsync(PayingOffice.WithChecksum())).Id.Value;
         var paid = (await Office.AccountAsync()).Rows.Last(one => one.Row.IntentId == intent).Row;
         return await CapitalAsync(new Refund(Office.Project, new()
         {

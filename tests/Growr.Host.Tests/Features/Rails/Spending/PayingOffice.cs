@@ -1,5 +1,6 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
+using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
@@ -31,6 +32,9 @@ public sealed class PayingHouse : IAsyncDisposable
 internal sealed record PayingOffice(WalletOffice Office, PayoutManner Manner)
 {
     public const string Target = "0x52908400098527886e0f7030069857d2e4169ee7";
+
+    /// <summary>As a wallet shows it, and safeguards demand it.</summary>
+    public static string WithChecksum(string address = Target) => RootstockAddress.WithChecksum(address, chain: null);
 
     public PayingRail Rail =>
         (PayingRail)Office.Gate.Get<Wallets>().Named(Manner == PayoutManner.Invoice ? "INVOICES" : "CHAIN")!;

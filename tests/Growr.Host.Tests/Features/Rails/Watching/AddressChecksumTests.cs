@@ -1,5 +1,7 @@
 using Growr.Actors.Common;
+using Growr.Actors.Investing;
 using Growr.Actors.Projects;
+using Growr.Features.Investing;
 using Growr.Features.Tenancy;
 using Growr.Node.Running;
 
@@ -39,6 +41,23 @@ public sealed class AddressChecksumTests(WalletHouse house) : WatchedTests(house
             Codes.Validation, Office.SourceAsync(FundingNetwork.Rootstock, "SAT", Lower), "source.fundingAddress");
 
         await Office.SourceAsync(FundingNetwork.Rootstock, "SAT", OfRootstock);
+    }
+
+    [Fact]
+    public async Task With_safeguards_a_new_address_of_an_investor_needs_a_checksum()
+    {
+        var source = await Office.SourceAsync(FundingNetwork.Rootstock, "DOC");
+        var (intent, investor) = await Office.IntentAsync(source, 100_000, Lower);
+        await BeginSafeguardsAsync();
+
+        await RefusedAsync(Codes.Validation, Office.IntentAsync(source, 100_000, Lower), "commitment.investorAddress");
+        await RefusedAsync(Codes.Validation, AskAsync(Lower[..^1] + "e"), "investorAddress");
+
+        Assert.NotNull((await AskAsync(RootstockAddress.WithChecksum(Lower[..^1] + "e", chain: null))).NewAccount);
+        Assert.Null((await AskAsync(Lower)).NewAccount);
+
+        Task<IntentView> AskAsync(string account) =>
+            Office.Lender.DoAsync(new ChangeDetails(intent, account, WalletOffice.Password), investor);
     }
 
     private async Task BeginSafeguardsAsync() => await Office.DoAsync(new UpdateOrganization(
