@@ -37,7 +37,7 @@ public sealed class AddedCopyTests(CopiedOffice office, PostgresServer server) :
             INSERT INTO remote_intents ("Id", "UserId", "OrganizationDid", "ProjectKey", "Project", "Currency",
                 "CreatedAt") VALUES ('i', 'u', @p1, 'p', 'Goats', 'KES', 0)
             """, office.Host.Node.Keys.DidOf(Tenant)));
-        Assert.Contains("another", Assert.ThrowsAny<IOException>(() => office.Copy.ArriveAt(host.Place)).Message);
+        Assert.Contains("Add --live", Refusal(office.Copy));
         await host.StopAsync();
         var before = host.Rows();
         var keysBefore = TestBackup.Of(host.Place.Folder).Keys.Files;

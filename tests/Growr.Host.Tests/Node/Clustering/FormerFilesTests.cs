@@ -86,7 +86,7 @@ public sealed class FormerFilesTests : IAsyncDisposable
     public async Task A_new_member_does_not_begin_with_nothing_beside_a_node_that_is_there()
     {
         var (database, keys) = await NewAsync(hasKeysApart: false);
-        database.Change(connection => connection.Run("CREATE TABLE journal AS SELECT 1 AS ordering"));
+        database.Change(connection => connection.Run("CREATE TABLE journal AS SELECT 1::bigint AS ordering"));
         using var other = new TestFolder();
         var told = Assert.Throws<UserError>(() => SharedTables.Make(database, keys, other.Path));
         Assert.Contains("Start the member with that folder first", told.Message, StringComparison.Ordinal);
