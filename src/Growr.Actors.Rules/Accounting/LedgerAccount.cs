@@ -41,6 +41,8 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount NetworkFees = new(5040, "Network fees");
 
     public static readonly LedgerAccount TaxOwed = Added(2040, "Withheld tax owed", nearest: Capital);
+    public static readonly LedgerAccount LoanTax = Added(2045, "Tax on loans owed", nearest: Credit);
+    public static readonly LedgerAccount Premiums = Added(2060, "Premiums owed", nearest: Credit);
     public static readonly LedgerAccount Held = Added(2050, "Money held for others", nearest: Unmatched);
     public static readonly LedgerAccount BankIncome = Added(4050, "Income from banks and providers", nearest: Fees);
     public static readonly LedgerAccount Charges = Added(5050, "Charges of banks and providers", nearest: NetworkFees);

@@ -40,15 +40,17 @@ internal static class LoanBalances
             new(LedgerAccount.Loans, account.IsStopped ? none : owed),
             new(LedgerAccount.Opening, account.IsImported ? -lent : none),
             new(LedgerAccount.Interest, -interest - Money.Max(none, grown)),
-            // What the borrower did not get of the principal is the fee for paying out.
-            new(LedgerAccount.Fees, (account.IsImported ? none : loan.Disbursement!.Amount - lent) - fees),
+            // What the project did not pay of the principal is the fee for paying out.
+            new(LedgerAccount.Fees, (account.IsImported ? none : account.Contract.Outlay - lent) - fees),
+            new(LedgerAccount.LoanTax, -account.ChargesOwed(ChargeKind.Tax)),
+            new(LedgerAccount.Premiums, -account.ChargesOwed(ChargeKind.Insurance)),
             new(LedgerAccount.Penalties, -penalties),
             new(LedgerAccount.InterestWaived, waivedInterest), new(LedgerAccount.Interest, -waivedInterest),
             new(LedgerAccount.PenaltiesWaived, waivedPenalties), new(LedgerAccount.Penalties, -waivedPenalties),
             new(LedgerAccount.Penalties, unpaidPenalties), new(LedgerAccount.Interest, -unpaidPenalties),
             new(LedgerAccount.Recoveries, -recovered),
             new(LedgerAccount.Deposits, account.DepositReturned - account.Deposited),
-            new(LedgerAccount.Credit, account.CreditReturned + account.CashBackOwed - account.Credited),
+            new(LedgerAccount.Credit, -account.SignedCredit),
             new(LedgerAccount.CashBack, loan.Returns.Values
                 .Where(one => one is { Direction: PaymentDirection.CashBack, IsReversed: false })
                 .Aggregate(-account.CashBackOwed, (sum, one) => sum + one.Amount)),

@@ -7,7 +7,7 @@ namespace Growr.Actors.Accounting;
 
 /// <summary>What some loans meant for the capital of their project on a day, in minor units.</summary>
 /// <param name="CashBackAccrued">Earned so far and not paid.</param>
-/// <param name="Cash">What they have brought less what they took, without the money that is their borrowers'.</param>
+/// <param name="Cash">What they have brought less what they took, without their borrowers' money and charges.</param>
 /// <param name="Lent">As in <see cref="LoanSums"/>.</param>
 /// <param name="Lost">As in <see cref="LoanSums"/>.</param>
 /// <param name="SetAside">All cash-back that is earned or promised.</param>
@@ -35,7 +35,7 @@ public readonly record struct LoanFunds(
             .Sum(line => line.Amount.MinorUnits);
         var imported = (account.Contract.Opening?.Principal - account.OutstandingPrincipal)?.MinorUnits ?? 0;
         var deposit = Math.Max(0, position.Deposit.MinorUnits);
-        return new(accrued, moved - Math.Max(0, account.CreditBalance.MinorUnits) - deposit, position.Lent.MinorUnits,
+        return new(accrued, moved - account.CashOfOthers.MinorUnits - deposit, position.Lent.MinorUnits,
             position.Lost.MinorUnits, position.CashBack.MinorUnits, position.SharesDeposit ? deposit : 0,
             Math.Max(0, imported - position.WaivedMinorUnits));
     }

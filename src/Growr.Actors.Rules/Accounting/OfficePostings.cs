@@ -19,6 +19,8 @@ public static class OfficePostings
             CashEntryKind.Withdrawal => ("Cash drawn from the bank", null),
             CashEntryKind.Transfer => ("Transfer between own accounts", null),
             CashEntryKind.TaxPayment => ("Withheld tax paid", LedgerAccount.TaxOwed),
+            CashEntryKind.LoanTaxPayment => ("Tax on loans paid", LedgerAccount.LoanTax),
+            CashEntryKind.PremiumPayment => ("Premiums paid", LedgerAccount.Premiums),
             CashEntryKind.Charge => ("Charge of a bank or provider", LedgerAccount.Charges),
             CashEntryKind.Income => ("Income from a bank or provider", LedgerAccount.BankIncome),
             CashEntryKind.Shortage => ("Money stolen or missing", LedgerAccount.CashDifferences),

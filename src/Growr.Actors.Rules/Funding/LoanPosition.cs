@@ -36,7 +36,7 @@ public sealed record LoanPosition(LoanKey Key, LoanStatus Status, Money Payout, 
         var none = Money.Zero(loan.ContractAmount.Currency);
         var returned = loan.Returns.Where(one =>
             one is { Direction: PaymentDirection.DepositReturn, IsReversed: false });
-        var payout = loan.Opening is null ? loan.PayoutAmount - (loan.CapitalisedArrears ?? none) : none;
+        var payout = loan.Opening is null ? loan.Outlay() - (loan.CapitalisedArrears ?? none) : none;
         return new(loan.Key, loan.Status, payout, loan.OutstandingPrincipal,
             loan.PromisedCashBack(), loan.CashBackDue, loan.RiskDeposit,
             returned.Aggregate(none, (sum, one) => sum + one.Amount), SharesDeposit: loan.AgreementVersion is not null)

@@ -14,7 +14,11 @@ public abstract record AccountFact(DateOnly On)
     public sealed record Repaid(DateOnly On, PaymentKey Payment, Money Amount) : AccountFact(On);
 
     /// <summary>Credit, or deposit, that went back to the borrower.</summary>
-    public sealed record Returned(DateOnly On, PaymentKey Payment, Money Amount, bool IsDeposit) : AccountFact(On);
+    public sealed record Returned(DateOnly On, PaymentKey Payment, Money Amount, bool IsDeposit) : AccountFact(On)
+    {
+        /// <inheritdoc cref="LoanEvents.MoneyReturned.Premium"/>
+        public Money? Premium { get; init; }
+    }
 
     /// <summary>A new plan for what is unpaid.</summary>
     /// <param name="On">First day of the new plan.</param>

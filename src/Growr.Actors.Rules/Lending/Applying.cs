@@ -43,7 +43,7 @@ internal static class Applying
 
     public static ProcessStep AskFunds(Loan loan) => new("reserve the payout",
         new FundingCommands.ReserveForLoan(loan.FundsId, StepId(loan), ActorId.System, loan.Key,
-            loan.Contract!.Payout)
+            loan.Contract!.Outlay)
         {
             // LIMIT: all of a loan needs room if it was applied for before the terms were set.
             Plan = loan.Application!.HasSeniorTerms

@@ -73,7 +73,7 @@ public sealed partial record CapitalisedArrears
         var capitalised = Money.Min(principal, before.CapitalisedOn(settlement.On));
         var repaid = before.Sum(row => row.PaidPrincipal);
         var penalty = Money.Min(capitalised, contract.Arrears?.PenaltyLeft(repaid) ?? none);
-        var lent = contract.Opening?.Principal ?? contract.Payout - (contract.Arrears?.Total ?? none);
+        var lent = contract.Opening?.Principal ?? contract.Outlay - (contract.Arrears?.Total ?? none);
         return new(
             Sum(line => line.Interest + line.Fee) + capitalised - penalty,
             Sum(line => line.Penalty) + penalty,

@@ -9,7 +9,7 @@ namespace Growr.Actors.Lending;
 public sealed record CostDisclosure
 {
     /// <summary>
-    /// All interest and fees: what is paid back beyond what the borrower received. Cash-back is not taken off.
+    /// All interest, fees and charges: what is paid back beyond what the borrower received. Cash-back is not taken off.
     /// </summary>
     public required Money TotalCost { get; init; }
 

@@ -14,10 +14,8 @@ internal static class Importing
     /// </summary>
     public static LoanContract ContractOf(LoanApplication application, LoanTerms terms, LoanOpening opening) =>
         new(
-            terms with
+            terms.AfterPayout() with
             {
-                DisbursementFeeFixed = null,
-                DisbursementFeeRate = RateE4.Zero,
                 CashBackRate = RateE4.Zero,
                 RiskDepositRate = RateE4.Zero,
             },

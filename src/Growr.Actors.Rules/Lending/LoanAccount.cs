@@ -30,6 +30,11 @@ public sealed record LoanAccount
 
     public required Money CreditReturned { get; init; }
 
+    /// <summary>The part of <see cref="CreditReturned"/> that was a refund of insurance.</summary>
+    internal Money PremiumReturned => new(PremiumReturnedMinorUnits, Currency);
+
+    private long PremiumReturnedMinorUnits { get; init; }
+
     /// <summary>Risk deposit collected, also what went back to the borrower since.</summary>
     public required Money Deposited { get; init; }
 
@@ -130,13 +135,15 @@ public sealed record LoanAccount
     public bool IsRepaid => Outstanding.IsZero;
 
     /// <summary>Money above everything owed; belongs to the borrower.</summary>
-    public Money CreditBalance => Money.Max(Zero, Credited - CreditReturned - CashBackOwed);
+    public Money CreditBalance => Money.Max(Zero, SignedCredit);
+
+    internal Money SignedCredit => Credited + this.PremiumRefund - CreditReturned - CashBackOwed;
 
     /// <summary>Deposit that is held for the borrower.</summary>
     public Money RiskDeposit => Money.Max(Zero, Deposited - DepositReturned);
 
     /// <summary>Credit that went back to the borrower and is owed again, since the payment it came from was taken back.</summary>
-    internal Money CreditOverdrawn => Money.Max(Zero, CreditReturned + CashBackOwed - Credited);
+    internal Money CreditOverdrawn => Money.Max(Zero, -SignedCredit);
 
     private Money DepositOverdrawn => Money.Max(Zero, DepositReturned - Deposited);
 
@@ -351,7 +358,11 @@ public sealed record LoanAccount
     {
         AccountFact.Repaid repaid => Pyramiding.Prevent(PaymentAllocation.Apply(this, repaid), fact.On),
         AccountFact.Returned { IsDeposit: true } returned => this with { DepositReturned = DepositReturned + returned.Amount },
-        AccountFact.Returned returned => this with { CreditReturned = CreditReturned + returned.Amount },
+        AccountFact.Returned returned => this with
+        {
+            CreditReturned = CreditReturned + returned.Amount,
+            PremiumReturnedMinorUnits = PremiumReturnedMinorUnits + (returned.Premium?.MinorUnits ?? 0),
+        },
         AccountFact.Rescheduled rescheduled => Rescheduling.Apply(this, rescheduled).Planned() with
         {
             PenaltiesCaughtUpMinorUnits = Sum(one => one.PaidPenalty).MinorUnits,

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Common;
 
 namespace Growr.Actors.Lending;
@@ -61,14 +62,19 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     /// <summary>Whatever is asked for is a multiple of this many minor units, so that there are coins for it.</summary>
     internal long Multiple => IsAsReleased ? 1 : Terms.CurrencyMultiple;
 
-    public Money DisbursementFee => Terms.DisbursementFeeFixed
-        ?? Amount.Share(Terms.DisbursementFeeRate, RoundingMode.HalfUp, Terms.CurrencyMultiple);
+    public Money DisbursementFee => Terms.FeeOn(Amount);
+
+    /// <summary>The tax and insurance that are deducted at the payout.</summary>
+    public ImmutableArray<ChargeLine> Charges => Terms.ChargesOn(Amount);
 
     /// <summary>Principal to repay: the contract amount, and the fee where it is financed.</summary>
     public Money Principal => Terms.FeeMode == FeeMode.Finance ? Amount + DisbursementFee : Amount;
 
-    /// <summary>What leaves the project's funds for the borrower.</summary>
-    public Money Payout => Terms.FeeMode == FeeMode.Deduct ? Amount - DisbursementFee : Amount;
+    /// <summary>What the borrower receives.</summary>
+    public Money Payout => Terms.PayoutOf(Amount);
+
+    /// <summary>What leaves the project's funds: the payout and the charges.</summary>
+    public Money Outlay => Payout + ChargesOf();
 
     /// <summary>What a community loan deposits with its repayments.</summary>
     public Money RiskDeposit => Amount.Share(Terms.RiskDepositRate, RoundingMode.Down, Multiple);
@@ -87,11 +93,14 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     public Money PenaltyMax =>
         Amount.Share(Terms.Penalty.Cap, RoundingMode.Down, Multiple) - (PenaltiesBefore ?? Money.Zero(Amount.Currency));
 
-    /// <summary>The cash-back for repaying a total on time. It is never more than the loan has cost.</summary>
+    /// <summary>The sum of the charges, or of those of one kind.</summary>
+    public Money ChargesOf(ChargeKind? kind = null) => Charges.SumOf(Amount.Currency, kind);
+
+    /// <summary>The cash-back for repaying a total on time. It is never more than the project has earned.</summary>
     public Money CashBackFor(Money repaid)
     {
         var whole = Amount.Share(Terms.CashBackRate, RoundingMode.Down, Terms.CurrencyMultiple);
-        var cost = (Money.Max(repaid, Payout) - Payout).Share(RateE4.OneHundredPercent, RoundingMode.Down, Multiple);
+        var cost = (Money.Max(repaid, Outlay) - Outlay).Share(RateE4.OneHundredPercent, RoundingMode.Down, Multiple);
         return HasEarlierCashBack ? whole : Money.Min(whole, cost);
     }
 

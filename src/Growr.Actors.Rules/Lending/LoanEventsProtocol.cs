@@ -196,7 +196,12 @@ public static partial class LoanEvents
 
     /// <summary>Cash-back, credit or deposit went to the borrower.</summary>
     public sealed record MoneyReturned(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, PaymentDirection Direction, Money Amount,
-        DateOnly On, Money OutstandingAfter) : ILoanEvent;
+        DateOnly On, Money OutstandingAfter) : ILoanEvent
+    {
+        /// <summary>The part that is a refund of insurance, and so was never the project's; null for none.</summary>
+        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Money? Premium { get; init; }
+    }
 
     public sealed record ReturnReversed(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, PaymentDirection Direction, Money Amount,
         string Reason, Money OutstandingAfter) : ILoanEvent

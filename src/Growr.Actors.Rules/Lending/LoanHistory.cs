@@ -158,9 +158,9 @@ internal static class LoanHistory
     /// <summary>Money that went back and is owed again has left, which the funds cannot tell by repayments.</summary>
     private static Loan TellOverdrawn(Loan before, Loan after) =>
         after.Account is { } now
-        && (now.Overdrawn != (before.Account?.Overdrawn ?? now.Zero)
+        && (now.OverdrawnOfFunds != (before.Account?.OverdrawnOfFunds ?? now.Zero)
             || now.CashBackOwed != (before.Account?.CashBackOwed ?? now.Zero))
-            ? after.TellOverdrawn(now.Overdrawn, now.CashBackOwed)
+            ? after.TellOverdrawn(now.OverdrawnOfFunds, now.CashBackOwed)
             : after;
 
     private static Loan Begin(Loan loan, LoanStep step, EventMeta meta) =>
@@ -260,7 +260,7 @@ internal static class LoanHistory
 
     private static Loan Return(Loan loan, MoneyReturned e)
     {
-        var account = Returning.Returned(loan.Account!, e.Direction, e.PaymentKey, e.Amount, e.On);
+        var account = Returning.Returned(loan.Account!, e.Direction, e.PaymentKey, e.Amount, e.On, e.Premium);
         MustBe(loan, account.Outstanding == e.OutstandingAfter, e.PaymentKey);
         return loan with
         {

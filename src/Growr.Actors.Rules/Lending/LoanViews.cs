@@ -36,6 +36,8 @@ public static class LoanViews
             ContractAmount = contract.Amount,
             Duration = contract.DurationPeriods,
             DisbursementFee = contract.DisbursementFee, PayoutAmount = contract.Payout, PayoutTo = application.PayoutTo,
+            Charges = contract.Charges is [_, ..] charges ? charges : null,
+            PremiumRefund = account?.PremiumRefund is { IsPositive: true } refund ? refund : null,
             AppliedOn = application.On,
             StartDate = account?.DisbursedOn,
             EndDate = account?.EndsOn,

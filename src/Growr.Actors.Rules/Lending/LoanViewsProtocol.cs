@@ -66,6 +66,14 @@ public sealed record LoanView : IWire
     /// <summary>Fee for paying out the loan.</summary>
     public required Money DisbursementFee { get; init; }
 
+    /// <summary>The tax and insurance that are deducted at the payout; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<ChargeLine>? Charges { get; init; }
+
+    /// <summary>The insurance that became the borrower's credit at an early settlement; null if none did.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? PremiumRefund { get; init; }
+
     /// <summary>What the borrower receives, together with what a top-up keeps back (see `topUp`).</summary>
     public required Money PayoutAmount { get; init; }
 
@@ -116,7 +124,7 @@ public sealed record LoanView : IWire
     /// <summary>Everything that was charged for late payments, paid or not.</summary>
     public required Money Penalties { get; init; }
 
-    /// <summary>What the borrower paid above everything owed. It goes back to them with `addReturn`.</summary>
+    /// <summary>What the borrower paid too much, and `premiumRefund`. It goes back to them with `addReturn`.</summary>
     public required Money CreditBalance { get; init; }
 
     /// <summary>What was repaid after the loan was written off.</summary>
@@ -269,6 +277,9 @@ public sealed record LoanView : IWire
 
     /// <summary>Version of the loan; it grows with each change.</summary>
     public required long Version { get; init; }
+
+    /// <inheritdoc cref="LoanContract.Outlay"/>
+    public Money Outlay() => PayoutAmount + (Charges ?? []).SumOf(PayoutAmount.Currency);
 
     public Money WaivedPrincipal() => (Waivers ?? []).Where(one => one.Charge == WaivedCharge.Principal)
         .Aggregate(Money.Zero(ContractAmount.Currency), (sum, one) => sum + one.Applied);

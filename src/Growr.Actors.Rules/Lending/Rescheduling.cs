@@ -22,7 +22,7 @@ internal static class Rescheduling
             .LastOrDefault(at => account.Instalments[at].Paid.IsPositive || account.Instalments[at].DueOn <= on, -1);
         var kept = account.Instalments[..keptCount].Select(one => one.ReducedToPaid(on)).ToImmutableArray();
         // The fee for paying out was settled by the first plan.
-        var terms = fact.Terms with { DisbursementFeeFixed = null, DisbursementFeeRate = RateE4.Zero };
+        var terms = fact.Terms.AfterPayout();
         var (principal, hasEarlierRules) = (PrincipalOwed(account, on), account.Contract.HasEarlierRules);
         var left = account.Contract.CostMax - account.Penalties - account.Waived - interest - Sum(one => one.Interest);
         if (!hasEarlierRules)

@@ -22,10 +22,15 @@ internal static class Returning
         .Where(one => one is { Direction: PaymentDirection.CashBack, IsReversed: false }).Aggregate(none, (sum, one) => sum + one.Amount));
 
     /// <summary>Without the returned money: a fact for credit and deposit, and a sum for cash-back.</summary>
-    public static LoanAccount Returned(LoanAccount account, PaymentDirection direction, PaymentKey payment, Money amount, DateOnly on) =>
+    public static LoanAccount Returned(
+        LoanAccount account, PaymentDirection direction, PaymentKey payment, Money amount, DateOnly on,
+        Money? premium = null) =>
         direction == PaymentDirection.CashBack
             ? account with { CashBackPaidMinorUnits = account.CashBackPaidMinorUnits + amount.MinorUnits }
-            : account.Add(new AccountFact.Returned(on, payment, amount, direction == PaymentDirection.DepositReturn));
+            : account.Add(new AccountFact.Returned(on, payment, amount, direction == PaymentDirection.DepositReturn)
+            {
+                Premium = premium,
+            });
 
     /// <summary>As if the money had never gone back.</summary>
     public static LoanAccount Reversed(LoanAccount account, LoanReturn one) =>
@@ -43,7 +48,10 @@ internal static class Returning
         // What is under way was right when it began, and the borrower has the money: what became too much since is owed again.
         if (loan.PayoutUnderWay != register.PaymentKey && Fault(loan, register.PaymentKey, register.Direction, register.Amount, register.On) is { } fault) return fault;
         var after = Returned(loan.Account!, register.Direction, register.PaymentKey, register.Amount, register.On);
-        var returned = new MoneyReturned(meta, loan.Key, register.PaymentKey, register.Direction, register.Amount, register.On, after.Outstanding);
+        var returned = new MoneyReturned(meta, loan.Key, register.PaymentKey, register.Direction, register.Amount, register.On, after.Outstanding)
+        {
+            Premium = register.Direction == PaymentDirection.Refund ? loan.Account!.PremiumIn(register.Amount) : null,
+        };
         return loan.Status == LoanStatus.Repaid && !after.IsRepaid
             ? Accept<ILoanEvent>(returned, new LoanReopened(meta, loan.Key))
             : Accept<ILoanEvent>(returned);

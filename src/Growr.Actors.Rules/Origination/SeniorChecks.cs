@@ -15,7 +15,7 @@ public static class SeniorChecks
 
     public static Refusal? RoomFault(SeniorStanding? senior, LoanContract contract, DateOnly today, int durationMin)
     {
-        if (senior is null || senior.Fits(contract.Payout, []) || Fits(contract.DurationPeriods))
+        if (senior is null || senior.Fits(contract.Outlay, []) || Fits(contract.DurationPeriods))
             return null;
         // A shorter loan is back sooner, so halving finds the longest one that fits.
         var (longest, tooLong) = (durationMin - 1, contract.DurationPeriods);
@@ -24,7 +24,7 @@ public static class SeniorChecks
         return longest < durationMin ? SeniorRules.NoRoom : new(Codes.InsufficientFunds,
             $"The project must keep this money for its investors. The longest duration that fits is {longest}.");
 
-        bool Fits(int duration) => senior.Fits(contract.Payout,
+        bool Fits(int duration) => senior.Fits(contract.Outlay,
             RepaymentSchedule.Of(contract with { DurationPeriods = duration }, today).Planned());
     }
 }

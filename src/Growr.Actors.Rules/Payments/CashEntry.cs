@@ -67,6 +67,14 @@ public sealed record CashFacts(
     /// <summary>True for the manual entries that can also be about the cash of a person.</summary>
     public bool CanHaveHolder() => Kind is CashEntryKind.Shortage or CashEntryKind.Surplus or CashEntryKind.Expense;
 
+    /// <summary>The charges of loans that it passes on; null for other entries.</summary>
+    public ChargeKind? Remits() => Kind switch
+    {
+        CashEntryKind.LoanTaxPayment => ChargeKind.Tax,
+        CashEntryKind.PremiumPayment => ChargeKind.Insurance,
+        _ => null,
+    };
+
     /// <summary>False for deposits, withdrawals and handovers.</summary>
     public bool IsManual() => Kind is not (CashEntryKind.Deposit or CashEntryKind.Withdrawal or CashEntryKind.Handover);
 }
@@ -133,6 +141,14 @@ public enum CashEntryKind
     /// <summary>Held money has repaid a loan. The entry has the key of that payment, and follows it.</summary>
     [Since(Releases.Sixth)]
     HeldRepayment,
+
+    /// <summary>Tax that was deducted from payouts was paid to the tax authority.</summary>
+    [Since(Releases.Sixth)]
+    LoanTaxPayment,
+
+    /// <summary>Premiums that were deducted from payouts were paid to the insurer.</summary>
+    [Since(Releases.Sixth)]
+    PremiumPayment,
 }
 
 /// <summary>Why money is held for others.</summary>

@@ -14,7 +14,8 @@ internal static class PaymentAddition
         var (facts, codeHash, valueDate) = command switch
         {
             AddDisbursement add => (new PaymentFacts(PaymentDirection.Disbursement, add.LoanKey, add.ProjectKey, add.Rail, add.Amount, add.On,
-                add.By, add.Target, null, add.NeedsChecker) { Settles = add.Settles, WasNeverPaid = add.WasNeverPaid },
+                add.By, add.Target, null, add.NeedsChecker)
+                { Settles = add.Settles, WasNeverPaid = add.WasNeverPaid, Charges = add.Charges },
                 add.CodeHash, add.ValueDate),
             AddReturn add => (new PaymentFacts(add.Direction, add.LoanKey, add.ProjectKey, add.Rail, add.Amount, add.On, add.By, add.Target,
                 null, add.NeedsChecker), add.CodeHash, add.ValueDate),

@@ -115,6 +115,10 @@ public sealed record PaymentFacts(PaymentDirection Direction, LoanKey LoanKey, P
     [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public MoneyMove? Move { get; init; }
 
+    /// <summary>For a payout: the tax and insurance that its project pays beside `amount`; null for none.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? Charges { get; init; }
+
     /// <summary>The money that changes hands.</summary>
     public Money Net() => Amount - Settles?.Amount ?? Amount;
 
@@ -182,6 +186,10 @@ public static class PaymentCommands
 
         /// <inheritdoc cref="PaymentFacts.WasNeverPaid"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WasNeverPaid { get; init; }
+
+        /// <inheritdoc cref="PaymentFacts.Charges"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Money? Charges { get; init; }
 
         IEntityCommand IEntityCommand.AsMeant => this with { On = default, Settles = null };
     }

@@ -40,6 +40,9 @@ internal sealed record PaymentStep(PaymentStage Stage, string Name, Func<Payment
                 total, [new(Key, Facts.LoanKey, Facts.Net())])
             : null;
 
+        /// <summary>What a payout takes from the funds.</summary>
+        public Money Outlay => Facts.Amount + Facts.Charges ?? Facts.Amount;
+
         /// <summary>What the loan has used a repayment for.</summary>
         public CollectedParts Parts
         {

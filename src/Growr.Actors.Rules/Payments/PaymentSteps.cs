@@ -111,7 +111,7 @@ internal sealed record PaymentSteps(
         p.Loan, p.Id("loan-hold"), Node, p.Key, p.Facts.Direction, p.Facts.Amount, p.Facts.On));
 
     private static PaymentStep HoldPayout => new(FundsHold, "hold the payout", p =>
-        new FundingCommands.ReserveForLoan(p.Funds, p.Id("hold"), Node, p.Facts.LoanKey, p.Facts.Amount));
+        new FundingCommands.ReserveForLoan(p.Funds, p.Id("hold"), Node, p.Facts.LoanKey, p.Outlay));
 
     private static PaymentStep HoldCashBack => new(FundsHold, "hold the cash-back", p =>
         new FundingCommands.ReserveCashBack(p.Funds, p.Id("hold"), Node, p.Facts.LoanKey, p.Key, p.Facts.Amount));
@@ -156,7 +156,7 @@ internal sealed record PaymentSteps(
         new FundingCommands.RegisterCollection(p.Funds, p.Id("funds"), Node, p.Key, p.Facts.LoanKey, p.Parts));
 
     private static PaymentStep DisburseFunds => new(FundsEntry, "tell the funds", p =>
-        new FundingCommands.ConfirmDisbursement(p.Funds, p.Id("funds"), Node, p.Facts.LoanKey, p.Key, p.Facts.Amount));
+        new FundingCommands.ConfirmDisbursement(p.Funds, p.Id("funds"), Node, p.Facts.LoanKey, p.Key, p.Outlay));
 
     private static PaymentStep PayCashBack => new(FundsEntry, "tell the funds", p =>
         new FundingCommands.ConfirmCashBack(p.Funds, p.Id("funds"), Node, p.Key));

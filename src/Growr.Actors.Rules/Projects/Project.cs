@@ -105,7 +105,8 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
             [new("projectKey", $"{Id.Key.Length} characters are too many. Give at most {Ids.KeyLengthMax}.")])
         : ProjectValidation.Faults(create.Offer) is { IsEmpty: false } faults
         ? Refusal.Invalid(faults)
-        : Accept<IProjectEvent>(new ProjectCreated(meta, Key, create.Offer));
+        : Accept<IProjectEvent>(
+            new ProjectCreated(meta, Key, create.Offer with { LoanTerms = create.Offer.LoanTerms.InPlaceOf(null) }));
 
     private Decision<IProjectEvent> Update(UpdateProject update, ProjectOffer offer, EventMeta meta)
     {

@@ -15,8 +15,15 @@ internal static class ProjectParamsRules
         LoanMaxDuration = change.LoanMaxDuration ?? offer.LoanMaxDuration,
         LoanMinAmount = change.LoanMinAmount ?? offer.LoanMinAmount,
         LoanMaxAmount = change.LoanMaxAmount ?? offer.LoanMaxAmount,
-        LoanTerms = change.LoanTerms ?? offer.LoanTerms,
+        LoanTerms = change.LoanTerms?.InPlaceOf(offer.LoanTerms) ?? offer.LoanTerms,
     };
+
+    /// <summary>
+    /// A program that knows no charges must not remove them. An empty list is not kept, because older nodes omit every
+    /// offer that has one.
+    /// </summary>
+    public static LoanTerms InPlaceOf(this LoanTerms terms, LoanTerms? earlier) =>
+        terms with { Charges = (terms.Charges ?? earlier?.Charges) is [_, ..] charges ? charges : null };
 
     /// <summary>After activation only more amount, a later end, and new criteria for future applications.</summary>
     public static Phrase? FaultAfterActivation(this ProjectParams change, ProjectOffer offer)

@@ -60,6 +60,10 @@ public static class ProjectValidation
             .Select(fault => new RefusalReason("eligibilityCriteria", fault)));
         faults.AddRange(offer.LoanTerms.Problems(currency, Math.Max(offer.LoanMinDuration, 1))
             .Select(problem => problem.Within("loanTerms")));
+        if (faults.Count == 0 && offer.LoanTerms.Charges is [_, ..])
+            foreach (var amount in new[] { offer.LoanMinAmount, offer.LoanMaxAmount }.Distinct())
+                Check(offer.LoanTerms.PayoutOf(amount).IsPositive, "loanTerms.charges",
+                    $"The fee and the charges leave nothing of a loan of {amount}. Lower them.");
         return faults.ToImmutable();
     }
 

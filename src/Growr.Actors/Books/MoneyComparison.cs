@@ -99,10 +99,13 @@ public sealed class MoneyComparison
     private void CountLoan(IEnumerable<IDomainEvent> events, Loan? loan)
     {
         Money? payout = null;
+        var charges = loan?.Contract?.ChargesOf();
         foreach (var @event in events)
             switch (@event)
             {
-                case LoanEvents.LoanDisbursed e: Add(e.PaymentKey, MoneyItem.Payout, payout = e.Amount); break;
+                case LoanEvents.LoanDisbursed e:
+                    Add(e.PaymentKey, MoneyItem.Payout, payout = e.Amount + charges ?? e.Amount);
+                    break;
                 case LoanEvents.DisbursementReversed e: Add(e.PaymentKey, MoneyItem.Payout, -payout); break;
                 case LoanEvents.RepaymentRegistered e: Add(e.PaymentKey, MoneyItem.Repayment, e.Amount); break;
                 case LoanEvents.RecoveryReceived e: Add(e.PaymentKey, MoneyItem.Repayment, e.Amount); break;
@@ -110,10 +113,10 @@ public sealed class MoneyComparison
                 case LoanEvents.MoneyReturned e: Add(e.PaymentKey, ItemOf(e.Direction), e.Amount); break;
                 case LoanEvents.ReturnReversed e: Add(e.PaymentKey, ItemOf(e.Direction), -e.Amount); break;
             }
-        Add(null, MoneyItem.Reserved, loan?.Status == LoanStatus.Approved ? loan.Contract!.Payout : null);
+        Add(null, MoneyItem.Reserved, loan?.Status == LoanStatus.Approved ? loan.Contract!.Outlay : null);
         Add(null, MoneyItem.Imported, loan?.Contract?.Opening?.Principal);
         if (loan?.Account is not { } account) return;
-        Add(null, MoneyItem.OwedAgain, account.Overdrawn);
+        Add(null, MoneyItem.OwedAgain, account.OverdrawnOfFunds);
         Add(null, MoneyItem.CashBackOwed, account.CashBackOwed);
         foreach (var (payment, allocation) in account.Allocations)
         {
@@ -128,7 +131,7 @@ public sealed class MoneyComparison
     private void CountPayment(Payment payment)
     {
         if (payment is not { Status: PaymentStatus.Confirmed, Facts: { } facts }) return;
-        Add(ItemOf(facts.Direction), facts.Amount);
+        Add(ItemOf(facts.Direction), facts.Amount + facts.Charges ?? facts.Amount);
         if (payment.Allocation is not { } allocation) return;
         Add(MoneyItem.Collected, allocation.Allocated);
         Add(MoneyItem.Principal, PrincipalOf(allocation));

@@ -64,7 +64,15 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
             yield return words["Written off on {0}", on];
         if (loan.Lowered is { } lowered)
             yield return words["We have lowered your debt by {0}: it was more than your agreement allows.", lowered];
-        if (loan.CreditBalance.IsPositive)
+        if (loan is { Charges: { } charges, Disbursement: not null })
+            yield return words["{0} of tax and {1} for insurance were deducted from the payout.",
+                charges.SumOf(loan.ContractAmount.Currency, ChargeKind.Tax),
+                charges.SumOf(loan.ContractAmount.Currency, ChargeKind.Insurance)];
+        if (loan.PremiumRefund is { } refund)
+            yield return words["The loan was settled early, so {0} of its insurance is refunded.", refund];
+        if (loan is { CreditBalance.IsPositive: true, PremiumRefund: not null })
+            yield return words["We owe you {0}. Ask the office for it.", loan.CreditBalance];
+        else if (loan.CreditBalance.IsPositive)
             yield return words["You have paid {0} more than was owed. It is yours.", loan.CreditBalance];
         if (loan.RiskDeposit.IsPositive)
             yield return words["We keep a deposit of {0} for you.", loan.RiskDeposit];

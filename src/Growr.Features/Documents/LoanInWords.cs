@@ -32,6 +32,7 @@ internal sealed class LoanInWords
     private LoanTerms Terms => _contract.Terms;
     private Money None => Money.Zero(_contract.Amount.Currency);
     private Money Fee => _contract.DisbursementFee;
+    private Money Charges => _contract.ChargesOf();
     private Money Deposit => _contract.RiskDeposit;
     private Money Cost => _plan.Total - _contract.Payout;
     private bool HasInterest => !Terms.InterestRate.IsZero;
@@ -42,6 +43,8 @@ internal sealed class LoanInWords
     public IEnumerable<(string Name, string Value)> Facts(EarlierLoan? earlier = null)
     {
         yield return (Say("You get"), Received(earlier?.Payoff));
+        foreach (var line in _contract.Charges)
+            yield return (line.Charge.Kind == ChargeKind.Tax ? Say("Tax") : Say("Insurance"), Deducted(line));
         yield return (Say("You pay back"), Text(_plan.Total));
         yield return (Say("It costs you"), CostInParts());
         var cost = CostDisclosure.Of(_plan, deposit: Deposit);
@@ -209,6 +212,14 @@ internal sealed class LoanInWords
         yield return Say("You can pay early at any time, everything or a part, without a fee. Ask us how much you need "
             + "to pay on that day.");
         if (Saving(Terms, _language) is { } saving) yield return saving;
+        if (_contract.Charges.RemoveAll(line => !line.Charge.IsRefundable) is [_, ..] refunded)
+            yield return Say($"If you pay everything early, you get back the part of "
+                + $"{Text(refunded.SumOf(None.Currency))} of insurance that is for the whole months still to come. "
+                + $"If one of your payments is reversed afterwards, you owe this money again.");
+        if (_contract.Charges.Any(line => !line.Charge.IsRefundable))
+            yield return Say($"Paying early does not bring back "
+                + $"{Text(_contract.Charges.RemoveAll(line => line.Charge.IsRefundable).SumOf(None.Currency))} that "
+                + $"we took off for tax or insurance.");
         if (_payments.Count == 1) yield break;
         yield return (IsFlatPlan(Terms) ? PrepaymentMode.NextInstalment : Terms.PrepaymentMode) switch
         {
@@ -237,6 +248,8 @@ internal sealed class LoanInWords
     {
         var amount = Text(_contract.Amount);
         var hasFee = Fee.IsPositive && Terms.FeeMode == FeeMode.Deduct;
+        if (Charges.IsPositive)
+            return ReceivedAfterCharges(hasFee, payoff);
         if (payoff is not { } kept)
             return hasFee
                 ? Say($"{Text(_contract.Payout)}: the loan of {amount} less a fee of {Text(Fee)}")
@@ -248,8 +261,44 @@ internal sealed class LoanInWords
             : Say($"About {rest}: the loan of {amount} less {Text(kept)} for your earlier loan");
     }
 
+    private string ReceivedAfterCharges(bool hasFee, Money? payoff)
+    {
+        var less = ChargesInParts().Prepend(hasFee ? Say($"a fee of {Text(Fee)}") : null);
+        var amount = Text(_contract.Amount);
+        return payoff is { } kept
+            ? Say($"About {Text(_contract.Payout - kept)}: the loan of {amount} less "
+                + $"{Listed(less.Append(Say($"{Text(kept)} for your earlier loan")))}")
+            : Say($"{Text(_contract.Payout)}: the loan of {amount} less {Listed(less)}");
+    }
+
+    private string Deducted(ChargeLine line) => line.Charge switch
+    {
+        { Rate: { } rate, Base: ChargeBase.Fee } => Say($"{Text(line.Amount)}, {_language.Rate(rate)} % of the fee"),
+        { Rate: { } rate } => Say($"{Text(line.Amount)}, {_language.Rate(rate)} % of the loan"),
+        _ => Text(line.Amount),
+    };
+
+    private string?[] ChargesInParts() =>
+    [
+        _contract.ChargesOf(ChargeKind.Tax) is { IsPositive: true } tax ? Say($"{Text(tax)} of tax") : null,
+        _contract.ChargesOf(ChargeKind.Insurance) is { IsPositive: true } premium
+            ? Say($"{Text(premium)} for insurance")
+            : null,
+    ];
+
+    private string Listed(IEnumerable<string?> parts) => parts.OfType<string>().ToArray() is [_, _, ..] all
+        ? Say($"{string.Join(", ", all[..^1])} and {all[^1]}")
+        : parts.OfType<string>().Single();
+
     private string CostInParts()
     {
+        if (Charges.IsPositive)
+        {
+            var interest = Cost - Fee - Charges;
+            var parts = ChargesInParts().Prepend(Fee.IsPositive ? Say($"a fee of {Text(Fee)}") : null)
+                .Prepend(interest.IsPositive ? Say($"{Text(interest)} of interest") : null);
+            return Say($"{Text(Cost)}: {Listed(parts)}");
+        }
         if (!Cost.IsPositive) return Say("Nothing: you pay back what you got");
         if (!Fee.IsPositive) return Say($"{Text(Cost)} of interest");
         return Cost == Fee ? Say($"{Text(Cost)}, the fee")

@@ -24,7 +24,7 @@ internal static class PlainLoanAgreement
     /// <summary>Adds the clause <see cref="AgreementClauses.ExplainsPrepayment"/>.</summary>
     public const int PrepaymentVersion = 8;
 
-    /// <summary>Adds what a top-up keeps back, and the fee for a bounced payment.</summary>
+    /// <summary>Adds what a top-up keeps back, the fee for a bounced payment, and tax and insurance.</summary>
     public const int TopUpVersion = 9;
 
     /// <param name="version">Of the text, as the loan has it.</param>

@@ -18,7 +18,7 @@ namespace Growr.Features.Exports;
 internal sealed class ExportTables(GrowrNode node, Organization organization, ExportNames names)
 {
     public static readonly ImmutableArray<string> Names =
-        ["loans", "payments", "funding", "journal", "balances", "risk"];
+        ["loans", "payments", "funding", "journal", "balances", "risk", "charges"];
 
     private readonly TimeZoneInfo _zone = TimeZoneInfo.FindSystemTimeZoneById(organization.TimeZone);
     private readonly Dictionary<ProjectKey, string> _projects = node.BooksOf(organization.Id).Read("projects")
@@ -40,6 +40,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
             "funding" => tables.Funding(await RowsAsync()),
             "risk" => tables.Risk(await RowsAsync()),
             "journal" => tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop, form.View)),
+            "charges" => tables.Charges(ledger.ReadAsync(call.Organization, from, until, stop)),
             _ => Balances(await BalancesAsync()),
         };
 
@@ -241,6 +242,35 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     posting.Document,
                 ]
         );
+
+    /// <summary>What each posting has added to the tax and the premiums that are owed.</summary>
+    private ExportTable Charges(IAsyncEnumerable<Posting> postings) =>
+        new(
+            "Charges",
+            ["Date", "Text", "Loan", "Borrower", "Project", "Contract amount", "Tax", "Premium", "Currency",
+                "Reference"],
+            from posting in names.AlongAsync(
+                postings.Where(posting => (Owed(posting, LedgerAccount.LoanTax), Owed(posting, LedgerAccount.Premiums))
+                    is not (null, null)),
+                posting => posting.LoanKey)
+            let loan = posting.LoanKey is { } key ? names.LoanOf(key) : null
+            select (IReadOnlyList<object?>)
+                [
+                    posting.On,
+                    posting.Text,
+                    loan?.Key.Value,
+                    loan is null ? null : names.BorrowerOf(loan.Key)?.Name,
+                    loan is null ? null : ProjectOf(loan.ProjectKey),
+                    loan?.ContractAmount,
+                    Owed(posting, LedgerAccount.LoanTax),
+                    Owed(posting, LedgerAccount.Premiums),
+                    posting.Lines[0].Amount.Currency.Code,
+                    posting.Reference,
+                ]
+        );
+
+    private static Money? Owed(Posting posting, LedgerAccount account) =>
+        posting.Lines.Where(line => line.Account == account).Select(line => (Money?)-line.Amount).SingleOrDefault();
 
     private ExportTable Risk(PastRows rows) =>
         new(

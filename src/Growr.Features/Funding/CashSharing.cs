@@ -62,7 +62,7 @@ internal sealed class CashSharing(GrowrNode node, Months months, FundedLoans loa
             var shortfall = CashShortfall.ChangesOf(postings, alike.Key).ToList();
             var projects = new List<MissingCashShares.Project>();
             foreach (var account in alike)
-                projects.Add(new(account, PaymentsOf(account, lists))
+                projects.Add(new(account, PaymentsOf(account, lists).Concat(ChargesOf(account, lists)))
                 {
                     Stakes = shortfall is [] && account.Missing is null ? null : await StakesAsync(tenant, account),
                 });
@@ -91,4 +91,8 @@ internal sealed class CashSharing(GrowrNode node, Months months, FundedLoans loa
         let payments = new PaymentSum(sum)
         where payments.Status == PaymentStatus.Confirmed
         select new DatedAmount(DateOnly.FromDayNumber(sum.Key.Slot), payments.Direction.Signed(payments.Amount));
+
+    private static IEnumerable<DatedAmount> ChargesOf(FundingView account, ListReader lists) =>
+        from sum in lists.Sums(Tables.Loans, new(SumKind.Deducted, Part: account.ProjectKey.Value) { IsBySlot = true })
+        select new DatedAmount(DateOnly.FromDayNumber(sum.Key.Slot), -sum[0]);
 }

@@ -11,8 +11,9 @@ internal sealed record ApproveLoan(LoanKey Key) : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)
     {
-        if (await call.LoanAsync(Key) is not { Status: LoanStatus.Draft, PayoutAmount: var payout } loan)
+        if (await call.LoanAsync(Key) is not { Status: LoanStatus.Draft } loan)
             return await SendAsync(call);
+        var payout = loan.Outlay();
         using var approval = await call.Get<FreeCapital>().BeginAsync(call.Tenant, loan.ProjectKey, payout);
         var senior = (await call.Node.Funding.Find(call.Tenant, loan.ProjectKey))?.Senior;
         var contract = new LoanContract(loan.Terms, loan.ContractAmount, loan.Duration) { DueDates = loan.DueDates };

@@ -94,6 +94,9 @@ public sealed record LoanQuote(ProjectKey ProjectKey, Money Amount, int Duration
     /// </summary>
     public RateE4? YearlyRateWithoutCashBack { get; private init; }
 
+    /// <summary>The tax and insurance that are deducted at the payout.</summary>
+    public ImmutableArray<ChargeLine> Charges { get; private init; } = [];
+
     /// <summary>In `quoteLoan`: true if `yearlyRateMax` forbids this loan at every pricing tier.</summary>
     public bool IsAboveCap { get; init; }
 
@@ -110,6 +113,7 @@ public sealed record LoanQuote(ProjectKey ProjectKey, Money Amount, int Duration
                 row.Period.MovedFrom))])
         {
             YearlyRateWithoutCashBack = plain.EffectiveYearlyRate ?? plain.EffectiveYearlyRateByDate,
+            Charges = contract.Charges,
         };
     }
 

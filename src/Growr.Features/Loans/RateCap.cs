@@ -30,7 +30,7 @@ internal static class RateCap
         if (await call.Node.Entities.Query<LoanView>(new LoanQueries.GetRescheduled(id, today, terms, duration, dates))
             is not { OutstandingPrincipal.IsPositive: true } after)
             return;
-        var plan = terms with { DisbursementFeeFixed = null, DisbursementFeeRate = RateE4.Zero };
+        var plan = terms.AfterPayout();
         var isDearer = after.OutstandingAmount > loan.OutstandingAmount
             || terms.InterestRate > (loan.PlanTerms ?? loan.Terms).InterestRate
             || (terms.Type == LoanType.Flat && (loan.PlanTerms ?? loan.Terms).Type != LoanType.Flat);

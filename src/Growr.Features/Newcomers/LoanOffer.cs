@@ -12,7 +12,7 @@ namespace Growr.Features.Newcomers;
 /// <param name="OrganizationDid">DID of the lender; null for one of this node that no network lists.</param>
 /// <param name="Organization">The name that the lender has chosen.</param>
 /// <param name="YearlyRate">The effective yearly rate, with fees and without cash-back.</param>
-/// <param name="TotalCost">All interest and fees.</param>
+/// <param name="TotalCost">All interest, fees and charges.</param>
 /// <param name="Instalment">The largest instalment.</param>
 /// <param name="Categories">The kinds of credentials that the project asks for, such as kyc.</param>
 /// <param name="Url">The page on which to ask to join. Null for another node without a checked domain, and for this

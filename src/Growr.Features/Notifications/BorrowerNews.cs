@@ -71,6 +71,9 @@ internal sealed class BorrowerNews(
             RepaymentRegistered paid => await ReceiptAsync(paid.PaymentKey, paid.Amount, paid.OutstandingAfter),
             RecoveryReceived paid => await ReceiptAsync(paid.PaymentKey, paid.Amount, paid.OutstandingAfter),
             RepaymentReversed back => Say("sms.reversed", [("inst", back.Amount), ("bal", back.OutstandingAfter)]),
+            LoanRepaid repaid when loan is { PremiumRefund: not null, CreditBalance.IsPositive: true } =>
+                Say("sms.repaid.premium",
+                    [("inst", loan.CreditBalance + repaid.CashBack), ("hash", await NumberAsync(tenant, loan))]),
             LoanRepaid repaid => Say(repaid.CashBack.IsPositive ? "sms.repaid.cashback" : "sms.repaid",
                 [("inst", repaid.CashBack), ("hash", await NumberAsync(tenant, loan!))]),
             ExpectedEvents.Announced e

@@ -56,7 +56,7 @@ internal sealed class Applications(
         CommandReply answer;
         using (await applicants.AcquireAsync([borrower.Id.Value, .. marks.Hashes]))
         {
-            using var approval = isAuto ? await capital.BeginAsync(tenant, project.Key, asked.Payout) : null;
+            using var approval = isAuto ? await capital.BeginAsync(tenant, project.Key, asked.Outlay) : null;
             var facts = await ReadFactsAsync(call, borrower, marks, project.Offer, application, shown.Criteria);
             facts = facts with { FreeIfShort = approval?.FreeIfShort, Senior = senior };
             var failures = OrganizationChecks.FailuresOf(application, project.Offer, facts).ToList();

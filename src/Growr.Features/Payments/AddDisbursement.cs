@@ -42,13 +42,17 @@ internal sealed record AddDisbursement(
             ? await SettlementAsync(call, loan, earlier, ValueDate ?? today)
             : null;
         await payments.Lapse(loan);
+        var charges = loan.Charges?.SumOf(loan.PayoutAmount.Currency);
         if (to.Rail == PaymentRail.Cash)
             return await call.WaitingAsync(loan, key, await payments.AddCashDisbursement(
                 call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, loan.PayoutAmount, today,
-                PaymentAccess.NeedsChecker, ValueDate, settles, WasNeverPaid));
+                PaymentAccess.NeedsChecker, ValueDate, settles, WasNeverPaid, charges));
         var order = new PaymentCommands.AddDisbursement(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, to.Rail, to.Target, loan.PayoutAmount,
-            today, PaymentAccess.NeedsChecker, null);
+            today, PaymentAccess.NeedsChecker, CodeHash: null)
+        {
+            Charges = charges,
+        };
         (await payments.Send(order with { ValueDate = ValueDate, Settles = settles, WasNeverPaid = WasNeverPaid }))
             .OrThrow();
         return await call.ShownAsync(key);

@@ -48,6 +48,8 @@ internal sealed record ProposeManualEntry(
             await Shortages.RequireHeldAsync(call, facts, HolderId);
         if (Kind == CashEntryKind.TaxPayment && !await call.Node.Entities.HasDone(propose.EntityId, call.Command))
             await WithheldTax.RequireOwedAsync(call, Amount);
+        if (facts.Remits() is not null && !await call.Node.Entities.HasDone(propose.EntityId, call.Command))
+            await ListChargesOwed.RequireAsync(call, facts);
         if (Kind == CashEntryKind.Held)
             await Holding.ProposeAsync(call, propose, ReusesReference);
         else if (Kind == CashEntryKind.Transfer)

@@ -79,7 +79,7 @@ public sealed record LoanEntry(
         {
             Check = CapitalCheck.Of(entry),
             Flows = LoanFlows.Of(loan, state.Account?.UnearnedPrincipal(on) ?? default, MovedBy(state, entry),
-                Exposure.Of(state.Account), entry.IsMarkedLate, LoanDays.DueDatesOf(state)),
+                Exposure.Of(state.Account), entry.IsMarkedLate, LoanDays.DueDatesOf(state), state.Account),
         };
     }
 
@@ -125,7 +125,7 @@ public sealed record LoanEntry(
         var none = Money.Zero(entry.ContractAmount.Currency);
         var collected = (state.Account?.Allocations.Values ?? []).SelectMany(one => one.Lines)
             .Aggregate(none, (sum, line) => sum + line.Principal + line.Interest + line.Fee + line.Penalty);
-        var paidOut = entry is { IsPaidOut: true, IsImported: false } ? state.Disbursement!.Amount : none;
+        var paidOut = entry is { IsPaidOut: true, IsImported: false } ? state.Contract!.Outlay : none;
         return new(paidOut, state.Returns.Values
             .Where(one => one is { Direction: PaymentDirection.CashBack, IsReversed: false })
             .Aggregate(collected, (sum, one) => sum - one.Amount));

@@ -13,11 +13,11 @@ internal static class LoanFlows
 {
     public static string Of(
         LoanView loan, Money unearned, LoanCash moved, IEnumerable<Exposure> exposures, bool isMarkedLate,
-        IEnumerable<DateOnly> dueDates)
+        IEnumerable<DateOnly> dueDates, LoanAccount? account)
     {
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes);
-        var flows = All(loan).Prepend((Kind: SumKind.Unearned, Slot: 0, Amount: unearned))
+        var flows = All(loan).Concat(ChargesOf(account)).Prepend((Kind: SumKind.Unearned, Slot: 0, Amount: unearned))
             .Append((Kind: SumKind.Moved, Slot: 0, Amount: moved.PaidOut))
             .Append((Kind: SumKind.Moved, Slot: 1, Amount: moved.Collected));
         foreach (var (kind, slot, amount) in flows.Where(flow => !flow.Amount.IsZero))
@@ -85,6 +85,20 @@ internal static class LoanFlows
             yield return (SumKind.Paid, on.DayNumber, amount);
             yield return (SumKind.PaidInMonth, MonthOf(on), amount);
         }
+    }
+
+    private static IEnumerable<(SumKind Kind, int Slot, Money Amount)> ChargesOf(LoanAccount? account)
+    {
+        if (account?.Contract.Terms.Charges is null)
+            yield break;
+        var day = account.DisbursedOn.DayNumber;
+        yield return (SumKind.Tax, day, account.Contract.ChargesOf(ChargeKind.Tax));
+        yield return (SumKind.Premiums, day, account.Contract.ChargesOf(ChargeKind.Insurance));
+        yield return (SumKind.Premiums, account.SettledOn.DayNumber + 1, -account.PremiumRefund);
+        yield return (SumKind.Deducted, day, account.Contract.ChargesOf());
+        foreach (var fact in account.Facts)
+            if (fact is AccountFact.Returned { Premium: { } premium })
+                yield return (SumKind.Deducted, fact.On.DayNumber, -premium);
     }
 
     // An overpayment that moves counts on the other loan from that day, so it is taken off this one.

@@ -52,6 +52,15 @@ public enum SumKind
 
     /// <summary>The number of loans whose due date a day off would move, by that day.</summary>
     DueDate,
+
+    /// <summary>Tax that was deducted, by the day of the payout.</summary>
+    Tax,
+
+    /// <summary>The same for premiums. A refund lowers them from the day after its settlement.</summary>
+    Premiums,
+
+    /// <summary>What a project has paid beside its payouts, less premiums that went back, by day.</summary>
+    Deducted,
 }
 
 /// <summary>Names one sum.</summary>

@@ -21,6 +21,8 @@ internal static class DebtWords
     /// <summary>What is left after a repayment.</summary>
     public static string Left(Words T, LoanView loan) => loan switch
     {
+        { CreditBalance.IsPositive: true, PremiumRefund: { } refund } =>
+            T["The loan was settled early, so {0} of its insurance is refunded.", refund],
         { CreditBalance.IsPositive: true } => T["Nothing is owed, and {0} was paid too much.", loan.CreditBalance],
         { OutstandingAmount.IsZero: true } => T["Nothing is owed any more."],
         { AmountDue.IsPositive: true } => T["{0} is still due now.", loan.AmountDue],

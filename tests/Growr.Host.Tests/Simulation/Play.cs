@@ -30,6 +30,8 @@ internal sealed class Play(Story story, Office careful, Office careless)
 
     public bool HasFund => story.HasFund;
 
+    public bool HasCharges => story.HasCharges;
+
     public bool HasMoreStepsToday => story.Steps.FindLast(one => one.On == Today) != Step;
 
     /// <summary>The senior terms of both offices; null in most stories.</summary>
@@ -136,6 +138,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
         await TwinCheck.RunAsync(this, reports);
         await BothAsync(office => CashCheck.RunAsync(this, office));
         await CostCheck.RunAsync(this);
+        await BothAsync(office => ChargeCheck.RunAsync(this, office, reports[office]));
         await BothAsync(office => LoanCashCheck.RunAsync(office, Today));
         await OneFigureCheck.TodayAsync(this, reports[careless]);
     }

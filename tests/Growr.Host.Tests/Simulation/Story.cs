@@ -24,6 +24,9 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
     /// <summary>The approval policy of both offices.</summary>
     public ApprovalPolicy Policy { get; init; } = ApprovalPolicy.Strict;
 
+    /// <summary>True if the office begins with tax and insurance on its loans.</summary>
+    public bool HasCharges { get; init; } = Seed % 3 != 1;
+
     /// <summary>A story without a fund, and without the moves that expect a second person to stop the first.</summary>
     public static Story Under(ApprovalPolicy policy, int seed)
     {

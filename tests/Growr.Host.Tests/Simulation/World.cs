@@ -1,4 +1,5 @@
 using System.Globalization;
+using Growr.Actors.Common;
 
 namespace Growr.Host.Tests.Simulation;
 
@@ -17,6 +18,9 @@ internal sealed class World
 {
     private readonly List<(Purse Purse, Slip Slip)> _movements = [];
     private readonly List<(decimal Amount, DateOnly On)> _held = [];
+
+    /// <summary>The tax and the premiums that were passed on.</summary>
+    public Dictionary<ChargeKind, decimal> Remitted { get; } = [];
 
     /// <summary>Days on which nobody can pay.</summary>
     public SortedSet<DateOnly> Holidays { get; } = [];

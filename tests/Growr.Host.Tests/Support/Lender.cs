@@ -83,7 +83,8 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         .Aggregate(Kes("0"), (sum, line) => sum + line.Amount);
 
     public async Task<ProjectKey> ProjectAsync(
-        string name, Func<LoanTerms, LoanTerms>? terms = null, string criteria = Criteria, bool isPublic = false)
+        string name, Func<LoanTerms, LoanTerms>? terms = null, string criteria = Criteria, bool isPublic = false,
+        string largest = "50000")
     {
         var today = (await gate.Node.Dates.OfAsync(tenant))!.Value;
         var key = (await DoAsync(new CreateProject(new()
@@ -97,7 +98,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
             LoanMinDuration = 3,
             LoanMaxDuration = 12,
             LoanMinAmount = Kes("1000"),
-            LoanMaxAmount = Kes("50000"),
+            LoanMaxAmount = Kes(largest),
             OpenLoansPerBorrowerMax = 2,
             ApprovalMode = ApprovalMode.Auto,
             LoanTerms = (terms ?? (usual => usual))(new()

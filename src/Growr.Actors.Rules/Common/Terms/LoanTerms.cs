@@ -8,6 +8,8 @@ namespace Growr.Actors.Common;
 /// </summary>
 public sealed record LoanTerms
 {
+    private readonly ChargeList _charges;
+
     /// <summary>How principal and interest are spread over the instalments.</summary>
     public required LoanType Type { get; init; }
 
@@ -52,6 +54,13 @@ public sealed record LoanTerms
 
     /// <summary>How this fee is paid.</summary>
     public FeeMode FeeMode { get; init; }
+
+    /// <summary>
+    /// Up to four taxes and premiums that are deducted at the payout; null for none. A change of a project that leaves
+    /// this out keeps them, and an empty list removes them.
+    /// </summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<LoanCharge>? Charges { get => _charges.Items; init => _charges = new(value); }
 
     /// <summary>
     /// Part of the amount that the borrower gets back if every instalment is paid on time, in percent.
@@ -114,6 +123,18 @@ public sealed record LoanTerms
     /// <summary>The same terms at the rate of a pricing tier, which only ever makes a loan cheaper.</summary>
     public LoanTerms PricedAt(RateE4? rate) => rate < InterestRate ? this with { InterestRate = rate.Value } : this;
 
+    /// <summary>The fee for paying out a loan of this amount.</summary>
+    public Money FeeOn(Money amount) =>
+        DisbursementFeeFixed ?? amount.Share(DisbursementFeeRate, RoundingMode.HalfUp, CurrencyMultiple);
+
+    /// <summary>What the borrower receives of a loan of this amount.</summary>
+    public Money PayoutOf(Money amount) =>
+        (FeeMode == FeeMode.Deduct ? amount - FeeOn(amount) : amount) - this.ChargesOn(amount).SumOf(amount.Currency);
+
+    /// <summary>The same terms for money that was paid out before: without the fee and the charges.</summary>
+    public LoanTerms AfterPayout() =>
+        this with { DisbursementFeeFixed = null, DisbursementFeeRate = RateE4.Zero, Charges = null };
+
     /// <summary>What is wrong with the terms; empty when they can be used.</summary>
     /// <param name="currency">The currency loans are made in.</param>
     /// <param name="durationMin">Shortest loan, in instalments.</param>
@@ -158,6 +179,11 @@ public sealed record LoanTerms
             $"{WriteOffAfterDays} is not possible. Give {WriteOffAfterDaysMin} to {DaysMax}.");
         Check(TotalCostCap >= RateE4.Zero, "totalCostCap",
             $"{TotalCostCap} % is not possible. Give 0 or more, such as 100.");
+        Check(!(Charges?.Length > LoanCharge.CountMax), "charges",
+            $"{Charges?.Length} are too many. Give at most {LoanCharge.CountMax}.");
+        foreach (var (place, charge) in (Charges ?? []).Take(LoanCharge.CountMax).Index())
+            if (charge.Problem(currency, Math.Max(1, CurrencyMultiple)) is { } problem)
+                problems.Add(new($"charges[{place}]", problem));
         problems.AddRange(Penalty.Problems(currency));
         return problems.ToImmutable();
     }

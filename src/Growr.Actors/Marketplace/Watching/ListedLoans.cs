@@ -53,7 +53,12 @@ public sealed record ListedLoans(
         LoanTerms TermsOf(JsonNode terms)
         {
             (JsonNode? Owner, string Name)[] amounts =
-                [(terms, "disbursementFeeFixed"), (terms, "contractInstalment"), (terms["penalty"], "lateFee")];
+            [
+                (terms, "disbursementFeeFixed"), (terms, "contractInstalment"), (terms["penalty"], "lateFee"),
+                (terms["penalty"], "bounceFee"),
+                .. (terms["charges"]?.AsArray() ?? [])
+                    .Select(charge => (charge ?? throw new FormatException("A charge is empty."), "fixed")),
+            ];
             foreach (var (owner, name) in amounts)
                 if (owner?[name] is { } text) owner[name] = JsonSerializer.SerializeToNode(Amount(text), Wire);
             return terms.Deserialize<LoanTerms>(Wire)!;

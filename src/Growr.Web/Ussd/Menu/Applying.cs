@@ -95,13 +95,13 @@ internal static class Applying
         // The limits may have changed since: what is shown is what is applied for.
         var shown = new QuoteLoan(wish.ProjectKey, quote.Amount, quote.Duration);
         var terms = (await d.OfferAsync(wish.ProjectKey)).LoanTerms;
-        return d.Ask("apply.terms", d.TermsOf(quote, terms), choice => choice switch
+        return d.Charges(quote, () => d.Ask("apply.terms", d.TermsOf(quote, terms), choice => choice switch
         {
             "1" => d.WhereToAsync(shown),
             "2" => d.AmountAsync(wish.ProjectKey),
             "0" => d.GiveUpAsync(),
             _ => Step.NotUnderstood,
-        });
+        }));
     }
 
     private static async Task<Step> WhereToAsync(this Dialogue d, QuoteLoan wish) =>

@@ -57,7 +57,9 @@ internal static class MyLoan
             ? rate.IsZero ? "sign.pin.fee" : "sign.pin.both"
             : rate.IsZero ? "sign.pin" : "sign.pin.rate";
         var terms = d.TermsOf(BorrowerNews.QuoteOf(loan), loan.Terms, topUp);
-        return topUp is null ? Fees() : d.Read("sign.topup", terms, Fees);
+        return topUp is null ? Charges() : d.Read("sign.topup", terms, Charges);
+
+        Step Charges() => d.Charges(BorrowerNews.QuoteOf(loan), Fees);
 
         Step Fees() => loan.Terms.Penalty.BounceFee is { IsPositive: true } bounceFee
             ? d.Read("sign.bounce", [("fee", bounceFee)], Sign)
@@ -74,6 +76,17 @@ internal static class MyLoan
             "0" => d.MainAsync(),
             _ => Step.NotUnderstood,
         });
+    }
+
+    /// <summary>Shows the tax and insurance of a loan first, if it has any.</summary>
+    public static Step Charges(this Dialogue d, LoanQuote quote, Func<Step> next)
+    {
+        var tax = quote.Charges.SumOf(quote.Amount.Currency, ChargeKind.Tax);
+        var premium = quote.Charges.SumOf(quote.Amount.Currency, ChargeKind.Insurance);
+        var id = premium.IsZero ? "charges.tax" : tax.IsZero ? "charges.insurance" : "charges.both";
+        return quote.Charges.IsEmpty
+            ? next()
+            : d.Read(id, [("amt", quote.Amount), ("fee", tax), ("inst", premium)], next);
     }
 
     /// <summary>Takes the code for a delivery that waits, from its borrower or their agent.</summary>

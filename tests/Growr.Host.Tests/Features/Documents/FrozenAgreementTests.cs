@@ -35,6 +35,7 @@ public sealed class FrozenAgreementTests
         var sixth = EnglishOf(6, null) + string.Concat(PrepaidPapers(6, null).Select(TextOf));
         var later = EnglishOf(7, AllClauses[^1]) + string.Concat(PrepaidPapers(8, null).Select(TextOf));
         var frozen = texts.Where(text => sixth.Contains(text.Key) || !later.Contains(text.Key))
+            .Where(text => !ChargedAgreementTests.IsOfCharges(text.Key))
             .Where(text => !IsOfVersion9(text.Key)).Select(text => text.Key + text.Value).Order(StringComparer.Ordinal);
         Assert.Equal(hash, HashOf(frozen.Concat(papers.Select(paper => paper.Hash))));
 

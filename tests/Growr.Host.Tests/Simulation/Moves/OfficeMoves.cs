@@ -16,6 +16,7 @@ internal static class OfficeMoves
     public static async Task OpenAsync(Play play)
     {
         var terms = AnyTerms(play.Dice) with { RiskDepositRate = RateE4.FromPercent(play.Dice.Pick(0, 0, 5)) };
+        terms = terms with { Charges = play.HasCharges ? ChargeMoves.Usual : null };
         var slip = play.World.Receive(Purse.Bank, 150_000, play.Today);
         play.Tell($"The office opens with {slip.Amount:N2}. It lends {InWords(terms)}.");
         await play.BothAsync(async office => office.Project = await OpenAsync(office, "Dairy goats", terms, slip));
@@ -136,5 +137,6 @@ internal static class OfficeMoves
         $"{terms.Type} by the {terms.PeriodUnit} at {terms.InterestRate} %, grace {terms.GracePeriod} "
         + $"{terms.GraceMode}, fee {terms.DisbursementFeeRate} % {terms.FeeMode}, cash-back {terms.CashBackRate} %, "
         + $"late fee 100 and {terms.Penalty.InterestRate} %, deposit {terms.RiskDepositRate} %, "
-        + $"rebate {terms.EarlySettlementRebate}, prepayment {terms.PrepaymentMode}";
+        + $"rebate {terms.EarlySettlementRebate}, prepayment {terms.PrepaymentMode}, "
+        + $"{terms.Charges?.Length ?? 0} charges";
 }

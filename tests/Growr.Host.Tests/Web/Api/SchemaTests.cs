@@ -28,6 +28,7 @@ public sealed class SchemaTests
         // two rates for each currency, 20 escrows, 50 offers, 20 partners, 100 answers about debts, 500 agents,
         // 100 draws, 40 due days, 50 namesakes, five kinds of limits.
         Assert.Equal(["_entities", "borrowerDebts", "capitalDues", "cardShares",
+            "chargesOwed", // two for each currency
             "clusterMembers", "collectionsByMonth", "debtAnswers",
             "exchangeRates", "getSchedule",
             "getTrustedIssuers", "importProposals",

@@ -8,6 +8,7 @@ internal sealed class FurtherTerms(Words words, LoanTerms terms, Currency curren
     public (string Title, TermField[] Fields)[] Groups =>
     [
         (words["Schedule and grace period"], Schedule), (words["Fees, cash-back and deposit"], Charges),
+        (words["Tax and insurance"], new ChargeFields(words, terms, currency).All),
         (words["Late payments"], Lateness), (words["Early payments and rounding"], Arithmetic),
     ];
 
@@ -89,7 +90,8 @@ internal sealed class FurtherTerms(Words words, LoanTerms terms, Currency curren
     /// <summary>A form without these fields leaves the terms as they are.</summary>
     public LoanTerms After(SentForm form) => form.Optional(Mark) is null
         ? terms
-        : Groups.SelectMany(some => some.Fields).Aggregate(terms, (all, one) => one.Read(all, form));
+        : Groups.SelectMany(some => some.Fields)
+            .Aggregate(new ChargeFields(words, terms, currency).After(form), (all, one) => one.Read(all, form));
 
     private static TermField Number(string name, string label, int? value, Func<LoanTerms, int?, LoanTerms> set) =>
         new(name, label, $"{value}", (all, form) => set(all, form.Optional(name) is null ? null : form.Number(name)));

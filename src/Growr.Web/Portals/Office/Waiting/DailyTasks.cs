@@ -43,7 +43,10 @@ internal sealed class DailyTasks : IFeature
                 inbox.Add(T["Enter the payout to {0} again", row.Borrower], $"office/loans/{key}");
         foreach (var key in inbox.Figures.SelectMany(one => one.Overpaid))
             if (await inbox.RowAsync(key) is { } row)
-                inbox.Add(T["{0} has paid {1} too much", row.Borrower, row.Loan.CreditBalance], $"office/loans/{key}");
+                inbox.Add(row.Loan.PremiumRefund is null
+                ? T["{0} has paid {1} too much", row.Borrower, row.Loan.CreditBalance]
+                : T["{0} gets {1} back for settling early", row.Borrower, row.Loan.CreditBalance],
+                $"office/loans/{key}");
         foreach (var wish in inbox.Some(await visit.AskAsync(new ListVCRequests { First = InboxItems.KindMax })))
             if (await visit.AskAsync(new GetUser(wish.Borrower)) is { } person)
                 inbox.Add(T["{0} asks for a credential: {1}", person.Name, T.Name(wish.Category)],

@@ -31,6 +31,7 @@ internal static class OfficeScenes
         await MoneyScenes.OverpaidLoanAsync(scene);
         await MoneyScenes.LateLoanAsync(scene);
         await BounceFeeTests.PlayAsync(scene);
+        await ChargeTests.PlayAsync(scene);
         await MoneyScenes.CashBookAsync(scene);
         await MoneyScenes.MonthAsync(scene);
         await walk.FromAsync(await scene.BrowserAsync(), "office");
