@@ -23,7 +23,7 @@ internal static class FloorTable
 
         Its groups: {string.Join(' ', Groups.Keys)}
         The groups backup and copy need GNU time. The groups waits and slow-disk need cc, because they preload a library
-        that gives each sync a fixed time. The groups tenants and tenants-cluster need Node.js.
+        that gives each sync a fixed time. The groups whose names begin with tenants need Node.js.
         """;
 
     /// <returns>The exit code: 1 if a row could not be measured. A floor that is missed is only printed.</returns>
@@ -109,8 +109,10 @@ internal static class FloorTable
         ["take-over"] = ClusterRows.TakeOverAsync,
         ["members"] = ClusterRows.MembersAsync,
         ["silence"] = ClusterRows.SilenceAsync,
+        ["tenants-prepare"] = TenantRows.PrepareAsync,
         ["tenants"] = TenantRows.OfOneProcessAsync,
         ["tenants-cluster"] = TenantRows.OfClusterAsync,
+        ["tenants-idle"] = TenantRows.OfIdleNodesAsync,
         [BlockRows.Group] = BlockRows.ByAddressesAsync,
         [OfferRows.Group] = OfferRows.ByProjectsAsync,
         [FundRows.Group] = FundRows.BesideYoungAsync,

@@ -35,15 +35,19 @@ internal sealed class TenantBench(Bench bench, StandIns standIns) : IAsyncDispos
         return copy;
     }
 
-    /// <summary>A database, and the folder of its single node or only member after its first start.</summary>
-    public async Task<NodeData> CopyOnPostgresAsync(int organizations, bool isMember)
-    {
-        var kept = await KeepAsync($"tenants-{organizations}-{(isMember ? "cluster" : "postgresql")}", async folder =>
+    /// <summary>The dump of a database, and the folder of its single node or only member.</summary>
+    public Task<string> OnPostgresAsync(int organizations, bool isMember) =>
+        KeepAsync($"tenants-{organizations}-{(isMember ? "cluster" : "postgresql")}", async folder =>
         {
             var written = await bench.Site.NewDataAsync();
             await TenantWriter.WriteAsync(PlaceOf(written, isMember), organizations, standIns, bench.Stop);
             await TransferAsync(Save, written, folder);
         });
+
+    /// <summary>A database, and the folder of its single node or only member after its first start.</summary>
+    public async Task<NodeData> CopyOnPostgresAsync(int organizations, bool isMember)
+    {
+        var kept = await OnPostgresAsync(organizations, isMember);
         var data = await bench.Site.NewDataAsync();
         await TransferAsync(Load, data, kept);
         await SettleAsync(await StartOnPostgresAsync(data, isMember));

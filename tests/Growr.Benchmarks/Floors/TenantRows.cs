@@ -11,6 +11,15 @@ internal sealed class TenantRows(Bench bench, TenantBench tenants)
 
     private string Beside => $"{tenants.Many} beside {tenants.Few}";
 
+    /// <summary>Only writes the data of the groups tenants and tenants-cluster, which takes longest.</summary>
+    public static async Task PrepareAsync(Bench bench)
+    {
+        await using var tenants = new TenantBench(bench, await StandIns.StartAsync(bench.Site.Kept!));
+        int[] sizes = [tenants.Few, tenants.Many];
+        foreach (var size in sizes) await tenants.StartedAsync(size);
+        foreach (var size in sizes) await tenants.OnPostgresAsync(size, isMember: true);
+    }
+
     public static async Task OfOneProcessAsync(Bench bench)
     {
         await using var tenants = new TenantBench(bench, await StandIns.StartAsync(bench.Site.Kept!));
@@ -26,6 +35,12 @@ internal sealed class TenantRows(Bench bench, TenantBench tenants)
         await using var tenants = new TenantBench(bench, await StandIns.StartAsync(bench.Site.Kept!));
         var rows = new TenantRows(bench, tenants);
         await rows.TryAsync("further members", rows.MembersAsync);
+    }
+
+    public static async Task OfIdleNodesAsync(Bench bench)
+    {
+        await using var tenants = new TenantBench(bench, await StandIns.StartAsync(bench.Site.Kept!));
+        var rows = new TenantRows(bench, tenants);
         await rows.TryAsync("an idle member", () => TenantIdleRows.BesideLimitsAsync(bench, tenants, isMember: true));
         await rows.TryAsync("an idle single node",
             () => TenantIdleRows.BesideLimitsAsync(bench, tenants, isMember: false));
