@@ -92,6 +92,8 @@ internal static class TenantWriter
     private static async Task<Member> JoinAsync(Lender lender, UserType type, int person, TextInbox texts)
     {
         var phone = $"+25471{person:D7}";
+        // The data of another size has the same numbers, and its texts are still in the inbox.
+        texts.Unread(phone);
         var invited = await lender.DoAsync(
             new AddMember(new() { Type = type, Name = FilledLender.NameOf(person), Phone = phone }),
             type == UserType.Borrower ? lender.Agent.Caller : lender.Admin);
