@@ -39,14 +39,15 @@ public static class BookCores
     /// </summary>
     /// <exception cref="IOException">A core cannot be opened; the message says how to mend it.</exception>
     public static async Task<OpenedBooks> OpenAsync(
-        IActorRef feeds, TenantId tenant, IEnumerable<BookKind> kinds, bool sharesFull = false, string? edition = null)
+        IActorRef feeds, TenantId tenant, IReadOnlyList<BookKind> kinds, bool sharesFull = false, string? edition = null)
     {
         var (handles, outOfService) = (new List<BookHandle>(), new List<BookOutOfService>());
+        await PrepareAsync(feeds, [.. kinds.Select(kind => NameOf(tenant, kind, edition))]);
         foreach (var kind in kinds)
         {
             var open = new FeedCommands.OpenOwn(
                 NameOf(tenant, kind, edition), kind.IsPublic || sharesFull, IsEncrypted: !kind.IsPublic);
-            switch (await OpenOneAsync(feeds, open))
+            switch (await feeds.Ask<object>(open, Deadline))
             {
                 case FeedReplies.Opened opened: handles.Add(new BookHandle(kind, opened.CoreKey, opened.Core, opened.Encryption, open.IsShared)); break;
                 case FeedReplies.OpenRefused { IsOutOfService: true } refused: outOfService.Add(new BookOutOfService(kind, refused.CoreKey, refused.Message)); break;
@@ -66,7 +67,7 @@ public static class BookCores
     /// <returns>The catalog's answer.</returns>
     public static async Task<object> OpenOneAsync(IActorRef feeds, FeedCommands.OpenOwn open)
     {
-        await await feeds.Ask<Task>(new FeedCatalogActor.Prepare(open.Name), Deadline);
+        await PrepareAsync(feeds, [open.Name]);
         return await feeds.Ask<object>(open, Deadline);
     }
 
@@ -89,6 +90,9 @@ public static class BookCores
             if (await feeds.Ask<object>(delete, Deadline) is FeedReplies.WriteFailed failed)
                 throw new IOException(failed.Message);
     }
+
+    private static async Task PrepareAsync(IActorRef feeds, IReadOnlyList<string> names) =>
+        await await feeds.Ask<Task>(new FeedCatalogActor.Prepare(names), Deadline);
 
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Diagnostics.Metrics;
 using System.Runtime.Serialization;
 using Akka.Actor;
 using Akka.Event;
@@ -41,6 +42,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private long _drainedAt, _savedAt;
     private bool _hasReadAll;
     private bool _isUsed;
+    private bool _isAsleep;
     private int _failedTries;
     private bool _isDraining;
     private bool _isWoken;
@@ -128,15 +130,22 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private void RestLater()
     {
         if (Timers.IsTimerActive(nameof(Idle))) return;
-        if (_isUsed) Timers.StartSingleTimer(nameof(Idle), new Idle(), IdleMin);
+        if (_isUsed) Timers.StartSingleTimer(nameof(Idle), new Idle(), _memory.SleepAfter);
         else RestIfIdle();
     }
 
     private void RestIfIdle()
     {
         if (_isUsed) RestLater();
-        else if (!_isDraining && !_isSoon && _waiting.Count == 0) Close();
+        else if (!_isDraining && !_isSoon && _waiting.Count == 0) FallAsleep();
         _isUsed = false;
+    }
+
+    private void FallAsleep()
+    {
+        if (_open is not null) Sleeps.Add(1);
+        _isAsleep = true;
+        Close();
     }
 
     /// <summary>Rounds that nobody waits for keep a distance, so that one read and one append take much.</summary>
@@ -154,6 +163,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     {
         _isWoken = true;
         if (_isDraining) return;
+        if (_isAsleep) Wakes.Add(1);
+        _isAsleep = false;
         if (_added.Count > 0) TakeAdded();
         if (_open is { IsOutdated: true }) Close();
         // What was read ahead may lack the event that woke it.
@@ -317,9 +328,13 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     /// <param name="Unread">Why none could be.</param>
     private sealed record Drained(bool HasMore, Exception? Unread);
 
+    private static readonly Meter Meter = new("Growr.Books");
+    private static readonly Counter<long> Sleeps = Meter.CreateCounter<long>(
+        "growr.books.sleeps", description: "Times that the books of an idle organization have left memory.");
+    private static readonly Counter<long> Wakes = Meter.CreateCounter<long>(
+        "growr.books.wakes", description: "Times that the sleeping books of an organization were needed again.");
     private static readonly TimeSpan BackoffMin = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan BackoffMax = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan IdleMin = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan BetweenRounds = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan BetweenCheckpoints = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(20);

@@ -70,6 +70,9 @@ public sealed record BooksMemory(string Name, IJournalTables? Tables)
 {
     public static readonly BooksMemory Plain = new("all", null);
 
+    /// <inheritdoc cref="Sleep.After"/>
+    public TimeSpan SleepAfter { get; init; } = Sleep.After;
+
     internal EntityId OwnerIn(TenantId tenant) => new(tenant, "books", Name);
 }
 

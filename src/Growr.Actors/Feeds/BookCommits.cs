@@ -75,32 +75,38 @@ public sealed class BookCommits(Database database, HomeFence homes) : IDisposabl
     /// </summary>
     /// <returns>The changes, and whether later ones may have been left out.</returns>
     /// <exception cref="IOException">The database is away.</exception>
-    internal (List<AgreedCommit> Commits, bool HasMore) From(CoreKey core, long number, ulong heldBlocks)
+    internal (List<AgreedCommit> Commits, bool HasMore) From(CoreKey core, long number, ulong heldBlocks) =>
+        ChangesIn(Using(connection => connection.Rows(
+            Changes("@p1", "@p2", "@p3"), ReadCounted, core.Span.ToArray(), number, (long)heldBlocks)));
+
+    /// <summary>The same for several cores in one statement, in their order.</summary>
+    /// <exception cref="IOException">The database is away.</exception>
+    internal List<(List<AgreedCommit> Commits, bool HasMore)> From(
+        IReadOnlyList<(CoreKey Core, long Number, ulong HeldBlocks)> wanted)
     {
-        var rows = Using(connection =>
-            connection.Rows(
-                $"""
-                SELECT number, length, tree_hash, signature, CASE WHEN is_needed THEN blocks ELSE '{EmptyArray}' END,
-                    CASE WHEN number > @p2 THEN names ELSE '{EmptyArray}' END,
-                    CASE WHEN number > @p2 THEN data ELSE '{EmptyArray}' END, conflict, found
-                FROM (
-                    SELECT *, COUNT(*) OVER () AS found, SUM(pg_column_size(blocks)) FILTER (WHERE is_needed)
-                        OVER (ORDER BY number ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
-                    FROM (
-                        SELECT *, number > @p2 AND length > @p3 AS is_needed
-                        FROM book_commit WHERE core = @p1 AND number >= @p2 ORDER BY number LIMIT {RowsMax}) AS next
-                    ) AS counted
-                WHERE COALESCE(bytes_before, 0) < {StoredBytesMax} ORDER BY number
-                """,
-                row => (Commit: Read(row), Found: row.GetInt64(8)),
-                core.Span.ToArray(),
-                number,
-                (long)heldBlocks
-            )
-        );
-        var hasMore = rows.Count == RowsMax || rows.Exists(row => row.Found > rows.Count);
-        return (rows.ConvertAll(row => row.Commit), hasMore);
+        var rows = Using(connection => connection.Rows(
+            $"""
+            SELECT changes.*, wanted.place
+            FROM unnest(@p1, @p2, @p3) WITH ORDINALITY AS wanted(key, known, held, place),
+                LATERAL ({Changes("wanted.key", "wanted.known", "wanted.held")}) AS changes
+            ORDER BY wanted.place, changes.number
+            """,
+            row => (Place: row.GetInt64(9) - 1, Change: ReadCounted(row)),
+            wanted.Select(one => one.Core.Span.ToArray()).ToArray(),
+            wanted.Select(one => one.Number).ToArray(),
+            wanted.Select(one => (long)one.HeldBlocks).ToArray())).ToLookup(row => row.Place, row => row.Change);
+        return [.. wanted.Select((_, place) => ChangesIn([.. rows[place]]))];
     }
+
+    /// <summary>The agreed length of each core, in their order; 0 before its first change.</summary>
+    /// <exception cref="IOException">The database is away.</exception>
+    internal List<ulong> LengthsOf(IReadOnlyList<CoreKey> cores) => Using(connection => connection.Rows(
+        """
+        SELECT COALESCE((SELECT length FROM book_commit WHERE core = wanted.key ORDER BY number DESC LIMIT 1), 0)
+        FROM unnest(@p1) WITH ORDINALITY AS wanted(key, place) ORDER BY wanted.place
+        """,
+        row => (ulong)row.GetInt64(0),
+        (object)cores.Select(core => core.Span.ToArray()).ToArray()));
 
     /// <summary>The last change of a core, whole; null before the first one.</summary>
     /// <exception cref="IOException">The database is away.</exception>
@@ -178,6 +184,25 @@ public sealed class BookCommits(Database database, HomeFence homes) : IDisposabl
                 hash.Span.ToArray()
             )
             .Count > 0;
+
+    private static string Changes(string core, string number, string held) => $"""
+        SELECT number, length, tree_hash, signature, CASE WHEN is_needed THEN blocks ELSE '{EmptyArray}' END,
+            CASE WHEN number > {number} THEN names ELSE '{EmptyArray}' END,
+            CASE WHEN number > {number} THEN data ELSE '{EmptyArray}' END, conflict, found
+        FROM (
+            SELECT *, COUNT(*) OVER () AS found, SUM(pg_column_size(blocks)) FILTER (WHERE is_needed)
+                OVER (ORDER BY number ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+            FROM (
+                SELECT *, number > {number} AND length > {held} AS is_needed
+                FROM book_commit WHERE core = {core} AND number >= {number} ORDER BY number LIMIT {RowsMax}) AS next
+            ) AS counted
+        WHERE COALESCE(bytes_before, 0) < {StoredBytesMax} ORDER BY number
+        """;
+
+    private static (List<AgreedCommit>, bool) ChangesIn(List<(AgreedCommit Commit, long Found)> rows) =>
+        (rows.ConvertAll(row => row.Commit), rows.Count == RowsMax || rows.Exists(row => row.Found > rows.Count));
+
+    private static (AgreedCommit Commit, long Found) ReadCounted(IDataRecord row) => (Read(row), row.GetInt64(8));
 
     private static AgreedCommit Read(IDataRecord row)
     {

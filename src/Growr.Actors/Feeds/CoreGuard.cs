@@ -39,6 +39,9 @@ internal sealed class CoreGuard(CoreKey key, FeedQuarantine quarantine, IActorRe
         CoresOutOfService.Add(key);
     }
 
+    /// <summary>The core leaves the disk. A reader that still has it must not take it for an empty one.</summary>
+    public void Close() => _standstill = $"Core {key} is no longer on this disk.";
+
     /// <exception cref="CoreOutOfServiceException">The core is condemned or stands still.</exception>
     public void EnsureInService()
     {

@@ -10,7 +10,8 @@ namespace Growr.Actors.Feeds;
 /// <summary>
 /// The single writer of one core. Plans with the rules of the log, commits while it handles the message (it runs on
 /// <see cref="FeedDispatcher"/>) and answers only after the commit is durable. It holds nothing that the storage does not:
-/// a restart reads the head again. Readers do not come here, they have the core itself.
+/// a restart reads the head again. Readers do not come here, they have the core itself. The catalog ends an idle feed,
+/// so what a feed has for itself goes through the catalog too.
 /// </summary>
 internal sealed class FeedActor : ReceiveActor
 {
@@ -18,13 +19,12 @@ internal sealed class FeedActor : ReceiveActor
     private readonly KeyStore _keys;
     private readonly CoreGuard _guard;
     private readonly FeedContinuity _continuity;
-    private readonly FeedPatrol _patrol;
     private readonly RebuildPledge _pledge;
     private readonly ILoggingAdapter _log = Context.GetLogger();
 
-    public FeedActor(ICoreStore core, KeyStore keys, CoreGuard guard, FeedContinuity continuity, FeedPatrol patrol)
+    public FeedActor(ICoreStore core, KeyStore keys, CoreGuard guard, FeedContinuity continuity)
     {
-        (_core, _keys, _guard, _continuity, _patrol) = (core, keys, guard, continuity, patrol);
+        (_core, _keys, _guard, _continuity) = (core, keys, guard, continuity);
         _pledge = new RebuildPledge(core);
         if (!guard.IsSound)
         {
@@ -35,24 +35,19 @@ internal sealed class FeedActor : ReceiveActor
         Receive<FeedCommands.StoreData>(data => Writing(() => Store(data)));
         Receive<FeedCommands.CatchUp>(_ => Writing(CatchUp));
         Receive<FeedCommands.Subscribe>(_ => Subscribe());
-        Receive<FeedCommands.Unsubscribe>(_ => Unsubscribe(Sender));
+        Receive<FeedCommands.Unsubscribe>(_ => { _continuity.Subscribers.Remove(Sender); });
         Receive<FeedCommands.Suspect>(suspect => Examine(suspect.NodeIndex));
         Receive<FeedCommands.HeadSeen>(seen => Writing(() => Compare(seen.Head)));
         Receive<FeedCommands.Clear>(clear => Writing(() => Clear(clear.Blocks)));
         Receive<FeedCommands.Reorganize>(proven => Writing(() => Reorganize(proven.Plan)));
         Receive<FeedCommands.StoreConflict>(found => Writing(() => Freeze(found.Conflict)));
-        Receive<Terminated>(ended => Unsubscribe(ended.ActorRef));
     }
 
-    public static Props Props(ICoreStore core, KeyStore keys, CoreGuard guard, FeedPatrol patrol)
-    {
-        var continuity = new FeedContinuity();
-        return Akka.Actor.Props.Create(() => new FeedActor(core, keys, guard, continuity, patrol)).WithDispatcher(FeedDispatcher.Id);
-    }
+    public static Props Props(OpenFeed feed, KeyStore keys) => Akka.Actor.Props
+        .Create(() => new FeedActor(feed.Store, keys, feed.Guard, feed.Continuity)).WithDispatcher(FeedDispatcher.Id);
 
     protected override void PreStart()
     {
-        Context.ActorOf(FeedPatrolActor.Props(CoreCheck.Stored(_core), _guard, _patrol));
         if (FeedContinuity.Stored(_core) is { } another) _continuity.AnotherHead = another;
     }
 
@@ -85,7 +80,7 @@ internal sealed class FeedActor : ReceiveActor
     /// <summary>A book that is far behind takes turns with other feeds, which share its threads.</summary>
     private void CatchUp()
     {
-        if (FollowSome()) Self.Forward(new FeedCommands.CatchUp(Key));
+        if (FollowSome()) Context.Parent.Forward(new FeedCommands.CatchUp(Key));
         else Sender.Tell(new FeedReplies.CaughtUp(Key, _core.Head));
     }
 
@@ -174,7 +169,8 @@ internal sealed class FeedActor : ReceiveActor
         try { while (FollowSome()) { } }
         catch (IOException)
         {
-            Context.System.Scheduler.ScheduleTellOnce(AgainAfter, Self, new FeedCommands.HeadSeen(Key, seen), Sender);
+            Context.System.Scheduler.ScheduleTellOnce(
+                AgainAfter, Context.Parent, new FeedCommands.HeadSeen(Key, seen), Sender);
             return;
         }
         if (FeedContinuity.IsPast(_core, seen) || AnotherHead() is not null) return;
@@ -244,13 +240,8 @@ internal sealed class FeedActor : ReceiveActor
 
     private void Subscribe()
     {
-        if (_continuity.Subscribers.Add(Sender)) Context.Watch(Sender);
+        _continuity.Subscribers.Add(Sender);
         Sender.Tell(new FeedEvents.FeedGrew(Key, _core.Head));
-    }
-
-    private void Unsubscribe(IActorRef subscriber)
-    {
-        if (_continuity.Subscribers.Remove(subscriber)) Context.Unwatch(subscriber);
     }
 
     private void TellGrowth() => Tell(new FeedEvents.FeedGrew(Key, _core.Head));
@@ -298,11 +289,10 @@ internal sealed class FeedActor : ReceiveActor
     private void InQuarantine()
     {
         Receive<FeedCommands.Subscribe>(_ => Sender.Tell(new FeedEvents.FeedQuarantined(Key, _guard.Explanation)));
-        Receive<FeedCommands.Unsubscribe>(_ => Unsubscribe(Sender));
+        Receive<FeedCommands.Unsubscribe>(_ => { _continuity.Subscribers.Remove(Sender); });
         Receive<FeedCommands.Suspect>(_ => { });
         Receive<FeedCommands.HeadSeen>(_ => { });
         Receive<FeedCommands.ForCore>(_ => Sender.Tell(new FeedReplies.InQuarantine(Key, _guard.Explanation)));
-        Receive<Terminated>(ended => Unsubscribe(ended.ActorRef));
     }
 
     private static readonly TimeSpan AgainAfter = TimeSpan.FromSeconds(3);

@@ -3,7 +3,7 @@ using Growr.Hypercore.Log;
 
 namespace Growr.Actors.Feeds;
 
-/// <summary>What a feed actor keeps when it is restarted after the disk refused: who listens, and why it must not sign.</summary>
+/// <summary>What a feed actor keeps while it sleeps or is restarted: who listens, and why it must not sign.</summary>
 internal sealed class FeedContinuity
 {
     public HashSet<IActorRef> Subscribers { get; } = [];

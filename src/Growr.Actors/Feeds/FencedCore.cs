@@ -99,21 +99,23 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
     /// The database is away, the disk refuses, or what is in the database was not signed by this cluster.
     /// </exception>
     /// <exception cref="CorruptCoreException">What is stored here is damaged.</exception>
-    public void CatchUp()
+    public void CatchUp(AskedChanges? first = null)
     {
-        while (CatchUpSome()) { }
+        for (var hasMore = CatchUpSome(first); hasMore;)
+            hasMore = CatchUpSome();
     }
 
     /// <summary>One step of <see cref="CatchUp"/>.</summary>
+    /// <param name="asked">What the database has answered a moment ago, which saves a statement.</param>
     /// <returns>Whether there may be more.</returns>
-    public bool CatchUpSome()
+    public bool CatchUpSome(AskedChanges? asked = null)
     {
         if (member.BookOf(Key) is not { } book)
             return false;
         lock (_turn)
             try
             {
-                var hasMore = Conflict is null && TakeOver(book);
+                var hasMore = Conflict is null && TakeOver(book, asked);
                 // Found before there was a cluster, it is known on this disk alone.
                 if (Conflict is not null)
                     WarnOthers(member.Commits.Newest(Key));
@@ -134,10 +136,12 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
     }
 
     /// <returns>Whether there may be more.</returns>
-    private bool TakeOver(OwnBook book)
+    private bool TakeOver(OwnBook book, AskedChanges? asked)
     {
         var (number, length) = Last;
-        var (agreed, hasMore) = member.Commits.From(Key, number, Head.LengthBlocks);
+        var (agreed, hasMore) = asked?.Number == number
+            ? asked.Changes
+            : member.Commits.From(Key, number, Head.LengthBlocks);
         // A warning that came from an old database has taken a number under which the newest one has blocks.
         while (agreed is [var first, ..] && first.Number == number && first.LengthBlocks > length
             && FeedContinuity.Stored(local) is not null)
@@ -292,3 +296,6 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
 
     private const ulong PartBlocks = 500;
 }
+
+/// <summary>The agreed changes of a book from a number on, and whether there may be more.</summary>
+internal sealed record AskedChanges(long Number, (List<AgreedCommit> Commits, bool HasMore) Changes);

@@ -26,6 +26,9 @@ public sealed class MemberCoreStorage(
     private readonly ConcurrentDictionary<CoreKey, OwnBook> _books = new();
     private readonly ConcurrentDictionary<CoreKey, (TenantId Tenant, string Why)> _old = new();
 
+    // Fetched, without news since, and not opened yet.
+    private readonly ConcurrentDictionary<CoreKey, bool> _fetched = new();
+
     // Before any core is opened: from then on nothing is missed.
     private long _moment = commits.ChangedSince(long.MaxValue).Moment;
 
@@ -40,8 +43,9 @@ public sealed class MemberCoreStorage(
     /// <inheritdoc/>
     public ICoreStore Open(CoreKey key)
     {
-        var core = _open.GetOrAdd(key, opened => new FencedCore(local.Open(opened), this));
-        core.CatchUp();
+        var core = Fenced(key);
+        if (!_fetched.TryRemove(key, out _))
+            core.CatchUp();
         return core;
     }
 
@@ -74,6 +78,7 @@ public sealed class MemberCoreStorage(
         ((IDeletesCores)local).Delete(key);
         _open.TryRemove(key, out _);
         _old.TryRemove(key, out _);
+        _fetched.TryRemove(key, out _);
     }
 
     public void Dispose()
@@ -87,12 +92,29 @@ public sealed class MemberCoreStorage(
     internal IReadOnlyList<CoreKey> FindNews()
     {
         (_moment, var changed) = commits.ChangedSince(_moment);
-        return
-        [
-            .. changed
-                .Where(found => _open.TryGetValue(found.Core, out var core) && core.Last.Number != found.Number)
-                .Select(found => found.Core),
-        ];
+        var news = changed
+            .Where(found => _open.TryGetValue(found.Core, out var core) && core.Last.Number != found.Number)
+            .Select(found => found.Core).ToList();
+        // The follower's command reaches no core that is not opened yet, so opening it must look again.
+        foreach (var key in news)
+            _fetched.TryRemove(key, out _);
+        return news;
+    }
+
+    /// <summary>
+    /// Catches books up on a thread of their own, one after the other. One statement brings the first changes of all,
+    /// which is everything for small ones.
+    /// </summary>
+    /// <returns>For each book, a task that fails as <see cref="Open"/> would.</returns>
+    internal Dictionary<CoreKey, Task> Fetch(IReadOnlyList<CoreKey> books)
+    {
+        var first = new Lazy<Dictionary<CoreKey, AskedChanges>>(() => AskFor(books));
+        var fetches = books.ToDictionary(key => key, key => new Task(() => Fetch(key, first)));
+        if (books is [_, ..])
+            _ = Task.Factory.StartNew(
+                () => fetches.Values.ToList().ForEach(fetch => fetch.RunSynchronously(TaskScheduler.Default)),
+                default, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        return fetches;
     }
 
     /// <summary>What this cluster writes into a core; null for a core of others.</summary>
@@ -124,6 +146,33 @@ public sealed class MemberCoreStorage(
             if (core.TryGetUserData(name, out var value))
                 data[name] = value;
         return data;
+    }
+
+    private FencedCore Fenced(CoreKey key) => _open.GetOrAdd(key, opened => new FencedCore(local.Open(opened), this));
+
+    private void Fetch(CoreKey key, Lazy<Dictionary<CoreKey, AskedChanges>> first)
+    {
+        try { Fenced(key).CatchUp(first.Value.GetValueOrDefault(key)); }
+        catch
+        {
+            _fetched.TryRemove(key, out _);
+            throw;
+        }
+    }
+
+    private Dictionary<CoreKey, AskedChanges> AskFor(IReadOnlyList<CoreKey> books)
+    {
+        var wanted = new List<(CoreKey Core, long Number, ulong HeldBlocks)>();
+        foreach (var key in books)
+            try
+            {
+                var core = Fenced(key);
+                wanted.Add((key, core.Last.Number, core.Head.LengthBlocks));
+                _fetched[key] = true;
+            }
+            catch (CoreDamagedException) { }     // its own fetch meets the damage again, and the others go on
+        var answers = commits.From(wanted);
+        return wanted.Select((one, place) => (one.Core, new AskedChanges(one.Number, answers[place]))).ToDictionary();
     }
 }
 

@@ -11,8 +11,15 @@ public sealed class SharedCores : ICoreCatalog
 {
     private readonly ConcurrentDictionary<DiscoveryKey, ICoreReader> _cores = new();
 
-    public bool TryFind(DiscoveryKey discoveryKey, [NotNullWhen(true)] out ICoreReader? core) =>
-        _cores.TryGetValue(discoveryKey, out core);
+    /// <summary>Called before a core counts as unknown. It returns when all that are to be shared are.</summary>
+    public Action Complete { private get; init; } = () => { };
+
+    public bool TryFind(DiscoveryKey discoveryKey, [NotNullWhen(true)] out ICoreReader? core)
+    {
+        if (_cores.TryGetValue(discoveryKey, out core)) return true;
+        Complete();
+        return _cores.TryGetValue(discoveryKey, out core);
+    }
 
     /// <summary>A core as connections are to get it: what is damaged in it is not held, and ends no connection.</summary>
     public static ICoreReader ForPeers(ICoreReader core) => core is GuardedCore guarded ? guarded.Served : core;

@@ -8,6 +8,15 @@ namespace Growr.Features.Core;
 /// </summary>
 internal static class BookRebuild
 {
+    /// <summary>Opens an organization that is closed. That can find damage, after its caller was let in.</summary>
+    /// <exception cref="RefusedError">ORG_STOPPED.</exception>
+    public static async Task RequireOpenAsync(this GrowrNode node, TenantId tenant)
+    {
+        if (node.Books.GetValueOrDefault(tenant) is not { IsClosed: true } books) return;
+        await books.OpenAsync();
+        node.Guard.RequireRunning(tenant);
+    }
+
     /// <summary>Waits for the books that a use case can read. The public's costly lists read those of all.</summary>
     public static Task BooksRebuiltAsync(this GrowrNode node, Caller caller, UseCaseInfo info) =>
         info is { Access.NeedsSession: false, IsCostly: true }
@@ -22,6 +31,6 @@ internal static class BookRebuild
 
     // LIMIT: investors and the public see an organization that was just taken in grow, instead of waiting for it.
     private static Task AllRebuiltAsync(GrowrNode node) => Task.WhenAll(
-        node.Books.Where(books => !books.Value.IsTakenIn)
+        node.Books.Where(books => books.Value is { IsTakenIn: false, IsRebuilt: false })
             .Select(books => node.Guard.WaitAsync(books.Key, books.Value.RebuiltAsync)));
 }

@@ -66,6 +66,7 @@ internal sealed class Gate(
     {
         using var running = use.IsChange ? Running.Begin(caller.Tenant) : null;
         node.RequireNotMoved(caller.Tenant);
+        await node.RequireOpenAsync(caller.Tenant);
         await node.BooksRebuiltAsync(caller, use.Access);
         if (use.IsChange)
         {
@@ -138,6 +139,7 @@ internal sealed class Gate(
             throw new RefusedError(Codes.Forbidden, $"Do this at {node.Settings.PublicUrl}.");
         if (!info.IsOpenAfterMove)
             node.RequireNotMoved(caller.Tenant);
+        await node.RequireOpenAsync(caller.Tenant);
         if (!(info.IsCommand && info.IsEssential))
             await node.BooksRebuiltAsync(caller, info);
         if (caller.Session is not null && info.Type.IsAssignableTo(typeof(IAnonymous)))

@@ -22,6 +22,9 @@ public static class RunCommand
 {
     public const string Name = "run";
 
+    /// <summary>Opening this many takes about a second.</summary>
+    internal const int OpenedAtStartMax = 50;
+
     public static Command Build(TextWriter output, TextWriter errors)
     {
         var data = DataOption.Of("Folder with the node's journal, books and keys.");
@@ -74,6 +77,7 @@ public static class RunCommand
         LogFormat.AddTo(command);
         ExplorerOption.AddTo(command);
         TodayOption.AddTo(command);
+        SleepOption.AddTo(command);
         http.AddTo(command);
         database.AddTo(command);
         delivery.AddTo(command);
@@ -127,6 +131,8 @@ public static class RunCommand
                     DataFolder = arguments.GetValue(data)!,
                     Listen = Arguments.Listen(arguments.GetValue(listen)!),
                     Patrol = Pace(arguments.GetValue(rate)),
+                    OpenedAtStartMax = OpenedAtStartMax,
+                    SleepAfter = SleepOption.Read(arguments),
                     SharesFullBooks = arguments.GetValue(shareFull),
                     Discovery = await swarm.ReadAsync(arguments, print.Progress, stop),
                     KeysDatabase = keysDatabase.Read(arguments),
@@ -182,6 +188,7 @@ public static class RunCommand
             await node.ServeAsync();
         if (api?.MemberAddress is { } door) node.Homes!.TakeRequestsAt(door);
         metrics?.Node.Watch(node, settings.Find<HttpSettings>()?.Tls);
+        await using var opening = await node.Opening.WarmUpAsync();
         Introduce(node, api, metrics, print);
         await preloading;
         await AnnouncementReport.TellAsync(node, print, stop);

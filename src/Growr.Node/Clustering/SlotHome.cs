@@ -54,6 +54,7 @@ internal sealed class SlotHome(GrowrNode node, Action<TenantId> opened)
         try
         {
             var organization = node.Organizations.First(one => one.Id == tenant);
+            var books = node.BooksOf(tenant);
             await node.CatchUpBooksAsync(tenant);
             await node.OpenBooksAsync(tenant);
             var isBehind = !organization.IsSandbox && !node.Guard.HasStopped(tenant)
@@ -65,7 +66,8 @@ internal sealed class SlotHome(GrowrNode node, Action<TenantId> opened)
                 // Days that passed without a home are closed before anything new is dated.
                 if (isBehind)
                     node.Dates.FallBehind(tenant);
-                _open[tenant] = node.WriteBooks(tenant);
+                books.IsTakenOver = true;
+                _open[tenant] = books.Write(node);
             }
             // Requests wait for the date, so it does not wait for the next search.
             if (!organization.IsSandbox)

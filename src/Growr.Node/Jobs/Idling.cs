@@ -20,8 +20,8 @@ internal static class Idling
             seen = entities.Turns;
             await entities.IdleAsync();
             await node.Journal.AnnounceAsync();
-            await Task.WhenAll(
-                node.Books.Values.Where(books => withBooks && books.IsWritten).Select(books => books.ListedAsync()));
+            await Task.WhenAll(node.Books.Values
+                .Where(books => withBooks && books.IsWritten && !books.IsClosed).Select(books => books.ListedAsync()));
             await node.Get<Scheduler>().IdleAsync();
         }
     }

@@ -22,6 +22,9 @@ internal abstract class Job(string name)
     /// <summary>Whether it sends messages, and so waits during a <see cref="SendingHold"/>.</summary>
     public virtual bool SendsMessages => false;
 
+    /// <summary>Whether its search waits while a large node opens its organizations. Woken keys run anyway.</summary>
+    public abstract bool WaitsForOpening { get; }
+
     /// <summary>The kinds of entities whose events wake the keys of their organization.</summary>
     public virtual IReadOnlyCollection<string> Kinds => [];
 
@@ -72,7 +75,7 @@ internal abstract class Job(string name)
         }
     }
 
-    internal abstract Task<Next> RunKeyAsync(object key, Func<TenantId, bool> isServed);
+    internal abstract Task<Next> RunKeyAsync(object key, JobPlace place);
 
     internal abstract Task<object[]> FindKeysAsync(IReadOnlySet<TenantId>? newcomers);
 

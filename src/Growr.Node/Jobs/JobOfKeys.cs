@@ -10,6 +10,9 @@ namespace Growr.Node.Jobs;
 /// <typeparam name="TKey">It is compared by value and printed in the log, so it holds no personal data.</typeparam>
 internal abstract class Job<TKey>(string name) : Job(name) where TKey : notnull
 {
+    public override bool WaitsForOpening =>
+        typeof(TKey) == typeof(TenantId) || typeof(TKey).IsAssignableTo(typeof(ITenantKey));
+
     /// <summary>Does what is due for a key. Only the scheduler calls it on a running node.</summary>
     public abstract Task<Next> RunAsync(TKey key, CancellationToken stop);
 
@@ -38,7 +41,7 @@ internal abstract class Job<TKey>(string name) : Job(name) where TKey : notnull
         ? Task.CompletedTask
         : Scheduler.Ask(new SchedulerActor.RunNow(this, key), Stopping);
 
-    /// <summary>A key that has an organization runs only on the cluster member that serves it.</summary>
+    /// <summary>A key that has an organization opens it, and runs only on the cluster member that serves it.</summary>
     protected virtual TenantId? OwnerOf(TKey key) => TenantIn(key);
 
     /// <summary>Drops what is kept in memory for a key whose organization is not served here.</summary>
@@ -49,12 +52,15 @@ internal abstract class Job<TKey>(string name) : Job(name) where TKey : notnull
 
     protected static Task<IEnumerable<TKey>> Found(IEnumerable<TKey> keys) => Task.FromResult(keys);
 
-    internal sealed override Task<Next> RunKeyAsync(object key, Func<TenantId, bool> isServed)
+    internal sealed override async Task<Next> RunKeyAsync(object key, JobPlace place)
     {
-        if (OwnerOf((TKey)key) is not { } tenant || isServed(tenant))
-            return RunAsync((TKey)key, Stopping);
+        if (OwnerOf((TKey)key) is not { } tenant)
+            return await RunAsync((TKey)key, Stopping);
+        await place.Open(tenant).WaitAsync(Stopping);
+        if (place.Serves(tenant))
+            return await RunAsync((TKey)key, Stopping);
         Forget((TKey)key);
-        return Task.FromResult(Next.Done);
+        return Next.Done;
     }
 
     internal sealed override async Task<object[]> FindKeysAsync(IReadOnlySet<TenantId>? newcomers) =>

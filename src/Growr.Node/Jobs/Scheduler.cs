@@ -46,6 +46,9 @@ internal sealed class Scheduler
     public void FindWorkOf(IReadOnlySet<TenantId> newcomers) =>
         _actor.Tell(new SchedulerActor.Arrived(newcomers), ActorRefs.NoSender);
 
+    /// <summary>The jobs search that have waited for <see cref="JobPlace.IsOpening"/> to end.</summary>
+    public void EndOpening() => _actor.Tell(new SchedulerActor.AllOpen(), ActorRefs.NoSender);
+
     /// <summary>Ends when no key is running or due.</summary>
     public Task IdleAsync() => _actor.Ask(new SchedulerActor.AwaitIdle());
 
@@ -61,5 +64,16 @@ internal sealed record JobPlace(Func<TenantId, bool> Serves)
 {
     public SendingHold Hold { get; init; } = new();
 
-    public static JobPlace Of(GrowrNode node) => new(node.Serves) { Hold = node.Get<SendingHold>() };
+    /// <summary>Opens an organization, if it is closed.</summary>
+    public Func<TenantId, Task> Open { get; init; } = _ => Task.CompletedTask;
+
+    /// <inheritdoc cref="OpeningJob.IsUnderWay"/>
+    public Func<bool> IsOpening { get; init; } = () => false;
+
+    public static JobPlace Of(GrowrNode node) => new(node.Serves)
+    {
+        Hold = node.Get<SendingHold>(),
+        Open = node.OpenAsync,
+        IsOpening = () => node.Opening.IsUnderWay,
+    };
 }

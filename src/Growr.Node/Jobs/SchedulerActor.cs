@@ -33,6 +33,7 @@ internal sealed class SchedulerActor : ReceiveActor
         On<Due>(EndPause);
         On<Remove>(remove => Drop(remove.Job));
         On<AwaitIdle>(_ => _awaitingIdle.Add(Sender));
+        On<AllOpen>(_ => _jobs.Keys.Where(job => job.WaitsForOpening).ToList().ForEach(job => WakeUp(job, Search.Key)));
         On<Arrived>(arrived => _jobs.Keys.ToList().ForEach(job => WakeUp(job, new Search(arrived.Newcomers))));
     }
 
@@ -117,8 +118,9 @@ internal sealed class SchedulerActor : ReceiveActor
     private Task<Next> RunAsync(Job job, object key, IActorRef scheduler) =>
         _clock.IsInDoubt && !job.RunsInDoubt ? Task.FromResult(Next.InDoubt)
         : _place.Hold.IsOn && job.SendsMessages ? Task.FromResult(Next.InDoubt)
+        : key is Search && job.WaitsForOpening && _place.IsOpening() ? Task.FromResult(Next.Done)
         : key is Search search ? SearchAsync(job, search, scheduler)
-        : job.RunKeyAsync(key, _place.Serves);
+        : job.RunKeyAsync(key, _place);
 
     private static async Task<Next> SearchAsync(Job job, Search search, IActorRef scheduler)
     {
@@ -205,6 +207,8 @@ internal sealed class SchedulerActor : ReceiveActor
     internal sealed record Remove(Job Job) : INoSerializationVerificationNeeded;
 
     internal sealed record AwaitIdle : INoSerializationVerificationNeeded;
+
+    internal sealed record AllOpen : INoSerializationVerificationNeeded;
 
     internal sealed record Arrived(IReadOnlySet<TenantId> Newcomers) : INoSerializationVerificationNeeded;
 

@@ -20,7 +20,7 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
         {
             if (_behind.TryGetValue(tenant, out var closed))
             {
-                Closing?.Prioritize(tenant);
+                Hurry(tenant);
                 var first = await Task.WhenAny(closed.Task, Task.Delay(ClosingTime, clock));
                 Guard?.RequireRunning(tenant);
                 if (first != closed.Task)
@@ -34,6 +34,9 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
     }
 
     internal OrganizationGuard? Guard { private get; init; }
+
+    /// <summary>Hears that somebody waits for an organization's date.</summary>
+    internal Action<TenantId> Hurry { private get; set; } = _ => { };
 
     /// <summary>Null on a node whose days do not close by themselves, such as a demo.</summary>
     internal EndOfDayJob? Closing { get; set; }

@@ -24,7 +24,15 @@ internal abstract class DayJob(GrowrNode node, string name) : Job<TenantId>(name
     {
         foreach (var organization in node.OrganizationsHere)
             node.Dates.FallBehind(organization.Id);
-        return node.Get<Scheduler>().Start(node.Dates.Closing = new EndOfDayJob(node), new SandboxMoveJob(node));
+        DayJob closing = node.Dates.Closing = new EndOfDayJob(node);
+        var moving = new SandboxMoveJob(node);
+        node.Dates.Hurry = tenant =>
+        {
+            closing.Prioritize(tenant);
+            // The search that would find it waits until all organizations are open.
+            if (node.Opening.IsUnderWay) (node.IsSandbox(tenant) ? moving : closing).Wake(tenant);
+        };
+        return node.Get<Scheduler>().Start(closing, moving);
     }
 
     public sealed override async Task<Next> RunAsync(TenantId key, CancellationToken stop)

@@ -43,9 +43,6 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>How long an entity may take to answer.</summary>
     internal static readonly TimeSpan Deadline = TimeSpan.FromSeconds(15);
 
-    // Each waits for disk and journal; more would wait for each other longer than anybody is given.
-    private const int OpenedAtATime = 16;
-
     private readonly NodeFolder _folder;
     private readonly IHost _host;
     private readonly HostedServices _hosted;
@@ -184,6 +181,7 @@ public sealed class GrowrNode : IAsyncDisposable
 
     internal NodeFolder Folder => _folder;
     internal OrganizationGuard Guard { get; }
+    internal OpeningJob Opening => field ??= new(this);
     internal JournalHoles Holes => field ??= new(this);
     internal KeyStore Keys => _folder.Keys;
     internal UnlockedKeys UnlockedKeys => _folder.UnlockedKeys;
@@ -214,7 +212,7 @@ public sealed class GrowrNode : IAsyncDisposable
         : Homes is { } homes ? new MemberRouter(new EntityRouter(Actors), homes)
         : new EntityRouter(Actors), this);
 
-    /// <summary>Opens the folder, starts the actors and the listener, and opens the books of every organization.</summary>
+    /// <summary>Opens the folder, starts the actors and the listener, and opens the books that cannot wait.</summary>
     /// <exception cref="UserError">The port cannot be listened on, or the journal is an old copy.</exception>
     /// <exception cref="IOException">The folder is used by another process, or cannot be read or written.</exception>
     public static async Task<GrowrNode> StartAsync(NodeSettings settings, NodeFeatures features)
@@ -227,9 +225,9 @@ public sealed class GrowrNode : IAsyncDisposable
         var homes = folder.Homes;
         var node = new GrowrNode(folder, settings, features);
         await node._host.StartAsync();
-        var (system, shared) = (node.Actors, new SharedCores());
-        var feeds = node._feeds = system.ActorOf(
-            FeedCatalogActor.Props(folder.Cores, folder.Keys, shared, folder.Quarantine, settings.Patrol), "feeds");
+        var (system, shared) = (node.Actors, new SharedCores { Complete = node.Opening.WaitUntilShared });
+        var feeds = node._feeds = system.ActorOf(FeedCatalogActor.Props(
+            folder.Cores, folder.Keys, shared, folder.Quarantine, settings.Patrol, settings.SleepAfter), "feeds");
         node.Verifiers.UseOwnLists(node.StatusLists, homes is null ? null : node.Issuers);
         try
         {
@@ -251,13 +249,11 @@ public sealed class GrowrNode : IAsyncDisposable
             // In a cluster the member that brought the data has done it.
             var isNewMember = homes is not null && folder.Cores.Keys.Count == 0;
             await ProofForms.BringAsync(node, isNewMember ? 0 : newest);
-            await Parallel.ForEachAsync(node.Organizations, new ParallelOptions { MaxDegreeOfParallelism = OpenedAtATime }, async (organization, _) =>
-            {
-                node._books[organization.Id] = await node.OpenBooksAsync(organization);
-            });
-            if (homes is null) folder.RequireNewestJournal(newest, node._books.Values.Select(books => books.WrittenTo).DefaultIfEmpty().Max());
+            foreach (var organization in node.Organizations)
+                node._books[organization.Id] = node.NewBooks(organization);
+            await node.Opening.BeginAsync(newest);
             node._swarm = await NodeSwarm.StartAsync(node, shared, node._copies);
-            foreach (var books in node._books.Values) node._swarm?.Announce(books);
+            foreach (var books in node._books.Values.Where(books => !books.IsClosed)) node.Announce(books);
             // With witnesses, their answers end the pause.
             if (node.IsRestored && !hasWitnesses) node._publishing = node.PublishAgainAsync();
             if (homes is not null) node.Gossip = new MemberGossip(node, folder, newest);
@@ -313,29 +309,29 @@ public sealed class GrowrNode : IAsyncDisposable
         await OpenBooksAsync(organization.Id);
     }
 
-    private async Task<TenantBooks> OpenBooksAsync(Organization organization)
+    /// <inheritdoc cref="TenantBooks.OpenAsync"/>
+    internal Task OpenAsync(TenantId tenant) => _books.GetValueOrDefault(tenant)?.OpenAsync() ?? Task.CompletedTask;
+
+    internal void Announce(TenantBooks books) => _swarm?.Announce(books);
+
+    private TenantBooks NewBooks(Organization organization)
     {
         Guard.RequireTimeZone(organization);
         Guard.Require(organization.Id, () => PersonKeys.Ring.RequireSound(organization.Id));
-        var books = await TenantBooks.OpenAsync(_feeds, organization, Settings.SharesFullBooks);
-        books.IsTakenIn = _jobs is not null && organization.ArrivedAt is not null;
-        if (books.IsTakenIn) Homes?.ResumeSteps();
-        return Homes is null ? Write(organization.Id, books) : books;
+        return new(organization.Id, new TenantCores(_feeds, organization, Settings.SharesFullBooks));
     }
 
-    private TenantBooks Write(TenantId tenant, TenantBooks books) =>
-        books.Write(
-            Actors, _feeds, Journal, Services.GetService<Func<TenantId, IJournalTables>>()?.Invoke(tenant), _folder.Pause);
+    private async Task<TenantBooks> OpenBooksAsync(Organization organization)
+    {
+        var books = NewBooks(organization);
+        await books.Cores.OpenAsync();
+        books.IsTakenIn = organization.ArrivedAt is not null;
+        if (books.IsTakenIn) Homes?.ResumeSteps();
+        return Homes is null ? books.Write(this) : books;
+    }
 
     /// <summary>Makes the books of an organization what they are in the cluster.</summary>
     internal Task CatchUpBooksAsync(TenantId tenant) => BookCores.CatchUpAsync(_feeds, _books[tenant].Handles);
-
-    /// <summary>The books of an organization that has come to this member are written here from now on.</summary>
-    internal TenantBooks WriteBooks(TenantId tenant)
-    {
-        _books[tenant].IsTakenOver = true;
-        return Write(tenant, _books[tenant]);
-    }
 
     /// <summary>Removes the books of a deleted organization from this process and its disk; can be repeated.</summary>
     /// <exception cref="IOException">The disk refuses.</exception>
@@ -344,6 +340,7 @@ public sealed class GrowrNode : IAsyncDisposable
         if (_books.TryRemove(tenant, out var books))
         {
             books.OnlyRead();
+            await books.Cores.EndAsync();
             _swarm?.StopAnnouncing(books);
         }
         var names = Tenancy.Deletions.BooksOf(tenant).ToList();

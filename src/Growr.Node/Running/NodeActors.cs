@@ -28,6 +28,7 @@ internal static class NodeActors
             Admit = folder.Release.Admit,
             Steps = node.ProofGuard.Around,
             Unreadable = node.Guard.HearUnreadable,
+            SleepAfter = settings.SleepAfter,
         };
         foreach (var kind in node.Features.All<EntityKind>())
             kind.AddTo(entities, node);

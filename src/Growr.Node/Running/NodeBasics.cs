@@ -34,7 +34,8 @@ internal sealed class NodeBasics : IFeature
             ? new NodePart("the cluster", homes.AnswerAsync)
             : new NodePart("the loans and payments", () => AskEntityAsync(node)),
         new NodePart("the books", () =>
-            node.Books.Values.FirstOrDefault(books => books.IsWritten)?.AnswerAsync() ?? Task.CompletedTask),
+            node.Books.Values.FirstOrDefault(books => books is { IsWritten: true, IsClosed: false })?.AnswerAsync()
+            ?? Task.CompletedTask),
         .. node.Get<IEnumerable<NodePart>>(),
     ]);
 

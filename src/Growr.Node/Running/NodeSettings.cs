@@ -69,6 +69,12 @@ public sealed record NodeSettings
     /// <summary>Whether a command that could not be stored is sent again by the node, for as long as minutes: where people do not do so themselves.</summary>
     internal bool SendsAgain { get; init; }
 
+    /// <summary>With more organizations, the start leaves their books closed; see <see cref="OpeningJob"/>.</summary>
+    internal int OpenedAtStartMax { get; init; } = int.MaxValue;
+
+    /// <inheritdoc cref="Sleep.After"/>
+    public TimeSpan SleepAfter { get; init; } = Sleep.After;
+
     /// <summary>How long the public books of a restored node wait for peers that hold more of them.</summary>
     internal TimeSpan PauseAfterRestore { get; init; } = TimeSpan.FromHours(1);
 

@@ -4,7 +4,7 @@ namespace Growr.Node.Running;
 
 /// <summary>
 /// Refuses the commands of an organization that is stopped, because they could build on wrong balances, or never be
-/// written into its books.
+/// written into its books. A closed organization is opened first, because that may stop it.
 /// </summary>
 internal sealed class StoppedRouter(IEntityRouter router, GrowrNode node) : IEntityRouter
 {
@@ -16,7 +16,13 @@ internal sealed class StoppedRouter(IEntityRouter router, GrowrNode node) : IEnt
     public void Tell(IEntityMessage message) => router.Tell(message);
 
     public Task<object> Ask(IEntityMessage message, TimeSpan deadline) =>
-        message is IEntityCommand command && node.WhyStopped(command.EntityId.Tenant) is not null
-            ? Task.FromResult<object>(new Replies.Refused(command.CommandId, Told))
-            : router.Ask(message, deadline);
+        message is IEntityCommand command ? SendAsync(command, deadline) : router.Ask(message, deadline);
+
+    private async Task<object> SendAsync(IEntityCommand command, TimeSpan deadline)
+    {
+        await node.OpenAsync(command.EntityId.Tenant);
+        return node.WhyStopped(command.EntityId.Tenant) is null
+            ? await router.Ask(command, deadline)
+            : new Replies.Refused(command.CommandId, Told);
+    }
 }

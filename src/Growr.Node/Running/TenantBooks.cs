@@ -2,12 +2,15 @@ using Akka.Actor;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Actors.Tenancy;
 using Growr.Node.Clustering;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Growr.Node.Running;
 
-/// <summary>The books of one organization, open and following its journal.</summary>
+/// <summary>
+/// The books of one organization, following its journal. They can be read at any time. A large node starts with them
+/// closed, which means that their writer starts when it is first needed.
+/// </summary>
 public sealed class TenantBooks
 {
     // After a crash, the books lack fewer events than this. After an interrupted rebuild, they lack more.
@@ -21,19 +24,31 @@ public sealed class TenantBooks
     // A new book must see the whole journal. It has another writer, so that lists do not wait for it.
     private IActorRef? _furtherWriter;
     private Func<IReadOnlyList<BookHandle>, IActorRef>? _newFurtherWriter;
-    private readonly Lock _further = new();
+    private readonly Lock _turn = new();
+
+    // Null unless they are closed.
+    private volatile Action? _startWriter;
+    private Task? _opening;
     private readonly Signal _writerEnded = new();
     private volatile bool _isRebuilt;
+    private bool _wereClosed;
     private Func<bool> _hadBacklog = () => false;
     private Task _takingOver = Task.CompletedTask;
 
-    private TenantBooks(TenantId tenant, OpenedBooks opened) =>
-        (_tenant, Handles, OutOfService) = (tenant, opened.Handles, opened.OutOfService);
+    internal TenantBooks(TenantId tenant, TenantCores cores) => (_tenant, Cores) = (tenant, cores);
 
-    /// <summary>The journal's offset up to which its books were written when they were opened.</summary>
-    public long WrittenTo { get; private init; }
+    internal TenantCores Cores { get; }
 
-    public IReadOnlyList<BookHandle> Handles { get; }
+    /// <inheritdoc cref="TenantCores.WrittenTo"/>
+    public long WrittenTo => Cores.WrittenTo;
+
+    /// <summary>The books in service that this process keeps.</summary>
+    public IReadOnlyList<BookHandle> Handles => Cores.Here.Handles;
+
+    internal bool IsClosed => _startWriter is not null;
+
+    /// <summary>Whether <see cref="RebuiltAsync"/> is known to have nothing to wait for.</summary>
+    internal bool IsRebuilt => _isRebuilt;
 
     /// <summary>Whether another member has written them before, and made promises that are not known here.</summary>
     internal bool IsTakenOver { get; set; }
@@ -42,47 +57,44 @@ public sealed class TenantBooks
     internal bool IsTakenIn { get; set; }
 
     /// <summary>Books that are neither read nor written until somebody mends them.</summary>
-    public IReadOnlyList<BookOutOfService> OutOfService { get; }
-
-    /// <summary>
-    /// Opens the books of an organization, to be read. A sandbox has no public ones, and shares none.
-    /// </summary>
-    /// <exception cref="IOException">A core cannot be opened; the message says how to mend it.</exception>
-    public static async Task<TenantBooks> OpenAsync(IActorRef feeds, Organization organization, bool sharesFull)
-    {
-        var (tenant, isSandbox) = (organization.Id, organization.IsSandbox);
-        var kinds = AllBooks.Kinds.Where(kind => !(kind.IsPublic && isSandbox));
-        var opened = await BookCores.OpenAsync(feeds, tenant, kinds, sharesFull && !isSandbox, organization.BookEdition);
-        var writtenTo = opened.Handles.Select(book => BookWriter.OffsetOf(book.Core)).DefaultIfEmpty().Max();
-        return new TenantBooks(tenant, opened) { WrittenTo = writtenTo };
-    }
+    public IReadOnlyList<BookOutOfService> OutOfService => Cores.Here.OutOfService;
 
     /// <summary>From now on they follow the organization's journal, until <see cref="OnlyRead"/>.</summary>
-    public TenantBooks Write(
-        IActorRefFactory place, IActorRef feeds, JournalReader journal, IJournalTables? tables, PublicationPause? pause)
+    /// <param name="node">Has the actors and the journal.</param>
+    /// <param name="isClosed">Whether that begins only with <see cref="OpenAsync"/>.</param>
+    internal TenantBooks Write(GrowrNode node, bool isClosed = false)
     {
-        // In a cluster the previous writer may still be ending.
-        var name = IsTakenOver ? null : $"books-{_tenant}";
-        var memory = BooksMemory.Plain with { Tables = tables };
-        _newFurtherWriter = books => place.ActorOf(
-            BooksActor.Supervised(_tenant, books, AllBooks.Fold, feeds, journal, null, new("further", null)));
-        _writer = place.ActorOf(
-            BooksActor.Supervised(_tenant, Handles, AllBooks.Fold, feeds, journal, pause, memory), name);
-        if (IsTakenOver) _takingOver = AskAsync(new BooksQueries.AwaitEarlier(), TakeOverTimeMax);
-        else _hadBacklog = () => journal.Read(_tenant, WrittenTo, BacklogEvents).Count == BacklogEvents;
+        if (!IsTakenOver)
+            _hadBacklog = () => node.Journal.Read(_tenant, WrittenTo, BacklogEvents).Count == BacklogEvents;
+        if (isClosed) _startWriter = () => StartWriter(node);
+        else StartWriter(node);
+        _wereClosed = isClosed;
         return this;
     }
 
+    /// <summary>
+    /// Starts the writer of closed books, and waits until it has read the journal. A crash may have left them without
+    /// the last events, and reading on finds an event that is damaged. After a fault, the next call tries again.
+    /// </summary>
+    /// <exception cref="IOException">A core cannot be opened.</exception>
+    internal Task OpenAsync()
+    {
+        if (!IsClosed) return Task.CompletedTask;
+        lock (_turn)
+            return _opening is { IsFaulted: false } ? _opening : _opening = Task.Run(OpenOnceAsync);
+    }
+
     /// <summary>Whether they are written here.</summary>
-    internal bool IsWritten => !_writer.IsNobody();
+    internal bool IsWritten => IsClosed || !_writer.IsNobody();
 
     /// <summary>Ends their writer. Those who wait for it are told to ask again.</summary>
     internal void OnlyRead()
     {
-        _writer.Tell(PoisonPill.Instance);
-        _writer = ActorRefs.Nobody;
-        lock (_further)
+        lock (_turn)
         {
+            _startWriter = null;
+            _writer.Tell(PoisonPill.Instance);
+            _writer = ActorRefs.Nobody;
             _furtherWriter?.Tell(PoisonPill.Instance);
             (_furtherWriter, _newFurtherWriter) = (null, null);
         }
@@ -93,9 +105,12 @@ public sealed class TenantBooks
     /// <exception cref="CoreOutOfServiceException">The book is out of service.</exception>
     public BookReader Read(string name, bool isPublic = false)
     {
-        var stopped = OutOfService.FirstOrDefault(book => book.Kind.Name == name && book.Kind.IsPublic == isPublic);
-        if (stopped is not null) throw new CoreOutOfServiceException(stopped.Message);
-        return Handles.First(handle => handle.Kind.Name == name && handle.Kind.IsPublic == isPublic).Read();
+        var (handles, outOfService) = Cores.Here;
+        if (handles.FirstOrDefault(book => IsWanted(book.Kind)) is { } found) return found.Read();
+        throw new CoreOutOfServiceException(
+            outOfService.FirstOrDefault(book => IsWanted(book.Kind))?.Message ?? $"{_tenant} has no book {name} here.");
+
+        bool IsWanted(BookKind kind) => kind.Name == name && kind.IsPublic == isPublic;
     }
 
     /// <summary>
@@ -115,7 +130,8 @@ public sealed class TenantBooks
 
     /// <summary>Waits until the books show everything that was promised.</summary>
     /// <exception cref="AskTimeoutException">They cannot yet, or are written elsewhere now; ask again.</exception>
-    public Task CaughtUpAsync() => IsTakenOver ? WholeAsync() : AwaitAsync(new BooksQueries.AwaitPromised());
+    public Task CaughtUpAsync() =>
+        IsTakenOver || _wereClosed ? WholeAsync() : AwaitAsync(new BooksQueries.AwaitPromised());
 
     /// <summary>The same for somebody of no organization, who reads copies of books that others write.</summary>
     internal Task CaughtUpIfHereAsync() => IsWritten ? CaughtUpAsync() : Task.CompletedTask;
@@ -134,6 +150,7 @@ public sealed class TenantBooks
     internal async Task RebuiltAsync()
     {
         if (_isRebuilt) return;
+        await Cores.OpenAsync();
         var isBehind = WrittenTo == 0 || _hadBacklog();
         _isRebuilt = !isBehind || await AskAsync(new BooksQueries.AwaitEarlier(), Deadline) is not BooksReplies.Failing;
     }
@@ -142,8 +159,9 @@ public sealed class TenantBooks
     /// <inheritdoc cref="CaughtUpAsync"/>
     internal async Task WriteAlsoAsync(IReadOnlyList<BookHandle> books)
     {
+        await OpenAsync();
         IActorRef writer;
-        lock (_further) writer = (_furtherWriter ??= _newFurtherWriter?.Invoke(books)) ?? ActorRefs.Nobody;
+        lock (_turn) writer = (_furtherWriter ??= _newFurtherWriter?.Invoke(books)) ?? ActorRefs.Nobody;
         await AwaitAsync(new BooksCommands.WriteAlso(books), writer);
         await AwaitAsync(new BooksQueries.GetStates(WaitsForBacklog: true), writer);
     }
@@ -157,6 +175,34 @@ public sealed class TenantBooks
     internal async Task<JournalFold?> StatesAsync() =>
         (await AskAsync(new BooksQueries.GetStates(WaitsForBacklog: false), Deadline) as BooksReplies.States)?.Fold;
 
+    private void StartWriter(GrowrNode node)
+    {
+        // In a cluster the previous writer may still be ending.
+        var name = IsTakenOver ? null : $"books-{_tenant}";
+        var tables = node.Services.GetService<Func<TenantId, IJournalTables>>()?.Invoke(_tenant);
+        _newFurtherWriter = books => node.Actors.ActorOf(WriterOf(books, pause: null, new("further", null)));
+        _writer = node.Actors.ActorOf(
+            WriterOf(Handles, node.Folder.Pause, BooksMemory.Plain with { Tables = tables }), name);
+        if (IsTakenOver) _takingOver = AskAsync(new BooksQueries.AwaitEarlier(), TakeOverTimeMax);
+
+        Props WriterOf(IReadOnlyList<BookHandle> books, PublicationPause? pause, BooksMemory memory) =>
+            BooksActor.Supervised(_tenant, books, AllBooks.Fold, node.Feeds, node.Journal, pause,
+                memory with { SleepAfter = node.Settings.SleepAfter });
+    }
+
+    private async Task OpenOnceAsync()
+    {
+        await Cores.OpenAsync();
+        lock (_turn) _startWriter?.Invoke();
+        try
+        {
+            if (await AskWriterAsync(new BooksQueries.AwaitEarlier(), ShowTime) is not BooksReplies.Failing)
+                _isRebuilt = true;
+        }
+        catch (AskTimeoutException) { }     // they are being rebuilt, and RebuiltAsync waits for that
+        _startWriter = null;
+    }
+
     private async Task AwaitAsync(object query, IActorRef? of = null)
     {
         if (await AskAsync(query, Deadline, of) is BooksReplies.Failing)
@@ -164,6 +210,12 @@ public sealed class TenantBooks
     }
 
     private async Task<object> AskAsync(object query, TimeSpan deadline, IActorRef? of = null)
+    {
+        await OpenAsync();
+        return await AskWriterAsync(query, deadline, of);
+    }
+
+    private async Task<object> AskWriterAsync(object query, TimeSpan deadline, IActorRef? of = null)
     {
         var (ended, writer) = (_writerEnded.Next, of ?? _writer);
         if (writer.IsNobody()) return new BooksReplies.Failing();

@@ -97,7 +97,7 @@ public sealed class FeedPatrolTests() : FeedTestKit(
     // The patrol, and then those who look again at what it suspects: it tells the catalog, which tells the feed.
     private void AwaitAll()
     {
-        foreach (var actors in (string[])["/*/*", "", "/*"])
+        foreach (var actors in (string[])["/patrol", "", "/*"])
             AwaitAssert(() =>
             {
                 // Each time somebody else asks: a late answer must not be taken for one to what is asked later.

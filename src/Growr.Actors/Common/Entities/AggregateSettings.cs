@@ -10,7 +10,7 @@ public sealed record AggregateSettings(TimeProvider Clock, IEntityRouter Router)
     public Action<EntityId, Exception> Unreadable { get; init; } = (_, _) => { };
 
     /// <summary>How long an entity may stand idle before it leaves memory.</summary>
-    public TimeSpan IdleUntilPassivated { get; init; } = TimeSpan.FromMinutes(2);
+    public TimeSpan IdleUntilPassivated { get; init; } = 2 * Sleep.After;
 
     /// <summary>The same for a short entity that wakes beside more than <see cref="AwakeMax"/> others.</summary>
     public TimeSpan IdleWhenCrowded { get; init; } = TimeSpan.FromSeconds(2);

@@ -13,6 +13,9 @@ public sealed class EntityActors
     /// <inheritdoc cref="AggregateSettings.Unreadable"/>
     public Action<EntityId, Exception> Unreadable { get; init; } = (_, _) => { };
 
+    /// <inheritdoc cref="Sleep.After"/>
+    public TimeSpan SleepAfter { get; init; } = Sleep.After;
+
     /// <summary>Makes the router through which aggregates ask their steps.</summary>
     public Func<IEntityRouter, IEntityRouter> Steps { get; init; } = router => router;
 
@@ -21,8 +24,12 @@ public sealed class EntityActors
         where TState : class, IAggregate<TState, TCommand, TEvent>
         where TCommand : class, IEntityCommand
         where TEvent : class, IDomainEvent =>
-        Add(kind, (id, router) => AggregateProps<TState, TCommand, TEvent>(
-            id, new AggregateSettings(clock, Steps(router)) { Admit = Admit, Unreadable = Unreadable }));
+        Add(kind, (id, router) => AggregateProps<TState, TCommand, TEvent>(id, new(clock, Steps(router))
+        {
+            Admit = Admit,
+            Unreadable = Unreadable,
+            IdleUntilPassivated = 2 * SleepAfter,
+        }));
 
     /// <summary>Any other actor; it ends itself by asking its parent for passivation.</summary>
     public EntityActors Add(string kind, Func<EntityId, IEntityRouter, Props> props)

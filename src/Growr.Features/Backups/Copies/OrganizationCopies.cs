@@ -29,6 +29,7 @@ internal sealed class OrganizationCopies(GrowrNode node, CopyStore store, ILogge
 
     public override async Task<Next> RunAsync(TenantId tenant, CancellationToken stop)
     {
+        await node.OpenAsync(tenant).WaitAsync(stop);
         if (!IsCopiedHere(tenant) || await store.FindAsync(tenant) is not { Stage: not MoveStage.Ended } plan)
             return Next.Done;
         if (plan.Stage == MoveStage.LastCopyStored)

@@ -164,8 +164,8 @@ public sealed class BookFollowerTests(PostgresServer server) : IAsyncLifetime
         await _follower.Follower.GracefulStop(Patience);
         KeepAhead(written);
         var opened = await BookCores.OpenAsync(_follower.Feeds, new("kisumu"), [AllBooks.Kinds[^1]]);
-        // One step for the copy, and one for what was written until the book was opened.
-        Assert.Equal(2UL, opened.Handles[0].Core.Head.LengthBlocks);
+        // What was written later is the follower's to bring.
+        Assert.Equal(1UL, opened.Handles[0].Core.Head.LengthBlocks);
     }
 
     [Fact]

@@ -155,8 +155,10 @@ public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
         Assert.Equal("on", await asked.ExecuteScalarAsync(TestContext.Current.CancellationToken));
     }
 
-    [Fact]
-    public async Task A_journal_that_is_older_than_the_books_is_refused()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(0)]
+    public async Task A_journal_that_is_older_than_the_books_is_refused(int openedAtStartMax)
     {
         using var folder = told.Copy();
         await using (var journal = new SqliteConnection($"Data Source={Path.Combine(folder.Path, "journal.db")};Pooling=False"))
@@ -165,7 +167,8 @@ public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
             await using var half = new SqliteCommand("DELETE FROM journal WHERE ordering > (SELECT MAX(ordering) / 2 FROM journal)", journal);
             Assert.InRange(await half.ExecuteNonQueryAsync(TestContext.Current.CancellationToken), 1, int.MaxValue);
         }
-        var refused = await Assert.ThrowsAsync<UserError>(() => OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path }));
+        var settings = new NodeSettings { DataFolder = folder.Path, OpenedAtStartMax = openedAtStartMax };
+        var refused = await Assert.ThrowsAsync<UserError>(() => OwnNode.StartAsync(settings));
         Assert.Contains("It is an old copy", refused.Message, StringComparison.Ordinal);
     }
 

@@ -26,7 +26,7 @@ internal static class BalanceReadings
     {
         await job.RunNowAsync(key);
         // A job forgets when a key is due if its organization is not served.
-        await job.RunKeyAsync(key, isServed: _ => false);
+        await job.RunKeyAsync(key, new(Serves: _ => false));
         await job.RunNowAsync(key);
     }
 
