@@ -30,8 +30,10 @@ public static class BookCores
     /// <param name="local">The cores on its disk; from now on they are the member's to dispose.</param>
     /// <param name="keys">The key store that all members have.</param>
     /// <param name="commits">Where the books are agreed; the member's to dispose, too.</param>
-    public static MemberCoreStorage OfMember(ICoreStorage local, KeyStore keys, BookCommits commits) =>
-        new(local, keys, commits, TenantOf, BookWriter.OffsetName);
+    /// <param name="heardFile">Where the lengths of books that it does not keep are noted.</param>
+    public static MemberCoreStorage OfMember(
+        ICoreStorage local, KeyStore keys, BookCommits commits, string? heardFile = null) =>
+        new(local, keys, commits, TenantOf, BookWriter.OffsetName) { Heard = new(heardFile) };
 
     /// <summary>
     /// Opens the core of each book, creating it the first time. Public books are plain and shared with peers, full ones are

@@ -79,6 +79,8 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
             if (!commit.Expected.IsSameAs(Head))
                 return CommitOutcome.HeadMoved;
             EnsureGrows(commit);
+            if (!IsEvidence(commit) && Head.LengthBlocks < member.Heard.Of(Key))
+                return CommitOutcome.InConflict;
             var agreed = AgreedCommit.Of(commit, Last.Number + 1);
             var isCommitted =
                 member.Commits.TryAdd(Key, IsEvidence(commit) ? null : book.Slot, Head, [agreed])
@@ -154,15 +156,16 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
             WarnOthers(newest);
             return false;
         }
+        var heard = member.Heard.Of(Key);
         var news = agreed.Where(commit => commit.Number > number).ToList();
         // The head moves when a write that the disk had refused turns out to be stored.
         if (news.Count > 0 && local.Commit(Numbered(Merge(book, news), news[^1])) != CommitOutcome.Committed)
             return true;
         member.Note(
             book,
-            FeedContinuity.Stored(local) is { } another
-                ? Explain(book, another.LengthBlocks, Head.LengthBlocks)
-                : null
+            FeedContinuity.Stored(local) is { } another ? Explain(book, another.LengthBlocks, Head.LengthBlocks)
+            : !hasMore && Head.LengthBlocks < heard ? Explain(book, heard, Head.LengthBlocks)
+            : null
         );
         var isAhead = Head.LengthBlocks > (agreed.LastOrDefault()?.LengthBlocks ?? 0);
         // What this disk has beyond the database is handed on only after a look that has found nothing new.
@@ -263,7 +266,7 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
         member.Commits.TryAdd(Key, null, head, [AgreedCommit.Of(warning, (newest?.Number ?? 0) + 1)]);
     }
 
-    private static string Explain(OwnBook book, ulong signedBlocks, ulong agreedBlocks) =>
+    public static string Explain(OwnBook book, ulong signedBlocks, ulong agreedBlocks) =>
         $"The database is an old copy: {signedBlocks} blocks of book {book.Name} were written, and it lacks some of "
         + $"them (it has {agreedBlocks}). Nothing of {book.Tenant} is written until the newest backup of the "
         + "database is restored. All other organizations go on.";

@@ -29,10 +29,15 @@ public sealed class MemberCoreStorage(
     // Fetched, without news since, and not opened yet.
     private readonly ConcurrentDictionary<CoreKey, bool> _fetched = new();
 
+    // The books that are not kept here, each with whether its length is still to be asked for.
+    private readonly ConcurrentDictionary<CoreKey, bool> _leftOut = new();
+
     // Before any core is opened: from then on nothing is missed.
     private long _moment = commits.ChangedSince(long.MaxValue).Moment;
 
     public IReadOnlyList<CoreKey> Keys => local.Keys;
+
+    public HeardLengths Heard { get; init; } = new();
 
     internal BookCommits Commits => commits;
 
@@ -73,11 +78,41 @@ public sealed class MemberCoreStorage(
             .Where(copy => AgreedLengthOf(copy) > 0 && commits.Newest(copy.Key) is null),
     ];
 
+    /// <summary>This member keeps no copy of a book, and follows only its length.</summary>
+    /// <param name="book">Its name was asked of the key store.</param>
+    /// <param name="heldBlocks">The length of the copy that was here.</param>
+    public void LeaveOut(CoreKey book, ulong heldBlocks = 0)
+    {
+        Heard.Raise(book, heldBlocks);
+        _leftOut[book] = true;
+    }
+
+    /// <summary>
+    /// Asks for the lengths of the books that were left out or changed since the last call, in one statement. A book
+    /// that is shorter than it once was stops its organization on this member.
+    /// </summary>
+    /// <exception cref="IOException">The database is away, or the disk refuses.</exception>
+    public void HearLengths()
+    {
+        var due = _leftOut.Where(book => book.Value && !_open.ContainsKey(book.Key)).Select(book => book.Key).ToList();
+        foreach (var (key, length) in due.Zip(due is [] ? [] : commits.LengthsOf(due)))
+        {
+            // An open book is compared as a whole, and may have been read before this length was written.
+            if (_open.ContainsKey(key) || !_leftOut.TryUpdate(key, false, true)) continue;
+            Heard.Raise(key, length);
+            if (BookOf(key) is { } book && Heard.Of(key) > length)
+                Note(book, FencedCore.Explain(book, Heard.Of(key), length));
+        }
+        Heard.Save();
+    }
+
     void IDeletesCores.Delete(CoreKey key)
     {
         ((IDeletesCores)local).Delete(key);
         _open.TryRemove(key, out _);
         _old.TryRemove(key, out _);
+        _leftOut.TryRemove(key, out _);
+        Heard.Forget(key);
         _fetched.TryRemove(key, out _);
     }
 
@@ -91,7 +126,11 @@ public sealed class MemberCoreStorage(
     /// <exception cref="IOException">The database is away.</exception>
     internal IReadOnlyList<CoreKey> FindNews()
     {
-        (_moment, var changed) = commits.ChangedSince(_moment);
+        var (moment, changed) = commits.ChangedSince(_moment);
+        foreach (var found in changed)
+            _leftOut.TryUpdate(found.Core, true, false);
+        HearLengths();
+        _moment = moment;
         var news = changed
             .Where(found => _open.TryGetValue(found.Core, out var core) && core.Last.Number != found.Number)
             .Select(found => found.Core).ToList();

@@ -11,7 +11,8 @@ internal static class RolesOption
         new("--roles")
         {
             Description = "With --cluster: what this member does, with commas: tenants (organizations live on it), "
-                + "gateway (takes requests of clients), swarm (serves books to peers). By default all three.",
+                + "gateway (takes requests of clients), swarm (keeps all books, and serves them to peers). By default "
+                + "all three.",
             HelpName = "LIST",
         };
 

@@ -57,7 +57,8 @@ internal sealed class MemberDisk
                 + "again: it fetches its books from the database.")
         : null;
 
-    private bool HoldsCopies => File.Exists(MarkIn(_folder));
+    /// <summary>Whether the database is known to have everything that is on this disk.</summary>
+    public bool HoldsCopies => File.Exists(MarkIn(_folder));
 
     /// <summary>From now on a folder may hold more than the database, so its books are never discarded.</summary>
     public static void Unmark(string folder) => File.Delete(MarkIn(folder));

@@ -62,6 +62,9 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     /// <summary>What the database lacked when this member started.</summary>
     public IReadOnlyList<string> Losses { get; private set; } = [];
 
+    /// <summary>It is there once this member has joined.</summary>
+    public KeptBooks Books { get; private set; } = null!;
+
     public int SlotsHere => _here.Count;
 
     /// <summary>Ends when steps may have been cut short: a slot has come here, or the database was away.</summary>
@@ -74,7 +77,9 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     public Task Ended => _cluster.Ended;
 
     /// <summary>Whether the entities of a tenant live here.</summary>
-    public bool HasSlotOf(TenantId tenant) => _here.ContainsKey(EntityExtractor.ShardOf(tenant));
+    public bool HasSlotOf(TenantId tenant) => HasSlot(EntityExtractor.ShardOf(tenant));
+
+    public bool HasSlot(int slot) => _here.ContainsKey(slot);
 
     /// <summary>Whether a tenant lives here, and everything it needs is open.</summary>
     public bool IsHome(TenantId tenant) =>
@@ -88,13 +93,15 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     public Task NextMove(TenantId tenant) => _map.Slots[EntityExtractor.ShardOf(tenant)].Moved.Next;
 
     /// <summary>Joins the other members. When it returns, any entity can be asked.</summary>
-    public async Task JoinAsync(ActorSystem system, CancellationToken stop)
+    public async Task JoinAsync(GrowrNode node)
     {
+        var system = node.Actors;
         (_system, _region) = (system, new EntityRouter(system).Region);
         // A take-over keeps many threads waiting for the database at once, and the pool adds only two a second.
         ThreadPool.GetMinThreads(out var threads, out var ports);
         ThreadPool.SetMinThreads(Math.Max(threads, ThreadsMin), ports);
-        await _cluster.JoinAsync(system, stop);
+        await _cluster.JoinAsync(system, node.Stopping);
+        Books = new KeptBooks(node, this, _disk);
         Run(Lease.KeepAsync);
         Run(LeaveOnFaultAsync);
         system.ActorOf(Props.Create<DatabaseWitnessActor>(Lease, (Action)DatabaseCutOff), DatabaseWitnessActor.Name);
@@ -107,6 +114,7 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     {
         _node = node;
         _metrics.Observe(node, this, _cluster);
+        cores.HearLengths();
         Losses = OldDatabase.Losses(node, cores);
         _disk.Compared(isAhead: Losses.Count > 0);
         foreach (var loss in Losses)
@@ -121,6 +129,8 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
         _door.SetResult(door);
         Run(stop => EachSecondAsync(LookAfterAsync, stop));
         Run(stop => EachSecondAsync(OpenWaitingAsync, stop));
+        if (!Books.KeepsAll)
+            Run(stop => EachSecondAsync(Books.FollowMembersAsync, stop));
         // The services end before these loops do.
         var scheduler = _node.Get<Scheduler>();
         Run(stop => EachSecondAsync(() => FindWorkOfArrivedAsync(scheduler), stop));

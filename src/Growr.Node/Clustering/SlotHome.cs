@@ -55,6 +55,7 @@ internal sealed class SlotHome(GrowrNode node, Action<TenantId> opened)
         {
             var organization = node.Organizations.First(one => one.Id == tenant);
             var books = node.BooksOf(tenant);
+            await books.Cores.KeepAllAsync(node.Settings.SleepAfter);
             await node.CatchUpBooksAsync(tenant);
             await node.OpenBooksAsync(tenant);
             var isBehind = !organization.IsSandbox && !node.Guard.HasStopped(tenant)

@@ -239,7 +239,7 @@ public sealed class GrowrNode : IAsyncDisposable
             node.Tenancy.Departures.Load();
             if (homes is not null)
             {
-                await homes.JoinAsync(system, node.Stopping);
+                await homes.JoinAsync(node);
                 folder.Release.BeginMember();
                 system.ActorOf(BookFollowerActor.Props((MemberCoreStorage)folder.Cores, feeds), "book-follower");
             }
@@ -318,13 +318,13 @@ public sealed class GrowrNode : IAsyncDisposable
     {
         Guard.RequireTimeZone(organization);
         Guard.Require(organization.Id, () => PersonKeys.Ring.RequireSound(organization.Id));
-        return new(organization.Id, new TenantCores(_feeds, organization, Settings.SharesFullBooks));
+        return new(organization.Id, new TenantCores(this, organization));
     }
 
     private async Task<TenantBooks> OpenBooksAsync(Organization organization)
     {
         var books = NewBooks(organization);
-        await books.Cores.OpenAsync();
+        await (Homes?.Books.OpenAsync(organization.Id, books.Cores) ?? books.Cores.OpenAsync());
         books.IsTakenIn = organization.ArrivedAt is not null;
         if (books.IsTakenIn) Homes?.ResumeSteps();
         return Homes is null ? books.Write(this) : books;

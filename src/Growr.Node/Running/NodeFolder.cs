@@ -95,7 +95,7 @@ public sealed class NodeFolder : IDisposable
             {
                 // Here every organization is fenced by itself.
                 Homes = new MemberHomes(member, Journal, disk!);
-                var cores = BookCores.OfMember(Cores, Keys, new BookCommits(Journal, Homes.Fence));
+                var cores = BookCores.OfMember(Cores, Keys, new BookCommits(Journal, Homes.Fence), File("cores.heard"));
                 (Cores, Homes.Fence.WhyNotStored) = (cores, cores.WhyNotWritten);
             }
             var shared = database is null ? null : Journal;

@@ -47,7 +47,8 @@ internal sealed class OpeningJob(GrowrNode node) : Job<TenantId>("opening")
             }
             return;
         }
-        await Parallel.ForEachAsync(node.Books.Values, SomeAtATime, async (books, _) => await books.Cores.OpenAsync());
+        await Parallel.ForEachAsync(node.Books, SomeAtATime, async (books, _) =>
+            await (node.Homes?.Books.OpenAsync(books.Key, books.Value.Cores) ?? books.Value.Cores.OpenAsync()));
         if (node.Homes is not null) return;
         node.Folder.RequireNewestJournal(newest, node.Books.Values.Select(one => one.WrittenTo).DefaultIfEmpty().Max());
         foreach (var books in node.Books.Values)

@@ -105,7 +105,7 @@ public sealed class TenantBooks
     /// <exception cref="CoreOutOfServiceException">The book is out of service.</exception>
     public BookReader Read(string name, bool isPublic = false)
     {
-        var (handles, outOfService) = Cores.Here;
+        var (handles, outOfService) = Cores.With(name, isPublic, IsWritten ? TimeSpan.Zero : KeptForReaders);
         if (handles.FirstOrDefault(book => IsWanted(book.Kind)) is { } found) return found.Read();
         throw new CoreOutOfServiceException(
             outOfService.FirstOrDefault(book => IsWanted(book.Kind))?.Message ?? $"{_tenant} has no book {name} here.");
@@ -245,6 +245,7 @@ public sealed class TenantBooks
     }
 
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan KeptForReaders = TimeSpan.FromHours(1);
     private static readonly TimeSpan ShowTime = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ShowTimeInTakeOver = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan TakeOverTimeMax = TimeSpan.FromMinutes(10);

@@ -65,8 +65,10 @@ internal sealed class TenantBench(Bench bench, StandIns standIns) : IAsyncDispos
     }
 
     /// <summary>The first member has the folder of the data, and the others begin empty.</summary>
-    public Task<NodeProcess> StartMemberAsync(NodeData data, int number) =>
-        StartAsync(number == 0 ? data.Folder : bench.Site.NewFolder(), Site.MemberOptions(data, number));
+    /// <remarks>Only the first has the role swarm, as in a large cluster.</remarks>
+    public Task<NodeProcess> StartMemberAsync(NodeData data, int number) => number == 0
+        ? StartAsync(data.Folder, Site.MemberOptions(data, number))
+        : StartAsync(bench.Site.NewFolder(), [.. Site.MemberOptions(data, number), "--roles", "tenants,gateway"]);
 
     public Task<NodeProcess> StartOnPostgresAsync(NodeData data, bool isMember) =>
         isMember ? StartMemberAsync(data, 0) : StartAsync(data.Folder, "--database", data.Database);

@@ -66,14 +66,19 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
             await runner.UpgradeAsync();
         var (running, stop) = (Stopwatch.StartNew(), TestContext.Current.CancellationToken);
         bool GoesOn() => running.Elapsed < schedule.Duration && !stop.IsCancellationRequested;
+        var lulls = new Lulls(cluster, load);
         try
         {
             foreach (var (kind, seed) in schedule.Faults().TakeWhile(_ => GoesOn()))
+            {
+                await lulls.PassAsync();
                 await runner.RunAsync(kind, new Random(seed));
+            }
         }
         finally
         {
             report.PrintSilences();
+            report.Print(lulls.Summary);
         }
         await load.FinishAsync();
 
@@ -81,6 +86,7 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
         List<Finding> findings = [.. Checker.Check(evidence), .. load.Recorder.Findings];
         report.Print($"Answers of members under a fault that were checked for old state: {load.Recorder.Reads}");
         report.PrintVerdict(schedule, evidence, findings);
+        Assert.True(findings is not [] || lulls.Sleeps > 0, "No organization has fallen asleep.");
         if (findings is [] && schedule.Restores)
             await new LostDatabase(cluster, load, backups, report).RunAsync();
         return findings;

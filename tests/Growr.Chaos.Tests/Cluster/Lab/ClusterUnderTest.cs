@@ -15,7 +15,7 @@ internal sealed class ClusterUnderTest : IAsyncDisposable
             machine,
             [.. OptionsOf(Names[index]), "--public-url", publicUrl, "--network-address", RemoteFund.AddressOf(index)],
             movesClocks ? new MovableClock($"{room.Folder}/{Names[index]}.clock") : null,
-            new LogFile(logs, Names[index])))];
+            new LogFile(logs, Names[index])) { Collector = room.Hub.Address })];
         NameDatabase(usesOneName: false);
     }
 

@@ -34,6 +34,11 @@ internal sealed class Member(string name, Machine machine, string[] options, Mov
 
     public Uri Http { get; } = new($"http://{machine.Address}:8080");
 
+    public Uri Metrics => new($"http://{machine.Address}:9464/metrics");
+
+    /// <summary>The address from which the test reads its metrics; null if it does not.</summary>
+    public string? Collector { get; init; }
+
     public string Peer => $"{machine.Address}:{PeerPort}";
 
     /// <summary>Whether the process runs and has reported its start.</summary>
@@ -101,6 +106,11 @@ internal sealed class Member(string name, Machine machine, string[] options, Mov
             }
     }
 
+    // Earlier releases have no option for sleep.
+    private string[] SleepOptions => Collector is null || Program != Shell.Growr
+        ? []
+        : ["--sleep-after", "2", "--metrics", Metrics.Authority, "--metrics-collector", Collector];
+
     private Process? Launch()
     {
         lock (_turn)
@@ -115,7 +125,7 @@ internal sealed class Member(string name, Machine machine, string[] options, Mov
             // starve the one thread of a member that starts.
             _process = Shell.Start([
                 "setsid", .. machine.Enter, "env", .. clock?.Variables ?? [], Program, "run", "--json", .. cluster,
-                .. database, "--data", Data, "--http", Http.Authority, "--listen", Peer, .. options]);
+                .. database, "--data", Data, "--http", Http.Authority, "--listen", Peer, .. options, .. SleepOptions]);
             _process.OutputDataReceived += (_, line) => Greet(line.Data);
             _process.ErrorDataReceived += (_, line) => Note(line.Data);
             _process.BeginOutputReadLine();

@@ -38,7 +38,7 @@ internal sealed class BookMember : IDisposable
         }
         Keys = KeyStore.Open(folder, mayCreate: true);
         Disk = new FaultyDisk(RocksCoreStorage.Open(Path.Combine(_folder, "cores")));
-        Cores = BookCores.OfMember(Disk, Keys, new BookCommits(_database, _homes));
+        Cores = BookCores.OfMember(Disk, Keys, new BookCommits(_database, _homes), Path.Combine(_folder, "heard"));
     }
 
     public KeyStore Keys { get; }

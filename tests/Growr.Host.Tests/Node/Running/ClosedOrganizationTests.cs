@@ -1,3 +1,4 @@
+using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
@@ -184,17 +185,18 @@ public sealed class ClosedOrganizationTests(ToldFolder told) : IDisposable
     }
 
     [Fact, Slow]
-    public async Task An_idle_organization_leaves_memory_and_a_command_wakes_it()
+    public async Task The_feeds_of_an_idle_organization_end_and_a_command_wakes_them()
     {
         await using var node = await OwnNode.StartAsync(Settings with { SleepAfter = TimeSpan.FromMilliseconds(100) });
         await node.ServeAsync();
         var lender = new Lender(node.Get<Gate>(), Demo);
         await lender.ProjectAsync("Goats");
-        await Wait.UntilAsync(() => AwakeEntities.In(node.Actors).Count == 0);
+        var feeds = (ActorRefWithCell)node.Feeds;
+        await Wait.UntilAsync(() => feeds.Children.All(child => child.Path.Name == "patrol"));
 
         await lender.ProjectAsync("Bees");
 
-        Assert.Equal(3, (await lender.AskAsync(new ListProjects())).Edges.Count);
+        Assert.Equal(3, (await lender.AskAsync(new ListProjects())).Edges.Length);
     }
 
     [Fact, Slow]
