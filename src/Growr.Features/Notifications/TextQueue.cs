@@ -27,6 +27,9 @@ internal sealed class TextQueue(
 
     public override bool SendsMessages => true;
 
+    // A search wakes every organization that has a text waiting, and hundreds at once exhaust the database's pool.
+    public override int KeysAtOnceMax => 16;
+
     public override IReadOnlyCollection<string> Kinds { get; } =
         [EntityKinds.Loans, EntityKinds.Expected, EntityKinds.Floats, Sheet.Kind];
 

@@ -4,7 +4,7 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Features.Core;
-using Growr.Features.Projects;
+using Growr.Features.Newcomers;
 using Growr.Host.Tests.Support;
 using Growr.Hypercore.Log;
 using Growr.Node.Running;
@@ -26,7 +26,7 @@ public sealed class KeptBooksTests(PostgresServer server)
 
         var (front, api) = await cluster.StartAsync(cluster.Settings("front", MemberRoles.Gateway));
 
-        Assert.Single((await api.Gate.AskAsync(Caller.Public, new ListProjectSummaries())).Edges);
+        Assert.Single((await api.Gate.AskAsync(Caller.Public, new GetMarketSummary())).Lenders);
         Assert.False(HasLoans(front, tenant));
         Assert.NotNull(front.BooksOf(tenant).Read("loans").Row(BookKeys.About));
         Assert.True(HasLoans(front, tenant));

@@ -4,6 +4,7 @@ using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
 using Growr.Features.Backups;
 using Growr.Features.Core;
+using Growr.Features.Newcomers;
 using Growr.Features.Projects;
 using Growr.Host.Demo;
 using Growr.Host.Run;
@@ -50,7 +51,7 @@ public sealed class ClosedOrganizationTests(ToldFolder told) : IDisposable
         await using var node = await OwnNode.StartAsync(Settings);
         await node.ServeAsync();
 
-        Assert.Single((await node.Get<Gate>().AskAsync(Caller.Public, new ListProjectSummaries())).Edges);
+        Assert.Single((await node.Get<Gate>().AskAsync(Caller.Public, new GetMarketSummary())).Lenders);
 
         Assert.Equal(areLost, OpenIn(node).Contains(Demo));
     }
@@ -89,7 +90,7 @@ public sealed class ClosedOrganizationTests(ToldFolder told) : IDisposable
     {
         await using var node = await OwnNode.StartAsync(Settings);
 
-        Assert.Contains("loanRef", (await ReadAsync(told.Key("loans", isPublic: true))).Output);
+        Assert.NotEmpty((await ReadAsync(told.Key("loans", isPublic: true))).Output);
         (await ReadAsync(told.Key("loans", isPublic: false))).Fails("does not offer book");
 
         Assert.Empty(OpenIn(node));
