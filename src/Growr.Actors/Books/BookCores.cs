@@ -41,7 +41,8 @@ public static class BookCores
     /// </summary>
     /// <exception cref="IOException">A core cannot be opened; the message says how to mend it.</exception>
     public static async Task<OpenedBooks> OpenAsync(
-        IActorRef feeds, TenantId tenant, IReadOnlyList<BookKind> kinds, bool sharesFull = false, string? edition = null)
+        IActorRef feeds, TenantId tenant, IReadOnlyList<BookKind> kinds, bool sharesFull = false,
+        string? edition = null)
     {
         var (handles, outOfService) = (new List<BookHandle>(), new List<BookOutOfService>());
         await PrepareAsync(feeds, [.. kinds.Select(kind => NameOf(tenant, kind, edition))]);

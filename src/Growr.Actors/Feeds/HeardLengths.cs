@@ -50,6 +50,7 @@ public sealed class HeardLengths(string? file = null)
                 draft.Flush(flushToDisk: true);
             }
             File.Move($"{file}.new", file, overwrite: true);
+            FolderFlush.Flush(Path.GetDirectoryName(file)!);
             _isChanged = false;
         }
     }

@@ -1,7 +1,6 @@
 using Akka.Actor;
 using Akka.Cluster;
 using Growr.Actors.Common;
-using Growr.Actors.Feeds;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Running;
 using Microsoft.Extensions.Logging;

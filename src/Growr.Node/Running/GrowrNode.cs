@@ -29,7 +29,6 @@ using Growr.Node.Jobs;
 using Growr.Node.Outbound;
 using Growr.Node.Tenancy;
 using Growr.Node.Upgrades;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
 namespace Growr.Node.Running;

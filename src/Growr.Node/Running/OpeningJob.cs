@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Hypercore.Log;
@@ -70,6 +71,7 @@ internal sealed class OpeningJob(GrowrNode node) : Job<TenantId>("opening")
     }
 
     /// <summary>A peer that asks in the first seconds must not be told that a book is unknown.</summary>
+    [SuppressMessage("Usage", "VSTHRD002", Justification = "The protocol finds cores without await.")]
     public void WaitUntilShared()
     {
         if (IsUnderWay) Task.WaitAny([ShareAsync()], GrowrNode.Deadline);
