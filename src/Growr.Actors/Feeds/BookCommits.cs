@@ -100,13 +100,16 @@ public sealed class BookCommits(Database database, HomeFence homes) : IDisposabl
 
     /// <summary>The agreed length of each core, in their order; 0 before its first change.</summary>
     /// <exception cref="IOException">The database is away.</exception>
-    internal List<ulong> LengthsOf(IReadOnlyList<CoreKey> cores) => Using(connection => connection.Rows(
+    internal List<ulong> LengthsOf(IReadOnlyList<CoreKey> cores) => Using(connection => LengthsIn(connection, cores));
+
+    /// <summary>The same without a running member.</summary>
+    public static List<ulong> LengthsIn(DbConnection connection, IReadOnlyList<CoreKey> cores) => connection.Rows(
         """
         SELECT COALESCE((SELECT length FROM book_commit WHERE core = wanted.key ORDER BY number DESC LIMIT 1), 0)
         FROM unnest(@p1) WITH ORDINALITY AS wanted(key, place) ORDER BY wanted.place
         """,
         row => (ulong)row.GetInt64(0),
-        (object)cores.Select(core => core.Span.ToArray()).ToArray()));
+        (object)cores.Select(core => core.Span.ToArray()).ToArray());
 
     /// <summary>The last change of a core, whole; null before the first one.</summary>
     /// <exception cref="IOException">The database is away.</exception>

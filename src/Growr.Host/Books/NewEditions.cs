@@ -24,7 +24,8 @@ internal sealed class NewEditions(BookOwner owner, StoredBooks books, string? da
         : new OrganizationRows(new PostgresDatabase(owner.Database));
 
     public bool HasStoppedBook(Organization organization) => books.Books.Any(book =>
-        book.Tenant == organization.Id && (books.StandstillOf(book) is not null || LacksEvents(book)));
+        book.Tenant == organization.Id && (books.StandstillOf(book) is not null || LacksEvents(book)))
+        || HasHeardOfMore(organization);
 
     /// <exception cref="UserError">A member of the cluster is running.</exception>
     public void RequireStopped()
@@ -56,6 +57,20 @@ internal sealed class NewEditions(BookOwner owner, StoredBooks books, string? da
 
         ulong OnDisk(BookKind kind) => books.Books.Where(book => book.Tenant == before.Id && book.Kind == kind)
             .Select(book => books.Cores.Open(book.Key).Head.LengthBlocks).FirstOrDefault();
+    }
+
+    /// <summary>A member that keeps no copy of a book knows only how long it once was.</summary>
+    private bool HasHeardOfMore(Organization organization)
+    {
+        var file = Path.Combine(owner.Folder, NodeFolder.HeardName);
+        if (owner.Database is null || !File.Exists(file)) return false;
+        using var keys = owner.OpenKeys();
+        var heard = new HeardLengths(file);
+        var cores = AllBooks.Kinds
+            .Select(kind => keys.Writer(BookCores.NameOf(organization.Id, kind, organization.BookEdition)).CoreKey)
+            .ToList();
+        var agreed = owner.Read(connection => BookCommits.LengthsIn(connection, cores));
+        return cores.Zip(agreed, (core, length) => heard.Of(core) > length).Contains(true);
     }
 
     /// <summary>A restored book that was signed with a lost event never reaches its signed head again.</summary>

@@ -21,6 +21,7 @@ namespace Growr.Node.Running;
 public sealed class NodeFolder : IDisposable
 {
     public const string CoresName = "cores";
+    public const string HeardName = "cores.heard";
     public const string QuarantineName = "quarantine";
     internal const string JournalName = "journal.db";
     internal const string CustodyName = "custody";
@@ -95,7 +96,7 @@ public sealed class NodeFolder : IDisposable
             {
                 // Here every organization is fenced by itself.
                 Homes = new MemberHomes(member, Journal, disk!);
-                var cores = BookCores.OfMember(Cores, Keys, new BookCommits(Journal, Homes.Fence), File("cores.heard"));
+                var cores = BookCores.OfMember(Cores, Keys, new BookCommits(Journal, Homes.Fence), File(HeardName));
                 (Cores, Homes.Fence.WhyNotStored) = (cores, cores.WhyNotWritten);
             }
             var shared = database is null ? null : Journal;

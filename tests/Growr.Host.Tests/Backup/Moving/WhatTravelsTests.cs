@@ -23,7 +23,7 @@ public sealed class WhatTravelsTests
     private static readonly string[] ComputedNames =
     [
         "BookRecovery", "BookReplay", "ClosedListings", "FeedCatalogActor", "GrowrNode", "KeyCheck", "KeyCommand",
-        "NewEditions", "OldDatabase", "OwnOrganizations", "StoredBooks", "TenantPurge",
+        "NewEditions", "OldDatabase", "OwnOrganizations", "StoredBooks", "TenantPurge", "TenantCores", "KeptBooks",
         // The node's identity and the root of its custody stay.
         "NodeSwarm", "KeyRing",
         // These use the seeds that travel.

@@ -51,6 +51,32 @@ public sealed class OldDatabaseTests(PostgresServer server)
     }
 
     [Fact]
+    public async Task A_member_that_has_only_heard_of_more_reports_the_loss_and_it_can_be_accepted_there()
+    {
+        await using var cluster = new TestCluster(await server.NewDatabaseAsync());
+        var member = await cluster.StartAsync(cluster.Settings("kisumu"));
+        var (tenant, _) = await TestCluster.OrganizationAsync(await TestCluster.OperatorAsync(member.Api), "ahero");
+        var loans = member.Node.BooksOf(tenant).Handles.First(book => book.Kind.Name == "loans").Key;
+        await cluster.EndAsync(member);
+        var front = cluster.Settings("front", MemberRoles.Gateway);
+        var folder = front.DataFolder;
+        await cluster.EndAsync(await cluster.StartAsync(front));
+        var heard = new HeardLengths(Path.Combine(folder, NodeFolder.HeardName));
+        heard.Raise(loans, 9);
+        heard.Save();
+
+        member = await cluster.StartAsync(front);
+        Assert.EndsWith($"run growr book accept-loss {tenant}.", Assert.Single(member.Node.Homes!.Losses));
+        await cluster.EndAsync(member);
+        await TestMember.NoneRunsAsync(cluster.Database);
+        var accepted = await InProcess.RunAsync("book", "accept-loss", $"{tenant}", "--data", folder,
+            "--database", cluster.Database, "--key-file", front.Member!.KeyFile);
+
+        Assert.Equal(0, accepted.ExitCode);
+        Assert.Empty((await cluster.StartAsync(front)).Node.Homes!.Losses);
+    }
+
+    [Fact]
     public async Task Once_its_loss_is_accepted_it_goes_on_under_new_keys_and_can_be_deleted_whole()
     {
         await using var cluster = new TestCluster(await server.NewDatabaseAsync());
