@@ -189,6 +189,7 @@ public static class RunCommand
         if (api?.MemberAddress is { } door) node.Homes!.TakeRequestsAt(door);
         metrics?.Node.Watch(node, settings.Find<HttpSettings>()?.Tls);
         await using var opening = await node.Opening.WarmUpAsync();
+        await using var memory = SpareMemoryJob.Start(node);
         Introduce(node, api, metrics, print);
         await preloading;
         await AnnouncementReport.TellAsync(node, print, stop);

@@ -22,7 +22,7 @@ public sealed class AwakeEntities : IExtension
     /// <summary>How often an entity has become busy or idle.</summary>
     public long Turns => Interlocked.Read(ref _turns);
 
-    internal int Count => _count;
+    public int Count => _count;
 
     public static AwakeEntities In(ActorSystem system) => system.WithExtension<AwakeEntities, Provider>();
 
