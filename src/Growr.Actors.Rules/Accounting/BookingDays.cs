@@ -45,7 +45,7 @@ internal sealed class BookingDays(BookingCalendar calendar)
         switch (@event)
         {
             case ApplicationReceived or ReservationGranted or LoanApplied or LoanApproved or LoanSigned
-                or AgreementRenewed or LoanCancelled:
+                or OfferChanged or AgreementRenewed or LoanCancelled:
                 return Later(_earliest, calendar.EnteredOn(offset));
             // The money has been out all along, so no open day may show it as back.
             case LoanDisbursed again when Booked.FindLast(booked => PaymentOf(booked.Event) is not null)?.Event

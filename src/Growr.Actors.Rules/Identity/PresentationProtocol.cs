@@ -108,9 +108,18 @@ public static class PresentationCommands
         /// <summary>What made the borrower eligible; none when she cannot be.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public ImmutableArray<ReliedOnCredential>? ReliesOn { get; init; }
 
+        /// <inheritdoc cref="PresentationView.CredentialsExpireAt"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public DateTimeOffset? CredentialsExpireAt { get; init; }
+
         // What was found is the node's own: it checks the same again where it is sent again before the first is stored.
         IEntityCommand IEntityCommand.AsMeant =>
-            this with { Result = Result with { IsEligible = false, Checks = [], CheckedAt = default, ExpiresAt = default, Signature = "", PricingTier = null }, ReliesOn = null };
+            this with
+            {
+                Result = Result with { IsEligible = false, Checks = [], CheckedAt = default, ExpiresAt = default, Signature = "", PricingTier = null },
+                ReliesOn = null,
+                CredentialsExpireAt = null,
+            };
     }
 }
 
@@ -131,6 +140,10 @@ public static class PresentationEvents
     {
         /// <summary>What made the borrower eligible; null when she is not, and in events of before.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public ImmutableArray<ReliedOnCredential>? ReliesOn { get; init; }
+
+        /// <inheritdoc cref="PresentationView.CredentialsExpireAt"/>
+        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public DateTimeOffset? CredentialsExpireAt { get; init; }
     }
 }
 
@@ -156,4 +169,8 @@ public sealed record PresentationView(string Nonce, ProjectKey ProjectKey, strin
 
     /// <summary>What made the borrower eligible.</summary>
     public ImmutableArray<ReliedOnCredential> ReliesOn { get; init; } = [];
+
+    /// <summary>When the first of the credentials expires; null unless the project has days to decide.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? CredentialsExpireAt { get; init; }
 }

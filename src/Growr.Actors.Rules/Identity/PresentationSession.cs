@@ -24,7 +24,11 @@ public sealed record PresentationSession(EntityId Id) : IAggregate<PresentationS
         PresentationCommands.OpenPresentation open => Open(open, meta),
         PresentationCommands.ConcludePresentation conclude when FaultOf(conclude, meta.At) is { } fault => fault,
         PresentationCommands.ConcludePresentation conclude => Accept<IPresentationEvent>(new PresentationEvents.PresentationVerified(
-            meta, conclude.PresentationsHash, conclude.Result, SignedResult.HashOf(conclude.Result)) { ReliesOn = conclude.ReliesOn }),
+            meta, conclude.PresentationsHash, conclude.Result, SignedResult.HashOf(conclude.Result))
+        {
+            ReliesOn = conclude.ReliesOn,
+            CredentialsExpireAt = conclude.CredentialsExpireAt,
+        }),
         _ => throw new UnreachableException(command.GetType().Name),
     };
 
@@ -46,7 +50,12 @@ public sealed record PresentationSession(EntityId Id) : IAggregate<PresentationS
     {
         PresentationQueries.GetPresentation when Request is null => new Replies.Absent(Id),
         PresentationQueries.GetPresentation => new PresentationView(Request.Nonce, Request.ProjectKey, Request.Criteria, Request.Audience,
-            Request.ExpiresAt, Use?.Meta.CommandId, Use?.PresentationsHash, Use?.Result) { For = Request.For ?? Request.Meta.By, ReliesOn = Use?.ReliesOn ?? [] },
+            Request.ExpiresAt, Use?.Meta.CommandId, Use?.PresentationsHash, Use?.Result)
+        {
+            For = Request.For ?? Request.Meta.By,
+            ReliesOn = Use?.ReliesOn ?? [],
+            CredentialsExpireAt = Use?.CredentialsExpireAt,
+        },
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };
 

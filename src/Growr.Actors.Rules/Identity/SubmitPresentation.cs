@@ -13,6 +13,9 @@ public sealed record SubmitPresentation
     /// <summary>What the caller has read of it already; read now unless told.</summary>
     public PresentationView? Request { get; init; }
 
+    /// <summary>True to store when the first credential expires, for a decision that can come after days.</summary>
+    public bool KeepsExpiry { get; init; }
+
     /// <summary>Same for a retry, with the same presentations.</summary>
     public required CommandId CommandId { get; init; }
 

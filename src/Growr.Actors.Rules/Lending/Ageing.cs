@@ -10,6 +10,9 @@ internal static class Ageing
 {
     public static Decision<ILoanEvent> Decide(Loan loan, EndDay day, EventMeta meta) => loan.Status switch
     {
+        LoanStatus.Draft when loan.Application!.DecideUntil is { } last =>
+            Expire(loan, loan.Application.On, last.DayNumber - loan.Application.On.DayNumber, day, meta)
+            ?? AlreadyDone<ILoanEvent>(),
         // Nobody can approve it any more, and until it is over its borrower cannot apply anew.
         LoanStatus.Draft when meta.At >= loan.Application!.Verification.ExpiresAt =>
             Accept<ILoanEvent>(new LoanCancelled(meta, loan.Key, CancelCause.Expired,

@@ -12,12 +12,9 @@ internal static class Agreeing
     public static Decision<ILoanEvent> Decide(Loan loan, ILoanCommand command, EventMeta meta) => command switch
     {
         Approve when loan.Status != LoanStatus.Draft => loan.IllegalIn("be approved"),
-        // Invariant I6: who approves relies on a verification that is valid now.
-        Approve when meta.At >= loan.Application!.Verification.ExpiresAt =>
-            Refuse(Codes.VcExpired, "The borrower's credentials were checked too long ago. The borrower has to apply "
-                + "again."),
-        Approve approve when approve.On < loan.Application!.On => TooEarly(approve.On, loan.Application!.On),
-        Approve approve => Accept<ILoanEvent>(new ApprovalBegun(meta, loan.Key, approve.On)),
+        Approve approve => Deciding.Approve(loan, approve, meta),
+        VoteAgainst when loan.Status != LoanStatus.Draft => loan.IllegalIn("be declined"),
+        VoteAgainst vote => Deciding.VoteAgainst(loan, vote, meta),
         Decline when loan.Status != LoanStatus.Draft => loan.IllegalIn("be declined"),
         Decline decline => Accept<ILoanEvent>(new LoanCancelled(meta, loan.Key, CancelCause.Declined, decline.Reason)),
         Cancel when loan.Status is not (LoanStatus.Draft or LoanStatus.Approved) => loan.IllegalIn("be cancelled"),
@@ -35,12 +32,6 @@ internal static class Agreeing
         Sign sign => Accept<ILoanEvent>(new LoanSigned(meta, loan.Key, sign.ContractHash, sign.Method)),
         _ => throw new UnreachableException(command.GetType().Name),
     };
-
-    private static Refusal TooEarly(DateOnly on, DateOnly appliedOn)
-    {
-        Phrase message = $"{on:yyyy-MM-dd} is before the application. Give {appliedOn:yyyy-MM-dd} or a later day.";
-        return Refuse(Codes.Validation, message).Because([new("on", message)]);
-    }
 
     public static bool IsHash(string text) => text.Length == 64 && text.All(char.IsAsciiHexDigitLower);
 }

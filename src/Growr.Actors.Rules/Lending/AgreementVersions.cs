@@ -11,6 +11,9 @@ internal static class AgreementVersions
         : !contract.HasEarlierCashBack || contract.DueDates is { MovesPeriods: true } ? Limited
         : contract.HasEarlierRules ? Plain : Capped;
 
+    /// <summary>The version of a loan that is approved with another amount or duration than was asked for.</summary>
+    public static int WithOffer(int? version) => Math.Max(version ?? 0, TopUp);
+
     /// <summary>The first text in plain words.</summary>
     private const int Plain = 4;
 

@@ -87,7 +87,7 @@ internal static class Applying
     }
 
     private static LoanApproved Approved(Loan loan, DateOnly on, EventMeta meta) =>
-        new(meta, loan.Key, on) { PlannedOn = loan.Application!.On };
+        new(meta, loan.Key, on) { PlannedOn = loan.Application!.DecideUntil is null ? loan.Application.On : on };
 
     private static LoanApplied Applied(Loan loan, EventMeta meta)
     {
@@ -131,7 +131,7 @@ internal static class Applying
     /// namesakes.
     /// </summary>
     private static ApprovalMode ModeOf(Loan loan, ProjectReplies.LoanReserved held) =>
-        Failures(loan).Exists(IsUnknownDebt) ? ApprovalMode.Manual : held.ApprovalMode;
+        loan.Application!.NeedsVotes || Failures(loan).Exists(IsUnknownDebt) ? ApprovalMode.Manual : held.ApprovalMode;
 
     private static bool IsUnknownDebt(FailedCheck failure) =>
         failure.Check is Checks.OtherLoans or Checks.Affordable or Checks.OtherAccounts && MayBeDecided(failure);

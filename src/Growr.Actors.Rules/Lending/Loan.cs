@@ -41,6 +41,13 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     public ActorId? ApprovedBy { get; init; }
     public DateOnly? PlannedOn { get; init; }
 
+    /// <summary>How often the amount or duration of the draft was changed.</summary>
+    public int OfferVersion { get; init; }
+    public ImmutableArray<Ballot> Ballots { get; init; } = [];
+
+    /// <inheritdoc cref="ApprovalBegun.Doubts"/>
+    public ImmutableArray<FailedCheck>? Doubts { get; init; }
+
     /// <summary>As in <see cref="LoanView.AgreementVersion"/>.</summary>
     public int? AgreementVersion { get; init; }
     public LoanSignature? Signature { get; init; }
@@ -138,7 +145,7 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
             RaisedInstalments.End(this, paid, paid.On, meta),
         RegisterRepayment paid when BounceFees.RemovedBy(this, paid, meta) is { } removed =>
             Then([removed], paid, meta),
-        Approve or Decline or Sign or Cancel => Agreeing.Decide(this, command, meta),
+        Approve or VoteAgainst or Decline or Sign or Cancel => Agreeing.Decide(this, command, meta),
         BeginPayout or EndPayout => HandingOver.Decide(this, command, meta),
         RegisterDisbursement or ReverseDisbursement => PayingOut.Decide(this, command, meta),
         RegisterRepayment or ReverseRepayment => Repaying.Decide(this, command, meta),
@@ -185,7 +192,12 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
 
     public IWire Answer(IEntityQuery query) => query switch
     {
-        LoanQueries.GetApplication => Application is null ? new Replies.Absent(Id) : new ApplicationView(Application, Status, Declined, Version),
+        LoanQueries.GetApplication => Application is null ? new Replies.Absent(Id)
+            : new ApplicationView(Application, Status, Declined, Version)
+            {
+                OfferVersion = OfferVersion,
+                Ballots = Ballots.IsEmpty ? null : Ballots,
+            },
         LoanQueries.GetLoan or LoanQueries.GetPayoff or LoanQueries.GetOutcome when Status is null => new Replies.Absent(Id),
         LoanQueries.GetLoan get => get.On is { } on ? LoanViews.On(this, on) : LoanViews.Of(this),
         LoanQueries.GetPayoff or LoanQueries.GetOutcome when Account is null => new Replies.Absent(Id),
@@ -221,6 +233,7 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     private static DateOnly[] DatesOf(ILoanCommand command) => command switch
     {
         Approve one => [one.On],
+        VoteAgainst one => [one.On],
         BeginPayout one => [one.On],
         RegisterDisbursement one => [one.On],
         RegisterRepayment one => [one.On],

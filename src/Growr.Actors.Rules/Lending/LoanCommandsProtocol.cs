@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
@@ -21,6 +22,8 @@ public static class LoanCommands
                 DueDates = Application.DueDates?.Chosen(),
                 Language = null,
                 HasSeniorTerms = false,
+                DecideUntil = null,
+                NeedsVotes = false,
                 Clauses = null,
                 Settles = null,
             },
@@ -48,8 +51,29 @@ public static class LoanCommands
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? PenaltiesPaid { get; init; }
     }
 
-    /// <summary>DRAFT to APPROVED in MANUAL mode; INSUFFICIENT_FUNDS leaves it DRAFT.</summary>
+    /// <summary>DRAFT to APPROVED in MANUAL mode. Too few votes and INSUFFICIENT_FUNDS leave it DRAFT.</summary>
     public sealed record Approve(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On) : ILoanCommand
+    {
+        /// <summary>This and the duration make a lower offer; null keeps the present value.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? Amount { get; init; }
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Duration { get; init; }
+
+        /// <summary>Sealed, and stored with the vote.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Reason { get; init; }
+
+        /// <summary>Null for an approval that is not a vote.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Tally? Tally { get; init; }
+
+        /// <inheritdoc cref="LoanEvents.ApprovalBegun.Doubts"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<FailedCheck>? Doubts { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { On = default, Tally = null, Doubts = null };
+    }
+
+    /// <summary>The loan stays DRAFT.</summary>
+    public sealed record VoteAgainst(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On, string Reason)
+        : ILoanCommand
     {
         IEntityCommand IEntityCommand.AsMeant => this with { On = default };
     }

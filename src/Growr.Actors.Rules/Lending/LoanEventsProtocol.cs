@@ -81,7 +81,12 @@ public static partial class LoanEvents
     }
 
     /// <summary>An admin approves; the project's funds are asked next.</summary>
-    public sealed record ApprovalBegun(EventMeta Meta, LoanKey LoanKey, DateOnly On) : ILoanEvent;
+    public sealed record ApprovalBegun(EventMeta Meta, LoanKey LoanKey, DateOnly On) : ILoanEvent
+    {
+        /// <summary>What has become uncertain since the application, and is accepted; null for nothing.</summary>
+        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<FailedCheck>? Doubts { get; init; }
+    }
 
     /// <summary>The funds did not suffice; the loan stays DRAFT.</summary>
     public sealed record ApprovalFailed(EventMeta Meta, LoanKey LoanKey, CommandId Began, Refusal Refusal) : ILoanEvent

@@ -44,13 +44,17 @@ internal static class LoanHistory
         ApplicationDeclined e when Applying.WasAsked(loan, e) => Settled(loan with { Declined = e.Refusal }).Tell(NoticeKind.ReleaseAmount),
         ApplicationDeclined e => Settled(loan with { Declined = e.Refusal }),
         LoanApplied e => loan with { Status = LoanStatus.Draft, AgreementVersion = e.AgreementVersion },
-        ApprovalBegun e => Begin(loan with { ApprovedOn = e.On, ApprovedBy = e.Meta.By }, LoanStep.AskingFunds, e.Meta),
-        ApprovalFailed => Settled(loan with { ApprovedOn = null, ApprovedBy = null }),
-        LoanApproved e => Settled(loan with { Status = LoanStatus.Approved, ApprovedOn = e.On, PlannedOn = e.PlannedOn }),
+        OfferChanged or VoteCast => Deciding.Apply(loan, @event),
+        ApprovalBegun e => Begin(
+            loan with { ApprovedOn = e.On, ApprovedBy = e.Meta.By, Doubts = e.Doubts }, LoanStep.AskingFunds, e.Meta),
+        ApprovalFailed => Settled(loan with { ApprovedOn = null, ApprovedBy = null, Doubts = null }),
+        LoanApproved e => Deciding.Approved(
+            Settled(loan with { Status = LoanStatus.Approved, ApprovedOn = e.On, PlannedOn = e.PlannedOn })),
         LoanSigned e => loan with { Signature = new(e.ContractHash, e.Method, e.Meta.At) },
         AgreementRenewed e => loan with { PlannedOn = e.PlannedOn, Signature = null },
         // Funds that hold nothing are told, too, so that a question still on its way holds nothing later.
-        LoanCancelled => (loan with { Status = LoanStatus.Cancelled }).Tell(NoticeKind.ReleaseFunds).Tell(NoticeKind.ReleaseAmount),
+        LoanCancelled => (Deciding.Ended(loan) with { Status = LoanStatus.Cancelled })
+            .Tell(NoticeKind.ReleaseFunds).Tell(NoticeKind.ReleaseAmount),
         PayoutBegun e => loan with { PayoutUnderWay = e.PaymentKey },
         PayoutEnded e => Without(loan, e.PaymentKey) with { VoidPayouts = loan.VoidPayouts.Add(e.PaymentKey) },
         LoanDisbursed e => Disburse(Without(loan, e.PaymentKey), e),

@@ -10,7 +10,7 @@ namespace Growr.Actors.Lending;
 public enum NoticeKind
 {
     ReleaseFunds, ReleaseAmount, Reserved, Disbursed, Defaulted, Ended, Reallocated, Overdrawn, Imported, Lent,
-    Refinanced, Arrears, Capitalised,
+    Refinanced, Arrears, Capitalised, Lowered,
 }
 
 /// <summary>A notice that waits to be taken. Notices are delivered in order, each until it is answered.</summary>
@@ -42,6 +42,8 @@ public sealed record LoanNotice(int Number, NoticeKind Kind, Reallocation? Moved
     {
         NoticeKind.ReleaseFunds => new FundingCommands.ReleaseReservation(loan.FundsId, id, ActorId.System, loan.Key),
         NoticeKind.ReleaseAmount => new ProjectCommands.ReleaseLoan(loan.ProjectId, id, ActorId.System, loan.Key),
+        NoticeKind.Lowered => new ProjectCommands.LowerLoan(
+            loan.ProjectId, id, ActorId.System, loan.Key, loan.Contract!.Amount, loan.Contract.DurationPeriods),
         NoticeKind.Imported => new ProjectCommands.ReserveLoan(loan.ProjectId, id, ActorId.System, loan.Key,
             loan.Contract!.Amount, loan.Contract.DurationPeriods, loan.Application!.SubjectDid,
             loan.Application.On) { IsImported = true },

@@ -284,6 +284,14 @@ public sealed record LoanApplication(string LoanRef, ProjectKey ProjectKey, Mone
     [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool HasSeniorTerms { get; init; }
 
+    /// <inheritdoc cref="LoanView.DecideUntil"/>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? DecideUntil { get; init; }
+
+    /// <summary>True if it reaches a tier of the committee, so that it is not approved automatically.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NeedsVotes { get; init; }
+
     /// <inheritdoc cref="LoanView.IsTopUp"/>
     [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsTopUp { get; init; }

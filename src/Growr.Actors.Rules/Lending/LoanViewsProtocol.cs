@@ -63,6 +63,14 @@ public sealed record LoanView : IWire
     /// <summary>Number of instalment periods that the borrower agreed to at first.</summary>
     public required int Duration { get; init; }
 
+    /// <summary>What the borrower applied for, if the office offers something else; otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public LoanSize? Asked { get; init; }
+
+    /// <summary>The last day on which a DRAFT can be approved; null if that must happen within 24 hours.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? DecideUntil { get; init; }
+
     /// <summary>Fee for paying out the loan.</summary>
     public required Money DisbursementFee { get; init; }
 
@@ -281,6 +289,9 @@ public sealed record LoanView : IWire
     /// <inheritdoc cref="LoanContract.Outlay"/>
     public Money Outlay() => PayoutAmount + (Charges ?? []).SumOf(PayoutAmount.Currency);
 
+    /// <summary>The amount as the borrower knows it: an offer counts only once it is approved.</summary>
+    public Money AmountWanted() => Status == LoanStatus.Draft ? Asked?.Amount ?? ContractAmount : ContractAmount;
+
     public Money WaivedPrincipal() => (Waivers ?? []).Where(one => one.Charge == WaivedCharge.Principal)
         .Aggregate(Money.Zero(ContractAmount.Currency), (sum, one) => sum + one.Applied);
 
@@ -343,7 +354,13 @@ public sealed record ApplicationView(
     LoanStatus? Status,
     Refusal? Declined,
     long Version = 0
-) : IWire;
+) : IWire
+{
+    /// <inheritdoc cref="Loan.OfferVersion"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public int OfferVersion { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public ImmutableArray<Ballot>? Ballots { get; init; }
+}
 
 /// <param name="LoanKey">The loan.</param>
 /// <param name="ProjectKey">Its project.</param>

@@ -34,13 +34,11 @@ public static class OrganizationChecks
             Terms = offer.LoanTerms.PricedAt(application.Verification.PricedRate),
             DueDates = application.DueDates,
         };
-        // Each loan is checked, and not its project, because a fee weighs more on a short one.
-        if (facts.YearlyRateMax is { } max && YearlyRateOf(priced, application.On) > max)
-            yield return new(Checks.Limits, Codes.LimitExceeded,
-                $"with all costs, this loan is above the cap of {max} % a year.");
+        if (CapFailureOf(priced, application.On, facts.YearlyRateMax) is { } tooDear)
+            yield return tooDear;
         if (SeniorChecks.StopOf(facts.Senior) is { } stop)
             yield return new(Checks.ProjectOpen, stop.Code, stop.Message);
-        else if (offer.ApprovalMode == ApprovalMode.Auto && facts.FreeIfShort is null
+        else if (offer.ApprovalMode == ApprovalMode.Auto && !application.NeedsVotes && facts.FreeIfShort is null
             && SeniorChecks.RoomFault(facts.Senior, priced, application.On, offer.LoanMinDuration) is { } noRoom)
             yield return new(Checks.Funds, noRoom.Code, noRoom.Message);
     }
@@ -67,8 +65,14 @@ public static class OrganizationChecks
         return cost.EffectiveYearlyRate ?? cost.EffectiveYearlyRateByDate ?? new RateE4(long.MaxValue);
     }
 
+    // Each loan is checked, and not its project, because a fee weighs more on a short one.
+    internal static FailedCheck? CapFailureOf(LoanContract loan, DateOnly on, RateE4? cap) =>
+        cap is { } max && YearlyRateOf(loan, on) > max
+            ? new(Checks.Limits, Codes.LimitExceeded, $"with all costs, this loan is above the cap of {max} % a year.")
+            : null;
+
     // Only the same document declines, and any doubt goes to an admin.
-    private static FailedCheck? FailureOf(OtherAccount other) => other switch
+    internal static FailedCheck? FailureOf(OtherAccount other) => other switch
     {
         OtherAccount.SamePerson => IdentityMarks.SamePerson,
         OtherAccount.Namesake => IdentityMarks.Namesake,

@@ -38,6 +38,7 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
             : Refuse(Codes.Duplicate, $"There is already a project with the key {Key}. Send a new key."),
         _ when Offer is null => Refuse(Codes.NotFound, $"There is no project with the key {Key}."),
         ReserveLoan reserve => Reserve(reserve, meta),
+        LowerLoan lower => Lower(lower, meta),
         ReleaseLoan release => Release(release, meta),
         NoteLoanStanding note => Note(note, meta),
         EndDay day => Status == ProjectStatus.Activated && day.On >= Offer.EndDate && Closing is null
@@ -206,6 +207,12 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
                 meta, Key, reserve.LoanKey, reserve.Amount, reserve.Duration, reserve.SubjectDid, Offer!.LoanTerms, CriteriaVersion));
     }
 
+    private Decision<IProjectEvent> Lower(LowerLoan lower, EventMeta meta) =>
+        Loans.Find(lower.LoanKey) is { Standing: LoanStanding.Reserved } held && lower.Amount <= held.Amount
+        && (held.Amount, held.Duration) != (lower.Amount, lower.Duration)
+            ? Accept<IProjectEvent>(new LoanLowered(meta, Key, lower.LoanKey, lower.Amount, lower.Duration))
+            : AlreadyDone<IProjectEvent>();
+
     private Decision<IProjectEvent> Release(ReleaseLoan release, EventMeta meta) => Loans.Find(release.LoanKey)?.Standing switch
     {
         LoanStanding.Released => AlreadyDone<IProjectEvent>(),
@@ -254,6 +261,7 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
         {
             Loans = Loans.Add(e.LoanKey, new(LoanStanding.Reserved, e.Amount, e.Duration, e.SubjectDid, e.Terms, e.CriteriaVersion)),
         },
+        LoanLowered e => this with { Loans = Loans.Lower(e.LoanKey, e.Amount, e.Duration) },
         LoanReleased e => this with { Loans = Loans.Release(e.LoanKey) },
         LoanStandingChanged e => this with { Loans = Loans.Move(e.LoanKey, e.Standing) },
         _ => throw new UnreachableException(@event.GetType().Name),

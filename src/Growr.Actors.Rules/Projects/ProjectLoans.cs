@@ -60,6 +60,17 @@ public sealed record ProjectLoans(Money Used, Items<LoanKey, ProjectLoans.Entry>
         return Counted(before, -1).Counted(after, +1) with { ByKey = ByKey.SetItem(key, after) };
     }
 
+    public ProjectLoans Lower(LoanKey key, Money amount, int duration)
+    {
+        var before = ByKey[key];
+        var after = before with { Amount = amount, Duration = duration };
+        return Counted(before, -1).Counted(after, +1) with
+        {
+            Used = Used - before.Amount!.Value + amount,
+            ByKey = ByKey.SetItem(key, after),
+        };
+    }
+
     private ProjectLoans Counted(Entry loan, int sign) => !IsOpen(loan.Standing) ? this : this with
     {
         OpenCount = OpenCount + sign,

@@ -258,6 +258,13 @@ public sealed record ProjectOffer
     /// <summary>Whether applications that pass all checks are approved automatically.</summary>
     public ApprovalMode ApprovalMode { get; init; }
 
+    /// <summary>
+    /// For how many days after its own an application can be approved, 1 to 30; null for 24 hours. An approval after
+    /// 24 hours repeats the checks.
+    /// </summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? DecisionDays { get; init; }
+
     /// <summary>Who can get the money of a loan; by default only the borrower.</summary>
     public ImmutableArray<DisbursementTarget> DisbursementTargets { get; init; } = [DisbursementTarget.Borrower];
 
@@ -293,6 +300,10 @@ public sealed record ProjectParams
 
     /// <summary>Criteria for future applications, written as in the project's offer.</summary>
     public string? EligibilityCriteria { get; init; }
+
+    /// <summary>Days to decide on future applications, up to 30; 0 for 24 hours. It can change at any time.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? DecisionDays { get; init; }
 
     /// <summary>Shortest loan in instalment periods.</summary>
     public int? LoanMinDuration { get; init; }

@@ -11,6 +11,7 @@ internal static class ProjectParamsRules
         EndDate = change.EndDate ?? offer.EndDate,
         Amount = change.Amount ?? offer.Amount,
         EligibilityCriteria = change.EligibilityCriteria ?? offer.EligibilityCriteria,
+        DecisionDays = change.DecisionDays is 0 ? null : change.DecisionDays ?? offer.DecisionDays,
         LoanMinDuration = change.LoanMinDuration ?? offer.LoanMinDuration,
         LoanMaxDuration = change.LoanMaxDuration ?? offer.LoanMaxDuration,
         LoanMinAmount = change.LoanMinAmount ?? offer.LoanMinAmount,
@@ -28,6 +29,7 @@ internal static class ProjectParamsRules
     /// <summary>After activation only more amount, a later end, and new criteria for future applications.</summary>
     public static Phrase? FaultAfterActivation(this ProjectParams change, ProjectOffer offer)
     {
+        change = change with { DecisionDays = null };
         if (change.AppliedTo(offer) with { Amount = offer.Amount, EndDate = offer.EndDate, EligibilityCriteria = offer.EligibilityCriteria } != offer)
             return "The project has been activated, so only amount, endDate and eligibilityCriteria can change.";
         if (change.Amount is { } amount && (amount.Currency != offer.Amount.Currency || amount < offer.Amount))

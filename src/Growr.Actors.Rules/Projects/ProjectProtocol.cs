@@ -114,6 +114,11 @@ public static class ProjectCommands
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsImported { get; init; }
     }
 
+    /// <summary>A reserved loan was approved with a lower offer; the rest of its amount is free again.</summary>
+    public sealed record LowerLoan(
+        EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, Money Amount, int Duration)
+        : IProjectCommand;
+
     /// <summary>The loan was cancelled or declined. Granted for a loan never reserved, too: it cannot be reserved afterwards.</summary>
     public sealed record ReleaseLoan(EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey) : IProjectCommand;
 
@@ -172,6 +177,10 @@ public static class ProjectEvents
 
     public sealed record LoanReserved(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount, int Duration, string SubjectDid,
         LoanTerms Terms, int CriteriaVersion) : IProjectEvent;
+
+    [Since(Releases.Sixth)]
+    public sealed record LoanLowered(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount, int Duration)
+        : IProjectEvent;
 
     /// <summary>Also said of a loan that was never reserved, so that it never will be.</summary>
     public sealed record LoanReleased(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey) : IProjectEvent;

@@ -14,6 +14,7 @@ public static class ProjectValidation
     public const int TermsLengthMax = 2_000;
     public const int UrlLengthMax = 2_000;
     public const int FundingSourcesMax = 32;
+    public const int DecisionDaysMax = 30;
 
     public static ImmutableArray<RefusalReason> Faults(ProjectOffer offer)
     {
@@ -53,6 +54,8 @@ public static class ProjectValidation
                 "minJuniorPct and utilizationThreshold must be from 0 to 100, such as 20.");
         Check(offer.OpenLoansPerBorrowerMax is >= 1 and <= 100, "openLoansPerBorrowerMax",
             $"{offer.OpenLoansPerBorrowerMax} is not possible. Give 1 to 100.");
+        Check(offer.DecisionDays is null or (>= 1 and <= DecisionDaysMax), "decisionDays",
+            $"Give 1 to {DecisionDaysMax} days, or nothing for 24 hours.");
         if (offer.Impact is { } impact)
             Check(impact.Sdg.All(goal => goal is >= 1 and <= 17), "impact.sdg",
                 "The goals have the numbers 1 to 17, such as 8.");

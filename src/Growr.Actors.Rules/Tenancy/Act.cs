@@ -33,6 +33,9 @@ public enum Act
     /// <summary>Pay loans out, write them off, reschedule them.</summary>
     MoveLoans,
 
+    /// <summary>Approve applications and vote on them. An auditor must also be a voter of the committee.</summary>
+    DecideLoans,
+
     /// <summary>Take cash, mark services as given.</summary>
     CollectCash,
     HandleIntents,

@@ -55,6 +55,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         StayingAtHost = new(Approvers.TwoPersons),
         SigningInvestment = new(Approvers.TwoPersons) { IsHeldAfterReset = true },
         ChangingAccount = new(Approvers.TwoPersons) { IsHeldAfterReset = true },
+        LooseningCommittee = new(Approvers.TwoPersons),
         EndingSafeguards = new(Approvers.TwoPersons),
         RelaxingPolicy = new(Approvers.TwoPersons);
 

@@ -186,6 +186,11 @@ public sealed record Organization
     [Since(Releases.Sixth)]
     public bool HasSafeguards { get; init; }
 
+    /// <summary>Null while one admin decides on every loan.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Sixth)]
+    public CreditCommittee? Committee { get; init; }
+
     /// <summary>Whether a reset account waits a day, and an agent above the limit of cash gets no code.</summary>
     [JsonIgnore]
     public bool IsSafeguarded => ApprovalPolicy.IsSafeguarded(HasSafeguards);

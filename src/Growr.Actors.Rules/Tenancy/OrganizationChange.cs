@@ -54,6 +54,13 @@ public abstract record OrganizationChange
 
     public sealed record EndSafeguards : OrganizationChange;
 
+    /// <summary>One without tiers ends the committee.</summary>
+    public sealed record SetCommittee(CreditCommittee Committee) : OrganizationChange
+    {
+        /// <summary>False if only one admin wants it, who can only tighten it. The digest leaves it out.</summary>
+        [JsonIgnore] public bool IsApproved { get; init; }
+    }
+
     /// <summary>Relaxes the policy as a request says, or begins the notice for that.</summary>
     public sealed record ConfirmPolicy(string Id) : OrganizationChange
     {

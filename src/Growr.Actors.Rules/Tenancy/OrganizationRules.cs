@@ -70,6 +70,8 @@ public static class OrganizationRules
             : confirm.IsAlone ? request.TooEarly(now) : null,
         (OrganizationChange.RejectRequest reject, _) when before.Request(reject.Id) is null => PolicyRules.NoRequest,
         (OrganizationChange.AnnounceAdmin announce, _) => before.RequestAbout(announce.Request.AdminId)?.TooEarly(now),
+        (OrganizationChange.SetCommittee { IsApproved: false } set, _) when set.Committee.Loosens(before.Committee) =>
+            new Refusal(Codes.Conflict, "The committee has changed meanwhile. Look at it again."),
         (OrganizationChange.SetQuota set, _) => set.Quota.Fault(),
         (OrganizationChange.Suspend, OrganizationStatus.Suspended) =>
             new Refusal(Codes.IllegalState, "The organization is already suspended."),
@@ -99,6 +101,8 @@ public static class OrganizationRules
             HasSafeguards = update.BeginsSafeguards || before.HasSafeguards,
         },
         OrganizationChange.EndSafeguards => before with { HasSafeguards = false },
+        OrganizationChange.SetCommittee set =>
+            before with { Committee = set.Committee.Tiers.IsEmpty ? null : set.Committee },
         OrganizationChange.ConfirmPolicy confirm => before.Confirmed(confirm, now),
         OrganizationChange.RejectRequest reject => before.With(before.Request(reject.Id)!.AdminId, null),
         OrganizationChange.AnnounceAdmin announce => before.Announced(announce.Request, now),

@@ -14,7 +14,8 @@ public static class Rights
     public static Scope Of(Role role, Act act) => role == Role.Auditor ? OfAuditor(act) : Table[act][(int)role];
 
     /// <summary>Whether a right only lets a role look. Such a role is refused every command that needs it.</summary>
-    public static bool OnlyReads(Role role, Act act) => role == Role.Auditor && act != Act.ChangeUsers;
+    public static bool OnlyReads(Role role, Act act, bool isVoter = false) =>
+        role == Role.Auditor && act != Act.ChangeUsers && !(isVoter && act == Act.DecideLoans);
 
     /// <summary>
     /// The same for the staff of a fund, who have no lending office. They read as an investor does, and their admins
@@ -48,8 +49,8 @@ public static class Rights
     {
         Act.ChangeUsers => Self,
         Act.ReadUsers or Act.ReadOrganization or Act.ReadProjects or Act.ReadLoans or Act.ReadAuditLog
-            or Act.ManageProjects or Act.MoveLoans or Act.CollectCash or Act.HandleIntents or Act.HandleFunding =>
-            Of(Role.OriginatorAdmin, act),
+            or Act.ManageProjects or Act.MoveLoans or Act.CollectCash or Act.HandleIntents or Act.HandleFunding
+            or Act.DecideLoans or Act.ExplainResults => Of(Role.OriginatorAdmin, act),
         _ => None,
     };
 
@@ -68,6 +69,7 @@ public static class Rights
         [Act.ApplyForLoans] = [None, OnBehalfWithCode, Assisting, None, Self, Any, None, None],
         [Act.ReadLoans] = [None, OwnOrganization, AssignedBorrowers, FundedPseudonymously, Self, Any, PublicCopy, PublicCopy],
         [Act.MoveLoans] = [None, OwnOrganizationTwoPersons, None, None, None, None, None, None],
+        [Act.DecideLoans] = [None, OwnOrganization, None, None, None, None, None, None],
         [Act.CollectCash] = [None, Any, Any, None, Confirming, None, None, None],
         [Act.HandleIntents] = [None, OwnProjects, None, Own, None, None, None, None],
         [Act.HandleFunding] = [None, OwnOrganization, None, ReadOwn, None, Detecting, None, None],

@@ -28,7 +28,8 @@ public static class AllBooks
     public static JournalFold Fold() => new(new Dictionary<string, JournalFold.Kind>
     {
         [EntityKinds.Projects] = JournalFold.Kind.Head<Project, IProjectCommand, IProjectEvent>(@event => @event
-            is not (ProjectEvents.LoanReserved or ProjectEvents.LoanReleased or ProjectEvents.LoanStandingChanged)),
+            is not (ProjectEvents.LoanReserved or ProjectEvents.LoanReleased or ProjectEvents.LoanStandingChanged
+                or ProjectEvents.LoanLowered)),
         [EntityKinds.Loans] = JournalFold.Kind.Of<Loan, ILoanCommand, ILoanEvent>(),
         [EntityKinds.Funding] = JournalFold.Kind.Head<FundingAccount, IFundingCommand, IFundingEvent>(
             FundingBook.IsAboutCapital),

@@ -45,6 +45,8 @@ internal static class LoanRows
         Set<ImmutableArray<FailedCheck>?>("unproven", loan => loan.Unproven.IsEmpty ? null : loan.Unproven);
         // Deliveries stand among the events, once they are confirmed.
         RowForm.Leave(form, "services", "payoutUnderWay", "resultId", "approvedBy", "agreementVersion");
+        // What was asked for is among the events.
+        RowForm.Leave(form, "asked", "decideUntil");
         // The schedule has the dates that follow from them.
         RowForm.Leave(form, "dueDates", "amountDue", "nextDue");
         // An old number can lead to a person, and an earlier loan to their other projects.

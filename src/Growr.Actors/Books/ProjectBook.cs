@@ -48,5 +48,6 @@ public sealed class ProjectBook : IBook
     /// <summary>False for what a project notes about its loans, and for steps towards Funding that may still come to nothing.</summary>
     internal static bool ChangesRecord(IDomainEvent @event) => @event is not (
         ProjectEvents.LoanReserved or ProjectEvents.LoanReleased or ProjectEvents.LoanStandingChanged or
+        ProjectEvents.LoanLowered or
         ProjectEvents.FundingChangeBegun or ProjectEvents.FundingChangeFailed or ProjectEvents.ClosingBegun or ProjectEvents.ClosingFailed);
 }

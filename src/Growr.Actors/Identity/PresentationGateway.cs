@@ -69,7 +69,13 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
             verdict = EligibilityCheck.Run(question, verifier.Environment);
         }
         var result = SignedResult.Sign(verdict, verifier.Signer);
-        return await _gateway.Send(new PresentationCommands.ConcludePresentation(submitted.EntityId, submitted.CommandId, submitted.By, hash, result) { ReliesOn = result.MayBeEligible ? reliesOn : null });
+        return await _gateway.Send(new PresentationCommands.ConcludePresentation(submitted.EntityId, submitted.CommandId, submitted.By, hash, result)
+        {
+            ReliesOn = result.MayBeEligible ? reliesOn : null,
+            CredentialsExpireAt = result.MayBeEligible && submitted.KeepsExpiry
+                ? submitted.Presentations.Min(one => one.Read()?.Content?.ExpiresAt)
+                : null,
+        });
     }
 
     /// <summary>

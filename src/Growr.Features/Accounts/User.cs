@@ -77,12 +77,12 @@ public sealed record User(
     public bool WantsReminders { get; init; } = true;
 
     /// <summary>
-    /// The admins who could sign in as this admin, because they have invited, moved or reset the account. Until
-    /// `confirmAdmin` it is not their second person for `sendPayout`. Empty once confirmed, and for other accounts.
+    /// The admins who could sign in as this admin or auditor, because they have invited, moved or reset the account.
+    /// Until `confirmAdmin` it is not their second person. Empty once confirmed, and for other accounts.
     /// </summary>
     public ImmutableArray<ActorId> SetUpBy { get; init; } = [];
 
-    /// <summary>When somebody else last reset the access of this admin or investor; null if nobody has.</summary>
+    /// <summary>When somebody else last reset the access of this admin, auditor or investor; otherwise null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public AccessReset? Reset { get; init; }
 

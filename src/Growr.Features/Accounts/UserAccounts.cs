@@ -252,7 +252,7 @@ internal sealed class UserAccounts(
             ConsentAt = row.ConsentAt,
             Membership = MembershipOf(row),
             WantsReminders = row.RemindersStoppedAt is null,
-            SetUpBy = row.Type == UserType.OriginatorAdmin ? AdminAccounts.SetUpBy(row) : [],
+            SetUpBy = row.Type is UserType.OriginatorAdmin or UserType.Auditor ? AdminAccounts.SetUpBy(row) : [],
             FormerSetUps = row.FormerSetUps,
             Reset = row is { ResetBy: { } helper, ResetAt: { } resetAt } ? new(new(helper), resetAt) : null,
             IsOperator = row.IsOperator,

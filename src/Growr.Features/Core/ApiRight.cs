@@ -56,7 +56,7 @@ internal enum ApiRight
     /// </summary>
     IssueCredentials,
 
-    /// <summary>`approveLoan` and `declineLoan`.</summary>
+    /// <summary>`applicationReview`, `minutes`, `approveLoan` and `declineLoan`.</summary>
     DecideLoans,
 
     /// <summary>`addDisbursement`. Neither a key nor the admin who made it is the payout's second person.</summary>

@@ -103,9 +103,12 @@ internal sealed class Gate(
         node.FindOrganization(caller.Tenant) is { IsFund: true } ? caller with { IsOfFund = true } : caller;
 
     private Call Admit(Caller caller, Access access, bool isChange) =>
-        isChange && access.Act is { } act && Rights.OnlyReads(caller.Role, act)
+        isChange && access.Act is { } act && Rights.OnlyReads(caller.Role, act, IsVoter(caller))
             ? throw new RefusedError(Codes.Forbidden, "Your account can only read. Ask an admin to make this change.")
             : Admit(caller, access);
+
+    private bool IsVoter(Caller caller) =>
+        caller.Role == Role.Auditor && node.FindOrganization(caller.Tenant)?.Committee?.Has(caller.User) == true;
 
     /// <summary>How far the caller's right goes.</summary>
     /// <exception cref="RefusedError">The caller has none.</exception>

@@ -25,6 +25,7 @@ internal static class PlainCheck
         ["InstalmentTooHigh"] = "The payments of this loan and of any other loans take too much of the income.",
         ["DebtInOtherCurrency"] = "A debt in another currency could not be compared with the income.",
         ["PartnerSilent"] = "A partner gave no valid answer, so the borrower may have more debts.",
+        ["AnswersTooOld"] = "The partners answered more than a day ago, so the borrower may have more debts.",
         ["KeyChanged"] = "The borrower's key changed or a record was erased within a year, which can hide debts.",
         ["NoDebtConsent"] = "The borrower's consent to ask partners is missing, so there may be more debts.",
         ["NotRequested"] = "A credential was shown that was not asked for.",

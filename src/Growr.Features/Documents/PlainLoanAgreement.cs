@@ -39,7 +39,7 @@ internal static class PlainLoanAgreement
         return Write(lender, lenderDid, project, new(loan.AgreementLanguage), new(
             version, LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan), loan.AppliedOn, loan.PayoutTo,
             loan.Key.Value, loan.ProjectKey.Value, loan.UserDid, loan.VerificationResultHash, loan.AgreementClauses,
-            loan.Settles));
+            loan.Settles) { Asked = loan.Asked });
     }
 
     /// <summary>The agreement of an invented loan whose terms call for most of the sentences.</summary>
@@ -71,6 +71,7 @@ internal static class PlainLoanAgreement
         pdf.Title(language.Say("Loan agreement"));
         pdf.Paragraph(language.Say($"{lender.LegalName} (\"we\") lends money to you, the borrower. This paper says "
             + $"what you get, what you pay and when. If anything is unclear, ask us before you sign."));
+        if (loan.Asked is { } asked) pdf.Section(language.Say("Our offer"), [.. Offer(asked, loan.Contract, language)]);
         pdf.Heading(language.Say("The main facts"));
         foreach (var (name, value) in words.Facts(loan.Settles)) pdf.Row(name, value);
         foreach (var line in words.Interest()) pdf.Paragraph(line);
@@ -97,6 +98,18 @@ internal static class PlainLoanAgreement
         var title = language.Say($"Loan agreement {loan.Key}");
         var at = new DateTimeOffset(loan.AppliedOn, TimeOnly.MinValue, TimeSpan.Zero);
         return new SignableDocument(title, pdf.Write(title, at));
+    }
+
+    private static IEnumerable<string> Offer(LoanSize asked, LoanContract offered, AgreementLanguage language)
+    {
+        if (asked.Amount != offered.Amount)
+            yield return language.Say($"You applied for {language.Text(asked.Amount)}. We offer you "
+                + $"{language.Text(offered.Amount)} instead.");
+        if (asked.Duration != offered.DurationPeriods)
+            yield return asked.Duration < offered.DurationPeriods
+                ? language.Say("This loan runs longer than you asked for. The table shows all its payments.")
+                : language.Say("This loan ends sooner than you asked for. The table shows all its payments.");
+        yield return language.Say("If you sign, you accept this offer. If you do not sign, it costs you nothing.");
     }
 
     private static void Payments(PdfDocument pdf, LoanInWords words, DateOnly on, AgreementLanguage language)
@@ -179,5 +192,8 @@ internal static class PlainLoanAgreement
 
     private sealed record Particulars(
         int Version, LoanContract Contract, DateOnly TableDay, DateOnly AppliedOn, PayoutTo PayoutTo, string Key,
-        string ProjectKey, string UserDid, string ResultHash, AgreementClauses? Clauses, EarlierLoan? Settles = null);
+        string ProjectKey, string UserDid, string ResultHash, AgreementClauses? Clauses, EarlierLoan? Settles = null)
+    {
+        public LoanSize? Asked { get; init; }
+    }
 }

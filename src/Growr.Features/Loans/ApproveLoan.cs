@@ -4,27 +4,68 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Loans;
 
-/// <summary>Approves a loan in status DRAFT. Its money is reserved from then on.</summary>
+/// <summary>
+/// Approves a loan in status DRAFT. Its money is reserved from then on. Where the credit committee decides, this casts
+/// a vote, and the loan stays DRAFT until enough voters agree.
+/// </summary>
 /// <param name="Key">Key of the loan.</param>
-[Needs(Act.MoveLoans), ForKeys(ApiRight.DecideLoans), OnRepeat(Repeat.RunAgain)]
-internal sealed record ApproveLoan(LoanKey Key) : Command<LoanView>
+/// <param name="Amount">Makes a lower offer, which voids earlier votes. It is at most the amount applied for.</param>
+/// <param name="Duration">The same with another number of instalment periods. No payment may be larger than the
+/// largest of the application.</param>
+/// <param name="Reason">For the minutes, up to 500 characters.</param>
+/// <param name="OfferVersion">That of `applicationReview` when you read it. CONFLICT if somebody has made another offer
+/// since, unless you send the same one.</param>
+[Needs(Act.DecideLoans), ForKeys(ApiRight.DecideLoans), OnRepeat(Repeat.RunAgain)]
+internal sealed record ApproveLoan(
+    LoanKey Key, Money? Amount = null, int? Duration = null, string? Reason = null, int? OfferVersion = null)
+    : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)
     {
-        if (await call.LoanAsync(Key) is not { Status: LoanStatus.Draft } loan)
-            return await SendAsync(call);
-        var payout = loan.Outlay();
-        using var approval = await call.Get<FreeCapital>().BeginAsync(call.Tenant, loan.ProjectKey, payout);
-        var senior = (await call.Node.Funding.Find(call.Tenant, loan.ProjectKey))?.Senior;
-        var contract = new LoanContract(loan.Terms, loan.ContractAmount, loan.Duration) { DueDates = loan.DueDates };
-        var refusal = SeniorChecks.StopOf(senior) ?? (approval.FreeIfShort is { } free
-            ? new(Codes.InsufficientFunds, $"The project has too little free capital for {payout}: {free} is free.")
-            : SeniorChecks.RoomFault(senior, contract, await call.TodayAsync(), durationMin: 1));
-        if (refusal is not null && !await call.Node.Entities.HasDone(call.IdOf(Key), call.Command))
-            throw new RefusedError(refusal);
-        return await SendAsync(call);
+        using var hearing = await Hearing.BeginAsync(call, Key);
+        var approve = new LoanCommands.Approve(call.IdOf(Key), call.Command, call.User, hearing.Today)
+        {
+            Amount = Amount,
+            Duration = Duration,
+            Reason = Reason is null ? null : await call.ReasonAsync(Key, Reason),
+        };
+        if (await hearing.IsAnsweredByLoanAsync())
+            return await call.ChangeAsync(approve);
+
+        var offer = await OfferAsync(call, hearing);
+        var tally = await hearing.TallyAsync(offer) ?? (Reason is null ? null : new Tally(1, [call.User]));
+        var checks = await hearing.ChecksAsync(offer);
+        if (checks.FindAll(check => !DecisionChecks.IsDoubt(check)) is [_, ..] obstacles)
+            throw new RefusedError(Refusal.Of("The loan cannot be approved like this.", [.. obstacles]));
+        approve = approve with { Tally = tally, Doubts = checks is [] ? null : [.. checks] };
+        return tally?.Counted.Length < tally?.Needed
+            ? await call.ChangeAsync(approve)
+            : await ReserveAsync(call, hearing.Loan.ProjectKey, hearing.ContractOf(offer), approve);
     }
 
-    private Task<LoanView> SendAsync(Call call) =>
-        call.DecideAsync(Key, (id, today) => new LoanCommands.Approve(id, call.Command, call.User, today));
+    private async Task<LoanSize> OfferAsync(Call call, Hearing hearing)
+    {
+        var present = hearing.Offer;
+        var offer = new LoanSize(Amount ?? present.Amount, Duration ?? present.Duration);
+        if ((OfferVersion ?? hearing.OfferVersion) != hearing.OfferVersion && (Amount is null || offer != present))
+            throw new RefusedError(Codes.Conflict,
+                $"Somebody has changed the offer to {present.Amount} meanwhile. Look at it again.");
+        if ((Amount, Duration) is not (null, null))
+            call.Node.Release.Require(Releases.Sixth);
+        return offer != present && await hearing.FaultOfAsync(offer) is { } fault
+            ? throw new RefusedError(fault)
+            : offer;
+    }
+
+    private static async Task<LoanView> ReserveAsync(
+        Call call, ProjectKey project, LoanContract contract, LoanCommands.Approve approve)
+    {
+        var payout = contract.Outlay;
+        using var approval = await call.Get<FreeCapital>().BeginAsync(call.Tenant, project, payout);
+        var senior = (await call.Node.Funding.Find(call.Tenant, project))?.Senior;
+        var refusal = SeniorChecks.StopOf(senior) ?? (approval.FreeIfShort is { } free
+            ? new(Codes.InsufficientFunds, $"The project has too little free capital for {payout}: {free} is free.")
+            : SeniorChecks.RoomFault(senior, contract, approve.On, durationMin: 1));
+        return refusal is null ? await call.ChangeAsync(approve) : throw new RefusedError(refusal);
+    }
 }

@@ -12,6 +12,12 @@ internal sealed record DeclineLoan(LoanKey Key, string Reason) : Command<LoanVie
     protected override async Task<LoanView> RunAsync(Call call)
     {
         var reason = await call.ReasonAsync(Key, Reason);
+        if (call.Caller.Key is not null && call.Organization.Committee is not null)
+        {
+            using var hearing = await Hearing.BeginAsync(call, Key);
+            if (!await hearing.IsAnsweredByLoanAsync() && hearing.VotesFor(hearing.Offer) > 0)
+                throw new RefusedError(Hearing.NotByKey);
+        }
         return await call.DecideAsync(Key, (id, _) => new LoanCommands.Decline(id, call.Command, call.User, reason));
     }
 }

@@ -42,6 +42,10 @@ internal sealed class BorrowerNews(
             ApplicationDeclined declined => Say(
                 "sms.declined", [("reason", texts.Reason(declined.Refusal.Code))], Dial("add.record")),
             LoanCancelled => Say("sms.declined", [("reason", texts.Say("reason.office"))]),
+            LoanApproved when loan is { Status: LoanStatus.Approved, Signature: null, Asked: { } asked }
+                && asked.Amount != loan.ContractAmount => Say(topUp is null ? "sms.offer" : "sms.offer.topup",
+                    [.. TermsOf(QuoteOf(loan), topUp), ("asked", asked.Amount), ("offer", loan.ContractAmount)],
+                    Dial("add.sign") ?? "add.sign.plain"),
             LoanApproved when loan is { Status: LoanStatus.Approved, Signature: null } && topUp is not null =>
                 Say("sms.approved.topup", TermsOf(QuoteOf(loan), topUp), Dial("add.sign") ?? "add.sign.plain"),
             LoanApproved when loan is { Status: LoanStatus.Approved, Signature: null } => Say("sms.approved",

@@ -103,6 +103,7 @@ internal sealed class WalletDesk(GrowrNode node, IdentityNotes identities, LoanL
         {
             EntityId = id,
             Request = request,
+            KeepsExpiry = (await node.Projects.Find(id.Tenant, request.ProjectKey))?.Offer.DecisionDays is not null,
             CommandId = CommandOf(id.Key),
             By = asked.By,
             ResultId = id.Key,

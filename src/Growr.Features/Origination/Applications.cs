@@ -38,6 +38,7 @@ internal sealed class Applications(
         {
             Language = await LanguageAsync(call, borrower.Id),
             HasSeniorTerms = senior is not null,
+            DecideUntil = project.Offer.DecisionDays is { } days ? application.On.AddDays(days) : null,
             Clauses = node.Release.TryRequire(Releases.Fourth)
                 ? new(NamesAuditor: senior is not null, HasSheets: call.Organization.AgentCashMax is not null)
                 {
@@ -52,10 +53,11 @@ internal sealed class Applications(
         var known = await holders.OfAsync(borrower.Id);
         var marks = new IdentityMarks([.. known.Union(proven)]);
         var asked = new LoanContract(project.Offer.LoanTerms, application.Amount, application.Duration);
-        var isAuto = project.Offer.ApprovalMode == ApprovalMode.Auto;
         CommandReply answer;
         using (await applicants.AcquireAsync([borrower.Id.Value, .. marks.Hashes]))
         {
+            application = application with { NeedsVotes = await NeedsVotesAsync(call, borrower, application) };
+            var isAuto = project.Offer.ApprovalMode == ApprovalMode.Auto && !application.NeedsVotes;
             using var approval = isAuto ? await capital.BeginAsync(tenant, project.Key, asked.Outlay) : null;
             var facts = await ReadFactsAsync(call, borrower, marks, project.Offer, application, shown.Criteria);
             facts = facts with { FreeIfShort = approval?.FreeIfShort, Senior = senior };
@@ -86,6 +88,11 @@ internal sealed class Applications(
         }
     }
 
+    public async Task<OtherAccount> BorrowingElsewhereAsync(TenantId tenant, ActorId person, IdentityMarks marks) =>
+        await BorrowingAsync(tenant, person, marks.OfSamePerson).AnyAsync() ? OtherAccount.SamePerson
+        : await BorrowingAsync(tenant, person, marks.OfNamesakes).AnyAsync() ? OtherAccount.Namesake
+        : OtherAccount.None;
+
     /// <summary>Whether what was shown is signed by who it says, and not only whether it is enough.</summary>
     public static bool AreProven(VerificationResult result) =>
         result.Failures.All(failure => failure.Check is Checks.Complete or >= Checks.Trust);
@@ -95,6 +102,11 @@ internal sealed class Applications(
         call.Organization.AgreementLanguages is { } offered
         && AgreementLanguage.Catalog.In((await call.Get<UserAccounts>().FindAsync(borrower))?.Locale).Code
             is not "en" and var own && offered.Contains(own) ? own : null;
+
+    private async Task<bool> NeedsVotesAsync(Call call, Applicant borrower, LoanApplication application) =>
+        call.Organization.Committee is { } committee
+        && Hearing.DebtsIn(await lookup.LoansOfAsync(call.Tenant, borrower.Id), application.Settles) is var debts
+        && committee.VotesFor(debts, application.Amount, application.Amount) > 0;
 
     private async Task<ApplicationFacts> ReadFactsAsync(Call call, Applicant borrower, IdentityMarks marks,
         ProjectOffer offer, LoanApplication application, EligibilityCriteria criteria)
@@ -118,10 +130,8 @@ internal sealed class Applications(
     private async Task<OtherAccount> OtherAccountAsync(
         Call call, Applicant borrower, IdentityMarks marks, LoanApplication application, EligibilityCriteria criteria)
     {
-        if (await BorrowingAsync(call.Tenant, borrower.Id, marks.OfSamePerson).AnyAsync())
-            return OtherAccount.SamePerson;
-        if (await BorrowingAsync(call.Tenant, borrower.Id, marks.OfNamesakes).AnyAsync())
-            return OtherAccount.Namesake;
+        if (await BorrowingElsewhereAsync(call.Tenant, borrower.Id, marks) is not OtherAccount.None and var other)
+            return other;
         if (marks.AreIdentifying || KycIdentity.AskedIn(criteria).ToList() is not [_, ..] asked)
             return OtherAccount.None;
         // The criteria may also accept other credentials in its place.

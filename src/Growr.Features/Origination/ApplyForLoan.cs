@@ -38,7 +38,7 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
         var criteria = Presenting.CriteriaOf(request.Criteria);
         var result = form.Presentations.IsEmpty
             ? AnswerOfWallet(request, applicant)
-            : await VerifyAsync(call, request, criteria, planned, applicant, today);
+            : await VerifyAsync(call, request, criteria, planned, applicant, today, project.Offer.DecisionDays);
         // What was found for one loan says nothing about another, and a repeat is answered with what was found first.
         if (result.Loan.Amount != form.Amount || result.Loan.Duration != form.Duration)
             throw Unusable("What you showed was checked for a different loan. Ask for a new request.", "OtherLoan");
@@ -76,13 +76,14 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
     /// <summary>A failure is not a refusal yet: the project adds its checks, and the borrower hears of all.</summary>
     private async Task<VerificationResult> VerifyAsync(
         Call call, PresentationView request, EligibilityCriteria criteria, LoanContract planned, Applicant applicant,
-        DateOnly today)
+        DateOnly today, int? decisionDays)
     {
         await call.Get<CreditHistories>().UpdateForAsync(applicant.Record, criteria);
         var reply = await call.Node.Presentations.Submit(new SubmitPresentation
         {
             EntityId = PresentationGateway.IdOf(call.Tenant, Application.RequestId.Value),
             Request = request,
+            KeepsExpiry = decisionDays is not null,
             CommandId = call.Command,
             By = call.User,
             ResultId = Application.RequestId.Value,

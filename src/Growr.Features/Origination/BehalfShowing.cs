@@ -31,6 +31,7 @@ internal sealed class BehalfShowing(Call call, Applicant borrower, string key, T
             EntityId = request, Request = opened, CommandId = call.Command, By = call.Caller.User, For = borrower.Id, ResultId = requestId,
             Presentations = await ShownAsync(opened, criteria, asked), SubjectDid = borrower.Subject, Bind = borrower.BindAsync,
             Loan = PlannedLoan.FactsOf(planned, asked.Amount, asked.Duration, today), MonthlyBurden = priced => MonthlyBurden.Of(planned, today, priced), Today = today,
+            KeepsExpiry = project.Offer.DecisionDays is not null,
             AskPartners = submitted => call.Get<IPartnerDebts>().AskAsync(submitted, walletConsent: null),
             OtherBurdens = await call.Get<LoanLookup>().BurdensAsync(call.Tenant, borrower, criteria, topUp),
         })).OrThrow();

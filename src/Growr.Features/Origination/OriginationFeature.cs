@@ -1,4 +1,5 @@
 using Growr.Actors.Lending;
+using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Node.Hosting;
 
@@ -9,5 +10,5 @@ internal sealed class OriginationFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Carried(carrying => carrying.NewKeys<LoanEvents.ApplicationReceived>("loan"))
-        .Service<Applications>().Service<IEntryGuard, LateTopUpGuard>();
+        .Service<Applications>().Service<ILateFacts, LateFactsReader>().Service<IEntryGuard, LateTopUpGuard>();
 }

@@ -69,6 +69,9 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     /// </summary>
     public bool HasSafeguards { get; init; }
 
+    /// <summary>Whether larger loans need votes; see `creditCommittee`.</summary>
+    public bool HasCommittee { get; init; }
+
     public static OrganizationView Of(Organization one, DateOnly? businessDate, string did) =>
         new(one.Id, one.Name, one.LegalName, one.Kind, one.Country, one.TimeZone, one.Locale, one.Currency, one.Status, one.StatusReason, businessDate, did, one.ProfileForm, one.SupportUntil, one.Version, one.WorkingDays,
             one.HelpContact, one.IsSandbox, one.ApprovalPolicy, one.PolicyRequests ?? [], one.YearlyRateMax,
@@ -76,6 +79,7 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
         {
             AgentCashMax = one.AgentCashMax,
             HasSafeguards = one.HasSafeguards,
+            HasCommittee = one.Committee is not null,
             Move = one.Move,
             IsFund = one.IsFund,
             RegistrationNumber = one.RegistrationNumber,

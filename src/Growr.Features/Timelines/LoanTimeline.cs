@@ -62,6 +62,8 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
             LoanImported e => Of(Imported, e.Opening.On, e.Opening.Total),
             ImportTakenBack e => Of(ImportUndone, e.On, null, e.Reason, e.ProposedBy),
             LoanApplied e => Of(Applied, e.On, e.Amount) with { First = _applicant },
+            OfferChanged e => Of(OfferMade, e.On, e.Amount),
+            VoteCast e => Of(e.IsFor ? VotedFor : VotedAgainst, e.On, e.Offer.Amount, e.Reason),
             LoanApproved e => Of(Approved, e.On) with { First = _approver },
             LoanSigned or PlanSigned => Of(Signed),
             AgreementRenewed e => Of(Renewed, e.PlannedOn),
@@ -119,7 +121,7 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
                 SealedReason = reason,
                 First = first ?? meta.By,
                 Second = first is null ? null : meta.By,
-                IsForAdmins = kind is Proposed or NotConfirmed,
+                IsForAdmins = kind is Proposed or NotConfirmed or OfferMade or VotedFor or VotedAgainst,
             };
     }
 

@@ -126,6 +126,15 @@ internal enum TimelineKind
     /// <summary>The fee for a bounced payment was charged.</summary>
     FeeCharged,
 
+    /// <summary>The amount or duration of an application was changed.</summary>
+    OfferMade,
+
+    /// <summary>A voter agreed to the amount.</summary>
+    VotedFor,
+
+    /// <summary>A voter was against it.</summary>
+    VotedAgainst,
+
     /// <summary>That fee was removed, because the payment counts again.</summary>
     FeeRemoved,
 }

@@ -26,6 +26,8 @@ internal static class Places
             (new("office/groups", T["Groups"], Icons.Circle, lending),
                 IsOffice(visit) && visit.Organization?.AgentCashMax is not null),
             (new("office/loans", T["Loans"], Icons.Paper, lending), IsOffice(visit)),
+            (new("office/committee", T["Credit committee"], Icons.Tray, lending),
+                visit.Sees(Act.DecideLoans) && visit.Organization?.HasCommittee == true),
             (new("office/people", T["People"], Icons.People, lending), IsOffice(visit)),
             (new("office/projects", T["Projects"], Icons.Sprout, lending), visit.Sees(Act.ManageProjects)),
             (new("office/money", T["Money"], Icons.Note, finance), IsOffice(visit)),

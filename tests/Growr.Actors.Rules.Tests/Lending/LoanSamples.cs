@@ -16,7 +16,7 @@ public sealed class LoanSamples : IJournalSamples
     internal static IEnumerable<IReadOnlyList<ILoanEvent>> Lives =>
         [WrittenOff(), Repaid(), Returned(), Rescheduled(), Refinanced(), Declined(), NotFunded(), Cancelled(),
             Served(), NotMet(), Waived(), Imported(), Corrected(), Renewed(), TakenBack(), Recounted(), Unwaived(),
-            Undone(), Charged()];
+            Undone(), Charged(), Voted()];
 
     private static List<ILoanEvent> WrittenOff()
     {
@@ -149,6 +149,14 @@ public sealed class LoanSamples : IJournalSamples
         loan = stories.Do(loan, new ReverseRepayment(Id, stories.NextId, Admin, new("cheque"), "bounced"));
         var fee = new LoanCorrection(CorrectionKind.ChargeBounceFee) { Payment = new("cheque") };
         _ = stories.Do(stories.Agree(loan, stories.Correct(fee, on), on), stories.Repay("again", "109.00", on));
+        return stories.Events;
+    }
+
+    private static List<ILoanEvent> Voted()
+    {
+        var stories = new LoanStories();
+        var offer = new Approve(Id, stories.NextId, Admin, AppliedOn) { Amount = Kesh("400.00"), Reason = "Too much" };
+        _ = stories.Do(stories.Do(stories.Draft, offer with { Tally = new(1, [Admin]) }), stories.Funded);
         return stories.Events;
     }
 

@@ -26,6 +26,7 @@ public sealed class ProjectSamples : IJournalSamples
         new ClosingFailed(Meta, Key, new CommandId("c1"), new Refusal(Codes.IllegalState, "Open.") { Reasons = ["a", "b"], Field = "f", Retryable = true }),
         new ProjectClosed(Meta, Key, "Season over."),
         new LoanReserved(Meta, Key, Loan, Kes(5_000), 6, "did:key:a", Offer().LoanTerms, 1),
+        new LoanLowered(Meta, Key, Loan, Kes(4_000), 6),
         new LoanReleased(Meta, Key, Loan),
         new LoanStandingChanged(Meta, Key, Loan, LoanStanding.Disbursed),
     ];

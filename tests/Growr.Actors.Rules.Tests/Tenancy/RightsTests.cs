@@ -65,6 +65,7 @@ public sealed class RightsTests
     /// <summary>Rows of our own: the document says who the callers of these actions are, or that there is a log, and has no row for them. In the order of the roles.</summary>
     private static readonly Dictionary<Act, Scope[]> Own = new()
     {
+        [Act.DecideLoans] = [Scope.None, Scope.OwnOrganization, .. Enumerable.Repeat(Scope.None, 6)],
         [Act.ReadAuditLog] = [Scope.OwnOrganization, Scope.OwnOrganization, Scope.None, Scope.None, Scope.None, Scope.None, Scope.None, Scope.None],
         [Act.ReadNames] = [Scope.None, Scope.None, Scope.None, Scope.None, Scope.Self, Scope.Any, Scope.None, Scope.None],
         [Act.ExplainResults] = [Scope.None, Scope.ResultOnly, Scope.None, Scope.None, Scope.Self, Scope.None, Scope.None, Scope.None],

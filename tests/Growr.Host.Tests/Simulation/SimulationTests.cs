@@ -1,4 +1,5 @@
 using System.Globalization;
+using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Reports;
 using Growr.Features.Sheets;
@@ -51,6 +52,16 @@ public sealed class SimulationTests(PostgresServer server)
         await AssertPassedAsync(play);
         Assert.Contains("Given back: Mobile money without a loan",
             await play.Careful.CsvAsync("journal", play.FirstOpenDay, play.Today), StringComparison.Ordinal);
+    }
+
+    [Fact, Slow]
+    public async Task Loans_that_a_committee_has_lowered_are_paid_out_repaid_and_booked()
+    {
+        await using var node = new SimulatedNode();
+        await AssertPassedAsync(await node.PlayAsync(Story.Of(Depth.Seed,
+            (1, 15, CommitteeMoves.OfferLessAsync), (1, 16, CommitteeMoves.OfferLessAsync),
+            (1, 25, CashMoves.CollectAsync), (2, 2, OfficeMoves.CloseMonthAsync))));
+        Assert.Contains(typeof(VoteAgainstLoan), node.Accepted);
     }
 
     [Fact, Slow]

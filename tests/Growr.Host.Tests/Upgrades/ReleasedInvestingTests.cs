@@ -11,6 +11,7 @@ using Growr.Features.Network;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Tenancy;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Support;
@@ -55,7 +56,7 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         Assert.Contains("When we can take income",
             Encoding.Latin1.GetString(paper.GetProperty("content").GetBytesFromBase64()), StringComparison.Ordinal);
 
-        await lender.LendAsync(await lender.BorrowerAsync());
+        await CommitteeDesk.LendLessAsync(lender, asked: "8000", offered: "6000");
         var followed = await Wait.ForAsync(
             () => investor.ListAsync($"remoteLoans(id: \"{deal.Id}\")", "loanRef outstandingPrincipal { amount }"),
             loans => loans is [var loan] && AmountOf(loan, "outstandingPrincipal") == "6000.00");

@@ -21,6 +21,10 @@ public static class RequestedClaims
             .Distinct(),
     ];
 
+    /// <summary>Whether the rule or a pricing tier can depend on the loan's duration.</summary>
+    public static bool ReadsDuration(EligibilityCriteria criteria) =>
+        RulesOf(criteria).SelectMany(ReadsOf).Any(path => path is "" or "loan" or "loan.duration");
+
     private static IEnumerable<JsonElement> RulesOf(EligibilityCriteria criteria) => [criteria.Rule, .. criteria.Pricing.Select(tier => tier.When)];
 
     private static IEnumerable<string> ReadsOf(JsonElement json) => Rule.TryParse(json, out var rule, out _) ? rule.Reads() : [];

@@ -56,13 +56,19 @@ public sealed class JournalReader
 
     /// <summary>The events of one entity that are of some types, oldest first. The others are not decoded.</summary>
     /// <exception cref="DbException">The database is away.</exception>
-    public IReadOnlyList<StoredEvent> ReadSome(EntityId entity, IEnumerable<WireType> types)
+    public IReadOnlyList<StoredEvent> ReadSome(EntityId entity, IEnumerable<WireType> types) =>
+        ReadSome([entity], types);
+
+    /// <summary>The same for several entities.</summary>
+    /// <exception cref="DbException">The database is away.</exception>
+    public IReadOnlyList<StoredEvent> ReadSome(IReadOnlyCollection<EntityId> entities, IEnumerable<WireType> types)
     {
         using var connection = _database.Open();
-        var among = string.Join(", ", types.Select(type => $"'{type.Manifest}'"));
+        var (among, names) = Among(connection, entities);
+        var manifests = string.Join(", ", types.Select(type => $"'{type.Manifest}'"));
         return connection.Rows(
-            $"SELECT {Columns} FROM journal WHERE persistence_id = @p1 AND manifest IN ({among}) "
-            + "ORDER BY sequence_number", EventOf, $"{entity}");
+            $"SELECT {Columns} FROM journal WHERE persistence_id {among} AND manifest IN ({manifests}) "
+            + "ORDER BY persistence_id, sequence_number", EventOf, names);
     }
 
     /// <summary>

@@ -23,11 +23,14 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
         (await AdminsOf(db, admin.Tenant.Value).Where(row => row.Status == UserStatus.Active).ToListAsync())
         .Exists(row => new AdminAccount(new(row.Id), SetUpBy(row)).IsApartFrom(new(admin.Id, admin.SetUpBy))));
 
-    public Task<List<User>> UnconfirmedAsync(OrganizationGuard guard) => store.DoAsync(async db => (await db.Users
+    /// <summary>Auditors are among them only if they vote.</summary>
+    public Task<List<User>> UnconfirmedAsync(GrowrNode node) => store.DoAsync(async db => (await db.Users
         .AsNoTracking()
-        .Where(row => row.Type == UserType.OriginatorAdmin && row.Status == UserStatus.Active
-            && row.SetUpBy != null && row.SetUpBy != "").ToListAsync())
-        .FindAll(row => !guard.HasStopped(new(row.TenantId))).ConvertAll(users.Shown));
+        .Where(row => (row.Type == UserType.OriginatorAdmin || row.Type == UserType.Auditor)
+            && row.Status == UserStatus.Active && row.SetUpBy != null && row.SetUpBy != "").ToListAsync())
+        .FindAll(row => !node.Guard.HasStopped(new(row.TenantId)) && (row.Type == UserType.OriginatorAdmin
+            || node.FindOrganization(new(row.TenantId))?.Committee?.Has(new(row.Id)) == true))
+        .ConvertAll(users.Shown));
 
     /// <summary>
     /// Admins count as separate people only on an operator's word, or on that of an admin who has it. That word may
@@ -39,7 +42,8 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
     public Task<User> DeclareOperatorAsync(ActorId id, DateTimeOffset? arrivedAt = null) => store.DoAsync(async db =>
     {
         var row = (await db.Users.FindAsync(id.Value))!;
-        var others = AdminsOf(db, row.TenantId)
+        var others = db.Users.Where(other => other.TenantId == row.TenantId
+                && (other.Type == UserType.OriginatorAdmin || other.Type == UserType.Auditor))
             .Where(other => other.Id != row.Id && other.Status != UserStatus.Left && !other.HasOperatorRights);
         if (!row.IsOperator)
             foreach (var other in (await others.ToListAsync()).Where(other => !(LastVouchedAt(other) < arrivedAt)))
@@ -62,7 +66,7 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
         {
             // The code of an open invitation may still be in the hands of whoever invited.
             if (await db.Users.FindAsync(id.Value)
-                is not { Type: UserType.OriginatorAdmin, Status: UserStatus.Active } row)
+                is not { Type: UserType.OriginatorAdmin or UserType.Auditor, Status: UserStatus.Active } row)
                 return new Refusal(Codes.IllegalState,
                     "Only the account of an admin who has registered and is not blocked can be confirmed.");
             var taken = await commands.TakeAsync(db, command, "confirm admin", id.Value);
@@ -93,12 +97,12 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
         if (row.Type is not (UserType.OriginatorAdmin or UserType.OriginatorAgent or UserType.Auditor))
             return;
         // Whoever has checked the account before this change must check it again.
-        if (row is { Type: UserType.OriginatorAdmin, Status: UserStatus.Active })
+        if (row is { Type: UserType.OriginatorAdmin or UserType.Auditor, Status: UserStatus.Active })
             row.ProfileVersion++;
         var account = AccountOf(row);
         if (by is { } admin)
             account = account.OpenedBy((await FindAsync(db, admin)).During(ActTime.At(now)), now);
-        else if (row.Type == UserType.OriginatorAdmin)
+        else if (row.Type is UserType.OriginatorAdmin or UserType.Auditor)
             account = (await OperatorsAsync(db, row.TenantId)).Aggregate(account, (so, one) => so.OpenedBy(one, now));
         Keep(row, account);
     }
@@ -106,7 +110,8 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
     /// <summary>The same for a change of the address, the password or the authenticator.</summary>
     public static Task NoteResetAsync(AccountsDb db, UserRow row, Caller? by, DateTimeOffset now)
     {
-        if (row is { Type: UserType.OriginatorAdmin or UserType.Investor, Status: not UserStatus.Invited })
+        if (row.Type is UserType.OriginatorAdmin or UserType.Auditor or UserType.Investor
+            && row.Status != UserStatus.Invited)
         {
             row.ResetBy = (by?.User ?? ActorId.System).Value;
             row.ResetAt = now;

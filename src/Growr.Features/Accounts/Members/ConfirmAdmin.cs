@@ -9,7 +9,7 @@ namespace Growr.Features.Accounts;
 /// whom the account is a second person already. An operator who may be behind the account (see `declareOperator`) only
 /// gives notice with the first call, and confirms with another after seven days. A second person turns SOLE to STRICT.
 /// </summary>
-/// <param name="UserId">ID of the admin's account.</param>
+/// <param name="UserId">ID of the admin's account, or of an auditor's who votes on loans.</param>
 /// <param name="ExpectedVersion">`version` of the account that you have checked; CONFLICT if it has changed.</param>
 [Needs(Act.ManageUsers), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record ConfirmAdmin(ActorId UserId, int? ExpectedVersion = null) : Command<User>
@@ -17,8 +17,9 @@ internal sealed record ConfirmAdmin(ActorId UserId, int? ExpectedVersion = null)
     protected override async Task<User> RunAsync(Call call)
     {
         var policies = call.Get<PolicyChanges>();
-        var admin =
-            await call.OtherAsync(UserId, "You cannot confirm your own account. Ask another admin or an operator.");
+        var admin = await VoterForOperatorAsync(call)
+            ?? await call.OtherAsync(
+                UserId, "You cannot confirm your own account. Ask another admin or an operator.");
         // A repeat finds the account confirmed, and its version raised.
         if (ExpectedVersion is { } read && read != admin.Version && !admin.SetUpBy.IsEmpty)
             throw new RefusedError(Codes.Conflict,
@@ -31,6 +32,14 @@ internal sealed record ConfirmAdmin(ActorId UserId, int? ExpectedVersion = null)
         await policies.CountAsync(admin, call.Command);
         return admin;
     }
+
+    /// <summary>Operators otherwise handle only admins, and a small office has nobody else who could confirm.</summary>
+    private async Task<User?> VoterForOperatorAsync(Call call) =>
+        call.Scope == Scope.AdminsOfAnyOrganization
+        && await call.Get<UserAccounts>().FindAsync(UserId) is { Type: UserType.Auditor } auditor
+        && call.Node.FindOrganization(auditor.Tenant)?.Committee?.Has(UserId) == true
+            ? auditor
+            : null;
 
     protected override async Task<User> RepeatAsync(Call call) =>
         await call.Get<UserAccounts>().FindAsync(UserId) ?? throw MemberAccess.NoSuchUser;

@@ -65,7 +65,8 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
             var row = (await db.Users.FindAsync(invited.Id))!;
             if (contact.IsPhone) row.PinResetAt = clock.GetUtcNow();
             // The maker of the code may have used it after somebody checked the account for its confirmation.
-            if (row is { Type: UserType.OriginatorAdmin, SetUpBy.Length: > 0 }) row.ProfileVersion++;
+            if (row is { Type: UserType.OriginatorAdmin or UserType.Auditor, SetUpBy.Length: > 0 })
+                row.ProfileVersion++;
             return new Answer<(User, IReadOnlyList<EntityId>)>.Granted((users.Shown(row), await Logins.EndAllAsync(db, row.Id, why, clock.GetUtcNow())));
         });
         if (chosen is Answer<(User, IReadOnlyList<EntityId>)>.Refused late)

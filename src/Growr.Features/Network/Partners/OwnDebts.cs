@@ -73,7 +73,7 @@ internal sealed class OwnDebts(GrowrNode node, RecordNotes notes, Disclosures di
     {
         { IsPositive: false } nothing => new(loan.ResultId, nothing, nothing),
         var monthly when loan.Status is LoanStatus.Draft or LoanStatus.Approved =>
-            new(loan.ResultId, loan.ContractAmount, monthly),
+            new(loan.ResultId, loan.AmountWanted(), monthly),
         var monthly => new(loan.ResultId, loan.OutstandingPrincipal, monthly, loan.DaysPastDue),
     };
 

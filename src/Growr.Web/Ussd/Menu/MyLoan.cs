@@ -57,7 +57,15 @@ internal static class MyLoan
             ? rate.IsZero ? "sign.pin.fee" : "sign.pin.both"
             : rate.IsZero ? "sign.pin" : "sign.pin.rate";
         var terms = d.TermsOf(BorrowerNews.QuoteOf(loan), loan.Terms, topUp);
-        return topUp is null ? Charges() : d.Read("sign.topup", terms, Charges);
+        return loan.Asked is { } asked ? Offer(asked) : TopUp();
+
+        Step Offer(LoanSize size) => d.Read("sign.offer",
+        [
+            ("asked", size.Amount), ("was", Gsm.Plain(d.Texts.Words.Time(size.Duration, loan.Terms))),
+            ("offer", loan.ContractAmount), ("term", Gsm.Plain(d.Texts.Words.Time(loan.Duration, loan.Terms))),
+        ], TopUp);
+
+        Step TopUp() => topUp is null ? Charges() : d.Read("sign.topup", terms, Charges);
 
         Step Charges() => d.Charges(BorrowerNews.QuoteOf(loan), Fees);
 
@@ -115,7 +123,7 @@ internal static class MyLoan
             ("project", await d.ProjectAsync(loan.ProjectKey)), ("bal", loan.OutstandingAmount), ("inst", due),
             ("due", loan.NextDue?.On), ("fee", fees),
             ("count", d.Texts.Payments(loan.Schedule.Count(line => line.DaysPastDue > 0 && line.Unpaid().IsPositive))),
-            ("amt", loan.Status == LoanStatus.Draft ? loan.ContractAmount : loan.PayoutAmount),
+            ("amt", loan.Status == LoanStatus.Draft ? loan.AmountWanted() : loan.PayoutAmount),
         ];
         var topUp = loan.Status == LoanStatus.Approved ? await d.AskAsync(new GetTopUp(key)) : null;
         var waiting = loan.Status == LoanStatus.Draft ? "loan.asked"

@@ -140,7 +140,7 @@ internal static class LendingMoves
 
     public static async Task<LoanKey> SignAsync(
         Office office, Borrower borrower, decimal amount, int duration, PaymentRail rail, ProjectKey? offer = null,
-        bool isTopUp = false)
+        bool isTopUp = false, Func<LoanKey, Task>? decide = null)
     {
         var project = offer ?? office.Project;
         var person = borrower.Person[office];
@@ -154,7 +154,7 @@ internal static class LendingMoves
         });
         await new Lender(office.Host.Gate, office.Tenant).IssueAsync(person);
         var key = (await (rail == PaymentRail.Cash ? ByAgentAsync() : InPersonAsync())).Key;
-        await office.DoAsync(new ApproveLoan(key));
+        await (decide?.Invoke(key) ?? office.DoAsync(new ApproveLoan(key)));
         var agreement = await office.AskAsync(new GetLoanAgreement(key), person.Caller);
         await office.DoAsync(new SignLoan(key, agreement!.Hash, Lender.Pin), person.Caller);
         return key;

@@ -13,7 +13,9 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
     /// <returns>Null for a form of another kind.</returns>
     public Task? Take() => form.Kind switch
     {
-        "approve" => DoAsync(new ApproveLoan(Key), T["The loan is approved. The borrower can sign it now."]),
+        "approve" => ApproveAsync(new ApproveLoan(Key)),
+        "offer" => ApproveAsync(new(Key, form.Amount("amount", loan.ContractAmount.Currency), form.Number("duration"))),
+        "against" => DoAsync(new VoteAgainstLoan(Key, Reason), T["Your vote is recorded."]),
         "decline" => DoAsync(new DeclineLoan(Key, Reason), T["The application is declined."]),
         "cancel" => ChangeAsync(new CancelLoan(Key, Reason)),
         "plan" => PlanAsync(),
@@ -49,6 +51,18 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
     {
         await visit.DoAsync(command);
         visit.Done(said: said);
+    }
+
+    private async Task ApproveAsync(ApproveLoan approve)
+    {
+        var after = await visit.DoAsync(approve with
+        {
+            Reason = form.Optional("reason"),
+            OfferVersion = form.Has("offerVersion") ? form.Number("offerVersion") : null,
+        });
+        visit.Done(said: after.Status == LoanStatus.Draft
+            ? T["Your vote is recorded."]
+            : T["The loan is approved. The borrower can sign it now."]);
     }
 
     private async Task ChangeAsync(Command<LoanView> change) => visit.Done(said: await visit.DoAsync(change) switch

@@ -18,6 +18,7 @@ internal static class ProjectForm
         LoanMinDuration = 3,
         LoanMaxDuration = 12,
         ApprovalMode = ApprovalMode.Manual,
+        DecisionDays = 14,
         EligibilityCriteria = CriteriaForm.Asking("kyc"),
         LoanTerms = new()
         {
@@ -35,8 +36,12 @@ internal static class ProjectForm
         IsOpenToNewcomers = form["isOpenToNewcomers"] == "yes",
     };
 
-    public static ProjectOffer WithSize(this ProjectOffer offer, SentForm form) =>
-        offer with { Amount = form.Amount("amount", offer.Amount.Currency), EndDate = form.Day("endDate") };
+    public static ProjectOffer WithSize(this ProjectOffer offer, SentForm form) => offer with
+    {
+        Amount = form.Amount("amount", offer.Amount.Currency),
+        EndDate = form.Day("endDate"),
+        DecisionDays = form.Optional("decisionDays") is null ? null : form.Number("decisionDays"),
+    };
 
     public static ProjectOffer WithTerms(this ProjectOffer offer, SentForm form, Words words) => WithMainTerms(
         offer with { LoanTerms = new FurtherTerms(words, offer.LoanTerms, offer.Amount.Currency).After(form) }, form);

@@ -33,7 +33,18 @@ internal sealed class DailyTasks : IFeature
         var asked = await visit.AskAsync(
             new ListLoans(Status: LoanStatus.Draft, OrderBy: LoanOrder.AppliedOn) { First = InboxItems.KindMax });
         foreach (var row in await LoanRow.OfAsync(visit, asked.Items()))
-            inbox.Add(T["{0} asks for {1}", row.Borrower, row.Loan.ContractAmount], $"office/loans/{row.Loan.Key}");
+        {
+            var review = visit.Organization!.HasCommittee && !visit.Caller.IsSuspended
+                ? await visit.AskAsync(new GetApplicationReview(row.Loan.Key) { SkipsChecks = true })
+                : null;
+            var title = T["{0} asks for {1}", row.Borrower, row.Loan.AmountWanted()];
+            inbox.Tasks.Add(new(title, $"office/loans/{row.Loan.Key}")
+            {
+                Note = review is { VotesNeeded: > 0 }
+                    ? $"{T["Votes in favour"]}: {T["{0} of {1}", review.VotesCounted, review.VotesNeeded]}"
+                    : null,
+            });
+        }
         if (asked.TotalCount > InboxItems.KindMax)
             inbox.Add(T["All {0} applications", asked.TotalCount], "office/loans?show=applied");
         if (inbox.Figures.Sum(one => one.WaitingForPayout) is > 0 and var signed)

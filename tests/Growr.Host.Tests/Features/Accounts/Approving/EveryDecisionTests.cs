@@ -42,7 +42,7 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
     // A backdated holiday or meeting needs days to pass, and is in CalendarTests.
     // Cancelling a paid loan is in ReentryTests, and returning alike money in ArrivalTests.
     // A new account of an investor is in NewAccountTests. A fund's decisions need two nodes, and are in FundTests.
-    // Writing off costs needs an investor, and is in CostDebtTests.
+    // Writing off costs needs an investor, and is in CostDebtTests. A looser committee is in CommitteeTests.
     // Ending the extra safeguards is in SafeguardTests.
     // Copies and moves need a bucket, and are in AutomaticCopyTests, StoppedCopyTests and LaterHostTests.
     [Fact]
@@ -54,7 +54,7 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
             ApprovalRule.ConfirmingAccount, ApprovalRule.SendingCopies, ApprovalRule.MovingOrganization,
             ApprovalRule.StoppingCopies, ApprovalRule.StayingAtHost,
             ApprovalRule.SigningInvestment, ApprovalRule.ChangingAccount,
-            ApprovalRule.EndingSafeguards, ApprovalRule.RelaxingPolicy],
+            ApprovalRule.LooseningCommittee, ApprovalRule.EndingSafeguards, ApprovalRule.RelaxingPolicy],
         typeof(ApprovalRule).GetFields().Select(field => (ApprovalRule)field.GetValue(null)!)
             .Except(Decisions.All.Values.Select(one => one.Rule)));
 

@@ -1,5 +1,6 @@
 using Growr.Host.Tests.Backup.Leaving;
 using Growr.Host.Tests.Features.Investing;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network.Partners;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Features.Payments;
@@ -40,6 +41,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await LeavingPageTests.PlayAsync(walk);
         await NewHostTests.PlayAsync(walk);
         await ApprovalScenes.PlayAsync(walk);
+        await CommitteePageTests.PlayAsync(walk);
         await OperatorPageTests.PlayAsync(walk);
         await RecoveryScenes.PlayAsync(walk);
 
