@@ -6,6 +6,7 @@ internal static class AgreementVersions
     public static int Of(LoanApplication application, LoanContract contract) =>
         application.Settles is not null || contract.Terms.Penalty.BounceFee is { IsPositive: true } ? TopUp
         : contract.Terms.Charges is not null ? TopUp
+        : application.Clauses is { RetentionYears: not null } ? TopUp
         : application.Clauses is { ExplainsPrepayment: true } ? Prepayment
         : application.Clauses is not null ? Claused
         : !contract.HasEarlierCashBack || contract.DueDates is { MovesPeriods: true } ? Limited

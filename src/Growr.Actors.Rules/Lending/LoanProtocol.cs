@@ -315,6 +315,11 @@ public sealed record AgreementClauses(bool NamesAuditor, bool HasSheets)
     /// <summary>It says what a payment does that nearly settles the loan, or is below one instalment.</summary>
     [Since(Releases.Fifth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool ExplainsPrepayment { get; init; }
+
+    /// <summary>For how many years after the last loan an erased borrower's identity is retained; null for none.
+    /// </summary>
+    [Since(Releases.Sixth)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? RetentionYears { get; init; }
 }
 
 /// <summary>What was owed on a running loan when the organization imported it.</summary>

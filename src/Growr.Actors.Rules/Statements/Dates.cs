@@ -8,7 +8,8 @@ namespace Growr.Actors.Statements;
 /// </summary>
 /// <param name="told">By the sender or a layout; null when the file is to say it.</param>
 /// <param name="today">Banks report nothing of the future.</param>
-internal sealed class Dates(DateOrder? told, DateOnly today)
+/// <param name="bornBy">For dates of birth, the latest year.</param>
+internal sealed class Dates(DateOrder? told, DateOnly today, int? bornBy = null)
 {
     private DateOrder? _seen;
     private bool _isMixed;
@@ -34,7 +35,7 @@ internal sealed class Dates(DateOrder? told, DateOnly today)
     /// <summary>Learns from a date anywhere in the file.</summary>
     public void Learn(string cell)
     {
-        if (!WrittenDate.TryParse(cell, out var date))
+        if (!WrittenDate.TryParse(cell, out var date, bornBy))
             return;
         LearnOrder(date);
         _canBeDayFirst &= date.DayFirst is { } first && IsPossible(first);
@@ -88,7 +89,7 @@ internal sealed class Dates(DateOrder? told, DateOnly today)
     public bool TryRead(string cell, int line, out DateOnly day)
     {
         day = default;
-        if (!WrittenDate.TryParse(cell, out var date))
+        if (!WrittenDate.TryParse(cell, out var date, bornBy))
             return false;
         var isTurned = told is null && _left is not null && _hasSure && !_hasSureLate && !_hasUnsure;
         if (isTurned && date.DayFirst == date.MonthFirst)

@@ -12,6 +12,9 @@ public enum ListValue
     /// <summary>Days that cannot be in the future.</summary>
     PastDay,
 
+    /// <summary>Dates of birth.</summary>
+    Birthday,
+
     /// <summary>Days.</summary>
     Day,
 

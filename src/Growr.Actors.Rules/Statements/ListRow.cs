@@ -83,6 +83,9 @@ public sealed class ListRow
     /// <exception cref="StatementException">The date can mean two days, and nothing in the file says which.</exception>
     public bool TryDay(string column, out DateOnly day) => _table.TryDay(column, this[column], Line, out day);
 
+    /// <inheritdoc cref="TryDay"/>
+    public bool TryBirthday(string column, out DateOnly day) => _table.TryBirthday(this[column], Line, out day);
+
     /// <returns>False for anything else than an amount.</returns>
     /// <exception cref="StatementException">It can mean two amounts, and nothing in the file says which.</exception>
     public bool TryAmount(string column, out Money amount)

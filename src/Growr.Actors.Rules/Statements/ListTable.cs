@@ -14,6 +14,7 @@ internal sealed class ListTable
     private ListHeading[] _reviewed;
     private ILookup<string, int> _places;
     private Dates _dates;
+    private Dates _birthdays;
 
     private ListTable(
         Row headings, ListHeading[] found, ListHeading[] reviewed, int sheet, StatementHints hints, bool isCommaDecimal)
@@ -29,6 +30,7 @@ internal sealed class ListTable
                 : one)]);
         _amounts = new Amounts(hints.Currency, hints.DecimalSeparator, isCommaDecimal);
         _dates = new Dates(hints.DateOrder, Ever);
+        _birthdays = new Dates(hints.DateOrder, hints.Today, hints.Today.Year);
     }
 
     /// <summary>Of the workbook, from 1.</summary>
@@ -177,13 +179,19 @@ internal sealed class ListTable
                     _amounts.Learn(cell);
                 if (column.Value is ListValue.Day or ListValue.PastDay)
                     _dates.Learn(cell);
+                if (column.Value == ListValue.Birthday)
+                    _birthdays.Learn(cell);
                 if (column.Value == ListValue.PastDay)
                     past.Learn(cell);
             }
         }
         if (_dates.Order is null && past.Order is { } order)
             _dates = new Dates(order, Ever);
+        if (_birthdays.Order is null && _dates.Order is { } others)
+            _birthdays = new Dates(others, _hints.Today, _hints.Today.Year);
     }
+
+    public bool TryBirthday(string cell, int line, out DateOnly day) => _birthdays.TryRead(cell, line, out day);
 
     public bool TryDay(string column, string cell, int line, out DateOnly day)
     {

@@ -12,7 +12,10 @@ internal readonly partial record struct WrittenDate(DateOnly? DayFirst, DateOnly
     public DateOnly? In(DateOrder order) => order == DateOrder.DayFirst ? DayFirst : MonthFirst;
 
     /// <summary>The date at the beginning of a text; a time may follow.</summary>
-    public static bool TryParse(string text, out WrittenDate date)
+    /// <param name="text">As the file has it.</param>
+    /// <param name="date">Its readings.</param>
+    /// <param name="bornBy">For a date of birth, the latest year. It can lie in the last century.</param>
+    public static bool TryParse(string text, out WrittenDate date, int? bornBy = null)
     {
         date = default;
         text = TypedText.WithPlainDigits(TypedText.Visible(text)).Trim();
@@ -32,10 +35,21 @@ internal readonly partial record struct WrittenDate(DateOnly? DayFirst, DateOnly
             date = Sure(Year(Number(words, "y")), MonthOf(words.Groups["m"].Value), Number(words, "d"));
         else if (
             Serial().IsMatch(text)
-            && double.Parse(text, CultureInfo.InvariantCulture) is >= SerialMin and <= SerialMax and var serial
+            && double.Parse(text, CultureInfo.InvariantCulture) is <= SerialMax and var serial
+            && (serial >= SerialMin || bornBy is not null)
         )
-            date = Sure(DateOnly.FromDateTime(DateTime.FromOADate(serial)));
+            date = OneDay(DateOnly.FromDateTime(DateTime.FromOADate(serial)));
         return date != default;
+
+        WrittenDate Sure(int year, int month, int day) => Day(year, month, day) is { } one ? OneDay(one) : default;
+
+        DateOnly? Day(int year, int month, int day) =>
+            year >= (bornBy is null ? 1990 : 1900) && year <= 2100 && month is >= 1 and <= 12 && day >= 1
+            && day <= DateTime.DaysInMonth(year, month)
+                ? new DateOnly(year, month, day)
+                : null;
+
+        int Year(int year) => year >= 100 ? year : 2000 + year > bornBy ? 1900 + year : 2000 + year;
     }
 
     /// <summary>All dates in a text, such as the period in a title.</summary>
@@ -46,20 +60,10 @@ internal readonly partial record struct WrittenDate(DateOnly? DayFirst, DateOnly
                 yield return date;
     }
 
-    private static WrittenDate Sure(int year, int month, int day) =>
-        Day(year, month, day) is { } one ? Sure(one) : default;
-
-    private static WrittenDate Sure(DateOnly day) => new(day, day);
-
-    private static DateOnly? Day(int year, int month, int day) =>
-        year is >= 1990 and <= 2100 && month is >= 1 and <= 12 && day >= 1 && day <= DateTime.DaysInMonth(year, month)
-            ? new DateOnly(year, month, day)
-            : null;
+    private static WrittenDate OneDay(DateOnly day) => new(day, day);
 
     private static int Number(Match match, string name) =>
         int.Parse(match.Groups[name].ValueSpan, CultureInfo.InvariantCulture);
-
-    private static int Year(int year) => year < 100 ? 2000 + year : year;
 
     /// <summary>By the first letters, which tell them apart in all languages of statements; 0 for no month.</summary>
     private static int MonthOf(string name)

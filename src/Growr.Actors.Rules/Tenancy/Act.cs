@@ -15,6 +15,9 @@ public enum Act
     /// <summary>Change what is said of a user, or erase it.</summary>
     ChangeUsers,
 
+    /// <summary>Open a member's file and its attachments.</summary>
+    ReadMemberFiles,
+
     /// <summary>Say which agent visits a borrower.</summary>
     AssignBorrowers,
 

@@ -116,6 +116,11 @@ public sealed record Organization
     /// <summary>What it asks its borrowers about themselves; null for nothing.</summary>
     public ProfileForm? ProfileForm { get; init; }
 
+    /// <summary>Null until an admin has set them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Sixth)]
+    public FileRules? FileRules { get; init; }
+
     /// <summary>When its borrowers can pay; null for every day.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [Since(Releases.Second)]

@@ -92,6 +92,8 @@ public abstract record OrganizationChange
 
     public sealed record RemoveStatementLayout(string Name) : OrganizationChange;
 
+    public sealed record SetFileRules(FileRules Rules) : OrganizationChange;
+
     /// <summary>The operator replaces its limits.</summary>
     public sealed record SetQuota(Quota Quota) : OrganizationChange;
 

@@ -110,6 +110,7 @@ public static class OrganizationRules
         OrganizationChange.AllowSupport allow => before with { SupportUntil = allow.Until },
         OrganizationChange.SaveStatementLayout save => before with { StatementLayouts = [.. Others(before, save.Layout.Name), save.Layout] },
         OrganizationChange.RemoveStatementLayout remove => before with { StatementLayouts = Others(before, remove.Name) },
+        OrganizationChange.SetFileRules set => before with { FileRules = set.Rules },
         OrganizationChange.SetQuota set => before with { Quota = set.Quota == Quota.None ? null : set.Quota },
         OrganizationChange.Suspend suspend => before with { Status = OrganizationStatus.Suspended, StatusReason = suspend.Reason },
         OrganizationChange.Resume resume =>

@@ -15,7 +15,7 @@ public sealed record Quota
     /// <summary>GraphQL requests of its people that are worked on at the same time. Further ones wait.</summary>
     public int? ConcurrentRequests { get; init; }
 
-    /// <summary>Bytes of events, documents, people and audit log at which nothing new can begin.</summary>
+    /// <summary>Bytes of events, documents, attachments, people and audit log at which nothing new can begin.</summary>
     public long? StoredBytes { get; init; }
 
     /// <summary>

@@ -15,7 +15,8 @@ public static class Rights
 
     /// <summary>Whether a right only lets a role look. Such a role is refused every command that needs it.</summary>
     public static bool OnlyReads(Role role, Act act, bool isVoter = false) =>
-        role == Role.Auditor && act != Act.ChangeUsers && !(isVoter && act == Act.DecideLoans);
+        role == Role.Auditor && act is not (Act.ChangeUsers or Act.ReadMemberFiles)
+        && !(isVoter && act == Act.DecideLoans);
 
     /// <summary>
     /// The same for the staff of a fund, who have no lending office. They read as an investor does, and their admins
@@ -50,7 +51,7 @@ public static class Rights
         Act.ChangeUsers => Self,
         Act.ReadUsers or Act.ReadOrganization or Act.ReadProjects or Act.ReadLoans or Act.ReadAuditLog
             or Act.ManageProjects or Act.MoveLoans or Act.CollectCash or Act.HandleIntents or Act.HandleFunding
-            or Act.DecideLoans or Act.ExplainResults => Of(Role.OriginatorAdmin, act),
+            or Act.DecideLoans or Act.ExplainResults or Act.ReadMemberFiles => Of(Role.OriginatorAdmin, act),
         _ => None,
     };
 
@@ -61,6 +62,7 @@ public static class Rights
         [Act.ManageUsers] = [AdminsOfAnyOrganization, UsersOfOwnOrganization, BorrowersToInvite, None, None, None, None, None],
         [Act.ReadUsers] = [AdminsOfAnyOrganization, UsersOfOwnOrganization, AssignedBorrowers, Self, Self, Any, None, None],
         [Act.ChangeUsers] = [Self, UsersOfOwnOrganization, Self, Self, Self, None, None, None],
+        [Act.ReadMemberFiles] = [None, OwnOrganization, AssignedBorrowers, None, Self, None, None, None],
         [Act.AssignBorrowers] = [None, OwnOrganization, None, None, None, None, None, None],
         [Act.ManageOrganization] = [None, OwnOrganization, None, None, None, None, None, None],
         [Act.ReadOrganization] = [Any, OwnOrganization, OwnOrganization, OwnOrganization, OwnOrganization, Any, None, None],

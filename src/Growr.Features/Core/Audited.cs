@@ -50,8 +50,10 @@ internal sealed class Audited(AuditLog log, UseCaseInfo info, Caller caller, Use
     }
 
     /// <summary>One of a few reasons that the command takes; never what somebody typed.</summary>
-    private string? Reason =>
-        Member(asked, "Reason") is Enum reason ? JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{reason}") : null;
+    private string? Reason => CodeOf(Member(asked, "Reason") as Enum);
+
+    public static string? CodeOf(Enum? reason) =>
+        reason is null ? null : JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{reason}");
 
     /// <summary>The organization that an answer shows, or that of the person it shows.</summary>
     private static TenantId? OrganizationIn(object? answer) => answer is IAuditedOrganization organization

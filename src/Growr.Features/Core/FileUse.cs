@@ -10,6 +10,9 @@ internal sealed record FileUse(string Name, Access Access)
 
     /// <summary>Which file it is, for the audit log.</summary>
     public string? Target { get; init; }
+
+    /// <summary>One of a few reasons, for the audit log.</summary>
+    public Enum? Reason { get; init; }
 }
 
 /// <summary>Marks a fault of a request as such. Nothing was begun, so the audit log does not note it.</summary>

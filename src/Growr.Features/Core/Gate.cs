@@ -86,7 +86,8 @@ internal sealed class Gate(
             throw;
         }
         if (isDone?.Invoke(answer) != false)
-            await log.AppendAsync(caller.Tenant, caller.Actor, use.Name, use.Target, AuditLog.Done);
+            await log.AppendAsync(caller.Tenant, caller.Actor, use.Name, use.Target, AuditLog.Done,
+                Audited.CodeOf(use.Reason));
         return answer;
     }
 

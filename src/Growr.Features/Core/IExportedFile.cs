@@ -11,6 +11,10 @@ internal interface IExportedFile
 
     /// <summary>Each is written as one line of JSON.</summary>
     IAsyncEnumerable<object> LinesAsync(TenantId tenant, BookValues books);
+
+    /// <summary>Further files that the lines name. The content of a damaged one is null.</summary>
+    IAsyncEnumerable<(string Name, byte[]? Content)> AttachedAsync(TenantId tenant) =>
+        AsyncEnumerable.Empty<(string, byte[]?)>();
 }
 
 /// <summary>Reads one field of the rows with a prefix, from a book as it was when the export began.</summary>

@@ -16,6 +16,17 @@ internal sealed class SentFile(Stream content, SemaphoreSlim readers, TimeSpan r
     public Task<ListFile> ReadListAsync(ListForm form, StatementHints hints) =>
         ReadAsync(until => ListFile.Read(content, form, hints with { Stop = until }));
 
+    /// <summary>All of it; null if it is larger than a limit.</summary>
+    public async Task<byte[]?> ReadBytesAsync(int bytesMax)
+    {
+        if (content.Length > bytesMax)
+            return null;
+        var bytes = new byte[content.Length];
+        content.Position = 0;
+        await content.ReadExactlyAsync(bytes, stop);
+        return bytes;
+    }
+
     private async Task<T> ReadAsync<T>(Func<CancellationToken, T> read)
     {
         using var until = CancellationTokenSource.CreateLinkedTokenSource(stop);

@@ -153,6 +153,11 @@ internal static class PlainLoanAgreement
                 + "loan, and the auditor may visit you. The auditor reports to the investors without your name.");
         yield return language.Say("If you ask us to delete your data after the loan, we delete your name and contact. "
             + "The record of the loan stays, without your name.");
+        if (loan.Clauses is { RetentionYears: { } years })
+            yield return language.Say($"But we first lock away your name, ID number, address, the scans of your "
+                + $"identity documents and the numbers of all your loans. Only our admins and auditors can open them, "
+                + $"and each time we record who did and why. We destroy them when this many years have passed since "
+                + $"your last loan ended: {years}.");
     }
 
     private static string HandedOver(PayoutTo to, AgreementLanguage language) => to switch

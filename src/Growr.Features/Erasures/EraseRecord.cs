@@ -4,6 +4,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Credentials;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
+using Growr.Features.MemberFiles;
 using Growr.Features.OpenId;
 
 namespace Growr.Features.Erasures;
@@ -38,6 +39,7 @@ internal sealed record EraseRecord : Command<bool>
         // A repeat that comes late finds the next record, which keeps what it has.
         if (await call.Node.Wallets.Find(record) is { IsErased: false } next && next.Moves.Contains(call.Command))
             return true;
+        await call.Get<RetainedFiles>().RetainLoansAsync(call.User);
         call.Get<OpenIdDesks>().ForgetPerson(call.Tenant, call.User);
         await call.Get<CreditHistories>().EndAsync(record, call.Command, call.User);
         (await call.Node.WalletMoves.EraseAsync(record, call.Command, call.User)).OrThrow();

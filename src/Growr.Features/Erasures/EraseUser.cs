@@ -3,6 +3,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Credentials;
 using Growr.Features.Loans;
+using Growr.Features.MemberFiles;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Erasures;
@@ -34,7 +35,11 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
         var at = await call.EndingSessionsAsync(erased);
         await call.Get<PeopleIndex>().ErasedAsync(found.Tenant, found.Id);
         call.Get<KeptFiles>().Forget(found.Tenant);
-        return ErasureReceipt.Of(found, at);
+        await call.Get<FileStore>().DestroyDueAsync(found.Tenant);
+        var receipt = ErasureReceipt.Of(found, at);
+        return found.Type == UserType.Borrower && call.Organization.FileRules is not null
+            ? receipt.WithFile(await call.Get<RetainedFiles>().UntilAsync(found.Id))
+            : receipt;
     }
 
     private static async Task RequireErasableAsync(Call call, User person)

@@ -2,6 +2,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Loans;
+using Growr.Features.MemberFiles;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Erasures;
@@ -27,6 +28,7 @@ internal sealed record RemoveMember(ActorId UserId) : Command<User>
         var removed = await call.EndingSessionsAsync(
             await call.Get<Members>().RemoveAsync(UserId, isInvitationOnly: !mayRemove, call.Command));
         await call.Get<PeopleIndex>().ErasedAsync(found.Tenant, found.Id);
+        await call.Get<FileStore>().DestroyDueAsync(found.Tenant);
         call.Get<PolicyChanges>().EndNoticeAbout(found, call.Command);
         return removed;
     }

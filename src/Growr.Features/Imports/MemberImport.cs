@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.MemberFiles;
 using Growr.Features.Registers;
 using Growr.Features.Sheets;
 
@@ -54,7 +55,8 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
 }
 
 /// <summary>An organization brings its members from a list.</summary>
-internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, People people, Groups groups)
+internal sealed class MemberImport(
+    GrowrNode node, MemberImports memberImports, People people, Groups groups, FileStore files)
 {
     public static readonly FileUse Use = new("importMembers", Access.To(Act.ManageUsers)) { IsChange = true };
 
@@ -75,12 +77,14 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, 
         var organization = node.Organizations.First(one => one.Id == caller.Tenant);
         var today = DateOnly.FromDateTime(node.Settings.Clock.GetUtcNow().UtcDateTime);
         var list = await file.ReadListAsync(
-            MemberList.Form, form.Hints(organization.Currency, today, organization.TimeZone));
+            organization.FileRules is { AreKept: true } ? FileColumns.Form : MemberList.Form,
+            form.Hints(organization.Currency, today, organization.TimeZone));
         if (form.CanAnswer && !list.Questions.IsEmpty)
             return ImportAnswer.Asking(list);
         var rows = Read(list, new MemberList(organization.Country), form.WithoutPhone);
         if (form.WithoutPhone)
             await FindNamesakesAsync(caller.Tenant, rows);
+        await ReadDetailsAsync(organization, today, rows, form);
         var isDone = !form.IsDryRun;
         if (form.IsDryRun || form.IsAllOrNothing)
         {
@@ -183,6 +187,24 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, 
         }
     }
 
+    /// <summary>Refuses a row with a wrong detail before its member is added.</summary>
+    private async Task ReadDetailsAsync(Organization organization, DateOnly today, List<ReadRow> rows, ImportForm form)
+    {
+        var columns = new FileColumns(organization.Country, today);
+        foreach (var row in rows.Where(row => row.Member is not null))
+        {
+            (row.Details, var fault) = columns.Read(row.Row);
+            if (row.Details?.IdNumber is { } number && await files.OwnerAsync(organization.Id, number) is { } owner
+                && (await memberImports.TakeAsync(organization.Id, [row.Member!], form.Locale, false, isDryRun: true))
+                    is [{ Refusal: null } fate] && fate.User?.Id != owner)
+                fault = new(Codes.Duplicate, "idNumber", number, FileStore.NumberIsTaken("idNumber").Message);
+            if (fault is null)
+                continue;
+            row.Member = null;
+            row.Shown = new(row.Row.Line, row.Row.Sheet, MemberOutcome.Refused) { Reason = fault };
+        }
+    }
+
     private async Task TakeAsync(
         TenantId tenant, List<ReadRow> rows, ImportForm form, bool isDryRun, CancellationToken stop)
     {
@@ -192,7 +214,11 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, 
             var members = some.Select(row => row.Member!).ToList();
             var fates = await memberImports.TakeAsync(tenant, members, form.Locale, form.Invites, isDryRun);
             foreach (var (row, fate) in some.Zip(fates))
-                row.Shown = Shown(row, fate);
+            {
+                var isCompleted = row.Details is { } details && fate is { Refusal: null, User: { } user }
+                    && await files.CompleteAsync(user, details, isDryRun) && fate.Outcome == MemberOutcome.Known;
+                row.Shown = Shown(row, isCompleted ? fate with { Outcome = MemberOutcome.Completed } : fate);
+            }
         }
     }
 
@@ -233,6 +259,10 @@ internal sealed class MemberImport(GrowrNode node, MemberImports memberImports, 
 
     private sealed record ReadRow(ListRow Row, ImportedMember? Member)
     {
+        public ImportedMember? Member { get; set; } = Member;
+
+        public FileDetails? Details { get; set; }
+
         public MemberImportRow? Shown { get; set; }
     }
 }

@@ -179,10 +179,10 @@ internal sealed partial class MemberList(string? country)
     private string Example => TypedPhone.Example(country);
 
     /// <summary>Programs that take a phone number for an amount print it with decimals.</summary>
-    private static string Plain(string typed) => Decimals().Replace(typed, "");
+    public static string Plain(string typed) => Decimals().Replace(typed, "");
 
     /// <summary>Null where a row says that there is nothing.</summary>
-    private static string? Given(ListRow row, string column) =>
+    public static string? Given(ListRow row, string column) =>
         row[column] is var text && Nothing().IsMatch(text) ? null : text;
 
     private static (ImportedMember?, ImportFault?) Fault(string field, string value, string message) =>

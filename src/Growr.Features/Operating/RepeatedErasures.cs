@@ -4,6 +4,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Credentials;
 using Growr.Features.Investing;
 using Growr.Features.Loans;
+using Growr.Features.MemberFiles;
 using Growr.Node.Custody;
 using Microsoft.Extensions.Logging;
 
@@ -56,6 +57,7 @@ internal sealed class RepeatedErasures(GrowrNode node, ILogger<RepeatedErasures>
 
     private async Task EraseRecordAsync(EntityId record, ActorId person, CommandId command)
     {
+        await node.Get<RetainedFiles>().RetainLoansAsync(person);
         await node.Get<Identities>().ForgetAsync(person);
         await node.Get<LoanLookup>().ForgetNamesAsync(record.Tenant, person);
         await node.Get<CreditHistories>().EndAsync(record, command, ActorId.System);

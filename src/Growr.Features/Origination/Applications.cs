@@ -42,6 +42,8 @@ internal sealed class Applications(
             Clauses = node.Release.TryRequire(Releases.Fourth)
                 ? new(NamesAuditor: senior is not null, HasSheets: call.Organization.AgentCashMax is not null)
                 {
+                    RetentionYears =
+                        call.Organization.FileRules is { RetentionYears: > 0 and var years } ? years : null,
                     ExplainsPrepayment = LoanInWords.NeedsPrepaymentClause(project.Offer.LoanTerms)
                         && node.Release.TryRequire(Releases.Fifth),
                 }

@@ -41,6 +41,13 @@ internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys, OwnerKey 
             .Where(one => search.Fits(one.Second, [], one.Second.Number, one.First.IsGone ? null : one.First.Id));
     }
 
+    /// <summary>One person, as a search gives them; nothing if they are not here.</summary>
+    public IEnumerable<(PersonRow Row, PersonEntry Person)> WithId(ActorId id)
+    {
+        var rows = lists.Rows(PersonRow.Table, new RowQuery().Where("id", "=", id.Value));
+        return Enumerable.Zip(rows, keys.Open(rows));
+    }
+
     private List<PersonRow> WithShortNumber(Clue clue, int limit) => clue.ShortKey is { } start
         ? lists.Rows(PersonRow.Table, new RowQuery { Limit = limit }.Beginning("id", start.ToLowerInvariant()))
         : [];

@@ -17,7 +17,7 @@ namespace Growr.Features.Registers;
 /// <param name="AgentId">Only borrowers whom this agent visits.</param>
 /// <param name="Contact">Only the person with this phone number or e-mail address.</param>
 /// <param name="Search">Words that must all fit: beginnings of names, digits of the phone number, or the member
-/// number.</param>
+/// number. Or the whole ID number in a member's file.</param>
 /// <param name="OrderBy">What to sort by; by default CAME.</param>
 /// <param name="Descending">True to reverse the order.</param>
 [Named("members"), Needs(Act.ReadUsers), ForKeys(ApiRight.ReadPeople)]
@@ -82,8 +82,11 @@ internal sealed record ListMembers(
         var (people, search) = (await call.Get<PeopleIndex>().OfAsync(organization), SearchText.Of(Search));
         var listed =
             new Listed<PersonRow>(this, $"{OrderBy ?? MemberOrder.Came}", PersonRow.Table, QueryOf(type, agent));
+        var owner = search is null || call.Node.FindOrganization(organization)?.FileRules is null
+            ? null
+            : await call.Get<IIdNumbers>().OwnerAsync(organization, TypedText.WithPlainDigits(Search!));
         var found = (search ?? SearchText.Of(contact?.Value)) is not { } sought ? null : (
-            from one in people.Search(sought)
+            from one in people.Search(sought).UnionBy(owner is { } id ? people.WithId(id) : [], one => one.Row.Id)
             where (type is null || one.Row.Type == type) && (Status is null || one.Row.Status == Status)
                 && one.Row.Type != LeftOut
                 && (agent is null || one.Row.Agent == agent) && (contact is null || one.Person.Contact == contact.Value)

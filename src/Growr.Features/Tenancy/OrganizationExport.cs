@@ -38,7 +38,14 @@ internal sealed class OrganizationExport(
         await zip.AddJsonAsync("organization.json", organization with { Done = [] });
         await zip.AddPartsAsync("people.jsonl", People.Read());
         foreach (var file in files)
+        {
             await zip.AddLinesAsync(file.Name, file.LinesAsync(Tenant, Values));
+            await foreach (var (name, content) in file.AttachedAsync(Tenant))
+                if (content is null)
+                    Damaged.Add(name);
+                else
+                    await zip.AddAsync(name, content);
+        }
         await zip.AddLinesAsync("events.jsonl", Events());
         await zip.AddLinesAsync("texts.jsonl", TextsAsync());
         await zip.AddLinesAsync("audit.jsonl", AuditAsync());

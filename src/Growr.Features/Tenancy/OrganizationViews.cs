@@ -48,6 +48,9 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     /// </summary>
     public string? StopReason { get; init; }
 
+    /// <summary>Whether it keeps members' files, and what it retains after an erasure; null if never set.</summary>
+    public FileRules? FileRules { get; init; }
+
     /// <summary>Null unless its status is MOVED.</summary>
     public OrganizationMove? Move { get; init; }
 
@@ -80,6 +83,7 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
             AgentCashMax = one.AgentCashMax,
             HasSafeguards = one.HasSafeguards,
             HasCommittee = one.Committee is not null,
+            FileRules = one.FileRules,
             Move = one.Move,
             IsFund = one.IsFund,
             RegistrationNumber = one.RegistrationNumber,

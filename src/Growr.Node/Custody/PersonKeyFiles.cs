@@ -61,6 +61,13 @@ internal sealed class PersonKeyFiles(KeyStore root, ICustody custody) : IPersonK
         return left;
     });
 
+    /// <summary>Destroys all keys under one name, also those that a crash has left unused.</summary>
+    public void DestroyAll(TenantId tenant, ActorId holder)
+    {
+        foreach (var key in Keys(tenant, holder))
+            Destroy(tenant, holder, key.Id);
+    }
+
     /// <summary>A new data key for an organization; every person's key is wrapped anew, and the old data keys are destroyed. A cut is made good by calling again.</summary>
     /// <param name="tenant">Which.</param>
     /// <param name="sealOthersAnew">Does the same to everything else that the organization's keys seal.</param>

@@ -66,6 +66,7 @@ internal sealed class StorageMeter(TenantId tenant, TenantTables tables, IDocume
     private const string Accounts = """
         SELECT (SELECT COUNT(*) FROM users WHERE "TenantId" = @p1) * @p2
             + (SELECT COALESCE(MAX("Seq"), 0) FROM audit WHERE "TenantId" = @p1) * @p3
+            + (SELECT CAST(COALESCE(SUM("Bytes"), 0) AS BIGINT) FROM attachments WHERE "TenantId" = @p1)
         """;
 
     // These rows differ little in size, and counting them takes an index only.

@@ -9,6 +9,6 @@ internal sealed class EndpointsFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Service<OrganizationDownload>()
         .Endpoint<ExportEndpoint>().Endpoint<ImportEndpoint>().Endpoint<StatementEndpoint>()
-        .Endpoint<IssuerEndpoint>().Endpoint<GiftEndpoint>()
+        .Endpoint<IssuerEndpoint>().Endpoint<GiftEndpoint>().Endpoint<AttachmentEndpoint>()
         .Endpoint<RailEndpoint>().Endpoint<ReplyEndpoint>();
 }

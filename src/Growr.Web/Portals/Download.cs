@@ -1,6 +1,8 @@
 using System.Text.Json;
+using Growr.Features.Accounts;
 using Growr.Features.Exports;
 using Growr.Features.Loans;
+using Growr.Features.MemberFiles;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Portals;
@@ -13,10 +15,23 @@ internal sealed record Download(string Name, string MediaType, byte[] Content)
 {
     private ExportTable? Table { get; init; }
 
+    /// <summary>True for an upload. If a browser shows it anyway, it can run and load nothing.</summary>
+    private bool IsUntrusted { get; init; }
+
     public bool IsMadeWhileSent => Table is not null;
 
     public static Download Of(string name, DocumentView document) =>
         new(name, document.MediaType, Convert.FromBase64String(document.Content));
+
+    /// <summary>An attachment of a member's file. It is in the audit log before it leaves.</summary>
+    public static async Task<Download> OfAttachmentAsync(
+        Gate gate, Caller caller, ActorId member, string id, ProfileReason? reason)
+    {
+        var (shown, content) = await gate.HandleFileAsync(
+            caller, Attachments.Reading with { Target = member.Value, Reason = reason },
+            call => call.Get<Attachments>().ReadAsync(call, member, id, reason));
+        return new(shown.FileName, shown.MediaType, content) { IsUntrusted = true };
+    }
 
     /// <summary>Texts that a spreadsheet would run as formulas stay texts.</summary>
     public static async Task<Download> CsvAsync(
@@ -42,6 +57,8 @@ internal sealed record Download(string Name, string MediaType, byte[] Content)
     public async Task WriteAsync(HttpContext http)
     {
         http.Response.Headers.ContentDisposition = $"attachment; filename=\"{Name}\"";
+        if (IsUntrusted)
+            http.Response.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'; frame-ancestors 'none'";
         (http.Response.ContentType, http.Response.ContentLength) = (MediaType, Table is null ? Content.Length : null);
         if (Table is not null)
             await CsvExport.WriteAsync(Table, http.Response.Body, http.RequestAborted);

@@ -260,6 +260,14 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     public Task<T> DoAsync<T>(Command<T> command, int? row = null) =>
         InTimeAsync(gate.DoAsync(Caller, $"{RequireOwnForm()}:{row ?? _steps++}", WithApproval(command), Stop));
 
+    /// <summary>Runs a command that only reads, and is one for the sake of the audit log. It needs no form.</summary>
+    public Task<T> LookAsync<T>(Command<T> reading) =>
+        InTimeAsync(gate.DoAsync(Caller, Ids.NewRandom(), reading, Stop));
+
+    /// <inheritdoc cref="Download.OfAttachmentAsync"/>
+    public async Task ServeAttachmentAsync(ActorId member, string id, ProfileReason? reason) =>
+        File = await Download.OfAttachmentAsync(gate, Caller, member, id, reason);
+
     /// <summary>A file with people's names is in the audit log before it leaves.</summary>
     public Task<Download> ExportAsync(string name, Func<Task<Download>> make) =>
         gate.HandleFileAsync(Caller, new FileUse("export", Features.Core.Access.To(Act.ReadLoans)) { Target = name },

@@ -71,6 +71,11 @@ public sealed class RightsTests
         [Act.ExplainResults] = [Scope.None, Scope.ResultOnly, Scope.None, Scope.None, Scope.Self, Scope.None, Scope.None, Scope.None],
         [Act.ReadUsers] = [Scope.AdminsOfAnyOrganization, Scope.UsersOfOwnOrganization, Scope.AssignedBorrowers, Scope.Self, Scope.Self, Scope.Any, Scope.None, Scope.None],
         [Act.ChangeUsers] = [Scope.Self, Scope.UsersOfOwnOrganization, Scope.Self, Scope.Self, Scope.Self, Scope.None, Scope.None, Scope.None],
+        [Act.ReadMemberFiles] =
+        [
+            Scope.None, Scope.OwnOrganization, Scope.AssignedBorrowers, Scope.None, Scope.Self, Scope.None, Scope.None,
+            Scope.None,
+        ],
         [Act.AssignBorrowers] = [Scope.None, Scope.OwnOrganization, Scope.None, Scope.None, Scope.None, Scope.None, Scope.None, Scope.None],
         [Act.ManageOrganization] = [Scope.None, Scope.OwnOrganization, Scope.None, Scope.None, Scope.None, Scope.None, Scope.None, Scope.None],
         [Act.ReadOrganization] = [Scope.Any, Scope.OwnOrganization, Scope.OwnOrganization, Scope.OwnOrganization, Scope.OwnOrganization, Scope.Any, Scope.None, Scope.None],
@@ -90,7 +95,8 @@ public sealed class RightsTests
         Assert.All(Enum.GetValues<Act>().Except([Act.ChangeUsers]), act =>
         {
             Assert.Contains(Rights.Of(Role.Auditor, act), (Scope[])[Scope.None, Rights.Of(Role.OriginatorAdmin, act)]);
-            Assert.True(Rights.OnlyReads(Role.Auditor, act));
+            // Opening a file is a command only for the sake of the audit log.
+            Assert.Equal(act != Act.ReadMemberFiles, Rights.OnlyReads(Role.Auditor, act));
         });
         Assert.Equal(Scope.Self, Rights.Of(Role.Auditor, Act.ChangeUsers));
         Assert.Equal(Scope.None, Rights.Of(Role.Auditor, Act.ManageOrganization));

@@ -22,6 +22,7 @@ public sealed class RoomTests
         ["Payments"] = ["Common"],
         ["Rails"] = ["Common"],
         ["Statements"] = ["Common"],
+        ["Pictures"] = [],
         ["Feeds"] = ["Common"],
         ["Network"] = ["Common"],
         ["Swarm"] = ["Common", "Feeds", "Network"],

@@ -33,6 +33,8 @@ public sealed class MoneyCommandTests
         "MoveBusinessDate",
         // This upload brings people, and no balances.
         "MemberImport",
+        // These keep members' files.
+        "Attachments", "RemoveAttachment", "SetFileRules", "ShowMemberFile", "ShowRetainedFile", "UpdateMemberFile",
         // These admit people, or change their names and addresses.
         "CorrectInvitation", "ResendInvitation", "CorrectMembership", "ChangeContact",
         "RequestContactChange", "SetReminders", "ShowProfile", "UpdateUser", "AdmitApplicant", "AdmitInvestor",

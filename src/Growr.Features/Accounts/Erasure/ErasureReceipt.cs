@@ -11,6 +11,20 @@ namespace Growr.Features.Accounts;
 internal sealed record ErasureReceipt(ActorId UserId, DateTimeOffset ErasedAt, ImmutableArray<string> Erased,
     ImmutableArray<KeptData> Kept)
 {
+    /// <summary>The day on which what the loan agreement lets the organization retain is destroyed; null for nothing.
+    /// </summary>
+    public DateOnly? RetainedUntil { get; init; }
+
+    /// <summary>The same in an organization that has set rules for members' files.</summary>
+    public ErasureReceipt WithFile(DateOnly? retainedUntil) => this with
+    {
+        RetainedUntil = retainedUntil,
+        Erased = Erased.Add("the member's file with its key and its attachments"),
+        Kept = retainedUntil is not { } day ? Kept : Kept.Insert(0, new(
+            $"name, ID number, address, identity scans and loan numbers, sealed, and destroyed on {day:O}",
+            "the loan agreement")),
+    };
+
     public static ErasureReceipt Of(User user, DateTimeOffset at) => new(user.Id, at,
         [
             "name, contact, language, last sign-in, profile",

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Growr.Features.Accounts;
 
-/// <summary>Why somebody looks at a borrower's profile.</summary>
+/// <summary>Why somebody looks at a borrower's profile or file.</summary>
 [JsonConverter(typeof(CodeEnumConverter<ProfileReason>))]
 internal enum ProfileReason
 {
@@ -23,4 +23,7 @@ internal enum ProfileReason
 
     /// <summary>The law or a court requires it.</summary>
     Legal,
+
+    /// <summary>Somebody checks who the borrower is, or issues the identity credential.</summary>
+    IdentityCheck,
 }

@@ -103,8 +103,10 @@ internal static class MyRecord
     {
         try
         {
-            await d.DoAsync(new EraseUser(Secret: Input.Pin(pin)));
-            return d.End("rec.del.ok");
+            var receipt = await d.DoAsync(new EraseUser(Secret: Input.Pin(pin)));
+            return receipt.RetainedUntil is { } day
+                ? d.End("rec.del.kept", ("date", $"{day:O}"))
+                : d.End("rec.del.ok");
         }
         catch (RefusedError refused) when (refused.Refusal is { Code: Codes.IllegalState, Retryable: false })
         {

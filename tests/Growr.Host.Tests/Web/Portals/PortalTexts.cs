@@ -49,6 +49,7 @@ internal static partial class PortalTexts
     {
         Type[] shown =
         [
+            typeof(Growr.Features.MemberFiles.AttachmentKind),
             typeof(Channel), typeof(ClusterMemberState), typeof(CredentialState),
                 typeof(DateOrder),
             typeof(DecimalSeparator), typeof(FundingKind), typeof(FundingRowStatus), typeof(FundingStatus),

@@ -17,25 +17,35 @@ internal static class DifferentialArchive
     public static IEnumerable<ArchivePart> Joined(IEnumerable<ArchivePart> own, BackupSource? full) =>
         full is null ? own : Join(own, full);
 
-    // Documents are the last parts of each archive, and the check needs them after all events.
+    // Attachments and documents are the last parts of each archive, and the check needs documents after all events.
     private static IEnumerable<ArchivePart> Join(IEnumerable<ArchivePart> newer, BackupSource full)
     {
         using var file = new BackupFile(full);
         using var history = file.Parts().Where(part => part.IsHistory).GetEnumerator();
         var hasMore = history.MoveNext();
-        for (; hasMore && history.Current.Table != RowBatch.Documents; hasMore = history.MoveNext())
+        for (; hasMore && !history.Current.IsChosenHistory; hasMore = history.MoveNext())
             yield return history.Current;
         var replaced = new HashSet<(string Owner, object? Hash)>();
+        var fileOfAttachment = new Dictionary<string, object?>();
         foreach (var part in newer)
         {
             if (part.Table == RowBatch.Documents && RowBatch.In(part) is { } documents)
                 replaced.UnionWith(documents.Rows.Select(row => (documents.Owner, row[0])));
-            yield return part;
+            if (part.Table != AttachmentSnapshot.Unchanged)
+                yield return part;
+            else
+                foreach (var row in RowBatch.In(part)!.Rows)
+                    fileOfAttachment[$"{row[0]}"] = row[1];
         }
         for (; hasMore; hasMore = history.MoveNext())
         {
-            var documents = RowBatch.In(history.Current)!;
-            yield return documents.PartWith(documents.Rows.Where(row => !replaced.Contains((documents.Owner, row[0]))));
+            var batch = RowBatch.In(history.Current)!;
+            yield return batch.PartWith(batch.Table == RowBatch.Documents
+                ? batch.Rows.Where(row => !replaced.Contains((batch.Owner, row[0])))
+                : from row in batch.Rows
+                  let owner = fileOfAttachment.GetValueOrDefault($"{batch[row, "Id"]}")
+                  where owner is not null
+                  select row.Zip(batch.Columns, (value, column) => column == "FileId" ? owner : value).ToArray());
         }
     }
 }

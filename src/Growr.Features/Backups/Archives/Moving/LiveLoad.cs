@@ -81,9 +81,11 @@ internal sealed class LiveLoad(GrowrNode node, StagedCopy copy, string nodeKey, 
         AddInTurns(Tables.Events, copy.EventsAt(offsets));
         var open = JournalTable.WithOpenStep(copy.Journal);
         Tables.Events.Change(events => JournalTable.NoteAdded(events, offsets, open, node.Now));
-        AddInTurns(Tables.Accounts, copy.Rows(table => table == GrowingTable.Audit));
+        AddInTurns(Tables.Accounts, copy.Rows(IsLarge));
         // LIMIT: the others' changes wait for this transaction, which grows with the organization's people and notes.
-        Tables.Accounts.Change(accounts => Add(accounts, copy.Rows(table => table != GrowingTable.Audit)));
+        Tables.Accounts.Change(accounts => Add(accounts, copy.Rows(table => !IsLarge(table))));
+
+        static bool IsLarge(string table) => table is GrowingTable.Audit or MemberFiles.AttachmentRow.Table;
     }
 
     private void StoreKeys()

@@ -11,6 +11,9 @@ internal sealed record ArchiveIndex(IReadOnlyList<SeriesEnd> Ends, SortedDiction
     /// <inheritdoc cref="BackupNote.Hash"/>
     public string Hash { get; init; } = "";
 
+    /// <summary>The IDs of the attachments of members' files.</summary>
+    public SortedSet<string> Attachments { get; init; } = [];
+
     /// <summary>The program and the data keys. A change of either needs a full archive.</summary>
     public string MadeWith { get; init; } = "";
 

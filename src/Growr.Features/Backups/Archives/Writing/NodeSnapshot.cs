@@ -54,6 +54,8 @@ internal sealed class NodeSnapshot : IDisposable
     public DocumentSnapshot Documents =>
         field ??= new(_node.In(NodeFolder.DocumentsName), IsCluster ? _events : null, _only);
 
+    private AttachmentSnapshot Attachments => field ??= new(Accounts);
+
     private string IsOwn => _only is { } tenant
         ? $"{JournalQueries.OwnerOf(_events.IsFile)} = {TableSnapshot.Literal(tenant.Value)}"
         : "true";
@@ -78,7 +80,8 @@ internal sealed class NodeSnapshot : IDisposable
         };
     }
 
-    public ArchiveIndex Index() => new([.. Growing.Values.SelectMany(table => table.Ends)], Documents.Sizes);
+    public ArchiveIndex Index() =>
+        new([.. Growing.Values.SelectMany(table => table.Ends)], Documents.Sizes) { Attachments = Attachments.Ids };
 
     public bool HasOnlyGrownSince(ArchiveIndex full) => Growing.Values.All(table => table.HasOnlyGrownSince(full));
 
@@ -98,7 +101,9 @@ internal sealed class NodeSnapshot : IDisposable
         return files
             .Concat(NodeTables.SelectMany(table => PartsOf(_events, table, "NULL")))
             .Concat(PartsOf(_events, RowBatch.Events, "persistence_id"))
-            .Concat(FeatureTables(features).SelectMany(table => PartsOf(Accounts, table.Name, OwnerOf(table.Owner))))
+            .Concat(FeatureTables(features).Where(table => table.Name != MemberFiles.AttachmentRow.Table)
+                .SelectMany(table => PartsOf(Accounts, table.Name, OwnerOf(table.Owner))))
+            .Concat(Attachments.Parts(full))
             .Concat(Documents.Parts(full));
 
         IEnumerable<ArchivePart> PartsOf(TableSnapshot database, string table, string ownerOf) =>

@@ -10,6 +10,7 @@ using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
+using Growr.Features.MemberFiles;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Spending;
@@ -56,6 +57,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         ["change a loan"] = new(ApprovalRule.ChangingLoan, true, one => one.ChangeAsync()),
         ["pause a loan"] = new(ApprovalRule.PausingLoan, true, one => one.PauseAsync()),
         ["set the provisions"] = new(ApprovalRule.SettingProvisions, true, one => one.ProvisionsAsync()),
+        ["shorten the retention"] = new(ApprovalRule.ShorteningRetention, true, one => one.RetentionAsync()),
         ["reverse capital"] = new(ApprovalRule.ReversingCapital, true, one => one.CapitalReversalAsync()),
         ["date capital back"] = new(ApprovalRule.BackdatingCapital, true, one => one.OldRefundAsync()),
         ["refund out of order"] = new(ApprovalRule.RefundingOutOfOrder, true, one => one.RefundAsync()),
@@ -211,6 +213,14 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
 
     private Task<Confirm> ProvisionsAsync() => TwiceAsync(
         new SetProvisionTable(new([new(LoanClass.Performing, 0, RateE4.Zero)], 31)), now => now.Classes.Length == 1);
+
+    private async Task<Confirm> RetentionAsync()
+    {
+        await Office.Lender.DoAsync(new SetFileRules(new(AreKept: true, RetentionYears: 7)));
+        await DoAsync(new SetFileRules(new(AreKept: true, RetentionYears: 5)));
+        Assert.Equal(7, Office.Gate.Node.FindOrganization(Office.Tenant)!.FileRules!.RetentionYears);
+        return await FromInboxAsync();
+    }
 
     private async Task<Confirm> CapitalReversalAsync() =>
         await CapitalAsync(new RevertFunding(Office.Project, (await Office.AccountAsync()).Rows[0].Row.Key, "Typo."));

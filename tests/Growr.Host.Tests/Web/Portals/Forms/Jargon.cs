@@ -14,7 +14,7 @@ internal static partial class Jargon
            from type in layer.GetTypes()
            where type.IsEnum
            from name in Enum.GetNames(type)
-           where name.Length > 3 && name is not ("Ussd" or "Iban")
+           where name.Length > 3 && name is not ("Ussd" or "Iban" or "Jpeg")
            select JsonNamingPolicy.SnakeCaseUpper.ConvertName(name),
         .. typeof(Codes).GetFields().Select(code => $"{code.GetValue(null)}"),
     ];

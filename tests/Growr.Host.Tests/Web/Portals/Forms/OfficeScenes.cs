@@ -6,6 +6,7 @@ using Growr.Features.Loans;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.MemberFiles;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Web.Portals;
@@ -32,6 +33,7 @@ internal static class OfficeScenes
         await MoneyScenes.LateLoanAsync(scene);
         await BounceFeeTests.PlayAsync(scene);
         await ChargeTests.PlayAsync(scene);
+        await FilePageTests.PlayAsync(scene);
         await MoneyScenes.CashBookAsync(scene);
         await MoneyScenes.MonthAsync(scene);
         await walk.FromAsync(await scene.BrowserAsync(), "office");

@@ -11,6 +11,7 @@ public sealed partial class PlainWordsTests
     private static readonly string[] ForPrograms =
     [
         "Growr.Web/Api/", "Growr.Web/Http/SessionEndpoint", "Core/KeyGrant",
+        "Endpoints/AttachmentEndpoint",
         // Wallets that call the node.
         "OpenId/CredentialRequest", "OpenId/WalletAnswer", "OpenId/OfferBook",
         // A file that the node reads when it starts.

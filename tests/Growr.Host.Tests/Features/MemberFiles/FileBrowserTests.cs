@@ -1,0 +1,66 @@
+using Growr.Actors.Pictures;
+using Growr.Features.Erasures;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+using Microsoft.Playwright;
+
+namespace Growr.Host.Tests.Features.MemberFiles;
+
+[Collection(typeof(InBrowser))]
+public sealed class FileBrowserTests(Chromium chromium)
+{
+    [Fact]
+    public async Task A_phone_without_scripts_fills_a_file_in_Swahili_and_shows_the_cleaned_photo_upright()
+    {
+        await using var node = await PortalNode.StartAsync();
+        var lender = await RetentionTests.FoundAsync(node.Api.Gate, years: 7);
+        var member = await lender.BorrowerAsync();
+        var inspector = new Inspector("Halima Njeri Juma Omondi Grace JPEG PNG PDF");
+        await using var agent = await SignInAsync(node, inspector, lender.Agent.Phone, Lender.Pin);
+        await agent.GoAsync($"office/people/{member.Id}");
+        await agent.FollowAsync("Member's file");
+        await agent.LeaveByAsync(agent.Page.Locator("main button.main"), "opened");
+        await agent.SendAsync("details", "idNumber=28417735", "birthDate=1984-07-19", "address=Kanyagwal");
+        await agent.Page.SetInputFilesAsync("[name=file]",
+            new FilePayload { Name = "IMG_1.jpg", MimeType = "image/jpeg", Buffer = Photos.JpegWithPosition });
+        await agent.SendAsync("attach");
+        await agent.SeesAsync("It is in the file.");
+
+        await using var borrower = await SignInAsync(node, inspector, member.Phone, Lender.Pin);
+        await borrower.GoAsync("my/record");
+        await borrower.FollowAsync("Your file");
+        var download = await borrower.Page.RunAndWaitForDownloadAsync(
+            () => borrower.Page.ClickAsync("a[href*=attachment]"));
+        var photo = await File.ReadAllBytesAsync(await download.PathAsync());
+        Assert.Equal(Picture.Clean(Photos.JpegWithPosition)!.Bytes, photo);
+        await using var viewer = await chromium.Browser.NewContextAsync();
+        var shown = await viewer.NewPageAsync();
+        await shown.SetContentAsync($"<img src='data:image/jpeg;base64,{Convert.ToBase64String(photo)}'>");
+        Assert.Equal("16x32", await shown.Locator("img").EvaluateAsync<string>("one => one.width + 'x' + one.height"));
+
+        await lender.RepaidLoanAsync(member);
+        await lender.DoAsync(new EraseUser(member.Id));
+        var grace = await lender.AskAsync(
+            new Growr.Features.Accounts.GetUser((await lender.AdminAsync(lender.Admin)).User));
+        await using var admin = await SignInAsync(node, inspector, grace!.Email!, ApiClient.Password);
+        await admin.GoAsync("office/settings/data");
+        await admin.GoAsync("office/retained");
+        await admin.SendAsync("find", "number=28417735");
+        await admin.SeesAsync("Kanyagwal");
+        inspector.Report("members' files");
+    }
+
+    private async Task<Visitor> SignInAsync(PortalNode node, Inspector inspector, string contact, string secret)
+    {
+        var visitor = await Visitor.ComeAsync(chromium, node, "sw", inspector, hasScripts: false);
+        if (contact.StartsWith('+'))
+        {
+            await visitor.SendAsync("phone", $"phone={contact}", $"pin={secret}");
+            return visitor;
+        }
+        await visitor.Page.GotoAsync("sign-in?by=email");
+        await visitor.SendAsync("email", $"email={contact}", $"password={secret}");
+        return visitor;
+    }
+}
