@@ -19,6 +19,7 @@ internal sealed class FileMigration : Migration
             IdHash = table.Column<string>(nullable: true),
             RetainedUntil = table.Column<DateOnly>(nullable: true),
             DueAt = table.Column<long>(nullable: true),
+            DataKeyId = table.Column<string>(),
             Version = table.Column<long>(),
             Box = table.Column<string>(),
         }, constraints: table => table.PrimaryKey("PK_member_files", row => row.Id));

@@ -28,6 +28,9 @@ internal sealed class FileRow
     /// <summary>From then on it cannot be read, and <see cref="FileExpiry"/> destroys it.</summary>
     public DateTimeOffset? DueAt { get; set; }
 
+    /// <summary>The organization's newest data key when the file's key was made.</summary>
+    public string DataKeyId { get; set; } = "";
+
     public long Version { get; set; }
 
     /// <summary>A <see cref="FileContent"/> in a <see cref="SealedBox"/>. Bytes would be taken for a data key's.

@@ -73,7 +73,9 @@ internal sealed class FileStore(GrowrNode node, AccountsStore store, AccountKeys
         using var present = before?.DueAt <= node.Now ? null : before?.KeyIn(node.PersonKeys);
         if (before is not null && present is null)
             await DestroyAsync(member.Tenant, id);
-        using var key = present ?? node.PersonKeys.Add(member.Tenant, new(id));
+        // After a new data key, a thief may know the file's old one. That stays in custody for older backups.
+        var dataKey = node.PersonKeys.Ring.NewestOf(member.Tenant);
+        using var key = (before?.DataKeyId == dataKey ? present : null) ?? node.PersonKeys.Add(member.Tenant, new(id));
         await store.DoAsync(async db =>
         {
             if (await db.Users.FindAsync(member.Id.Value)
@@ -86,6 +88,7 @@ internal sealed class FileStore(GrowrNode node, AccountsStore store, AccountKeys
                 throw Changed;
             row ??= db.Files.Add(new() { Id = id, TenantId = user.TenantId, UserId = user.Id }).Entity;
             row.Seal(key, content);
+            row.DataKeyId = dataKey;
             row.IdHash = hash;
             row.RetainedUntil = retainedUntil;
             row.DueAt = retainedUntil is { } day ? StartOf(member.Tenant, day) : null;

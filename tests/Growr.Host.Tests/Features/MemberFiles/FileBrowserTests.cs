@@ -16,8 +16,8 @@ public sealed class FileBrowserTests(Chromium chromium)
         await using var node = await PortalNode.StartAsync();
         var lender = await RetentionTests.FoundAsync(node.Api.Gate, years: 7);
         var member = await lender.BorrowerAsync();
-        var inspector = new Inspector("Halima Njeri Juma Omondi Grace JPEG PNG PDF");
-        await using var agent = await SignInAsync(node, inspector, lender.Agent.Phone, Lender.Pin);
+        var inspector = new Inspector("Halima Njeri Juma Omondi Grace Demo Cooperative Ahero JPEG PNG PDF");
+        await using var agent = await SignInAsync(node, inspector: null, lender.Agent.Phone, Lender.Pin);
         await agent.GoAsync($"office/people/{member.Id}");
         await agent.FollowAsync("Member's file");
         await agent.LeaveByAsync(agent.Page.Locator("main button.main"), "opened");
@@ -39,21 +39,23 @@ public sealed class FileBrowserTests(Chromium chromium)
         await shown.SetContentAsync($"<img src='data:image/jpeg;base64,{Convert.ToBase64String(photo)}'>");
         Assert.Equal("16x32", await shown.Locator("img").EvaluateAsync<string>("one => one.width + 'x' + one.height"));
 
-        await lender.RepaidLoanAsync(member);
-        await lender.DoAsync(new EraseUser(member.Id));
         var grace = await lender.AskAsync(
             new Growr.Features.Accounts.GetUser((await lender.AdminAsync(lender.Admin)).User));
         await using var admin = await SignInAsync(node, inspector, grace!.Email!, ApiClient.Password);
         await admin.GoAsync("office/settings/data");
+        await admin.GoAsync($"office/people/{member.Id}/file?reason=Visit");
+        await lender.RepaidLoanAsync(member);
+        await lender.DoAsync(new EraseUser(member.Id));
         await admin.GoAsync("office/retained");
         await admin.SendAsync("find", "number=28417735");
         await admin.SeesAsync("Kanyagwal");
         inspector.Report("members' files");
     }
 
-    private async Task<Visitor> SignInAsync(PortalNode node, Inspector inspector, string contact, string secret)
+    // The inspector needs scripts.
+    private async Task<Visitor> SignInAsync(PortalNode node, Inspector? inspector, string contact, string secret)
     {
-        var visitor = await Visitor.ComeAsync(chromium, node, "sw", inspector, hasScripts: false);
+        var visitor = await Visitor.ComeAsync(chromium, node, "sw", inspector, hasScripts: inspector is not null);
         if (contact.StartsWith('+'))
         {
             await visitor.SendAsync("phone", $"phone={contact}", $"pin={secret}");

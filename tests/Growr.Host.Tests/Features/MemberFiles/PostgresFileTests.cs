@@ -23,7 +23,7 @@ public sealed class PostgresFileTests(PostgresServer server)
     [Fact]
     public async Task Another_member_of_the_cluster_has_the_files_after_a_failover()
     {
-        await using var cluster = new MemberGroup(await server.NewDatabaseAsync());
+        await using var cluster = new MemberGroup(await server.NewDatabaseAsync()) { HasSessions = true };
         var first = await cluster.StartAsync("kisumu");
         await first.ServeAsync();
         var lender = await RetentionTests.FoundAsync(first.Get<Gate>(), years: 1);

@@ -114,6 +114,24 @@ public sealed class RetentionTests
         Assert.Equal(DifferentialTests.RestoredRows(whole), DifferentialTests.RestoredRows(difference));
     }
 
+    [Fact]
+    public async Task Stolen_keys_do_not_open_a_file_that_was_changed_after_a_new_data_key()
+    {
+        await using var host = new TestHost();
+        var lender = await FoundAsync(await host.StartAsync(), years: 0);
+        var (member, _, _) = await lender.FiledAsync();
+        var stolen = await BackUpAsync(host);
+        await lender.DoAsync(new Growr.Features.Backups.RotateDataKey());
+
+        await lender.AttachAsync(member.Id, Pdf("New"));
+
+        var later = await BackUpAsync(host);
+        Assert.Empty(Readable(stolen.Keys, later));
+        Assert.Equal([2, 3], Readable(later.Keys, stolen, later).Select(file => file.Attachments.Length));
+        await lender.DoAsync(new EraseUser(member.Id));
+        Assert.Empty(Readable((await BackUpAsync(host)).Keys, stolen, later));
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

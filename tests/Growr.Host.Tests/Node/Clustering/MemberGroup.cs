@@ -28,6 +28,8 @@ internal sealed class MemberGroup : IAsyncDisposable
 
     public string KeyFile { get; set; }
 
+    public bool HasSessions { get; init; }
+
     /// <summary>The oldest release that its members work with.</summary>
     public Version Oldest { get; init; } = Releases.OldestMember;
 
@@ -43,6 +45,7 @@ internal sealed class MemberGroup : IAsyncDisposable
             DataFolder = In(name),
             Database = Database,
             KeysDatabase = KeysDatabase,
+            HasSessions = HasSessions,
             Member = member with { Release = release ?? member.Release },
         });
         node.Homes!.TakeRequestsAt(new Uri($"http://127.0.0.1:0/{name}"));
