@@ -1,8 +1,8 @@
 using Growr.Actors.Pictures;
 using Growr.Features.Erasures;
 using Growr.Host.Tests.Support;
-using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Forms;
 using Microsoft.Playwright;
 
 namespace Growr.Host.Tests.Features.MemberFiles;
@@ -16,8 +16,8 @@ public sealed class FileBrowserTests(Chromium chromium)
         await using var node = await PortalNode.StartAsync();
         var lender = await RetentionTests.FoundAsync(node.Api.Gate, years: 7);
         var member = await lender.BorrowerAsync();
-        var inspector = new Inspector("Halima Njeri Juma Omondi Grace Demo Cooperative Ahero JPEG PNG PDF");
-        await using var agent = await SignInAsync(node, inspector: null, lender.Agent.Phone, Lender.Pin);
+        var inspector = new Inspector("Halima Njeri Juma Omondi Demo Cooperative Ahero JPEG PNG PDF");
+        await using var agent = await SignInAsync(node, inspector: null, lender.Agent.Phone);
         await agent.GoAsync($"office/people/{member.Id}");
         await agent.FollowAsync("Member's file");
         await agent.LeaveByAsync(agent.Page.Locator("main button.main"), "opened");
@@ -27,7 +27,7 @@ public sealed class FileBrowserTests(Chromium chromium)
         await agent.SendAsync("attach");
         await agent.SeesAsync("It is in the file.");
 
-        await using var borrower = await SignInAsync(node, inspector, member.Phone, Lender.Pin);
+        await using var borrower = await SignInAsync(node, inspector, member.Phone);
         await borrower.GoAsync("my/record");
         await borrower.FollowAsync("Your file");
         var download = await borrower.Page.RunAndWaitForDownloadAsync(
@@ -39,9 +39,8 @@ public sealed class FileBrowserTests(Chromium chromium)
         await shown.SetContentAsync($"<img src='data:image/jpeg;base64,{Convert.ToBase64String(photo)}'>");
         Assert.Equal("16x32", await shown.Locator("img").EvaluateAsync<string>("one => one.width + 'x' + one.height"));
 
-        var grace = await lender.AskAsync(
-            new Growr.Features.Accounts.GetUser((await lender.AdminAsync(lender.Admin)).User));
-        await using var admin = await SignInAsync(node, inspector, grace!.Email!, ApiClient.Password);
+        var scene = await new Scene(new(), node, lender).OpenAsync();
+        await using var admin = await Visitor.AsAsync(chromium, await scene.BrowserAsync(), inspector);
         await admin.GoAsync("office/settings/data");
         await admin.GoAsync($"office/people/{member.Id}/file?reason=Visit");
         await lender.RepaidLoanAsync(member);
@@ -53,16 +52,10 @@ public sealed class FileBrowserTests(Chromium chromium)
     }
 
     // The inspector needs scripts.
-    private async Task<Visitor> SignInAsync(PortalNode node, Inspector? inspector, string contact, string secret)
+    private async Task<Visitor> SignInAsync(PortalNode node, Inspector? inspector, string phone)
     {
         var visitor = await Visitor.ComeAsync(chromium, node, "sw", inspector, hasScripts: inspector is not null);
-        if (contact.StartsWith('+'))
-        {
-            await visitor.SendAsync("phone", $"phone={contact}", $"pin={secret}");
-            return visitor;
-        }
-        await visitor.Page.GotoAsync("sign-in?by=email");
-        await visitor.SendAsync("email", $"email={contact}", $"password={secret}");
+        await visitor.SendAsync("phone", $"phone={phone}", $"pin={Lender.Pin}");
         return visitor;
     }
 }
