@@ -52,6 +52,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         ConfirmingAccount = new(Approvers.OneAdmin) { IsHeldAfterReset = true },
         SendingCopies = new(Approvers.TwoPersons) { IsHeldAfterReset = true },
         MovingOrganization = new(Approvers.TwoPersons) { IsHeldAfterReset = true },
+        GoingBack = new(Approvers.TwoPersons) { IsHeldAfterReset = true },
         StoppingCopies = new(Approvers.TwoPersons),
         StayingAtHost = new(Approvers.TwoPersons),
         SigningInvestment = new(Approvers.TwoPersons) { IsHeldAfterReset = true },

@@ -82,6 +82,11 @@ public sealed record Organization
     [Since(Releases.Fifth)]
     public OrganizationMove? Move { get; init; }
 
+    /// <summary>Null if no operator has ever asked for it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Sixth)]
+    public GoingBack? GoingBack { get; init; }
+
     /// <summary>When it came to this node from a copy; null if it was founded here.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [Since(Releases.Fifth)]
@@ -227,8 +232,14 @@ public sealed record Organization
     [JsonIgnore]
     public string Label => TypedText.OneLine(Name) + (IsSandbox ? " (sandbox)" : "");
 
-    public Organization Arrived(DateTimeOffset now) =>
-        this with { Status = OrganizationStatus.Active, StatusReason = null, Move = null, ArrivedAt = now };
+    public Organization Arrived(DateTimeOffset now) => this with
+    {
+        Status = OrganizationStatus.Active,
+        StatusReason = null,
+        Move = null,
+        GoingBack = null,
+        ArrivedAt = now,
+    };
 }
 
 /// <summary>A command that was carried out.</summary>

@@ -8,7 +8,7 @@ namespace Growr.Actors.Tenancy;
 /// <summary>What can be done to an organization once it is there.</summary>
 public abstract record OrganizationChange
 {
-    private OrganizationChange() { }
+    private protected OrganizationChange() { }
 
     public required CommandId Command { get; init; }
 

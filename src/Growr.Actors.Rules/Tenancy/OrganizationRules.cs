@@ -41,8 +41,13 @@ public static class OrganizationRules
     {
         (OrganizationChange.Resume resume, _) when resume.Undone != before.Move => MoveHasChanged,
         (OrganizationChange.NoteLastCopy copy, _) => copy.Of == before.Move ? null : MoveHasChanged,
+        (GoingBackStep.Cancel or GoingBackStep.Fail, _) =>
+            GoingBack.RefusalOf(before.GoingBack, (GoingBackStep)change, now),
         (not (OrganizationChange.Resume or OrganizationChange.AcceptLoss), OrganizationStatus.Moved) =>
             before.Move!.ToRefusal(),
+        (GoingBackStep step, _) => GoingBack.RefusalOf(before.GoingBack, step, now),
+        (OrganizationChange.Move or OrganizationChange.AcceptLoss, _) when before.GoingBack is { Holds: true } =>
+            GoingBack.Busy,
         (OrganizationChange.Update update, _) when update.ExpectedVersion != before.Version =>
             new Refusal(Codes.Conflict, $"The organization was changed since you read it: it has "
                 + $"version {before.Version} now, not {update.ExpectedVersion}. Read it again, then repeat your "
@@ -100,6 +105,7 @@ public static class OrganizationRules
                 update.AgreementLanguages is [] ? null : update.AgreementLanguages ?? before.AgreementLanguages,
             HasSafeguards = update.BeginsSafeguards || before.HasSafeguards,
         },
+        GoingBackStep step => GoingBack.After(before, step, now),
         OrganizationChange.EndSafeguards => before with { HasSafeguards = false },
         OrganizationChange.SetCommittee set =>
             before with { Committee = set.Committee.Tiers.IsEmpty ? null : set.Committee },

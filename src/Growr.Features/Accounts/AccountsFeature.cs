@@ -31,7 +31,7 @@ internal sealed class AccountsFeature : IFeature
         .Service<Borrowers>().Service<PeopleChanges>()
         .BeforeServing(on => on.Release.AllowsFirst ? on.Get<Subjects>().ClearAsync() : Task.CompletedTask)
         .StoredByName<UserType>().StoredByName<UserStatus>().StoredByName<SessionEnd>()
-        .OnArrival(data => new ArrivingAccounts(data).Run())
+        .OnArrival(data => new ArrivingAccounts(data).Run()).OnGoingBack(PresentAccounts.CarryOver)
         .OnLeaving(SharedSecrets.Drop).Carried(CarriedAccounts.Carry).Made(CarriedAccounts.FormerNamesAt)
         .Travels("users", "recovery_codes", "identities", "subjects")
         .StaysBehind("sessions", "refresh_tokens")

@@ -15,7 +15,8 @@ internal sealed class ArrivingAccounts(MovingData data)
     {
         var ids = data.Tables.Rows("""SELECT "Id" FROM users""", row => row.GetString(0));
         // On the same host, an account's new hash can be another's old one.
-        data.Tables.Run("""UPDATE users SET "ContactHash" = "Id", "HasOperatorRights" = false""");
+        data.Tables.Run("""UPDATE users SET "ContactHash" = "Id" """);
+        if (!data.GoesBack) data.Tables.Run("""UPDATE users SET "HasOperatorRights" = false""");
         foreach (var some in ids.Chunk(RowsPerChange))
             data.Change(db => db.Users.Where(row => some.Contains(row.Id)).ToList().ForEach(row => Admit(db, row)));
     }

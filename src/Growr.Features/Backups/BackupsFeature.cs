@@ -14,6 +14,7 @@ internal sealed class BackupsFeature : IFeature
         .BeforeServing(on => on.Get<BackupJob>().CompareAtStartAsync())
         .Service<CopyStore>().Job<OrganizationCopies>().Add(CopyProposal.Kind).Add(MoveProposal.Kind)
         .Add(CopyStopProposal.Kind)
+        .Service<StoppedOrganizations>().Job<GoingBackJob>().Add(GoingBackProposal.Kind)
         .BeforeServing(on => on.Get<OrganizationCopies>().DropDraftsAsync())
         .Table<CopyRow>(CopyRow.Table, TableOwner.Organization, table =>
         {
@@ -23,7 +24,7 @@ internal sealed class BackupsFeature : IFeature
             table.Property(row => row.State).IsConcurrencyToken();
             table.Property(row => row.Requests).IsConcurrencyToken();
         })
-        .StaysBehind(CopyRow.Table).OnNewOrganizationKey(CopyStore.EncryptAgainAsync)
+        .StaysBehind(CopyRow.Table).OutlastsGoingBack(CopyRow.Table).OnNewOrganizationKey(CopyStore.EncryptAgainAsync)
         .Table<BackupRow>(BackupRow.Table, TableOwner.Nobody, table =>
         {
             table.HasKey(row => row.Id);

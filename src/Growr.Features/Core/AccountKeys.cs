@@ -33,7 +33,10 @@ internal sealed class AccountKeys(KeyStore keys, KeyRing ring, KeyOwners? owners
         return _organizations.GetOrAdd(tenant, new OrganizationKeys(own, carried));
     }
 
-    /// <summary>The same for the ID in a row.</summary>
+    /// <summary>An older organization gets keys of its own when it goes back to a backup.</summary>
+    public void Forget(TenantId tenant) => _organizations.TryRemove(tenant, out _);
+
+    /// <summary>The keys of the organization with the ID in a row.</summary>
     public OrganizationKeys Of(string tenant) => Of(new TenantId(tenant));
 
     /// <summary>Whose pepper new PINs and passwords get, also in an older organization; null for the node's.</summary>

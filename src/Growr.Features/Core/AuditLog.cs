@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Numerics;
 using System.Threading.Channels;
@@ -20,7 +21,7 @@ internal sealed class AuditLog : IAsyncDisposable
     private readonly TimeProvider _clock;
     private readonly Channel<Entry> _entries = Channel.CreateBounded<Entry>(WaitingMax);
     // The newest row of each chain, unless another member of a cluster has written to it since.
-    private readonly Dictionary<string, End> _ends = [];
+    private readonly ConcurrentDictionary<string, End> _ends = [];
     private readonly Task _writing;
 
     // What each person was refused in this minute.
@@ -84,6 +85,9 @@ internal sealed class AuditLog : IAsyncDisposable
             && row.Hash == HashOf(_keys.Of(tenant), row, row.PrevHash)));
     });
 
+    /// <summary>A chain may have been hashed again.</summary>
+    public void ForgetEnds() => _ends.Clear();
+
     public async ValueTask DisposeAsync()
     {
         _entries.Writer.Complete();
@@ -126,7 +130,7 @@ internal sealed class AuditLog : IAsyncDisposable
         foreach (var chain in batch.GroupBy(entry => entry.Tenant.Value))
         {
             // When this is done again, somebody else has written to the chain.
-            var (tenant, seq, prev) = _ends.Remove(chain.Key, out var end) ? end : await EndOfAsync(chain.Key);
+            var (tenant, seq, prev) = _ends.TryRemove(chain.Key, out var end) ? end : await EndOfAsync(chain.Key);
             foreach (var entry in chain)
             {
                 var (actor, action, outcome) = (entry.Actor.Value, entry.Action, entry.Outcome);

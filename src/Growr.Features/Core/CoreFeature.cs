@@ -21,6 +21,8 @@ internal sealed class CoreFeature : IFeature
         // The feature of HTTP adds its own rates in place of these.
         .Made(_ => new RequestRates(0, 0))
         .Carried(CarriedAudit.Rehash).CarriedAnywhere(OfficeReasons.Carry)
+        .OnGoingBack(data => data.Tables.Run("INSERT OR IGNORE INTO carried SELECT * FROM present.carried"))
+        .Forgets<AccountKeys>((keys, tenant) => keys.Forget(tenant)).Forgets<AuditLog>((log, _) => log.ForgetEnds())
         .Travels(CarriedAnswers.Table, "audit", Mark.Table)
         .Table<AuditRow>("audit", Entries, entry => entry.HasKey(row => new { row.TenantId, row.Seq }))
         .Table<CommandReceipt>(CommandReceipts.Table, TableOwner.Nobody, receipt => receipt.HasKey(row => row.Id))

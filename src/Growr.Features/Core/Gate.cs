@@ -150,7 +150,7 @@ internal sealed class Gate(
             caller = Caller.Public with { From = caller.From, Language = caller.Language };
         var audited = info.IsCommand ? new Audited(log, info, caller, asked) : null;
         var receiptId = info.GetsReceipt && caller.IsSignedIn && asked is not null
-            ? receipts.IdOf(caller, info, commandId)
+            ? receipts.IdOf(caller, info, commandId, Node.FindOrganization(caller.Tenant)?.GoingBack)
             : null;
         if (audited is null)
             return await AnswerAsync();

@@ -15,7 +15,12 @@ internal static class MovedOrganizations
     /// <summary>For the call of another node, which keeps its step for the new host only after a TIMEOUT.</summary>
     public static void RequireNotMoved(this Call call, string organizationDid)
     {
-        if (call.Node.Identities.OwnerOf(organizationDid) is { } tenant && call.Node.MoveOf(tenant) is { } move)
-            throw new RefusedError(move.ToRefusal() with { Code = Codes.Timeout, Retryable = true });
+        if (call.Node.Identities.OwnerOf(organizationDid) is not { } tenant)
+            return;
+        // Nor may it get a statement from data that is being replaced.
+        var refusal = call.Node.MoveOf(tenant)?.ToRefusal()
+            ?? (call.Node.Guard.IsGoingBack(tenant) ? call.Node.Guard.RefusalOf(tenant) : null);
+        if (refusal is not null)
+            throw new RefusedError(refusal with { Code = Codes.Timeout, Retryable = true });
     }
 }

@@ -17,6 +17,11 @@ internal sealed class SharingHistory(GrowrNode node, Months months, MonthCheckpo
 {
     private readonly ConcurrentDictionary<(TenantId, ProjectKey), Reading> _kept = [];
 
+    public void Forget(TenantId tenant)
+    {
+        foreach (var key in _kept.Keys.Where(one => one.Item1 == tenant)) _kept.TryRemove(key, out _);
+    }
+
     /// <returns>Null unless the project shares by time.</returns>
     public async Task<ImmutableArray<PastSums>?> OfAsync(
         TenantId tenant, FundingView account, ProjectCapital loans, DateOnly today)

@@ -12,6 +12,7 @@ internal sealed class IntegrationsFeature : IFeature
         .Service<ApiKeys>()
         .Service<Webhooks>().Job<WebhookCourier>()
         .StaysBehind("api_keys", "webhooks", "webhook_messages")
+        .OutlastsGoingBack("api_keys", "webhooks").OffsetColumn("webhooks", "Offset")
         .Table<ApiKeyRow>("api_keys", TableOwner.Organization, key => key.HasIndex(row => row.TenantId))
         .Table<WebhookRow>("webhooks", TableOwner.Organization, webhook =>
         {

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Growr.Actors.Identity.Sessions;
+using Growr.Node.Tenancy;
 
 namespace Growr.Features.Live;
 
@@ -15,12 +16,14 @@ internal sealed class LiveSessions(SessionGateway sessions, TimeProvider clock)
     /// <summary>Who signs in again and again leaves room for others.</summary>
     public const int PlacesPerUser = 128;
 
-    /// <summary>Each holds some ten kilobytes.</summary>
+    /// <summary>Each holds some ten kilobytes. Beyond it an organization still gets its share, up to twice as many.
+    /// </summary>
     public const int PlacesMax = 10_000;
 
     private readonly Lock _gate = new();
     private readonly Dictionary<EntityId, LiveSession> _live = [];
     private readonly Dictionary<ActorId, int> _placesOf = [];
+    private readonly FairQueue _room = new(PlacesMax, TimeProvider.System, isScarce: true, ceiling: 2 * PlacesMax);
     private int _places;
 
     /// <summary>Places taken now, of all sessions.</summary>
@@ -32,19 +35,21 @@ internal sealed class LiveSessions(SessionGateway sessions, TimeProvider clock)
     {
         if (caller.SessionId is not { } id) return LivePlace.OfNobody;
         LiveSession? session;
+        IDisposable turn;
         bool isFirst;
         lock (_gate)
         {
-            if (_places == PlacesMax || _placesOf.GetValueOrDefault(caller.User) == PlacesPerUser) throw new RefusedError(TooMany);
             isFirst = !_live.TryGetValue(id, out session);
-            if (isFirst) _live[id] = session = new LiveSession(id, caller.User);
-            if (session!.Places == PlacesPerSession) throw new RefusedError(TooMany);
+            if (_placesOf.GetValueOrDefault(caller.User) == PlacesPerUser || session?.Places == PlacesPerSession)
+                throw new RefusedError(TooMany);
+            turn = _room.TryEnter(caller.Tenant) ?? throw new RefusedError(TooMany);
+            session ??= _live[id] = new LiveSession(id, caller.User);
             session.Places++;
             _places++;
             _placesOf[caller.User] = _placesOf.GetValueOrDefault(caller.User) + 1;
         }
         if (isFirst) _ = WatchAsync(session);
-        return new LivePlace(session.Over, () => Leave(session));
+        return new LivePlace(session.Over, () => Leave(session, turn));
     }
 
     /// <summary>The session is over: whatever is open in it closes.</summary>
@@ -55,8 +60,9 @@ internal sealed class LiveSessions(SessionGateway sessions, TimeProvider clock)
         session.End();
     }
 
-    private void Leave(LiveSession session)
+    private void Leave(LiveSession session, IDisposable turn)
     {
+        turn.Dispose();
         bool isLast;
         lock (_gate)
         {

@@ -19,7 +19,7 @@ internal static class BorrowerCodes
     /// myCodes.</exception>
     public static async Task GiveAsync(Call call, LoanView loan, WaitingCode code)
     {
-        call.Get<PendingCodes>().Put(loan.UserDid, code, call.Now);
+        call.Get<PendingCodes>().Put(call.Tenant, loan.UserDid, code, call.Now);
         if (!call.Get<TextMessages>().SendsSms || await call.Get<LoanLookup>().BorrowerOfAsync(call.Caller.Tenant, loan) is not { } borrower) return;
         var organization = Sender.Of(call.Organization);
         if (await call.Get<TextMessages>().TellAsync(borrower, LetterOf(borrower.Locale, organization, code), code.Key)

@@ -44,20 +44,26 @@ public sealed record WaitingCode(
 /// </summary>
 internal sealed class PendingCodes
 {
-    private readonly ConcurrentDictionary<string, (string SubjectDid, WaitingCode Code)> _waiting = [];
+    private readonly ConcurrentDictionary<string, Entry> _waiting = [];
     private long _sweptInMinute;
 
+    /// <param name="tenant">The borrower's organization.</param>
     /// <param name="subjectDid">Whose it is.</param>
     /// <param name="code">The code.</param>
     /// <param name="now">Codes that are too old by now are forgotten, once a minute.</param>
-    public void Put(string subjectDid, WaitingCode code, DateTimeOffset now)
+    public void Put(TenantId tenant, string subjectDid, WaitingCode code, DateTimeOffset now)
     {
         var minute = now.ToUnixTimeSeconds() / 60;
         if (Interlocked.Exchange(ref _sweptInMinute, minute) != minute)
             foreach (var (key, old) in _waiting)
                 if (now >= old.Code.ExpiresAt) _waiting.TryRemove(key, out _);
-        if (now < code.ExpiresAt && (_waiting.Count < CodesMax || _waiting.ContainsKey(code.Key))) _waiting[code.Key] = (subjectDid, code);
+        if (now < code.ExpiresAt && (HasRoom(tenant) || _waiting.ContainsKey(code.Key)))
+            _waiting[code.Key] = new(tenant, subjectDid, code);
     }
+
+    // One organization that fills the list must not take the codes of all others.
+    private bool HasRoom(TenantId tenant) =>
+        _waiting.Count < CodesMax || !_waiting.Where(one => one.Value.Tenant == tenant).Skip(SureCodes - 1).Any();
 
     /// <summary>What it was for is done.</summary>
     public void Forget(string key) => _waiting.TryRemove(key, out _);
@@ -68,5 +74,8 @@ internal sealed class PendingCodes
         .Select(waiting => waiting.Code).OrderBy(code => code.ExpiresAt).ThenBy(code => code.Key, StringComparer.Ordinal);
 
     // More codes than agents can ask for in a quarter of an hour; beyond that a command is to be repeated later.
-    private const int CodesMax = 100_000;
+    internal const int CodesMax = 100_000;
+    private const int SureCodes = 1_000;
+
+    private sealed record Entry(TenantId Tenant, string SubjectDid, WaitingCode Code);
 }

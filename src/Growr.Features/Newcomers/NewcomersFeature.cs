@@ -19,6 +19,7 @@ internal sealed class NewcomersFeature : IFeature
                 row.Seal(keys, row.Open(keys));
         })
         .Carried(JoinRequests.Rehash)
+        .Forgets<ProjectDueDates>((dates, tenant) => dates.Forget(tenant))
         .Travels("join_requests")
         .Table<JoinRow>("join_requests", TableOwner.Organization, table =>
         {

@@ -13,6 +13,11 @@ internal sealed class ProjectDueDates(GrowrNode node)
 {
     private readonly ConcurrentDictionary<EntityId, (long Seq, SeniorTerms? Terms)> _read = [];
 
+    public void Forget(TenantId lender)
+    {
+        foreach (var account in _read.Keys.Where(one => one.Tenant == lender)) _read.TryRemove(account, out _);
+    }
+
     /// <summary>Reads the new events of some funding accounts. One query finds those that have grown.</summary>
     /// <returns>The lenders whose events cannot be read.</returns>
     public HashSet<TenantId> Follow(IReadOnlyCollection<EntityId> accounts) =>

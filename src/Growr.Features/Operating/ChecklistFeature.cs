@@ -18,10 +18,15 @@ internal sealed class ChecklistFeature : IFeature
     private static void Arrive(MovingData data)
     {
         // After a planned move nothing is lost. Tasks that an earlier restore has left are older, and stay open.
-        foreach (var task in data.HadStopped ? RestoreChecklist.Usual : [])
+        foreach (var task in data.GoesBack ? CarriedOver(data) : data.HadStopped ? RestoreChecklist.Usual : [])
             data.Tables.Run(
                 $"""DELETE FROM {Mark.Table} WHERE "Name" = @p1 AND "Offset" = (SELECT max("At") FROM audit)""",
                 RestoreChecklist.MarkOf(task).Name);
-        RestoreChecklist.MarkOf(RestoreTask.Host).SetToBackupTime(data.Tables, keepsEarlier: true);
+        var host = RestoreChecklist.MarkOf(RestoreTask.Host);
+        if (data.GoesBack) host.CarryOver(data);
+        else host.SetToBackupTime(data.Tables, keepsEarlier: true);
     }
+
+    private static IEnumerable<RestoreTask> CarriedOver(MovingData data) =>
+        data.IsPresentDamaged ? [] : [RestoreTask.Access, RestoreTask.Credentials, RestoreTask.Erasures];
 }

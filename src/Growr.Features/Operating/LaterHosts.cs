@@ -81,8 +81,9 @@ internal sealed class LaterHosts(GrowrNode node, AccountsStore store, Outbox out
     /// <summary>What the former host has seen says nothing about the new one, which it may even name.</summary>
     public static void ForgetOnArrival(MovingData data)
     {
-        LaterHostHold.Marks.ClearBelow(data.Tables, HoldScope.Restored);
-        Dismissed.ClearBelow(data.Tables, HoldScope.Restored);
+        foreach (var marks in (Mark<DateTimeOffset>[])[LaterHostHold.Marks, Dismissed])
+            if (data.GoesBack) marks.CarryOver(data);
+            else marks.ClearBelow(data.Tables, HoldScope.Restored);
     }
 
     private async Task AddLettersAsync(AccountsDb db, TenantId tenant)

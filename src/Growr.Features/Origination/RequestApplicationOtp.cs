@@ -36,7 +36,8 @@ internal sealed record RequestApplicationOtp(ActorId BorrowerId, ProjectKey Proj
             return new BorrowerAsked(key, asked.ExpiresAt, IsSent: false);
         var code = new WaitingCode(CodePurpose.LoanWanted, OnBehalf.LoanOf(call, key), key, sent.Code!,
             asked.ExpiresAt);
-        call.Get<PendingCodes>().Put(names.In(ProjectKey), code with { Amount = Loan.Amount }, call.Now);
+        call.Get<PendingCodes>().Put(
+            call.Tenant, names.In(ProjectKey), code with { Amount = Loan.Amount }, call.Now);
         var letter = Letter.Agreement(
             user.Locale, Sender.Of(call.Organization), $"{Loan.Amount}", project.Offer.Name, sent.Code!);
         return new BorrowerAsked(

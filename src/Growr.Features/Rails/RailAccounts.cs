@@ -41,6 +41,12 @@ internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountK
                 (_, known) => known.Row.Version == row.Version ? known : Open(row))),
     ];
 
+    /// <summary>The versions of its rows have gone back.</summary>
+    public void Forget(TenantId tenant)
+    {
+        foreach (var key in _open.Keys.Where(one => one.Item1 == tenant.Value)) _open.TryRemove(key, out _);
+    }
+
     /// <summary>Whether an organization has ever connected a provider.</summary>
     public async Task<bool> HasAnyAsync(TenantId tenant) =>
         await store.DoAsync(db => db.Rails.AnyAsync(row => row.TenantId == tenant.Value));

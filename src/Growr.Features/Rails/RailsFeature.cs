@@ -28,6 +28,7 @@ internal sealed class RailsFeature : IFeature
         .Job<MobileMoney>().Cursor(MobileMoney.Cursor).Job<RailMetrics>()
         .Service<IEntryGuard, MobileMoneyGuard>().Service<IPayoutMethod, MobilePayoutMethod>()
         .OnLeaving(RailAccounts.BlankSecrets)
+        .Forgets<RailAccounts>((rails, tenant) => rails.Forget(tenant))
         .Carried(CarriedOrders.Carry)
         .Travels("rails", "rail_items")
         .Table<RailRow>("rails", TableOwner.Organization, rail =>

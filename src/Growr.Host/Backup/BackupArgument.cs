@@ -23,6 +23,15 @@ internal sealed class BackupArgument
         _recoveryKey.AddTo(command);
     }
 
+    /// <summary>Null unless it names the state that a node has kept before an organization went back.</summary>
+    public (BackupSource Archive, NodeKeys? Keys)? KeptIn(ParseResult arguments, NodePlace node)
+    {
+        var folder = arguments.GetValue(_file)!;
+        if (!HandedCopy.HasKeys(folder)) return null;
+        using var secret = NodeArchive.SecretOf(node);
+        return (HandedCopy.ArchiveIn(folder), HandedCopy.KeysIn(folder, secret));
+    }
+
     /// <summary>The keys are null if they are not needed and have a passphrase that was not given.</summary>
     /// <exception cref="UserError">It is missing, or its keys cannot be opened.</exception>
     public async Task<(BackupSource Archive, NodeKeys? Keys)> OpenAsync(

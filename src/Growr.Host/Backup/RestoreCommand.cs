@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Growr.Actors.Common;
 using Growr.Features.Backups;
 using Growr.Features.Backups.Archives;
 using Growr.Host.Cli;
@@ -16,7 +17,7 @@ internal static class RestoreCommand
     public static Command Build(TextWriter output, TextWriter errors)
     {
         var file = new BackupArgument();
-        var data = DataOption.Of("An empty or new folder for the node; with --add, that of a stopped node.");
+        var data = DataOption.Of("An empty or new folder; with --add or --organization, that of the node.");
         var keys = new Option<string?>("--keys")
         {
             Description = "The keys of the backup, or newer ones; by default the file beside it.",
@@ -39,6 +40,11 @@ internal static class RestoreCommand
         {
             Description = "With --add, hand the copy to a running node, which takes it in while the others work.",
         };
+        var organization = new Option<string?>("--organization")
+        {
+            Description = "Take only this organization of a running node back to the backup, while the others work.",
+            HelpName = "ID",
+        };
         var newKeys = new Option<bool>("--new-keys")
         {
             Description = "Give the organization of a copy new keys for its texts and PINs, as after a theft.",
@@ -51,6 +57,7 @@ internal static class RestoreCommand
         command.Options.Add(drill);
         command.Options.Add(add);
         command.Options.Add(live);
+        command.Options.Add(organization);
         command.Options.Add(newKeys);
         database.AddTo(command);
         keysDatabase.AddTo(command);
@@ -60,23 +67,34 @@ internal static class RestoreCommand
         {
             // A drill has the real node's key, so with the real node's settings it would take over its database.
             var adds = arguments.GetValue(add);
+            var goesBack = arguments.GetValue(organization);
+            if (goesBack is not null && Array.Exists([add, live, drill, newKeys], arguments.GetValue))
+                throw new UserError(
+                    "Use --organization without --add, --live, --drill and --new-keys.", UserError.Usage);
+            if (goesBack is not null && !Ids.IsValid(goesBack))
+                throw new UserError("--organization needs the ID with which the address of its page ends.",
+                    UserError.Usage);
+            var isAtNode = adds || goesBack is not null;
             var isDrill = arguments.GetValue(drill) && !adds;
             if (isDrill && database.IsTyped(arguments))
                 throw new UserError("A drill keeps everything in files. Leave out --database.", UserError.Usage);
-            if (!adds && (arguments.GetResult("--key-file") ?? arguments.GetResult("--keys-database")) is not null)
-                throw new UserError("--key-file and --keys-database are only for --add.", UserError.Usage);
+            if (!isAtNode && (arguments.GetResult("--key-file") ?? arguments.GetResult("--keys-database")) is not null)
+                throw new UserError(
+                    "--key-file and --keys-database are only for --add and --organization.", UserError.Usage);
             var isLive = arguments.GetValue(live);
             if (isLive && !adds)
                 throw new UserError("--live is only for --add.", UserError.Usage);
             var folder = Path.GetFullPath(arguments.GetValue(data)!);
             var into = new NodePlace(folder, isDrill ? null : database.Read(arguments));
-            if (adds)
+            if (isAtNode)
                 into = into with { KeysDatabase = keysDatabase.Read(arguments), KeyFile = keyFile.Read(arguments) };
             var print = new Output(output, errors, arguments.GetValue(json));
             var progress = new Progress(print.Progress, stop);
             var newerDamage = arguments.GetValue(damage) ? NewerDamage.Take : NewerDamage.Refuse;
-            var (backup, opened) =
-                await file.OpenAsync(arguments, arguments.GetValue(keys), needsKeys: true, newerDamage, progress, stop);
+            var (backup, opened) = goesBack is not null && file.KeptIn(arguments, into) is { } kept
+                ? kept
+                : await file.OpenAsync(
+                    arguments, arguments.GetValue(keys), needsKeys: true, newerDamage, progress, stop);
             if (isDrill)
                 opened!.MarkAsDrill();
             if (arguments.GetValue(newKeys))
@@ -86,6 +104,12 @@ internal static class RestoreCommand
             if (adds && arguments.GetValue(drill))
             {
                 TellOfTrial(Rehearse(), into, progress.Warnings, print);
+                return 0;
+            }
+            if (goesBack is not null)
+            {
+                var request = new GoingBackRequest(features, into, new(goesBack), progress, acceptsDamage);
+                TellOfGoingBack(request.Hand(backup, opened!), into, progress.Warnings, print);
                 return 0;
             }
             if (isLive)
@@ -124,6 +148,14 @@ internal static class RestoreCommand
         print.Say($"Within a minute, the node begins to take in {BackupCommand.Content(note, "the node")}. Its page "
             + "Organizations shows how far it has come.");
         TellOfArrival(print);
+    }
+
+    private static void TellOfGoingBack(BackupNote note, NodePlace at, IReadOnlyList<string> warnings, Output print)
+    {
+        if (print.IsJson) print.Json(new { data = at.Folder, at = note.At, events = note.Events, warnings });
+        print.Say($"Within a minute, the node asks the admins of {Printable.Text(note.OrganizationName!)} to go back "
+            + $"to {BackupNote.Text(note.At)}. It goes back when they approve, after seven days, or at once if damage "
+            + "has stopped it. Its page under Organizations shows each step, and lets you cancel.");
     }
 
     private static void TellOfArrival(Output print)

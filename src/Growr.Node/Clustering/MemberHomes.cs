@@ -73,6 +73,9 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     /// <summary>An organization that was taken in may bring open steps to a slot that is here already.</summary>
     public void ResumeSteps() => _interruption.Raise();
 
+    /// <summary>Has an organization opened again, as after a failover, if it lives here.</summary>
+    public void Reopen(TenantId tenant) => _here.GetValueOrDefault(EntityExtractor.ShardOf(tenant))?.Forget(tenant);
+
     /// <inheritdoc cref="ClusterMember.Ended"/>
     public Task Ended => _cluster.Ended;
 
@@ -190,6 +193,8 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
             {
                 using var connection = _journal.OpenForWriting();
                 Fence.Take(connection, [slot]);
+                // The former home may have stopped an organization that goes back, whose books must not grow.
+                ((OrganizationRows)_node.Folder.Organizations).Refresh();
             });
         }
         finally

@@ -39,6 +39,8 @@ internal sealed class NewsReader(GrowrNode node, NodeFolder folder, MissedNews m
         // Another member may have accepted a time zone that this system lacks.
         foreach (var organization in newest)
             node.Guard.RequireTimeZone(organization);
+        foreach (var organization in newest.Where(one => one.GoingBack is not null))
+            node.Guard.OnGoingBack(organization.Id);
         await node.Issuers.LearnNewAsync();
         await node.RefreshAsync();
         _organizations = newest;

@@ -34,6 +34,17 @@ internal sealed class SlotHome(GrowrNode node, Action<TenantId> opened)
                 : _opening[tenant] = Task.Run(() => OpenOnceAsync(tenant));
     }
 
+    /// <summary>The next request opens an organization again.</summary>
+    public void Forget(TenantId tenant)
+    {
+        lock (_turn)
+        {
+            _opening.Remove(tenant);
+            if (_open.Remove(tenant, out var books))
+                books.OnlyRead();
+        }
+    }
+
     /// <summary>The slot has left this member.</summary>
     public void Close()
     {
@@ -64,6 +75,8 @@ internal sealed class SlotHome(GrowrNode node, Action<TenantId> opened)
             {
                 if (_isClosed)
                     throw new AskTimeoutException($"{tenant} has moved to another member.");
+                if (books != node.BooksOf(tenant))
+                    throw new AskTimeoutException($"{tenant} has got new books.");
                 // Days that passed without a home are closed before anything new is dated.
                 if (isBehind)
                     node.Dates.FallBehind(tenant);

@@ -135,6 +135,44 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
         });
     }
 
+    /// <summary>Takes from another ring the data keys of an organization that are missing or damaged here, and its
+    /// damaged seeds.</summary>
+    /// <exception cref="CryptographicException">The rings have different keys under one name.</exception>
+    public void Complete(KeyRing source, TenantId tenant) => Change(known =>
+    {
+        if (DestroyedIn(known).Contains(tenant)) throw new CryptographicException($"{tenant} was deleted.");
+        var rings = known.Masters.IsEmpty ? known with { Masters = [FirstMaster()] } : known;
+        var master = rings.Masters[^1].Id;
+        var keys = rings.Tenants.GetValueOrDefault(tenant.Value, []).ToDictionary(key => key.Id);
+        foreach (var id in source.DataKeysOf(tenant))
+            if (!Opens(() => With(rings, tenant, id, _ => true)))
+                keys[id] = new(id, source.With(tenant, id, key => WithMaster(
+                    rings, master, wrapping => Seal(wrapping, master, Place(master, tenant.Value, id), key))));
+            else if (!With(rings, tenant, id, own => source.With(tenant, id, other => own.SequenceEqual(other))))
+                throw new CryptographicException($"It has another data key {id}.");
+        return keys.Count == 0 ? known : rings with
+        {
+            Tenants = rings.Tenants.SetItem(tenant.Value, [.. keys.Values.OrderBy(key => NumberOf(key.Id))]),
+            Seeds = rings.Seeds?.TryGetValue(tenant.Value, out var seeds) == true
+                ? rings.Seeds.SetItem(tenant.Value, [.. seeds.Select(Sound)])
+                : rings.Seeds,
+        };
+
+        WrappedKey Sound(WrappedKey seed) => Using(Root(), secret =>
+        {
+            var place = Place(RootId, "seed", seed.Id);
+            return !source.SeedsOf(tenant).Contains(seed.Id) || Opens(() => Using(Open(secret, place, seed), _ => true))
+                ? seed
+                : new(seed.Id, Using(source.SeedOf(seed.Id), plain => Seal(secret, RootId, place, plain)));
+        });
+    });
+
+    internal static bool Opens(Func<bool> open)
+    {
+        try { return open(); }
+        catch (CryptographicException) { return false; }
+    }
+
     /// <summary>Forgets the keys of an organization that may arrive again.</summary>
     public void Remove(TenantId tenant) => Change(rings => Without(rings, tenant));
 

@@ -108,12 +108,34 @@ internal sealed class PersonKeyFiles(KeyStore root, ICustody custody) : IPersonK
     public void Adopt(PersonKeyFiles source, TenantId tenant, IEnumerable<string> seeds)
     {
         Ring.Adopt(source.Ring, tenant, seeds);
-        var people = source.Custody.Change(keys => keys.NamesIn(FolderOf(tenant)))
-            .Select(name => source.Custody.Read<PersonKeyring>(name)?.Content).OfType<PersonKeyring>();
-        // One at a time: people of other organizations wait for their keys meanwhile.
-        foreach (var person in people)
-            custody.Change(keys => keys.Write(NameOf(tenant, new(person.Person)), person));
+        AdoptPeople(source, tenant, _ => true);
     }
+
+    /// <summary>Takes the keys of some people from another custody that has the same data keys.</summary>
+    public void AdoptPeople(PersonKeyFiles source, TenantId tenant, Func<ActorId, bool> isMeant)
+    {
+        // One at a time: people of other organizations wait for their keys meanwhile.
+        foreach (var person in source.PeopleOf(tenant).Where(isMeant))
+        {
+            var own = new PersonKeyring(person.Value, source.Keys(tenant, person));
+            custody.Change(keys => keys.Write(NameOf(tenant, person), own));
+        }
+    }
+
+    /// <summary>Those who have keys.</summary>
+    public IEnumerable<ActorId> PeopleOf(TenantId tenant) => custody.Change(keys => keys.NamesIn(FolderOf(tenant)))
+        .Select(name => custody.Read<PersonKeyring>(name)?.Content).OfType<PersonKeyring>()
+        .Select(person => new ActorId(person.Person));
+
+    /// <summary>Whether a person has keys, and all of them open.</summary>
+    public bool AreSound(TenantId tenant, ActorId person) => Keys(tenant, person) is { IsEmpty: false } keys
+        && keys.All(key => KeyRing.Opens(() => KeyRing.Using(Opened(tenant, person.Value, key), _ => true)));
+
+    public void DestroyOf(TenantId tenant, ActorId person) => custody.Change(keys =>
+    {
+        keys.Destroy(NameOf(tenant, person));
+        return person;
+    });
 
     /// <summary>Where the keys of an organization's people are.</summary>
     public static string FolderOf(TenantId tenant) => Named(tenant.Value);

@@ -54,6 +54,12 @@ internal sealed class JournalHoles(GrowrNode node) : Job<WholeNode>("journal-hol
         }
     }
 
+    /// <summary>Events were replaced, so each hole is judged again.</summary>
+    public void Forget()
+    {
+        lock (_turn) _isAccepted.Clear();
+    }
+
     private Database Journal =>
         node.Folder.Journal.IsFile ? node.Folder.Journal : node.Folder.Journal.With(PostgresDatabase.Unlimited);
 

@@ -79,5 +79,8 @@ internal abstract class Job(string name)
 
     internal abstract Task<object[]> FindKeysAsync(IReadOnlySet<TenantId>? newcomers);
 
+    /// <summary>Drops what it keeps in memory of an organization whose data was replaced.</summary>
+    internal abstract void ForgetAllOf(TenantId tenant);
+
     internal abstract object[] KeysWokenBy(TenantId tenant, IEnumerable<object> known);
 }

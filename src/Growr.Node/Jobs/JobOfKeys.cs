@@ -69,6 +69,11 @@ internal abstract class Job<TKey>(string name) : Job(name) where TKey : notnull
             .Where(key => newcomers is null || TenantIn(key) is not { } tenant || newcomers.Contains(tenant)),
     ];
 
+    internal override void ForgetAllOf(TenantId tenant)
+    {
+        if (tenant is TKey key) Forget(key);
+    }
+
     internal sealed override object[] KeysWokenBy(TenantId tenant, IEnumerable<object> known) =>
         [.. WokenBy(tenant, known.OfType<TKey>().Where(key => OwnerOf(key) == tenant))];
 

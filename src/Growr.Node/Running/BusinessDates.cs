@@ -55,6 +55,13 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
         return (_reached[organization.Id] = await OfAsync(organization.Id) ?? default) < today;
     }
 
+    /// <summary>An organization has gone back to a backup, and its date with it.</summary>
+    internal void Forget(TenantId tenant)
+    {
+        _reached.TryRemove(tenant, out _);
+        Closing?.ForgetDays(tenant);
+    }
+
     /// <summary>How far the date was behind the calendar at the last look; negative if it is ahead.</summary>
     internal int DaysBehind(Organization organization) =>
         _reached.GetValueOrDefault(organization.Id) is { DayNumber: > 0 } on

@@ -41,6 +41,8 @@ internal sealed class EndOfDayJob(GrowrNode node) : DayJob(node, "end-of-day")
         return hasMissed;
     }
 
+    public void ForgetDays(TenantId tenant) => _days.TryRemove(tenant, out _);
+
     protected override async Task<Next> MoveOnAsync(Organization organization, CancellationToken stop)
     {
         var tenant = organization.Id;

@@ -129,11 +129,6 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Live sessions; only where <see cref="NodeSettings.Http"/> is set.</summary>
     public SessionGateway Sessions => field ??= Get<SessionGateway>();
 
-    /// <summary>The signed status list at an address, as everybody may read it: nobody outside meets a credential of a
-    /// sandbox.</summary>
-    internal string? PublishedStatusList(string uri) => StatusLists.OwnerOf(uri) is { } owner && !IsSandbox(owner)
-        ? StatusLists.Find(uri) : null;
-
     /// <summary>Issues credentials in the organizations' names.</summary>
     public IssuingGateway Issuing => field ??= Get<IssuingGateway>();
 
@@ -233,6 +228,7 @@ public sealed class GrowrNode : IAsyncDisposable
             var hasWitnesses = settings.Find<NetworkSettings>()?.Witnesses is [_, ..];
             if (hasWitnesses && node.Organizations.Any()) folder.PauseForWitnesses(newest, settings.Member);
             else if (folder.Pause is null) folder.EndPause();
+            node.Guard.Follow(node.Organizations);
             node.Get<DateCheck>().Begin();
             node.Tenancy.Deletions.Load();
             node.Tenancy.Departures.Load();
@@ -332,6 +328,16 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Makes the books of an organization what they are in the cluster.</summary>
     internal Task CatchUpBooksAsync(TenantId tenant) => BookCores.CatchUpAsync(_feeds, _books[tenant].Handles);
 
+    /// <summary>Opens the present edition of an organization's books in place of those that are open.</summary>
+    internal async Task ReopenBooksAsync(Organization organization)
+    {
+        var before = _books[organization.Id];
+        before.OnlyRead();
+        _swarm?.StopAnnouncing(before);
+        Announce(_books[organization.Id] = await OpenBooksAsync(organization));
+        await before.Cores.EndAsync();
+    }
+
     /// <summary>Removes the books of a deleted organization from this process and its disk; can be repeated.</summary>
     /// <exception cref="IOException">The disk refuses.</exception>
     internal async Task DropBooksAsync(TenantId tenant)
@@ -387,8 +393,4 @@ public sealed class GrowrNode : IAsyncDisposable
         if (Homes is not null) await Homes.DisposeAsync();
         _folder.Dispose();
     }
-
-    /// <summary>The public book that also has the status lists of an organization.</summary>
-    internal string? StatusBook(TenantId tenant) =>
-        _books.GetValueOrDefault(tenant)?.Handles.FirstOrDefault(handle => handle.Kind is { Name: "projects", IsPublic: true })?.Key.ToHex();
 }

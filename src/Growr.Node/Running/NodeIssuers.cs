@@ -27,6 +27,20 @@ internal sealed class NodeIssuers(GrowrNode node, Database database)
     public Task LearnNewAsync() =>
         LearnAsync([.. node.Organizations.Select(one => one.Id).Where(tenant => !_facts.ContainsKey(tenant))]);
 
+    /// <summary>Reads an organization from its first event, because its events were replaced.</summary>
+    public Task LearnAgainAsync(TenantId tenant)
+    {
+        lock (_turn)
+        {
+            _facts.TryRemove(tenant, out _);
+            _readTo.TryRemove(IssuingGateway.IdOf(tenant), out _);
+            _readTo.TryRemove(TrustList.IdOf(tenant), out _);
+            node.StatusLists.Clear(tenant);
+            node.Identities.Forget(tenant);
+        }
+        return LearnAsync(tenant);
+    }
+
     /// <summary>Whom an organization trusts; when it returns, that is how it verifies.</summary>
     public async Task<TrustView> TrustAsync(TenantId tenant)
     {

@@ -28,7 +28,7 @@ internal sealed class OpenStepsJob(GrowrNode node) : Job<WholeNode>("open-steps"
         _ = next.ContinueWith(_ => Wake(key), stop, TaskContinuationOptions.None, TaskScheduler.Default);
         await ProcessResumer.ResumeAsync(node.Actors, node.Folder.Journal,
             tenant => node.Homes?.HasSlotOf(tenant) != false && node.MoveOf(tenant) is null
-                && !node.Guard.IsArriving(tenant), stop);
+                && !node.Guard.IsArriving(tenant) && !node.Guard.IsGoingBack(tenant), stop);
         _interrupted = next;
         return Next.Done;
     }

@@ -51,7 +51,8 @@ internal sealed class OpeningJob(GrowrNode node) : Job<TenantId>("opening")
         await Parallel.ForEachAsync(node.Books, SomeAtATime, async (books, _) =>
             await (node.Homes?.Books.OpenAsync(books.Key, books.Value.Cores) ?? books.Value.Cores.OpenAsync()));
         if (node.Homes is not null) return;
-        node.Folder.RequireNewestJournal(newest, node.Books.Values.Select(one => one.WrittenTo).DefaultIfEmpty().Max());
+        var written = node.Books.Where(one => !node.Guard.IsGoingBack(one.Key)).Select(one => one.Value.WrittenTo);
+        node.Folder.RequireNewestJournal(newest, written.DefaultIfEmpty().Max());
         foreach (var books in node.Books.Values)
             books.Write(node);
     }

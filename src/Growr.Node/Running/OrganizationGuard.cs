@@ -18,14 +18,43 @@ namespace Growr.Node.Running;
 /// <param name="log">Hears each reason once.</param>
 internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILogger log)
 {
+    public const string GoingBackReason = "It is going back to a backup.";
+
     private readonly ConcurrentDictionary<TenantId, string> _stopped = [];
+    private readonly ConcurrentDictionary<TenantId, GoingBackCounts> _followed = [];
     private volatile string? _arriving;
 
-    /// <summary>What is wrong and what to do, for the operator; null unless it was stopped here.</summary>
-    public string? WhyStopped(TenantId tenant) =>
-        _stopped.GetValueOrDefault(tenant) ?? (IsArriving(tenant) ? "It is being taken in." : null);
+    /// <summary>Hears that another member of a cluster may have changed how an organization goes back.</summary>
+    public Action<TenantId> OnGoingBack { get; set; } = _ => { };
 
-    public bool HasStopped(TenantId tenant) => _stopped.ContainsKey(tenant) || IsArriving(tenant);
+    /// <summary>What is wrong and what to do, for the operator; null unless it was stopped here.</summary>
+    public string? WhyStopped(TenantId tenant) => _stopped.GetValueOrDefault(tenant)
+        ?? (IsArriving(tenant) ? "It is being taken in." : IsGoingBack(tenant) ? GoingBackReason : null);
+
+    public bool HasStopped(TenantId tenant) => WhyStopped(tenant) is not null;
+
+    /// <summary>Whether it has stopped for a fault of its data, which a missing time zone is not.</summary>
+    public bool IsDamaged(Organization organization) =>
+        _stopped.ContainsKey(organization.Id) && TimeZoneInfo.TryFindSystemTimeZoneById(organization.TimeZone, out _);
+
+    /// <summary>True from its stop until this process has forgotten what it knew before.</summary>
+    public bool IsGoingBack(TenantId tenant) =>
+        find(tenant)?.GoingBack is { } back && (back.Holds || back.Counts != FollowedOf(tenant));
+
+    /// <summary>Ends the stop for damage, if the data was replaced since this process last followed.</summary>
+    public void ForgetDamage(TenantId tenant, GoingBack back)
+    {
+        if (back.Counts.Loads != FollowedOf(tenant).Loads) _stopped.TryRemove(tenant, out _);
+    }
+
+    /// <summary>This process knows nothing of these organizations that is older than these entries.</summary>
+    public void Follow(params IEnumerable<Organization> organizations)
+    {
+        foreach (var organization in organizations)
+            if (organization.GoingBack is { Holds: false } back) _followed[organization.Id] = back.Counts;
+    }
+
+    private GoingBackCounts FollowedOf(TenantId tenant) => _followed.GetValueOrDefault(tenant) ?? new(0, 0);
 
     /// <summary>An organization that is being taken in counts as stopped, until this is called with null.</summary>
     public void HoldArriving(TenantId? tenant) => _arriving = tenant?.Value;
@@ -34,15 +63,21 @@ internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILog
 
     public void Stop(TenantId tenant, string why)
     {
-        if (find(tenant) is { } organization && _stopped.TryAdd(tenant, why))
+        // Data that is being replaced looks damaged.
+        if (find(tenant) is { GoingBack: not { Stage: GoingBackStage.Storing } } organization
+            && _stopped.TryAdd(tenant, why))
             log.LogError("{Organization} is stopped. {Reason}", organization.Label, why);
     }
 
     /// <exception cref="RefusedError">It is stopped.</exception>
     public void RequireRunning(TenantId tenant)
     {
-        if (HasStopped(tenant)) throw new RefusedError(StoppedRouter.Told);
+        if (HasStopped(tenant)) throw new RefusedError(RefusalOf(tenant));
     }
+
+    /// <summary>What the clients of a stopped organization are told.</summary>
+    public Refusal RefusalOf(TenantId tenant) =>
+        IsGoingBack(tenant) ? GoingBack.Busy with { Code = Codes.OrgStopped, Retryable = true } : StoppedRouter.Told;
 
     /// <summary>Hears a fault of reading the journal. Only an event that cannot be decoded is damage there.</summary>
     public void StopIfDamaged(TenantId tenant, Exception fault)

@@ -83,7 +83,7 @@ public abstract class OrganizationList
             : next
         );
 
-    private static Answer<Organization> Changed(
+    private protected static Answer<Organization> Changed(
         IReadOnlyList<Organization> known,
         TenantId id,
         OrganizationChange change,

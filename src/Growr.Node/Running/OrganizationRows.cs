@@ -60,6 +60,15 @@ internal sealed class OrganizationRows : OrganizationList
         Write(connection, RequireNew(known.List, organization), known.Version + 1);
     }
 
+    /// <summary>Changes one at the end of the caller's transaction.</summary>
+    /// <exception cref="RefusedError">The rules refuse it.</exception>
+    public void ChangeIn(DbConnection connection, TenantId id, OrganizationChange change, DateTimeOffset now)
+    {
+        connection.Lock(Locks.Organizations);
+        var known = Newest(connection, _known);
+        Write(connection, Changed(known.List, id, change, now).OrThrow(), known.Version + 1);
+    }
+
     protected override void Store(Func<IReadOnlyList<Organization>, Organization?> rule)
     {
         lock (_turn)

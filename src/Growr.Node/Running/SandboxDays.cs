@@ -13,6 +13,8 @@ internal sealed class SandboxDays(GrowrNode node)
 {
     private readonly ConcurrentDictionary<TenantId, Turn> _turns = [];
 
+    public void Forget(TenantId tenant) => _turns.TryRemove(tenant, out _);
+
     /// <summary>Moves a business date, and returns once the days before it are closed. A move goes on when nobody
     /// waits for it.</summary>
     public async Task<CommandReply> MoveAsync(TenantId tenant, CommandId command, ActorId by, DateOnly to)

@@ -23,6 +23,6 @@ internal sealed class StoppedRouter(IEntityRouter router, GrowrNode node) : IEnt
         await node.OpenAsync(command.EntityId.Tenant);
         return node.WhyStopped(command.EntityId.Tenant) is null
             ? await router.Ask(command, deadline)
-            : new Replies.Refused(command.CommandId, Told);
+            : new Replies.Refused(command.CommandId, node.Guard.RefusalOf(command.EntityId.Tenant));
     }
 }

@@ -64,6 +64,8 @@ public sealed class TenantBooks
     /// <param name="isClosed">Whether that begins only with <see cref="OpenAsync"/>.</param>
     internal TenantBooks Write(GrowrNode node, bool isClosed = false)
     {
+        // Books that are being closed must not take the events of a backup.
+        if (IsWritten || node.Guard.IsGoingBack(_tenant)) return this;
         if (!IsTakenOver)
             _hadBacklog = () => node.Journal.Read(_tenant, WrittenTo, BacklogEvents).Count == BacklogEvents;
         if (isClosed) _startWriter = () => StartWriter(node);

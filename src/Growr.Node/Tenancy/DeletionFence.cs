@@ -58,6 +58,15 @@ internal sealed class DeletionFence(TenantTables tables)
             events.Run($"DELETE FROM {MovedNames} WHERE name = @p1", tenant.Value);
     }
 
+    /// <summary>Lets the caller's transaction alone add events to a journal that stays closed.</summary>
+    public static void AddDespite(DbConnection events, TenantId tenant, Action add)
+    {
+        OpenJournal(events, tenant);
+        add();
+        if (events.Has(MovedNames))
+            events.Run($"INSERT INTO {MovedNames} VALUES (@p1) ON CONFLICT DO NOTHING", tenant.Value);
+    }
+
     private static void Close(Database database, string list, string owner) =>
         database.Change(Locks.Deletions, connection =>
         {

@@ -123,6 +123,8 @@ internal sealed class Deletions : Job<TenantId>
             {
                 Field = "name",
             };
+        if (organization.GoingBack is { Holds: true })
+            return GoingBack.Busy;
         // Its loans and debts go on at its new host.
         if (organization.Move is { } move)
             return move.LastCopy is null ? move.ToRefusal() with { Code = Codes.IllegalState } : null;

@@ -65,7 +65,7 @@ internal sealed class Departures(NodeFolder folder, TenantTables tables)
     public void ForgetIfResumed(TenantId tenant)
     {
         (folder.Organizations as OrganizationRows)?.Refresh();
-        if (folder.Organizations.Find(tenant) is not { Move: null })
+        if (folder.Organizations.Find(tenant) is not { Move: null, GoingBack: not { Holds: true } })
             return;
         Unlist(Custody, tenant);
         tables.Events.Change(Locks.Deletions, events => DeletionFence.OpenJournal(events, tenant));

@@ -57,6 +57,8 @@ internal sealed class Quotas(
         return new Traffic(commands, running, waiting, refused);
     }
 
+    public void Forget(TenantId tenant) => _counters.TryRemove(tenant, out _);
+
     private Counters CountersOf(TenantId tenant) =>
         _counters.GetOrAdd(tenant, _ => new Counters(new StorageMeter(tenant, tables, documents, system)));
 

@@ -12,19 +12,26 @@ internal sealed class RowPurge(TenantTables tables)
     public async Task RunAsync(TenantId tenant, IEnumerable<CoreKey> books, CancellationToken stop)
     {
         foreach (var database in tables.All.OrderBy(database => database != tables.Accounts))
-            foreach (var (table, condition) in database.Use(connection => OwnedIn(database, connection).ToList()))
-                await DeleteAsync(database, table, condition, tenant.Value, stop);
+            await RunInAsync(database, tenant, stop);
         foreach (var book in books)
             await DeleteAsync(tables.Events, "book_commit", "core = @p1", book.Span.ToArray(), stop);
         foreach (var file in tables.All.Where(database => database.IsFile))
             await CleanAsync(file, stop);
     }
 
-    /// <summary>For a stopped node: deletes them from one database in the caller's transaction. Books stay.</summary>
-    public void RunAtOnce(Database database, DbConnection connection, TenantId tenant)
+    /// <summary>Deletes them from one database. Books stay.</summary>
+    public async Task RunInAsync(Database database, TenantId tenant, CancellationToken stop)
     {
-        foreach (var (table, condition) in OwnedIn(database, connection).Where(owned => connection.Has(owned.Table)))
-            connection.Run($"DELETE FROM {table} WHERE {condition}", tenant.Value);
+        foreach (var (table, condition) in database.Use(connection => OwnedIn(database, connection).ToList()))
+            await DeleteAsync(database, table, condition, tenant.Value, stop);
+    }
+
+    /// <summary>The same in the caller's transaction.</summary>
+    public void RunAtOnce(Database database, DbConnection connection, TenantId tenant, string? exceptFrom = null)
+    {
+        foreach (var (table, condition) in OwnedIn(database, connection).Where(owned => owned.Table != exceptFrom))
+            if (connection.Has(table))
+                connection.Run($"DELETE FROM {table} WHERE {condition}", tenant.Value);
     }
 
     private IEnumerable<(string Table, string Condition)> OwnedIn(Database database, DbConnection connection)

@@ -72,9 +72,14 @@ internal sealed record UnfinishedArrival(TenantId Tenant, string[] Investors)
     /// <summary>Removes the documents and keys of an organization that is not listed.</summary>
     public void RemoveFiles(NodeFolder folder)
     {
+        RemoveDocuments(folder);
+        folder.PersonKeys.Remove(Tenant);
+    }
+
+    public void RemoveDocuments(NodeFolder folder)
+    {
         var documents = Path.Combine(folder.Path, NodeFolder.DocumentsName, Tenant.Value);
         if (Directory.Exists(documents)) Directory.Delete(documents, recursive: true);
-        folder.PersonKeys.Remove(Tenant);
     }
 
     private void Undo(NodeFolder folder, NodeFeatures features)

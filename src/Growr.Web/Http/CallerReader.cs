@@ -21,8 +21,8 @@ internal sealed class CallerReader(
     /// <summary>Sessions of a deleted organization open nothing, also before they have ended.</summary>
     public Func<TenantId, bool> IsDeleted { get; init; } = _ => false;
 
-    /// <inheritdoc cref="GrowrNode.WhyStopped"/>
-    public Func<TenantId, string?> WhyStopped { get; init; } = _ => null;
+    /// <summary>The answer to the people of a stopped organization; null for one that works.</summary>
+    public Func<TenantId, Refusal?> WhyStopped { get; init; } = _ => null;
 
     /// <summary>Hears of each request that a session or a key has made.</summary>
     public Action<TenantId> Count { get; init; } = _ => { };
@@ -62,7 +62,7 @@ internal sealed class CallerReader(
     private async Task<Caller> AdmitAsync(HttpContext http, Caller caller)
     {
         users.Take(http, caller.Actor.Value);
-        if (WhyStopped(caller.Tenant) is not null) throw new RefusedError(StoppedRouter.Told);
+        if (WhyStopped(caller.Tenant) is { } stopped) throw new RefusedError(stopped);
         Count(caller.Tenant);
         if (Gossip is not null && caller.Tenant == MembershipRules.Node) await Gossip.CatchUpAsync();
         return Completed(caller with { IsSuspended = isSuspended(caller.Tenant) }, http);

@@ -26,7 +26,7 @@ internal sealed class HttpFeature : IFeature
         return new(node.Sessions, node.IsSuspended, limit, node.Settings.PublicUrl)
         {
             IsDeleted = node.Tenancy.Deletions.Has,
-            WhyStopped = node.WhyStopped,
+            WhyStopped = tenant => node.WhyStopped(tenant) is null ? null : node.Guard.RefusalOf(tenant),
             Gossip = node.Gossip,
             Count = node.Get<RequestCounter>().Count,
             Keys = node.Get<ApiKeys>(),

@@ -58,6 +58,7 @@ public sealed class MoneyCommandTests
         "CreateApiKey", "RevokeApiKey", "RotateWebhookSecret", "RotateHolderKey", "RotateIssuerKey", "RotateRecordKey",
         "RotateDataKey", "RotateMasterKey", "BackUpNow", "ResolveBackupAlert", "SetBackupRecipient",
         "SetOrganizationBackup", "StopOrganizationBackup", "MoveOrganization", "StayAtHost", "AcceptNewHost",
+        "ApproveGoingBack", "CancelGoingBack",
         "FinishRestoreTask", "ConfirmDate",
     ];
 

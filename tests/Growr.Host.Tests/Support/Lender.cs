@@ -58,7 +58,15 @@ internal sealed class Lender(Gate gate, TenantId tenant)
             await OlderOrganizations.AddAsync(node, organization);
         // The server does this before each request, and these calls go past it.
         if (node.Homes is { } homes) await homes.FindAsync(organization.Id);
-        (await node.Dates.OpenAsync(organization, new("open"), ActorId.System)).OrThrow();
+        return await OpenAsync(gate, organization, number, codeOf, hasProject);
+    }
+
+    /// <summary>The same for an organization that is listed, and has its home at this gate.</summary>
+    public static async Task<Lender> OpenAsync(
+        Gate gate, Organization organization, int number, Func<string, Task<string>>? codeOf = null,
+        bool hasProject = true)
+    {
+        (await gate.Node.Dates.OpenAsync(organization, new("open"), ActorId.System)).OrThrow();
         var lender = new Lender(gate, organization.Id) { CodeOf = codeOf, _phones = number * 1_000 };
         lender.Agent = await lender.RegisterAsync(await lender.InviteAsync("Juma Omondi", UserType.OriginatorAgent));
         if (hasProject)

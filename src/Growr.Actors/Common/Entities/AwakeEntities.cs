@@ -33,6 +33,13 @@ public sealed class AwakeEntities : IExtension
             if (EntityExtractor.ShardOf(id.Tenant) == slot) _windows.TryRemove(KeyValuePair.Create(id, window));
     }
 
+    /// <summary>An organization's events were replaced, so the same numbers now name other events.</summary>
+    public void ForgetEvents(TenantId tenant)
+    {
+        foreach (ref var stored in _recent.AsSpan())
+            if (stored?.Entity.Tenant == tenant) stored = null;
+    }
+
     /// <summary>Ends when no entity is loading, storing, or waiting for the answer to a step.</summary>
     public Task IdleAsync()
     {

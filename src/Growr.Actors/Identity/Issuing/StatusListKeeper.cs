@@ -69,6 +69,12 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
     public void Forget(TenantId tenant)
     {
         lock (_forgotten) _forgotten.Add(tenant);
+        Clear(tenant);
+    }
+
+    /// <summary>The next lists of an organization count, even if they have fewer changes.</summary>
+    public void Clear(TenantId tenant)
+    {
         foreach (var (uri, _) in _kept.Where(one => one.Value.Tenant == tenant)) _kept.TryRemove(uri, out _);
     }
 

@@ -48,6 +48,9 @@ internal enum Notice
     /// <summary>To an organization's admins: it gets no more copies.</summary>
     CopiesStopped,
 
+    /// <summary>To an organization's admins: an operator wants to take it back to a backup.</summary>
+    GoingBackAsked,
+
     /// <summary>To its admins and the operators: an organization seems to work at another node too.</summary>
     LaterHostSeen,
 

@@ -39,7 +39,10 @@ internal sealed class Members(AccountsStore store, AccountKeys keys, UserAccount
         var rows = only?.Value is { } tenant
             ? db.Users.Where(row => row.TenantId == tenant)
             : db.Users.Where(row => row.TenantId != UserAccounts.NodeTenant.Value);
-        var counts = await rows.Where(row => row.Status != UserStatus.Erased && row.Status != UserStatus.Left)
+        // Only known values are read, because one damaged row must not hide all organizations from the operator.
+        var types = Enum.GetValues<UserType>().ToList();
+        var counted = Enum.GetValues<UserStatus>().Except([UserStatus.Erased, UserStatus.Left]).ToList();
+        var counts = await rows.Where(row => types.Contains(row.Type) && counted.Contains(row.Status))
             .GroupBy(row => new { row.TenantId, row.Type, row.Status }).Select(some => new { some.Key, Count = some.Count() }).ToListAsync();
         return counts.Select(one => new MemberCount(new TenantId(one.Key.TenantId), one.Key.Type, one.Key.Status, one.Count)).ToList();
     });

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Runtime.Serialization;
 using System.Text;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
@@ -33,6 +34,18 @@ internal sealed class MovingData(NodeFeatures features, KeyStore secret, PersonK
 
     /// <summary>True at an arrival if the organization had stopped for its move before the copy was made.</summary>
     public bool HadStopped { get; init; }
+
+    /// <summary>
+    /// True if the organization is at this host, and goes back to the copy. <see cref="Tables"/> then also has the
+    /// schema <c>present</c>, with the rows of a copy that was made when it stopped.
+    /// </summary>
+    public bool GoesBack { get; init; }
+
+    /// <summary>True if damage keeps something from being carried over.</summary>
+    public bool IsPresentDamaged { get; init; }
+
+    /// <summary>Leaves out events that cannot be read. The check of a copy reports them.</summary>
+    public bool SkipsDamage { get; init; }
 
     /// <summary>
     /// Erased people whom earlier copies may contain. A leaving step adds those who belong to the node, the copy's keys
@@ -91,8 +104,29 @@ internal sealed class MovingData(NodeFeatures features, KeyStore secret, PersonK
     private static string IsOfKind(string kind) => $"persistence_id LIKE '%/{kind}/%'";
 
     private IEnumerable<StoredEvent> EventsWhere(string condition) => Pages(
-        after => JournalReader.ReadWhere(journal, features.Messages, Next(condition), [Tenant.Value, after]),
-        stored => stored.Offset);
+        after => ReadAfter(condition, after), stored => stored.Offset).Select(stored => stored.Event)
+        .OfType<StoredEvent>();
+
+    private List<(long Offset, StoredEvent? Event)> ReadAfter(string condition, long after)
+    {
+        try
+        {
+            return JournalReader.ReadWhere(journal, features.Messages, Next(condition), [Tenant.Value, after])
+                .ConvertAll(stored => (stored.Offset, (StoredEvent?)stored));
+        }
+        catch (SerializationException) when (SkipsDamage)
+        {
+            var query = $"SELECT ordering FROM journal WHERE {Next(condition)}";
+            return journal.Rows(query, row => row.GetInt64(0), Tenant.Value, after)
+                .ConvertAll(offset => (offset, ReadIfSound(offset)));
+        }
+    }
+
+    private StoredEvent? ReadIfSound(long offset)
+    {
+        try { return JournalReader.ReadWhere(journal, features.Messages, "ordering = @p1", [offset])[0]; }
+        catch (SerializationException) { return null; }
+    }
 
     private string Next(string condition) => $"{JournalQueries.OwnerOf(journal is SqliteConnection)} = @p1 "
         + $"AND ordering > @p2 AND ({condition}) ORDER BY ordering LIMIT {EventsPerRead}";

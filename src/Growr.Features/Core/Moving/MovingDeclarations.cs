@@ -24,6 +24,17 @@ internal static class MovingDeclarations
         /// </summary>
         public NodeBuilder OnArrival(Action<MovingData> step) => node.Add(new ArrivalStep(step));
 
+        /// <summary>An organization that goes back to a backup keeps its present rows of these tables.</summary>
+        public NodeBuilder OutlastsGoingBack(params string[] tables) => node.Add(new OutlastingTables(tables));
+
+        /// <summary>Takes other things over from the schema <c>present</c>, before the steps of an arrival.</summary>
+        public NodeBuilder OnGoingBack(Action<MovingData> step) => node.Add(new CarryOverStep(step));
+
+        /// <summary>Drops what a service remembers of an organization that has gone back. Every process does it.
+        /// </summary>
+        public NodeBuilder Forgets<T>(Action<T, TenantId> forget) where T : notnull =>
+            node.Add(new ForgettingStep((on, tenant) => forget(on.Get<T>(), tenant)));
+
         /// <summary>Work of a start that is done again when a running node has taken in an organization.</summary>
         public NodeBuilder BeforeServingAndAfterArrival(Func<GrowrNode, Task> work) =>
             node.BeforeServing(work).Add(new OpeningStep(work));
@@ -42,5 +53,11 @@ internal sealed record OffsetColumn(string Table, string Column, string Where);
 internal sealed record LeavingStep(Action<MovingData> Run);
 
 internal sealed record ArrivalStep(Action<MovingData> Run);
+
+internal sealed record OutlastingTables(string[] Names);
+
+internal sealed record CarryOverStep(Action<MovingData> Run);
+
+internal sealed record ForgettingStep(Action<GrowrNode, TenantId> Run);
 
 internal sealed record OpeningStep(Func<GrowrNode, Task> RunAsync);

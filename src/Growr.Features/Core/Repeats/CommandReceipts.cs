@@ -2,6 +2,7 @@ using System.Data;
 using System.Data.Common;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 
 namespace Growr.Features.Core.Repeats;
@@ -26,8 +27,13 @@ internal sealed class CommandReceipts(AccountsStore store, AccountKeys keys, Tim
     public static bool IsProofOfSender(string argument) =>
         ProofsOfSender.Any(proof => argument.EndsWith(proof, StringComparison.OrdinalIgnoreCase));
 
-    public string IdOf(Caller sender, UseCaseInfo command, string? clientId) =>
-        keys.Lookup("receipt", $"{sender.Tenant}\0{sender.User}\0{command.Name}\0{clientId}");
+    /// <summary>
+    /// Receipts end when their organization goes back to a backup, because a repeat of lost work must act. If the work
+    /// was not lost, its entity still knows the ID.
+    /// </summary>
+    public string IdOf(Caller sender, UseCaseInfo command, string? clientId, GoingBack? back) => keys.Lookup(
+        back is { Counts.Loads: > 0 and var loads } ? $"receipt {loads}" : "receipt",
+        $"{sender.Tenant}\0{sender.User}\0{command.Name}\0{clientId}");
 
     public string DigestOf(string receiptId, UseCase command) =>
         keys.Lookup($"arguments of {receiptId}", JsonSerializer.Serialize<object>(command, WithoutProofs));

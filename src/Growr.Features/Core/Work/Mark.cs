@@ -52,6 +52,13 @@ internal sealed class Mark<T>(string name, Func<long, T> read, Func<T, long> wri
     public void ClearBelow(DbConnection tables, HoldScope scope) =>
         tables.Run($"""DELETE FROM followers WHERE "Name" LIKE @p1 AND {scope.Rows}""", name + "%");
 
+    /// <summary>An organization that goes back keeps its present marks whose names begin with this one's.</summary>
+    public void CarryOver(MovingData data)
+    {
+        ClearBelow(data.Tables, HoldScope.Restored);
+        data.Tables.Run("""INSERT INTO followers SELECT * FROM present.followers WHERE "Name" LIKE @p1""", name + "%");
+    }
+
     private ValueTask<MarkRow?> RowAsync(AccountsDb db, TenantId tenant) => db.FindAsync<MarkRow>(tenant.Value, name);
 }
 

@@ -34,6 +34,11 @@ internal sealed class WalletPolls(
     }
 
     protected override void Forget(PollKey key) => _pollers.TryRemove(key, out _);
+
+    internal override void ForgetAllOf(TenantId tenant)
+    {
+        foreach (var key in _pollers.Keys.Where(one => one.Tenant == tenant)) Forget(key);
+    }
 }
 
 /// <summary>One wallet, or with the number 0 a whole chain.</summary>

@@ -25,6 +25,7 @@ internal sealed class WatchingFeature : IFeature
         .Job<WalletWatcher>().Job<WalletPolls>().Job<SightingQueue>().Job<WalletMetrics>()
         .BeforeServingAndAfterArrival(on => on.Get<Wallets>().FindUseAsync()).Exported<WalletsFile>()
         .Carried(MovedWalletKeys.Carry).OnArrival(MovedWalletKeys.Arrive)
+        .Forgets<Wallets>((wallets, tenant) => wallets.Forget(one => one == tenant))
         .Travels("wallets", "wallet_places", "wallet_codes", "wallet_sightings")
         .StaysBehind("wallet_proposals")
         .Table<WalletRow>("wallets", TableOwner.Organization, table =>

@@ -25,7 +25,7 @@ internal sealed class TestHost(string? database = null) : IAsyncDisposable
 
     public GrowrNode Node => _node!;
 
-    public async Task<Gate> StartAsync()
+    public async Task<Gate> StartAsync(bool waitsForBooks = true)
     {
         _node = await OwnNode.StartAsync(Changed(new()
         {
@@ -38,7 +38,7 @@ internal sealed class TestHost(string? database = null) : IAsyncDisposable
             AsksLoopback = true,
         }));
         await _node.ServeAsync();
-        await _node.IdleAsync();
+        await _node.IdleAsync(waitsForBooks);
         return _node.Get<Gate>();
     }
 

@@ -47,6 +47,7 @@ public sealed class WhatTravelsTests
         Features.All<OffsetColumn>().Select(column => (column.Table, column.Column)).Distinct().Order(),
         (from table in AccountsDb.TablesOf(Features)
          where Features.TravellingTables().Any(travelling => travelling.Name == table.Name)
+             || Features.All<OutlastingTables>().Any(outlasting => outlasting.Names.Contains(table.Name))
          from column in table.Columns
          where column.Name.Contains("Offset", StringComparison.Ordinal)
          select (table.Name, column.Name)).Order());
@@ -67,6 +68,7 @@ public sealed class WhatTravelsTests
         using var tables = new SqliteDatabase(":memory:", DatabaseOptions.Unpooled).Open();
         tables.Run("""
             CREATE TABLE closed_months ("Offset"); INSERT INTO closed_months VALUES (0), (9), (10), (19), (20), (99);
+            CREATE TABLE webhooks ("Offset");
             CREATE TABLE followers ("Name", "Offset"); INSERT INTO followers VALUES ('rails', 20), ('reminders', 20)
             """);
         var events = new RowBatch("coop", RowBatch.Events, ["ordering"], [[10L], [20L], [long.MaxValue]]);

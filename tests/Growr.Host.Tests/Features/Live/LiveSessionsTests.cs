@@ -71,6 +71,22 @@ public sealed class LiveSessionsTests
         live.Enter(Amina with { Session = "more" });
     }
 
+    [Fact]
+    public void An_organization_that_has_taken_all_places_keeps_no_neighbour_out()
+    {
+        var live = Live();
+        var places = Enumerable.Range(0, LiveSessions.PlacesMax).Select(at => live.Enter(Person(at))).ToList();
+        places.Add(live.Enter(Amina with { Tenant = new("quiet") }));
+        Assert.Throws<RefusedError>(() => live.Enter(Person(LiveSessions.PlacesMax + LiveSessions.PlacesPerSession)));
+        places.ForEach(place => place.Dispose());
+
+        static Caller Person(int place) => Amina with
+        {
+            User = new($"person-{place / LiveSessions.PlacesPerSession}"),
+            Session = $"session-{place / LiveSessions.PlacesPerSession}",
+        };
+    }
+
     private LiveSessions Live() => new(new SessionGateway(_sessions, TimeSpan.FromSeconds(1)), _clock);
 
     private static async Task OverAsync(LivePlace place)

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Growr.Actors.Books;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
@@ -97,7 +96,7 @@ internal sealed class KeyCheck : IDisposable
 
     public void TakeDataKey(TenantId tenant, string id)
     {
-        if (_dataKeys.Add((tenant, id)) && !Opens(() => _custody.Ring.With(tenant, id, _ => true)))
+        if (_dataKeys.Add((tenant, id)) && !KeyRing.Opens(() => _custody.Ring.With(tenant, id, _ => true)))
             _findings.Add(tenant.Value, "A data key is missing or damaged", $"{tenant}/{id}");
     }
 
@@ -127,15 +126,9 @@ internal sealed class KeyCheck : IDisposable
         else _locked.Add(record);
     }
 
-    private bool Opens(Erasure record, string keyId) => Opens(() =>
+    private bool Opens(Erasure record, string keyId) => KeyRing.Opens(() =>
     {
         using var key = _custody.Find(record.Tenant, record.Person, keyId);
         return key is not null;
     });
-
-    private static bool Opens(Func<bool> open)
-    {
-        try { return open(); }
-        catch (CryptographicException) { return false; }
-    }
 }

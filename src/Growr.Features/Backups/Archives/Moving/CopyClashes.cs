@@ -34,7 +34,7 @@ internal static class CopyClashes
         // Nothing cures these, and the other checks could not tell the copy's rows from the node's.
         RequireNone(copy, OfIdentity(copy, organizations, keys, journal));
         var others = organizations.Where(other => other.Id != copy.Tenant).ToList();
-        RequireNone(copy, OfListing(copy, organizations)
+        RequireNone(copy, (copy.Present is null ? OfListing(copy, organizations) : [])
             .Concat(isLive ? OfRunningNode(copy, organizations) : [])
             .Concat(copy.Arrive(keys, accounts, ofNode.At))
             .Concat(OfProjects(copy, others, journal))
@@ -80,7 +80,7 @@ internal static class CopyClashes
             if (hasSameKey ? other.Id != copy.Tenant : hasAlikeId)
                 yield return $"It claims the ID or the key of {other.Label}.";
             // The node's backups need these keys, and the organization must not fall back to stolen ones.
-            else if (other.Id == copy.Tenant && other.Status == OrganizationStatus.Moved
+            else if (other.Id == copy.Tenant && (other.Status == OrganizationStatus.Moved || copy.Present is not null)
                 && !ring.RenewalsOf(other.Id).TrueForAll(name => copy.SharesKey(secret, name)))
                 yield return "It has got new keys since this copy was made. Use a later copy, or another node.";
         }
@@ -90,7 +90,8 @@ internal static class CopyClashes
     {
         foreach (var other in organizations)
             if (other.Id == copy.Tenant && other.Status != OrganizationStatus.Moved)
-                yield return "It is here already, and only an organization that has moved is replaced.";
+                yield return "It is here already, and only an organization that has moved is replaced. To take it "
+                    + "back to this copy, use --organization in place of --add.";
             else if (other.Id != copy.Tenant && other.Name == copy.Organization.Name)
                 yield return "Another organization has its name. Rename one of them.";
     }

@@ -53,6 +53,7 @@ internal sealed class CopyWriter(
             Organization = organization,
             Tables = staged.Connection,
             Host = snapshot.Accounts.Connection,
+            SkipsDamage = true,
         };
         foreach (var step in features.All<LeavingStep>()) step.Run(data);
         Carrying.Run(data);

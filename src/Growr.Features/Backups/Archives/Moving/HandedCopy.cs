@@ -16,28 +16,48 @@ internal sealed record HandedCopy(TenantId Tenant, bool AcceptsDamage, string? N
 
     private const string AboutName = "about.json", ArchiveName = "archive", KeysName = "keys";
 
+    public string Id { get; init; } = Ids.NewRandom();
+
+    /// <summary>When its data was read.</summary>
+    public DateTimeOffset At { get; init; }
+
     /// <exception cref="UserError">Nothing was handed over.</exception>
     public static void Give(NodePlace node, BackupSource copy, BackupNote note, NodeKeys keys, bool acceptsDamage)
     {
         if (Directory.Exists(node.In(WaitingName)))
             throw new UserError("Another copy already waits for the node. Repeat this when the node has taken it in.");
+        Give(node, node.In(WaitingName), node.In(UnfinishedArrival.ScratchName), acceptsDamage, file =>
+        {
+            using var source = copy.Open();
+            using var archive = PrivateFile.Create(file);
+            source.CopyTo(archive);
+            archive.Flush(flushToDisk: true);
+            return (note, keys);
+        });
+    }
+
+    /// <summary>The folder appears whole, or not at all.</summary>
+    /// <param name="node">Has the secret.</param>
+    /// <param name="folder">Does not exist yet.</param>
+    /// <param name="draft">A folder on the same disk, which is made and removed here.</param>
+    /// <param name="acceptsDamage">Whether the operator has accepted it.</param>
+    /// <param name="write">Writes the archive to a path, and flushes it.</param>
+    public static void Give(
+        NodePlace node, string folder, string draft, bool acceptsDamage,
+        Func<string, (BackupNote Note, NodeKeys Keys)> write)
+    {
         using var secret = NodeArchive.SecretOf(node);
-        var draft = node.In(UnfinishedArrival.ScratchName);
         try
         {
             PrivateFile.RemoveFolder(draft);
             PrivateFile.CreateFolder(draft);
-            using (var source = copy.Open())
-            {
-                using var file = PrivateFile.Create(Path.Combine(draft, ArchiveName));
-                source.CopyTo(file);
-                file.Flush(flushToDisk: true);
-            }
+            var (note, keys) = write(Path.Combine(draft, ArchiveName));
             KeysFile.Write(Path.Combine(draft, KeysName), note with { At = keys.At }, keys, PassphraseOf(secret));
-            var about = new HandedCopy(note.Organization!.Value, acceptsDamage, note.OrganizationName);
+            var about = new HandedCopy(note.Organization!.Value, acceptsDamage, note.OrganizationName) { At = note.At };
             CustodyFile.Write(Path.Combine(draft, AboutName), about);
-            Directory.Move(draft, node.In(WaitingName));
-            FolderFlush.Flush(node.Folder);
+            PrivateFile.CreateFolder(Path.GetDirectoryName(folder)!);
+            Directory.Move(draft, folder);
+            FolderFlush.Flush(Path.GetDirectoryName(folder)!);
         }
         catch (Exception fault) when (NodeRestore.Explained(fault) is { } explained) { throw explained; }
         finally { PrivateFile.RemoveFolder(draft); }

@@ -28,9 +28,11 @@ internal sealed class IncomingJob(GrowrNode node, ILogger<IncomingJob> log) : Jo
 
     /// <summary>The result differs after each try, so a backup can tell that none has run beside it.</summary>
     /// <exception cref="UserError">A try is running.</exception>
-    public static string RequireIdle(NodePlace place) => HandedCopy.HasKeys(place.In(HandedCopy.RunningName))
-        ? throw Busy
-        : Convert.ToHexString(PrivateFile.Steady(place.In($"{NodeFolder.CustodyName}/{StateName}")) ?? []);
+    public static string RequireIdle(NodePlace place) =>
+        HandedCopy.HasKeys(place.In(HandedCopy.RunningName)) || GoingBackFolder.All(place).Any(one => one.IsLoading)
+            ? throw Busy
+            : Convert.ToHexString(PrivateFile.Steady(place.In($"{NodeFolder.CustodyName}/{StateName}")) ?? [])
+                + string.Concat(GoingBackFolder.All(place).SelectMany(one => one.Kept).Order(StringComparer.Ordinal));
 
     public static UserError Busy => new("The node is taking in an organization. Make the backup when that has ended. "
         + "If the node has stopped meanwhile, start it first.");

@@ -48,6 +48,71 @@ internal sealed class LiveLoad(GrowrNode node, StagedCopy copy, string nodeKey, 
         }
     }
 
+    /// <summary>
+    /// Replaces the data of an organization that has stopped. In a cluster one transaction also has its step. Elsewhere
+    /// it is repeated from the beginning until it succeeds.
+    /// </summary>
+    /// <exception cref="RefusedError">It was cancelled meanwhile.</exception>
+    public void Replace(GoingBackStep.Load step)
+    {
+        var present = copy.Present!;
+        if (Shared is null) Take(new GoingBackStep.Store(step.Id, step.KeptIn) { Command = new(Ids.NewRandom()) });
+        // Neither changes what the present data means.
+        Host.PersonKeys.AdoptPeople(copy.Keys, copy.Tenant, person => !present.Keys.AreSound(copy.Tenant, person));
+        copy.GiveListsTo(Host.PersonKeys.Custody);
+        if (Shared is null)
+        {
+            new UnfinishedArrival(copy.Tenant, []).RemoveDocuments(Host);
+            StoreDocuments();
+        }
+        if (Host.Journal.IsFile) ReplaceInFiles();
+        else Host.Journal.With(PostgresDatabase.Unlimited).ChangeNow(null, server => ReplaceInServer(server, step));
+        if (Shared is { } listed) listed.Stored?.Invoke();
+        else Take(step);
+        foreach (var person in present.Keys.PeopleOf(copy.Tenant).Except(copy.Keys.PeopleOf(copy.Tenant)))
+            Host.PersonKeys.DestroyOf(copy.Tenant, person);
+
+        void Take(GoingBackStep next) => node.ChangeOrganization(copy.Tenant, next).OrThrow();
+    }
+
+    private bool ReplaceInServer(DbConnection server, GoingBackStep.Load step)
+    {
+        // A member that is cut off must not keep the rows locked for ever.
+        server.Run("SET LOCAL idle_in_transaction_session_timeout = '1min'");
+        new RowPurge(Tables).RunAtOnce(Tables.Events, server, copy.Tenant, copy.Present!.UntouchedTable);
+        if (Shared is not null)
+            foreach (var (hash, document) in Documents()) DocumentRows.Write(server, copy.Tenant.Value, hash, document);
+        var offsets = JournalTable.Reserve(server, JournalTable.Count(copy.Journal));
+        DeletionFence.AddDespite(server, copy.Tenant, () => Add(server, copy.EventsAt(offsets)));
+        Add(server, ReplacingRows());
+        EndIn(server, offsets);
+        Shared?.ChangeIn(server, copy.Tenant, step, node.Now);
+        return true;
+    }
+
+    private void ReplaceInFiles()
+    {
+        var purge = new RowPurge(Tables);
+        // It has a thread of its own.
+#pragma warning disable VSTHRD002
+        foreach (var file in Tables.All.Except([Tables.Accounts]))
+            purge.RunInAsync(file, copy.Tenant, stop).GetAwaiter().GetResult();
+#pragma warning restore VSTHRD002
+        var count = JournalTable.Count(copy.Journal);
+        var offsets = Tables.Events.Change(null, events => JournalTable.Reserve(events, count));
+        AddInTurns(Tables.Events, copy.EventsAt(offsets));
+        var open = JournalTable.WithOpenStep(copy.Journal);
+        Tables.Events.Change(events => JournalTable.NoteAdded(events, offsets, open, node.Now));
+        // At once, because the rows that outlast it are in no copy.
+        Tables.Accounts.Change(accounts =>
+        {
+            purge.RunAtOnce(Tables.Accounts, accounts, copy.Tenant, copy.Present!.UntouchedTable);
+            Add(accounts, ReplacingRows());
+        });
+    }
+
+    private IEnumerable<RowBatch> ReplacingRows() => copy.Rows(table => table != copy.Present!.UntouchedTable);
+
     // Nobody waits for new rows in PostgreSQL, so one transaction has them all. Other members see everything at once.
     private void StoreInServer(DbConnection server)
     {
@@ -61,16 +126,21 @@ internal sealed class LiveLoad(GrowrNode node, StagedCopy copy, string nodeKey, 
             foreach (var (hash, document) in Documents()) DocumentRows.Write(server, copy.Tenant.Value, hash, document);
         var offsets = Reserve(server);
         Add(server, copy.EventsAt(offsets).Concat(copy.Rows()));
+        EndIn(server, offsets);
+        Shared?.AddIn(server, copy.Organization);
+    }
+
+    private void EndIn(DbConnection server, List<long> offsets)
+    {
         var open = JournalTable.WithOpenStep(copy.Journal);
         // Others wait for the locks that follow.
         server.Run("SET LOCAL idle_in_transaction_session_timeout = '5s'");
         JournalTable.NoteAdded(server, offsets, open, node.Now);
         if (Host.Journal.Holder is { } holder && $"{server.Scalar(PostgresDatabase.HolderQuery)}" != holder)
             throw new UserError("Another process has taken the database.");
-        if (Shared is not { } organizations) return;
+        if (Shared is null) return;
         server.Lock(Locks.Sealing with { IsShared = true });
         RequireSameKey();
-        organizations.AddIn(server, copy.Organization);
     }
 
     private void StoreInFiles()
@@ -125,7 +195,11 @@ internal sealed class LiveLoad(GrowrNode node, StagedCopy copy, string nodeKey, 
         foreach (var some in batches.Chunk(BatchesPerTurn))
         {
             room.Require(bytes: 0);
-            file.Change(connection => Add(connection, some));
+            file.Change(connection =>
+            {
+                if (copy.Present is null) Add(connection, some);
+                else DeletionFence.AddDespite(connection, copy.Tenant, () => Add(connection, some));
+            });
             stop.WaitHandle.WaitOne(Pause);
         }
     }

@@ -38,6 +38,9 @@ internal sealed class StagedCopy : IDisposable
 
     public Organization Organization { get; private set; } = null!;
 
+    /// <summary>Null unless the organization is at the host, and goes back to this copy.</summary>
+    public PresentState? Present { get; set; }
+
     public string Did => _secret.DidOf(Tenant);
 
     public DbConnection Tables => Snapshot.Accounts.Connection;
@@ -88,8 +91,9 @@ internal sealed class StagedCopy : IDisposable
             using var secret = hostKeys.OpenSecret();
             var custody = new PersonKeyFiles(secret, hostKeys);
             GiveKeysTo(custody);
+            var outlasting = Present?.CarryInto(this, host) ?? [];
             var events = Journal.NewestOffset();
-            var travelling = _features.TravellingTables().Select(table => table.Name).ToHashSet();
+            var travelling = _features.TravellingTables().Select(table => table.Name).Concat(outlasting).ToHashSet();
             foreach (var step in _features.All<RestoreStep>().Where(step => travelling.Contains(step.Table)))
                 step.Prepare(Tables, events);
             var data = new MovingData(_features, secret, custody, Journal)
@@ -98,9 +102,13 @@ internal sealed class StagedCopy : IDisposable
                 Tables = Tables,
                 Host = host,
                 HadStopped = Organization.Move is not null,
+                GoesBack = Present is not null,
+                IsPresentDamaged = Present is { IsDamaged: true },
                 Erased = [.. RepeatedErasures.In(_check.Restored).Select(erasure => erasure.Person)],
             };
+            foreach (var step in data.GoesBack ? _features.All<CarryOverStep>() : []) step.Run(data);
             foreach (var step in _features.All<ArrivalStep>()) step.Run(data);
+            Present?.CarryAuditInto(this);
             Organization = data.Organization;
             return data.Clashes;
         }
@@ -114,6 +122,9 @@ internal sealed class StagedCopy : IDisposable
     public bool SharesKey(KeyStore host, string name) => CopyKeys.Share(_secret, host, name);
 
     public void GiveKeysTo(PersonKeyFiles host) => host.Adopt(_keys, Tenant, _keys.Ring.SeedsOf(Tenant));
+
+    /// <summary>The keys with which it was checked.</summary>
+    public PersonKeyFiles Keys => _keys;
 
     public void GiveListsTo(ICustody host) => CopyKeys.AddLists(_check.Restored, host, person => Tables.Rows("""
         SELECT 1 FROM users WHERE "Id" = @p1 AND "TenantId" = @p2 UNION SELECT 1 FROM guests WHERE "Id" = @p1

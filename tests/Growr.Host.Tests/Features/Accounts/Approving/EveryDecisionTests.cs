@@ -44,6 +44,7 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
     // A new account of an investor is in NewAccountTests. A fund's decisions need two nodes, and are in FundTests.
     // Writing off costs needs an investor, and is in CostDebtTests. A looser committee is in CommitteeTests.
     // Ending the extra safeguards is in SafeguardTests.
+    // Going back needs a backup, and is in GoingBackTests.
     // Copies and moves need a bucket, and are in AutomaticCopyTests, StoppedCopyTests and LaterHostTests.
     [Fact]
     public void Every_rule_has_a_row() => Assert.Equal(
@@ -52,7 +53,7 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
             ApprovalRule.RefundingWithoutProof, ApprovalRule.ImportingLoans, ApprovalRule.NamingAccount,
             ApprovalRule.WritingOffCosts,
             ApprovalRule.ConfirmingAccount, ApprovalRule.SendingCopies, ApprovalRule.MovingOrganization,
-            ApprovalRule.StoppingCopies, ApprovalRule.StayingAtHost,
+            ApprovalRule.GoingBack, ApprovalRule.StoppingCopies, ApprovalRule.StayingAtHost,
             ApprovalRule.SigningInvestment, ApprovalRule.ChangingAccount,
             ApprovalRule.LooseningCommittee, ApprovalRule.EndingSafeguards, ApprovalRule.RelaxingPolicy],
         typeof(ApprovalRule).GetFields().Select(field => (ApprovalRule)field.GetValue(null)!)

@@ -1,4 +1,5 @@
 using Growr.Host.Tests.Backup.Leaving;
+using Growr.Host.Tests.Backup.Returning;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network.Partners;
@@ -39,6 +40,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await new RemoteTermsTests().PlayAsync(walk);
         await TransferTests.PlayAsync(walk);
         await LeavingPageTests.PlayAsync(walk);
+        await GoingBackTests.PlayAsync(walk);
         await NewHostTests.PlayAsync(walk);
         await ApprovalScenes.PlayAsync(walk);
         await CommitteePageTests.PlayAsync(walk);
