@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
-using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Backups;
 using Growr.Features.Backups.Archives;
@@ -9,7 +8,6 @@ using Growr.Features.Operating;
 using Growr.Host.Tests.Backup.Moving;
 using Growr.Host.Tests.Support;
 using Growr.Node.Custody;
-using Growr.Node.Jobs;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Backup.Leaving.LeavingSteps;
 

@@ -1,5 +1,4 @@
 using Growr.Actors.Common;
-using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Backups;
 using Growr.Features.Backups.Archives;

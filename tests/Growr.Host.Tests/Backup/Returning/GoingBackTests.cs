@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
-using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Backups;

@@ -2,7 +2,6 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
-using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Exports;

@@ -4,7 +4,6 @@ using Growr.Actors.Common.Checkpoints;
 using Growr.Features.Accounts;
 using Growr.Features.Backups.Archives;
 using Growr.Features.Core;
-using Growr.Features.Core.Store;
 using Growr.Features.Integrations;
 using Growr.Features.Newcomers;
 using Growr.Features.Operating;
@@ -14,7 +13,6 @@ using Growr.Host.Tests.Backup.Moving;
 using Growr.Host.Tests.Support;
 using Growr.Node.Custody;
 using Growr.Node.Hosting;
-using Growr.Node.Jobs;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Node.Running;

@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
