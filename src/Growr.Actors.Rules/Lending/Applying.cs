@@ -30,7 +30,10 @@ internal static class Applying
         var application = loan.Application!;
         var reserve = new ProjectCommands.ReserveLoan(
             loan.ProjectId, StepId(loan), ActorId.System, loan.Key, application.Amount, application.Duration,
-            application.SubjectDid, application.On, DryRun: IsDryRun(loan));
+            application.SubjectDid, application.On, DryRun: IsDryRun(loan))
+        {
+            TermsVersion = application.TermsVersion,
+        };
         return new("reserve the amount",
             reserve with { PaidTo = application.PayoutTo.Receiver, IsTopUp = application.IsTopUp });
     }

@@ -24,6 +24,7 @@ public static class LoanCommands
                 HasSeniorTerms = false,
                 DecideUntil = null,
                 NeedsVotes = false,
+                TermsVersion = 0,
                 Clauses = null,
                 Settles = null,
             },

@@ -299,6 +299,10 @@ public sealed record LoanApplication(string LoanRef, ProjectKey ProjectKey, Mone
     /// <inheritdoc cref="LoanView.Settles"/>
     [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public EarlierLoan? Settles { get; init; }
+
+    /// <summary>The version of the project's terms with which it was checked.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int TermsVersion { get; init; }
 }
 
 /// <summary>The loan that a top-up settles, as its agreement names it.</summary>

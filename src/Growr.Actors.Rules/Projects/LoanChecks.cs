@@ -34,6 +34,9 @@ internal static class LoanChecks
     private static IEnumerable<FailedCheck> Collect(
         Project project, ProjectOffer offer, ProjectCommands.ReserveLoan loan)
     {
+        // The rate cap and the borrower's income were checked with other terms than the loan would get.
+        if (loan.TermsVersion != project.TermsVersion)
+            yield return Limit("the terms of this project have just changed; look at the cost and apply again.");
         if (loan.Amount < offer.LoanMinAmount)
             yield return Limit($"the amount is below {offer.LoanMinAmount}, the smallest loan of this project.");
         if (loan.Amount > offer.LoanMaxAmount)

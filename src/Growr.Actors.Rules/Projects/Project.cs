@@ -18,6 +18,8 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
     public ProjectStatus Status { get; init; }
     public ActorId CreatedBy { get; init; }
     public int CriteriaVersion { get; init; }
+    public int TermsVersion { get; init; }
+    public DateTimeOffset? TermsChangedAt { get; init; }
     public ProjectSources Sources { get; init; } = ProjectSources.None;
     public ProjectLoans Loans { get; init; } = null!;
     public ClosingBegun? Closing { get; init; }
@@ -50,6 +52,9 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
             Refuse(Codes.IllegalState, "This project is being closed and cannot be changed now."),
         UpdateProject update => Update(update, Offer, meta),
         ModifyProjectParams modify => Modify(modify, Offer, meta),
+        ChangeTerms change => change.Terms.FaultIn(Status, Offer) is { } fault
+            ? fault
+            : Accept<IProjectEvent>(new ProjectParamsModified(meta, Key, change.Terms.AsParams(), CriteriaVersion)),
         AddProjectFunding add => AddFunding(add, Offer, meta),
         SetFundingStatus set => SetFunding(set, meta),
         ActivateProject activate => Activate(activate, Offer, meta),
@@ -92,7 +97,7 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
     {
         ProjectQueries.GetProject or ProjectQueries.GetLoansOf when Offer is null => new Replies.Absent(Id),
         ProjectQueries.GetProject => new ProjectView(Key, Status, CreatedBy, Offer, CriteriaVersion, Sources.View(), Loans.Used,
-            Loans.OpenCount, Version),
+            Loans.OpenCount, Version) { TermsVersion = TermsVersion, TermsChangedAt = TermsChangedAt },
         ProjectQueries.GetLoansOf of => new SubjectLoansView(Loans.Of(of.SubjectDid)),
         ProjectQueries.GetSourceAuthor of =>
             Sources.Find(of.FundingId) is { } source ? new SourceAuthor(source.AddedBy) : new Replies.Absent(Id),
@@ -247,7 +252,7 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
                 IsOpenToNewcomers = e.IsOpenToNewcomers,
             },
         },
-        ProjectParamsModified e => WithCriteria(this with { Offer = e.Params.AppliedTo(Offer!), Loans = Loans.CountedIn((e.Params.Amount ?? Offer!.Amount).Currency) }),
+        ProjectParamsModified e => WithCriteria(With(e.Params.AppliedTo(Offer!), e.Meta.At)),
         FundingAdded e => this with { Sources = Sources.Add(e.Source, e.Meta.By) },
         FundingChangeBegun e => this with { Sources = Sources.Begin(e.FundingId, e.Status) },
         FundingStatusChanged => this with { Sources = Sources.Finish(warning: null) },
@@ -266,6 +271,14 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
         LoanStandingChanged e => this with { Loans = Loans.Move(e.LoanKey, e.Standing) },
         _ => throw new UnreachableException(@event.GetType().Name),
     };
+
+    private Project With(ProjectOffer offer, DateTimeOffset at)
+    {
+        var changed = this with { Offer = offer, Loans = Loans.CountedIn(offer.Amount.Currency) };
+        return Status == ProjectStatus.Draft || offer.LoanTerms == Offer!.LoanTerms
+            ? changed
+            : changed with { TermsVersion = TermsVersion + 1, TermsChangedAt = at };
+    }
 
     private static Project WithCriteria(Project project)
     {

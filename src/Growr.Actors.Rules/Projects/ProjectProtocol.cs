@@ -66,6 +66,10 @@ public static class ProjectCommands
         public long? ExpectedVersion { get; init; }
     }
 
+    /// <summary>Gives an open project other terms for new applications. The sender has checked the approval.</summary>
+    public sealed record ChangeTerms(EntityId EntityId, CommandId CommandId, ActorId By, NewTerms Terms)
+        : IProjectCommand;
+
     /// <summary>DUPLICATE id or address. In an ACTIVATED project the source is registered with Funding before the answer.</summary>
     public sealed record AddProjectFunding(EntityId EntityId, CommandId CommandId, ActorId By, FundingSource Source) : IProjectCommand;
 
@@ -109,6 +113,10 @@ public static class ProjectCommands
 
         /// <summary>Who is to get the money; the borrower unless told.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DisbursementTarget? PaidTo { get; init; }
+
+        /// <summary>The <see cref="ProjectView.TermsVersion"/> with which the application was checked.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public int TermsVersion { get; init; }
 
         /// <summary>Whether the loan runs already: then it counts, and nothing is checked but its currency.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsImported { get; init; }
@@ -221,7 +229,16 @@ public sealed record SourceAuthor(ActorId By) : IWire;
 /// <param name="OpenLoans">How many of them have not ended.</param>
 /// <param name="Version">Grows with each change.</param>
 public sealed record ProjectView(ProjectKey Key, ProjectStatus Status, ActorId CreatedBy, ProjectOffer Offer, int CriteriaVersion,
-    ImmutableArray<FundingSourceView> Funding, Money ReservedAmount, int OpenLoans, long Version) : IWire;
+    ImmutableArray<FundingSourceView> Funding, Money ReservedAmount, int OpenLoans, long Version) : IWire
+{
+    /// <summary>How often the conditions of loans have changed since the project opened.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int TermsVersion { get; init; }
+
+    /// <summary>When they last did; null if never.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? TermsChangedAt { get; init; }
+}
 
 /// <summary>A source of capital, and whether it takes any.</summary>
 /// <param name="Source">The source itself.</param>

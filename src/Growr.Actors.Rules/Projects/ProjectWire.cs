@@ -10,6 +10,7 @@ public static class ProjectWire
         new("projects.create", typeof(ProjectCommands.CreateProject)),
         new("projects.update", typeof(ProjectCommands.UpdateProject)),
         new("projects.modify-params", typeof(ProjectCommands.ModifyProjectParams)),
+        new("projects.change-terms", typeof(ProjectCommands.ChangeTerms)),
         new("projects.add-funding", typeof(ProjectCommands.AddProjectFunding)),
         new("projects.set-funding-status", typeof(ProjectCommands.SetFundingStatus)),
         new("projects.activate", typeof(ProjectCommands.ActivateProject)),

@@ -40,6 +40,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         ReturningAlikeMoney = new(Approvers.TwoAccounts),
         SettingProvisions = new(Approvers.OneAdmin),
         ShorteningRetention = new(Approvers.OneAdmin),
+        ChangingTerms = new(Approvers.OneAdmin),
         ReversingCapital = new(Approvers.OneAdmin),
         BackdatingCapital = new(Approvers.OneAdmin),
         // The other policies refuse it, and leave it to a refund out of order.

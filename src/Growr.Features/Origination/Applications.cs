@@ -39,6 +39,7 @@ internal sealed class Applications(
             Language = await LanguageAsync(call, borrower.Id),
             HasSeniorTerms = senior is not null,
             DecideUntil = project.Offer.DecisionDays is { } days ? application.On.AddDays(days) : null,
+            TermsVersion = project.TermsVersion,
             Clauses = node.Release.TryRequire(Releases.Fourth)
                 ? new(NamesAuditor: senior is not null, HasSheets: call.Organization.AgentCashMax is not null)
                 {

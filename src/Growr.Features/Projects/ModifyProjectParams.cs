@@ -5,7 +5,7 @@ namespace Growr.Features.Projects;
 
 /// <summary>
 /// Changes the conditions of a project. Once it is activated, you can only raise the amount, move the end to a later
-/// day, and set new criteria for future applications.
+/// day, and set new criteria for future applications. `changeProjectTerms` then changes the terms of new loans.
 /// </summary>
 /// <param name="Key">Key of the project.</param>
 /// <param name="Changes">Changes to a project's conditions. Fields that you leave out stay the same. Once the project

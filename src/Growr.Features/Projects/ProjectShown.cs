@@ -41,6 +41,9 @@ public sealed record ProjectShown(ProjectKey Key, TenantId OrganizationId, strin
     /// <summary>What the lender publishes about itself, which nobody has checked; null for nothing.</summary>
     public PublicProfile? PublicProfile { get; init; }
 
+    /// <summary>When `changeProjectTerms` last changed the conditions of new loans; null if it never did.</summary>
+    public DateTimeOffset? TermsChangedAt { get; init; }
+
     /// <summary>What people of the organization see.</summary>
     public static ProjectShown Of(GrowrNode node, TenantId tenant, ProjectView project)
     {
@@ -49,6 +52,7 @@ public sealed record ProjectShown(ProjectKey Key, TenantId OrganizationId, strin
             project.ReservedAmount, project.OpenLoans, project.Version, organization.IsSandbox)
         {
             PublicProfile = organization.PublicProfile,
+            TermsChangedAt = project.TermsChangedAt,
         };
     }
 

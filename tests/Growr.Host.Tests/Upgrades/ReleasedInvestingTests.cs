@@ -140,6 +140,36 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         Assert.Empty(_present.Log.Faults);
     }
 
+    [Theory]
+    [InlineData(ReleasedProgram.NetworkCommit)]
+    [InlineData(ReleasedProgram.FourthCommit)]
+    [InlineData(ReleasedProgram.NewestCommit)]
+    public async Task The_released_node_lists_a_project_with_charges_but_never_prices_its_loans_without_them(
+        string commit)
+    {
+        _program = await ReleasedProgram.FindAsync(commit);
+        await _present.StartAsync();
+        var office = await Office.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
+        var lender = new Lender(_present.Gate, new(office.Id));
+        var key = await lender.ProjectAsync("Dairy goats", isPublic: true);
+        await _released.StartAsync("--join", $"127.0.0.1:{_present.Address.Port}", "--trust", _present.Did);
+        var reader = await Office.InvestorAsync(await _released.OperatorAsync(), () => _released.Public, Clock);
+        await office.FindAsync(reader, key.Value);
+        var search = $"loanOffers(amount: {Office.Kes(6000)}, months: 6) {{ projectKey }}";
+        // Release 1.2.0 prices no loans of other nodes.
+        var hasOffers = commit != ReleasedProgram.NetworkCommit;
+        if (hasOffers)
+            await Wait.ForAsync(() => reader.AskAsync(search), offers => offers.GetArrayLength() == 1);
+
+        await lender.DoAsync(new ChangeProjectTerms(key, new() { LoanTerms = ChargeTests.Terms }));
+
+        await Wait.ForAsync(() => reader.ListAsync($"networkProjects(projectKey: \"{key}\")", "row"),
+            found => found is [var project] && project.GetRawText().Contains("INSURANCE", StringComparison.Ordinal));
+        if (hasOffers)
+            await Wait.ForAsync(() => reader.AskAsync(search), offers => offers.GetArrayLength() == 0);
+        Assert.Empty(_present.Log.Faults);
+    }
+
     [Fact, Requires(Need.Deep)]
     public Task A_fund_of_1_3_0_does_the_same() =>
         The_released_fund_signs_senior_terms_follows_the_loans_and_sees_its_refunds(ReleasedProgram.FourthCommit);

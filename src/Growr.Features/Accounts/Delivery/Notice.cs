@@ -84,6 +84,9 @@ internal enum Notice
     /// <summary>To a project's senior investors: admins have paid junior capital during a breach.</summary>
     JuniorPaid,
 
+    /// <summary>To a project's investors: its new loans have other terms.</summary>
+    LoanTermsChanged,
+
     /// <summary>To an investor: a refund under senior terms has come back to the lender.</summary>
     RefundBounced,
 

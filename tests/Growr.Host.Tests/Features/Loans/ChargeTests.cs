@@ -11,6 +11,7 @@ using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Tenancy;
+using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Simulation;
@@ -38,6 +39,7 @@ public sealed class ChargeTests : IAsyncDisposable
         Charges = [Tax, Premium],
     };
 
+    private readonly TestFolder _restored = new();
     private PhoneHouse _house = null!;
     private Lender _lender = null!;
 
@@ -171,6 +173,24 @@ public sealed class ChargeTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_restored_backup_has_what_is_owed_and_the_terms_of_each_loan()
+    {
+        await OpenAsync();
+        var key = await LendAsync(await _lender.BorrowerAsync());
+        await RemitAsync(CashEntryKind.LoanTaxPayment, "200");
+        var project = _lender.Project;
+        await _lender.DoAsync(new ChangeProjectTerms(project, new() { LoanTerms = Terms with { Charges = [Tax] } }));
+
+        TestBackup.Of(_house.Portal.Node.Settings.DataFolder).Restore(_restored.Path);
+        await _house.MoveAsync(_restored.Path);
+
+        _lender = _house.Lender;
+        Assert.Equal([40, 600], await OwedAsync());
+        Assert.Equal(Terms, (await _lender.LoanAsync(key)).Terms);
+        Assert.Equal([Tax], (await _lender.AskAsync(new GetProject(project)))!.Offer.LoanTerms.Charges!.Value);
+    }
+
+    [Fact]
     public async Task The_rate_cap_counts_the_charges()
     {
         await OpenAsync();
@@ -223,7 +243,12 @@ public sealed class ChargeTests : IAsyncDisposable
         await scene.SendAsync(scene.Admin, "office/money/book", "remit", "amount=24", "reference=KRA 1");
     }
 
-    public ValueTask DisposeAsync() => _house?.DisposeAsync() ?? ValueTask.CompletedTask;
+    public async ValueTask DisposeAsync()
+    {
+        if (_house is not null)
+            await _house.DisposeAsync();
+        _restored.Dispose();
+    }
 
     private async Task OpenAsync()
     {

@@ -43,6 +43,22 @@ public sealed class OfferPricesTests
         Assert.Equal((Kes("20000"), 3), OfferPrices.Example(lender, lender.Projects.Single()));
     }
 
+    [Theory]
+    [InlineData("[{'kind':'TAX','fixed':'50'},{'kind':'INSURANCE','rate':'1'}]", "250.00")]
+    [InlineData("[{'kind':'TAX'}]", null)]
+    [InlineData("[{'kind':'TAX','fixed':'-50'}]", null)]
+    [InlineData("[{'kind':'TAX','rate':'100'}]", null)]
+    [InlineData("[{'kind':'LEVY','rate':'1'}]", null)]
+    [InlineData("[null]", null)]
+    [InlineData("[7]", null)]
+    [InlineData("'none'", null)]
+    public void Charges_count_and_an_offer_with_malformed_ones_is_left_out(string charges, string? cost)
+    {
+        var row = Row("loanTerms.interestRate='0'", "loanTerms.penalty={'bounceFee':'500'}",
+            $"loanTerms.charges={charges}");
+        Assert.Equal(cost, Priced(12, row).SingleOrDefault()?.TotalCost.ToDecimalString());
+    }
+
     [Fact]
     public void A_fixed_fee_counts_and_only_known_categories_are_named()
     {

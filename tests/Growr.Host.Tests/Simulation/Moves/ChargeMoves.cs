@@ -2,15 +2,31 @@ using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Features.Payments;
+using Growr.Features.Projects;
 using Growr.Host.Tests.Features.Loans;
 
 namespace Growr.Host.Tests.Simulation;
 
-/// <summary>Tax and insurance are passed on.</summary>
+/// <summary>Loans get other prices, and their tax and insurance are passed on.</summary>
 internal static class ChargeMoves
 {
     public static readonly ImmutableArray<LoanCharge> Usual =
         [ChargeTests.Tax, ChargeTests.Premium, new() { Kind = ChargeKind.Tax, Fixed = 30m.Kes() }];
+
+    [Move]
+    public static async Task ChangeTermsAsync(Play play)
+    {
+        var earlier = (await play.Careful.AskAsync(new GetProject(play.Careful.Project)))!.Offer.LoanTerms;
+        var terms = earlier with
+        {
+            InterestRate = RateE4.FromPercent(play.Dice.Pick(12, 24, 36)),
+            DisbursementFeeRate = RateE4.FromPercent(earlier.DisbursementFeeRate.IsZero ? 2 : 0),
+            Charges = play.Dice.Pick<ImmutableArray<LoanCharge>>(Usual, [ChargeTests.Premium], []),
+        };
+        play.Tell($"From now on the office lends {OfficeMoves.InWords(terms)}.");
+        await play.BothAsync(
+            office => office.DecideInInboxAsync(new ChangeProjectTerms(office.Project, new() { LoanTerms = terms })));
+    }
 
     [Move(2)]
     public static async Task RemitAsync(Play play)

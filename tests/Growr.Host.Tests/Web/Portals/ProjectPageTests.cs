@@ -65,7 +65,7 @@ public sealed class ProjectPageTests(LendingHouse house)
         var further = new FurtherTerms(Words.All[0], blank.LoanTerms, blank.Amount.Currency).Groups
             .SelectMany(some => some.Fields).Select(one => one.Name);
         var terms = typeof(LoanTerms).GetProperties().Concat(typeof(PenaltyTerms).GetProperties());
-        Assert.Equal(["Type", "InterestRate", "PeriodUnit", "DisbursementFeeRate", "Penalty", "LateFee"],
+        Assert.Equal(["Type", "InterestRate", "PeriodUnit", "DisbursementFeeRate", "Charges", "Penalty", "LateFee"],
             terms.Select(one => one.Name).Except(further, StringComparer.OrdinalIgnoreCase));
     }
 

@@ -12,6 +12,9 @@ internal sealed class FurtherTerms(Words words, LoanTerms terms, Currency curren
         (words["Late payments"], Lateness), (words["Early payments and rounding"], Arithmetic),
     ];
 
+    /// <summary>The fields that each hold a term by themselves, which those of tax and insurance do not.</summary>
+    public TermField[] Plain => [.. Schedule, .. Charges, .. Lateness, .. Arithmetic];
+
     private TermField[] Schedule =>
     [
         Number("periodEvery", words["Months, weeks or days between two payments"], terms.PeriodEvery,
@@ -90,8 +93,7 @@ internal sealed class FurtherTerms(Words words, LoanTerms terms, Currency curren
     /// <summary>A form without these fields leaves the terms as they are.</summary>
     public LoanTerms After(SentForm form) => form.Optional(Mark) is null
         ? terms
-        : Groups.SelectMany(some => some.Fields)
-            .Aggregate(new ChargeFields(words, terms, currency).After(form), (all, one) => one.Read(all, form));
+        : Plain.Aggregate(new ChargeFields(words, terms, currency).After(form), (all, one) => one.Read(all, form));
 
     private static TermField Number(string name, string label, int? value, Func<LoanTerms, int?, LoanTerms> set) =>
         new(name, label, $"{value}", (all, form) => set(all, form.Optional(name) is null ? null : form.Number(name)));

@@ -12,6 +12,7 @@ using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Features.MemberFiles;
 using Growr.Features.Payments;
+using Growr.Features.Projects;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
@@ -58,6 +59,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         ["pause a loan"] = new(ApprovalRule.PausingLoan, true, one => one.PauseAsync()),
         ["set the provisions"] = new(ApprovalRule.SettingProvisions, true, one => one.ProvisionsAsync()),
         ["shorten the retention"] = new(ApprovalRule.ShorteningRetention, true, one => one.RetentionAsync()),
+        ["change the terms"] = new(ApprovalRule.ChangingTerms, true, one => one.TermsAsync()),
         ["reverse capital"] = new(ApprovalRule.ReversingCapital, true, one => one.CapitalReversalAsync()),
         ["date capital back"] = new(ApprovalRule.BackdatingCapital, true, one => one.OldRefundAsync()),
         ["refund out of order"] = new(ApprovalRule.RefundingOutOfOrder, true, one => one.RefundAsync()),
@@ -81,6 +83,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         ReversePayment reversal => new RejectReversal(reversal.Key),
         ConfirmLoanChange change => new RejectLoanChange(change.Key),
         SetProvisionTable => new SetProvisionTable(ProvisionTable.Kenya),
+        ChangeProjectTerms terms => terms with { Terms = new() { LoanMinDuration = 5 } },
         ConfirmFunding entry => new RejectFunding(entry.ProjectKey, entry.FundingKey),
         ConfirmRefund refund => new RejectRefund(refund.ProjectKey, refund.FundingKey),
         _ => null,
@@ -221,6 +224,9 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         Assert.Equal(7, Office.Gate.Node.FindOrganization(Office.Tenant)!.FileRules!.RetentionYears);
         return await FromInboxAsync();
     }
+
+    private Task<Confirm> TermsAsync() => TwiceAsync(
+        new ChangeProjectTerms(Office.Project, new() { LoanMinDuration = 4 }), now => now.Offer.LoanMinDuration == 4);
 
     private async Task<Confirm> CapitalReversalAsync() =>
         await CapitalAsync(new RevertFunding(Office.Project, (await Office.AccountAsync()).Rows[0].Row.Key, "Typo."));
