@@ -25,7 +25,8 @@ internal sealed class BookingDays(BookingCalendar calendar)
             return;
         if (@event is RepaymentRegistered paid && IsRecoveryOn(day, paid))
             @event = new RecoveryReceived(
-                paid.Meta, paid.LoanKey, paid.PaymentKey, paid.Amount, paid.On, paid.Allocation, paid.OutstandingAfter);
+                paid.Meta, paid.LoanKey, paid.PaymentKey, paid.Amount, paid.On, paid.Allocation, paid.OutstandingAfter)
+            { Guarantee = paid.Guarantee };
         Booked.Add(new(day, @event));
     }
 

@@ -11,7 +11,10 @@ public abstract record AccountFact(DateOnly On)
     public bool IsInDayOrder { get; init; }
 
     /// <summary>Money from the borrower.</summary>
-    public sealed record Repaid(DateOnly On, PaymentKey Payment, Money Amount) : AccountFact(On);
+    public sealed record Repaid(DateOnly On, PaymentKey Payment, Money Amount) : AccountFact(On)
+    {
+        public bool IsByGuarantor { get; init; }
+    }
 
     /// <summary>Credit, or deposit, that went back to the borrower.</summary>
     public sealed record Returned(DateOnly On, PaymentKey Payment, Money Amount, bool IsDeposit) : AccountFact(On)

@@ -5,7 +5,7 @@ internal static class AgreementVersions
 {
     public static int Of(LoanApplication application, LoanContract contract) =>
         application.Settles is not null || contract.Terms.Penalty.BounceFee is { IsPositive: true } ? TopUp
-        : contract.Terms.Charges is not null ? TopUp
+        : contract.Terms.Charges is not null || application.Security is not null ? TopUp
         : application.Clauses is { RetentionYears: not null } ? TopUp
         : application.Clauses is { ExplainsPrepayment: true } ? Prepayment
         : application.Clauses is not null ? Claused

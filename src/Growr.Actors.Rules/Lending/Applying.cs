@@ -134,7 +134,10 @@ internal static class Applying
     /// namesakes.
     /// </summary>
     private static ApprovalMode ModeOf(Loan loan, ProjectReplies.LoanReserved held) =>
-        loan.Application!.NeedsVotes || Failures(loan).Exists(IsUnknownDebt) ? ApprovalMode.Manual : held.ApprovalMode;
+        loan.Application!.NeedsVotes || loan.Application.Security is not null
+        || Failures(loan).Exists(IsUnknownDebt)
+            ? ApprovalMode.Manual
+            : held.ApprovalMode;
 
     private static bool IsUnknownDebt(FailedCheck failure) =>
         failure.Check is Checks.OtherLoans or Checks.Affordable or Checks.OtherAccounts && MayBeDecided(failure);

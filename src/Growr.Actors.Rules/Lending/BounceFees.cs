@@ -29,6 +29,8 @@ public static class BounceFees
     /// <summary>Why one of a loan's payments cannot be charged for; null if it can.</summary>
     public static Refusal? FaultOf(LoanPayment payment, IReadOnlyList<LoanPayment> all)
     {
+        if (payment.Guarantee is not null)
+            return Refuse(Codes.Validation, "The borrower is not charged for a guarantor's payment.");
         var entries = all.Where(other => IsSameMoney(payment, other.Amount, other.On)).ToList();
         if (entries.Exists(entry => !entry.IsReversed))
             return NotBounced;

@@ -25,6 +25,8 @@ internal static class Correcting
             Undoing.PauseFault(loan, new(fromOn, untilOn)),
         { Kind: CorrectionKind.UndoPlan } => Undoing.PlanFault(loan, on),
         { Kind: CorrectionKind.ChargeBounceFee, Payment: { } payment } => BounceFees.Fault(loan, payment, on),
+        { Kind: CorrectionKind.DemandGuarantees } => Demanding.Fault(loan, on),
+        { Kind: CorrectionKind.ReleaseGuarantor, Guarantee: { } number } => Demanding.ReleaseFault(loan, [number]),
         _ => Refuse(Codes.Validation, "A waiver needs a charge and an amount, and a pause needs its two days."),
     };
 
@@ -48,6 +50,10 @@ internal static class Correcting
                 return Undoing.Pause(loan, proposal, new(correction.FromOn!.Value, correction.UntilOn!.Value), meta);
             case CorrectionKind.ChargeBounceFee:
                 return [BounceFees.Charge(loan, proposal, on, meta)];
+            case CorrectionKind.DemandGuarantees:
+                return Demanding.Events(loan, proposal, on, meta);
+            case CorrectionKind.ReleaseGuarantor:
+                return [.. Demanding.Released(loan, [correction.Guarantee!.Value], meta)];
             case CorrectionKind.Pause:
                 var pause = new DelinquencyPause(correction.FromOn!.Value, correction.UntilOn!.Value);
                 var paused = account.Pause(pause);

@@ -7,18 +7,23 @@ namespace Growr.Actors.Lending;
 public static class Curing
 {
     /// <summary>The day on which a running loan has kept its new plan, if it has paid for that; else null.</summary>
-    public static DateOnly? DueOn(Loan loan) =>
+    public static DateOnly? DueOn(Loan loan) => loan.Account is { BackedOn: not null, IsStopped: false } account
+        && Backing.KeptOn(account) is { } own && !account.IsRepaid && !(PlanDueOn(loan) > own)
+            ? own
+            : PlanDueOn(loan);
+
+    private static DateOnly? PlanDueOn(Loan loan) =>
         loan is { CuresWhenDue: true, Account: { IsRepaid: false, IsStopped: false } account }
         && (account.ScheduleVersion > 1 || account.Contract.Refinanced is not null)
             ? account.PlanKeptOn
             : null;
 
     internal static bool HasKeptPlan(Loan loan, LoanAccount account) =>
-        account.IsPlanKept && !(DueOn(loan with { Account = account }) > account.AsOf);
+        account.IsPlanKept && !(PlanDueOn(loan with { Account = account }) > account.AsOf);
 
     /// <summary>A new plan ends arrears without a payment, so the default before it lasts until it is kept.</summary>
     internal static bool EndsDefault(Loan loan, LoanAccount after) =>
-        loan.Status == LoanStatus.Defaulted && !after.IsRepaid
+        loan.Status == LoanStatus.Defaulted && !after.IsRepaid && !Backing.IsAtRisk(after, after.AsOf)
         && !after.Instalments.Any(one => one.IsCovered && !one.IsSettled && one.PayBy < after.AsOf)
         && after.ArrearsOn(after.AsOf).DaysPastDue == 0 && (!IsReplanned(loan, after) || HasKeptPlan(loan, after));
 

@@ -54,6 +54,8 @@ public sealed record Exposure(DateOnly From, ExposureKind Kind, Lateness Latenes
             yield return next;
         if (Lateness.KeptOn(Lateness.Unforgiven(account)) is { } kept && kept > account.AsOf)
             yield return kept;
+        if (Backing.KeptOn(Lateness.Unforgiven(account)) is { } own && own > account.AsOf)
+            yield return own;
     }
 
     // Backdating must not shorten the year for which a loss counts.

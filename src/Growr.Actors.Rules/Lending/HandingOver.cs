@@ -28,7 +28,7 @@ internal static class HandingOver
         if (loan.PayoutUnderWay is { } payment) return payment == begin.PaymentKey ? AlreadyDone<ILoanEvent>() : IsUnderWay(payment);
         var fault = begin.Direction == PaymentDirection.Disbursement
             ? PayingOut.Fault(loan, begin.PaymentKey, begin.Amount, begin.On)
-            : Returning.Fault(loan, begin.PaymentKey, begin.Direction, begin.Amount, begin.On);
+            : Returning.Fault(loan, begin.PaymentKey, begin.Direction, begin.Amount, begin.On, begin.Guarantee);
         return fault is null ? Accept<ILoanEvent>(new PayoutBegun(meta, loan.Key, begin.PaymentKey)) : fault;
     }
 }

@@ -5,7 +5,12 @@ namespace Growr.Actors.Lending;
 // The rules that judge lateness. Its fields are in the protocol, because the payment of a top-up carries them.
 public readonly partial record struct Lateness
 {
-    public static Lateness Of(LoanAccount account, DateOnly on) => OfPlans(Unforgiven(account), on);
+    public static Lateness Of(LoanAccount account, DateOnly on)
+    {
+        account = Unforgiven(account);
+        var own = OfPlans(account, on);
+        return Backing.IsAtRisk(account, on) ? own.After(OfPlans(Backing.Without(account), on)) : own;
+    }
 
     /// <summary>What a loan passes on to the top-up that settles it; null unless it is late or at risk.</summary>
     public static Lateness? PassedOn(LoanAccount account, DateOnly on) =>
@@ -60,10 +65,12 @@ public readonly partial record struct Lateness
             : account.Instalments.Any(one => !account.IsWithinTolerance(one.Outstanding)) ? account.EndsOn
             : account.OverdrawnDueOn ?? DateOnly.MaxValue;
         var earlier = account.Replaced is { } replaced ? OfPlans(replaced, replaced.AsOf) : account.Contract.Refinanced;
-        if (earlier is not { } before || KeptOn(account) <= on)
-            return new(dueOn, unpaid.Length, PeriodOf(account.Terms), IsRescheduledNotCured: false);
-        return before with { DueOn = before.DueOn < dueOn ? before.DueOn : dueOn, IsRescheduledNotCured = true };
+        var own = new Lateness(dueOn, unpaid.Length, PeriodOf(account.Terms), IsRescheduledNotCured: false);
+        return earlier is not { } before || KeptOn(account) <= on ? own : own.After(before);
     }
+
+    private Lateness After(Lateness before) =>
+        before with { DueOn = before.DueOn < DueOn ? before.DueOn : DueOn, IsRescheduledNotCured = true };
 
     // One admin can declare days off, one month after the other.
     private static DateOnly LatestOn(Instalment one) =>

@@ -89,6 +89,7 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     public Money? Lowered { get; init; }
     internal ImmutableList<(PaymentKey Settlement, TopUpLink Link)> TopUps { get; init; } = [];
     internal ImmutableList<TopUpSettlement> Settlements { get; init; } = [];
+    internal ImmutableList<Guarantee> Guarantees { get; init; } = [];
 
     /// <summary>What was told for a payout that has not reached this loan yet.</summary>
     internal ArrearsCapitalised? ArrearsUnderWay { get; init; }
@@ -119,7 +120,10 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
 
     public static Loan Empty(EntityId id) => new(id);
 
-    public Decision<ILoanEvent> Decide(ILoanCommand command, EventMeta meta) => command switch
+    public Decision<ILoanEvent> Decide(ILoanCommand command, EventMeta meta) =>
+        GuaranteeConsequences.Of(this, DecideOwn(command, meta), meta);
+
+    private Decision<ILoanEvent> DecideOwn(ILoanCommand command, EventMeta meta) => command switch
     {
         Apply apply =>
             Application is null
@@ -159,6 +163,7 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         RegisterReturn or ReverseReturn => Returning.Decide(this, command, meta),
         ProposeWriteOff or ProposeReschedule or ProposeCorrection or PauseDelinquency or ConfirmProposal
             or RejectProposal => Proposing.Decide(this, command, meta),
+        IGuaranteeCommand about => Guaranteeing.Decide(this, about, meta),
         SignPlan sign => Replanning.Sign(this, sign, meta),
         DeclinePlan decline => Replanning.Decline(this, decline.Proposal, meta),
         _ => throw new UnreachableException(command.GetType().Name),
@@ -203,7 +208,12 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         LoanQueries.GetPayoff or LoanQueries.GetOutcome when Account is null => new Replies.Absent(Id),
         LoanQueries.GetOutcome => LoanViews.OutcomeOf(this, Account),
         LoanQueries.GetPayoff payoff => new PayoffView(Key, Application!.ProjectKey, Account.BeganOn, payoff.On,
-            Account.PayoffOn(payoff.On)) { IsImported = Account.IsImported },
+            Account.PayoffOn(payoff.On))
+        {
+            IsImported = Account.IsImported,
+            OwedToGuarantors = -GuaranteeViews.CreditLeft(this) is { IsPositive: true } owed ? owed : null,
+        },
+        GetSecurity security => Status is null ? new Replies.Absent(Id) : GuaranteeViews.Of(this, security.On),
         LoanQueries.GetTopUpRisk { On: var day } =>
             Account?.BeganOn <= day && Account.AsItWasOn(day) is var then
                 ? new TopUpRisk(Lateness.PassedOn(then, day)) { Payoff = then.PayoffOn(day) }

@@ -112,6 +112,9 @@ public sealed record LoanAccount
     /// <summary>A prepayment before <see cref="LoanContract.RaisesUntil"/> has raised an instalment.</summary>
     internal bool HasRaisedInstalment { get; init; }
 
+    /// <summary>The day of the last payment by a guarantor; null if there is none.</summary>
+    internal DateOnly? BackedOn { get; init; }
+
     public Currency Currency => Contract.Amount.Currency;
     public Money Zero => Money.Zero(Currency);
 
@@ -275,9 +278,10 @@ public sealed record LoanAccount
             : Math.Max(0, this.DaysLate(one.PayBy, until) - Contract.Terms.ToleranceDays);
     }
 
-    /// <summary>Every instalment was paid on time, and no new plan or waiver of principal was needed.</summary>
-    public bool IsOnTime =>
-        ScheduleVersion == 1 && WaivedPrincipal.IsZero && Instalments.All(one => DaysPastDue(one, AsOf) == 0);
+    /// <summary>Every instalment was paid on time, and no new plan, guarantor or waiver of principal was needed.
+    /// </summary>
+    public bool IsOnTime => ScheduleVersion == 1 && BackedOn is null && WaivedPrincipal.IsZero
+        && Instalments.All(one => DaysPastDue(one, AsOf) == 0);
 
     internal DateOnly LastPaidOn => Facts.OfType<AccountFact.Repaid>().Max(paid => (DateOnly?)paid.On) ?? AsOf;
 

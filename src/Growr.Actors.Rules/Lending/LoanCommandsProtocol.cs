@@ -27,6 +27,7 @@ public static class LoanCommands
                 TermsVersion = 0,
                 Clauses = null,
                 Settles = null,
+                Security = null,
             },
         };
     }
@@ -97,7 +98,10 @@ public static class LoanCommands
     /// under way. Granted, the loan takes the payment in once it is confirmed, whatever happens meanwhile, and is not cancelled.
     /// </summary>
     public sealed record BeginPayout(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, PaymentDirection Direction,
-        Money Amount, DateOnly On) : ILoanCommand;
+        Money Amount, DateOnly On) : ILoanCommand
+    {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Guarantee { get; init; }
+    }
 
     /// <summary>The payment came to nothing. Granted when it never began, too: it cannot begin afterwards.</summary>
     public sealed record EndPayout(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey) : ILoanCommand;
@@ -125,6 +129,8 @@ public static class LoanCommands
     {
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public TopUpLink? TopUp { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Guarantee { get; init; }
     }
 
     /// <summary>The loan that a payout has settled had another risk on that day than was known.</summary>
@@ -166,7 +172,10 @@ public static class LoanCommands
     /// <param name="Amount">More than zero.</param>
     /// <param name="On">Value date, not before the payout.</param>
     public sealed record RegisterReturn(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, PaymentDirection Direction,
-        Money Amount, DateOnly On) : ILoanCommand;
+        Money Amount, DateOnly On) : ILoanCommand
+    {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Guarantee { get; init; }
+    }
 
     /// <summary>Money that went back to the borrower did not arrive: it is due again.</summary>
     public sealed record ReverseReturn(
@@ -247,6 +256,9 @@ public static class LoanCommands
     {
         /// <summary>When the new instalments are due; null for a period after the new plan begins each.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<int>? Released { get; init; }
 
         IEntityCommand IEntityCommand.AsMeant => this with { DueDates = DueDates?.Chosen() };
     }

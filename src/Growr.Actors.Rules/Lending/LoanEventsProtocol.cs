@@ -145,6 +145,9 @@ public static partial class LoanEvents
         [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public TopUpLink? TopUp { get; init; }
 
+        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public int? Guarantee { get; init; }
+
         /// <summary>From here on a loan that the first release began is counted by today's rules, its earlier payments too.</summary>
         [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCorrected { get; init; }
@@ -156,11 +159,18 @@ public static partial class LoanEvents
 
     /// <summary>A payment on a written-off loan.</summary>
     public sealed record RecoveryReceived(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount, DateOnly On,
-        RepaymentAllocation Allocation, Money OutstandingAfter) : ILoanEvent;
+        RepaymentAllocation Allocation, Money OutstandingAfter) : ILoanEvent
+    {
+        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public int? Guarantee { get; init; }
+    }
 
     public sealed record RepaymentReversed(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount, string Reason,
         Money OutstandingAfter, ImmutableArray<Reallocation> Reallocated) : ILoanEvent
     {
+        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public int? Guarantee { get; init; }
+
         /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
         [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
@@ -206,6 +216,9 @@ public static partial class LoanEvents
         /// <summary>The part that is a refund of insurance, and so was never the project's; null for none.</summary>
         [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? Premium { get; init; }
+
+        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public int? Guarantee { get; init; }
     }
 
     public sealed record ReturnReversed(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, PaymentDirection Direction, Money Amount,
@@ -305,26 +318,15 @@ public static partial class LoanEvents
 
     public sealed record RescheduleProposed(EventMeta Meta, LoanKey LoanKey, LoanTerms Terms, int Duration, string Reason) : ILoanEvent
     {
+        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<int>? Released { get; init; }
+
         [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
     }
 
     [Since(Releases.Third)]
     public sealed record CorrectionProposed(EventMeta Meta, LoanKey LoanKey, LoanCorrection Correction, string Reason)
-        : ILoanEvent;
-
-    /// <summary>
-    /// The proposed plan was confirmed, and waits for the borrower's signature because it may cost more.
-    /// </summary>
-    [Since(Releases.Third)]
-    public sealed record PlanOffered(EventMeta Meta, LoanKey LoanKey, DateOnly UntilOn) : ILoanEvent;
-
-    /// <summary>The offer was declined or withdrawn, or its time is over.</summary>
-    [Since(Releases.Third)]
-    public sealed record PlanOfferEnded(EventMeta Meta, LoanKey LoanKey) : ILoanEvent;
-
-    [Since(Releases.Third)]
-    public sealed record PlanSigned(EventMeta Meta, LoanKey LoanKey, string ContractHash, SignatureMethod Method)
         : ILoanEvent;
 
     public sealed record ProposalRejected(EventMeta Meta, LoanKey LoanKey) : ILoanEvent;

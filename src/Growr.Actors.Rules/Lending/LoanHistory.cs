@@ -65,11 +65,13 @@ internal static class LoanHistory
             // The days an approval may wait count from the payout that failed.
             ApprovedOn = loan.Disbursement!.On,
             MisenteredPayout = e.EnteredWrongly ? loan.Disbursement : null,
+            Guarantees = Guarantee.Suspended(loan),
         }).Tell(NoticeKind.Reserved),
         RepaymentRegistered e => Repay(
             CapitalisedArrears.WithSettlement(e.IsCorrected ? Corrected(loan) : loan, e), e.PaymentKey, e.Amount, e.On,
-            e.Allocation, e.OutstandingAfter, isRecovery: false, e.IsInDayOrder, e.TopUp?.QuotedOn),
-        RecoveryReceived e => Repay(loan, e.PaymentKey, e.Amount, e.On, e.Allocation, e.OutstandingAfter, isRecovery: true),
+            e.Allocation, e.OutstandingAfter, isRecovery: false, e.Guarantee, e.IsInDayOrder, e.TopUp?.QuotedOn),
+        RecoveryReceived e =>
+            Repay(loan, e.PaymentKey, e.Amount, e.On, e.Allocation, e.OutstandingAfter, isRecovery: true, e.Guarantee),
         RepaymentReversed e => Reverse(loan, e),
         LoanRepaid e =>
             (loan with
@@ -90,6 +92,7 @@ internal static class LoanHistory
         LoanDefaulted e => (loan with { Status = LoanStatus.Defaulted, DefaultedOn = e.On }).Tell(NoticeKind.Defaulted),
         LoanCured e => (loan with { Status = LoanStatus.Disbursed, DefaultedOn = e.IsDefaultUndone ? null : loan.DefaultedOn }).Tell(NoticeKind.Disbursed),
         ServiceRequested or ServiceCodeRejected or ServiceExpired or ServiceLocked or ServiceProvided => Servicing.Apply(loan, @event),
+        IGuaranteeEvent e => Guarantee.Apply(loan, e),
         MeetingNoted e => loan with { Account = loan.Account!.WithMeeting(e.Meeting) },
         MeetingStatusSet e => loan with { Account = loan.Account!.WithMeetingStatus(e) },
         RefinancingCorrected e => Refinancing.Apply(loan, e.Refinanced),
@@ -104,8 +107,8 @@ internal static class LoanHistory
         },
         WriteOffProposed e =>
             loan.Propose(new(0, e.Meta.By, e.Reason, null, 0) { IsEarly = e.IsEarly, ValueDate = e.ValueDate }),
-        RescheduleProposed e =>
-            loan.Propose(new(0, e.Meta.By, e.Reason, e.Terms, e.Duration) { DueDates = e.DueDates }),
+        RescheduleProposed e => loan.Propose(
+            new(0, e.Meta.By, e.Reason, e.Terms, e.Duration) { DueDates = e.DueDates, Released = e.Released }),
         CorrectionProposed e => loan.Propose(new(0, e.Meta.By, e.Reason, null, 0) { Correction = e.Correction }),
         PlanOffered e => loan with { Offer = new(loan.Proposal!, e.UntilOn), Proposal = null },
         PlanOfferEnded => loan with { Offer = null },
@@ -218,13 +221,18 @@ internal static class LoanHistory
     }
 
     private static Loan Repay(Loan loan, PaymentKey payment, Money amount, DateOnly on, RepaymentAllocation allocation, Money outstandingAfter,
-        bool isRecovery, bool isInDayOrder = false, DateOnly? quotedOn = null)
+        bool isRecovery, int? guarantee, bool isInDayOrder = false, DateOnly? quotedOn = null)
     {
-        var paid = new AccountFact.Repaid(quotedOn ?? on, payment, amount) { IsInDayOrder = isInDayOrder };
+        var paid = new AccountFact.Repaid(quotedOn ?? on, payment, amount)
+        {
+            IsInDayOrder = isInDayOrder,
+            IsByGuarantor = guarantee is not null,
+        };
         var account = loan.Account!.Add(paid);
         MustBe(loan, account.Allocations[payment].IsSame(allocation) && account.Outstanding == outstandingAfter,
             payment);
-        var receipt = new LoanReceipt(new LoanPayment(payment, amount, on, IsReversed: false, isRecovery), allocation, outstandingAfter);
+        var taken = new LoanPayment(payment, amount, on, IsReversed: false, isRecovery) { Guarantee = guarantee };
+        var receipt = new LoanReceipt(taken, allocation, outstandingAfter);
         return WritingOff.WithRecoveries(
             loan with { Account = account, Receipts = loan.Receipts.Add(payment, receipt) });
     }
@@ -266,9 +274,10 @@ internal static class LoanHistory
     {
         var account = Returning.Returned(loan.Account!, e.Direction, e.PaymentKey, e.Amount, e.On, e.Premium);
         MustBe(loan, account.Outstanding == e.OutstandingAfter, e.PaymentKey);
+        var returned = new LoanReturn(e.PaymentKey, e.Direction, e.Amount, e.On, IsReversed: false);
         return loan with
         {
-            Account = account, Returns = loan.Returns.Add(e.PaymentKey, new LoanReturn(e.PaymentKey, e.Direction, e.Amount, e.On, IsReversed: false)),
+            Account = account, Returns = loan.Returns.Add(e.PaymentKey, returned with { Guarantee = e.Guarantee }),
         };
     }
 

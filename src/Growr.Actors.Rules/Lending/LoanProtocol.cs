@@ -101,6 +101,12 @@ public enum CorrectionKind
 
     /// <summary>The fee for a bounced payment is charged.</summary>
     [Since(Releases.Sixth)] ChargeBounceFee,
+
+    /// <summary>The guarantors are asked to pay their parts of what is late.</summary>
+    [Since(Releases.Sixth)] DemandGuarantees,
+
+    /// <summary>A guarantor is freed.</summary>
+    [Since(Releases.Sixth)] ReleaseGuarantor,
 }
 
 /// <summary>What can be waived.</summary>
@@ -153,6 +159,10 @@ public sealed record LoanCorrection(CorrectionKind Kind)
     /// <summary>Key of the payment that has bounced; null unless `kind` is CHARGE_BOUNCE_FEE.</summary>
     [Since(Releases.Sixth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public PaymentKey? Payment { get; init; }
+
+    /// <summary>Number of the guarantee; null unless `kind` is RELEASE_GUARANTOR.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Guarantee { get; init; }
 }
 
 /// <summary>Who entered the borrower's code for a delivery.</summary>
@@ -303,6 +313,10 @@ public sealed record LoanApplication(string LoanRef, ProjectKey ProjectKey, Mone
     /// <summary>The version of the project's terms with which it was checked.</summary>
     [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int TermsVersion { get; init; }
+
+    /// <inheritdoc cref="LoanView.Security"/>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RequiredSecurity? Security { get; init; }
 }
 
 /// <summary>The loan that a top-up settles, as its agreement names it.</summary>
@@ -361,30 +375,4 @@ public sealed record TopUpRisk(Lateness? Lateness) : IWire
 {
     /// <summary>What settled the loan on that day, without anything that has happened since.</summary>
     public Money? Payoff { get; init; }
-}
-
-public static class LoanQueries
-{
-    /// <summary>Answered with <see cref="LoanView"/>, or <see cref="Replies.Absent"/> while there is only an application.</summary>
-    public sealed record GetLoan(EntityId EntityId) : IEntityQuery
-    {
-        /// <summary>The business date: late fees and days past due count up to its morning. When null, up to the last thing that happened.</summary>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
-    }
-
-    /// <summary>How an application stands, also while it is decided on and when there is no loan; <see cref="ApplicationView"/>, or absent.</summary>
-    public sealed record GetApplication(EntityId EntityId) : IEntityQuery;
-
-    /// <summary>What settles the loan on a day; <see cref="PayoffView"/>, or absent before the payout.</summary>
-    public sealed record GetPayoff(EntityId EntityId, DateOnly On) : IEntityQuery;
-
-    /// <summary>Answered with <see cref="TopUpRisk"/>, or absent if the loan had not begun on that day.</summary>
-    public sealed record GetTopUpRisk(EntityId EntityId, DateOnly On) : IEntityQuery;
-
-    /// <summary>The loan as it would be with a new plan from a day on; absent if it cannot have that plan.</summary>
-    public sealed record GetRescheduled(
-        EntityId EntityId, DateOnly On, LoanTerms Terms, int Duration, DueDates? DueDates) : IEntityQuery;
-
-    /// <summary>How the loan went until now; <see cref="LoanOutcome"/>, or absent before the payout.</summary>
-    public sealed record GetOutcome(EntityId EntityId) : IEntityQuery;
 }

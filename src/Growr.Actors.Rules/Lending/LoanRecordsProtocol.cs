@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
@@ -19,6 +20,9 @@ public sealed record LoanPayment(PaymentKey PaymentKey, Money Amount, DateOnly O
     /// <summary>The fee that was charged because it has bounced; null if none was.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? BounceFee { get; init; }
+
+    /// <summary>Number of the guarantee whose guarantor has paid it; null for the borrower's money.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Guarantee { get; init; }
 }
 
 /// <summary>A delivery that a loan pays for.</summary>
@@ -46,7 +50,11 @@ public sealed record LoanService(
 /// <param name="On">The day from which the money counts.</param>
 /// <param name="IsReversed">True if the payment was taken back.</param>
 public sealed record LoanReturn(
-    PaymentKey PaymentKey, PaymentDirection Direction, Money Amount, DateOnly On, bool IsReversed);
+    PaymentKey PaymentKey, PaymentDirection Direction, Money Amount, DateOnly On, bool IsReversed)
+{
+    /// <summary>Number of the guarantee whose guarantor has got it; null for the borrower.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Guarantee { get; init; }
+}
 
 /// <summary>A borrower's signature under a loan agreement.</summary>
 /// <param name="ContractHash">SHA-256 of the agreement that was signed, in lower-case hex.</param>
@@ -87,4 +95,7 @@ public sealed record LoanProposal(int Number, ActorId By, string Reason, LoanTer
     /// <summary>The day from which a write-off counts; null for the day of its confirmation.</summary>
     [Since(Releases.Fifth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
+
+    /// <summary>Numbers of the guarantees that end when the new plan begins; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public ImmutableArray<int>? Released { get; init; }
 }

@@ -49,6 +49,8 @@ public static class LoanViews
             RepaidAmount = account?.Repaid ?? none, OutstandingAmount = account?.Outstanding ?? none,
             OutstandingPrincipal = account?.OutstandingPrincipal ?? none, Penalties = account?.Penalties ?? none,
             CreditBalance = account?.CreditBalance ?? none,
+            GuarantorClaims = GuaranteeViews.ClaimsOf(loan),
+            Security = application.Security,
             RecoveredAfterWriteOff = Recovered(loan, none, line => line.Total),
             WrittenOffPrincipal = loan.Status == LoanStatus.WrittenOff
                 ? account!.OutstandingPrincipal + Recovered(loan, none, line => line.Principal)
@@ -85,10 +87,12 @@ public static class LoanViews
                 .ThenBy(one => one.PaymentKey.Value, StringComparer.Ordinal)],
             DaysPastDue = loan.DaysPastDue, Bucket = Arrears.BucketOf(loan.DaysPastDue), DefaultedOn = loan.DefaultedOn,
             WrittenOffOn = loan.WrittenOffOn, RescheduledCount = loan.RescheduledCount,
-            IsRescheduledNotCured = loan.RescheduledCount > 0 && account is not null
-                && !Curing.HasKeptPlan(loan, account),
+            IsRescheduledNotCured = account is not null && (Backing.IsAtRisk(account, account.AsOf)
+                || (loan.RescheduledCount > 0 && !Curing.HasKeptPlan(loan, account))),
             Proposal = loan.Proposal,
-            PlanOffer = loan.Offer is { } offer ? OfferOf(account!, offer) : null,
+            PlanOffer = loan.Offer is { } offer
+                ? OfferOf(account!, offer) with { AwaitsGuarantors = Guaranteeing.IsAwaited(loan, offer.Plan) }
+                : null,
             PlanSignature = loan.PlanSignature,
             Version = loan.Version,
         };
@@ -106,6 +110,7 @@ public static class LoanViews
     {
         var settled = account.Instalments.Where(one => one.Total.IsPositive && one.SettledOn is not null).ToArray();
         var repaid = CapitalisedArrears.LateSettlementsOf(loan)
+            .Concat(loan.Guarantees.SelectMany(guarantee => guarantee.PaymentsIn(loan)))
             .SelectMany(payment => account.Allocations[payment.PaymentKey].Lines)
             .Aggregate(account.Sum(one => one.PaidPrincipal), (rest, line) => rest - line.Principal);
         return new LoanOutcome(

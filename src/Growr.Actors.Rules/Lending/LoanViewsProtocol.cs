@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
+using Growr.Actors.Projects;
 
 namespace Growr.Actors.Lending;
 
@@ -132,8 +133,19 @@ public sealed record LoanView : IWire
     /// <summary>Everything that was charged for late payments, paid or not.</summary>
     public required Money Penalties { get; init; }
 
-    /// <summary>What the borrower paid too much, and `premiumRefund`. It goes back to them with `addReturn`.</summary>
+    /// <summary>
+    /// What was paid too much, and `premiumRefund`. It goes back with `addReturn`: first to guarantors, up to
+    /// `guarantorClaims`, and the rest to the borrower.
+    /// </summary>
     public required Money CreditBalance { get; init; }
+
+    /// <summary>What guarantors have paid for the borrower and not got back; null for nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? GuarantorClaims { get; init; }
+
+    /// <summary>The security that its project asked for at the application; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RequiredSecurity? Security { get; init; }
 
     /// <summary>What was repaid after the loan was written off.</summary>
     public required Money RecoveredAfterWriteOff { get; init; }
@@ -266,8 +278,8 @@ public sealed record LoanView : IWire
     public required int RescheduledCount { get; init; }
 
     /// <summary>
-    /// True after a new plan, until three instalments in a row were paid on time and have fallen due. The loan counts
-    /// as at risk until then.
+    /// True after a new plan or a guarantor's payment, until three instalments in a row were paid on time and have
+    /// fallen due. The loan counts as at risk until then.
     /// </summary>
     public required bool IsRescheduledNotCured { get; init; }
 
@@ -292,6 +304,14 @@ public sealed record LoanView : IWire
     /// <summary>The amount as the borrower knows it: an offer counts only once it is approved.</summary>
     public Money AmountWanted() => Status == LoanStatus.Draft ? Asked?.Amount ?? ContractAmount : ContractAmount;
 
+    /// <summary>The part of the credit that is the borrower's.</summary>
+    public Money OwnCredit() => CreditBalance - Money.Min(CreditBalance, Claims);
+
+    /// <summary>What the borrower must still pay for the guarantors, after the loan itself.</summary>
+    public Money OwedToGuarantors() => Claims - Money.Min(CreditBalance, Claims);
+
+    private Money Claims => GuarantorClaims ?? Money.Zero(ContractAmount.Currency);
+
     public Money WaivedPrincipal() => (Waivers ?? []).Where(one => one.Charge == WaivedCharge.Principal)
         .Aggregate(Money.Zero(ContractAmount.Currency), (sum, one) => sum + one.Applied);
 
@@ -302,25 +322,6 @@ public sealed record LoanView : IWire
         ScheduleVersion > 1 || Schedule.Any(line => line.DaysPastDue > Terms.DefaultAfterDays)
             ? Money.Zero(ContractAmount.Currency)
             : ContractAmount.Share(Terms.CashBackRate, RoundingMode.Down);
-}
-
-/// <summary>
-/// A new plan that can cost more than the present one, as it would be if the borrower signed it today.
-/// </summary>
-/// <param name="On">The day on which it would begin.</param>
-/// <param name="UntilOn">The last day on which it can be signed.</param>
-/// <param name="Terms">Terms of the new plan.</param>
-/// <param name="OutstandingAmount">Everything that would be left to pay.</param>
-/// <param name="Payoff">What would settle the loan today.</param>
-/// <param name="PayoffBefore">What settles the loan today under the present plan.</param>
-/// <param name="EndsCashBack">True if the borrower would give up a cash-back that can still be earned.</param>
-/// <param name="Schedule">The instalments of the new plan.</param>
-public sealed record PlanOffer(DateOnly On, DateOnly UntilOn, LoanTerms Terms, Money OutstandingAmount, Money Payoff,
-    Money PayoffBefore, bool EndsCashBack, ImmutableArray<ScheduleLine> Schedule)
-{
-    /// <summary>Number of the proposal, to send with `rejectLoanChange` or `declineNewPlan`.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public int Proposal { get; init; }
 }
 
 /// <summary>An instalment that is not fully paid.</summary>
@@ -372,4 +373,8 @@ public sealed record PayoffView(LoanKey LoanKey, ProjectKey ProjectKey, DateOnly
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsImported { get; init; }
+
+    /// <inheritdoc cref="LoanView.OwedToGuarantors"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? OwedToGuarantors { get; init; }
 }

@@ -38,6 +38,7 @@ internal static class PaymentAllocation
             Instalments = [.. account.Instalments.Select(one => one.PaidOn is null && !account.IsBeyondTolerance(one) && one.Paid.IsPositive
                 ? one with { PaidOn = on > one.PayBy && account.IsWithinTolerance(one.Total) ? one.PayBy : on } : one)],
             Credited = account.Credited + rest,
+            BackedOn = payment.IsByGuarantor ? on : account.BackedOn,
             Allocations = Adding(account, payment.Payment, allocation),
         };
     }

@@ -23,7 +23,11 @@ public static class Proposing
                 ValueDate = propose.ValueDate,
             }),
         ProposeReschedule propose => Unless(RescheduleFault(loan, propose) ?? OpenFault(loan),
-            new RescheduleProposed(meta, loan.Key, propose.Terms, propose.Duration, propose.Reason) { DueDates = propose.DueDates }),
+            new RescheduleProposed(meta, loan.Key, propose.Terms, propose.Duration, propose.Reason)
+            {
+                DueDates = propose.DueDates,
+                Released = propose.Released,
+            }),
         ProposeCorrection propose => Propose(loan, propose.Correction, propose.Reason, propose.On, meta),
         PauseDelinquency pause => Pause(loan, pause, meta),
         _ => throw new UnreachableException(command.GetType().Name),
@@ -102,6 +106,8 @@ public static class Proposing
                 + $"instalments.") with { Field = "duration" };
         if (propose.DueDates is { IsPossible: false })
             return Refuse(Codes.Validation, DueDates.Impossible) with { Field = "dueDates" };
+        if (Demanding.ReleaseFault(loan, propose.Released) is { } unknown)
+            return unknown;
         var problems = propose.Terms.Problems(loan.Account!.Currency, propose.Duration);
         return problems.IsEmpty
             ? null

@@ -53,12 +53,14 @@ internal static class Repaying
             return Refuse(Codes.Validation, $"{register.Amount} cannot be a repayment. Give an amount above zero "
                 + $"in {account.Currency}.") with { Field = "amount" };
         if (register.On < account.BeganOn) return TooEarly(register.On, account.BeganOn, account.IsImported);
+        if (Demanding.PaymentFault(loan, register.Guarantee) is { } undemanded) return undemanded;
         var topUp = Refinancing.LinkOf(account, register) is { } link
             ? link with { TellsArrears = !loan.AwaitsUpgrade }
             : null;
         var paid = new AccountFact.Repaid(topUp?.QuotedOn ?? register.On, register.PaymentKey, register.Amount)
         {
             IsInDayOrder = register.On == loan.WrittenOffOn && !loan.AwaitsUpgrade,
+            IsByGuarantor = register.Guarantee is not null,
         };
         var isRecovery = register.On >= loan.WrittenOffOn && !paid.IsInDayOrder;
         var after = (isRecovery ? account : account.Corrected()).Add(paid);
@@ -75,9 +77,15 @@ internal static class Repaying
                 + $"owed. {account.PayoffOn(register.On)} settles the loan.") with { Field = "amount" };
         ILoanEvent taken = isRecovery
             ? new RecoveryReceived(meta, loan.Key, register.PaymentKey, register.Amount, register.On, allocation, after.Outstanding)
+            { Guarantee = register.Guarantee }
             : new RepaymentRegistered(meta, loan.Key, register.PaymentKey, register.Amount, register.On, allocation, after.Outstanding,
                 Reallocated(account, after))
-            { IsCorrected = account.IsAsReleased, IsInDayOrder = paid.IsInDayOrder, TopUp = topUp };
+            {
+                IsCorrected = account.IsAsReleased,
+                IsInDayOrder = paid.IsInDayOrder,
+                TopUp = topUp,
+                Guarantee = register.Guarantee,
+            };
         // A loan that was paid before its write-off was never lost.
         if (after.IsStopped && !isRecovery && after.Resumed().IsRepaid)
             return Accept<ILoanEvent>(
@@ -98,7 +106,7 @@ internal static class Repaying
         if (after.HasMissedRebate && !loan.AwaitsUpgrade)
             return Recounting.Before(loan, reverse, known.Payment.On, meta, givesRebate: true);
         var reversed = new RepaymentReversed(meta, loan.Key, reverse.PaymentKey, known.Payment.Amount, reverse.Reason, after.Outstanding,
-            Reallocated(account, after)) { On = reverse.On };
+            Reallocated(account, after)) { On = reverse.On, Guarantee = known.Payment.Guarantee };
         if (loan.Status != LoanStatus.Repaid) return Accept<ILoanEvent>(reversed);
         return after.IsRepaid
             ? Accept<ILoanEvent>([reversed, .. Consequences(loan, after, after.AsOf, meta)])

@@ -6,8 +6,8 @@ using static Growr.Actors.Lending.LoanEvents;
 namespace Growr.Actors.Lending;
 
 /// <summary>
-/// A new plan that two admins want. One that may cost more is only offered, and begins on the day on which the borrower
-/// signs it.
+/// A new plan that two admins want. One that may cost more, or binds guarantors for longer, is only offered. It begins
+/// on the day on which the borrower signs it, after the guarantors.
 /// </summary>
 internal static class Replanning
 {
@@ -25,6 +25,7 @@ internal static class Replanning
             return Recounting.Before(loan, confirm, on, meta);
         var after = Account(account, plan, on);
         return PlanComparison.MayCostMore(account.AdvanceTo(on), after)
+            || (after.EndsOn > account.EndsOn && Guaranteeing.IsAwaited(loan, plan))
             ? Accept<ILoanEvent>(new PlanOffered(meta, loan.Key, on.AddDays(OfferDays)))
             : Accept(Begun(loan, plan, after, on, meta));
     }
@@ -33,6 +34,8 @@ internal static class Replanning
     {
         if (loan.Offer is not var (plan, untilOn) || sign.On > untilOn)
             return NothingOffered;
+        if (Guaranteeing.IsAwaited(loan, plan))
+            return Refuse(Codes.IllegalState, "The guarantors must sign the new plan before the borrower can.");
         var after = Account(loan.Account!, plan, sign.On);
         if (sign.On < loan.Account!.AsOf || after.Outstanding != sign.Outstanding
             || !Agreeing.IsHash(sign.ContractHash))
@@ -57,6 +60,7 @@ internal static class Replanning
             CuresWhenDue = !loan.AwaitsUpgrade,
             DueDates = plan.DueDates,
         },
+        .. Demanding.Released(loan, plan.Released, meta),
         .. after.IsRepaid ? Repaying.Consequences(loan, after, on, meta) : [],
     ];
 

@@ -42,15 +42,19 @@ internal static class Returning
     {
         if (loan.Returns.TryGetValue(register.PaymentKey, out var known))
             return known == new LoanReturn(register.PaymentKey, register.Direction, register.Amount, register.On, IsReversed: false)
+                { Guarantee = register.Guarantee }
                 ? AlreadyDone<ILoanEvent>()
                 : Refuse(Codes.Conflict, $"Payment {register.PaymentKey} was registered with another amount or day, "
                     + $"or was reversed. Use a new payment.");
         // What is under way was right when it began, and the borrower has the money: what became too much since is owed again.
-        if (loan.PayoutUnderWay != register.PaymentKey && Fault(loan, register.PaymentKey, register.Direction, register.Amount, register.On) is { } fault) return fault;
+        if (loan.PayoutUnderWay != register.PaymentKey
+            && Fault(loan, register.PaymentKey, register.Direction, register.Amount, register.On, register.Guarantee)
+                is { } fault) return fault;
         var after = Returned(loan.Account!, register.Direction, register.PaymentKey, register.Amount, register.On);
         var returned = new MoneyReturned(meta, loan.Key, register.PaymentKey, register.Direction, register.Amount, register.On, after.Outstanding)
         {
             Premium = register.Direction == PaymentDirection.Refund ? loan.Account!.PremiumIn(register.Amount) : null,
+            Guarantee = register.Guarantee,
         };
         return loan.Status == LoanStatus.Repaid && !after.IsRepaid
             ? Accept<ILoanEvent>(returned, new LoanReopened(meta, loan.Key))
@@ -58,7 +62,8 @@ internal static class Returning
     }
 
     /// <summary>Why a payment cannot give this back to the borrower.</summary>
-    public static Refusal? Fault(Loan loan, PaymentKey payment, PaymentDirection direction, Money amount, DateOnly on)
+    public static Refusal? Fault(
+        Loan loan, PaymentKey payment, PaymentDirection direction, Money amount, DateOnly on, int? guarantee)
     {
         if (loan.Account is not { } account) return loan.IllegalIn("have money paid back to the borrower");
         if (loan.VoidPayouts.Contains(payment))
@@ -69,6 +74,9 @@ internal static class Returning
         if (on < account.BeganOn) return Repaying.TooEarly(on, account.BeganOn, account.IsImported);
         return direction switch
         {
+            PaymentDirection.Refund when Demanding.RefundFault(loan, guarantee, amount) is { } claimed => claimed,
+            not PaymentDirection.Refund when guarantee is not null =>
+                Refusal.Invalid("guarantee", "A guarantor can only get a refund."),
             PaymentDirection.CashBack when CashBackDue(loan, account.Zero) is var due && amount != due =>
                 Refuse(Codes.AmountMismatch, $"The cash-back to pay is {due}, not {amount}.") with { Field = "amount" },
             PaymentDirection.Refund when amount > account.CreditBalance =>

@@ -18,12 +18,17 @@ public sealed record ApplicationFacts(LoanContract Planned, BorrowerLoans Loans)
 
     public OtherAccount OtherAccount { get; init; }
 
+    public GuaranteeDebt? GuaranteeDebt { get; init; }
+
     /// <summary>The organization's cap on the effective yearly rate; null for none.</summary>
     public RateE4? YearlyRateMax { get; init; }
 
     /// <summary>Null for a project without senior terms.</summary>
     public SeniorStanding? Senior { get; init; }
 }
+
+/// <summary>What a person owes because of a guarantee, so that nothing new begins.</summary>
+public enum GuaranteeDebt { ToGuarantors, UnpaidDemand }
 
 /// <summary>Who has a loan or an open application under another account.</summary>
 public enum OtherAccount

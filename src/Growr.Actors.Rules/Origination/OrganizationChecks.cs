@@ -20,6 +20,10 @@ public static class OrganizationChecks
             yield return new(Checks.Funds, Codes.InsufficientFunds, $"Only {free} is free.");
         foreach (var fault in facts.Loans.Faults(offer.OpenLoansPerBorrowerMax, application.IsTopUp))
             yield return new(Checks.OtherLoans, Codes.NotEligible, fault);
+        if (facts.GuaranteeDebt is { } debt)
+            yield return new(Checks.OtherLoans, Codes.NotEligible, debt == GuaranteeDebt.ToGuarantors
+                ? "the borrower has not paid back a guarantor."
+                : "the borrower has not paid a demand as a guarantor.");
         // A result is valid for a day, but counts only the loans of its moment. Check 14 stops an application while a
         // later one is open, and this stops it once that one runs.
         if (facts.LastSignedAt is { } signedAt
@@ -38,7 +42,7 @@ public static class OrganizationChecks
             yield return tooDear;
         if (SeniorChecks.StopOf(facts.Senior) is { } stop)
             yield return new(Checks.ProjectOpen, stop.Code, stop.Message);
-        else if (offer.ApprovalMode == ApprovalMode.Auto && !application.NeedsVotes && facts.FreeIfShort is null
+        else if (offer.ApprovesAutomatically() && !application.NeedsVotes && facts.FreeIfShort is null
             && SeniorChecks.RoomFault(facts.Senior, priced, application.On, offer.LoanMinDuration) is { } noRoom)
             yield return new(Checks.Funds, noRoom.Code, noRoom.Message);
     }

@@ -38,6 +38,11 @@ internal static class PaymentAddition
             facts = facts with { By = reversed.Collector, Reentry = new(reversed.Key, command.By) };
         if (command is RequestPaymentCode { IsOfficeCash: true } or AddReturn { IsOfficeCash: true })
             facts = facts with { IsOfficeCash = true };
+        facts = facts with
+        {
+            Guarantee = (command as AddReturn)?.Guarantee ?? (command as AddRepayment)?.Guarantee
+                ?? (command as RequestPaymentCode)?.Guarantee,
+        };
         var isNewCash = command is RequestPaymentCode { Replaces: null };
         if (valueDate is { } on && ValueDates.Fault(on, facts.On, isNewCash) is { } wrong) return wrong;
         var expiresAt = codeHash is null ? (DateTimeOffset?)null : meta.At + Payment.CodeLifetime;

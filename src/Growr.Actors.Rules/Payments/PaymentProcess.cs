@@ -110,10 +110,11 @@ internal static class PaymentProcess
         // What has arrived already is taken, however much it is.
         if (facts is { Proof: not null, Move: null } or { Reentry: not null })
             return null;
-        if (!payoff.Payoff.IsPositive)
+        var owed = payoff.Payoff + payoff.OwedToGuarantors ?? payoff.Payoff;
+        if (!owed.IsPositive)
             return Refuse(Codes.IllegalState, "This loan is repaid: nothing is owed any more.");
-        return IsTooMuch(facts.Amount, payoff.Payoff)
-            ? Invalid($"{facts.Amount} is too much: {payoff.Payoff} is owed, and at most 10 % more can be paid.")
+        return IsTooMuch(facts.Amount, owed)
+            ? Invalid($"{facts.Amount} is too much: {owed} is owed, and at most 10 % more can be paid.")
             : null;
     }
 

@@ -119,6 +119,10 @@ public sealed record PaymentFacts(PaymentDirection Direction, LoanKey LoanKey, P
     [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? Charges { get; init; }
 
+    /// <summary>Number of the guarantee whose guarantor pays or gets it; null for the borrower.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Guarantee { get; init; }
+
     /// <summary>The money that changes hands.</summary>
     public Money Net() => Amount - Settles?.Amount ?? Amount;
 
@@ -219,6 +223,8 @@ public static class PaymentCommands
         /// <inheritdoc cref="PaymentFacts.IsOfficeCash"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsOfficeCash { get; init; }
 
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Guarantee { get; init; }
+
         IEntityCommand IEntityCommand.AsMeant => this with { On = default, IsOfficeCash = false };
     }
 
@@ -226,6 +232,8 @@ public static class PaymentCommands
     public sealed record RequestPaymentCode(EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, ProjectKey ProjectKey,
         PaymentRail Rail, Money Amount, DateOnly On, string CodeHash) : IPaymentCommand
     {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Guarantee { get; init; }
+
         /// <summary>Null for new cash.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ReversedCash? Replaces { get; init; }
@@ -250,6 +258,8 @@ public static class PaymentCommands
     public sealed record AddRepayment(EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, ProjectKey ProjectKey,
         PaymentRail Rail, Money Amount, DateOnly On, string Proof) : IPaymentCommand
     {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Guarantee { get; init; }
+
         /// <summary>A provider's amount, which overrides the total that was typed.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? ReportedTotal { get; init; }

@@ -108,7 +108,8 @@ internal sealed record PaymentSteps(
     private static PaymentStep LookAtLoan => new(LoanCheck, "look at the loan", p => new LoanQueries.GetLoan(p.Loan));
 
     private static PaymentStep HoldLoan => new(LoanHold, "hold the loan", p => new LoanCommands.BeginPayout(
-        p.Loan, p.Id("loan-hold"), Node, p.Key, p.Facts.Direction, p.Facts.Amount, p.Facts.On));
+        p.Loan, p.Id("loan-hold"), Node, p.Key, p.Facts.Direction, p.Facts.Amount, p.Facts.On)
+    { Guarantee = p.Facts.Guarantee });
 
     private static PaymentStep HoldPayout => new(FundsHold, "hold the payout", p =>
         new FundingCommands.ReserveForLoan(p.Funds, p.Id("hold"), Node, p.Facts.LoanKey, p.Outlay));
@@ -123,6 +124,7 @@ internal sealed record PaymentSteps(
         new LoanCommands.RegisterRepayment(p.Loan, p.Id("loan"), Node, p.Key, p.Facts.Amount, p.Facts.On)
         {
             TopUp = p.Payment.TopUp,
+            Guarantee = p.Facts.Guarantee,
         });
 
     private static PaymentStep DisburseLoan => new(LoanEntry, "tell the loan", p =>
@@ -150,7 +152,8 @@ internal sealed record PaymentSteps(
         });
 
     private static PaymentStep ReturnFromLoan => new(LoanEntry, "tell the loan", p => new LoanCommands.RegisterReturn(
-        p.Loan, p.Id("loan"), Node, p.Key, p.Facts.Direction, p.Facts.Amount, p.Facts.On));
+        p.Loan, p.Id("loan"), Node, p.Key, p.Facts.Direction, p.Facts.Amount, p.Facts.On)
+    { Guarantee = p.Facts.Guarantee });
 
     private static PaymentStep Collect => new(FundsEntry, "tell the funds", p =>
         new FundingCommands.RegisterCollection(p.Funds, p.Id("funds"), Node, p.Key, p.Facts.LoanKey, p.Parts));

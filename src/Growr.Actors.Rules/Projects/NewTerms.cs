@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
 namespace Growr.Actors.Projects;
@@ -22,6 +23,10 @@ public sealed record NewTerms
     /// <summary>Longest loan in instalment periods. It cannot grow while an investor's contract runs.</summary>
     public int? LoanMaxDuration { get; init; }
 
+    /// <inheritdoc cref="ProjectParams.Security"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RequiredSecurity? Security { get; init; }
+
     public static NewTerms Of(ProjectOffer offer) => new()
     {
         LoanTerms = offer.LoanTerms,
@@ -29,6 +34,7 @@ public sealed record NewTerms
         LoanMaxAmount = offer.LoanMaxAmount,
         LoanMinDuration = offer.LoanMinDuration,
         LoanMaxDuration = offer.LoanMaxDuration,
+        Security = offer.Security,
     };
 
     public ProjectParams AsParams() => new()
@@ -38,6 +44,7 @@ public sealed record NewTerms
         LoanMaxAmount = LoanMaxAmount,
         LoanMinDuration = LoanMinDuration,
         LoanMaxDuration = LoanMaxDuration,
+        Security = Security,
     };
 
     public ProjectOffer AppliedTo(ProjectOffer offer) => AsParams().AppliedTo(offer);

@@ -252,6 +252,11 @@ public sealed record ProjectOffer
     /// <summary>Conditions of the project's loans.</summary>
     public required LoanTerms LoanTerms { get; init; }
 
+    /// <summary>The guarantees that each loan needs; null for none. Such loans are never approved automatically.
+    /// </summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RequiredSecurity? Security { get; init; }
+
     /// <summary>Who is liable for a loan.</summary>
     public DebtSharing DebtSharing { get; init; }
 
@@ -279,6 +284,10 @@ public sealed record ProjectOffer
     /// count, too.
     /// </summary>
     public int OpenLoansPerBorrowerMax { get; init; } = 1;
+
+    public RequiredSecurity? AskedSecurity() => Security?.AsksForNothing() == false ? Security : null;
+
+    public bool ApprovesAutomatically() => ApprovalMode == ApprovalMode.Auto && AskedSecurity() is null;
 }
 
 /// <summary>
@@ -319,4 +328,8 @@ public sealed record ProjectParams
 
     /// <summary>Conditions of future loans.</summary>
     public LoanTerms? LoanTerms { get; init; }
+
+    /// <summary>The guarantees that future loans need. No guarantors and no cover end the requirement.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RequiredSecurity? Security { get; init; }
 }

@@ -16,6 +16,7 @@ internal static class ProjectParamsRules
         LoanMaxDuration = change.LoanMaxDuration ?? offer.LoanMaxDuration,
         LoanMinAmount = change.LoanMinAmount ?? offer.LoanMinAmount,
         LoanMaxAmount = change.LoanMaxAmount ?? offer.LoanMaxAmount,
+        Security = change.Security ?? offer.Security,
         LoanTerms = change.LoanTerms?.InPlaceOf(offer.LoanTerms) ?? offer.LoanTerms,
     };
 

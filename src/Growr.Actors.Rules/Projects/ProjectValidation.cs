@@ -56,6 +56,8 @@ public static class ProjectValidation
             $"{offer.OpenLoansPerBorrowerMax} is not possible. Give 1 to 100.");
         Check(offer.DecisionDays is null or (>= 1 and <= DecisionDaysMax), "decisionDays",
             $"Give 1 to {DecisionDaysMax} days, or nothing for 24 hours.");
+        Check(offer.Security?.IsPossible() != false, "security",
+            "Give 0 to 10 guarantors, and a cover of 0 to 200 percent.");
         if (offer.Impact is { } impact)
             Check(impact.Sdg.All(goal => goal is >= 1 and <= 17), "impact.sdg",
                 "The goals have the numbers 1 to 17, such as 8.");

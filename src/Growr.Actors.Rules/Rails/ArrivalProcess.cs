@@ -30,6 +30,7 @@ internal static class ArrivalProcess
                 {
                     ValueDate = use.ValueDate,
                     Token = arrival.Token,
+                    Guarantee = use.Guarantee,
                 }),
             { CleanUp: ArrivalCleanUp.Look } =>
                 new($"look at repayment {arrival.Round}", new PaymentQueries.GetPayment(payment)),

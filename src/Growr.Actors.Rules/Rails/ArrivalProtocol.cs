@@ -169,7 +169,11 @@ public enum ReportTrust
 /// <param name="ProjectKey">Its project.</param>
 /// <param name="On">The business date.</param>
 /// <param name="ValueDate">From which day it counts.</param>
-public sealed record ArrivalUse(LoanKey LoanKey, ProjectKey ProjectKey, DateOnly On, DateOnly ValueDate);
+public sealed record ArrivalUse(LoanKey LoanKey, ProjectKey ProjectKey, DateOnly On, DateOnly ValueDate)
+{
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Guarantee { get; init; }
+}
 
 /// <summary>What an arrival does about a repayment of its own that is not to count.</summary>
 [JsonConverter(typeof(CodeEnumConverter<ArrivalCleanUp>))]

@@ -28,7 +28,12 @@ public enum PromptStatus
 /// <param name="LoanKey">For which loan.</param>
 /// <param name="Amount">Any other amount counts, too.</param>
 /// <param name="WantsPrompt">Whether the borrower is asked on their phone.</param>
-public sealed record ExpectedFacts(string Provider, LoanKey LoanKey, Money Amount, bool WantsPrompt);
+public sealed record ExpectedFacts(string Provider, LoanKey LoanKey, Money Amount, bool WantsPrompt)
+{
+    /// <summary>Number of the guarantee whose guarantor pays; null for the borrower.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Guarantee { get; init; }
+}
 
 public interface IExpectedCommand : IEntityCommand;
 

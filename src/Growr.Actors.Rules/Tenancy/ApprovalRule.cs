@@ -39,6 +39,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         CancellingPaidLoan = new(Approvers.OneAdmin),
         ReturningAlikeMoney = new(Approvers.TwoAccounts),
         SettingProvisions = new(Approvers.OneAdmin),
+        RaisingGuaranteeLimit = new(Approvers.OneAdmin),
         ShorteningRetention = new(Approvers.OneAdmin),
         ChangingTerms = new(Approvers.OneAdmin),
         ReversingCapital = new(Approvers.OneAdmin),

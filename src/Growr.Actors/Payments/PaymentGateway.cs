@@ -24,15 +24,16 @@ public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, TimeS
 
     /// <summary>Cash-back, deposit or credit in cash, waiting for its code.</summary>
     public Task<CodeSent> AddCashReturn(EntityId payment, CommandId command, ActorId by, PaymentDirection direction, LoanKey loan, ProjectKey project,
-        Money amount, DateOnly on, bool needsChecker, DateOnly? valueDate = null, bool isOfficeCash = false) =>
+        Money amount, DateOnly on, bool needsChecker, DateOnly? valueDate = null, bool isOfficeCash = false,
+        int? guarantee = null) =>
         SendCode(payment, command, hash =>
             new AddReturn(payment, command, by, direction, loan, project, PaymentRail.Cash, null, amount, on,
-                needsChecker, hash) { ValueDate = valueDate, IsOfficeCash = isOfficeCash });
+                needsChecker, hash) { ValueDate = valueDate, IsOfficeCash = isOfficeCash, Guarantee = guarantee });
 
     /// <summary>A cash repayment, waiting for its code.</summary>
     public Task<CodeSent> RequestCashCode(EntityId payment, CommandId command, ActorId by, LoanKey loan, ProjectKey project, Money amount,
         DateOnly on, DateOnly? valueDate = null, bool awaitsDate = false, ReversedCash? replaces = null,
-        bool isOfficeCash = false) =>
+        bool isOfficeCash = false, int? guarantee = null) =>
         SendCode(payment, command, hash =>
             new RequestPaymentCode(payment, command, by, loan, project, PaymentRail.Cash, amount, on, hash)
             {
@@ -40,6 +41,7 @@ public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, TimeS
                 AwaitsDate = awaitsDate,
                 Replaces = replaces,
                 IsOfficeCash = isOfficeCash,
+                Guarantee = guarantee,
             });
 
     public Task<CommandReply> Confirm(EntityId payment, CommandId command, ActorId by, string code, ConfirmationMethod method,

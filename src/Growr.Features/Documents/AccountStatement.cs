@@ -70,10 +70,12 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
                 charges.SumOf(loan.ContractAmount.Currency, ChargeKind.Insurance)];
         if (loan.PremiumRefund is { } refund)
             yield return words["The loan was settled early, so {0} of its insurance is refunded.", refund];
-        if (loan is { CreditBalance.IsPositive: true, PremiumRefund: not null })
-            yield return words["We owe you {0}. Ask the office for it.", loan.CreditBalance];
-        else if (loan.CreditBalance.IsPositive)
-            yield return words["You have paid {0} more than was owed. It is yours.", loan.CreditBalance];
+        if (loan.OwnCredit().IsPositive && loan.PremiumRefund is not null)
+            yield return words["We owe you {0}. Ask the office for it.", loan.OwnCredit()];
+        else if (loan.OwnCredit().IsPositive)
+            yield return words["You have paid {0} more than was owed. It is yours.", loan.OwnCredit()];
+        if (loan.OwedToGuarantors().IsPositive)
+            yield return words["You owe your guarantors {0}. Pay it to us after the loan.", loan.OwedToGuarantors()];
         if (loan.RiskDeposit.IsPositive)
             yield return words["We keep a deposit of {0} for you.", loan.RiskDeposit];
         if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted))

@@ -39,7 +39,8 @@ internal static class PlainLoanAgreement
         return Write(lender, lenderDid, project, new(loan.AgreementLanguage), new(
             version, LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan), loan.AppliedOn, loan.PayoutTo,
             loan.Key.Value, loan.ProjectKey.Value, loan.UserDid, loan.VerificationResultHash, loan.AgreementClauses,
-            loan.Settles) { Asked = loan.Asked });
+            loan.Settles)
+        { Asked = loan.Asked, HasGuarantors = loan.Security is not null });
     }
 
     /// <summary>The agreement of an invented loan whose terms call for most of the sentences.</summary>
@@ -84,6 +85,12 @@ internal static class PlainLoanAgreement
         ]);
         pdf.Section(language.Say("How to pay"), [.. WaysToPay(loan, language)]);
         pdf.Section(language.Say("If you pay late"), [.. words.Late()]);
+        if (loan.HasGuarantors)
+            pdf.Section(language.Say("Your guarantors"),
+                language.Say("Your guarantors see your name, the amount and the end of this loan. We tell them when "
+                    + "you are 7 days late, and can ask them to pay when you are 30 days late."),
+                language.Say("You then owe them what they have paid, without interest. Pay it to us after this loan, "
+                    + "and we pass it on. Until then you cannot get another loan from us."));
         pdf.Section(language.Say("If you pay early"),
             [.. words.Early(), .. loan.Version < PrepaymentVersion ? [] : words.PrepaymentClause()]);
         pdf.Section(language.Say("Questions and complaints"),
@@ -200,5 +207,6 @@ internal static class PlainLoanAgreement
         string ProjectKey, string UserDid, string ResultHash, AgreementClauses? Clauses, EarlierLoan? Settles = null)
     {
         public LoanSize? Asked { get; init; }
+        public bool HasGuarantors { get; init; }
     }
 }

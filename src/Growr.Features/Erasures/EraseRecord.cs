@@ -3,6 +3,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Credentials;
 using Growr.Features.Funding;
+using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 using Growr.Features.MemberFiles;
 using Growr.Features.OpenId;
@@ -35,6 +36,8 @@ internal sealed record EraseRecord : Command<bool>
         if (await RecentRepayments.CanBounceAsync(call, loans))
             throw new RefusedError(Codes.IllegalState, "A repayment of the last 30 days could still bounce, so "
                 + "nothing is erased yet. Ask again later, or ask the office to erase your account.");
+        if (await call.Get<Guarantors>().IsAnyOpenAsync(call.Tenant, call.User))
+            throw GuaranteeGuard.IsOpen;
         var record = call.OwnRecordId();
         // A repeat that comes late finds the next record, which keeps what it has.
         if (await call.Node.Wallets.Find(record) is { IsErased: false } next && next.Moves.Contains(call.Command))

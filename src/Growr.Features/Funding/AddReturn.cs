@@ -20,10 +20,14 @@ namespace Growr.Features.Funding;
 /// of your own.</param>
 /// <param name="IsCash">For an erased borrower: true records cash from the office's cash box, such as a refund that a
 /// restore has lost. Confirm it today, with the number of its receipt as the proof.</param>
+/// <param name="Guarantee">Number of the guarantee whose `refund` this is. The guarantor gets it in cash, and gets the
+/// code.</param>
+/// <param name="IsTransfer">For a guarantor: true records a bank transfer instead, such as one to heirs. A second admin
+/// confirms it with its reference. A guarantor who is blocked or erased always gets a transfer.</param>
 [Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record AddReturn(
     LoanKey LoanKey, PaymentDirection Direction, Money Amount, DateOnly? ValueDate = null, bool IsOfficeCash = false,
-    bool IsCash = false) : Command<PaymentView>
+    bool IsCash = false, int? Guarantee = null, bool IsTransfer = false) : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
@@ -40,23 +44,29 @@ internal sealed record AddReturn(
         // A repeat says the same, also when the borrower's number has changed since.
         var to = await payments.Find(call.Tenant, key) is { Facts: var known }
             ? new PayoutTo(known.Rail, known.Target)
-            : await TargetAsync(call, loan);
+            : await (Guarantee is null ? TargetAsync(call, loan) : GuarantorTargetAsync(call, loan));
         var isOfficeCash = IsOfficeCash && to.Rail == PaymentRail.Cash
             && await payments.Find(call.Tenant, key) is null && OfficeCash.Admits(call);
         await payments.Lapse(loan);
         if (to.Rail == PaymentRail.Cash)
             return await call.WaitingAsync(loan, key, await payments.AddCashReturn(
                 call.IdOf(key), call.Command, call.User, Direction, LoanKey, loan.ProjectKey, Amount, today,
-                PaymentAccess.NeedsChecker, ValueDate, isOfficeCash));
+                PaymentAccess.NeedsChecker, ValueDate, isOfficeCash, Guarantee));
         var order = new PaymentCommands.AddReturn(
             call.IdOf(key), call.Command, call.User, Direction, LoanKey, loan.ProjectKey, to.Rail, to.Target, Amount,
             today, PaymentAccess.NeedsChecker, null);
-        (await payments.Send(order with { ValueDate = ValueDate })).OrThrow();
+        (await payments.Send(order with { ValueDate = ValueDate, Guarantee = Guarantee })).OrThrow();
         return await call.ShownAsync(key);
     }
 
+    private async Task<PayoutTo> GuarantorTargetAsync(Call call, LoanView loan) =>
+        new(await call.Get<Guarantors>().PersonAsync(loan, Guarantee) is { Status: UserStatus.Active } && !IsTransfer
+            ? PaymentRail.Cash
+            : PaymentRail.Bank);
+
     private async Task<PayoutTo> TargetAsync(Call call, LoanView loan) =>
-        !IsCash ? await call.Get<PayoutTargets>().BackAsync(call.Tenant, loan)
+        IsTransfer ? throw RefusedError.Invalid("isTransfer", "Leave this out: it is only for a guarantor's refund.")
+        : !IsCash ? await call.Get<PayoutTargets>().BackAsync(call.Tenant, loan)
         : await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is null ? new PayoutTo(PaymentRail.Cash)
         : throw RefusedError.Invalid("isCash", "Leave this out: cash can be chosen only for an erased borrower.");
 }

@@ -19,8 +19,13 @@ internal static class BorrowerCodes
     /// myCodes.</exception>
     public static async Task GiveAsync(Call call, LoanView loan, WaitingCode code)
     {
-        call.Get<PendingCodes>().Put(call.Tenant, loan.UserDid, code, call.Now);
-        if (!call.Get<TextMessages>().SendsSms || await call.Get<LoanLookup>().BorrowerOfAsync(call.Caller.Tenant, loan) is not { } borrower) return;
+        var sendsSms = call.Get<TextMessages>().SendsSms;
+        var borrower = sendsSms || code.Guarantee is not null
+            ? await call.Get<Guarantors>().PersonAsync(loan, code.Guarantee)
+            : null;
+        var owner = code.Guarantee is null ? loan.UserDid : PendingCodes.OfGuarantor(borrower?.Id ?? ActorId.System);
+        call.Get<PendingCodes>().Put(call.Tenant, owner, code, call.Now);
+        if (!sendsSms || borrower is null) return;
         var organization = Sender.Of(call.Organization);
         if (await call.Get<TextMessages>().TellAsync(borrower, LetterOf(borrower.Locale, organization, code), code.Key)
             is Answer<bool>.Refused { Refusal: var why })

@@ -12,6 +12,7 @@ internal sealed record ListMyCodes : Query<IReadOnlyList<WaitingCode>>
     protected override async Task<IReadOnlyList<WaitingCode>> RunAsync(Call call)
     {
         call.Needs(Scope.Self);
-        return [.. call.Get<PendingCodes>().Of(await call.OwnSubjectsAsync(), call.Now)];
+        HashSet<string> own = [.. await call.OwnSubjectsAsync(), PendingCodes.OfGuarantor(call.User)];
+        return [.. call.Get<PendingCodes>().Of(own, call.Now)];
     }
 }

@@ -10,5 +10,5 @@ internal sealed class LoansFeature : IFeature
         .CarriedAnywhere(BorrowerTexts.Carry).Carried(ImportedKeys.Carry)
         .Service<LoanLookup>().Service<ApplicantLocks>().Service<PendingCodes>()
         .Service<FreeCapital>().Service<LateTopUps>().Service<TopUpQuotes>().Add(CancellationProposal.Kind)
-        .Service<ILoanReasons, BorrowerTexts>().Service<PayoutTargets>();
+        .Service<ILoanReasons, BorrowerTexts>().Service<PayoutTargets>().Service<Guarantors>();
 }

@@ -35,6 +35,9 @@ public sealed record WaitingCode(
     /// <summary>What was delivered; null for money.</summary>
     public string? Service { get; init; }
 
+    /// <summary>Number of your guarantee, if you get the code as a guarantor; then only staff can enter it.</summary>
+    public int? Guarantee { get; init; }
+
     public override string ToString() => $"code of {Key}";
 }
 
@@ -64,6 +67,9 @@ internal sealed class PendingCodes
     // One organization that fills the list must not take the codes of all others.
     private bool HasRoom(TenantId tenant) =>
         _waiting.Count < CodesMax || !_waiting.Where(one => one.Value.Tenant == tenant).Skip(SureCodes - 1).Any();
+
+    /// <summary>Stands in the place of a borrower's name for the codes of a guarantor.</summary>
+    public static string OfGuarantor(ActorId person) => $"guarantor {person}";
 
     /// <summary>What it was for is done.</summary>
     public void Forget(string key) => _waiting.TryRemove(key, out _);

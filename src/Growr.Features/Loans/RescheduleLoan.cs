@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 
@@ -5,7 +6,7 @@ namespace Growr.Features.Loans;
 
 /// <summary>
 /// Proposes a new plan for everything unpaid; another admin must confirm it. If it can cost more, the borrower must
-/// sign it, too.
+/// sign it, too. If it can cost more or ends later, each guarantor must sign it before the borrower.
 /// </summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="Terms">Conditions of a loan, apart from its amount and duration. A project offers them, and each loan
@@ -16,10 +17,11 @@ namespace Growr.Features.Loans;
 /// begins. Interest is charged for the actual days.</param>
 /// <param name="DueDay">Day of the month on which instalments are due, 1 to 31. In shorter months it is the last
 /// day.</param>
+/// <param name="Releases">Numbers of guarantees that end when the plan begins, so that they need no signature.</param>
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record RescheduleLoan(
-    LoanKey Key, LoanTerms Terms, int Duration, string Reason, DateOnly? FirstDueOn = null, int? DueDay = null)
-    : Command<LoanView>
+    LoanKey Key, LoanTerms Terms, int Duration, string Reason, DateOnly? FirstDueOn = null, int? DueDay = null,
+    ImmutableArray<int>? Releases = null) : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)
     {
@@ -28,7 +30,8 @@ internal sealed record RescheduleLoan(
         await RateCap.RequirePlanAsync(call, loan, Terms, Duration, dates);
         var propose = new LoanCommands.ProposeReschedule(
             call.IdOf(Key), call.Command, call.User, Terms, Duration, await call.ReasonAsync(Key, Reason));
-        return await call.ChangeAsync(propose with { DueDates = dates });
+        return await call.ChangeAsync(
+            propose with { DueDates = dates, Released = Releases is [] ? null : Releases });
     }
 
     internal DueDates? DatesOf(Call call, LoanView loan, DateOnly today)

@@ -12,13 +12,14 @@ namespace Growr.Features.Notifications;
 /// <summary>What a borrower is told of their loan: for an event, or as a reminder.</summary>
 internal sealed class BorrowerNews(
     GrowrNode node, Outbox outbox, LoanLookup lookup, IPaybills paybills, DeliverySettings delivery,
-    TopUpQuotes topUps)
+    TopUpQuotes topUps, Guarantors guarantors)
 {
     public static bool IsTold(IDomainEvent happened) => happened is ApplicationDeclined or LoanApproved
         or LoanCancelled { Cause: CancelCause.Declined } or LoanDisbursed or RepaymentRegistered or RecoveryReceived
         or AgreementRenewed or PlanOffered or LoanRescheduled or ChargeWaived or WaiverUndone
         or LoanRecounted { Lowered.IsPositive: true }
         or PlanUndone or PauseUndone or BounceFeeCharged or BounceFeeRemoved
+        or GuaranteeEvents.GuaranteeSigned { Plan.Proposal: not null } or GuaranteeEvents.GuaranteeConfirmed
         or RepaymentReversed or LoanRepaid or ExpectedEvents.Announced { Facts.WantsPrompt: false };
 
     /// <summary>False for what the office or a provider does at an hour of its own.</summary>
@@ -33,7 +34,10 @@ internal sealed class BorrowerNews(
         var key = stored.Event is ExpectedEvents.Announced code ? code.Facts.LoanKey : new(stored.Entity.Key);
         var loan = await node.Lending.Find(tenant, key, await node.Dates.OfAsync(tenant));
         var subject = loan?.UserDid ?? (await node.Lending.FindApplication(stored.Entity))?.Application.SubjectDid;
-        if (subject is null || await lookup.BorrowerOfAsync(tenant, subject) is not { Phone: not null } to)
+        var person = stored.Event is ExpectedEvents.Announced { Facts.Guarantee: { } payer }
+            ? await guarantors.PersonAsync(loan!, payer)
+            : subject is null ? null : await lookup.BorrowerOfAsync(tenant, subject);
+        if (person is not { Phone: not null } to)
             return null;
         var (texts, from) = (PhoneTexts.Of(to.Locale), outbox.NameOf(tenant));
         var topUp = stored.Event is LoanApproved or LoanDisbursed ? await topUps.OfAsync(loan!) : null;
@@ -52,7 +56,7 @@ internal sealed class BorrowerNews(
                 [.. TermsOf(loan), ("hash", await NumberAsync(tenant, loan))], Dial("add.sign") ?? "add.sign.plain"),
             AgreementRenewed when loan is { Status: LoanStatus.Approved, Signature: null } =>
                 Say("sms.renewed", TermsOf(loan), Dial("add.sign") ?? "add.sign.plain"),
-            PlanOffered when loan is { PlanOffer: { } offer } =>
+            PlanOffered or IGuaranteeEvent when loan is { PlanOffer: { AwaitsGuarantors: false } offer } =>
                 Say("sms.plan.offer", TermsOf(loan, offer), Dial("add.sign") ?? "add.sign.plain"),
             LoanRescheduled when loan is { NextDue: { } coming } =>
                 Say("sms.plan", [("bal", loan.OutstandingAmount), ("next", coming.Amount), ("due", coming.On)]),
@@ -72,12 +76,18 @@ internal sealed class BorrowerNews(
                 ("amt", paid.Amount), ("inst", first.Amount), ("due", first.On), ("total", paid.CommitmentAmount),
                 ("hash", await NumberAsync(tenant, loan)),
             ]),
+            RepaymentRegistered { Guarantee: not null } paid => Say("sms.backed", [("inst", paid.Amount)]),
+            RecoveryReceived { Guarantee: not null } paid => Say("sms.backed", [("inst", paid.Amount)]),
+            RepaymentReversed { Guarantee: not null } back =>
+                Say("sms.unbacked", [("inst", back.Amount), ("bal", back.OutstandingAfter)]),
+            LoanRepaid when loan!.OwedToGuarantors().IsPositive =>
+                Say("sms.repaid.backed", [("bal", loan.OwedToGuarantors())]),
             RepaymentRegistered paid => await ReceiptAsync(paid.PaymentKey, paid.Amount, paid.OutstandingAfter),
             RecoveryReceived paid => await ReceiptAsync(paid.PaymentKey, paid.Amount, paid.OutstandingAfter),
             RepaymentReversed back => Say("sms.reversed", [("inst", back.Amount), ("bal", back.OutstandingAfter)]),
-            LoanRepaid repaid when loan is { PremiumRefund: not null, CreditBalance.IsPositive: true } =>
+            LoanRepaid repaid when loan is { PremiumRefund: not null } && loan.OwnCredit().IsPositive =>
                 Say("sms.repaid.premium",
-                    [("inst", loan.CreditBalance + repaid.CashBack), ("hash", await NumberAsync(tenant, loan))]),
+                    [("inst", loan.OwnCredit() + repaid.CashBack), ("hash", await NumberAsync(tenant, loan))]),
             LoanRepaid repaid => Say(repaid.CashBack.IsPositive ? "sms.repaid.cashback" : "sms.repaid",
                 [("inst", repaid.CashBack), ("hash", await NumberAsync(tenant, loan!))]),
             ExpectedEvents.Announced e
@@ -101,7 +111,7 @@ internal sealed class BorrowerNews(
             var next = rest.IsPositive ? loan!.NextDue : null;
             return Say(next is null ? "sms.receipt.last" : "sms.receipt",
             [
-                ("inst", amount), ("bal", rest), ("next", next?.Amount), ("due", next?.On),
+                ("inst", amount), ("bal", rest + loan!.OwedToGuarantors()), ("next", next?.Amount), ("due", next?.On),
                 ("ref", Gsm.Plain(proof, 12)),
             ]);
         }

@@ -10,7 +10,7 @@ namespace Growr.Features.Notifications;
 internal sealed class NotificationsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<BorrowerNews>().Service<AgentNews>()
+        .Service<BorrowerNews>().Service<AgentNews>().Service<GuarantorTexts>()
         .Job<TextQueue>()
         .DeletedWithAccount((db, user) => db.Texts.Where(row => row.UserId == user))
         .StaysBehind("texts")

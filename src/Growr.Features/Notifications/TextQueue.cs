@@ -17,7 +17,8 @@ namespace Growr.Features.Notifications;
 /// </summary>
 internal sealed class TextQueue(
     GrowrNode node, TextMessages messages, AccountKeys keys, UserAccounts users, AgentNews agents, IReminderHold hold,
-    AccountsStore store, BorrowerNews news, DeliverySettings delivery, ILogger<TextQueue> log)
+    AccountsStore store, BorrowerNews news, GuarantorTexts guarantors, DeliverySettings delivery,
+    ILogger<TextQueue> log)
     : DueQueue<TenantId, TextRow>("texts", AtOnceMax, store, node.Settings.Clock)
 {
     public static readonly Mark<long> Cursor = Mark.Position("texts");
@@ -81,17 +82,23 @@ internal sealed class TextQueue(
     private async Task<Func<AccountsDb, Task>?> NewsAsync(IReadOnlyList<StoredEvent> events)
     {
         var rows = new List<TextRow>();
-        foreach (var stored in events)
-            if (Now < stored.Event.Meta.At + NewsFor
-                && (BorrowerNews.IsTold(stored.Event) ? await news.OfAsync(stored)
-                    : AgentNews.IsTold(stored.Event) ? await agents.OfAsync(stored) : null) is var (to, text, id))
+        foreach (var stored in events.Where(stored => Now < stored.Event.Meta.At + NewsFor))
+        {
+            if ((BorrowerNews.IsTold(stored.Event) ? await news.OfAsync(stored)
+                : AgentNews.IsTold(stored.Event) ? await agents.OfAsync(stored) : null) is { } own)
+                Add(own, MessageKind.News, BorrowerNews.IsAwaited(stored.Event));
+            foreach (var message in GuarantorTexts.IsTold(stored.Event) ? await guarantors.OfAsync(stored) : [])
+                Add(message, MessageKind.Guarantee, GuarantorTexts.IsAwaited(stored.Event));
+
+            void Add((User To, string Text, string Id) message, MessageKind kind, bool isAwaited)
             {
-                rows.Add(RowOf(to, id, MessageKind.News, text));
+                rows.Add(RowOf(message.To, message.Id, kind, message.Text));
                 rows[^1].Order = stored.Offset;
-                if (!BorrowerNews.IsAwaited(stored.Event))
-                    rows[^1].DueAt = Reminders.NextDecent(Now, node.FindOrganization(to.Tenant)!.TimeZone);
+                if (!isAwaited)
+                    rows[^1].DueAt = Reminders.NextDecent(Now, node.FindOrganization(message.To.Tenant)!.TimeZone);
             }
-        var told = rows.ConvertAll(row => row.UserId);
+        }
+        var told = rows.Where(row => row.Kind == MessageKind.News).Select(row => row.UserId).ToList();
         return rows.Count == 0 ? null : async db =>
         {
             // A reminder that still waits may no longer be true.
@@ -147,9 +154,11 @@ internal sealed class TextQueue(
         !organization.IsSandbox && _reminded.GetValueOrDefault(organization.Id) < node.Dates.DayAt(organization)
         && Reminders.NextDecent(Now, organization.TimeZone) <= Now;
 
+    private string KeyOf(User to, string id) => keys.MadeBy("text", to.Id, new(id));
+
     private TextRow RowOf(User to, string id, MessageKind kind, string text)
     {
-        var (key, now) = (keys.MadeBy("text", to.Id, new(id)), Now);
+        var (key, now) = (KeyOf(to, id), Now);
         return new()
         {
             Id = key,
@@ -206,6 +215,8 @@ internal sealed class TextQueue(
             var text = keys.OpenAlike(row.Id, "text", row.Text);
             var letter = new Letter("", text) { IsNews = true, From = SmsSettings.AsksForReply(text) ? null : sender };
             await messages.SendAsync(to, letter, row.Id, row.Kind);
+            if (row.Kind == MessageKind.Guarantee)
+                await guarantors.SentAsync(to, id => KeyOf(to, id) == row.Id);
             return null;
         }
         catch (UndeliveredException fault)
@@ -233,5 +244,5 @@ internal sealed class TextQueue(
     private static readonly TimeSpan AwaitedFor = TimeSpan.FromMinutes(15);
 
     // Also keeps a node that is given a gateway from telling years of history.
-    private static readonly TimeSpan NewsFor = TimeSpan.FromDays(1);
+    public static readonly TimeSpan NewsFor = TimeSpan.FromDays(1);
 }

@@ -18,7 +18,7 @@ namespace Growr.Features.Origination;
 /// </summary>
 internal sealed class Applications(
     GrowrNode node, Identities holders, Subjects subjects, ApplicantLocks applicants, LoanLookup lookup,
-    AccountsStore store, FreeCapital capital, IdentityNotes notes)
+    AccountsStore store, FreeCapital capital, IdentityNotes notes, Guarantors guarantors)
 {
     /// <param name="call">Of whom applies.</param>
     /// <param name="borrower">For whom.</param>
@@ -40,6 +40,7 @@ internal sealed class Applications(
             HasSeniorTerms = senior is not null,
             DecideUntil = project.Offer.DecisionDays is { } days ? application.On.AddDays(days) : null,
             TermsVersion = project.TermsVersion,
+            Security = project.Offer.AskedSecurity(),
             Clauses = node.Release.TryRequire(Releases.Fourth)
                 ? new(NamesAuditor: senior is not null, HasSheets: call.Organization.AgentCashMax is not null)
                 {
@@ -60,7 +61,7 @@ internal sealed class Applications(
         using (await applicants.AcquireAsync([borrower.Id.Value, .. marks.Hashes]))
         {
             application = application with { NeedsVotes = await NeedsVotesAsync(call, borrower, application) };
-            var isAuto = project.Offer.ApprovalMode == ApprovalMode.Auto && !application.NeedsVotes;
+            var isAuto = project.Offer.ApprovesAutomatically() && !application.NeedsVotes;
             using var approval = isAuto ? await capital.BeginAsync(tenant, project.Key, asked.Outlay) : null;
             var facts = await ReadFactsAsync(call, borrower, marks, project.Offer, application, shown.Criteria);
             facts = facts with { FreeIfShort = approval?.FreeIfShort, Senior = senior };
@@ -86,7 +87,8 @@ internal sealed class Applications(
         foreach (var other in await holders.OthersAsync(person, marks))
         {
             using var names = await NamesAsync(tenant, other);
-            if (names is not null && (await LoansAsync(tenant, other, names)).AreAny)
+            if (names is not null && ((await LoansAsync(tenant, other, names)).AreAny
+                || await guarantors.DebtAsync(tenant, other) is not null))
                 yield return other;
         }
     }
@@ -126,6 +128,7 @@ internal sealed class Applications(
             LastSignedAt = unrepaid.Where(loan => loan.OutstandingAmount.IsPositive)
                 .Max(loan => (loan.PlanSignature ?? loan.Signature)?.At),
             OtherAccount = await OtherAccountAsync(call, borrower, marks, application, criteria),
+            GuaranteeDebt = await guarantors.DebtAsync(call.Tenant, borrower.Id),
             YearlyRateMax = call.Organization.YearlyRateMax,
         };
     }

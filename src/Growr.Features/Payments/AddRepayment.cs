@@ -1,3 +1,4 @@
+using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
@@ -24,15 +25,18 @@ namespace Growr.Features.Payments;
 /// parts share one proof, rail and day, and together cannot exceed this.</param>
 /// <param name="ReusesReference">True if other money by bank rightly has this reference, as with a standing order or a
 /// cheque that is presented again. It needs `valueDate`. The same amount on the same day is still refused.</param>
+/// <param name="Guarantee">Number of the guarantee whose guarantor has paid this after a demand.</param>
 [Needs(Act.MoveLoans), ForKeys(ApiRight.RecordRepayments), Essential, Undated, WithoutReceipt]
 internal sealed record AddRepayment(
     LoanKey LoanKey, Money Amount, PaymentRail Rail, string Proof, DateOnly? ValueDate = null, bool IsSeparate = false,
-    Money? TransferTotal = null, bool ReusesReference = false) : Command<PaymentView>
+    Money? TransferTotal = null, bool ReusesReference = false, int? Guarantee = null) : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
         var loan = await call.LoanAsync(LoanKey);
         var key = call.NewPayment();
+        if (Guarantee is { } number && !(await call.Get<Guarantors>().OfAsync(loan, number)).WasDemanded)
+            throw new RefusedError(Demanding.NotDemanded);
         var entries = call.Get<HandEntries>();
         using var entryDay = await call.Get<UndatedRepayments>().BeginAsync(call, key, ValueDate);
         var reported = TransferTotal is null ? null : await entries.ReportedAsync(call, Proof, loan);
@@ -42,6 +46,7 @@ internal sealed record AddRepayment(
         {
             TransferTotal = TransferTotal,
             ReportedTotal = reported?.Total,
+            Guarantee = Guarantee,
         };
         var money = new HandEntry.Incoming(entry.EntityId, PlacePurpose.OfLoan(loan.ProjectKey, LoanKey), Amount,
             ValueDate ?? day, entry.Proof, IsSeparate, Rail)

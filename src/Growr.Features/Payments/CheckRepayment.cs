@@ -28,6 +28,7 @@ internal sealed record CheckRepayment(LoanKey LoanKey, Money Amount, string? Pro
         if (on < today && on >= owed.DisbursedOn
             && await call.Node.Lending.PayoffOn(call.Tenant, LoanKey, on) is { } then)
             (payoff, loan) = (Money.Min(payoff, then.Payoff), await call.LoanAsync(LoanKey));
+        payoff += loan.OwedToGuarantors();
         var alike = loan.Payments.Where(paid => !paid.IsReversed && paid.Amount == Amount).ToList();
         foreach (var paid in Proof is null ? [] : alike)
             if (await call.Node.Payments.Find(call.Tenant, paid.PaymentKey) is { Proof: { } known }

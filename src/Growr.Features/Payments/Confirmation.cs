@@ -19,13 +19,16 @@ internal sealed record Confirmation(
         var (payment, loan) = await call.PaymentAsync(Key);
         if (!isMeant(payment.Facts.Direction))
             throw RefusedError.NotFound("No such payment.");
+        // A guarantor's cash is between her and the staff.
+        if (payment.Facts.Guarantee is not null && call.Scope == Scope.Confirming)
+            throw new RefusedError(Codes.Forbidden, "Your kind of account may not do this.");
         Input.Either(Code, Proof);
         if (Code is not null && ValueDate is not null)
             throw RefusedError.Invalid(
                 "valueDate", "Leave this out: cash counts from the day that was named when its code was requested.");
         // No code reaches an erased borrower, so a second person checks the receipt instead.
         var isCashReceipt = Proof is not null && payment.Facts.Rail == PaymentRail.Cash
-            && await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is null;
+            && await call.Get<Guarantors>().PersonAsync(loan, payment.Facts.Guarantee) is null;
         if ((Code is not null || isCashReceipt) && TransferTotal is not null)
             throw RefusedError.Invalid("transferTotal", "Leave this out: cash is not a part of a transfer.");
         if (isCashReceipt)
@@ -82,7 +85,7 @@ internal sealed record Confirmation(
             throw new RefusedError(Codes.Forbidden,
                 "Your PIN or number was reset recently. Give the code to a second admin, who can confirm it.");
         return facts.Direction != PaymentDirection.Repayment
-            && await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is { CardNumber: not null }
+            && await call.Get<Guarantors>().PersonAsync(loan, facts.Guarantee) is { CardNumber: not null }
             ? throw new RefusedError(Codes.Forbidden, "Only an admin can confirm cash for a member without a phone.")
             : null;
     }

@@ -21,7 +21,12 @@ internal sealed record GetPaymentReceipt(PaymentKey Key) : Query<PaymentReceipt?
             payment, payment.Proof ?? string.Concat(Key.Value.Take(8)), borrower?.Name,
             (await call.Node.Projects.Find(call.Tenant, loan.ProjectKey))!.Offer.Name,
             await call.Get<UserAccounts>().FindAsync(payment.Facts.By) is { Name: not "" } staff ? staff.Name : null,
-            await call.Get<BorrowerTexts>().NumberAsync(loan), borrower is null ? null : ShortNumber.Of(borrower));
+            await call.Get<BorrowerTexts>().NumberAsync(loan), borrower is null ? null : ShortNumber.Of(borrower))
+        {
+            Guarantor = payment.Facts.Guarantee is { } number
+                ? (await call.Get<Guarantors>().PersonAsync(loan, number))?.Name
+                : null,
+        };
     }
 }
 
@@ -38,5 +43,8 @@ internal sealed record PaymentReceipt(
     PaymentView Payment, string Number, string? Borrower, string Project, string? EnteredBy, string LoanNumber,
     string? MemberNumber)
 {
+    /// <summary>Name of the guarantor who has paid or got it; null for the borrower, and after an erasure.</summary>
+    public string? Guarantor { get; init; }
+
     public override string ToString() => $"receipt of {Payment.Key}";
 }

@@ -52,8 +52,11 @@ internal static class PaymentAccess
         if (payment is not { Status: PaymentStatus.Pending, CodeExpiresAt: { } expiresAt, Facts: var facts })
             return payment;
         var purpose = facts.Direction == PaymentDirection.Repayment ? CodePurpose.MoneyPaid : CodePurpose.MoneyReceived;
-        await BorrowerCodes.GiveAsync(
-            call, loan, new WaitingCode(purpose, loan.Key, key.Value, sent.Code!, expiresAt) { Amount = facts.Net() });
+        await BorrowerCodes.GiveAsync(call, loan, new WaitingCode(purpose, loan.Key, key.Value, sent.Code!, expiresAt)
+        {
+            Amount = facts.Net(),
+            Guarantee = facts.Guarantee,
+        });
         return payment;
     }
 

@@ -14,11 +14,12 @@ namespace Growr.Features.Payments;
 /// step asks.
 /// </summary>
 internal sealed class PayoutObstacles(
-    GrowrNode node, PayoutTargets targets, Approvals approvals, LoanLookup lookup, LateTopUps topUps)
+    GrowrNode node, PayoutTargets targets, Approvals approvals, LoanLookup lookup, LateTopUps topUps,
+    Guarantors guarantors)
 {
     /// <summary>The borrower must still have what the loan was approved for, and the phone it is to go to.</summary>
     public async Task<Refusal?> OfLoanAsync(LoanView loan) =>
-        await OfBorrowerAsync(loan) ?? (loan.ResultId is { } result
+        await OfBorrowerAsync(loan) ?? await OfGuaranteesAsync(loan) ?? (loan.ResultId is { } result
             ? await node.Presentations.LostSince(PresentationGateway.IdOf(loan.OrganizationId, result), loan.Unproven,
                 needsNewList: node.FindOrganization(loan.OrganizationId)?.IsSafeguarded != false)
             : null);
@@ -34,7 +35,7 @@ internal sealed class PayoutObstacles(
             { Direction: PaymentDirection.Disbursement } =>
                 await OfLoanAsync(loan) ?? await OfLatenessAsync(loan.OrganizationId, payment.Facts)
                     ?? await OfSettlementAsync(loan.OrganizationId, payment.Facts),
-            { Rail: PaymentRail.Cash } => null,
+            { Rail: PaymentRail.Cash } or { Guarantee: not null } => null,
             _ => await OfBorrowerAsync(loan),
         };
 
@@ -65,6 +66,13 @@ internal sealed class PayoutObstacles(
             || Settlement.AmountOf(owed.Payoff, payout.Rail) != kept.Amount)
             ? new Refusal(Codes.IllegalState, "The payoff of the earlier loan has changed. If the money has not left "
                 + "yet, stop this payout and order it again.")
+            : null;
+
+    private async Task<Refusal?> OfGuaranteesAsync(LoanView loan) =>
+        await lookup.BorrowerOfAsync(loan.OrganizationId, loan) is { } borrower
+        && await guarantors.DebtAsync(loan.OrganizationId, borrower.Id) is not null
+            ? new Refusal(Codes.IllegalState,
+                "The borrower owes money to a guarantor, or as one. No loan is paid out until that is paid.")
             : null;
 
     private async Task<Refusal?> OfBorrowerAsync(LoanView loan) =>

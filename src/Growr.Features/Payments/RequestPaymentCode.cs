@@ -23,9 +23,12 @@ namespace Growr.Features.Payments;
 /// is your own cash, unless another admin has just requested the same.</param>
 /// <param name="IsOfficeCash">For admins under the approval policy SOLE: true uses the cash box of the office instead
 /// of your own.</param>
+/// <param name="Guarantee">Number of the guarantee whose guarantor pays, up to what is `due`. The guarantor then gets
+/// the code.</param>
 [ForRepaying, Essential, Undated, WithoutReceipt]
 internal sealed record RequestPaymentCode(
-    LoanKey LoanKey, Money Amount, DateOnly? ValueDate = null, bool IsOfficeCash = false) : Command<PaymentView>
+    LoanKey LoanKey, Money Amount, DateOnly? ValueDate = null, bool IsOfficeCash = false, int? Guarantee = null)
+    : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
@@ -36,6 +39,9 @@ internal sealed record RequestPaymentCode(
         // The payment cannot compare this, because the node chooses the box for cash that is entered again.
         if (made?.Facts is { Reentry: null } facts && facts.IsOfficeCash != (IsOfficeCash && OfficeCash.Admits(call)))
             throw RefusedError.CommandReused;
+        if (made is null && Guarantee is { } number
+            && (await call.Get<Guarantors>().OfAsync(loan, number)).RefusalOf(Amount) is { } notDue)
+            throw notDue;
         var replaces = made is null ? await FindReversedAsync(call, loan) : null;
         if (made is null && replaces is null)
             await call.Get<ICashLimit>().RequireRoomAsync(call);
@@ -51,7 +57,7 @@ internal sealed record RequestPaymentCode(
 
         Task<CodeSent> RequestAsync(EntryDay day) => call.Node.Payments.RequestCashCode(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Amount, day.Today, ValueDate,
-            day.IsInDoubt, replaces, isOfficeCash);
+            day.IsInDoubt, replaces, isOfficeCash, Guarantee);
     }
 
     // Cash that is entered again stays in the box that has it.

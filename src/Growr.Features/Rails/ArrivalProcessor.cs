@@ -78,7 +78,10 @@ internal sealed class ArrivalProcessor(
                 doubt = ArrivalDoubt.EnteredAlike;
             return await reports.SendAsync((command, by) => doubt is { } why
                 ? new ArrivalCommands.LeaveUnmatched(id, command, by, why, loan?.Key)
-                : new ArrivalCommands.Assign(id, command, by, new(loan!.Key, loan.ProjectKey, today, day)));
+                : new ArrivalCommands.Assign(id, command, by, new(loan!.Key, loan.ProjectKey, today, day)
+                {
+                    Guarantee = expected?.Facts.Guarantee,
+                }));
         });
         attempt.DueAt = attempt.Now + MobileMoney.RetryAfter;
     }

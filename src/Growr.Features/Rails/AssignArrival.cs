@@ -20,11 +20,13 @@ namespace Growr.Features.Rails;
 /// <param name="ProjectKey">The project of that source; by default the one that the money was sent to.</param>
 /// <param name="IsGift">True if capital for a source is a donation.</param>
 /// <param name="IsSeparate">True if an entry by hand that looks like this money is another payment.</param>
+/// <param name="Guarantee">For mobile money: number of the guarantee whose guarantor has paid it. By default that of
+/// its code, if the code is for this loan.</param>
 [Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record AssignArrival(
     [property: Id] string Key, LoanKey? LoanKey = null, DateOnly? ValueDate = null, IntentId? IntentId = null,
-    string? SourceId = null, ProjectKey? ProjectKey = null, bool IsGift = false, bool IsSeparate = false)
-    : ApprovingCommand<ArrivedMoney>
+    string? SourceId = null, ProjectKey? ProjectKey = null, bool IsGift = false, bool IsSeparate = false,
+    int? Guarantee = null) : ApprovingCommand<ArrivedMoney>
 {
     protected override async Task<ArrivedMoney> RunAsync(Call call)
     {
@@ -32,6 +34,8 @@ internal sealed record AssignArrival(
         var purpose = await PurposeAsync(call, money);
         if (await call.Get<WatchedMoney>().FindAsync(id) is { } seen)
         {
+            if (Guarantee is not null)
+                throw RefusedError.Invalid("guarantee", "Only mobile money can be assigned to a guarantor.");
             await call.Get<Bookings>().AssignAsync(call, seen, purpose, ValueDate, IsSeparate);
             await call.LookAsync(id);
             money = await call.ArrivalAsync(Key);
@@ -40,7 +44,10 @@ internal sealed record AssignArrival(
         {
             await call.RequireNotEnteredAsync(money);
             var day = ValueDate ?? await call.Get<RailReports>().DayAsync(call.Tenant, money.At);
-            var use = new ArrivalUse(LoanKey!.Value, purpose.ProjectKey, await call.TodayAsync(), day);
+            var use = new ArrivalUse(LoanKey!.Value, purpose.ProjectKey, await call.TodayAsync(), day)
+            {
+                Guarantee = Guarantee ?? await GuaranteeOfCodeAsync(call, id),
+            };
             var isAlike = !IsSeparate && await call.IsEnteredAlikeAsync(money, use.LoanKey);
             if (isAlike)
                 call.Node.Release.Require(Releases.Fifth);
@@ -53,6 +60,13 @@ internal sealed record AssignArrival(
             await call.ShownAsync(loan);
         return money;
     }
+
+    private async Task<int?> GuaranteeOfCodeAsync(Call call, EntityId id) =>
+        await call.Node.Entities.Query<ArrivalView>(new GetArrival(id)) is { Facts.Code: { } code }
+        && await call.Node.Entities.Query<ExpectedView>(new GetExpected(Expected.IdOf(call.Tenant, code)))
+            is { Facts: var expected } && expected.LoanKey == LoanKey
+            ? expected.Guarantee
+            : null;
 
     private async Task<PlacePurpose> PurposeAsync(Call call, ArrivedMoney money) => (LoanKey, IntentId, SourceId) switch
     {

@@ -13,7 +13,7 @@ namespace Growr.Features.Rails;
 /// was typed as the account; by the payer's own number if the account says nothing else. It never chooses between two
 /// loans.
 /// </summary>
-internal sealed class LoanFinder(GrowrNode node, PeopleIndex index, LoanLookup lookup)
+internal sealed class LoanFinder(GrowrNode node, PeopleIndex index, LoanLookup lookup, Guarantors guarantors)
 {
     /// <returns>Without a doubt the loan; with one a likely loan, or none.</returns>
     public async Task<(LoanView? Loan, ArrivalDoubt? Doubt)> FindAsync(
@@ -22,18 +22,22 @@ internal sealed class LoanFinder(GrowrNode node, PeopleIndex index, LoanLookup l
         if (expected is not null)
         {
             var loan = (await node.Lending.Find(tenant, expected.Facts.LoanKey, null))!;
-            if (!IsBeingRepaid(loan))
+            var guarantee = expected.Facts.Guarantee;
+            // What the loan no longer needs of a guarantor's money is her credit.
+            if (!IsBeingRepaid(loan) && (guarantee is null || loan.StartDate is null))
                 return (loan, ArrivalDoubt.NoOpenLoan);
             // Relatives pay for each other, so a good code counts from any phone.
             return facts.At <= expected.Until
-                || IsOf(payer?.Phone, (await lookup.BorrowerOfAsync(tenant, loan))?.Phone?.TrimStart('+'))
+                || IsOf(payer?.Phone, (await guarantors.PersonAsync(loan, guarantee))?.Phone?.TrimStart('+'))
                     ? (loan, null)
                     : (loan, ArrivalDoubt.ExpiredCode);
         }
         return payer is null ? (null, ArrivalDoubt.UnknownPayer) : await ByAccountAsync(tenant, payer);
     }
 
-    public static bool IsBeingRepaid(LoanView loan) => loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted;
+    public static bool IsBeingRepaid(LoanView loan) =>
+        loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted
+        || (loan.Status == LoanStatus.Repaid && loan.OwedToGuarantors().IsPositive);
 
     private async Task<(LoanView? Loan, ArrivalDoubt? Doubt)> ByAccountAsync(TenantId tenant, Payer payer)
     {

@@ -7,7 +7,8 @@ using Growr.Features.Rails.Providers;
 namespace Growr.Features.Rails;
 
 /// <summary>Sends a prompt to a borrower's phone, once, and asks what became of it.</summary>
-internal sealed class PromptProcessor(GrowrNode node, LoanLookup lookup, RailReports reports, RefusedPrompts refused)
+internal sealed class PromptProcessor(
+    GrowrNode node, Guarantors guarantors, RailReports reports, RefusedPrompts refused)
 {
     /// <summary>A phone shows no prompt while its USSD dialogue is still open.</summary>
     private static readonly TimeSpan SentAfter = TimeSpan.FromSeconds(4);
@@ -45,7 +46,7 @@ internal sealed class PromptProcessor(GrowrNode node, LoanLookup lookup, RailRep
             { Reference = id.Key, Ticket = expected.Ticket };
             if (!isDue && !isSecondTry)
                 await reports.HearAsync(rail, id, OrderKind.Prompt, await rail.Provider.AskAsync(order, stop));
-            else if (await BorrowerAsync(id.Tenant, expected.Facts.LoanKey) is { Phone: { } phone } borrower
+            else if (await PayerAsync(id.Tenant, expected.Facts) is { Phone: { } phone } borrower
                 && Contact.Stored(phone).Reached is { } reached && (isSecondTry || await BeginAsync(id)))
             {
                 var news = await rail.Provider.SendAsync(order with { Phone = reached }, stop);
@@ -64,6 +65,6 @@ internal sealed class PromptProcessor(GrowrNode node, LoanLookup lookup, RailRep
     private async Task<bool> BeginAsync(EntityId id) =>
         await reports.SendAsync((command, by) => new ExpectedCommands.BeginPrompt(id, command, by)) is Replies.Done;
 
-    private async Task<User?> BorrowerAsync(TenantId tenant, LoanKey loan) =>
-        await lookup.BorrowerOfAsync(tenant, (await node.Lending.Find(tenant, loan, null))!);
+    private async Task<User?> PayerAsync(TenantId tenant, ExpectedFacts facts) =>
+        await guarantors.PersonAsync((await node.Lending.Find(tenant, facts.LoanKey, null))!, facts.Guarantee);
 }

@@ -137,4 +137,16 @@ internal enum TimelineKind
 
     /// <summary>That fee was removed, because the payment counts again.</summary>
     FeeRemoved,
+
+    /// <summary>A guarantor was asked to pay.</summary>
+    GuarantorAsked,
+
+    /// <summary>A guarantor paid.</summary>
+    GuarantorPaid,
+
+    /// <summary>A guarantor got money back.</summary>
+    GuarantorRefunded,
+
+    /// <summary>A guarantor was released.</summary>
+    GuarantorFreed,
 }

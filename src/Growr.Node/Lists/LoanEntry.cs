@@ -70,7 +70,7 @@ public sealed record LoanEntry(
             Ref = loan.LoanRef,
             IsMarkedLate = state.DaysPastDue > 30,
             Position = LoanPosition.Of(loan),
-            Waits = WaitsOf(loan),
+            Waits = WaitsOf(loan) | (GuaranteeViews.NeedsOffice(state) ? LoanWaits.Guarantor : 0),
             Version = loan.Version,
             AgesOn = ChangesAfter(state, on).Append(lateOn).Min(),
             WakesOn = LoanDays.NextChangeOn(state),
@@ -149,9 +149,12 @@ public sealed record LoanEntry(
             : 0)
         | (loan is { MisenteredPayout: not null, PayoutUnderWay: null } ? LoanWaits.PayoutEntry : 0)
         | (loan.Proposal is not null ? LoanWaits.SecondAdmin : 0)
-        | (loan is { CreditBalance.IsPositive: true, PayoutUnderWay: null } ? LoanWaits.Refund : 0);
+        | (loan.OwnCredit().IsPositive && loan.PayoutUnderWay is null ? LoanWaits.Refund : 0);
 }
 
 /// <summary>What a loan waits for.</summary>
 [Flags]
-public enum LoanWaits { None = 0, Signature = 1, Payout = 2, SecondAdmin = 4, Refund = 8, PayoutEntry = 16 }
+public enum LoanWaits
+{
+    None = 0, Signature = 1, Payout = 2, SecondAdmin = 4, Refund = 8, PayoutEntry = 16, Guarantor = 64,
+}

@@ -21,9 +21,11 @@ internal static class DebtWords
     /// <summary>What is left after a repayment.</summary>
     public static string Left(Words T, LoanView loan) => loan switch
     {
-        { CreditBalance.IsPositive: true, PremiumRefund: { } refund } =>
+        { OutstandingAmount.IsZero: true } when loan.OwedToGuarantors().IsPositive =>
+            T["The loan is paid, and the guarantors are still owed {0}.", loan.OwedToGuarantors()],
+        { PremiumRefund: { } refund } when loan.OwnCredit().IsPositive =>
             T["The loan was settled early, so {0} of its insurance is refunded.", refund],
-        { CreditBalance.IsPositive: true } => T["Nothing is owed, and {0} was paid too much.", loan.CreditBalance],
+        _ when loan.OwnCredit().IsPositive => T["Nothing is owed, and {0} was paid too much.", loan.OwnCredit()],
         { OutstandingAmount.IsZero: true } => T["Nothing is owed any more."],
         { AmountDue.IsPositive: true } => T["{0} is still due now.", loan.AmountDue],
         { NextDue: { } next } => T["The next payment is {0}, on {1}.", next.Amount, next.On],

@@ -44,6 +44,7 @@ internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial f
     public bool SendsNews => gate.Get<TextQueue>().AreSent;
     public bool SendsCodes => gate.Get<TextMessages>().SendsSms;
     public bool HasLinks => gate.Get<PayLinks>().Root is not null;
+    public bool HasGuarantees { get; set; }
     public bool WantsSame => _step?.WantsSame == true;
     public DateTimeOffset Now => gate.Node.Now;
 

@@ -16,7 +16,7 @@ public sealed class LoanSamples : IJournalSamples
     internal static IEnumerable<IReadOnlyList<ILoanEvent>> Lives =>
         [WrittenOff(), Repaid(), Returned(), Rescheduled(), Refinanced(), Declined(), NotFunded(), Cancelled(),
             Served(), NotMet(), Waived(), Imported(), Corrected(), Renewed(), TakenBack(), Recounted(), Unwaived(),
-            Undone(), Charged(), Voted()];
+            Undone(), Charged(), Voted(), Guaranteed()];
 
     private static List<ILoanEvent> WrittenOff()
     {
@@ -158,6 +158,17 @@ public sealed class LoanSamples : IJournalSamples
         var offer = new Approve(Id, stories.NextId, Admin, AppliedOn) { Amount = Kesh("400.00"), Reason = "Too much" };
         _ = stories.Do(stories.Do(stories.Draft, offer with { Tally = new(1, [Admin]) }), stories.Funded);
         return stories.Events;
+    }
+
+    private static List<ILoanEvent> Guaranteed()
+    {
+        var loan = GuaranteedLoan.Demanded();
+        loan.Pay("8251", GuaranteedLoan.Amina);
+        loan.Bounce(loan.Pay(loan.Payoff)).Agree(loan.Story.Plan(GuaranteedLoan.Declining, 24));
+        loan.Do(loan.Sign(GuaranteedLoan.Beth, isByCard: true));
+        loan.Do(new GuaranteeCommands.ConfirmGuarantee(Id, loan.NextId, Admin, GuaranteedLoan.Beth));
+        loan.Do(new GuaranteeCommands.EndClaim(Id, loan.NextId, Admin, GuaranteedLoan.Amina, Kesh("8251")));
+        return loan.Story.Events;
     }
 
     private static List<ILoanEvent> Renewed()

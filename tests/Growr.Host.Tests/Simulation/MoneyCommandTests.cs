@@ -14,6 +14,8 @@ public sealed class MoneyCommandTests
         "RejectInvestor", "RejectInvitation", "RequestInvitation", "WithdrawIntent", "DeclineLoan",
         "DeclineNewPlan", "DeactivateProject", "ModifyProjectParams", "SetFundingStatus", "MeetLender",
         "LeaveRemoteIntent",
+        // These decide who guarantees a loan, before it is paid out.
+        "ConfirmGuarantee", "WithdrawGuarantee", "SetGuaranteeLimit",
         // These change texts, people or the records of deliveries.
         "UpdateProject", "SetPublicContact", "EraseGuest", "SaveStatementLayout", "RemoveStatementLayout",
         "RequestServiceOtp", "ConfirmService",

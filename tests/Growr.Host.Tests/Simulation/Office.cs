@@ -29,7 +29,10 @@ internal sealed class Office(SimulatedNode node, TenantId tenant, ApprovalPolicy
     /// <summary>The second project, which lends the office's own money to a group; null without a group.</summary>
     public ProjectKey? GroupProject { get; set; }
 
-    public IEnumerable<ProjectKey> Projects => GroupProject is { } second ? [Project, second] : [Project];
+    /// <summary>A further project of that kind, whose loans need guarantors; null in most stories.</summary>
+    public ProjectKey? GuaranteedProject { get; set; }
+
+    public ProjectKey[] Projects => [Project, .. new[] { GroupProject, GuaranteedProject }.OfType<ProjectKey>()];
 
     /// <summary>The accounts of the agents whom it employs now.</summary>
     public Dictionary<Agent, Caller> Agents { get; } = [];

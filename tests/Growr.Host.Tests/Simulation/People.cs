@@ -61,3 +61,13 @@ internal sealed record Investor(string Name, string Source, Dictionary<Office, (
         (await office.AskAsync(new PlanRepayment(office.Project)))!.Lines
         .FirstOrDefault(line => line.IntentId == Contract[office].Id.Value);
 }
+
+/// <summary>A member who has signed for a part of a loan, and the money that has really left and reached her.</summary>
+internal sealed record Guarantor(int Number, decimal Signed, Dictionary<Office, Support.Member> Person)
+{
+    public decimal Paid { get; set; }
+    public decimal Refunded { get; set; }
+
+    /// <summary>Her payments by bank that have not bounced.</summary>
+    public Stack<(Slip Slip, Dictionary<Office, PaymentKey> Key)> Transfers { get; } = [];
+}

@@ -92,13 +92,14 @@ internal sealed class Lender(Gate gate, TenantId tenant)
 
     public async Task<ProjectKey> ProjectAsync(
         string name, Func<LoanTerms, LoanTerms>? terms = null, string criteria = Criteria, bool isPublic = false,
-        string largest = "50000")
+        string largest = "50000", RequiredSecurity? security = null)
     {
         var today = (await gate.Node.Dates.OfAsync(tenant))!.Value;
         var key = (await DoAsync(new CreateProject(new()
         {
             Name = name,
             IsPublic = isPublic,
+            Security = security,
             StartDate = today,
             EndDate = today.AddYears(9),
             Amount = Kes("500000000"),

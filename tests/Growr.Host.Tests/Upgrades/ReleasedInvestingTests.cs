@@ -11,6 +11,7 @@ using Growr.Features.Network;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Tenancy;
+using Growr.Host.Tests.Features.Guarantees;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network;
 using Growr.Host.Tests.Features.Network.Remote;
@@ -75,6 +76,29 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         await deal.GoAsync(Move.RepayRest, Move.RepayRest);
         Assert.Equal(["-5000.00", "2000.00", "3000.00"], await deal.FlowsAsync());
         Assert.Equal(warnings, deal.Warnings);
+        Assert.Empty(_present.Log.Faults);
+    }
+
+    [Fact]
+    public async Task The_released_fund_invests_in_a_project_with_guarantors_and_follows_its_loan()
+    {
+        _program = await ReleasedProgram.FindAsync(ReleasedProgram.NewestCommit);
+        await _present.StartAsync();
+        var office = await Office.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
+        var lender = new Lender(_present.Gate, new(office.Id));
+        var today = await _present.Node.TodayAsync(lender.Tenant);
+        await PromiseAsync(lender, today.AddDays(400));
+        await lender.DoAsync(new ChangeProjectTerms(lender.Project, new() { Security = new(1, RateE4.Zero) }));
+        await _released.StartAsync("--join", $"127.0.0.1:{_present.Address.Port}", "--trust", _present.Did);
+        var investor = await Office.InvestorAsync(await _released.OperatorAsync(), () => _released.Public, Clock);
+        var deal = await office.FindAsync(investor, lender.Project.Value);
+        deal = await (deal with { Source = "senior", ValueDate = today }).GoAsync(Move.Request, Move.Fund);
+
+        await lender.GuaranteedAsync(await lender.BorrowerAsync(), await lender.BorrowerAsync("Amina Yusuf"));
+
+        await Wait.ForAsync(
+            () => investor.ListAsync($"remoteLoans(id: \"{deal.Id}\")", "outstandingPrincipal { amount }"),
+            loans => loans is [var loan] && AmountOf(loan, "outstandingPrincipal") == "6000.00");
         Assert.Empty(_present.Log.Faults);
     }
 

@@ -55,4 +55,7 @@ public enum MessageKind
 
     /// <summary>That a credential was added to the borrower's record.</summary>
     NewCredential,
+
+    /// <summary>News for a guarantor.</summary>
+    Guarantee,
 }

@@ -33,6 +33,7 @@ internal sealed class Hearing(Call call, LoanView loan, ApplicationView applicat
     private LoanSize Asked => loan.Asked ?? Offer;
     private User? Borrower { get; init; }
     private ImmutableArray<LoanView> Others { get; init; }
+    private List<User> Guarantors { get; init; } = [];
 
     /// <summary>For a decision. Until it is disposed, the borrower's other votes and applications wait.</summary>
     /// <exception cref="RefusedError">NOT_FOUND.</exception>
@@ -59,6 +60,7 @@ internal sealed class Hearing(Call call, LoanView loan, ApplicationView applicat
         return new(call, loan, (await call.FindApplicationAsync(loan.Key))!, await call.TodayAsync())
         {
             Borrower = borrower,
+            Guarantors = loan.Security is null ? [] : await call.Get<Guarantors>().BoundAsync(loan),
             Others = [.. all.Where(other => other.Key != loan.Key)],
         };
     }
@@ -153,6 +155,8 @@ internal sealed class Hearing(Call call, LoanView loan, ApplicationView applicat
         if (user is not { Status: UserStatus.Active }
             || _committee?.Voters.FirstOrDefault(one => one.UserId == user.Id) is not { } voter)
             return new(Codes.Forbidden, "The credit committee decides on this loan, and you are not among its voters.");
+        if (Guarantors.Exists(guarantor => IsSamePerson(voter, user, guarantor)))
+            return new(Codes.Forbidden, "You may be a guarantor of this loan, so you cannot vote on it.");
         return Borrower is not null && IsSamePerson(voter, user, Borrower)
             ? new(Codes.Forbidden, "This may be your own loan, so you cannot vote on it.")
             : null;

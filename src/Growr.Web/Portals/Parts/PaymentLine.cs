@@ -7,6 +7,8 @@ namespace Growr.Web.Portals.Parts;
 internal sealed record PaymentLine(
     PaymentKey Key, PaymentDirection Direction, Money Amount, DateOnly On, bool IsReversed)
 {
+    public bool IsOfGuarantor { get; private init; }
+
     // The keys in the links do not compress, and a daily loan has hundreds.
     public const int ShownMax = 15;
 
@@ -15,9 +17,15 @@ internal sealed record PaymentLine(
     {
         var lines = new List<PaymentLine>();
         foreach (var back in loan.Returns)
-            lines.Add(new(back.PaymentKey, back.Direction, back.Amount, back.On, back.IsReversed));
+            lines.Add(new(back.PaymentKey, back.Direction, back.Amount, back.On, back.IsReversed)
+            {
+                IsOfGuarantor = back.Guarantee is not null,
+            });
         foreach (var paid in loan.Payments)
-            lines.Add(new(paid.PaymentKey, PaymentDirection.Repayment, paid.Amount, paid.On, paid.IsReversed));
+            lines.Add(new(paid.PaymentKey, PaymentDirection.Repayment, paid.Amount, paid.On, paid.IsReversed)
+            {
+                IsOfGuarantor = paid.Guarantee is not null,
+            });
         if (loan is { Opening: null, Disbursement: { } payout })
             lines.Add(new(payout.PaymentKey, PaymentDirection.Disbursement, payout.Amount, payout.On, false));
         return [.. lines.OrderByDescending(line => line.On)];

@@ -49,9 +49,10 @@ internal static class Entrance
             "4" => d.RecordAsync(),
             "5" => d.ProfileAsync(),
             "6" => d.Help(),
+            "7" when d.HasGuarantees => d.GuaranteeListAsync(),
             "0" => d.End("bye"),
             _ => Step.NotUnderstood,
-        }).Offering(5, d.Organization.ProfileForm is { Fields.IsEmpty: false });
+        }).Offering(5, d.Organization.ProfileForm is { Fields.IsEmpty: false }).Offering(7, d.HasGuarantees);
 
     public static Task<Step> MainAsync(this Dialogue d) => d.MainMenu();
 
@@ -125,16 +126,20 @@ internal static class Entrance
         if (d.IsAgent)
             return d.MainMenu();
         var codes = await d.AskAsync(new ListMyCodes());
+        var given = await d.GuaranteesAsync();
+        d.HasGuarantees = given is not [];
         if (!d.SendsCodes && codes is [.., var newest])
             return d.Ask("code.show", [("otp", newest.Code), ("what", d.Texts.PurposeOf(newest))],
                 key => key == "0" ? d.MainAsync() : Step.NotUnderstood);
-        if (codes.FirstOrDefault(one => one.Purpose == CodePurpose.MoneyPaid) is { } cash)
+        if (codes.FirstOrDefault(one => one is { Purpose: CodePurpose.MoneyPaid, Guarantee: null }) is { } cash)
             return d.CashCode(cash.LoanKey, new(cash.Key), cash.Amount!.Value);
         var loans = await d.LoansAsync();
         if (loans.Find(one => one is { Status: LoanStatus.Approved, Signature: null }) is { } approved)
             return await d.SignAsync(approved);
-        if (loans.Find(one => one.PlanOffer is not null) is { } replanned)
+        if (loans.Find(one => one.PlanOffer is { AwaitsGuarantors: false }) is { } replanned)
             return await d.OfferPlanAsync(replanned, d.MainAsync);
+        if (given.Find(one => one.ToSign is not null) is { } asked)
+            return await d.SignGuaranteeAsync(asked);
         return d.Left is not { } resume ? d.MainMenu()
             : d.Ask("resume", [], key => key == "1" ? resume(d) : key == "0" ? d.GiveUpAsync() : Step.NotUnderstood);
     }

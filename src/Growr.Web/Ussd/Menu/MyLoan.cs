@@ -4,6 +4,7 @@ using Growr.Features.Help;
 using Growr.Features.Loans;
 using Growr.Features.Notifications;
 using Growr.Features.Projects;
+using Growr.Features.Rails;
 using Growr.Features.Texts;
 using Growr.Web.Portals;
 
@@ -15,7 +16,7 @@ internal static class MyLoan
     /// <summary>The open loans of the caller, or for an agent those of a borrower.</summary>
     public static async Task<List<LoanView>> LoansAsync(this Dialogue d, ActorId? borrower = null) =>
         (await d.AskAsync(new ListLoans(BorrowerId: borrower) { First = Paging.SizeMax })).Items()
-            .FindAll(LoanLookup.IsOpen);
+            .FindAll(loan => LoanLookup.IsOpen(loan) || LoanFinder.IsBeingRepaid(loan));
 
     public static async Task<LoanView> LoanAsync(this Dialogue d, LoanKey key) =>
         await d.AskAsync(new GetLoan(key)) ?? throw RefusedError.NotFound("No such loan.");
@@ -36,12 +37,15 @@ internal static class MyLoan
 
     public static async Task<Step> MyLoanAsync(this Dialogue d) => await d.LoansAsync() is [_, ..] loans
         ? await d.WhichAsync(loans, loan =>
-            loan.PlanOffer is null ? d.ShowAsync(loan) : d.OfferPlanAsync(loan, () => d.ShowAsync(loan)))
+            loan.PlanOffer is { AwaitsGuarantors: false }
+                ? d.OfferPlanAsync(loan, () => d.ShowAsync(loan))
+                : d.ShowAsync(loan))
         : d.NoLoan();
 
     /// <summary>What is to be paid next: what is due, or else the next instalment.</summary>
     public static Money NextPayment(this LoanView loan) =>
-        loan.AmountDue is { IsPositive: true } due ? due : loan.NextDue?.Amount ?? loan.OutstandingAmount;
+        loan.AmountDue is { IsPositive: true } due ? due
+        : loan.NextDue?.Amount ?? loan.OutstandingAmount + loan.OwedToGuarantors();
 
     public static (string, object?)[] TermsOf(
         this Dialogue d, LoanQuote quote, LoanTerms terms, TopUp? topUp = null) =>
@@ -115,6 +119,9 @@ internal static class MyLoan
         if (loan is { Status: LoanStatus.Approved, Signature: null })
             return await d.SignAsync(loan);
         var (key, due) = (loan.Key, loan.NextPayment());
+        if (loan.Status == LoanStatus.Repaid)
+            return d.Ask("loan.backed", [("bal", due)], choice =>
+                choice == "1" ? d.PayAsync(key) : choice == "0" ? d.MainAsync() : Step.NotUnderstood);
         var hasService = loan.Services.Any(one => one.Status == ServiceStatus.Waiting);
         var fees = loan.Schedule
             .Aggregate(Money.Zero(due.Currency), (sum, line) => sum + line.Penalty - line.PaidPenalty);
@@ -131,7 +138,9 @@ internal static class MyLoan
         if (loan.Status is LoanStatus.Draft or LoanStatus.Approved)
             return d.Ask(waiting, topUp is null ? values : BorrowerNews.SplitOf(topUp), choice =>
                 choice == "2" ? d.Cancel(key) : choice == "4" ? ServiceAsync()
-                : choice == "0" ? d.MainAsync() : Step.NotUnderstood).Offering(4, hasService);
+                : choice == "5" && loan.Security is not null ? d.NameGuarantor(loan)
+                : choice == "0" ? d.MainAsync() : Step.NotUnderstood)
+                .Offering(4, hasService).Offering(5, loan.Security is not null);
         if (loan.DaysPastDue > 0 && !wantsDetails)
             return d.Ask(fees.IsPositive ? "loan.late.fees" : "loan.late", values, choice => choice switch
             {

@@ -37,7 +37,7 @@ internal static class Paying
 
     private static Step HowMuch(this Dialogue d, LoanView loan)
     {
-        var (key, next, all) = (loan.Key, loan.NextPayment(), loan.OutstandingAmount);
+        var (key, next, all) = (loan.Key, loan.NextPayment(), loan.OutstandingAmount + loan.OwedToGuarantors());
         return d.Ask("pay", [("inst", next)], choice => choice switch
         {
             "1" => d.WhichWayAsync(key, next),
@@ -74,7 +74,7 @@ internal static class Paying
         return d.End(link.IsSent ? "pay.link" : "pay.link.plain", ("inst", amount), ("link", link.Url));
     }
 
-    private static async Task<Step> AnnounceAsync(this Dialogue d, AnnouncePayment wish)
+    public static async Task<Step> AnnounceAsync(this Dialogue d, AnnouncePayment wish)
     {
         var announced = await d.DoAsync(wish);
         return d.End(announced.IsPrompted ? "pay.prompt" : d.SendsNews ? "pay.mm" : "pay.mm.plain",

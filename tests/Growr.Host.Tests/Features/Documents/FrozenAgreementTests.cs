@@ -35,9 +35,17 @@ public sealed class FrozenAgreementTests
         var sixth = EnglishOf(6, null) + string.Concat(PrepaidPapers(6, null).Select(TextOf));
         var later = EnglishOf(7, AllClauses[^1]) + string.Concat(PrepaidPapers(8, null).Select(TextOf));
         var frozen = texts.Where(text => sixth.Contains(text.Key) || !later.Contains(text.Key))
-            .Where(text => !ChargedAgreementTests.IsOfCharges(text.Key))
+            .Where(text => !ChargedAgreementTests.IsOfCharges(text.Key) && !IsOfGuarantees(text.Key))
             .Where(text => !IsOfVersion9(text.Key)).Select(text => text.Key + text.Value).Order(StringComparer.Ordinal);
         Assert.Equal(hash, HashOf(frozen.Concat(papers.Select(paper => paper.Hash))));
+
+        static bool IsOfGuarantees(string key) => key.Contains("guarant", StringComparison.OrdinalIgnoreCase)
+            || ((string[])
+            [
+                "Last payment of the loan", "lends money to another member", "You then owe them", "You pay at most",
+                "30 days after we asked", "Amount of the loan", "A new plan that lasts longer", "What you get back",
+                "When it ends", "When you pay", "The borrower owes you", "or later if it is paid out later",
+            ]).Any(key.Contains);
 
         static IEnumerable<string> Holes(string text) => Catalog.Hole().Matches(text).Select(one => one.Value).Order();
     }
@@ -99,7 +107,8 @@ public sealed class FrozenAgreementTests
     }
 
     private static bool IsOfVersion9(string sentence) =>
-        sentence.Contains("earlier loan") || sentence.Contains("bounces");
+        ((string[])["earlier loan", "bounces", "this offer", "Our offer", "We offer you", "you asked for", "lock away"])
+            .Any(sentence.Contains);
 
     private static IEnumerable<SignableDocument> PrepaidPapers(int version, string? code) =>
         from type in new[] { LoanType.Flat, LoanType.Declining }

@@ -28,6 +28,7 @@ internal sealed class Figures : Dictionary<string, decimal>
             figures[$"{borrower.Name}'s late charges"] = loan.Penalties.Units();
             figures[$"{borrower.Name}'s days late"] = loan.DaysPastDue;
             figures[$"{borrower.Name}'s credit"] = loan.CreditBalance.Units();
+            figures[$"{borrower.Name}'s debt to guarantors"] = loan.GuarantorClaims?.Units() ?? 0;
             figures[$"{borrower.Name}'s cash-back"] = loan.CashBackDue.Units();
             if (loan.RiskDeposit.IsPositive)
                 figures[$"{borrower.Name}'s deposit"] = await borrower.DepositAsync(office);

@@ -42,7 +42,7 @@ internal static class OneFigureCheck
             if (await office.AskAsync(new GetFundedLoanSums(office.Project), investor.Contract[office].Caller)
                 is { } sums)
             {
-                var ofGroup = loans.Where(loan => loan.ProjectKey == office.GroupProject && loan.IsRunning())
+                var ofGroup = loans.Where(loan => loan.ProjectKey != office.Project && loan.IsRunning())
                     .Sum(loan => loan.OutstandingPrincipal.Units());
                 Same("the investor's principal", sums.OutstandingPrincipal.Units(), principal - ofGroup);
                 // The report has no risk and no provision for a single project.
@@ -64,7 +64,7 @@ internal static class OneFigureCheck
             report.Balance(LedgerAccount.Loans));
         // The row without a project is the sum of all.
         var risks = (await office.ExportAsync("risk", month, month.LastDay())).Rows;
-        await foreach (var row in risks.Where(row => row[0] is null || office.GroupProject is null))
+        await foreach (var row in risks.Where(row => row[0] is null || office.Projects is [_]))
             Same("the exported risk", (new((Money)row[1]!, (Money)row[2]!, (Money)row[3]!), (int)row[4]!),
                 (report.Risk!, report.Risk!.AtRiskPercent));
     }
@@ -75,7 +75,7 @@ internal static class OneFigureCheck
         var office = play.Careless;
         var query = new ListPublicFigures(OrganizationId: office.Tenant, From: month, Until: month);
         // A report is of the whole office, so it can be compared only with the figures of an only project.
-        if (play.Borrowers.Count < Coarse.PersonsMin || office.GroupProject is not null
+        if (play.Borrowers.Count < Coarse.PersonsMin || office.Projects is not [_]
             || (await office.AskAsync(query, Caller.Public)).Edges is not [{ Node.Months: [var published] }])
             return;
         var report = await office.ReportAsync(month.LastDay());

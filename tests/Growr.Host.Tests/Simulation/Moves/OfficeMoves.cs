@@ -22,7 +22,8 @@ internal static class OfficeMoves
         await play.BothAsync(async office => office.Project = await OpenAsync(office, "Dairy goats", terms, slip));
     }
 
-    public static async Task<ProjectKey> OpenAsync(Office office, string name, LoanTerms terms, Slip capital)
+    public static async Task<ProjectKey> OpenAsync(
+        Office office, string name, LoanTerms terms, Slip capital, RequiredSecurity? security = null)
     {
         var project = (await office.DoAsync(new CreateProject(new()
         {
@@ -38,6 +39,7 @@ internal static class OfficeMoves
             LoanMaxAmount = 50_000m.Kes(),
             ApprovalMode = ApprovalMode.Manual,
             LoanTerms = terms,
+            Security = security,
             DebtSharing = terms.RiskDepositRate.IsZero ? default : DebtSharing.Community,
         }))).Key;
         await office.DoAsync(new AddProjectFunding(project, CapitalMoves.Source("own", Tranche.Junior)));

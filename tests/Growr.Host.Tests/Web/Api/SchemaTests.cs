@@ -31,7 +31,9 @@ public sealed class SchemaTests
             "chargesOwed", // two for each currency
             "clusterMembers", "collectionsByMonth", "debtAnswers",
             "exchangeRates", "getSchedule",
-            "getTrustedIssuers", "importProposals",
+            "getTrustedIssuers",
+            "guaranteeTasks", "guarantees", // those of 100 loans, and of one person
+            "importProposals",
             "laterHosts", // at most 100
             "lendingFigures", "listEndingEscrows", "listVC", "loanOffers",
             "loanSample",

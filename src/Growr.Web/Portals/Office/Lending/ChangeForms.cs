@@ -1,5 +1,6 @@
 using Growr.Actors.Lending;
 using Growr.Features.Core.Wording;
+using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 
 namespace Growr.Web.Portals.Office.Lending;
@@ -7,6 +8,9 @@ namespace Growr.Web.Portals.Office.Lending;
 /// <summary>Takes the forms of a loan's page that move no money.</summary>
 internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
 {
+    /// <summary>With the number of a guarantee, the name of the tick that releases it.</summary>
+    public const string ReleaseTick = "releases.";
+
     /// <summary>The loan with the plan that was tried out; null after other forms.</summary>
     public LoanView? Tried { get; private set; }
 
@@ -60,14 +64,19 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
             Reason = form.Optional("reason"),
             OfferVersion = form.Has("offerVersion") ? form.Number("offerVersion") : null,
         });
-        visit.Done(said: after.Status == LoanStatus.Draft
-            ? T["Your vote is recorded."]
-            : T["The loan is approved. The borrower can sign it now."]);
+        if (after.Status != LoanStatus.Draft)
+            visit.Done(said: T["The loan is approved. The borrower can sign it now."]);
+        else if (form.Kind == "offer" && after.Security is not null
+            && await visit.AskAsync(new GetLoanSecurity(Key)) is { Shortfall: not null })
+            visit.Done(said: T["The offer is changed. The guarantors must sign before it can be approved."]);
+        else
+            visit.Done(said: T["Your vote is recorded."]);
     }
 
     private async Task ChangeAsync(Command<LoanView> change) => visit.Done(said: await visit.DoAsync(change) switch
     {
         { Proposal: not null } or { MisenteredPayout: not null } => visit.Proposed,
+        { PlanOffer.AwaitsGuarantors: true } => T["The new schedule now waits for the guarantors, then the borrower."],
         { PlanOffer: not null } => T["The new schedule now waits for the borrower's signature."],
         { Status: LoanStatus.Cancelled } => T["The loan is cancelled."],
         var changed => T["The change is made. The borrower owes {0} in all.", changed.OutstandingAmount],
@@ -83,6 +92,7 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
             Tried = await visit.AskAsync(new PreviewReschedule(Key, duration, terms, firstOn))
                 ?? throw RefusedError.Invalid("duration", T["The loan cannot have this schedule."]);
         else
-            await ChangeAsync(new RescheduleLoan(Key, terms, duration, Reason, firstOn));
+            await ChangeAsync(new RescheduleLoan(Key, terms, duration, Reason, firstOn, Releases:
+                [.. Enumerable.Range(1, Guaranteeing.NamedMax).Where(number => form[ReleaseTick + number] == "yes")]));
     }
 }

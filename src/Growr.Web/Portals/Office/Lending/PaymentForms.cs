@@ -150,6 +150,9 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
                 : Visit.Proposed,
             PaymentStatus.Pending when facts.NeedsChecker => T["{0} now waits for a second person.", facts.Net()],
             PaymentStatus.Pending => T["Now ask the borrower for the code."],
+            PaymentStatus.Confirmed when facts.Guarantee is not null => facts.Direction == PaymentDirection.Repayment
+                ? T["The guarantor's payment of {0} is posted.", facts.Amount]
+                : T["{0} was paid back to the guarantor.", facts.Amount],
             PaymentStatus.Confirmed when facts.Direction == PaymentDirection.Repayment =>
                 $"{T["Posted {0} for {1}.", facts.Amount, row.Borrower]} {DebtWords.Left(T, loan)}",
             PaymentStatus.Confirmed when earlier is { OutstandingAmount.IsPositive: true } =>

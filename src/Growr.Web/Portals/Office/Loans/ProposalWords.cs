@@ -11,6 +11,8 @@ internal static class ProposalWords
         { Kind: CorrectionKind.UndoWriteOff } => T["It is proposed to undo the write-off:"],
         { Kind: CorrectionKind.TakeBackImport } => T["It is proposed to reverse the import:"],
         { Kind: CorrectionKind.UndoPlan } => T["It is proposed to undo the rescheduling:"],
+        { Kind: CorrectionKind.DemandGuarantees } => T["It is proposed to ask the guarantors to pay:"],
+        { Kind: CorrectionKind.ReleaseGuarantor } => T["It is proposed to release a guarantor:"],
         { Kind: CorrectionKind.UndoPause } pause =>
             T["It is proposed to undo the pause from {0} to {1}:", pause.FromOn, pause.UntilOn?.AddDays(-1)],
         { Payment: { } bounced } => T["It is proposed to charge at most {0} for the bounced payment of {1}:",

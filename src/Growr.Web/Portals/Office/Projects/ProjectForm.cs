@@ -53,6 +53,7 @@ internal static class ProjectForm
         LoanMaxAmount = form.Amount("loanMaxAmount", offer.Amount.Currency),
         LoanMinDuration = form.Number("loanMinDuration"),
         LoanMaxDuration = form.Number("loanMaxDuration"),
+        Security = SecurityFields.After(offer.Security, form),
         LoanTerms = offer.LoanTerms with
         {
             Type = form.Choice<LoanType>("type"),

@@ -38,6 +38,8 @@ internal sealed class TermsInWords : ITermsInWords, IFeature
             (T["Fee for the payout, in percent"], $"{terms.DisbursementFeeRate}"),
             (T["Fee for a late payment, {0}", currency], T.Number(terms.Penalty.LateFee)),
             (T["Tax and insurance"], terms.Charges is { } charges ? string.Join(" + ", charges.Select(TextOf)) : "–"),
+            (T["Guarantors for each loan"], $"{offer.Security?.Guarantors ?? 0}"),
+            (T["Share of the loan that they cover, in percent"], $"{offer.Security?.Cover ?? RateE4.Zero}"),
             .. new FurtherTerms(T, terms, currency).Plain.Select(field => (field.Label, field.Text)),
         ];
 

@@ -55,8 +55,8 @@ internal sealed class DailyTasks : IFeature
         foreach (var key in inbox.Figures.SelectMany(one => one.Overpaid))
             if (await inbox.RowAsync(key) is { } row)
                 inbox.Add(row.Loan.PremiumRefund is null
-                ? T["{0} has paid {1} too much", row.Borrower, row.Loan.CreditBalance]
-                : T["{0} gets {1} back for settling early", row.Borrower, row.Loan.CreditBalance],
+                ? T["{0} has paid {1} too much", row.Borrower, row.Loan.OwnCredit()]
+                : T["{0} gets {1} back for settling early", row.Borrower, row.Loan.OwnCredit()],
                 $"office/loans/{key}");
         foreach (var wish in inbox.Some(await visit.AskAsync(new ListVCRequests { First = InboxItems.KindMax })))
             if (await visit.AskAsync(new GetUser(wish.Borrower)) is { } person)

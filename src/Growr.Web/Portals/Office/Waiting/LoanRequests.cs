@@ -41,6 +41,8 @@ internal sealed class LoanRequests : IFeature
             { Correction.Amount: { } waived } => [AmountChange.Less(T["Total to repay"], left, waived)],
             _ => [],
         };
-        return new(ProposalWords.Of(T, loan, proposal), await visit.ReasonAsync(proposal.Reason), changes);
+        string[] said =
+            [.. await GuaranteeWords.OfProposalAsync(visit, loan, proposal), ProposalWords.Of(T, loan, proposal)];
+        return new(string.Join(' ', said), await visit.ReasonAsync(proposal.Reason), changes);
     }
 }

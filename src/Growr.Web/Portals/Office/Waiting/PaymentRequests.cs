@@ -62,6 +62,8 @@ internal sealed class PaymentRequests : IFeature
     {
         PaymentDirection.Disbursement => new(T["Paid out"], Money.Zero(facts.Amount.Currency), facts.Amount),
         PaymentDirection.Repayment => new(T["Paid so far"], Paid(loan), Paid(loan) + facts.Amount),
+        PaymentDirection.Refund when facts.Guarantee is not null =>
+            AmountChange.Less(T["We hold for the guarantors"], loan.CreditBalance - loan.OwnCredit(), facts.Amount),
         PaymentDirection.Refund => AmountChange.Less(T["We owe the borrower"], loan.CreditBalance, facts.Amount),
         PaymentDirection.CashBack => AmountChange.Less(T["We owe the borrower"], loan.CashBackDue, facts.Amount),
         _ => new(T.Name(facts.Direction), Money.Zero(facts.Amount.Currency), facts.Amount),

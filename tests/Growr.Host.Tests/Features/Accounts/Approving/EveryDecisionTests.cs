@@ -50,6 +50,7 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
     public void Every_rule_has_a_row() => Assert.Equal(
         [ApprovalRule.ConnectingProvider, ApprovalRule.ResumingWithoutProof, ApprovalRule.BackdatingHoliday,
             ApprovalRule.BackdatingMeeting, ApprovalRule.CancellingPaidLoan, ApprovalRule.ReturningAlikeMoney,
+            ApprovalRule.RaisingGuaranteeLimit,
             ApprovalRule.RefundingWithoutProof, ApprovalRule.ImportingLoans, ApprovalRule.NamingAccount,
             ApprovalRule.WritingOffCosts,
             ApprovalRule.ConfirmingAccount, ApprovalRule.SendingCopies, ApprovalRule.MovingOrganization,

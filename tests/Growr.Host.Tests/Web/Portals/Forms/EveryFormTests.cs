@@ -1,5 +1,6 @@
 using Growr.Host.Tests.Backup.Leaving;
 using Growr.Host.Tests.Backup.Returning;
+using Growr.Host.Tests.Features.Guarantees;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network.Partners;
@@ -39,6 +40,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
             await FundScenes.PlayAsync(walk, nodes);
         await new RemoteTermsTests().PlayAsync(walk);
         await TransferTests.PlayAsync(walk);
+        await GuaranteePageTests.PlayAsync(walk);
         await LeavingPageTests.PlayAsync(walk);
         await GoingBackTests.PlayAsync(walk);
         await NewHostTests.PlayAsync(walk);

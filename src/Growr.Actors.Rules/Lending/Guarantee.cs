@@ -1,0 +1,119 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using Growr.Actors.Common;
+using static Growr.Actors.Lending.GuaranteeEvents;
+
+namespace Growr.Actors.Lending;
+
+/// <summary>
+/// What has happened to one guarantee of a loan. It keeps no balance: <see cref="GuaranteeViews"/> calculates each from
+/// the loan's payments, so a reversal or a late entry corrects them all.
+/// </summary>
+/// <param name="Named">How it began.</param>
+/// <param name="NamedFor">The amount of the loan at that time.</param>
+internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
+{
+    public int Number => Named.Number;
+    public GuaranteeStatus Status { get; init; }
+    public GuaranteeSigned? Signature { get; private init; }
+    public bool AwaitsConfirmation { get; private init; }
+
+    /// <summary>The last proposal of a new plan that she was asked to sign.</summary>
+    public int? AskedFor { get; private init; }
+
+    /// <inheritdoc cref="Stake.Base"/>
+    public Money? Base { get; private init; }
+    public DateOnly? WarnedOn { get; private init; }
+
+    /// <summary>The days on which she has learned that the loan is late.</summary>
+    public ImmutableList<DateOnly> ToldOn { get; private init; } = [];
+
+    /// <summary>Each has the sum that her payments must reach.</summary>
+    public ImmutableList<(DateOnly On, Money Total)> Demands { get; private init; } = [];
+    public DateTimeOffset? RevivesUntil { get; private init; }
+    public long ForgivenMinorUnits { get; private init; }
+    public UntoldNews? Untold { get; init; }
+
+    public bool IsBeforePayout =>
+        Status is GuaranteeStatus.Asked or GuaranteeStatus.Unconfirmed or GuaranteeStatus.Signed;
+
+    /// <summary>The part of a loan that it covers. A lower offer keeps it.</summary>
+    public Rational CoverOf(Money loan) => Named.Amount.Exact() / Money.Max(NamedFor, loan).Exact();
+
+    public Money AmountIn(Loan loan) =>
+        Liability.Part(Named.Amount, Money.Min(loan.Contract!.Amount, NamedFor), NamedFor);
+
+    public Money PaidIn(Loan loan) =>
+        PaymentsIn(loan).Aggregate(Money.Zero(NamedFor.Currency), (sum, payment) => sum + payment.Amount);
+
+    public IEnumerable<LoanPayment> PaymentsIn(Loan loan) => loan.Receipts.Values.Select(receipt => receipt.Payment)
+        .Where(payment => payment.Guarantee == Number && !payment.IsReversed);
+
+    public static Loan Apply(Loan loan, IGuaranteeEvent @event) => loan with
+    {
+        Guarantees = @event is GuarantorNamed named
+            ? loan.Guarantees.Add(new(named, loan.Contract!.Amount))
+            : loan.Guarantees.SetItem(@event.Number - 1, loan.Guarantees[@event.Number - 1].After(@event, loan)),
+        Proposal = @event is GuaranteeDemanded
+            || (@event is GuaranteeEnded && loan.Proposal?.Correction?.Guarantee == @event.Number)
+                ? null
+                : loan.Proposal,
+    };
+
+    /// <summary>After a reversed payout, the guarantees wait for the next one.</summary>
+    public static ImmutableList<Guarantee> Suspended(Loan loan) => loan.Guarantees.ConvertAll(guarantee =>
+        guarantee.Status == GuaranteeStatus.Running
+            ? guarantee with { Status = GuaranteeStatus.Signed, Untold = null, AwaitsConfirmation = false }
+            : guarantee);
+
+    private Guarantee After(IGuaranteeEvent @event, Loan loan) => @event switch
+    {
+        GuarantorAskedAgain { Proposal: null } =>
+            this with { Status = GuaranteeStatus.Asked, AwaitsConfirmation = false },
+        GuarantorAskedAgain e =>
+            Telling(GuarantorNews.NewPlan, e) with { AskedFor = e.Proposal, AwaitsConfirmation = false },
+        GuaranteeSigned e => this with
+        {
+            Status = !IsBeforePayout ? Status : e.IsByCard ? GuaranteeStatus.Unconfirmed : GuaranteeStatus.Signed,
+            Signature = e,
+            AwaitsConfirmation = e.IsByCard,
+            Untold = Untold?.News == GuarantorNews.NewPlan ? null : Untold,
+        },
+        GuaranteeConfirmed =>
+            this with { Status = IsBeforePayout ? GuaranteeStatus.Signed : Status, AwaitsConfirmation = false },
+        GuaranteeBegun e => Telling(GuarantorNews.PaidOut, e) with
+        {
+            Status = GuaranteeStatus.Running,
+            Base = e.Base,
+            WarnedOn = null,
+            ToldOn = [],
+            Demands = [],
+        },
+        GuarantorWarned e => Telling(GuarantorNews.Late, e) with { WarnedOn = e.On },
+        GuarantorTold e => this with
+        {
+            Untold = null,
+            ToldOn = Untold!.News is GuarantorNews.Late or GuarantorNews.Demanded ? ToldOn.Add(e.On) : ToldOn,
+        },
+        GuaranteeDemanded e =>
+            Telling(GuarantorNews.Demanded, e) with { Demands = Demands.Add((e.On, PaidIn(loan) + e.Amount)) },
+        GuaranteeEnded e => this with
+        {
+            Status = e.Status,
+            AwaitsConfirmation = false,
+            RevivesUntil = e.Status == GuaranteeStatus.Ended ? e.Meta.At + RevivesWithin : null,
+            Untold = e.Status == GuaranteeStatus.Released || Signature is null || e.Meta.By == Guaranteeing.Guarantor
+                ? null
+                : new(GuarantorNews.Ended, e.Meta.At),
+        },
+        GuaranteeRevived e =>
+            Telling(GuarantorNews.Revived, e) with { Status = GuaranteeStatus.Running, RevivesUntil = null },
+        ClaimEnded e => this with { ForgivenMinorUnits = ForgivenMinorUnits + e.Amount.MinorUnits },
+        _ => throw new UnreachableException(@event.GetType().Name),
+    };
+
+    private Guarantee Telling(GuarantorNews news, IGuaranteeEvent cause) =>
+        this with { Untold = new(news, cause.Meta.At) };
+
+    private static readonly TimeSpan RevivesWithin = TimeSpan.FromDays(30);
+}

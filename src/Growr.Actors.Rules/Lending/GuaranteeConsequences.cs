@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using Growr.Actors.Common;
+using static Growr.Actors.Lending.GuaranteeEvents;
+using static Growr.Actors.Lending.LoanEvents;
+
+namespace Growr.Actors.Lending;
+
+/// <summary>
+/// Lets guarantees follow their loan. It looks at the loan after each decision, and not at the command, so that no way
+/// to pay, reopen or approve a loan can forget them.
+/// </summary>
+internal static class GuaranteeConsequences
+{
+    public static Decision<ILoanEvent> Of(Loan loan, Decision<ILoanEvent> decision, EventMeta meta)
+    {
+        if (loan.Application?.Security is null
+            || decision is not Decision<ILoanEvent>.Accepted { Events: [_, ..] events })
+            return decision;
+        var after = events.Aggregate(loan, (state, @event) => state.Apply(@event));
+        var added = new List<ILoanEvent>();
+        foreach (var index in Enumerable.Range(0, after.Guarantees.Count))
+            while (Next(after, after.Guarantees[index], events, meta) is { } next)
+            {
+                added.Add(next);
+                after = after.Apply(next);
+            }
+        if (!events.Any(@event => @event is ApprovalBegun or PayoutBegun)
+            || Guaranteeing.Shortfall(after) is not { } shortfall)
+            return Decision.Accept<ILoanEvent>([.. events, .. added]);
+        // Another offer must stand, so that the guarantors can sign it.
+        return events.OfType<OfferChanged>().Any()
+            ? Of(loan, Decision.Accept<ILoanEvent>([.. events.Where(@event => @event is not ApprovalBegun)]), meta)
+            : shortfall;
+    }
+
+    private static IGuaranteeEvent? Next(
+        Loan loan, Guarantee guarantee, ImmutableArray<ILoanEvent> events, EventMeta meta)
+    {
+        var number = guarantee.Number;
+        if (guarantee.IsBeforePayout)
+            return BeforePayout(loan, guarantee, meta);
+        if (loan.Account is not { } account)
+            return null;
+        var isOwed = account.Sum(row => row.Outstanding).IsPositive;
+        return guarantee.Status switch
+        {
+            GuaranteeStatus.Running when !isOwed => new GuaranteeEnded(meta, loan.Key, number, GuaranteeStatus.Ended),
+            GuaranteeStatus.Running when loan.Offer?.Plan is { } plan && guarantee.AskedFor != plan.Number
+                && Guaranteeing.IsBound(guarantee, plan) =>
+                new GuarantorAskedAgain(meta, loan.Key, number, plan.Number),
+            // News that waits is not replaced by a reminder, unless it says less.
+            GuaranteeStatus.Running when NeedsWarning(guarantee, account)
+                && guarantee.Untold?.News is null or GuarantorNews.PaidOut or GuarantorNews.Late =>
+                new GuarantorWarned(meta, loan.Key, number, account.AsOf),
+            GuaranteeStatus.Ended when isOwed && (meta.At < guarantee.RevivesUntil
+                || events.OfType<RepaymentReversed>().Any(reversed => reversed.Guarantee == number)) =>
+                new GuaranteeRevived(meta, loan.Key, number),
+            _ => null,
+        };
+    }
+
+    private static IGuaranteeEvent? BeforePayout(Loan loan, Guarantee guarantee, EventMeta meta)
+    {
+        var contract = loan.Contract!;
+        if (loan.Account is not null && guarantee.Status == GuaranteeStatus.Signed)
+            return new GuaranteeBegun(meta, loan.Key, guarantee.Number, BaseOf(loan, guarantee));
+        if (loan.Account is not null || loan.Status == LoanStatus.Cancelled)
+            return new GuaranteeEnded(meta, loan.Key, guarantee.Number, GuaranteeStatus.Withdrawn);
+        return guarantee is { Status: not GuaranteeStatus.Asked, Base: null, Signature.Plan: var signed }
+            && (contract.DurationPeriods > signed.Duration || contract.Amount > signed.LoanAmount)
+                ? new GuarantorAskedAgain(meta, loan.Key, guarantee.Number, Proposal: null)
+                : null;
+    }
+
+    // A payout that is entered again raises nobody's share.
+    private static Money BaseOf(Loan loan, Guarantee guarantee) => Money.Max(
+        guarantee.Base ?? loan.Contract!.Amount,
+        loan.Guarantees.Where(other => other.Status is GuaranteeStatus.Signed or GuaranteeStatus.Running)
+            .Aggregate(loan.Account!.Zero, (sum, other) => sum + other.AmountIn(loan)));
+
+    // LIMIT: days do not pass for a loan that is written off, so its guarantors get one warning and no monthly ones.
+    private static bool NeedsWarning(Guarantee guarantee, LoanAccount account)
+    {
+        if (account.WriteOff is { } lost)
+            return !(guarantee.WarnedOn >= lost.On);
+        return GuaranteedDebt.Of(account) is { DaysLate: >= WarnedAfterDays } debt
+            && !(guarantee.WarnedOn > debt.LateSince && account.AsOf < guarantee.WarnedOn.Value.AddMonths(1));
+    }
+
+    private const int WarnedAfterDays = 7;
+}

@@ -1,0 +1,203 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Growr.Actors.Common;
+
+namespace Growr.Actors.Lending;
+
+/// <summary>Where a guarantee stands.</summary>
+[JsonConverter(typeof(CodeEnumConverter<GuaranteeStatus>))]
+public enum GuaranteeStatus
+{
+    /// <summary>It waits for the guarantor's signature.</summary>
+    Asked,
+
+    /// <summary>It was signed with a card, and an admin must confirm it with the guarantor.</summary>
+    Unconfirmed,
+
+    /// <summary>It counts as cover. The guarantor can withdraw until the payout is ordered.</summary>
+    Signed,
+
+    /// <summary>The loan is paid out, and the guarantor is liable.</summary>
+    Running,
+
+    /// <summary>The loan is paid. The guarantee runs again if a payment is reversed within 30 days.</summary>
+    Ended,
+
+    /// <summary>Admins have freed the guarantor.</summary>
+    Released,
+
+    /// <summary>It ended before the payout.</summary>
+    Withdrawn,
+}
+
+/// <summary>What a guarantor is told.</summary>
+[JsonConverter(typeof(CodeEnumConverter<GuarantorNews>))]
+public enum GuarantorNews
+{
+    /// <summary>The loan was paid out.</summary>
+    PaidOut,
+
+    /// <summary>The loan is late, or was written off.</summary>
+    Late,
+
+    /// <summary>The guarantor is asked to pay.</summary>
+    Demanded,
+
+    /// <summary>A new plan needs the guarantor's signature.</summary>
+    NewPlan,
+
+    /// <summary>A payment was reversed, so the guarantee runs again.</summary>
+    Revived,
+
+    /// <summary>The guarantee has ended.</summary>
+    Ended,
+}
+
+/// <summary>News that has not reached its guarantor.</summary>
+/// <param name="News">What is to be told.</param>
+/// <param name="At">Since when.</param>
+public sealed record UntoldNews(GuarantorNews News, DateTimeOffset At);
+
+/// <summary>The loan that a guarantor's signature covers.</summary>
+/// <param name="LoanAmount">Amount of the loan.</param>
+/// <param name="Duration">Number of instalment periods.</param>
+/// <param name="EndsOn">Day of the last instalment. A later payout moves it.</param>
+/// <param name="Proposal">Number of the proposal of a new plan; null for the loan's first plan.</param>
+public sealed record GuaranteedPlan(Money LoanAmount, int Duration, DateOnly EndsOn, int? Proposal);
+
+/// <summary>A command about one guarantee. Guarantees are numbered from 1 in each loan.</summary>
+public interface IGuaranteeCommand : ILoanCommand;
+
+public static class GuaranteeCommands
+{
+    /// <summary>
+    /// The guarantor is sealed, and null for a number that is not a member's. The hint has its last digits.
+    /// </summary>
+    public sealed record NameGuarantor(
+        EntityId EntityId, CommandId CommandId, ActorId By, string? Guarantor, string Hint, Money Amount)
+        : IGuaranteeCommand
+    {
+        IEntityCommand IEntityCommand.AsMeant => this with { Guarantor = null };
+    }
+
+    /// <summary>CONFLICT unless the plan is the one that waits for a signature.</summary>
+    public sealed record SignGuarantee(
+        EntityId EntityId, CommandId CommandId, ActorId By, int Number, string ContractHash, GuaranteedPlan? Plan,
+        bool IsByCard) : IGuaranteeCommand
+    {
+        IEntityCommand IEntityCommand.AsMeant => this with { Plan = null, IsByCard = false };
+    }
+
+    /// <summary>An admin has heard from a guarantor without a phone that the signature is hers.</summary>
+    public sealed record ConfirmGuarantee(EntityId EntityId, CommandId CommandId, ActorId By, int Number)
+        : IGuaranteeCommand;
+
+    public sealed record WithdrawGuarantee(EntityId EntityId, CommandId CommandId, ActorId By, int Number)
+        : IGuaranteeCommand;
+
+    /// <summary>Changes nothing if other news waits by now.</summary>
+    public sealed record NoteGuarantorTold(
+        EntityId EntityId, CommandId CommandId, ActorId By, int Number, UntoldNews? News, DateOnly On)
+        : IGuaranteeCommand
+    {
+        IEntityCommand IEntityCommand.AsMeant => this with { News = null, On = default };
+    }
+
+    /// <summary>The guarantor gives up what the borrower owes her. CONFLICT unless that is this amount.</summary>
+    public sealed record EndClaim(EntityId EntityId, CommandId CommandId, ActorId By, int Number, Money Amount)
+        : IGuaranteeCommand;
+}
+
+public interface IGuaranteeEvent : ILoanEvent
+{
+    int Number { get; }
+}
+
+public static class GuaranteeEvents
+{
+    [Since(Releases.Sixth)]
+    public sealed record GuarantorNamed(
+        EventMeta Meta, LoanKey LoanKey, int Number, string? Guarantor, string Hint, Money Amount) : IGuaranteeEvent;
+
+    /// <summary>Her signature does not cover the offer, or the new plan of this proposal.</summary>
+    [Since(Releases.Sixth)]
+    public sealed record GuarantorAskedAgain(EventMeta Meta, LoanKey LoanKey, int Number, int? Proposal)
+        : IGuaranteeEvent;
+
+    [Since(Releases.Sixth)]
+    public sealed record GuaranteeSigned(
+        EventMeta Meta, LoanKey LoanKey, int Number, string ContractHash, GuaranteedPlan Plan, bool IsByCard)
+        : IGuaranteeEvent;
+
+    [Since(Releases.Sixth)]
+    public sealed record GuaranteeConfirmed(EventMeta Meta, LoanKey LoanKey, int Number) : IGuaranteeEvent;
+
+    /// <summary>The payout fixes her share, as her amount divided by the base.</summary>
+    [Since(Releases.Sixth)]
+    public sealed record GuaranteeBegun(EventMeta Meta, LoanKey LoanKey, int Number, Money Base) : IGuaranteeEvent;
+
+    [Since(Releases.Sixth)]
+    public sealed record GuarantorWarned(EventMeta Meta, LoanKey LoanKey, int Number, DateOnly On) : IGuaranteeEvent;
+
+    [Since(Releases.Sixth)]
+    public sealed record GuarantorTold(EventMeta Meta, LoanKey LoanKey, int Number, DateOnly On) : IGuaranteeEvent;
+
+    [Since(Releases.Sixth)]
+    public sealed record GuaranteeDemanded(
+        EventMeta Meta, LoanKey LoanKey, int Number, ActorId ProposedBy, DateOnly On, Money Amount, string Reason)
+        : IGuaranteeEvent;
+
+    [Since(Releases.Sixth)]
+    public sealed record GuaranteeEnded(EventMeta Meta, LoanKey LoanKey, int Number, GuaranteeStatus Status)
+        : IGuaranteeEvent;
+
+    [Since(Releases.Sixth)]
+    public sealed record GuaranteeRevived(EventMeta Meta, LoanKey LoanKey, int Number) : IGuaranteeEvent;
+
+    [Since(Releases.Sixth)]
+    public sealed record ClaimEnded(EventMeta Meta, LoanKey LoanKey, int Number, Money Amount) : IGuaranteeEvent;
+}
+
+/// <summary>Answered with <see cref="SecurityView"/>, or absent while there is only an application.</summary>
+public sealed record GetSecurity(EntityId EntityId, DateOnly? On) : IEntityQuery;
+
+/// <param name="Guarantees">By their numbers.</param>
+/// <param name="Shortfall">Why the loan cannot be approved or paid out yet; null if its cover is enough.</param>
+/// <param name="DemandObstacle">Why no demand is possible; null if one is.</param>
+public sealed record SecurityView(ImmutableArray<GuaranteeView> Guarantees, Refusal? Shortfall, Refusal? DemandObstacle)
+    : IWire;
+
+/// <summary>One guarantee on a day.</summary>
+public sealed record GuaranteeView(
+    int Number, string? Guarantor, string Hint, GuaranteeStatus Status, GuaranteeFigures Figures)
+{
+    /// <summary>What waits for her signature.</summary>
+    public GuaranteedPlan? ToSign { get; init; }
+
+    public bool AwaitsConfirmation { get; init; }
+
+    /// <summary>Of the last paper that she has signed.</summary>
+    public string? ContractHash { get; init; }
+
+    public UntoldNews? Untold { get; init; }
+
+    public DateTimeOffset? RevivesUntil { get; init; }
+
+    public bool WasDemanded { get; init; }
+}
+
+/// <summary>The money of a guarantee, as of today.</summary>
+/// <param name="Amount">The most that the guarantor ever pays.</param>
+/// <param name="Exposure">What the guarantor could owe if the borrower paid nothing more.</param>
+/// <param name="Overdue">The guarantor's part of what is late.</param>
+/// <param name="Due">What the guarantor has been asked to pay, and has not paid.</param>
+/// <param name="DueSince">Day of the oldest demand that is not paid; null if there is none.</param>
+/// <param name="Paid">What the guarantor has paid.</param>
+/// <param name="Claim">The part of that which has not come back. It bears no interest.</param>
+/// <param name="Refund">The part of the claim that the organization holds, and pays with `addReturn`.</param>
+public sealed record GuaranteeFigures(
+    Money Amount, Money Exposure, Money Overdue, Money Due, DateOnly? DueSince, Money Paid, Money Claim, Money Refund)
+{
+    /// <summary>What a demand would ask this guarantor for today; zero if it would change nothing.</summary>
+    public Money Demandable { get; init; } = Money.Zero(Amount.Currency);
+}

@@ -1,0 +1,120 @@
+using System.Collections.Immutable;
+using Growr.Actors.Common;
+
+namespace Growr.Actors.Lending;
+
+/// <summary>What the guarantors of a loan owe and are owed, from the loan's account and its payments.</summary>
+public static class GuaranteeViews
+{
+    public static SecurityView Of(Loan loan, DateOnly? on)
+    {
+        loan = On(loan, on);
+        var guarantees = loan.Guarantees.Zip(FiguresOf(loan), (guarantee, figures) => new GuaranteeView(
+            guarantee.Number, guarantee.Named.Guarantor, guarantee.Named.Hint, guarantee.Status, figures)
+        {
+            ToSign = Guaranteeing.ToSign(loan, guarantee),
+            AwaitsConfirmation = Guaranteeing.AwaitsConfirmation(loan, guarantee),
+            ContractHash = guarantee.Signature?.ContractHash,
+            Untold = guarantee.Untold,
+            RevivesUntil = guarantee.RevivesUntil,
+            WasDemanded = !guarantee.Demands.IsEmpty,
+        });
+        return new([.. guarantees], Guaranteeing.Shortfall(loan), Demanding.Fault(loan, on));
+    }
+
+    /// <summary>Whether a guarantor may wait for news, for a confirmation or for money.</summary>
+    public static bool NeedsOffice(Loan loan) =>
+        loan.Guarantees.Exists(guarantee =>
+            guarantee.Untold is not null || Guaranteeing.AwaitsConfirmation(loan, guarantee))
+        || (ClaimsOf(loan) is not null && loan.Account!.CreditBalance.IsPositive);
+
+    /// <summary>What guarantors have paid and not got back; null for nothing.</summary>
+    internal static Money? ClaimsOf(Loan loan) => !loan.Guarantees.IsEmpty && loan.Account is { } account
+        && loan.Guarantees.Aggregate(account.Zero, (sum, guarantee) => sum + RecourseOf(loan, guarantee).Open)
+            is { IsPositive: true } claims
+            ? claims
+            : null;
+
+    /// <summary>The loan's credit less those claims. Below zero, it is what the borrower still owes guarantors.
+    /// </summary>
+    internal static Money CreditLeft(Loan loan) => loan.Account!.CreditBalance - (ClaimsOf(loan) ?? loan.Account.Zero);
+
+    internal static Loan On(Loan loan, DateOnly? day) =>
+        day is null ? loan : loan with { Account = loan.Account?.AdvanceTo(day.Value) };
+
+    internal static GuaranteeFigures FiguresOf(Loan loan, int number) => FiguresOf(loan)[number - 1];
+
+    internal static ImmutableArray<GuaranteeFigures> FiguresOf(Loan loan)
+    {
+        var none = Money.Zero(loan.Contract!.Amount.Currency);
+        if (loan.Guarantees.IsEmpty || loan.Account is not { } account)
+            return
+            [
+                .. from guarantee in loan.Guarantees
+                   let amount = guarantee.AmountIn(loan)
+                   select new GuaranteeFigures(
+                       amount, guarantee.IsBeforePayout ? amount : none, none, none, null, none, none, none),
+            ];
+        var debt = GuaranteedDebt.Of(account);
+        var stakes = loan.Guarantees.ConvertAll(guarantee => new Stake(
+            guarantee.Status == GuaranteeStatus.Running ? guarantee.AmountIn(loan) : none, guarantee.Base ?? none,
+            guarantee.PaidIn(loan)));
+        var claims = loan.Guarantees.ConvertAll(guarantee => RecourseOf(loan, guarantee));
+        var overdue = Liability.PartsOf(debt.Overdue, stakes);
+        var exposures = Liability.PartsOf(GuaranteedDebt.PayoffOf(account), stakes);
+        var refunds = Liability.RefundsOf(account.CreditBalance, claims);
+        return [.. loan.Guarantees.Select(Figures)];
+
+        GuaranteeFigures Figures(Guarantee guarantee, int at)
+        {
+            var paid = stakes[at].Paid;
+            // A demand ends with the arrears that it was made for, and is back if the money for them bounces.
+            var unpaid = guarantee.Demands.FindAll(demand => debt.LateSince < demand.On && demand.Total > paid);
+            var due = Money.Min(overdue[at], unpaid.Select(demand => demand.Total - paid).Aggregate(none, Money.Max));
+            // LIMIT: if her own payment bounces after its refund, she is asked for that refund, but the loan shows it
+            // as the borrower's debt until she has paid.
+            var unearned = Money.Min(account.CreditOverdrawn, Money.Max(none, claims[at].Refunded - paid));
+            var asked = Money.Max(due, unearned);
+            return new(guarantee.AmountIn(loan), Money.Max(exposures[at], Money.Max(overdue[at], asked)), overdue[at],
+                asked, due.IsPositive ? unpaid[0].On : null, paid, claims[at].Open, refunds[at])
+            {
+                Demandable = overdue[at] > due && Demanding.MayAsk(guarantee, debt, account.AsOf) ? overdue[at] : none,
+            };
+        }
+    }
+
+    private static Recourse RecourseOf(Loan loan, Guarantee guarantee)
+    {
+        var account = loan.Account!;
+        var forgiven = new Money(guarantee.ForgivenMinorUnits, account.Currency);
+        var paid = Money.Max(account.Zero, guarantee.PaidIn(loan) - forgiven);
+        var overpaid = guarantee.PaymentsIn(loan)
+            .Aggregate(account.Zero, (sum, payment) => sum + account.Allocations[payment.PaymentKey].Credited);
+        var refunded = loan.Returns.Values.Where(refund => refund.Guarantee == guarantee.Number && !refund.IsReversed)
+            .Aggregate(account.Zero, (sum, refund) => sum + refund.Amount);
+        return new(paid, Money.Min(paid, overpaid), refunded);
+    }
+}
+
+/// <summary>What guarantors stand for. A refund that is owed again is the borrower's debt alone.</summary>
+/// <param name="Overdue">After a write-off, everything.</param>
+/// <param name="LateSince">The last day on which it was not late; null if it is not.</param>
+/// <param name="DaysLate">After a write-off, at least the days since it was decided.</param>
+internal sealed record GuaranteedDebt(Money Overdue, DateOnly? LateSince, int DaysLate)
+{
+    public static GuaranteedDebt Of(LoanAccount account)
+    {
+        var arrears = Arrears.Of(account, account.AsOf);
+        var payoff = PayoffOf(account);
+        var overdue = account.IsStopped ? payoff : Money.Min(payoff, arrears.Total - arrears.Overdrawn);
+        if (!overdue.IsPositive)
+            return new(overdue, null, 0);
+        if (account.WriteOff is not { } lost)
+            return new(overdue, arrears.OldestUnpaidDueOn, arrears.DaysPastDue);
+        return new(overdue, arrears.OldestUnpaidDueOn < lost.On ? arrears.OldestUnpaidDueOn : lost.On.AddDays(-1),
+            Math.Max(arrears.DaysPastDue, account.AsOf.DayNumber - (lost.DecidedOn ?? lost.On).DayNumber));
+    }
+
+    public static Money PayoffOf(LoanAccount account) =>
+        Money.Max(account.Zero, Payoff.Of(account, account.AsOf) - account.Overdrawn);
+}

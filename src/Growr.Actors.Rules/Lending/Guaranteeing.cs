@@ -1,0 +1,141 @@
+using System.Diagnostics;
+using Growr.Actors.Common;
+using static Growr.Actors.Common.Decision;
+using static Growr.Actors.Lending.GuaranteeCommands;
+using static Growr.Actors.Lending.GuaranteeEvents;
+
+namespace Growr.Actors.Lending;
+
+/// <summary>What people do with a guarantee: name its guarantor, sign it, withdraw it, and end its claim.</summary>
+public static class Guaranteeing
+{
+    /// <summary>Whom events name for the guarantor's own acts. The audit log has her account.</summary>
+    public static readonly ActorId Guarantor = new("guarantor");
+
+    public static Refusal NotFound => Refuse(Codes.NotFound, "This loan has no such guarantee.");
+
+    public static Refusal NotCurrent =>
+        Refuse(Codes.Conflict, "This guarantee has changed since you read it. Read it again.");
+
+    internal static Decision<ILoanEvent> Decide(Loan loan, IGuaranteeCommand command, EventMeta meta)
+    {
+        return command switch
+        {
+            NameGuarantor name => Name(loan, name, meta),
+            SignGuarantee sign => With(sign.Number, guarantee => Sign(loan, guarantee, sign, meta)),
+            ConfirmGuarantee confirm => With(confirm.Number, guarantee => Confirm(loan, guarantee, meta)),
+            WithdrawGuarantee withdraw => With(withdraw.Number, guarantee => Withdraw(loan, guarantee, meta)),
+            NoteGuarantorTold told => With(told.Number, guarantee => told.News is { } news && news == guarantee.Untold
+                ? Accept<ILoanEvent>(new GuarantorTold(meta, loan.Key, told.Number, told.On))
+                : AlreadyDone<ILoanEvent>()),
+            EndClaim end => With(end.Number, guarantee => Forgive(loan, guarantee, end.Amount, meta)),
+            _ => throw new UnreachableException(command.GetType().Name),
+        };
+
+        Decision<ILoanEvent> With(int number, Func<Guarantee, Decision<ILoanEvent>> decide) =>
+            Find(loan, number) is { } guarantee ? decide(guarantee) : NotFound;
+    }
+
+    internal static Guarantee? Find(Loan loan, int? number) =>
+        loan.Guarantees.Find(guarantee => guarantee.Number == number);
+
+    /// <summary>Why a loan has too little security to be approved or paid out; null if it has enough.</summary>
+    internal static Refusal? Shortfall(Loan loan)
+    {
+        if (loan.Application!.Security is not { } required || loan.MisenteredPayout is not null
+            || loan.Status is not (LoanStatus.Draft or LoanStatus.Approved))
+            return null;
+        var signed = loan.Guarantees.FindAll(guarantee => guarantee.Status == GuaranteeStatus.Signed);
+        if (signed.Count < required.Guarantors)
+            return Refuse(Codes.IllegalState,
+                $"This loan needs more guarantors: {signed.Count} of {required.Guarantors} have signed.");
+        var amount = loan.Contract!.Amount;
+        var cover = signed.Aggregate(Rational.Zero, (sum, guarantee) => sum + guarantee.CoverOf(amount));
+        var missing = (amount.Exact() * (required.Cover.Fraction - cover)).RoundTo(amount.Currency, RoundingMode.Up);
+        return missing.IsPositive ? Refuse(Codes.IllegalState, $"This loan needs {missing} more in guarantees.") : null;
+    }
+
+    /// <summary>The plan that waits for a guarantor's signature; null if none does.</summary>
+    internal static GuaranteedPlan? ToSign(Loan loan, Guarantee guarantee)
+    {
+        var contract = loan.Contract!;
+        if (guarantee.Status == GuaranteeStatus.Asked)
+            return new(contract.Amount, contract.DurationPeriods,
+                RepaymentSchedule.Of(contract, loan.PlannedOn ?? loan.Application!.On).EndsOn, Proposal: null);
+        if (loan.Offer is not var (plan, untilOn) || !IsBound(guarantee, plan)
+            || guarantee.Signature!.Plan.Proposal == plan.Number)
+            return null;
+        // The plan begins when the borrower signs it, so she agrees to its latest end.
+        var lastDay = untilOn > loan.Account!.AsOf ? untilOn : loan.Account.AsOf;
+        return new(contract.Amount, plan.Duration, Replanning.Account(loan.Account, plan, lastDay).EndsOn, plan.Number);
+    }
+
+    internal static bool IsBound(Guarantee guarantee, LoanProposal plan) =>
+        guarantee.Status == GuaranteeStatus.Running && plan.Released?.Contains(guarantee.Number) != true;
+
+    /// <summary>Whether a new plan waits for the signature of a guarantor, or for its confirmation.</summary>
+    internal static bool IsAwaited(Loan loan, LoanProposal plan) => loan.Guarantees.Exists(guarantee =>
+        IsBound(guarantee, plan)
+        && (guarantee.Signature!.Plan.Proposal != plan.Number || guarantee.AwaitsConfirmation));
+
+    internal static bool AwaitsConfirmation(Loan loan, Guarantee guarantee) => guarantee.AwaitsConfirmation
+        && guarantee.Signature!.Plan.Proposal == (guarantee.IsBeforePayout ? null : loan.Offer?.Plan.Number);
+
+    private static Decision<ILoanEvent> Name(Loan loan, NameGuarantor name, EventMeta meta)
+    {
+        if (loan.Application!.Security is null)
+            return Refuse(Codes.IllegalState, "This loan's project does not ask for guarantors.");
+        if (!IsBeforePayout(loan))
+            return TooLate;
+        var most = loan.Contract!.Amount;
+        if (name.Amount.Currency != most.Currency || !name.Amount.IsPositive || name.Amount > most)
+            return Refusal.Invalid("amount", $"Give an amount above zero, up to the loan's {most}.");
+        return loan.Guarantees.Count < NamedMax
+            ? Accept<ILoanEvent>(
+                new GuarantorNamed(meta, loan.Key, loan.Guarantees.Count + 1, name.Guarantor, name.Hint, name.Amount))
+            : Refuse(Codes.LimitExceeded, $"{NamedMax} guarantors were named for this loan. More are not possible.");
+    }
+
+    private static Decision<ILoanEvent> Sign(Loan loan, Guarantee guarantee, SignGuarantee sign, EventMeta meta)
+    {
+        if (ToSign(loan, guarantee) is not { } plan || guarantee.Named.Guarantor is null)
+            return Refuse(Codes.IllegalState, "This guarantee does not wait for a signature.");
+        if (plan.Proposal is null && !IsBeforePayout(loan))
+            return TooLate;
+        return plan == sign.Plan && Agreeing.IsHash(sign.ContractHash)
+            ? Accept<ILoanEvent>(
+                new GuaranteeSigned(meta, loan.Key, sign.Number, sign.ContractHash, plan, sign.IsByCard))
+            : NotCurrent;
+    }
+
+    private static Decision<ILoanEvent> Confirm(Loan loan, Guarantee guarantee, EventMeta meta) =>
+        !AwaitsConfirmation(loan, guarantee)
+            ? Refuse(Codes.IllegalState, "This guarantee has no signature that waits for an admin.")
+        : guarantee.IsBeforePayout && !IsBeforePayout(loan) ? TooLate
+        : Accept<ILoanEvent>(new GuaranteeConfirmed(meta, loan.Key, guarantee.Number));
+
+    private static Decision<ILoanEvent> Withdraw(Loan loan, Guarantee guarantee, EventMeta meta) =>
+        guarantee.Status == GuaranteeStatus.Withdrawn ? AlreadyDone<ILoanEvent>()
+        : !guarantee.IsBeforePayout || (guarantee.Status == GuaranteeStatus.Signed && !IsBeforePayout(loan)) ? TooLate
+        : Accept<ILoanEvent>(new GuaranteeEnded(meta, loan.Key, guarantee.Number, GuaranteeStatus.Withdrawn));
+
+    private static Decision<ILoanEvent> Forgive(Loan loan, Guarantee guarantee, Money amount, EventMeta meta) =>
+        GuaranteeViews.FiguresOf(loan, guarantee.Number) switch
+        {
+            { Claim.IsZero: true } => Refuse(Codes.IllegalState, "The borrower owes you nothing."),
+            { Refund.IsPositive: true } figures =>
+                Refuse(Codes.IllegalState, $"The office holds {figures.Refund} for you. Collect that first."),
+            var figures when figures.Claim != amount => NotCurrent,
+            _ => Accept<ILoanEvent>(new ClaimEnded(meta, loan.Key, guarantee.Number, amount)),
+        };
+
+    // After a payout that was only entered wrongly, the borrower has the money.
+    private static bool IsBeforePayout(Loan loan) =>
+        loan is { Status: LoanStatus.Draft or LoanStatus.Approved, PayoutUnderWay: null, MisenteredPayout: null };
+
+    private static Refusal TooLate => Refuse(Codes.IllegalState,
+        "Guarantees can be given or withdrawn only until the payout of the loan is ordered.");
+
+    /// <summary>Each is a message on somebody's phone.</summary>
+    public const int NamedMax = 30;
+}

@@ -1,0 +1,96 @@
+using System.Collections.Immutable;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
+
+namespace Growr.Features.Guarantees;
+
+/// <summary>A member's promise to pay a part of another member's loan if its borrower does not.</summary>
+/// <param name="LoanKey">Key of the loan.</param>
+/// <param name="Number">Number of the guarantee in its loan, from 1.</param>
+/// <param name="Status">Where it stands.</param>
+/// <param name="Figures">Its money, as of today.</param>
+/// <param name="Hint">The last digits of the phone or card number that was named.</param>
+/// <param name="BorrowerName">Name of the borrower; null after an erasure.</param>
+/// <param name="LoanAmount">Amount of the loan.</param>
+internal sealed record GuaranteeShown(
+    LoanKey LoanKey, int Number, GuaranteeStatus Status, GuaranteeFigures Figures, string Hint, string? BorrowerName,
+    Money LoanAmount)
+{
+    /// <summary>
+    /// The guarantor. Borrowers and agents see one only after the signature, so that they cannot find out whose a
+    /// number is. Null also after an erasure, and for a number that is not a member's.
+    /// </summary>
+    public BorrowerName? Guarantor { get; init; }
+
+    /// <summary>Day of the last instalment of the loan; null unless the guarantee is RUNNING.</summary>
+    public DateOnly? EndsOn { get; init; }
+
+    /// <summary>The plan that waits for the guarantor's signature; null if none does.</summary>
+    public GuaranteedPlan? ToSign { get; init; }
+
+    /// <summary>True if a signature by card waits for `confirmGuarantee`.</summary>
+    public bool AwaitsConfirmation { get; init; }
+
+    /// <summary>True if a paper was signed, which `guaranteePaper` shows.</summary>
+    public bool HasPaper { get; init; }
+
+    /// <summary>True once the guarantor was asked to pay, so that repayments can name this guarantee.</summary>
+    public bool WasDemanded { get; init; }
+
+    /// <summary>News that has not reached the guarantor; null if there is none.</summary>
+    public UntoldNews? Untold { get; init; }
+
+    /// <summary>For admins and auditors, in `loanSecurity`: true if the borrower guarantees for this guarantor, too.
+    /// </summary>
+    public bool IsMutual { get; init; }
+
+    public override string ToString() => $"guarantee {Number} of {LoanKey}";
+
+    public static async Task<GuaranteeShown> OfAsync(Call call, GivenGuarantee given)
+    {
+        var (loan, guarantee) = given;
+        var borrower = await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan);
+        var person = guarantee.ContractHash is not null || SeesAll(call)
+            ? await call.Get<Guarantors>().FindAsync(call.Tenant, guarantee)
+            : null;
+        return new(loan.Key, guarantee.Number, guarantee.Status, guarantee.Figures, guarantee.Hint, borrower?.Name,
+            loan.ContractAmount)
+        {
+            Guarantor = person is null ? null : new(person.Id, person.Name),
+            EndsOn = guarantee.Status == GuaranteeStatus.Running ? loan.EndDate : null,
+            ToSign = guarantee.ToSign,
+            AwaitsConfirmation = guarantee.AwaitsConfirmation,
+            HasPaper = guarantee.ContractHash is not null,
+            WasDemanded = guarantee.WasDemanded,
+            Untold = guarantee.Untold,
+        };
+    }
+
+    internal static bool SeesAll(Call call) => call.Caller.RightTo(Act.ReadLoans) == Scope.OwnOrganization;
+}
+
+/// <summary>What stands behind a loan.</summary>
+/// <param name="Guarantees">All that were asked for, by their numbers.</param>
+/// <param name="Shortfall">Why the loan cannot be approved or paid out yet; null if its cover is enough.</param>
+/// <param name="DemandObstacle">Why `demandGuarantees` is not possible; null if it is.</param>
+internal sealed record LoanSecurity(
+    ImmutableArray<GuaranteeShown> Guarantees, Refusal? Shortfall, Refusal? DemandObstacle)
+{
+    public static async Task<LoanSecurity> OfAsync(Call call, LoanView loan)
+    {
+        var guarantors = call.Get<Guarantors>();
+        var lookup = call.Get<LoanLookup>();
+        var security = (await guarantors.OfAsync(call.Tenant, loan.Key))!;
+        var backed = new List<ActorId?>();
+        if (GuaranteeShown.SeesAll(call) && await lookup.BorrowerOfAsync(call.Tenant, loan) is { } borrower)
+            foreach (var given in await guarantors.GivenAsync(call.Tenant, borrower.Id))
+                if (given.IsBinding && await lookup.BorrowerOfAsync(call.Tenant, given.Loan) is { } other)
+                    backed.Add(other.Id);
+        var shown = await Task.WhenAll(
+            security.Guarantees.Select(guarantee => GuaranteeShown.OfAsync(call, new(loan, guarantee))));
+        return new([.. shown.Select(found => found with { IsMutual = backed.Contains(found.Guarantor?.Id) })],
+            security.Shortfall, security.DemandObstacle);
+    }
+}

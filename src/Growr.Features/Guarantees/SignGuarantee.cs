@@ -1,0 +1,82 @@
+using Growr.Actors.Identity.Eligibility;
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Loans;
+
+namespace Growr.Features.Guarantees;
+
+/// <summary>
+/// Signs a guarantee, or its new plan, as the guarantor. With a card it counts once an admin has confirmed it.
+/// FORBIDDEN within a day of a PIN reset, LIMIT_EXCEEDED above your `guaranteeLimit`, and NOT_ELIGIBLE for your own
+/// loan or while you are in default.
+/// </summary>
+/// <param name="LoanKey">Key of the loan.</param>
+/// <param name="Number">Number of the guarantee.</param>
+/// <param name="ContractHash">`hash` of the `guaranteePaper` that was read.</param>
+/// <param name="Pin">The PIN, 4 to 6 digits.</param>
+[Needs(Act.ApplyForLoans), OnRepeat(Repeat.RunAgain)]
+internal sealed record SignGuarantee(LoanKey LoanKey, int Number, string ContractHash, string Pin)
+    : Command<GuaranteeShown>
+{
+    // Under her lock, two signatures cannot both fit into her limit, and her erasure finds this one.
+    protected override Task<GuaranteeShown> RunAsync(Call call) =>
+        call.Get<ApplicantLocks>().RunAsync([call.User.Value], () => SignAsync(call));
+
+    private async Task<GuaranteeShown> SignAsync(Call call)
+    {
+        var given = await call.OwnGuaranteeAsync(LoanKey, Number);
+        var sign = new GuaranteeCommands.SignGuarantee(call.IdOf(LoanKey), call.Command, Guaranteeing.Guarantor, Number,
+            ContractHash, given.Guarantee.ToSign, IsByCard: false);
+        // The loan answers a repeat as the first time, and refuses anything else.
+        if (sign.Plan is null)
+            return await call.ChangeAsync(sign, Number);
+        var person = await call.ProveGuarantorAsync(Pin);
+        using var keys = await GuaranteePaper.KeysAsync(call, LoanKey);
+        var signer = new Ed25519Signer(keys);
+        var paper = GuaranteePaper.Of(call, person, signer, given);
+        if (ContractHash != paper.Hash)
+            throw new RefusedError(Guaranteeing.NotCurrent);
+        if (sign.Plan.Proposal is null)
+        {
+            await RequireOtherPersonAsync(call, given.Loan);
+            await RequireStandingAsync(call, person, given.Guarantee.Figures.Amount);
+        }
+        call.Node.Documents.Keep(call.Tenant, paper, () =>
+        [
+            DetachedJws.Sign(paper.Content, call.Now, call.Node.Verifiers.SignerOf(call.Tenant)),
+            DetachedJws.Sign(paper.Content, call.Now, signer),
+        ]);
+        return await call.ChangeAsync(sign with { IsByCard = person.CardNumber is not null }, Number);
+    }
+
+    private static async Task RequireOtherPersonAsync(Call call, LoanView loan)
+    {
+        var identities = call.Get<Identities>();
+        var guarantors = call.Get<Guarantors>();
+        var marks = new IdentityMarks(await identities.OfAsync(call.User));
+        HashSet<ActorId?> own = [call.User, .. await identities.OthersAsync(call.User, marks.OfSamePerson)];
+        if (own.Contains((await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan))?.Id))
+            throw new RefusedError(Codes.NotEligible, "Nobody can guarantee their own loan.");
+        if ((await guarantors.OfAsync(call.Tenant, loan.Key))!.Guarantees.Any(other =>
+            new GivenGuarantee(loan, other).IsBinding && own.Contains(guarantors.IdOf(call.Tenant, other))))
+            throw new RefusedError(Codes.Duplicate, "You have already signed a guarantee for this loan.");
+    }
+
+    private static async Task RequireStandingAsync(Call call, User person, Money amount)
+    {
+        var guarantors = call.Get<Guarantors>();
+        if (person.IsRestricted)
+            throw new RefusedError(Codes.NotEligible, "You have asked to be erased, so no new guarantee can begin.");
+        if (await guarantors.DebtAsync(call.Tenant, person.Id) is not null
+            || (await call.Get<LoanLookup>().LoansOfAsync(call.Tenant, person.Id)).Any(loan =>
+                loan is { Status: LoanStatus.Defaulted }
+                    or { Status: LoanStatus.WrittenOff, OutstandingAmount.IsPositive: true }))
+            throw new RefusedError(Codes.NotEligible,
+                "You cannot guarantee a loan while a loan or guarantee of yours is unpaid.");
+        if (await GuaranteeLimit.OfAsync(call, person.Id) is { Free: { } free }
+            && (free.Currency != amount.Currency || amount > free))
+            throw new RefusedError(Codes.LimitExceeded, $"Your limit allows only {free} more in guarantees.");
+    }
+}

@@ -1,0 +1,147 @@
+using Growr.Actors.Identity.Record;
+using Growr.Actors.Lending;
+using Growr.Actors.Origination;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+
+namespace Growr.Features.Loans;
+
+/// <summary>
+/// Finds the guarantors of a loan, and the guarantees of a person. Loans name a guarantor only by a text that
+/// <see cref="BorrowerTexts"/> has sealed under her own key, so her erasure ends the link.
+/// </summary>
+internal sealed class Guarantors(
+    GrowrNode node, AccountsStore store, UserAccounts users, BorrowerTexts texts, LoanLookup lookup)
+{
+    /// <summary>The guarantees of a loan as they stand today; null if there is no such loan.</summary>
+    public async Task<SecurityView?> OfAsync(TenantId tenant, LoanKey loan) => await node.Entities.Query<SecurityView>(
+        new GetSecurity(LendingGateway.IdOf(tenant, loan), await node.Dates.OfAsync(tenant)));
+
+    /// <exception cref="RefusedError">NOT_FOUND.</exception>
+    public async Task<GuaranteeView> OfAsync(LoanView loan, int number) =>
+        (await OfAsync(loan.OrganizationId, loan.Key))!.Guarantees.FirstOrDefault(found => found.Number == number)
+        ?? throw new RefusedError(Guaranteeing.NotFound);
+
+    /// <summary>Null for a number that was not a member's.</summary>
+    public ActorId? IdOf(TenantId tenant, GuaranteeView guarantee) =>
+        guarantee.Guarantor is { } box ? texts.OwnerOf(tenant, box) : null;
+
+    /// <summary>Null also once she is erased.</summary>
+    public async Task<User?> FindAsync(TenantId tenant, GuaranteeView guarantee) =>
+        guarantee.Guarantor is { } box && await texts.OpenedAsync(tenant, box) is not null
+            ? await users.FindAsync(IdOf(tenant, guarantee)!.Value)
+            : null;
+
+    /// <summary>Who has signed for a loan and not withdrawn, even if another offer needs her signature again.</summary>
+    public async Task<List<User>> BoundAsync(LoanView loan)
+    {
+        var people = await Task.WhenAll((await OfAsync(loan.OrganizationId, loan.Key))!.Guarantees
+            .Where(guarantee => guarantee is { ContractHash: not null, Status: not GuaranteeStatus.Withdrawn })
+            .Select(guarantee => FindAsync(loan.OrganizationId, guarantee)));
+        return [.. people.OfType<User>()];
+    }
+
+    /// <summary>Who pays or gets some money of a loan: the guarantor of this number, or else the borrower.</summary>
+    public async Task<User?> PersonAsync(LoanView loan, int? guarantee) => guarantee is { } number
+        ? await FindAsync(loan.OrganizationId, await OfAsync(loan, number))
+        : await lookup.BorrowerOfAsync(loan.OrganizationId, loan);
+
+    /// <summary>
+    /// Notes that a person takes part in the guarantees of a loan. It runs before the loan hears of them, so no crash
+    /// leaves a guarantee that her limit or her erasure would miss.
+    /// </summary>
+    /// <returns>How that loan names her; null if her record is erased.</returns>
+    public async Task<string?> NoteAsync(TenantId tenant, ActorId person, LoanKey loan)
+    {
+        using var names = await node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, person));
+        if (names is null)
+            return null;
+        await store.WriteAsync(new Sql(Insert, person.Value, texts.Seal(tenant, Index, person, names, loan.Value),
+            tenant.Value));
+        return texts.Seal(tenant, loan, person, names, "guarantor");
+    }
+
+    /// <summary>The guarantees that a person was asked for, newest loan first.</summary>
+    public async Task<List<GivenGuarantee>> GivenAsync(TenantId tenant, ActorId person) =>
+        await GivenAsync(person, await LoansAsync(tenant, person));
+
+    /// <summary>Why no new loan or guarantee of a person can begin; null if they can.</summary>
+    public async Task<GuaranteeDebt?> DebtAsync(TenantId tenant, ActorId person)
+    {
+        if (await LoansAsync(tenant, person) is not [_, ..] loans)
+            return null;
+        if ((await BorrowedAsync(person, loans)).Exists(loan => loan.OwedToGuarantors().IsPositive))
+            return GuaranteeDebt.ToGuarantors;
+        var latest = (await node.Dates.OfAsync(tenant))?.AddDays(-Demanding.PayWithinDays);
+        return (await GivenAsync(person, loans)).Exists(given => given.Guarantee.Figures.DueSince <= latest)
+            ? GuaranteeDebt.UnpaidDemand
+            : null;
+    }
+
+    /// <summary>Whether a guarantee of the person could still bind her, or money is owed for one either way.</summary>
+    public async Task<bool> IsAnyOpenAsync(TenantId tenant, ActorId person)
+    {
+        var loans = await LoansAsync(tenant, person);
+        return (await BorrowedAsync(person, loans)).Exists(loan => loan.GuarantorClaims is not null)
+            || (await GivenAsync(person, loans)).Exists(given => given.IsBinding || given.HasMoney
+                || given.Guarantee.RevivesUntil > node.Now);
+    }
+
+    private async Task<List<LoanView>> LoansAsync(TenantId tenant, ActorId person)
+    {
+        var boxes = await store.ReadAsync(new(Select, person.Value), row => row.GetString(0));
+        if (boxes is [])
+            return [];
+        var keys = await Task.WhenAll(boxes.Select(box => texts.OpenedAsync(tenant, box)));
+        var today = await node.Dates.OfAsync(tenant);
+        var loans = await Task.WhenAll(
+            keys.OfType<string>().Distinct().Select(key => node.Lending.Find(tenant, new(key), today)));
+        return [.. loans.OfType<LoanView>().OrderByDescending(loan => loan.AppliedOn).ThenBy(loan => loan.Key.Value)];
+    }
+
+    private async Task<List<LoanView>> BorrowedAsync(ActorId person, List<LoanView> loans)
+    {
+        using var names = loans is [{ OrganizationId: var tenant }, ..]
+            ? await node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, person))
+            : null;
+        return loans.FindAll(loan => names?.In(loan.ProjectKey) == loan.UserDid);
+    }
+
+    private async Task<List<GivenGuarantee>> GivenAsync(ActorId person, List<LoanView> loans)
+    {
+        var given = new List<GivenGuarantee>();
+        foreach (var loan in loans)
+            foreach (var guarantee in (await OfAsync(loan.OrganizationId, loan.Key))!.Guarantees)
+                if (IdOf(loan.OrganizationId, guarantee) == person)
+                    given.Add(new(loan, guarantee));
+        return given;
+    }
+
+    // It takes the place of a loan's key in the sealed rows, which must not show their loans.
+    private static readonly LoanKey Index = new("guarantees");
+
+    private const string Insert =
+        """INSERT INTO guarantee_loans ("UserId", "Loan", "TenantId") VALUES (@p1, @p2, @p3) ON CONFLICT DO NOTHING""";
+
+    private const string Select = """SELECT "Loan" FROM guarantee_loans WHERE "UserId" = @p1""";
+}
+
+internal sealed record GivenGuarantee(LoanView Loan, GuaranteeView Guarantee)
+{
+    public bool IsBinding =>
+        Guarantee.Status is GuaranteeStatus.Unconfirmed or GuaranteeStatus.Signed or GuaranteeStatus.Running;
+
+    public bool HasMoney => Guarantee.Figures.Claim.IsPositive || Guarantee.Figures.Due.IsPositive;
+}
+
+internal static class GuaranteeDues
+{
+    /// <summary>No code asks a guarantor for more than a demand does.</summary>
+    public static RefusedError? RefusalOf(this GuaranteeView guarantee, Money amount) => guarantee.Figures.Due switch
+    {
+        { IsZero: true } => new(Demanding.NotDemanded),
+        var due when amount.Currency != due.Currency || !amount.IsPositive || amount > due =>
+            RefusedError.Invalid("amount", $"Give an amount above zero, up to the {due} that the guarantor owes."),
+        _ => null,
+    };
+}

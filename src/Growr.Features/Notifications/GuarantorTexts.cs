@@ -1,0 +1,101 @@
+using Growr.Actors.Lending;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Loans;
+using Growr.Features.Texts;
+using static Growr.Actors.Lending.GuaranteeEvents;
+using static Growr.Actors.Lending.LoanEvents;
+
+namespace Growr.Features.Notifications;
+
+/// <summary>
+/// What guarantors are told. A loan keeps its news for a guarantor until a gateway has taken the message, so news that
+/// fails or cannot be sent stays as a task of the office.
+/// </summary>
+internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup lookup, Guarantors guarantors)
+{
+    public static bool IsTold(IDomainEvent happened) =>
+        IsAwaited(happened)
+        || happened is (IGuaranteeEvent and not GuarantorTold) or RepaymentReversed { Guarantee: not null }
+            or RepaymentRegistered { Allocation.Credited.IsPositive: true }
+            or RecoveryReceived { Allocation.Credited.IsPositive: true };
+
+    public static bool IsAwaited(IDomainEvent happened) =>
+        happened is RepaymentRegistered { Guarantee: not null } or RecoveryReceived { Guarantee: not null };
+
+    /// <summary>What every message and screen can say of a guarantee.</summary>
+    public static (string, object?)[] ValuesOf(string? borrower, GuaranteeFigures figures) =>
+        [("name", PhoneTexts.ShortName(borrower ?? "-")), ("max", figures.Amount)];
+
+    public async Task<List<(User To, string Text, string Id)>> OfAsync(StoredEvent stored)
+    {
+        var tenant = stored.Entity.Tenant;
+        var messages = new List<(User, string, string)>();
+        if (await node.Lending.Find(tenant, new(stored.Entity.Key)) is not { Security: not null } loan)
+            return messages;
+        var borrower = await lookup.BorrowerOfAsync(tenant, loan);
+        var from = outbox.NameOf(tenant);
+        foreach (var guarantee in (await guarantors.OfAsync(tenant, loan.Key))!.Guarantees)
+        {
+            var untold = stored.Event is IGuaranteeEvent about && about.Number == guarantee.Number
+                && guarantee.Untold?.At == about.Meta.At ? guarantee.Untold : null;
+            if ((untold is null ? TextOf(stored.Event, loan, guarantee) : TextOf(untold.News, loan, guarantee))
+                    is not var (id, amount, day)
+                || await guarantors.FindAsync(tenant, guarantee) is not { Phone: not null } to)
+                continue;
+            var text = PhoneTexts.Of(to.Locale).Message(id, from,
+                [.. ValuesOf(borrower?.Name, guarantee.Figures), ("inst", amount), ("amt", amount), ("due", day)],
+                guarantee.ToSign is not null && from.DialCode is not null ? "add.sign" : null);
+            messages.Add((to, text, untold is null
+                ? $"{stored.Entity}:{stored.Seq}:{stored.Event.Meta.At.UtcTicks}"
+                : IdOf(loan, guarantee)));
+        }
+        return messages;
+    }
+
+    /// <summary>A gateway has taken a message for this person.</summary>
+    /// <param name="to">The guarantor.</param>
+    /// <param name="isThatMessage">Whether the message had this ID.</param>
+    public async Task SentAsync(User to, Predicate<string> isThatMessage)
+    {
+        foreach (var (loan, guarantee) in await guarantors.GivenAsync(to.Tenant, to.Id))
+            if (guarantee.Untold is not null && isThatMessage(IdOf(loan, guarantee)))
+                (await node.Lending.Send(new GuaranteeCommands.NoteGuarantorTold(
+                    LendingGateway.IdOf(to.Tenant, loan.Key), new(Ids.NewRandom()), ActorId.System, guarantee.Number,
+                    guarantee.Untold, await node.TodayAsync(to.Tenant)))).OrThrow();
+    }
+
+    private static string IdOf(LoanView loan, GuaranteeView guarantee) =>
+        $"{loan.Key}:{guarantee.Number}:{guarantee.Untold!.News}:{guarantee.Untold.At.UtcTicks}";
+
+    private static (string, Money?, DateOnly?)? TextOf(GuarantorNews news, LoanView loan, GuaranteeView guarantee) =>
+        (news, guarantee.Figures) switch
+        {
+            (GuarantorNews.PaidOut, _) => ("sms.guarantee.paidout", null, loan.EndDate),
+            (GuarantorNews.Late or GuarantorNews.Demanded, { DueSince: { } since } figures) =>
+                ("sms.guarantee.demand", figures.Due, since.AddDays(Demanding.PayWithinDays)),
+            (GuarantorNews.Late or GuarantorNews.Demanded, var figures) =>
+                ("sms.guarantee.late", figures.Overdue, null),
+            (GuarantorNews.NewPlan, _) when guarantee.ToSign is { } plan => ("sms.guarantee.plan", null, plan.EndsOn),
+            (GuarantorNews.Revived, _) => ("sms.guarantee.revived", null, null),
+            (GuarantorNews.Ended, _) => ("sms.guarantee.ended", null, null),
+            _ => null,
+        };
+
+    private static (string, Money?, DateOnly?)? TextOf(IDomainEvent happened, LoanView loan, GuaranteeView guarantee) =>
+        happened switch
+        {
+            _ when guarantee.Status == GuaranteeStatus.Released => null,
+            GuarantorNamed or GuarantorAskedAgain when guarantee.Status == GuaranteeStatus.Asked
+                && ((IGuaranteeEvent)happened).Number == guarantee.Number =>
+                ("sms.guarantee.asked", loan.ContractAmount, null),
+            RepaymentRegistered paid when paid.Guarantee == guarantee.Number =>
+                ("sms.guarantee.paid", paid.Amount, null),
+            RecoveryReceived paid when paid.Guarantee == guarantee.Number => ("sms.guarantee.paid", paid.Amount, null),
+            RepaymentReversed back when back.Guarantee == guarantee.Number =>
+                ("sms.guarantee.reversed", back.Amount, null),
+            RepaymentRegistered { Guarantee: null } or RecoveryReceived { Guarantee: null }
+                when guarantee.Figures.Refund.IsPositive => ("sms.guarantee.refund", guarantee.Figures.Refund, null),
+            _ => null,
+        };
+}

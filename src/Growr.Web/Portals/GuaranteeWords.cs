@@ -1,0 +1,65 @@
+using System.Diagnostics;
+using Growr.Actors.Lending;
+using Growr.Features.Core.Wording;
+using Growr.Features.Guarantees;
+
+namespace Growr.Web.Portals;
+
+/// <summary>Guarantees in words, and what pages and phones offer for them.</summary>
+internal static class GuaranteeWords
+{
+    extension(GuaranteeShown given)
+    {
+        public bool IsOpen() => given.CanBeWithdrawn() || given.Status == GuaranteeStatus.Running
+            || given.Figures.Claim.IsPositive || given.Figures.Due.IsPositive;
+
+        public bool CanBeWithdrawn() =>
+            given.Status is GuaranteeStatus.Asked or GuaranteeStatus.Unconfirmed or GuaranteeStatus.Signed;
+
+        public bool CanBeForgiven() => given.Figures is { Claim.IsPositive: true, Refund.IsZero: true };
+    }
+
+    public static string NameOf(GuaranteeShown given) => given.Guarantor?.Name ?? $"…{given.Hint}";
+
+    public static string Of(Words T, GuaranteeStatus status) => status switch
+    {
+        GuaranteeStatus.Asked => T["Not signed yet"],
+        GuaranteeStatus.Unconfirmed => T["Signed with a card, and not confirmed by an admin yet"],
+        GuaranteeStatus.Signed => T["Signed, and the loan is not paid out yet"],
+        GuaranteeStatus.Running => T["The guarantee is in force."],
+        GuaranteeStatus.Ended => T["The guarantee has ended."],
+        GuaranteeStatus.Released => T["The guarantor is released."],
+        GuaranteeStatus.Withdrawn => T["The guarantee is withdrawn."],
+        _ => throw new UnreachableException($"{status}"),
+    };
+
+    public static string Of(Words T, GuarantorNews news) => news switch
+    {
+        GuarantorNews.PaidOut => T["The loan is paid out."],
+        GuarantorNews.Late => T["The borrower is behind with the loan."],
+        GuarantorNews.Demanded => T["The guarantor is asked to pay."],
+        GuarantorNews.NewPlan => T["The new schedule waits for this guarantor's signature."],
+        GuarantorNews.Revived => T["A payment was reversed, so the guarantee is in force again."],
+        GuarantorNews.Ended => T["The guarantee has ended."],
+        _ => throw new UnreachableException($"{news}"),
+    };
+
+    /// <summary>What a proposal means for the guarantors, one sentence for each whom it concerns.</summary>
+    public static async Task<List<string>> OfProposalAsync(Visit visit, LoanView loan, LoanProposal proposal)
+    {
+        if (loan.Security is null)
+            return [];
+        var T = visit.Words;
+        var all = (await visit.AskAsync(new GetLoanSecurity(loan.Key)))!.Guarantees;
+        return
+        [
+            .. from given in all
+               where proposal.Correction?.Guarantee == given.Number || proposal.Released?.Contains(given.Number) == true
+               select T["{0} is released, so {1} of cover is lost.", NameOf(given), given.Figures.Exposure],
+            .. from given in all
+               where proposal.Correction?.Kind == CorrectionKind.DemandGuarantees
+                   && given.Figures.Demandable.IsPositive
+               select T["{0} is asked for {1}.", NameOf(given), given.Figures.Demandable],
+        ];
+    }
+}

@@ -1,0 +1,64 @@
+using System.Globalization;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Features.Core.Wording;
+using Growr.Features.Funding;
+using Growr.Features.Guarantees;
+using Growr.Features.Payments;
+
+namespace Growr.Web.Portals;
+
+/// <summary>Takes the forms of <see cref="Parts.Guarantors"/>, on the pages of the office and the borrower.</summary>
+internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
+{
+    /// <returns>Null for a form of another kind.</returns>
+    public Task? Take() => form.Kind switch
+    {
+        "nameGuarantor" => DoAsync(new NameGuarantor(loan.Key, form.Text("phone"), Amount),
+            T["If this number is a member's, that member can sign now. Tell them."]),
+        "removeGuarantor" => DoAsync(new WithdrawGuarantee(loan.Key, Number), T["The guarantee is withdrawn."]),
+        "confirmGuarantee" when form.Text("asked") is not null =>
+            DoAsync(new ConfirmGuarantee(loan.Key, Number), T["The guarantee is signed."]),
+        "told" => DoAsync(new NoteGuarantorTold(loan.Key, Number, form.Choice<GuarantorNews>("news")),
+            T["It is noted that the guarantor was told today."]),
+        "demand" => DoAsync(new DemandGuarantees(loan.Key, form.Text("reason")), visit.Proposed),
+        "release" => DoAsync(new ReleaseGuarantor(loan.Key, Number, form.Text("reason")), visit.Proposed),
+        "guarantorCash" => DoAsync(
+            new RequestPaymentCode(loan.Key, Amount, IsOfficeCash: visit.DecidesAlone, Guarantee: Number),
+            T["Now ask the guarantor for the code."]),
+        "guarantorTransfer" => TransferAsync(),
+        "guarantorRefund" => DoAsync(new AddReturn(loan.Key, PaymentDirection.Refund, Amount,
+            IsOfficeCash: visit.DecidesAlone, Guarantee: Number, IsTransfer: form["isTransfer"] == "yes"),
+            visit.Proposed),
+        _ => null,
+    };
+
+    private Words T => visit.Words;
+
+    private int Number =>
+        int.TryParse(form.Key, CultureInfo.InvariantCulture, out var number) ? number : throw form.Unknown;
+
+    private Money Amount => form.Amount("amount", loan.ContractAmount.Currency);
+
+    private async Task TransferAsync()
+    {
+        var guarantees = (await visit.AskAsync(new GetLoanSecurity(loan.Key)))?.Guarantees ?? [];
+        var due = (guarantees.FirstOrDefault(given => given.Number == Number) ?? throw form.Unknown).Figures.Due;
+        // A mistyped amount would settle the loan. A tick counts only for the amount that was asked about.
+        if (Amount > due + due && (form["unusual"] != "yes" || form["asked"] != form["amount"]))
+            throw RefusedError.Invalid("amount",
+                T["{0} is much more than the {1} that we expect. Correct the amount, or tick the box.", Amount, due]);
+        var payment = await visit.DoAsync(new AddRepayment(
+            loan.Key, Amount, form.Choice<PaymentRail>("rail"), form.Text("proof"), form.Day("valueDate"),
+            form["isSeparate"] == "yes", ReusesReference: Parts.ReuseTick.IsSet(form), Guarantee: Number));
+        visit.Done(said: payment.Status == PaymentStatus.Confirmed
+            ? T["The guarantor's payment of {0} is posted.", Amount]
+            : visit.Proposed);
+    }
+
+    private async Task DoAsync<TAnswer>(Command<TAnswer> command, string said)
+    {
+        await visit.DoAsync(command);
+        visit.Done(said: said);
+    }
+}

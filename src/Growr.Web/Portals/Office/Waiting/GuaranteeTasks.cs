@@ -1,0 +1,28 @@
+using Growr.Features.Guarantees;
+using Growr.Node.Hosting;
+
+namespace Growr.Web.Portals.Office.Waiting;
+
+/// <summary>Guarantors who wait for news, for a confirmation or for money.</summary>
+internal sealed class GuaranteeTasks : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Add(new InboxSource(FindAsync));
+
+    private static async Task FindAsync(InboxItems inbox)
+    {
+        var T = inbox.Visit.Words;
+        var tasks = await inbox.Visit.AskAsync(new ListGuaranteeTasks());
+        inbox.HasMore |= tasks.Count > InboxItems.KindMax;
+        foreach (var given in tasks.Take(InboxItems.KindMax))
+        {
+            var name = GuaranteeWords.NameOf(given);
+            inbox.Add(
+                given.AwaitsConfirmation ? T["Confirm the guarantee with {0}", name]
+                : given.Untold is { } untold
+                    ? $"{T["Tell the guarantor {0}:", name]} {GuaranteeWords.Of(T, untold.News)}"
+                : T["Pay {1} back to the guarantor {0}", name, given.Figures.Refund],
+                $"office/loans/{given.LoanKey}");
+        }
+    }
+}

@@ -1,0 +1,120 @@
+using Growr.Actors.Lending;
+using Growr.Features.Accounts;
+using Growr.Features.Guarantees;
+using Growr.Features.Notifications;
+using Growr.Features.Rails;
+using Growr.Features.Texts;
+using Growr.Web.Portals;
+
+namespace Growr.Web.Ussd.Menu;
+
+/// <summary>"Guarantees": what a member stands for, signing and paying it, and naming a guarantor.</summary>
+internal static class Guarantees
+{
+    private static readonly Dictionary<string, string> Refusals = new()
+    {
+        [Codes.LimitExceeded] = "guarantee.limit",
+        [Codes.NotEligible] = "guarantee.unable",
+        [Codes.Forbidden] = "guarantee.reset",
+    };
+
+    /// <summary>Those that still concern the caller.</summary>
+    public static async Task<List<GuaranteeShown>> GuaranteesAsync(this Dialogue d) =>
+        [.. (await d.AskAsync(new ListGuarantees())).Where(given => given.IsOpen())];
+
+    public static Task<Step> GuaranteeListAsync(this Dialogue d) => d.ListAsync("guarantees", "duelist", async () =>
+        (await d.GuaranteesAsync()).ConvertAll(given => new Line(
+            $"{PhoneTexts.ShortName(given.BorrowerName ?? "-")} {d.Texts.Of(given.Figures.Amount)}",
+            () => d.ShowAsync(given))), d.MainAsync);
+
+    public static async Task<Step> SignGuaranteeAsync(this Dialogue d, GuaranteeShown given)
+    {
+        var plan = given.ToSign!;
+        var hash = (await d.AskAsync(new GetGuaranteePaper(given.LoanKey, given.Number)))!.Hash;
+        (string, object?)[] values = [.. ValuesOf(given), ("amt", plan.LoanAmount), ("due", plan.EndsOn)];
+        return d.Ask(plan.Proposal is null ? "guarantee.ask" : "guarantee.plan", values, choice => choice switch
+        {
+            "1" => d.Pin("guarantee.pin", values, SignAsync, d.MainAsync),
+            "2" when plan.Proposal is null => d.WithdrawAsync(given),
+            "0" => d.MainAsync(),
+            _ => Step.NotUnderstood,
+        });
+
+        async Task<Step> SignAsync(string pin)
+        {
+            try
+            {
+                await d.DoAsync(new SignGuarantee(given.LoanKey, given.Number, hash, pin));
+                return d.End("guarantee.signed", values);
+            }
+            catch (RefusedError refused) when (Refusals.TryGetValue(refused.Refusal.Code, out var screen))
+            {
+                return d.End(screen);
+            }
+        }
+    }
+
+    public static Step NameGuarantor(this Dialogue d, LoanView loan) => d.Ask("guarantor.phone", [], phone =>
+        phone == "0" ? d.MainAsync()
+        : Contact.Card(phone) is null && Contact.Phone(phone, d.Organization.Country) is null ? Step.NotUnderstood
+        : d.Amount("guarantor.amount", [], Questions.OneOf(loan.ContractAmount), loan.ContractAmount, async amount =>
+        {
+            await d.DoAsync(new NameGuarantor(loan.Key, phone, amount));
+            return d.GoOn("guarantor.named", ("max", amount));
+        }, d.MainAsync));
+
+    private static (string, object?)[] ValuesOf(GuaranteeShown given) =>
+        GuarantorTexts.ValuesOf(given.BorrowerName, given.Figures);
+
+    private static async Task<Step> ShowAsync(this Dialogue d, GuaranteeShown given)
+    {
+        if (given.ToSign is not null)
+            return await d.SignGuaranteeAsync(given);
+        var figures = given.Figures;
+        (string, object?)[] values =
+            [.. ValuesOf(given), ("inst", figures.Due), ("bal", figures.Exposure), ("amt", figures.Claim)];
+        return figures.Due.IsZero ? Details() : d.Ask("guarantee.due", values, choice => choice switch
+        {
+            "1" => d.PayAsync(given),
+            "2" => Details(),
+            "0" => d.MainAsync(),
+            _ => Step.NotUnderstood,
+        });
+
+        Step Details() => d.Ask("guarantee", values, choice => choice switch
+        {
+            "1" when given.CanBeWithdrawn() => d.Pin("guarantee.withdraw", values, async pin =>
+            {
+                await d.AskAsync(new ProvePin(pin));
+                return await d.WithdrawAsync(given);
+            }, d.MainAsync),
+            "2" when given.CanBeForgiven() => d.Pin("guarantee.forgive", values, async pin =>
+            {
+                await d.DoAsync(new EndGuaranteeClaim(given.LoanKey, given.Number, figures.Claim, pin));
+                return d.End("guarantee.forgiven", values);
+            }, d.MainAsync),
+            "0" => d.MainAsync(),
+            _ => Step.NotUnderstood,
+        }).Offering(1, given.CanBeWithdrawn()).Offering(2, given.CanBeForgiven());
+    }
+
+    private static async Task<Step> WithdrawAsync(this Dialogue d, GuaranteeShown given)
+    {
+        await d.DoAsync(new WithdrawGuarantee(given.LoanKey, given.Number));
+        return d.GoOn("guarantee.withdrawn", ValuesOf(given));
+    }
+
+    private static async Task<Step> PayAsync(this Dialogue d, GuaranteeShown given)
+    {
+        var due = given.Figures.Due;
+        return (await d.AskAsync(new ListPaymentWays())).Any(way => way.HasRepayments)
+            ? d.Ask("pay.rail", [("inst", due)], choice => choice switch
+            {
+                "1" => d.AnnounceAsync(new(given.LoanKey, due, Guarantee: given.Number)),
+                "2" => d.End("pay.cash"),
+                "0" => d.MainAsync(),
+                _ => Step.NotUnderstood,
+            })
+            : d.End("pay.cash");
+    }
+}

@@ -1,0 +1,268 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using static Growr.Actors.Lending.GuaranteeCommands;
+using static Growr.Actors.Lending.LoanCommands;
+using static Growr.Actors.Tests.Lending.GuaranteedLoan;
+using static Growr.Actors.Tests.Lending.LoanStories;
+
+namespace Growr.Actors.Tests.Lending;
+
+/// <summary>A guarantee from the payout to the refund.</summary>
+public sealed class GuaranteeTests
+{
+    [Fact]
+    public void Of_16503_Amina_is_asked_for_8251_and_Beth_for_4950_also_after_Amina_has_paid()
+    {
+        var loan = Demanded();
+        Assert.Equal(Kesh("16503"), loan.View.AmountDue);
+        AssertDue(loan, "8251", "4950");
+        loan.Pay("8251", Amina);
+        AssertDue(loan, "0", "4950");
+    }
+
+    [Fact]
+    public void Guarantees_above_the_loan_share_it()
+    {
+        var loan = new GuaranteedLoan().By("60000").By("20000").Agreed().PaidOut();
+        Assert.Equal((Kesh("45000"), Kesh("15000")), (loan[Amina].Figures.Exposure, loan[Beth].Figures.Exposure));
+    }
+
+    [Fact]
+    public void Interest_never_takes_a_guarantor_above_her_amount()
+    {
+        var loan = Running().After(400);
+        AssertDue(loan.Agree(loan.Demand), "30000", "18000");
+    }
+
+    [Fact]
+    public void Guarantors_are_warned_at_seven_days_late_and_then_monthly()
+    {
+        var warned = Late().Story.Events.OfType<GuaranteeEvents.GuarantorWarned>().Where(one => one.Number == Amina);
+        Assert.Equal([new(2026, 6, 22), new(2026, 7, 22)], warned.Select(one => one.On));
+    }
+
+    [Fact]
+    public void A_demand_waits_until_the_loan_is_thirty_days_late()
+    {
+        var loan = Running().Until(new(2026, 3, 16));
+        Assert.Contains("once the loan is 30 days late", loan.Refusal(loan.Demand));
+        AssertDue(loan.After(1).Agree(loan.Demand), "5501", "3300");
+    }
+
+    [Fact]
+    public void A_demand_waits_fourteen_days_after_she_was_told_of_these_arrears()
+    {
+        var loan = Running().Until(new(2026, 3, 1));
+        loan.Pay("5501");
+        loan.Until(new(2026, 5, 1), tells: false);
+        Assert.Contains("14 days after being told", loan.Refusal(loan.Demand));
+        Assert.Contains("14 days after being told", loan.Tell().After(13).Refusal(loan.Demand));
+        Assert.Equal(GuarantorNews.Demanded, loan.After(1).Agree(loan.Demand)[Amina].Untold!.News);
+    }
+
+    [Fact]
+    public void A_demand_does_not_grow_without_another_and_keeps_its_first_day()
+    {
+        var loan = Demanded();
+        Assert.Contains("asked for all", loan.Refusal(loan.Demand));
+        AssertDue(loan.After(31), "8251", "4950");
+        AssertDue(loan.Agree(loan.Demand), "11002", "6601");
+        Assert.Equal(new DateOnly(2026, 8, 20), loan[Amina].Figures.DueSince);
+    }
+
+    [Fact]
+    public void A_demand_shrinks_with_the_arrears_and_does_not_come_back_with_new_ones()
+    {
+        var loan = Demanded();
+        loan.Pay("10000");
+        AssertDue(loan, "3251", "1950");
+        loan.Pay("6503");
+        AssertDue(loan.After(30), "0", "0");
+        Assert.True(loan[Amina].Figures.Overdue.IsPositive);
+    }
+
+    [Fact]
+    public void Money_names_a_guarantee_only_after_a_demand()
+    {
+        var loan = Late();
+        Assert.Contains("has not been asked", loan.Refusal(loan.Payment(Kesh("100"), Amina)));
+        Assert.Contains("no such guarantee", loan.Refusal(loan.Payment(Kesh("100"), 3)));
+    }
+
+    [Fact]
+    public void The_lender_is_paid_first_and_the_next_8251_are_Aminas()
+    {
+        var loan = Demanded();
+        loan.Pay("8251", Amina);
+        loan.Pay(loan.Payoff);
+        Assert.Equal((LoanStatus.Repaid, Kesh("8251")), (loan.View.Status, loan.View.OwedToGuarantors()));
+        Assert.Contains("at most 0.00 KES", loan.Refusal(loan.Refund(Kesh("1"), Amina)));
+
+        loan.After(400).Pay("8300");
+        Assert.Equal((Kesh("8251"), Kesh("49")), (loan[Amina].Figures.Refund, loan.View.OwnCredit()));
+        Assert.Contains("belong to the guarantors", loan.Refusal(loan.Refund(Kesh("50"), null)));
+        loan.Do(loan.Refund(Kesh("8251"), Amina)).Do(loan.Refund(Kesh("49"), null));
+        Assert.Null(loan.View.GuarantorClaims);
+    }
+
+    [Fact]
+    public void Guarantors_share_what_comes_back_whoever_collects_first()
+    {
+        var loan = Demanded();
+        loan.Pay("8000", Amina);
+        loan.Pay("4000", Beth);
+        loan.Pay(loan.Payoff + Kesh("3000"));
+        loan.Do(loan.Refund(Kesh("2000"), Amina));
+        Assert.Equal((Kesh("0"), Kesh("1000")), (loan[Amina].Figures.Refund, loan[Beth].Figures.Refund));
+    }
+
+    [Fact]
+    public void What_a_guarantor_pays_after_the_payoff_goes_back_to_her_alone()
+    {
+        var loan = Demanded();
+        loan.Pay("8251", Amina);
+        loan.Pay(loan.Payoff);
+        loan.Pay("4950", Beth);
+        Assert.Equal((Kesh("0"), Kesh("4950")), (loan[Amina].Figures.Refund, loan[Beth].Figures.Refund));
+    }
+
+    [Fact]
+    public void Amina_can_end_her_claim_once_she_has_collected_what_waits()
+    {
+        var loan = Demanded();
+        loan.Pay("8251", Amina);
+        loan.Pay(loan.Payoff + Kesh("251"));
+        Assert.Contains("Collect that first", loan.Refusal(End("8251")));
+        loan.Do(loan.Refund(Kesh("251"), Amina));
+        Assert.Contains("has changed", loan.Refusal(End("8251")));
+        Assert.Null(loan.Do(End("8000")).View.GuarantorClaims);
+
+        EndClaim End(string amount) => new(Id, loan.NextId, Guaranteeing.Guarantor, Amina, Kesh(amount));
+    }
+
+    [Fact]
+    public void Arrears_that_guarantors_clear_keep_the_loan_at_risk_until_three_own_instalments()
+    {
+        var loan = Demanded();
+        loan.Pay("3302");
+        var before = Lateness.Of(loan.Loan.Account!, loan.Today);
+        loan.Pay("8251", Amina);
+        loan.Pay("4950", Beth);
+        Assert.Equal((0, true), (loan.View.DaysPastDue, loan.View.IsRescheduledNotCured));
+        Assert.Equal(before with { IsRescheduledNotCured = true }, Lateness.Of(loan.Loan.Account!, loan.Today));
+
+        for (var month = 9; month <= 11; month++)
+        {
+            Assert.True(Lateness.Of(loan.Loan.Account!, loan.Today).IsAtRiskOn(loan.Today));
+            loan.Until(new(2026, month, 15)).Pay(loan.View.AmountDue!.Value);
+        }
+        Assert.False(Lateness.Of(loan.Loan.Account!, loan.Today).IsAtRiskOn(loan.Today));
+        Assert.False(loan.View.IsRescheduledNotCured);
+    }
+
+    [Fact]
+    public void A_guarantors_money_ends_no_default_and_is_not_in_the_borrowers_history()
+    {
+        var loan = Demanded().After(30);
+        loan.Pay(loan.View.AmountDue!.Value, Amina);
+        Assert.Equal((LoanStatus.Defaulted, 0), (loan.After(1).View.Status, loan.View.DaysPastDue));
+        loan.Pay(loan.Payoff);
+        var outcome = LoanViews.OutcomeOf(loan.Loan, loan.Loan.Account!);
+        Assert.False(outcome.IsOnTime);
+        Assert.InRange(outcome.PrincipalRepaid.MinorUnits, 39_000_00, 41_000_00);
+    }
+
+    [Fact]
+    public void A_guarantors_bounce_reopens_her_demand_even_long_after_the_payoff()
+    {
+        var loan = Demanded();
+        var cheque = loan.Pay("8251", Amina);
+        loan.Pay(loan.Payoff);
+        loan.After(45).Bounce(cheque);
+        Assert.Equal((GuaranteeStatus.Running, GuaranteeStatus.Ended), (loan[Amina].Status, loan[Beth].Status));
+        Assert.Equal(Kesh("0"), loan[Amina].Figures.Claim);
+    }
+
+    [Fact]
+    public void A_guarantors_bounce_reopens_her_demand_and_costs_the_borrower_no_fee()
+    {
+        var loan = Demanded(Declining with { Penalty = new() { BounceFee = Kesh("500") } });
+        var cheque = loan.Pay("8251", Amina);
+        AssertDue(loan.Bounce(cheque), "8251", "4950");
+        Assert.Contains("not charged", loan.Refusal(
+            loan.Story.Correct(new(CorrectionKind.ChargeBounceFee) { Payment = cheque }, loan.Today)));
+    }
+
+    [Theory]
+    [InlineData(29, GuaranteeStatus.Running)]
+    [InlineData(30, GuaranteeStatus.Ended)]
+    public void A_reversed_payoff_revives_guarantees_within_thirty_days(int days, GuaranteeStatus status)
+    {
+        var loan = Late();
+        var payoff = loan.Pay(loan.Payoff);
+        Assert.Equal((GuaranteeStatus.Ended, GuarantorNews.Ended), (loan[Beth].Status, loan[Beth].Untold!.News));
+        loan.After(days).Bounce(payoff);
+        Assert.Equal(status, loan[Beth].Status);
+        Assert.Equal(status == GuaranteeStatus.Running ? GuarantorNews.Revived : null, loan[Beth].Untold?.News);
+    }
+
+    [Fact]
+    public void A_refund_whose_money_bounces_is_the_borrowers_debt_and_never_hers()
+    {
+        var loan = Demanded();
+        loan.Pay("8251", Amina);
+        loan.Pay(loan.Payoff);
+        var cheque = loan.Pay("8251");
+        loan.Do(loan.Refund(Kesh("8251"), Amina)).Bounce(cheque).After(60);
+        Assert.Equal(Kesh("8251"), loan.View.OutstandingAmount);
+        Assert.All(loan.Security.Guarantees, guarantee =>
+            Assert.Equal((GuaranteeStatus.Ended, Kesh("0")), (guarantee.Status, guarantee.Figures.Exposure)));
+    }
+
+    [Fact]
+    public void A_refund_of_her_own_bounced_payment_is_asked_back_from_her()
+    {
+        var loan = Demanded();
+        var cheque = loan.Pay("8251", Amina);
+        loan.Pay(loan.Payoff + Kesh("8251"));
+        AssertDue(loan.Do(loan.Refund(Kesh("8251"), Amina)).Bounce(cheque), "8251", "0");
+        loan.Pay("8251", Amina);
+        Assert.Equal((LoanStatus.Repaid, null), (loan.View.Status, loan.View.GuarantorClaims));
+    }
+
+    [Fact]
+    public void A_top_up_ends_the_guarantees()
+    {
+        var loan = Running().After(20);
+        loan.Do(loan.Payment(loan.Payoff) with { TopUp = new(new("loan-2"), new("out-2"), null) });
+        Assert.All(loan.Security.Guarantees, guarantee => Assert.Equal(GuaranteeStatus.Ended, guarantee.Status));
+    }
+
+    [Fact]
+    public void A_release_stops_her_messages_raises_no_share_and_keeps_her_claim()
+    {
+        var loan = Demanded();
+        loan.Pay("1000", Amina);
+        AssertDue(loan.Agree(loan.Release(Amina)), "0", "4950");
+        Assert.Equal((Kesh("15503"), null), (loan.View.AmountDue, loan.View.Proposal));
+        loan.Until(loan.Today.AddDays(60), tells: false).Pay(loan.Payoff + Kesh("1000"));
+        Assert.Equal((null, Kesh("1000")), (loan[Amina].Untold, loan[Amina].Figures.Refund));
+        Assert.Contains("can be released", loan.Refusal(loan.Release(Amina)));
+    }
+
+    [Fact]
+    public void After_a_write_off_the_frozen_debt_is_overdue_and_her_payments_are_recoveries()
+    {
+        var loan = Running().After(10);
+        loan.Agree(new ProposeWriteOff(Id, loan.NextId, Admin, loan.Today, "died") { IsEarly = true });
+        Assert.Equal(GuarantorNews.Late, loan[Amina].Untold!.News);
+        Assert.Contains("30 days late", loan.After(29).Refusal(loan.Demand));
+        AssertDue(loan.After(1).Agree(loan.Demand), "30000", "18000");
+        loan.Pay("30000", Amina);
+        Assert.Equal(Kesh("30000"), loan.View.RecoveredAfterWriteOff);
+        AssertDue(loan, "0", "18000");
+    }
+
+    private static void AssertDue(GuaranteedLoan loan, string amina, string beth) =>
+        Assert.Equal((Kesh(amina), Kesh(beth)), (loan[Amina].Figures.Due, loan[Beth].Figures.Due));
+}

@@ -1,0 +1,134 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
+using Growr.Features.Guarantees;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Host.Tests.Features.Accounts.Approving;
+using Growr.Host.Tests.Features.Payments;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Forms;
+using static Growr.Host.Tests.Support.Lender;
+
+namespace Growr.Host.Tests.Features.Guarantees;
+
+public sealed class GuaranteePageTests
+{
+    [Fact, Requires(Need.Node)]
+    public Task A_guarantee_goes_through_the_pages_from_its_naming_to_the_refund() => PlayAsync(new());
+
+    [Fact]
+    public async Task An_office_without_guarantees_sees_none_of_it()
+    {
+        await using var node = await PortalNode.StartAsync();
+        var scene = await new Scene(new(), node, await FoundAsync(node.Api.Gate)).OpenAsync();
+        var member = await scene.Lender.BorrowerAsync();
+        var loan = await scene.LendAsync(member);
+        foreach (var place in (string[])[$"office/loans/{loan}", $"office/people/{member.Id}", "office/inbox"])
+            Assert.DoesNotMatch("(?i)guarant", (await (await scene.BrowserAsync()).GetAsync(place)).Text);
+        Assert.DoesNotMatch("(?i)guarant", (await (await scene.BrowserAsync(member.Caller)).GetAsync("my")).Text);
+    }
+
+    [Fact]
+    public async Task Two_admins_change_the_security_that_new_applications_need()
+    {
+        await using var node = await PortalNode.StartAsync();
+        var scene = await new Scene(new(), node, await FoundAsync(node.Api.Gate)).OpenAsync();
+        var lender = scene.Lender;
+        await lender.ChooseAsync(ApprovalPolicy.Strict);
+        await ChangeAsync("2", "80", "Guarantors for each loan: 0 → 2");
+        var waiting = await lender.DraftAsync(await lender.BorrowerAsync());
+
+        await ChangeAsync("0", "0", "in percent: 80 → 0");
+        Assert.Contains("0 of 2 have signed", (await lender.RefusalAsync(new ApproveLoan(waiting))).Message);
+        Assert.Null((await lender.ApplyAsync(await lender.BorrowerAsync(), lender.Project)).Security);
+
+        async Task ChangeAsync(string guarantors, string cover, string described)
+        {
+            await scene.SendAsync(scene.Admin, $"office/projects/{lender.Project}/edit/terms", "newTerms",
+                $"guarantors={guarantors}", $"cover={cover}");
+            var proposal = Assert.Single((await lender.AskAsync(new ListProposals())).Edges).Node;
+            Assert.Contains(described, proposal.Description);
+            await lender.DoAsync(new ConfirmProposal(proposal.Id), lender.SecondAdmin);
+        }
+    }
+
+    /// <summary>Beth has no phone, so the office must confirm her signature and tell her everything.</summary>
+    internal static async Task PlayAsync(FormWalk walk)
+    {
+        await using var house = await PhoneHouse.StartAsync();
+        var scene = await new Scene(walk, house.Portal, await house.Lender.WithGuaranteesAsync()).OpenAsync();
+        var lender = scene.Lender;
+        var halima = await lender.BorrowerAsync();
+        var amina = await lender.BorrowerAsync("Amina Yusuf");
+        var beth = await lender.JoinAsync(await lender.DoAsync(Cards.Of("Beth Akinyi")));
+        var loan = await lender.DraftAsync(halima);
+        var page = $"office/loans/{loan}";
+        await scene.SendAsync(scene.Admin, $"office/people/{amina.Id}", "guaranteeLimit", "amount=9000");
+        await scene.SendAsync(halima.Caller, "my", "nameGuarantor", $"phone={amina.Phone}", "amount=100");
+        await scene.SendAsync(halima.Caller, "my", "removeGuarantor");
+        await lender.NameAsync(loan, amina, "200");
+        await scene.SendAsync(amina.Caller, Mine, "withdrawGuarantee");
+        foreach (var guarantor in (Member[])[beth, amina])
+        {
+            await scene.SendAsync(scene.Admin, page, "nameGuarantor", $"phone={guarantor.Phone}", "amount=1800");
+            await SaysAsync("my", "A guarantee of up to KES 1,800.00 waits", guarantor);
+            await scene.SendAsync(guarantor.Caller, Mine, "signGuarantee", "read=yes", $"pin={Pin}");
+        }
+        await SaysAsync(page, "needs KES 1,200.00 more in guarantees");
+        await SaysAsync("office/inbox", "Confirm the guarantee with Beth Akinyi");
+        await scene.SendAsync(scene.Admin, page, "confirmGuarantee", "asked=yes");
+        await lender.PayOutAsync(loan, halima);
+
+        await PassAsync(40);
+        await SaysAsync("office/inbox", "Tell the guarantor Beth Akinyi: The borrower is behind");
+        await scene.SendAsync(scene.Admin, page, "told");
+        await PassAsync(25);
+        await scene.SendAsync(scene.Admin, page, "demand", "reason=Does not answer");
+        await SaysAsync(page, "Beth Akinyi is asked for KES 1,236.00");
+        await lender.DoAsync(new ConfirmLoanChange(loan, 1), lender.SecondAdmin);
+        await scene.SendAsync(amina.Caller, Mine, "payGuarantee");
+        await scene.SendAsync(scene.Admin, page, "guarantorTransfer", "rail=Bank", "amount=64", "proof=BETH000064");
+        await scene.SendAsync(scene.Admin, page, "guarantorCash");
+        await SaysAsync(Mine, "Say this code if you have paid KES 1,172.00", beth);
+        await scene.SendAsync(scene.Admin, page, "confirm", $"code={await lender.WaitingCodeAsync(beth)}");
+        await lender.DoAsync(new AddRepayment(loan, Kes("700"), PaymentRail.Bank, "AMINA1", Guarantee: 4));
+
+        await scene.SendAsync(scene.Admin, page, "plan", "duration=9", "releases.3=yes", "reason=Ill");
+        await SaysAsync(page, "Beth Akinyi is released, so");
+        await lender.DoAsync(new ConfirmLoanChange(loan, 2), lender.SecondAdmin);
+        await SaysAsync("my", "Ask your guarantors to sign it first", halima);
+        await scene.SendAsync(amina.Caller, Mine, "signGuarantee", "read=yes", $"pin={Pin}");
+        await scene.SendAsync(halima.Caller, $"my/plan/{loan}", "sign", "read=yes", $"pin={Pin}");
+        await scene.SendAsync(scene.Admin, page, "release", "reason=Moved away");
+        await lender.DoAsync(new ConfirmLoanChange(loan, 3), lender.SecondAdmin);
+        await scene.SendAsync(amina.Caller, Mine, "endClaim", $"pin={Pin}");
+
+        await lender.PayOffAsync(loan, more: "1000");
+        await SaysAsync("my", "You owe your guarantors KES 236.00", halima);
+        await SaysAsync("office/inbox", "Pay KES 1,000.00 back to the guarantor Beth Akinyi");
+        await scene.SendAsync(scene.Admin, page, "guarantorRefund");
+        var refund = Assert.Single(await lender.AskAsync(new ListMyCodes(), beth.Caller));
+        await lender.DoAsync(new ConfirmReturn(new(refund.Key), refund.Code), lender.SecondAdmin);
+        var given = Assert.Single(await lender.AskAsync(new ListGuarantees(beth.Id)));
+        Assert.Equal((GuaranteeStatus.Released, Kes("236")), (given.Status, given.Figures.Claim));
+
+        async Task SaysAsync(string place, string words, Member? member = null)
+        {
+            var shown = await (await scene.BrowserAsync(member?.Caller)).GetAsync(place);
+            Assert.True(house.Portal.Log.Errors is "", house.Portal.Log.Errors);
+            shown.Says(words);
+        }
+
+        async Task PassAsync(int days)
+        {
+            await house.IdleAsync();
+            await house.Portal.PassAsync(days);
+            await house.IdleAsync();
+        }
+    }
+
+    private const string Mine = "my/guarantees";
+}

@@ -1,0 +1,189 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Guarantees;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Host.Tests.Support;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>A borrower with guarantors does not pay for a long time. The offices look after it on each office day.
+/// </summary>
+internal static class GuaranteeMoves
+{
+    [Move]
+    public static async Task LendAsync(Play play)
+    {
+        await play.Careless.CorrectAsync();
+        await OpenProjectAsync(play);
+        var amount = play.Dice.Hundreds(30, 100);
+        if (await LendingMoves.FreeAsync(play, play.Careful.GuaranteedProject) < amount)
+            return;
+        var borrower = await LendingMoves.JoinAsync(play);
+        var guarantors = new List<Guarantor>();
+        foreach (var number in Enumerable.Range(1, play.Dice.Next(1, 4)))
+            guarantors.Add(new(number, play.Dice.Hundreds(10, 30),
+                await play.BothAsync(office => office.RegisterAsync($"Guarantor {number}"))));
+        play.Tell($"{borrower.Name} borrows {amount:N2}, with guarantees of "
+            + $"{string.Join(" and ", guarantors.Select(guarantor => $"{guarantor.Signed:N2}"))}.");
+        borrower.Loan = await play.BothAsync(office => LendingMoves.SignAsync(office, borrower, amount, 6,
+            PaymentRail.Bank, office.GuaranteedProject, decide: loan => SecureAsync(office, loan, guarantors)));
+        play.Borrowers.Add(borrower);
+        borrower.IsReserved = true;
+        borrower.PaidOut = (await play.Careful.LoanAsync(borrower)).PayoutAmount.Units();
+        var slip = play.World.Pay(Purse.Bank, borrower.PaidOut, play.Today);
+        await play.BothAsync(async office => await office.DoAsync(new ConfirmDisbursement(
+            (await office.DoAsync(new AddDisbursement(borrower.Loan[office]))).Key, Proof: slip.Reference),
+            office.Second));
+        play.Later(Story.OfficeDayAfter(play.Today), () => VisitAsync(play, borrower, guarantors));
+    }
+
+    private static async Task OpenProjectAsync(Play play)
+    {
+        if (play.Careful.GuaranteedProject is not null)
+            return;
+        var terms = OfficeMoves.AnyTerms(play.Dice) with { PeriodUnit = PeriodUnit.Week, GracePeriod = 0 };
+        var capital = play.World.Receive(Purse.Bank, 30_000, play.Today);
+        play.Tell($"A project with guarantors has {capital.Amount:N2}. It lends {OfficeMoves.InWords(terms)}.");
+        await play.BothAsync(async office => office.GuaranteedProject =
+            await OfficeMoves.OpenAsync(office, "Tailors", terms, capital, new(1, RateE4.FromPercent(10))));
+    }
+
+    private static async Task SecureAsync(Office office, LoanKey loan, List<Guarantor> guarantors)
+    {
+        foreach (var (number, amount, accounts) in guarantors)
+        {
+            var person = accounts[office];
+            await office.DoAsync(new NameGuarantor(loan, person.Phone, amount.Kes()));
+            var paper = await office.AskAsync(new GetGuaranteePaper(loan, number), person.Caller);
+            await office.DoAsync(new SignGuarantee(loan, number, paper!.Hash, Lender.Pin), person.Caller);
+        }
+        await office.DoAsync(new ApproveLoan(loan));
+    }
+
+    // A payment that was entered wrongly would end the guarantees for good after 30 days, so it is corrected first.
+    private static async Task VisitAsync(Play play, Borrower borrower, List<Guarantor> guarantors)
+    {
+        await play.Careless.CorrectAsync();
+        await play.BothAsync(office => TellAsync(office, borrower));
+        await DemandAsync(play, borrower);
+        await play.BothAsync(office => GuaranteeCheck.RunAsync(play, office, borrower, guarantors));
+        var guarantor = play.Dice.Pick([.. guarantors]);
+        var guarantee = (await SecurityAsync(play.Careful, borrower)).Guarantees[guarantor.Number - 1];
+        if (guarantee.Figures.Refund.IsPositive)
+            await RefundAsync(play, borrower, guarantor, guarantee.Figures.Refund);
+        else if (guarantee.Figures.Due.IsPositive && play.Dice.Next(4) > 0)
+            await PayAsync(play, borrower, guarantor, guarantee.Figures.Due.Units());
+        else if (guarantee.WasDemanded)
+            await TurnAsync(play, borrower, guarantor, guarantee);
+        play.Later(Story.OfficeDayAfter(play.Today), () => VisitAsync(play, borrower, guarantors));
+    }
+
+    private static async Task TellAsync(Office office, Borrower borrower)
+    {
+        foreach (var guarantee in (await SecurityAsync(office, borrower)).Guarantees)
+            if (guarantee.Untold is { } untold)
+                await office.DoAsync(new NoteGuarantorTold(guarantee.LoanKey, guarantee.Number, untold.News));
+    }
+
+    // A mistake can delay the careless office's warning, and the careful one then waits for it.
+    private static async Task DemandAsync(Play play, Borrower borrower)
+    {
+        var parts = await play.BothAsync(async office =>
+            (await SecurityAsync(office, borrower)).Guarantees.Select(one => one.Figures.Demandable.Units()).ToList());
+        if (parts[play.Careful].Sum() == 0 || !parts[play.Careful].SequenceEqual(parts[play.Careless]))
+            return;
+        play.Tell($"Two admins ask the guarantors of {borrower.Name} for {parts[play.Careful].Sum():N2}.");
+        await DecideAsync(play, borrower, loan => new DemandGuarantees(loan, "Does not answer"));
+    }
+
+    private static async Task PayAsync(Play play, Borrower borrower, Guarantor guarantor, decimal amount)
+    {
+        var isCash = play.Dice.Next(2) == 0;
+        var slip = play.World.Receive(isCash ? borrower.Agent.Bag : Purse.Bank, amount, play.Today);
+        play.Tell($"Guarantor {guarantor.Number} pays {amount:N2} for {borrower.Name}.");
+        guarantor.Paid += amount;
+        if (isCash)
+            await play.BothAsync(CollectAsync);
+        else
+            guarantor.Transfers.Push((slip, await play.EnterAsync(slip, EnterAsync, RepaymentMoves.ReverseAsync)));
+
+        // A slip that is mixed up counts as the borrower's own payment.
+        async Task<PaymentKey> EnterAsync(Office office, Slip typed) => (await office.DoAsync(new AddRepayment(
+            borrower.Loan[office], typed.Amount.Kes(), PaymentRail.Bank, typed.Reference, typed.On, IsSeparate: true,
+            Guarantee: typed.IsMisplaced ? null : guarantor.Number))).Key;
+
+        async Task CollectAsync(Office office)
+        {
+            var agent = await office.AgentAsync(borrower.Agent);
+            var cash = await office.DoAsync(
+                new RequestPaymentCode(borrower.Loan[office], amount.Kes(), Guarantee: guarantor.Number), agent);
+            var codes = await office.AskAsync(new ListMyCodes(), guarantor.Person[office].Caller);
+            await office.DoAsync(new ConfirmRepayment(cash.Key, Assert.Single(codes).Code), agent);
+        }
+    }
+
+    private static Task RefundAsync(Play play, Borrower borrower, Guarantor guarantor, Money amount)
+    {
+        var slip = play.World.Pay(Purse.Bank, amount.Units(), play.Today);
+        play.Tell($"Guarantor {guarantor.Number} of {borrower.Name} gets {slip.Amount:N2} back.");
+        guarantor.Refunded += slip.Amount;
+        return play.BothAsync(async office =>
+        {
+            var refund = await office.DoAsync(new AddReturn(
+                borrower.Loan[office], PaymentDirection.Refund, amount, Guarantee: guarantor.Number, IsTransfer: true));
+            await office.DoAsync(new ConfirmReturn(refund.Key, Proof: slip.Reference), office.Second);
+        });
+    }
+
+    private static async Task TurnAsync(Play play, Borrower borrower, Guarantor guarantor, GuaranteeShown guarantee)
+    {
+        var loan = await play.Careful.LoanAsync(borrower);
+        var claim = guarantee.Figures.Claim;
+        var owed = Math.Ceiling((loan.OutstandingAmount + loan.OwedToGuarantors()).Units());
+        switch (play.Dice.Next(8))
+        {
+            case < 3 when owed > 0:
+                await RepaymentMoves.TransferAsync(play, borrower, play.Dice.Pick(owed, owed, Math.Ceiling(owed / 2)));
+                break;
+            case 3 when borrower.Transfers.TryPop(out var transfer):
+                await BounceAsync(play, transfer.Slip, transfer.Key);
+                break;
+            case 4 when guarantor.Refunded == 0 && guarantor.Transfers.TryPop(out var transfer):
+                guarantor.Paid -= transfer.Slip.Amount;
+                await BounceAsync(play, transfer.Slip, transfer.Key);
+                break;
+            case 5 when loan.IsRunning():
+                play.Tell($"Two admins write off the guaranteed loan of {borrower.Name}.");
+                await DecideAsync(play, borrower, key => new WriteOffLoan(key, "Gone", IsEarly: true));
+                break;
+            case 6 when guarantee.Status == GuaranteeStatus.Running:
+                play.Tell($"Two admins release guarantor {guarantor.Number} of {borrower.Name}.");
+                await DecideAsync(play, borrower, key => new ReleaseGuarantor(key, guarantor.Number, "Died"));
+                break;
+            case 7 when claim.IsPositive:
+                play.Tell($"Guarantor {guarantor.Number} forgives {borrower.Name} {claim.Units():N2}.");
+                await play.BothAsync(office => office.DoAsync(
+                    new EndGuaranteeClaim(borrower.Loan[office], guarantor.Number, claim, Lender.Pin),
+                    guarantor.Person[office].Caller));
+                break;
+        }
+    }
+
+    private static Task BounceAsync(Play play, Slip slip, Dictionary<Office, PaymentKey> keys)
+    {
+        play.Tell($"The {slip.Amount:N2} of {slip.On:O} bounce.");
+        play.World.Bounce(slip, play.Today);
+        return play.BothAsync(
+            office => office.AgreeAsync(new ReversePayment(keys[office], "Bounced", false, play.Today)));
+    }
+
+    private static Task DecideAsync(Play play, Borrower borrower, Func<LoanKey, Command<LoanView>> change) =>
+        play.BothAsync(office => ChangeMoves.DecideAsync(office, change(borrower.Loan[office])));
+
+    private static async Task<LoanSecurity> SecurityAsync(Office office, Borrower borrower) =>
+        (await office.AskAsync(new GetLoanSecurity(borrower.Loan[office])))!;
+}
