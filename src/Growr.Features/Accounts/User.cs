@@ -77,10 +77,15 @@ public sealed record User(
     public bool WantsReminders { get; init; } = true;
 
     /// <summary>
-    /// The admins who could sign in as this admin or auditor, because they have invited, moved or reset the account.
-    /// Until `confirmAdmin` it is not their second person. Empty once confirmed, and for other accounts.
+    /// The admins who could sign in as this admin, because they have invited, moved or reset the account. Until
+    /// `confirmAdmin` it is not their second person for `sendPayout`. Empty once confirmed, and for other accounts.
     /// </summary>
     public ImmutableArray<ActorId> SetUpBy { get; init; } = [];
+
+    /// <summary>The same as `setUpBy` for an auditor, who can be a voter. Empty for other accounts.</summary>
+    public ImmutableArray<ActorId> AuditorSetUpBy { get; init; } = [];
+
+    internal ImmutableArray<ActorId> StaffSetUpBy => Type == UserType.Auditor ? AuditorSetUpBy : SetUpBy;
 
     /// <summary>When somebody else last reset the access of this admin, auditor or investor; otherwise null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

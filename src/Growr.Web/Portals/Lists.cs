@@ -27,7 +27,7 @@ internal static class Lists
 
     /// <summary>Whether an admin's account is surely another person's than the one who looks.</summary>
     public static bool IsApart(this Visit visit, User admin) =>
-        new AdminAccount(admin.Id, admin.SetUpBy).IsApartFrom(new(visit.Me!.Id, visit.Me.SetUpBy));
+        new AdminAccount(admin.Id, admin.StaffSetUpBy).IsApartFrom(new(visit.Me!.Id, visit.Me.SetUpBy));
 
     public static Task<List<User>> AdminsAsync(this Visit visit, TenantId organization)
     {

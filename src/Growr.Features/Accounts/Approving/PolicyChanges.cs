@@ -57,7 +57,7 @@ internal sealed class PolicyChanges(GrowrNode node, AdminAccounts admins, Outbox
     /// <summary>Call it when an admin has registered or was confirmed. A second person ends SOLE.</summary>
     public async Task CountAsync(User admin, CommandId command)
     {
-        if (admin.SetUpBy is not [] || node.FindOrganization(admin.Tenant) is not { } organization)
+        if (admin.StaffSetUpBy is not [] || node.FindOrganization(admin.Tenant) is not { } organization)
             return;
         var count = new OrganizationChange.CountAdmin(admin.Id)
         {

@@ -21,7 +21,7 @@ internal sealed record ConfirmAdmin(ActorId UserId, int? ExpectedVersion = null)
             ?? await call.OtherAsync(
                 UserId, "You cannot confirm your own account. Ask another admin or an operator.");
         // A repeat finds the account confirmed, and its version raised.
-        if (ExpectedVersion is { } read && read != admin.Version && !admin.SetUpBy.IsEmpty)
+        if (ExpectedVersion is { } read && read != admin.Version && !admin.StaffSetUpBy.IsEmpty)
             throw new RefusedError(Codes.Conflict,
                 $"This profile has changed and is now at version {admin.Version}. Read it again.", "expectedVersion");
         if (await policies.GiveNoticeAsync(call, admin))
