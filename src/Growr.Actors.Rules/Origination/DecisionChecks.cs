@@ -7,7 +7,7 @@ using Growr.Actors.Projects;
 
 namespace Growr.Actors.Origination;
 
-/// <summary>The checks that are repeated for a lower offer, and for an approval after the result's 24 hours.</summary>
+/// <summary>The checks that are repeated for a lower offer, and for a decision that can take days.</summary>
 public static class DecisionChecks
 {
     /// <summary>Why the project's limits or the criteria rule an offer out. What stays as asked was checked.</summary>

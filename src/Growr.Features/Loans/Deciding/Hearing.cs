@@ -133,8 +133,7 @@ internal sealed class Hearing(Call call, LoanView loan, ApplicationView applicat
     /// <summary>The obstacles and doubts that the application did not have.</summary>
     public async Task<List<FailedCheck>> ChecksAsync(LoanSize offer)
     {
-        var isLate = loan.DecideUntil is not null && call.Now >= application.Application.Verification.ExpiresAt;
-        if (!isLate && offer == Asked)
+        if (loan.DecideUntil is null && _committee is null && offer == Asked)
             return [];
         // The agreement names the payoff of the application, and the payout keeps back that of its own day.
         var payoff = loan.Settles is { } earlier && await call.Get<TopUpQuotes>().OfAsync(loan) is var topUp
@@ -142,9 +141,13 @@ internal sealed class Hearing(Call call, LoanView loan, ApplicationView applicat
             : (Money?)null;
         List<FailedCheck> checks =
             [.. DecisionChecks.OfPrice(ContractOf(offer), Today, call.Organization.YearlyRateMax, payoff)];
-        if (isLate && await RequestAsync() is { } request)
-            checks.AddRange(DecisionChecks.OfBorrower(
-                loan, await call.Get<ILateFacts>().ReadAsync(loan, Borrower?.Id, request, Others), call.Now));
+        if (await RequestAsync() is not { } request)
+            return checks;
+        var facts = await call.Get<ILateFacts>().ReadAsync(loan, Borrower?.Id, request, Others);
+        var isLate = call.Now >= application.Application.Verification.ExpiresAt;
+        // While the result is valid, its answers stand in for those that cannot be had now.
+        checks.AddRange(DecisionChecks.OfBorrower(loan, facts, call.Now)
+            .Where(check => isLate || check.Code != Codes.StatusUnavailable));
         return checks;
     }
 

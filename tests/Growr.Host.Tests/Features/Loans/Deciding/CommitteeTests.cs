@@ -157,8 +157,10 @@ public sealed class CommitteeTests : IAsyncLifetime
         Assert.Null(await Office.AskAsync(new GetCreditCommittee()));
     }
 
-    [Fact]
-    public async Task A_credential_that_is_revoked_while_the_committee_waits_stops_the_approval()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(4)]
+    public async Task A_credential_that_is_revoked_while_the_committee_waits_stops_the_approval(int days)
     {
         var member = await Office.BorrowerAsync();
         var key = await _desk.ApplyAsync(member);
@@ -167,7 +169,8 @@ public sealed class CommitteeTests : IAsyncLifetime
         var request = PresentationGateway.IdOf(Office.Tenant, (await Office.LoanAsync(key)).ResultId!);
         Assert.Equal(credential.ExpiresAt, (await _host.Node.Presentations.Find(request))!.CredentialsExpireAt);
         await Office.DoAsync(new RevokeVC(credential.Id, Enum.GetValues<StatusReason>()[0]));
-        await _desk.PassAsync(days: 4);
+        if (days > 0)
+            await _desk.PassAsync(days);
 
         Assert.Equal(Codes.VcRevoked, await CodeAsync(new ApproveLoan(key), _desk.Beth));
         Assert.Equal(Codes.VcRevoked, Assert.Single((await _desk.ReviewAsync(key)).Obstacles).Code);
