@@ -15,7 +15,8 @@ internal sealed class BorrowerNews(
     TopUpQuotes topUps, Guarantors guarantors)
 {
     public static bool IsTold(IDomainEvent happened) => happened is ApplicationDeclined or LoanApproved
-        or LoanCancelled { Cause: CancelCause.Declined } or LoanDisbursed or RepaymentRegistered or RecoveryReceived
+        or LoanCancelled { Cause: CancelCause.Declined or CancelCause.Expired }
+        or LoanDisbursed or DisbursementReversed { EnteredWrongly: false } or RepaymentRegistered or RecoveryReceived
         or AgreementRenewed or PlanOffered or LoanRescheduled or ChargeWaived or WaiverUndone
         or LoanRecounted { Lowered.IsPositive: true }
         or PlanUndone or PauseUndone or BounceFeeCharged or BounceFeeRemoved
@@ -25,7 +26,7 @@ internal sealed class BorrowerNews(
     /// <summary>False for what the office or a provider does at an hour of its own.</summary>
     public static bool IsAwaited(IDomainEvent happened) => happened is not (LoanCancelled or RepaymentReversed
         or AgreementRenewed or PlanOffered or LoanRescheduled or ChargeWaived or WaiverUndone or LoanRecounted
-        or PlanUndone or PauseUndone or BounceFeeCharged or BounceFeeRemoved);
+        or PlanUndone or PauseUndone or BounceFeeCharged or BounceFeeRemoved or DisbursementReversed);
 
     /// <returns>With what tells the message apart; null if nobody is to be told, or it is no longer true.</returns>
     public async Task<(User To, string Text, string Id)?> OfAsync(StoredEvent stored)
@@ -45,7 +46,12 @@ internal sealed class BorrowerNews(
         {
             ApplicationDeclined declined => Say(
                 "sms.declined", [("reason", texts.Reason(declined.Refusal.Code))], Dial("add.record")),
-            LoanCancelled => Say("sms.declined", [("reason", texts.Say("reason.office"))]),
+            LoanCancelled { Cause: CancelCause.Declined } =>
+                Say("sms.declined", [("reason", texts.Say("reason.office"))]),
+            // With days to decide, the borrower cannot tell when to stop waiting.
+            LoanCancelled when loan is { DecideUntil: not null } =>
+                Say("sms.declined", [("reason", texts.Say("reason.expired"))]),
+            DisbursementReversed when loan is { Disbursement: null } => Say("sms.payout.reversed", []),
             LoanApproved when loan is { Status: LoanStatus.Approved, Signature: null, Asked: { } asked }
                 && asked.Amount != loan.ContractAmount => Say(topUp is null ? "sms.offer" : "sms.offer.topup",
                     [.. TermsOf(QuoteOf(loan), topUp), ("asked", asked.Amount), ("offer", loan.ContractAmount)],

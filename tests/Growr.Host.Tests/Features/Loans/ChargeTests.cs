@@ -101,7 +101,7 @@ public sealed class ChargeTests : IAsyncDisposable
         var scene = await new Scene(new(), _house.Portal, _lender).OpenAsync();
         var member = await _lender.BorrowerAsync();
         var key = (await _lender.ApplyAsync(member, _lender.Project, "60000", 12)).Key;
-        await _house.TextAsync(member, "KES 57,960.00 approved");
+        await _house.TextAsync(member, "approved. You get KES 57,960.00");
         var paper = (await _lender.AskAsync(new GetLoanAgreement(key)))!;
         Assert.Contains("240.00 KES, 20 % of the fee",
             DocumentSamples.TextOf(new(paper.Title, Convert.FromBase64String(paper.Content))));
@@ -135,10 +135,12 @@ public sealed class ChargeTests : IAsyncDisposable
     {
         await OpenAsync();
         Assert.Empty(await OwedAsync());
-        var first = await LendAsync(await _lender.BorrowerAsync());
+        var member = await _lender.BorrowerAsync();
+        var first = await LendAsync(member);
         await RemitAsync(CashEntryKind.LoanTaxPayment, "240");
 
         await _lender.ReverseAsync((await _lender.LoanAsync(first)).Disbursement!.PaymentKey, enteredWrongly: false);
+        await _house.TextAsync(member, "the payout of your loan was taken back");
         await _lender.DoAsync(new CancelLoan(first, "Not needed"));
         await _house.IdleAsync();
 

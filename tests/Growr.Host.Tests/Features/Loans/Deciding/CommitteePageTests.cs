@@ -17,6 +17,17 @@ public sealed class CommitteePageTests
     [Fact]
     public Task She_asks_on_Monday_two_of_three_offer_less_on_Friday_and_she_signs_by_phone() => PlayAsync(new());
 
+    [Fact, Slow]
+    public async Task She_is_told_when_the_days_to_decide_have_run_out()
+    {
+        await using var house = await PhoneHouse.StartAsync(new CashPhoneHouse());
+        var desk = await CommitteeDesk.OpenAsync(house.Lender);
+        var member = await house.Lender.BorrowerAsync();
+        await desk.ApplyAsync(member);
+        await desk.PassAsync(days: 15);
+        await house.TextAsync(member, "the time has run out");
+    }
+
     internal static async Task PlayAsync(FormWalk walk)
     {
         await using var house = await PhoneHouse.StartAsync(new CashPhoneHouse());
@@ -75,6 +86,6 @@ public sealed class CommitteePageTests
         Assert.Contains(new Voter(elected.User, member.Id), (await lender.AskAsync(new GetCreditCommittee()))!.Voters);
 
         await scene.SendAsync(scene.Admin, place, "confirm", "spoken=yes");
-        Assert.Empty((await lender.AskAsync(new GetUser(elected.User)))!.SetUpBy);
+        Assert.Empty((await lender.AskAsync(new GetUser(elected.User)))!.AuditorSetUpBy);
     }
 }
