@@ -12,19 +12,18 @@ internal sealed class RowPurge(TenantTables tables)
     public async Task RunAsync(TenantId tenant, IEnumerable<CoreKey> books, CancellationToken stop)
     {
         foreach (var database in tables.All.OrderBy(database => database != tables.Accounts))
-            await RunInAsync(database, tenant, stop);
+            await WaitEachAsync(DeletingIn(database, tenant), stop);
         foreach (var book in books)
-            await DeleteAsync(tables.Events, "book_commit", "core = @p1", book.Span.ToArray(), stop);
+            await WaitEachAsync(Deleting(tables.Events, "book_commit", "core = @p1", book.Span.ToArray()), stop);
         foreach (var file in tables.All.Where(database => database.IsFile))
             await CleanAsync(file, stop);
     }
 
     /// <summary>Deletes them from one database. Books stay.</summary>
-    public async Task RunInAsync(Database database, TenantId tenant, CancellationToken stop)
-    {
-        foreach (var (table, condition) in database.Use(connection => OwnedIn(database, connection).ToList()))
-            await DeleteAsync(database, table, condition, tenant.Value, stop);
-    }
+    /// <returns>The pause that the caller makes after each transaction. The rows go while this is enumerated.</returns>
+    public IEnumerable<TimeSpan> DeletingIn(Database database, TenantId tenant) =>
+        database.Use(connection => OwnedIn(database, connection).ToList())
+            .SelectMany(owned => Deleting(database, owned.Table, owned.Condition, tenant.Value));
 
     /// <summary>The same in the caller's transaction.</summary>
     public void RunAtOnce(Database database, DbConnection connection, TenantId tenant, string? exceptFrom = null)
@@ -51,11 +50,16 @@ internal sealed class RowPurge(TenantTables tables)
             yield return (table, "tenant = @p1");
     }
 
-    private static async Task DeleteAsync(
-        Database database, string table, string condition, object owner, CancellationToken stop)
+    private static async Task WaitEachAsync(IEnumerable<TimeSpan> pauses, CancellationToken stop)
+    {
+        foreach (var pause in pauses)
+            await Task.Delay(pause, stop);
+    }
+
+    private static IEnumerable<TimeSpan> Deleting(Database database, string table, string condition, object owner)
     {
         if (!database.Has(table))
-            return;
+            yield break;
         var rows = $"FROM {table} WHERE {condition}";
         // Not every table of SQLite has a rowid.
         var key = database.IsFile && database.Use(connection => connection.Rows(
@@ -69,7 +73,7 @@ internal sealed class RowPurge(TenantTables tables)
             connection.Run($"DELETE FROM {table} WHERE {some}", owner);
             return connection.Rows($"SELECT 1 {rows} LIMIT 1", _ => true, owner).Count > 0;
         }))
-            await Task.Delay(Pause, stop);
+            yield return Pause;
     }
 
     /// <summary>SQLite keeps earlier versions of rows in its log, and in the unused parts of pages.</summary>

@@ -105,6 +105,10 @@ public sealed class JournalReader
         DbConnection connection, WireTypes types, string where, ReadOnlySpan<object> values) =>
         connection.Rows($"SELECT {Columns} FROM journal WHERE {where}", row => EventOf(row, types), values);
 
+    /// <summary>The offsets of the same events, which it does not decode.</summary>
+    public static List<long> OffsetsWhere(DbConnection connection, string where, ReadOnlySpan<object> values) =>
+        connection.Rows($"SELECT ordering FROM journal WHERE {where}", row => row.GetInt64(0), values);
+
     private static StoredEvent EventOf(IDataRecord row, WireTypes types) => new(
         row.GetInt64(0), EntityId.Parse(row.GetString(1)), row.GetInt64(2),
         (IDomainEvent)types.Named(row.GetString(3)).Read((byte[])row.GetValue(4)));

@@ -116,8 +116,7 @@ internal sealed class MovingData(NodeFeatures features, KeyStore secret, PersonK
         }
         catch (SerializationException) when (SkipsDamage)
         {
-            var query = $"SELECT ordering FROM journal WHERE {Next(condition)}";
-            return journal.Rows(query, row => row.GetInt64(0), Tenant.Value, after)
+            return JournalReader.OffsetsWhere(journal, Next(condition), [Tenant.Value, after])
                 .ConvertAll(offset => (offset, ReadIfSound(offset)));
         }
     }

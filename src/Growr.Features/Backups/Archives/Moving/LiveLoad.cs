@@ -93,11 +93,9 @@ internal sealed class LiveLoad(GrowrNode node, StagedCopy copy, string nodeKey, 
     private void ReplaceInFiles()
     {
         var purge = new RowPurge(Tables);
-        // It has a thread of its own.
-#pragma warning disable VSTHRD002
         foreach (var file in Tables.All.Except([Tables.Accounts]))
-            purge.RunInAsync(file, copy.Tenant, stop).GetAwaiter().GetResult();
-#pragma warning restore VSTHRD002
+            foreach (var pause in purge.DeletingIn(file, copy.Tenant))
+                if (stop.WaitHandle.WaitOne(pause)) stop.ThrowIfCancellationRequested();
         var count = JournalTable.Count(copy.Journal);
         var offsets = Tables.Events.Change(null, events => JournalTable.Reserve(events, count));
         AddInTurns(Tables.Events, copy.EventsAt(offsets));
