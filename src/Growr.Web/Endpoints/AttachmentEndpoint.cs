@@ -52,7 +52,10 @@ internal sealed class AttachmentEndpoint(Attachments attachments, Gate gate, Cal
         ProfileReason? reason = http.Request.Query["reason"] is [{ } given, ..]
             ? CodeOf<ProfileReason>("reason", given)
             : null;
-        await (await Download.OfAttachmentAsync(gate, caller, member, http.Value("id"), reason)).WriteAsync(http);
+        var use = Attachments.Reading with { Target = member.Value, Reason = reason };
+        var file = await gate.HandleFileAsync(
+            caller, use, call => Download.OfAttachmentAsync(call, member, http.Value("id"), reason));
+        await file.WriteAsync(http);
     }
 
     private static async Task<UploadedFile> ReceiveAsync(HttpContext http)

@@ -24,12 +24,9 @@ internal sealed record Download(string Name, string MediaType, byte[] Content)
         new(name, document.MediaType, Convert.FromBase64String(document.Content));
 
     /// <summary>An attachment of a member's file. It is in the audit log before it leaves.</summary>
-    public static async Task<Download> OfAttachmentAsync(
-        Gate gate, Caller caller, ActorId member, string id, ProfileReason? reason)
+    public static async Task<Download> OfAttachmentAsync(Call call, ActorId member, string id, ProfileReason? reason)
     {
-        var (shown, content) = await gate.HandleFileAsync(
-            caller, Attachments.Reading with { Target = member.Value, Reason = reason },
-            call => call.Get<Attachments>().ReadAsync(call, member, id, reason));
+        var (shown, content) = await call.Get<Attachments>().ReadAsync(call, member, id, reason);
         return new(shown.FileName, shown.MediaType, content) { IsUntrusted = true };
     }
 

@@ -264,15 +264,6 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     public Task<T> LookAsync<T>(Command<T> reading) =>
         InTimeAsync(gate.DoAsync(Caller, Ids.NewRandom(), reading, Stop));
 
-    /// <inheritdoc cref="Download.OfAttachmentAsync"/>
-    public async Task ServeAttachmentAsync(ActorId member, string id, ProfileReason? reason) =>
-        File = await Download.OfAttachmentAsync(gate, Caller, member, id, reason);
-
-    /// <summary>A file with people's names is in the audit log before it leaves.</summary>
-    public Task<Download> ExportAsync(string name, Func<Task<Download>> make) =>
-        gate.HandleFileAsync(Caller, new FileUse("export", Features.Core.Access.To(Act.ReadLoans)) { Target = name },
-            _ => make());
-
     /// <inheritdoc cref="Gate.HandleFileAsync"/>
     public Task<T> HandleFileAsync<T>(FileUse use, Func<Call, Task<T>> work, Func<T, bool>? isDone = null) =>
         gate.HandleFileAsync(Caller, use, work, isDone);

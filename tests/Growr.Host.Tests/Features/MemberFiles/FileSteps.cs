@@ -43,8 +43,9 @@ internal static class FileSteps
                     sent => call.Get<Attachments>().AddAsync(call, member, kind, sent), CancellationToken.None));
 
         public async Task<byte[]> ContentAsync(ActorId member, Attachment attachment, Caller? by = null) =>
-            (await Growr.Web.Portals.Download.OfAttachmentAsync(
-                lender.Gate, by ?? lender.Admin, member, attachment.Id, ProfileReason.Legal)).Content;
+            (await lender.Gate.HandleFileAsync(
+                by ?? lender.Admin, Attachments.Reading with { Target = member.Value, Reason = ProfileReason.Legal },
+                call => call.Get<Attachments>().ReadAsync(call, member, attachment.Id, ProfileReason.Legal))).Content;
 
         public Task<MemberFile> FileAsync(ActorId member, Caller? by = null) =>
             lender.DoAsync(new ShowMemberFile(member, ProfileReason.Visit), by);
