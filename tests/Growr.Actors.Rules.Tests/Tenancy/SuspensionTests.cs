@@ -10,7 +10,11 @@ public sealed class SuspensionTests
 
     [Fact]
     public void What_is_read_stays_open_and_what_is_done_does_not() => Assert.Equal(
-        [Act.ReadUsers, Act.ChangeUsers, Act.ReadOrganization, Act.ReadProjects, Act.ReadLoans, Act.ReadCreditRecord, Act.ReadNames, Act.ExplainResults, Act.ReadAuditLog], Enum.GetValues<Act>().Where(Suspension.LeavesOpen));
+        [
+            Act.ReadUsers, Act.ChangeUsers, Act.ReadMemberFiles, Act.ReadOrganization, Act.ReadProjects, Act.ReadLoans,
+            Act.ReadCreditRecord, Act.ReadNames, Act.ExplainResults, Act.ReadAuditLog,
+        ],
+        Enum.GetValues<Act>().Where(Suspension.LeavesOpen));
 
     [Fact]
     public void It_is_told_by_its_own_code() => Assert.Equal(Codes.OrgSuspended, Suspension.Refusal.Code);

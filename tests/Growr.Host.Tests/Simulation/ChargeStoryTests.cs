@@ -2,7 +2,6 @@ using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
-using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Simulation;
 

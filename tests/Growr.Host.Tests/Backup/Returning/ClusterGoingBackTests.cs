@@ -2,7 +2,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Backups;
 using Growr.Features.Backups.Archives;
-using Growr.Features.Network;
 using Growr.Features.Operating;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Backup.Moving;

@@ -41,7 +41,9 @@ public sealed class KeyRightsTests(LendingHouse house) : IClassFixture<LendingHo
     public async Task Only_the_right_to_accounts_opens_files_and_other_routes_give_a_key_no_more_than_the_public()
     {
         string[] open = [.. Tables, .. Tables.Select(path => Path.ChangeExtension(path, "xlsx")), "/statements"];
-        string[] files = [.. open, "/export/organization.zip", "/imports/members", "/imports/loans"];
+        var scans = $"/files/{house.Organization}";
+        var scan = $"{scans}/{house.Organization}";
+        string[] files = [.. open, "/export/organization.zip", "/imports/members", "/imports/loans", scans, scan];
         var others = house.Gate.Get<IEnumerable<IEndpoint>>().SelectMany(endpoint => endpoint.Routes)
             .Select(route => Regex.Replace(route.Pattern, "{[^}]*}", house.Organization))
             .Concat(["/office", "/office/settings/keys"]).Except(files).ToList();
@@ -50,7 +52,7 @@ public sealed class KeyRightsTests(LendingHouse house) : IClassFixture<LendingHo
             var (_, key) = await house.KeyAsync(right);
             foreach (var path in files)
             {
-                var (status, body) = await SendAsync(key, path);
+                var (status, body) = await SendAsync(key, path, path == scan ? HttpMethod.Get : null);
                 var needed = open.Contains(path) ? "READ_ACCOUNTS" : null;
                 AssertCell(path, right, needed, body);
                 Assert.Equal(right == needed ? HttpStatusCode.OK : HttpStatusCode.Forbidden, status);
