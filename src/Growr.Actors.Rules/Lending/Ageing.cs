@@ -21,7 +21,7 @@ internal static class Ageing
         // The borrower has the money, so neither the approval nor the signature may lapse.
         LoanStatus.Approved when loan.MisenteredPayout is not null => AlreadyDone<ILoanEvent>(),
         LoanStatus.Approved =>
-            Expire(loan, loan.ApprovedOn!.Value, ApprovedDaysMax, day, meta) ?? Renew(loan, day, meta),
+            Expire(loan, loan.ApprovedOn!.Value, LoanTerms.ApprovedDaysMax, day, meta) ?? Renew(loan, day, meta),
         LoanStatus.Disbursed or LoanStatus.Defaulted => Passed(loan, day, meta) is { } first
             ? loan.Then([first, .. Excusing.EndIfRepaid(loan, first)], day, meta)
             : Age(loan, loan.Account!, day, meta),
@@ -92,5 +92,4 @@ internal static class Ageing
     }
 
     private const int DraftDaysMax = 7;
-    private const int ApprovedDaysMax = 30;
 }

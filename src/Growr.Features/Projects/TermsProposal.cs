@@ -1,5 +1,6 @@
 using Growr.Actors.Books;
 using Growr.Actors.Investing;
+using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
@@ -46,18 +47,47 @@ internal sealed class TermsProposal() : InboxProposalKind<TermsChange>(ApprovalR
     private static async Task RequireContractsKeptAsync(Call call, ProjectView project, int longest)
     {
         await call.Books.WholeAsync();
-        if (longest > project.Offer.LoanMaxDuration && IntentRows.All(call.Books.Read("funding")).Any(intent =>
-            intent.Project == project.Key && intent.Status is IntentStatus.Confirmed or IntentStatus.Signed
-                or IntentStatus.Funded))
+        var statuses = IntentRows.All(call.Books.Read("funding")).Where(intent => intent.Project == project.Key)
+            .Select(intent => intent.Status).ToHashSet();
+        if (longest > project.Offer.LoanMaxDuration
+            && statuses.Overlaps([IntentStatus.Confirmed, IntentStatus.Signed, IntentStatus.Funded]))
             throw RefusedError.Invalid("loanMaxDuration", "An investor's contract names the last day of payments, so "
                 + "loans cannot become longer while it runs. Make a new project for them.");
+        // An investor's node writes the contract again from the present terms, and would call the lender's text false.
+        if (statuses.Contains(IntentStatus.Confirmed))
+            throw RefusedError.Invalid("loanMaxDuration", "A contract that names the last day of payments waits for an "
+                + "investor's signature. Shorten the loans when it is signed or has ended.");
         var terms = project.Offer.LoanTerms;
         var lastOn = Calendar.Step(project.Offer.EndDate, terms.PeriodUnit, terms.PeriodEvery, longest);
-        var later = new SumQuery(SumKind.Unpaid, Part: project.Key.Value, From: lastOn.DayNumber + 1);
-        if (longest < project.Offer.LoanMaxDuration
-            && (await call.Node.ListsAsync(call.Tenant)).Sums(Tables.Loans, later).Exists(sum => sum.Count > 0))
+        if (longest < project.Offer.LoanMaxDuration && await IsAnyLaterAsync(call, project.Key, longest, lastOn))
             throw RefusedError.Invalid("loanMaxDuration", $"New contracts would tell investors that payments end by "
-                + $"{lastOn:yyyy-MM-dd}, but a loan runs longer. Move the last day for applications first.");
+                + $"{lastOn:yyyy-MM-dd}, but a loan or an application runs longer. Move the last day for applications "
+                + $"first.");
+    }
+
+    /// <summary>An application keeps its duration, which counts from the last day on which it can be paid out.
+    /// </summary>
+    private static async Task<bool> IsAnyLaterAsync(Call call, ProjectKey project, int longest, DateOnly lastOn)
+    {
+        var lists = await call.Node.ListsAsync(call.Tenant);
+        var later = new SumQuery(SumKind.Unpaid, Part: project.Value, From: lastOn.DayNumber + 1);
+        if (lists.Sums(Tables.Loans, later).Exists(sum => sum.Count > 0))
+            return true;
+        var today = await call.TodayAsync();
+        foreach (var status in (LoanStatus[])[LoanStatus.Draft, LoanStatus.Approved])
+            foreach (var row in lists.Loans(new() { Project = project, Status = status }).ToList())
+            {
+                var loan = (await call.Node.Lending.Find(call.Tenant, row.Key))!;
+                var isDraft = loan.Status == LoanStatus.Draft;
+                // Voters can still go back to the duration that was asked for.
+                var duration = Math.Max(loan.Duration, isDraft ? loan.Asked?.Duration ?? 0 : 0);
+                var approvedBy = isDraft ? loan.DecideUntil ?? today.AddDays(1) : today;
+                var paidOutBy = approvedBy.AddDays(LoanTerms.ApprovedDaysMax);
+                if (duration > longest
+                    && Calendar.Step(paidOutBy, loan.Terms.PeriodUnit, loan.Terms.PeriodEvery, duration) > lastOn)
+                    return true;
+            }
+        return false;
     }
 }
 

@@ -191,6 +191,7 @@ public sealed record LoanTerms
     public static readonly RateE4 InterestRateMax = RateE4.FromPercent(1000);
     public const int PeriodEveryMax = 366;
     public const int DurationMax = 120;
+    public const int ApprovedDaysMax = 30;
     public const int WriteOffAfterDaysMin = 180;
 
     /// <summary>Of any count of days in the terms: ten years.</summary>

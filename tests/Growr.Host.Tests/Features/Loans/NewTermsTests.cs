@@ -67,6 +67,24 @@ public sealed class NewTermsTests(CashPhoneHouse house) : IClassFixture<CashPhon
     }
 
     [Fact]
+    public async Task Loans_cannot_become_shorter_than_an_application_that_can_still_be_paid_out()
+    {
+        var lender = await FoundAsync(house.Gate, house.Inbox.CodeAsync, NextNumber());
+        var key = await ManualProjectAsync(lender);
+        var loan = await lender.ApplyAsync(await lender.BorrowerAsync(), key, duration: 12);
+        // Six and six months would do only for a payout today.
+        var shorten = new ChangeProjectTerms(key, new() { LoanMaxDuration = 6 });
+
+        Assert.Equal("loanMaxDuration", (await lender.RefusalAsync(shorten)).Field);
+        await lender.DoAsync(new ApproveLoan(loan.Key));
+        Assert.Equal("loanMaxDuration", (await lender.RefusalAsync(shorten)).Field);
+
+        await lender.DoAsync(new ChangeProjectTerms(key, new() { LoanMaxDuration = 8 }));
+        await lender.DoAsync(new CancelLoan(loan.Key, "Not needed"));
+        Assert.Equal(6, (await lender.DoAsync(shorten)).Offer.LoanMaxDuration);
+    }
+
+    [Fact]
     public async Task An_investor_is_told_and_her_contract_keeps_loans_from_becoming_longer()
     {
         await using var mail = new MailInbox();
