@@ -55,6 +55,12 @@ public static class StatementCheck
         && (statement with { Returns = returns with { On = before.On, ExpectedOn = before.ExpectedOn } }).Facts()
             == earlier.Facts();
 
+    /// <summary>Whether the investment is open, and the project lends on other terms than it stated earlier.</summary>
+    public static bool HasNewLoanTermsAfter(this Statement statement, Statement earlier) =>
+        Intent.MayEnd(statement.Current().Status) && LoanTermFields.Any(name =>
+            statement.Project.Member(name) is { } now && earlier.Project.Member(name) is { } before
+            && !JsonElement.DeepEquals(now, before));
+
     /// <summary>What is stated for the current contract; null unless it is offered or in force, and senior.</summary>
     public static SeniorPromise? Promise(this Statement statement) =>
         statement.Terms is { } terms
@@ -120,6 +126,9 @@ public static class StatementCheck
 
     private static string HashOf<T>(T value) =>
         Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(value, PeerJson.WithoutNulls)));
+
+    private static readonly string[] LoanTermFields =
+        ["loanTerms", "loanMinAmount", "loanMaxAmount", "loanMinDuration", "loanMaxDuration"];
 
     private const int ReceiptCharsMax = 8 * 1024;
 

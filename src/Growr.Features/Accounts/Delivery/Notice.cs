@@ -87,6 +87,9 @@ internal enum Notice
     /// <summary>To a project's investors: its new loans have other terms.</summary>
     LoanTermsChanged,
 
+    /// <summary>To an investor, or the admins of a fund: a lender on another node states the same.</summary>
+    RemoteLoanTermsChanged,
+
     /// <summary>To an investor: a refund under senior terms has come back to the lender.</summary>
     RefundBounced,
 

@@ -74,21 +74,25 @@ internal sealed class StatementIntake(
             await store.ChangeAsync(db => db.RemoteIntents.Where(row => row.Id == deal.Id)
                 .ExecuteUpdateAsync(set => set
                     .SetProperty(row => row.HeardAt, now).SetProperty(row => row.StatementChars, (long)text.Length)));
-        if (isNew && await papers.StatementAsync(deal, deal.State.Latest) is { } before
-            && statement.Approvals.IsWarningAfter(before.Approvals))
-            await WarnAsync(deal, facts);
+        if (isNew && await papers.StatementAsync(deal, deal.State.Latest) is { } before)
+        {
+            if (statement.Approvals.IsWarningAfter(before.Approvals))
+                await TellAsync(Notice.LenderRelaxes, "lender relaxes", Releases.Fourth, deal, facts);
+            if (statement.HasNewLoanTermsAfter(before))
+                await TellAsync(Notice.RemoteLoanTermsChanged, "new loan terms", Releases.Sixth, deal, facts);
+        }
         await intents.SendAsync(Heard(deal, facts) with { Answers = step });
         if (isNew) warnings.Wake(MembershipRules.Node);
         return isNew ? intake | Intake.News : intake;
     }
 
     // The limit keeps a lender that changes its word again and again from filling the investor's mailbox.
-    private async Task WarnAsync(RemoteDeal deal, StatementFacts facts)
+    private async Task TellAsync(Notice notice, string door, string since, RemoteDeal deal, StatementFacts facts)
     {
-        node.Release.Require(Releases.Fourth);
-        await limits.CountAsync<bool>(keys.Lookup("lender relaxes", deal.Id), LockPolicy.Resend, async () =>
+        node.Release.Require(since);
+        await limits.CountAsync<bool>(keys.Lookup(door, deal.Id), LockPolicy.Resend, async () =>
         {
-            await holders.TellAsync(Notice.LenderRelaxes, deal.Investor, new(facts.Digest));
+            await holders.TellAsync(notice, deal.Investor, new(facts.Digest));
             return true;
         });
     }
