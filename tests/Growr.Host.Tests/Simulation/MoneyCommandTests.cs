@@ -36,7 +36,7 @@ public sealed class MoneyCommandTests
         // This upload brings people, and no balances.
         "MemberImport",
         // These keep members' files.
-        "Attachments", "RemoveAttachment", "SetFileRules", "ShowMemberFile", "ShowRetainedFile", "UpdateMemberFile",
+        "Attachments", "RemoveAttachment", "ShowMemberFile", "ShowRetainedFile",
         // These admit people, or change their names and addresses.
         "CorrectInvitation", "ResendInvitation", "CorrectMembership", "ChangeContact",
         "RequestContactChange", "SetReminders", "ShowProfile", "UpdateUser", "AdmitApplicant", "AdmitInvestor",
@@ -46,8 +46,8 @@ public sealed class MoneyCommandTests
         "ResetPIN", "GetOTP", "LoginByEmail", "LoginByPhone", "LoginBySocial", "BeginSocialLogin", "RenewSession",
         "Logout", "RevokeSession", "BeginSecondFactor", "ConfirmSecondFactor", "ResetSecondFactor", "UnblockUser",
         "ConfirmAdmin", "DeclareOperator", "ResetPassword", "ChangeSecret",
-        // These erase a person, and have guards of their own for money that is still owed.
-        "EraseRecord", "EraseUser", "WithdrawErasure",
+        // This erases a credit record, and has guards of its own for money that is still owed.
+        "EraseRecord",
         // These change credentials, and the records and wallets that hold them.
         "CollectHistory", "CopyRecordToWallet", "CreatePairwiseDid", "CreateWallet", "DeclineVCRequest", "DeleteVC",
         "ExportWallet", "FinishWalletMove", "GetVC", "GrantConsent", "ImportWallet", "IssueVC", "LeaveCustody",

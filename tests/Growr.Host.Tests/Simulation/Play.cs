@@ -114,6 +114,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
         if (isLast)
         {
             await ClosedCheck.RunAsync(this);
+            await BothAsync(FileCheck.RunAsync);
             await BothAsync(office => WorldCheck.StatementAsync(this, office));
         }
     });

@@ -14,17 +14,21 @@ namespace Growr.Host.Tests.Simulation;
 internal static class CommitteeMoves
 {
     [Move]
-    public static async Task OfferLessAsync(Play play)
+    public static Task OfferLessAsync(Play play) => LendAsync(play, _ => Task.CompletedTask);
+
+    /// <summary>A new member joins, is prepared, and gets a loan by bank. Null if money is short.</summary>
+    public static async Task<Borrower?> LendAsync(Play play, Func<Borrower, Task> prepare)
     {
         var offered = play.Dice.Hundreds(30, 150);
         var asked = offered + play.Dice.Hundreds(1, 50);
         if (await LendingMoves.FreeAsync(play) < offered)
-            return;
+            return null;
         if (await LendingMoves.FreeAsync(play.Careless) < offered)
             await play.Careless.CorrectAsync();
         if (!await TermsMoves.AllowAsync(play, offered, isLoan: true))
-            return;
+            return null;
         var borrower = await LendingMoves.JoinAsync(play);
+        await prepare(borrower);
         play.Tell($"{borrower.Name} asks for {asked:N2}, and two of three voters offer {offered:N2}.");
         borrower.Loan = await play.BothAsync(
             office => DecideAsync(office, borrower, asked, offered, mistypes: office == play.Careless));
@@ -35,6 +39,7 @@ internal static class CommitteeMoves
         var slip = play.World.Pay(Purse.Bank, borrower.PaidOut, play.Today);
         await play.BothAsync(
             office => office.DoAsync(new ConfirmDisbursement(payouts[office], Proof: slip.Reference), office.Second));
+        return borrower;
     }
 
     /// <summary>The committee ends afterwards, because the other moves let one admin approve.</summary>

@@ -15,8 +15,7 @@ internal static class OfficeMoves
 {
     public static async Task OpenAsync(Play play)
     {
-        var terms = AnyTerms(play.Dice) with { RiskDepositRate = RateE4.FromPercent(play.Dice.Pick(0, 0, 5)) };
-        terms = terms with { Charges = play.HasCharges ? ChargeMoves.Usual : null };
+        var terms = FirstTerms(play.Dice) with { Charges = play.HasCharges ? ChargeMoves.Usual : null };
         var slip = play.World.Receive(Purse.Bank, 150_000, play.Today);
         play.Tell($"The office opens with {slip.Amount:N2}. It lends {InWords(terms)}.");
         await play.BothAsync(async office => office.Project = await OpenAsync(office, "Dairy goats", terms, slip));
@@ -114,6 +113,9 @@ internal static class OfficeMoves
 
         static Task CloseAsync(Office office) => office.DoAsync(new CloseProject(office.Project, "The end", true));
     }
+
+    public static LoanTerms FirstTerms(Random dice) =>
+        AnyTerms(dice) with { RiskDepositRate = RateE4.FromPercent(dice.Pick(0, 0, 5)) };
 
     public static LoanTerms AnyTerms(Random dice) => new()
     {
