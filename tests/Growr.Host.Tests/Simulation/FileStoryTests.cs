@@ -1,7 +1,6 @@
 using Growr.Features.Erasures;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
-using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Simulation;
 

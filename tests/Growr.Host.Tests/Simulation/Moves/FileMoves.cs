@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Features.Erasures;
 using Growr.Features.Loans;
