@@ -96,6 +96,9 @@ internal static class LendingMoves
         Play play, PaymentRail rail, int? instalments = null)
     {
         var amount = play.Dice.Hundreds(30, 200);
+        // M-Pesa moves only whole shillings, and the tax on the fee of other amounts has cents.
+        if (rail == PaymentRail.MobileMoney)
+            amount -= amount % 500;
         var duration = instalments ?? play.Dice.Pick(3, 4, 6, 12);
         if (await FreeAsync(play) < amount)
             return null;
