@@ -20,8 +20,13 @@ internal sealed class SharedSecrets(GrowrNode node, AccountsStore store)
         return new LostSecrets(pins, types.Count - pins, withCodes);
     });
 
-    public static void Drop(MovingData data) => data.Change(db =>
-        Of(db, data.Tenant).ExecuteUpdate(set => set.SetProperty(row => row.SecretHash, SecretHasher.Lost)));
+    /// <summary>The state that is kept before going back stays on this node, and undoing needs its hashes.</summary>
+    public static void Drop(MovingData data)
+    {
+        if (data.Organization.GoingBack is not { Holds: true })
+            data.Change(db => Of(db, data.Tenant)
+                .ExecuteUpdate(set => set.SetProperty(row => row.SecretHash, SecretHasher.Lost)));
+    }
 
     private static IQueryable<UserRow> Of(AccountsDb db, TenantId tenant) =>
         db.Users.Where(row => row.TenantId == tenant.Value && row.SecretHash!.StartsWith(SecretHasher.SharedPrefix));

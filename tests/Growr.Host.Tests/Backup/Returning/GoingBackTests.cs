@@ -5,6 +5,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Backups;
 using Growr.Features.Backups.Archives;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Features.Credentials;
 using Growr.Features.Erasures;
@@ -40,7 +41,11 @@ public sealed class GoingBackTests(PostgresServer server)
         var member = await lender.BorrowerAsync();
         var early = await lender.LendAsync(member);
         await office.UseKeyAsync();
-        var late = await lender.LendAsync(await lender.BorrowerAsync());
+        var newcomer = await lender.BorrowerAsync();
+        var late = await lender.LendAsync(newcomer);
+        var ofNode = await node.Get<SecretHasher>().HashAsync(MembershipRules.Node, newcomer.Id.Value, Lender.Pin);
+        await node.Get<AccountsStore>().DoAsync(async db =>
+            (await db.Users.FindAsync(newcomer.Id.Value))!.SecretHash = ofNode);
         var others = await neighbour.LendAsync(await neighbour.BorrowerAsync());
         await node.IdleAsync();
         var before = node.BooksOf(lender.Tenant).Handles.Where(book => book.Kind.IsPublic)
@@ -70,6 +75,7 @@ public sealed class GoingBackTests(PostgresServer server)
         await lender.ApproveAsync();
 
         Assert.Equal([early, late], await lender.LoansAsync());
+        await lender.DoAsync(new LoginByPhone(newcomer.Phone, Lender.Pin), Caller.Public);
         await node.BackUpAsync();
         await node.AdvanceAsync(GoingBackFolder.KeptFor);
         Assert.Empty(GoingBackFolder.All(NodePlace.Of(node.Settings)));
