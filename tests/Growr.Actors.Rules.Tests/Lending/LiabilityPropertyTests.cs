@@ -48,12 +48,15 @@ public sealed class LiabilityPropertyTests
         var signed = Enumerable.Range(0, random.Next(1, 5)).Select(_ => $"{random.Next(1_000, 45_000)}").ToList();
         signed.ForEach(amount => loan.By(amount));
         loan.Agreed().PaidOut().After(random.Next(30, 120));
+        List<(long Offset, DateOnly On)> days = [(0, PaidOutOn)];
         for (var step = 0; step < 30; step++)
         {
-            Move(loan.After(random.Next(3) == 0 ? random.Next(30) : 0), random);
+            if (loan.After(random.Next(3) == 0 ? random.Next(30) : 0).Today > days[^1].On)
+                days.Add((loan.Story.Events.Count(), loan.Today));
+            Move(loan, random);
             Check(loan, signed.ConvertAll(Kesh));
         }
-        CheckAccounts(loan);
+        CheckAccounts(loan, new([.. days], [], ProvisionTable.Kenya));
         foreach (var name in loan.Story.Events.Select(NameOf).OfType<string>().Distinct())
             seen[name] = seen.GetValueOrDefault(name) + 1;
     }
@@ -121,10 +124,10 @@ public sealed class LiabilityPropertyTests
         Assert.InRange((view.CreditBalance - promised).MinorUnits, 0, 10);
     }
 
-    private static void CheckAccounts(GuaranteedLoan loan)
+    private static void CheckAccounts(GuaranteedLoan loan, BookingCalendar calendar)
     {
-        var calendar = new BookingCalendar([(0, PaidOutOn), (1, loan.Today)], [], ProvisionTable.Kenya);
-        var past = new PastLoan(Id, BookedEvent.Of(loan.Story.Events.Select(@event => (2L, @event)), calendar));
+        var stored = loan.Story.Events.Select((@event, offset) => ((long)offset, @event));
+        var past = new PastLoan(Id, BookedEvent.Of(stored, calendar));
         Assert.Equal(LoanBalances.Of(loan.Loan, loan.Today), LoanBalances.Of(past.GoTo(loan.Today).State, loan.Today));
     }
 
