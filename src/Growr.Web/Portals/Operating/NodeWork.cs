@@ -35,8 +35,11 @@ internal sealed class NodeWork(NodeStatus status)
         foreach (var book in work.Status.BooksOutOfService)
             work.Warn(T["A book of {0} is out of service", book.Organization], book.Reason, "node/network");
         foreach (var stopped in work.Status.StoppedOrganizations)
-            work.Warn(T["{0} is stopped, because some of its data cannot be used", stopped.Name], stopped.Reason,
-                "node/organizations");
+            if (stopped.Reason == Node.Running.OrganizationGuard.GoingBackReason)
+                work.Warn(T["{0} is stopped while it goes back to a backup", stopped.Name], null, "node/organizations");
+            else
+                work.Warn(T["{0} is stopped, because some of its data cannot be used", stopped.Name], stopped.Reason,
+                    "node/organizations");
         foreach (var database in work.Status.Databases.Where(database => database.Problem is not null))
             work.Warn(T["A server of the database needs attention"], database.Problem, Path);
         // What is asked next would wait for the part that is silent, and the warning would never be seen.
