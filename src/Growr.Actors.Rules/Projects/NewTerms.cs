@@ -23,7 +23,7 @@ public sealed record NewTerms
     /// <summary>Longest loan in instalment periods. It cannot grow while an investor's contract runs.</summary>
     public int? LoanMaxDuration { get; init; }
 
-    /// <inheritdoc cref="ProjectParams.Security"/>
+    /// <summary>The guarantors and the cover that new loans need.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RequiredSecurity? Security { get; init; }
 
