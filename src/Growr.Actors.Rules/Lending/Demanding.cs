@@ -61,7 +61,8 @@ public static class Demanding
         if (number is null)
             return GuaranteeViews.ClaimsOf(loan) is { } claims && amount > GuaranteeViews.CreditLeft(loan)
                 ? Refuse(Codes.LimitExceeded, $"The first {claims} of this credit belong to the guarantors.")
-                    with { Field = "amount" }
+                    with
+                { Field = "amount" }
                 : null;
         if (Guaranteeing.Find(loan, number) is null)
             return Guaranteeing.NotFound;

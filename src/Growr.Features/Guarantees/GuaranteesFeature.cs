@@ -1,5 +1,4 @@
 using Growr.Features.Accounts;
-using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;

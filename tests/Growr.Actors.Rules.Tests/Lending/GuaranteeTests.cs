@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using static Growr.Actors.Lending.GuaranteeCommands;
 using static Growr.Actors.Lending.LoanCommands;

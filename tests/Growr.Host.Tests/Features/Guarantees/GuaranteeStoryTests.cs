@@ -7,7 +7,6 @@ using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Funding;
 using Growr.Features.Guarantees;
-using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
