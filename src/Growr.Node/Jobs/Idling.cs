@@ -20,7 +20,9 @@ internal static class Idling
             seen = entities.Turns;
             await entities.IdleAsync();
             await node.Journal.AnnounceAsync();
-            await Task.WhenAll(node.Books.Values
+            // The writer of an organization that is being deleted can end without an answer.
+            await Task.WhenAll(node.Books.Where(one => node.FindOrganization(one.Key) is not null)
+                .Select(one => one.Value)
                 .Where(books => withBooks && books.IsWritten && !books.IsClosed).Select(books => books.ListedAsync()));
             await node.Get<Scheduler>().IdleAsync();
         }
