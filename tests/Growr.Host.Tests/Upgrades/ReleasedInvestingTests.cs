@@ -176,6 +176,7 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         var office = await Office.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
         var lender = new Lender(_present.Gate, new(office.Id));
         var key = await lender.ProjectAsync("Dairy goats", isPublic: true);
+        await lender.DoAsync(new UpdateProject(key, new() { IsOpenToNewcomers = true }));
         await _released.StartAsync("--join", $"127.0.0.1:{_present.Address.Port}", "--trust", _present.Did);
         var reader = await Office.InvestorAsync(await _released.OperatorAsync(), () => _released.Public, Clock);
         await office.FindAsync(reader, key.Value);

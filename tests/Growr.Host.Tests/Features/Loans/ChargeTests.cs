@@ -334,7 +334,8 @@ public sealed class ChargeTests : IAsyncDisposable
 
         public static double YearlyPercent(decimal payout, List<decimal> instalments)
         {
-            var (low, high) = (0.0, 1.0);
+            var low = 0.0;
+            var high = 1.0;
             while (high - low > 1e-12 && (low + high) / 2 is var rate)
                 (low, high) = instalments.Select((sum, at) => (double)sum / Math.Pow(1 + rate, at + 1)).Sum()
                     > (double)payout ? (rate, high) : (low, rate);

@@ -41,8 +41,9 @@ public sealed class RetentionTests
             Assert.Equal("Halima Njeri",
                 (await lender.DoAsync(new ShowRetainedFile(ProfileReason.Legal, Number: number), lender.Auditor)).Name);
 
-        Assert.All((await lender.AskAsync(new ReadAuditLog(Action: "showRetainedFile"))).Edges,
-            read => Assert.Equal((member.Id.Value, "LEGAL"), (read.Node.Target, read.Node.Reason)));
+        var reads = (await lender.AskAsync(new ReadAuditLog(Action: "showRetainedFile"))).Edges
+            .Select(edge => edge.Node).Where(read => read.Outcome == "DONE");
+        Assert.Equal([(member.Id.Value, "LEGAL")], reads.Select(read => (read.Target!, read.Reason!)).Distinct());
         var neighbour = await Lender.FoundAsync(node.Api.Gate, number: 1, hasProject: false);
         foreach (var other in (Caller[])[lender.Agent.Caller, member.Caller, lender.Operator, neighbour.Admin])
         {

@@ -145,7 +145,8 @@ internal static partial class SourceMessages
         "Databases/Servers/", "Journal/ServerSession",
         // Letters, papers and text messages have languages of their own.
         "Delivery/Letter", "Delivery/S", "Delivery/Outbox", "Delivery/Checked", "Delivery/Delivery",
-        "Features/Documents/", "Features/Texts/", "Core/Wording/", "OtherPostings", "/obj/", "Guarantees/GuaranteePaper",
+        "Features/Documents/", "Features/Texts/", "Core/Wording/", "OtherPostings", "/obj/",
+        "Guarantees/GuaranteePaper",
         // Descriptions of the schema, and help of the command line.
         "ArgumentWords", "FederationFields", "GrowrSchema", "JsonScalar", "LinkedFields", "TextScalar", "UseCaseFields",
         "KnownDocuments", "ApiMetrics", "AddressSecret",

@@ -79,6 +79,15 @@ internal sealed record CommitteeDesk(Lender Lender, ProjectKey Project, Caller A
     public async Task<LoanKey> ApplyAsync(Member? member = null, string amount = "80000") =>
         (await Lender.ApplyAsync(member ?? await Lender.BorrowerAsync(), Project, amount, 12)).Key;
 
+    /// <summary>Pays out a loan that is too small for votes.</summary>
+    public async Task LendAsync(string amount)
+    {
+        var member = await Lender.BorrowerAsync();
+        var key = await ApplyAsync(member, amount);
+        await SignAsync(key, member);
+        await PayOutAsync(key);
+    }
+
     public async Task<LoanStatus> VoteAsync(LoanKey key, Caller voter, string? amount = null) =>
         (await Lender.DoAsync(new ApproveLoan(key, amount is null ? null : Kes(amount)), voter)).Status;
 

@@ -76,7 +76,8 @@ public sealed class CommitteePageTests
 
     private static async Task ChangeVotersAsync(Scene scene, CommitteeDesk desk, Member member)
     {
-        var (place, lender) = ($"{Meeting}/voters", desk.Lender);
+        var place = $"{Meeting}/voters";
+        var lender = desk.Lender;
         var elected = await CommitteeDesk.VoterAsync(lender, "Dan Otieno", isConfirmed: false);
         await scene.SendAsync(
             scene.Admin, place, "committee", $"voter-{elected.User}=yes", $"own-{elected.User}={member.Phone}");
