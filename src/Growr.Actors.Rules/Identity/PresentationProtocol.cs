@@ -116,7 +116,15 @@ public static class PresentationCommands
         IEntityCommand IEntityCommand.AsMeant =>
             this with
             {
-                Result = Result with { IsEligible = false, Checks = [], CheckedAt = default, ExpiresAt = default, Signature = "", PricingTier = null },
+                Result = Result with
+                {
+                    IsEligible = false,
+                    Checks = [],
+                    CheckedAt = default,
+                    ExpiresAt = default,
+                    Signature = "",
+                    PricingTier = null,
+                },
                 ReliesOn = null,
                 CredentialsExpireAt = null,
             };

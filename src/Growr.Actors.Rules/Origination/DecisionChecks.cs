@@ -19,7 +19,8 @@ public static class DecisionChecks
             return null;
         if (RequestedClaims.ReadsDuration(criteria))
             return Refusal.Invalid("duration", "The project's criteria depend on the duration, so it cannot change.");
-        var (min, max) = (project.LoanMinDuration, project.LoanMaxDuration);
+        var min = project.LoanMinDuration;
+        var max = project.LoanMaxDuration;
         return offer.Duration < min || offer.Duration > max
             ? Refusal.Invalid("duration", $"The project's loans have {min} to {max} instalments.")
             : null;

@@ -55,7 +55,8 @@ public sealed record NewTerms
         if (status is ProjectStatus.Draft or ProjectStatus.Closed)
             return new(Codes.IllegalState, "Only a project that is open or paused needs a proposal for new terms.");
         var changed = AppliedTo(offer);
-        var (before, after) = (offer.LoanTerms, changed.LoanTerms);
+        var before = offer.LoanTerms;
+        var after = changed.LoanTerms;
         var field = after.PeriodUnit != before.PeriodUnit ? "loanTerms.periodUnit"
             : after.PeriodEvery != before.PeriodEvery ? "loanTerms.periodEvery"
             : after.RiskDepositRate != before.RiskDepositRate ? "loanTerms.riskDepositRate"

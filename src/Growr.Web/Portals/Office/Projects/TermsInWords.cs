@@ -26,7 +26,8 @@ internal sealed class TermsInWords : ITermsInWords, IFeature
 
     private static IEnumerable<(string Label, string Text)> All(Words T, ProjectOffer offer)
     {
-        var (terms, currency) = (offer.LoanTerms, offer.Amount.Currency);
+        var terms = offer.LoanTerms;
+        var currency = offer.Amount.Currency;
         return
         [
             (T["Smallest amount, {0}", currency], T.Number(offer.LoanMinAmount)),
