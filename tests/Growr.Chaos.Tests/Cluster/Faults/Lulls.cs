@@ -45,7 +45,12 @@ internal sealed class Lulls(ClusterUnderTest cluster, Workload load)
 
     private async Task<string[]> CountAsync()
     {
-        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        using var http = new HttpClient(new SocketsHttpHandler
+        {
+            UseProxy = false,
+            ConnectCallback = (to, stop) =>
+                Relay.ConnectAsync(cluster.Room.Hub.OpenSocket(), to.DnsEndPoint.Host, to.DnsEndPoint.Port, stop),
+        });
         return await Task.WhenAll(cluster.Members.Select(async member =>
         {
             await member.StartedAsync();
