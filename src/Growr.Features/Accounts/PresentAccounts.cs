@@ -63,10 +63,12 @@ internal static class PresentAccounts
 
     private static List<string> Damaged(MovingData data) => [.. data.Tables.Rows(
             """SELECT "Id", "Name", "Contact" FROM present.users WHERE "Id" IN lasting""",
-            row => new Boxes(row.GetString(0), data.Tenant.Value, (byte[])row.GetValue(1), (byte[])row.GetValue(2)))
+            row => new PresentUser(
+                row.GetString(0), data.Tenant.Value, (byte[])row.GetValue(1), (byte[])row.GetValue(2)))
         .Where(row => !row.OpenWith(data.Keys)).Select(row => row.Id)];
 
-    private sealed record Boxes(string Id, string TenantId, byte[] Name, byte[] Contact) : ISealedRow
+    /// <summary>What is read of a row of <c>users</c>.</summary>
+    private sealed record PresentUser(string Id, string TenantId, byte[] Name, byte[] Contact) : ISealedRow
     {
         public bool OpenWith(AccountKeys keys)
         {

@@ -47,6 +47,6 @@ public sealed class RetiredKeyTests
     // A further kind of row would be dropped with its key. Check that it has no money, and name it in the warning.
     [Fact]
     public void The_restore_knows_every_kind_of_row_that_a_data_key_encrypts() => Assert.Equal(
-        ["CopyRow", "JoinRow", "NoteRow", "SealedName", "UserRow"],
+        ["CopyRow", "JoinRow", "NoteRow", "PresentUser", "SealedName", "UserRow"],
         Composition.Features.Types.Where(typeof(ISealedRow).IsAssignableFrom).Select(type => type.Name).Order());
 }
