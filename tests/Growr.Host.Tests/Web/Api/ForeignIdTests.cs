@@ -55,6 +55,11 @@ public sealed class ForeignIdTests
         "reassignSheet", "answerHandover", "proposeManualEntry",
         // These are asked in AutomaticCopyTests.
         "resolveBackupAlert", "backups", "backUpNow", "moveOrganization",
+        // It is asked in CommitteeTests.
+        "setCreditCommittee",
+        // These need a guarantee or a backup that waits, so the loan's and the organization's IDs alone lead nowhere.
+        "guaranteePaper", "signGuarantee", "withdrawGuarantee", "endGuaranteeClaim", "noteGuarantorTold",
+        "approveGoingBack", "cancelGoingBack",
         // It is asked in RemoteTermsTests.
         "waiveRemoteBreach",
         // Its code is the only way to it.

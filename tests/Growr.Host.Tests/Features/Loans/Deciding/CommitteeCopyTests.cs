@@ -2,7 +2,6 @@ using Growr.Actors.Lending;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Backup.Moving;
-using Growr.Host.Tests.Support;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Loans;

@@ -270,6 +270,17 @@ public sealed class CommitteeTests : IAsyncLifetime
         Assert.Null((await MinuteAsync(on)).Votes[0].Reason);
     }
 
+    [Fact]
+    public async Task An_admin_of_another_organization_is_refused_as_a_voter_who_does_not_exist()
+    {
+        var neighbour = await FoundAsync(Office.Gate, number: 1, hasProject: false);
+        Assert.Equal(await RefusalAsync(new(Ids.NewRandom())), await RefusalAsync(neighbour.Admin.User));
+
+        async Task<string> RefusalAsync(ActorId voter) => (await Office.RefusalAsync(
+            new SetCreditCommittee(new([new(Kes("50000"), 1)], [new(voter)])), Office.Admin)).Message
+            .Replace(voter.Value, "");
+    }
+
     private async Task<string> CodeAsync<T>(Command<T> command, Caller by) =>
         (await Office.RefusalAsync(command, by)).Code;
 
