@@ -34,7 +34,7 @@ public sealed class OfficePageTests
         string[] others =
         [
             "AfterRestore", "CredentialsPage", "ImportPreview", "ImportTemplate", "Inbox", "IssueMany", "IssuedTo",
-            "LoanPayments", "PaymentList", "WalletPayoutPage",
+            "LoanPayments", "PaymentList", "RetainedPage", "WalletPayoutPage",
         ];
         Assert.Equal(others, With("(?s)<ul class=\"rows(?:(?!</ul>).)*@foreach(?:(?!</ul>).)*<li"));
     }
