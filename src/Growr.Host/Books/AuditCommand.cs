@@ -18,7 +18,7 @@ internal static class AuditCommand
     public static Command Build(TextWriter output, TextWriter errors)
     {
         var book = new Argument<string?>("BOOK") { Description = "Name of a book, such as loans, or its key; by "
-            + "default all books.", Arity = ArgumentArity.ZeroOrOne };
+            + "default all books, and only then the events and the money.", Arity = ArgumentArity.ZeroOrOne };
         var data = DataOption.Of("Data folder of a stopped node.");
         var json = new Option<bool>("--json") { Description = "Print one JSON object, for programs." };
         var audit = new Command("audit", "Check every stored block, tree node and signature of this node's books, "

@@ -14,7 +14,8 @@ internal static class OperatorCommand
         var data = DataOption.Of("Folder with the node's journal, books and keys.");
         var json = new Option<bool>("--json") { Description = "Print one JSON object, for programs." };
         var recover = new Command("recover",
-            "Print a one-time code that registers a new operator or restores one who is locked out.") { data, json };
+            "Print a one-time code that registers a new operator or restores one who is locked out. It is valid for "
+            + "an hour, and the node can be running.") { data, json };
         recover.SetAction(arguments => Recover(arguments.GetValue(data)!, new Output(output, errors, arguments.GetValue(json))));
         return new Command("operator", "Restore access for the operators of this node.") { recover };
     }

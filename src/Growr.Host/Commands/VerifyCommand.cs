@@ -15,8 +15,8 @@ internal static class VerifyCommand
     public static Command Build(TextWriter output, TextWriter errors)
     {
         var file = new Argument<string>("FILE") { Description = "The document, exactly as it was signed." };
-        var signatures = new Option<string[]>("--signature") { Description = "A detached signature (JWS); can be "
-            + "repeated.", HelpName = "FILE", Required = true };
+        var signatures = new Option<string[]>("--signature") { Description = "A detached signature (JWS, as in "
+            + "RFC 7515 appendix F or RFC 7797); can be repeated.", HelpName = "FILE", Required = true };
         var keys = new Option<string[]>("--key") { Description = "DID that must have signed, a did:key or did:web; can "
             + "be repeated. Other signers are refused.", HelpName = "DID" };
         var documents = new Option<string[]>("--did-document") { Description = "DID document (did.json) of a did:web "

@@ -42,7 +42,7 @@ public static class DemoCommand
         var network = new Option<bool>("--network")
         {
             Description = "Show four nodes instead: a fund invests in one lender, and a mirror catches another. With "
-                + "--serve they run until Ctrl-C.",
+                + "--serve they run until Ctrl-C. It combines only with --serve and --json.",
         };
         var command = new Command("demo", "Show the loans of an invented cooperative, from the first application to "
             + "the last repayment.") { data, json, serve, http, network };

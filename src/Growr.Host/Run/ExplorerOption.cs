@@ -11,7 +11,7 @@ internal static class ExplorerOption
 
     public static void AddTo(Command command) => command.Options.Add(new Option<string[]>(Name)
     {
-        Description = "Block explorer for links to transactions, with {tx} for their ID; can be repeated.",
+        Description = "Block explorer of BITCOIN or ROOTSTOCK, with {tx} for a transaction's ID; can be repeated.",
         HelpName = "NETWORK=URL",
     });
 

@@ -11,7 +11,8 @@ namespace Growr.Host.Run;
 internal sealed class NetworkOptions
 {
     private readonly Option<string?> _network = Of<string?>(
-        "--network", "NAME", "Take part in the network of nodes with this name. None is built in.");
+        "--network", "NAME", "Take part in the network of nodes with this name, of up to 32 lower-case letters, "
+        + "digits and hyphens. None is built in.");
     private readonly Option<string[]> _join = Of<string[]>(
         "--join", "HOST:PORT", "A node through which to join the network. Can be repeated.");
     private readonly Option<string?> _address = Of<string?>(
@@ -29,8 +30,8 @@ internal sealed class NetworkOptions
     private readonly Option<ulong?> _gigabytes = Of<ulong?>(
         "--mirror-gigabytes", "N", "With --mirror: the space for those books. By default 10.");
     private readonly Option<ulong?> _followed = Of<ulong?>(
-        "--follow-megabytes", "N", "The space for the loans of each project that investors of this node have funded "
-        + "elsewhere. By default 512.");
+        "--follow-megabytes", "N", "With --network: the space for the loans of each project that investors of this "
+        + "node have funded elsewhere, up to 100,000. A block counts as at least 256 bytes. By default 512.");
     private readonly Option<string[]> _witness = Of<string[]>(
         "--witness", "DID", $"A mirror that is asked to keep our books. Up to {NodeManifest.WitnessesMax}.");
     private readonly Option<ulong?> _every = Of<ulong?>(

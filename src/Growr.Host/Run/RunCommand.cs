@@ -45,7 +45,8 @@ public static class RunCommand
         var rate = new Option<ulong?>("--verify-rate")
         {
             Description = "Stored blocks a second that each book checks again in the background; 0 for none. By "
-                + $"default {FeedPatrol.Default.BlocksPerSecondMax}.",
+                + $"default {FeedPatrol.Default.BlocksPerSecondMax}. Each second, the node reads at most 1 MiB from a "
+                + "book, and checks at most 100 books.",
             HelpName = "N",
             CustomParser = Arguments.Count,
         };

@@ -11,7 +11,7 @@ internal static class TodayOption
 
     public static void AddTo(Command command) => command.Options.Add(new Option<string?>(Name)
     {
-        Description = "Confirms the clock of a node whose date is in doubt.",
+        Description = "Confirms the clock of a node whose date is in doubt. It is ignored on any other day.",
         HelpName = "DATE",
     });
 

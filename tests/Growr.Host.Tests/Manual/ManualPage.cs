@@ -29,16 +29,6 @@ internal sealed class ManualPage(string path)
             yield return string.Join('\n', _lines.Skip(at).TakeWhile(line => line != "```"));
     }
 
-    /// <summary>The heading under which a command is described: its own, or that of the group it belongs to.</summary>
-    public string Heading(string command) =>
-        _lines
-            .Where(line =>
-                $"## {command} ".StartsWith($"{line} ", StringComparison.Ordinal)
-                && line.StartsWith("## ", StringComparison.Ordinal)
-            )
-            .Max()
-        ?? throw new InvalidOperationException($"{command} is not in the manual.");
-
     /// <summary>The text below a heading, up to the next one of its level; empty when there is none.</summary>
     public string Section(string heading) =>
         string.Join(

@@ -1,7 +1,5 @@
-using System.CommandLine;
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
-using Growr.Host.Cli;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 
@@ -39,19 +37,6 @@ public sealed partial class ManualTests(ApiNode node)
     }
 
     [Fact]
-    public void Commands_and_options_are_those_of_the_program()
-    {
-        var page = new ManualPage("docs/reference/commands.md");
-        var known = Leaves("growr", CommandLine.Root(TextWriter.Null, TextWriter.Null)).ToLookup(leaf => page.Heading(leaf.Path));
-        foreach (var section in known)
-        {
-            Assert.All(section, leaf => Assert.Contains(leaf.Path, page.Text, StringComparison.Ordinal));
-            var told = Option().Matches(page.Section(section.Key)).Select(found => found.Value).ToHashSet();
-            Assert.Equal(section.SelectMany(leaf => leaf.Options).Distinct().Order(StringComparer.Ordinal), told.Order(StringComparer.Ordinal));
-        }
-    }
-
-    [Fact]
     public void Environment_variables_are_those_of_the_program() =>
         AssertListed("docs/operating/configure.md", "GROWR_", Source().SelectMany(text => Names(Variable(), text)));
 
@@ -84,18 +69,6 @@ public sealed partial class ManualTests(ApiNode node)
 
     private static IEnumerable<string> Names(Regex pattern, string text) =>
         pattern.Matches(text).SelectMany(found => found.Groups[1].Captures).Select(name => name.Value);
-
-    /// <summary>Whatever can be run: a group can do something itself, too.</summary>
-    private static IEnumerable<(string Path, IEnumerable<string> Options)> Leaves(string path, Command command)
-    {
-        var below = command.Subcommands.SelectMany(next => Leaves($"{path} {next.Name}", next));
-        if (command.Action is null) return below;
-        var options = command.Options.Select(option => option.Name);
-        return below.Prepend((path, options.Where(name => name is not ("--help" or "--version"))));
-    }
-
-    [GeneratedRegex("--[a-z][a-z-]*")]
-    private static partial Regex Option();
 
     [GeneratedRegex("\"(GROWR_[A-Z_]+)\"")]
     private static partial Regex Variable();

@@ -18,7 +18,7 @@ internal sealed class BackupOptions
     };
     private readonly Option<string?> _every = new("--backup-every")
     {
-        Description = "With --backup-to: the time between backups, such as 15m, 6h or 1d. By default 1h.",
+        Description = "With --backup-to: the time between backups, from 1m to 7d, such as 15m or 6h. By default 1h.",
         HelpName = "TIME",
     };
     private readonly Option<string?> _recipient = new("--backup-recipient")
