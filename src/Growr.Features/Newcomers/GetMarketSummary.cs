@@ -10,9 +10,13 @@ internal sealed record GetMarketSummary : Query<MarketSummary>
     /// <summary>For the page of one project of this node.</summary>
     internal ProjectKey? Only { get; init; }
 
-    protected override async Task<MarketSummary> RunAsync(Call call)
+    protected override Task<MarketSummary> RunAsync(Call call) => Only is null
+        ? call.Get<RecentAnswers>().GetAsync(nameof(GetMarketSummary), () => SumUpAsync(call.Get<Market>()))
+        : SumUpAsync(call.Get<Market>());
+
+    private async Task<MarketSummary> SumUpAsync(Market market)
     {
-        var lenders = await call.Get<Market>().AllAsync(Only);
+        var lenders = await market.AllAsync(Only);
         var open = lenders.SelectMany(one => one.ForBorrowers(), (lender, project) => (lender, project)).ToList();
         return new(open.Count, lenders.Sum(one => one.ForInvestors().Count()),
             [.. open.Select(one => one.lender.Country).Distinct().Order(StringComparer.Ordinal)])

@@ -9,7 +9,8 @@ namespace Growr.Features.Newcomers;
 internal sealed class NewcomersFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<Market>().Service<ProjectDueDates>().Service<JoinRequests>().Exported<JoinRequestsFile>()
+        .Service<Market>().Service<ProjectDueDates>().Service<RecentAnswers>()
+        .Service<JoinRequests>().Exported<JoinRequestsFile>()
         .DeletedWithAccount((db, user) => db.Set<JoinRow>().Where(row => row.UserId == user))
         .DeletedAfter(JoinRow.Kept, (db, before) => db.Set<JoinRow>().Where(row => row.AskedAt <= before))
         .OnNewOrganizationKey(async (db, keys, tenant) =>

@@ -69,7 +69,8 @@ public sealed record NodeSettings
     /// <summary>Whether a command that could not be stored is sent again by the node, for as long as minutes: where people do not do so themselves.</summary>
     internal bool SendsAgain { get; init; }
 
-    /// <summary>With more organizations, the start leaves their books closed; see <see cref="OpeningJob"/>.</summary>
+    /// <summary>With more organizations the node is large: its start leaves their books closed (see
+    /// <see cref="OpeningJob"/>), and guests share recent answers about all lenders.</summary>
     internal int OpenedAtStartMax { get; init; } = int.MaxValue;
 
     /// <inheritdoc cref="Sleep.After"/>

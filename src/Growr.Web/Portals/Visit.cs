@@ -85,6 +85,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     public IEnumerable<T> Added<T>() => gate.Node.Features.All<T>();
 
     public WorkCounts Counts => gate.Get<WorkCounts>();
+    public Features.Newcomers.RecentAnswers Recent => gate.Get<Features.Newcomers.RecentAnswers>();
 
     /// <summary>The organization's business date.</summary>
     public DateOnly Today => Organization?.BusinessDate ?? DateOnly.FromDateTime(Now.UtcDateTime);

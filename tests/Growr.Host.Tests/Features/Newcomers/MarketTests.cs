@@ -1,11 +1,14 @@
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 using Growr.Features.Investing;
 using Growr.Features.Newcomers;
 using Growr.Features.Projects;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Newcomers;
 
@@ -38,6 +41,27 @@ public sealed class MarketTests
 
         clock.Advance(TimeSpan.FromMinutes(10));
         Assert.Equal(new DateOnly(2026, 1, 13), (await market.AllAsync()).Single().Today);
+    }
+
+    [Fact]
+    public async Task A_large_node_shares_its_summary_for_five_seconds_unless_an_organization_changes()
+    {
+        var clock = new TestClock(new DateTimeOffset(2026, 1, 12, 9, 0, 0, TimeSpan.Zero));
+        await using var node = await PortalNode.StartAsync(
+            settings => settings with { OpenedAtStartMax = 0 }, clock: clock);
+        var lender = await Lender.FoundAsync(node.Api.Gate);
+        Assert.Equal(0, await CountAsync());
+
+        await OfferAsync(lender);
+        Assert.Equal(0, await CountAsync());
+        clock.Advance(RecentAnswers.AgeMax);
+        Assert.Equal(1, await CountAsync());
+
+        var suspension = new OrganizationChange.Suspend("A test") { Command = new("suspend") };
+        node.Node.ChangeOrganization(lender.Tenant, suspension).OrThrow();
+        Assert.Equal(0, await CountAsync());
+
+        async Task<int> CountAsync() => (await lender.AskAsync(new GetMarketSummary(), Caller.Public)).ForInvestors;
     }
 
     private static async Task<ProjectKey> OfferAsync(Lender lender)
