@@ -39,20 +39,30 @@ internal static class ClusterRows
 
     public static async Task TakeOverAsync(Bench bench)
     {
-        Cluster[] sides = [await OpenAsync(bench.Large), await OpenAsync(bench.Empty)];
+        Cluster[] sides = [await StartLenderAsync(bench, bench.Large), await StartLenderAsync(bench, bench.Empty)];
         var seconds = await KillAsync(bench, sides, bench.Pick(3, 1));
         new Floor(1.5, 1.2).Print(
             $"take-over to a complete list: {bench.Large.Loans} loans beside none", seconds[0], seconds[1], "s");
+    }
 
-        async Task<Cluster> OpenAsync(Fill fill)
-        {
-            var data = await bench.CopyOnPostgresAsync(fill, isCluster: true);
-            string[] folders = [data.Folder, await bench.CopyAsync(data.Folder), await bench.CopyAsync(data.Folder)];
-            var nodes = await Task.WhenAll(
-                folders.Select((folder, number) => bench.Site.StartMemberAsync(data, number, folder, bench.Ours)));
-            var office = await Office.OpenAsync(nodes, Fill.LendersIn(data.Folder)[0], bench.Stop);
-            return new(data, nodes, office.Admin, () => office.ListedAsync(fill.Loans));
-        }
+    /// <summary>Members without the role swarm share the large books out, and those with it keep all.</summary>
+    public static async Task SharedTakeOverAsync(Bench bench)
+    {
+        // A member lets go of the books that it need not keep after twice this time.
+        string[] soon = ["--sleep-after", "3"];
+        Cluster[] sides =
+        [
+            await StartLenderAsync(bench, bench.Large, [.. soon, "--roles", "tenants,gateway"]),
+            await StartLenderAsync(bench, bench.Large, soon),
+        ];
+        await Task.Delay(TimeSpan.FromSeconds(20), bench.Stop);
+        foreach (var side in sides)
+            Site.Note("books on the members' disks: " + await Shell.RunAsync(
+                """for one; do du -sh "$one/cores" | cut -f1; done | xargs""",
+                [.. side.Nodes.Select(node => node.Folder)], bench.Stop));
+        var seconds = await KillAsync(bench, sides, bench.Kills ?? bench.Pick(5, 1));
+        new Floor(1.3, 1.1).Print(
+            $"take-over of {bench.Large.Loans} loans: shared books beside all", seconds[0], seconds[1], "s");
     }
 
     /// <summary>From the kill to an admin's next acknowledged command, with a renewal where one is needed.</summary>
@@ -71,6 +81,17 @@ internal static class ClusterRows
             var admin = (await AdminWork.OpenAsync(nodes, organizations: 1, bench.Stop)).Admins[0];
             return new(data, nodes, admin, admin.CreateProjectAsync);
         }
+    }
+
+    /// <summary>Three members on one fill, whose request is the complete list of its loans.</summary>
+    private static async Task<Cluster> StartLenderAsync(Bench bench, Fill fill, params string[] options)
+    {
+        var data = await bench.CopyOnPostgresAsync(fill, isCluster: true);
+        string[] folders = [data.Folder, await bench.CopyAsync(data.Folder), await bench.CopyAsync(data.Folder)];
+        var nodes = await Task.WhenAll(folders.Select((folder, number) =>
+            bench.Site.StartAsync(folder, [.. Site.MemberOptions(data, number), .. options], bench.Ours)));
+        var office = await Office.OpenAsync(nodes, Fill.LendersIn(data.Folder)[0], bench.Stop);
+        return new(data, nodes, office.Admin, () => office.ListedAsync(fill.Loans));
     }
 
     /// <summary>Kills the home in each cluster in turn, and starts it again before the next round.</summary>

@@ -19,7 +19,7 @@ internal static class FloorTable
           --beside FILE     the program to compare with; by default 1.4.0 for postgresql, 1.3.0 for start and
                             released, and otherwise 1.2.0
           --loans N         the number of running loans, in place of 100,000, or of 2,000 for old-lender and old-project
-          --kills N         the number of kills for silence, in place of 30
+          --kills N         the number of kills, in place of 30 for silence, or of 5 for shared-take-over
 
         Its groups: {string.Join(' ', Groups.Keys)}
         The groups backup and copy need GNU time. The groups waits and slow-disk need cc, because they preload a library
@@ -107,6 +107,7 @@ internal static class FloorTable
         ["hourly-backup"] = BackupRows.HourlyAsync,
         ["during-backup"] = BackupRows.RepaymentsAsync,
         ["take-over"] = ClusterRows.TakeOverAsync,
+        ["shared-take-over"] = ClusterRows.SharedTakeOverAsync,
         ["members"] = ClusterRows.MembersAsync,
         ["silence"] = ClusterRows.SilenceAsync,
         ["tenants-prepare"] = TenantRows.PrepareAsync,
