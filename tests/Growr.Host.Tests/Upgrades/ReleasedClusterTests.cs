@@ -11,11 +11,19 @@ public sealed class ReleasedClusterTests(PostgresServer server) : IAsyncLifetime
 
     private readonly Dictionary<string, (GrowrProcess Process, Uri Endpoint)> _members = [];
     private MemberGroup _cluster = null!;
+    private string[] _roles = [];
     private int _repaid;
 
     [Fact]
     public Task Every_member_takes_repayments_at_each_step_of_the_upgrade_and_none_is_lost_or_doubled() =>
         UpgradeAsync(ReleasedProgram.NewestCommit, answerMeanwhile: "growr_key-");
+
+    [Fact]
+    public Task So_does_a_cluster_whose_members_lack_the_role_swarm()
+    {
+        _roles = ["--roles", "tenants,gateway"];
+        return UpgradeAsync(ReleasedProgram.NewestCommit, answerMeanwhile: "growr_key-");
+    }
 
     [Fact, Requires(Need.Deep)]
     public Task A_cluster_can_skip_a_release_and_what_is_new_waits_for_its_last_member() =>
@@ -70,9 +78,11 @@ public sealed class ReleasedClusterTests(PostgresServer server) : IAsyncLifetime
     {
         var http = $"127.0.0.1:{FreePort.Find()}";
         var process = GrowrProcess.StartOf(program,
+        [
             "run", "--json", "--data", _cluster.In(name), "--listen", "127.0.0.1:0", "--http", http,
             "--database", _cluster.Database, "--key-file", _cluster.KeyFile,
-            "--member", name, "--cluster", $"127.0.0.1:{FreePort.Find()}");
+            "--member", name, "--cluster", $"127.0.0.1:{FreePort.Find()}", .. _roles,
+        ]);
         _members[name] = (process, new($"http://{http}/graphql"));
         return (await process.JsonAsync()).TryGetProperty("setupCode", out var code) ? code.GetString() : null;
     }
