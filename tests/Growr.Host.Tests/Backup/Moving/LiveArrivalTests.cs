@@ -134,7 +134,8 @@ public sealed class LiveArrivalTests(CopiedOffice office, PostgresServer server)
 
         Hand(office.Copy, place);
         await portal.Node.AdvanceAsync(Minute);
-        (await browser.GetAsync("node/organizations")).Says("This organization has been taken in");
+        (await browser.GetAsync("node/organizations")).Says(
+            $"This organization has been taken in: {portal.Node.FindOrganization(Tenant)!.Name}");
     }
 
     internal static void Hand(TestCopy copy, NodePlace to) =>
