@@ -43,6 +43,6 @@ internal static class ProviderTasks
     }
 
     public static string PauseOf(Words T, RailView rail) => rail.Wallet is null
-        ? T["Paused, because the node was restored. Connect again, then reconcile a statement."]
-        : T["Paused, because the node was restored. Connect a wallet, or look for payments."];
+        ? T["Paused after a restore. Connect again, then reconcile a statement."]
+        : T["Paused after a restore. Connect a wallet, or look for payments."];
 }
