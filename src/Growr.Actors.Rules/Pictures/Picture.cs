@@ -11,6 +11,7 @@ namespace Growr.Actors.Pictures;
 /// <param name="Bytes">The new file.</param>
 public sealed record Picture(PictureFormat Format, int Width, int Height, byte[] Bytes)
 {
+    // No image library reads these bytes. A file whose structure cannot be followed to its end is refused.
     // LIMIT: what somebody hides on purpose in the pixels or in a colour profile stays. Cameras put nothing there.
 
     /// <summary>A caller limits this, because a small file can take gigabytes in the program that shows it.</summary>

@@ -178,6 +178,7 @@ internal sealed class BackupJob : Job<WholeNode>
     private void Note(BackupState state)
     {
         _known = state;
+        // LIMIT: after the alert is resolved, other members of a cluster can hold for another minute.
         _node.Get<SendingHold>().IsOn = state.History.IsHeld;
         foreach (var alert in state.Alerts().ExceptBy(_loggedAlerts, alert => alert.Id))
             _log.LogWarning("{BackupFault} Without pages, use --resolve-backup-alert {Alert}.", alert.Message,

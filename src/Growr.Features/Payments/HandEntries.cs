@@ -9,6 +9,10 @@ internal sealed class HandEntries(IEnumerable<IEntryGuard> guards)
     private readonly KeyedLock _turns = new();
 
     /// <summary>Sends an entry unless a guard refuses it. A repeat always passes.</summary>
+    /// <remarks>
+    /// The sending is a callback inside the locks, so no command can skip a guard, and a divided transfer keeps its
+    /// note when nobody knows whether the entry was stored.
+    /// </remarks>
     /// <exception cref="RefusedError">The first refusal of a guard, or what <paramref name="send"/> throws.</exception>
     public async Task<T> EnterAsync<T>(Call call, HandEntry entry, Func<Task<T>> send)
     {

@@ -68,6 +68,7 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
         {
             var connection = _connection = Connect();
             JoiningRules.RequireClock((clock ?? TimeProvider.System).GetUtcNow(), Now(connection));
+            // LIMIT: a member that hangs while joining blocks the others for up to two minutes.
             if (!await UntilAsync(() => MemberRows.TryBeginJoining(connection), JoiningTime, stop))
                 throw JoiningRules.TooLate();
             // The server may take a moment to notice that a process was killed.

@@ -8,6 +8,7 @@ namespace Growr.Features.Accounts;
 /// <summary>Keeps the locks of all doors. The rules are those of <see cref="SecretLock"/>.</summary>
 internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)
 {
+    // LIMIT: one IP range can create 400,000 small rows a day, which expire by themselves.
     private readonly KeyedLock _turns = new();
 
     // Tries to be given back that could not be stored.

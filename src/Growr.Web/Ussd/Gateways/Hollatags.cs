@@ -19,6 +19,7 @@ internal sealed class Hollatags : IUssdGateway
             || fields.Phone("session_msisdn", "NG") is not { } phone
         )
             return null;
+        // LIMIT: if it repeats a request, the menu takes that key twice. That cannot post or sign anything.
         return new Dialled(session, phone, step, step == DialStep.Answer ? fields["session_msg"] : "");
     }
 

@@ -10,6 +10,7 @@ namespace Growr.Actors.Common;
 /// </summary>
 internal static class DriverSockets
 {
+    // ChangeOfServerTests fails if a new version of the driver moves these private members.
     private const BindingFlags Hidden = BindingFlags.Instance | BindingFlags.NonPublic;
 
     private static readonly PropertyInfo Connector = typeof(NpgsqlConnection).GetProperty("Connector", Hidden)!;

@@ -28,6 +28,7 @@ internal sealed class WalletTrial(NwcClient client, string network, string mark,
     }
 
     // Two connections to one wallet have nothing in common but their list.
+    // LIMIT: this sees only the wallet's 20 newest invoices of 30 days, on Coinos only paid ones, and on Primal none.
     private async Task RequireUnsharedAsync(CancellationToken stop)
     {
         var from = (clock.GetUtcNow() - SharedWithin).ToUnixTimeSeconds();
