@@ -97,6 +97,24 @@ public sealed class InstalmentCeilingTests
     }
 
     [Fact]
+    public void Two_payments_of_a_day_leave_the_plan_of_their_sum_and_raise_nothing_above_the_morning()
+    {
+        var terms = Reducing with { Type = LoanType.EqualPrincipal, PrepaymentMode = PrepaymentMode.ReduceTerm };
+        var on = DueOn.AddDays(-16);
+        var stories = new LoanStories();
+        var morning = stories.Lent(terms, "2500", 6, DueOn.AddMonths(-1));
+        var once = stories.Do(morning, stories.Repay("all", "470", on));
+        var first = stories.Do(morning, stories.Repay("first", "200", on));
+        var twice = stories.Do(first, stories.Repay("second", "270", on));
+
+        Assert.Equal(Owed(once), Owed(twice));
+        Assert.True(Owed(twice)[1] > Owed(first)[1]);
+        Assert.All(Owed(twice).Zip(Owed(morning)), rows => Assert.True(rows.First <= rows.Second));
+
+        static Money[] Owed(Loan loan) => [.. loan.Account!.Instalments.Select(row => row.Outstanding)];
+    }
+
+    [Fact]
     public void No_prepayment_raises_an_instalment() =>
         Gen.Select(AnyTerms, Gen.Int[4, 14], Gen.Int[0, 9_000], AnyHabit).ForAll((terms, count, stated, habit) =>
         {

@@ -14,6 +14,9 @@ internal static class PrepaymentCheck
         // What nearly settles a flat loan makes the rest due sooner, as its agreement says.
         if ((before.PlanTerms ?? before.Terms).Type == LoanType.Flat)
             return;
+        // All payments of a day count as one, so a later one may undo what an earlier one has lowered by some cents.
+        if (before.Payments.Any(payment => payment.On == today))
+            return;
         foreach (var (then, now) in before.Schedule.Zip(after.Schedule).Where(lines => lines.Item1.Due > today))
             if ((now.Unpaid() - then.Unpaid()).Units() > (then == before.Schedule[^1] ? RoundingMax : 0))
                 throw new FailedCheckException("a prepayment",
