@@ -45,8 +45,9 @@ internal enum ApiRight
     ReadInvestments,
 
     /// <summary>
-    /// For borrowers only: `addMember`, `updateUser`, `assignBorrower`, `blockUser` and `unblockUser`. For those whom a
-    /// key has added, also `resendInvitation` and `correctInvitation`, so the key's holder could act as them.
+    /// For borrowers only: `addMember`, `updateUser`, `assignBorrower`, `blockUser`, `unblockUser`, `guaranteeLimit`
+    /// and `setGuaranteeLimit`. For those whom a key has added, also `resendInvitation` and `correctInvitation`, so the
+    /// key's holder could act as them.
     /// </summary>
     ManageMembers,
 
@@ -63,8 +64,8 @@ internal enum ApiRight
     RecordPayouts,
 
     /// <summary>
-    /// `periodReport`, `income`, `vintages`, `moneyBalances`, `monthClosings` and `reconcile`; /statements, and the
-    /// tables under /export.
+    /// `periodReport`, `income`, `vintages`, `moneyBalances`, `monthClosings`, `chargesOwed` and `reconcile`;
+    /// /statements, and the tables under /export.
     /// </summary>
     ReadAccounts,
 }
