@@ -15,8 +15,8 @@ namespace Growr.Features.Loans;
 /// <param name="LateByMoreThan">Only loans that are late by more than this number of days.</param>
 /// <param name="DueUntil">Only loans with an unpaid instalment that is due on this day or before.</param>
 /// <param name="Search">Words that must all fit: beginnings of the borrower's name, digits of the phone number, an
-/// amount of the loan, its key, or its number. Admins can also give a `loanRef` or its first eight characters, which is
-/// noted in the audit log.</param>
+/// amount of the loan, its key, or its number. Staff can also give the eight characters by which text messages name a
+/// loan. Admins can also give a `loanRef` or its first eight characters, which is noted in the audit log.</param>
 /// <param name="OrderBy">What to sort by; by default KEY.</param>
 /// <param name="Descending">True to reverse the order.</param>
 /// <param name="BorrowerName">Any part of the borrower's name; accents and capitals do not matter.</param>
@@ -102,7 +102,10 @@ internal sealed record ListLoans(
             ? people.RowsOf(Tables.Loans, query, [id])
             : people.Candidates(Tables.Loans, query, clues).UnionBy(
                 lists.Rows(Tables.Loans, query.Among("sought_key", [$"{numbered}".ToUpperInvariant()])), one => one.Id);
-        return [.. people.WithOwners([.. loans]).Where(Fits)];
+        var found = people.WithOwners([.. loans]).Where(Fits).ToList();
+        return found is [] && BorrowerId is null && name is ""
+            ? [.. people.WithOwners(await AgreementSearch.FindAsync(call, lists, query, Search))]
+            : found;
 
         bool Fits((LoanEntry, PersonEntry?) one) => one is var (loan, borrower)
             && (name.Length == 0 || borrower?.Sought.Contains(name, StringComparison.Ordinal) == true)

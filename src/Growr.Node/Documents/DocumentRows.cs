@@ -70,7 +70,10 @@ internal sealed class DocumentRows(Database database) : IDocuments
             .SingleOrDefault()
             ?.Checked(hash, $"The document {hash} of {tenant} in the database");
 
-    public IReadOnlyList<string> HashesOf(TenantId tenant) => Select("hash", tenant, row => row.GetString(0));
+    public IReadOnlyList<string> HashesOf(TenantId tenant, string prefix = "") =>
+        database.Use(connection => connection.Rows(
+            "SELECT hash FROM growr_document WHERE tenant = @p1 AND hash LIKE @p2", row => row.GetString(0),
+            tenant.Value, $"{prefix}%"));
 
     public long BytesOf(TenantId tenant) =>
         Select("COALESCE(SUM(length(content)), 0)", tenant, row => row.GetInt64(0))[0];

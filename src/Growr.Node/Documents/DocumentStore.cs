@@ -36,8 +36,8 @@ internal sealed class DocumentStore(string folder) : IDocuments
         return Parse(File.ReadAllBytes(path), path).Checked(hash, path);
     }
 
-    public IReadOnlyList<string> HashesOf(TenantId tenant) =>
-        [.. FilesOf(tenant).Select(file => Path.GetFileNameWithoutExtension(file.Name))];
+    public IReadOnlyList<string> HashesOf(TenantId tenant, string prefix = "") =>
+        [.. FilesOf(tenant, prefix).Select(file => Path.GetFileNameWithoutExtension(file.Name))];
 
     public long BytesOf(TenantId tenant) => FilesOf(tenant).Sum(file => file.Length);
 
@@ -50,8 +50,8 @@ internal sealed class DocumentStore(string folder) : IDocuments
         FolderFlush.Flush(folder);
     }
 
-    private IEnumerable<FileInfo> FilesOf(TenantId tenant) =>
-        FolderOf(tenant) is { Exists: true } place ? place.EnumerateFiles("*.json") : [];
+    private IEnumerable<FileInfo> FilesOf(TenantId tenant, string prefix = "") =>
+        FolderOf(tenant) is { Exists: true } place ? place.EnumerateFiles($"{prefix}*.json") : [];
 
     private DirectoryInfo FolderOf(TenantId tenant) => new(Path.Combine(folder, tenant.Value));
 

@@ -30,8 +30,8 @@ internal interface IDocuments
     /// <exception cref="InvalidDataException">It is damaged.</exception>
     SignedDocument? Find(TenantId tenant, string hash);
 
-    /// <summary>The hashes of all documents of an organization.</summary>
-    IReadOnlyList<string> HashesOf(TenantId tenant);
+    /// <summary>The hashes of an organization's documents: all, or those that begin with some hex digits.</summary>
+    IReadOnlyList<string> HashesOf(TenantId tenant, string prefix = "");
 
     /// <summary>How much room they take.</summary>
     long BytesOf(TenantId tenant);
