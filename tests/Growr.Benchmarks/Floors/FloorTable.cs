@@ -16,8 +16,8 @@ internal static class FloorTable
           --small           a trial run with little data
           --keep DIR        where generated data stays; it is valid until 12:00 UTC, or until checkpoints change
           --program FILE    the program to measure, in place of the last commit
-          --beside FILE     the program to compare with; by default 1.4.0 for postgresql, 1.3.0 for start and
-                            released, and otherwise 1.2.0
+          --beside FILE     the program to compare with; by default 1.4.0 for postgresql and pages, 1.3.0 for start
+                            and released, and otherwise 1.2.0
           --loans N         the number of running loans, in place of 100,000, or of 2,000 for old-lender and old-project
           --kills N         the number of kills, in place of 30 for silence, or of 5 for shared-take-over
 
@@ -91,6 +91,7 @@ internal static class FloorTable
         ["start"] = bench => StartRows.BesideReleasedAsync(bench with { Baseline = LatestRelease }),
         ["released"] = bench => RequestRows.BesideReleasedAsync(bench with { Baseline = LatestRelease }),
         ["postgresql"] = bench => RequestRows.OnPostgresAsync(bench with { Baseline = "92d378b2" }),
+        ["pages"] = bench => RequestRows.PagesBesideReleasedAsync(bench with { Baseline = "92d378b2" }),
         ["report"] = MonthRows.ReportAsync,
         ["waits"] = DiskRows.WaitsAsync,
         ["slow-disk"] = DiskRows.RatesAsync,

@@ -69,6 +69,25 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
         floor.Print($"memory after this work beside {then}", ours.ResidentMegabytes, theirs.ResidentMegabytes, "MB");
     }
 
+    /// <summary>Today, and a project's page as the public and the office see it.</summary>
+    public static async Task PagesBesideReleasedAsync(Bench bench)
+    {
+        await using var applicants = await Applicants.StartAsync();
+        var rows = new RequestRows(bench, applicants) { WarmingBlocks = 5 };
+        var released = await bench.OfReleasedAsync();
+        Side<GrowrLender>[] sides = [await StartAsync("ours", bench), await StartAsync(bench.Released, released)];
+        await RowAsync("Today", _ => "/office");
+        await RowAsync("a public project", lender => $"/impact/projects/{lender.Project(0)}");
+        await RowAsync("an office's project", lender => $"/office/projects/{lender.Project(0)}");
+
+        async Task<Side<GrowrLender>> StartAsync(string name, Bench side) =>
+            await rows.StartAsync(name, await side.CopyOfStartedAsync(bench.Medium), side.Ours, Costs.NoPatrol);
+
+        Task RowAsync(string what, Func<FilledLender, string> place) => new Floor(1.2, 1.0).RowAsync(
+            $"{what}, {bench.Medium.Loans} loans, beside {bench.Released}", "ms",
+            () => rows.ReadsAsync(sides, office => office.Admin.GetAsync(place(office.Lender))), bench.Stop);
+    }
+
     /// <summary>The node's own processor time, without that of the database server.</summary>
     public static async Task OnPostgresAsync(Bench bench)
     {
