@@ -92,7 +92,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
 
     public async Task<ProjectKey> ProjectAsync(
         string name, Func<LoanTerms, LoanTerms>? terms = null, string criteria = Criteria, bool isPublic = false,
-        string largest = "50000", RequiredSecurity? security = null)
+        string largest = "50000", RequiredSecurity? security = null, ApprovalMode approval = ApprovalMode.Auto)
     {
         var today = (await gate.Node.Dates.OfAsync(tenant))!.Value;
         var key = (await DoAsync(new CreateProject(new()
@@ -109,7 +109,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
             LoanMinAmount = Kes("1000"),
             LoanMaxAmount = Kes(largest),
             OpenLoansPerBorrowerMax = 2,
-            ApprovalMode = ApprovalMode.Auto,
+            ApprovalMode = approval,
             LoanTerms = (terms ?? (usual => usual))(new()
             {
                 Type = LoanType.Declining,

@@ -1,8 +1,10 @@
 using System.Text.RegularExpressions;
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
+using Growr.Actors.Projects;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
+using Growr.Features.Projects;
 using Growr.Features.Registers;
 using Growr.Features.Reports;
 using Growr.Host.Tests.Features.Documents;
@@ -25,29 +27,49 @@ public sealed class TopUpTests(CashPhoneHouse house) : IClassFixture<CashPhoneHo
     [InlineData(FeeMode.Deduct, true, 22_734)]
     [InlineData(FeeMode.Add, true, 23_234)]
     [InlineData(FeeMode.Finance, true, 23_234)]
-    public async Task A_borrower_is_told_the_amount_that_leaves(FeeMode mode, bool isTopUp, int expected)
+    [InlineData(FeeMode.Deduct, false, 24_150, true)]
+    [InlineData(FeeMode.Add, false, 24_650, true)]
+    [InlineData(FeeMode.Finance, true, 22_884, true)]
+    [InlineData(FeeMode.Deduct, false, 24_500, false, true)]
+    [InlineData(FeeMode.Add, false, 24_650, true, true)]
+    [InlineData(FeeMode.Deduct, true, 22_384, true, true)]
+    public async Task A_borrower_is_told_the_amount_that_leaves(
+        FeeMode mode, bool isTopUp, int expected, bool hasCharges = false, bool isLowerOffer = false)
     {
         var member = await Lender.BorrowerAsync();
-        var project = await Lender.ProjectAsync($"Fee {mode} {isTopUp}",
-            terms => terms with { DisbursementFeeRate = RateE4.FromPercent(2), FeeMode = mode });
+        var project = await Lender.ProjectAsync($"Fee {NextNumber()}", terms =>
+            (hasCharges ? CommitteeDesk.Charged(terms) : terms) with
+            {
+                DisbursementFeeRate = RateE4.FromPercent(2),
+                FeeMode = mode,
+            }, approval: isLowerOffer ? ApprovalMode.Manual : ApprovalMode.Auto);
+        if (isLowerOffer)
+            await Lender.DoAsync(new ModifyProjectParams(project, new() { DecisionDays = 14 }));
         var earlier = isTopUp ? ShortNumber.Of((await Owing1766Async(member)).Value) : null;
         var browser = await new Scene(new(), house.Portal, Lender).BrowserAsync(member.Caller);
         var told = new List<(string Where, string Text, string Words, bool NamesLoan)>();
 
         Note("the offer", await PageAsync($"my/offers/{project}?amount=25000&duration=3"), "(?:and you|You) get");
-        var key = (await Lender.ApplyAsync(member, project, "25000", isTopUp: isTopUp)).Key;
-        Note("the approval", await house.TextAsync(member, isTopUp ? "you get" : "approved"), "(?:get about|: loan)");
+        var key = (await Lender.ApplyAsync(member, project, isLowerOffer ? "30000" : "25000", isTopUp: isTopUp)).Key;
+        if (isLowerOffer)
+            await Lender.DoAsync(new ApproveLoan(key, Kes("25000")));
+        var approval = await house.TextAsync(member, isLowerOffer ? "we offer" : isTopUp ? "you get" : "approved");
+        Note("the approval", approval, "(?:get about|You get|: loan)");
         Note("the agreement", TextOf((await Lender.AskAsync(new GetLoanAgreement(key)))!), "You get(?: About)?");
         Note("the signing page", await PageAsync($"my/sign/{key}"), "You get");
         var phone = await house.DialAsync(member);
-        Note("the first screen", phone.Screen, "(?:would|You) get");
+        var screen = isLowerOffer ? await phone.TypeAsync("1") : phone.Screen;
         if (isTopUp)
-            Note("the terms", await phone.TypeAsync("1"), "You get", namesLoan: false);
+        {
+            Note("the screen of the top-up", screen, "would get");
+            screen = await phone.TypeAsync("1");
+        }
+        Note("the terms", hasCharges ? await phone.TypeAsync("1") : screen, "You get", namesLoan: false);
         Note("the last screen", await phone.TypeAsync("1", Pin), isTopUp ? "You get about" : "Signed.");
         Note("the signed loan", await PageAsync($"my/loans/{key}"), "will pay out");
         var before = await Lender.BalanceAsync(LedgerAccount.MobileMoney);
         var payout = await Lender.DoAsync(new AddDisbursement(key));
-        await Lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: $"T{mode}{isTopUp}"), Lender.SecondAdmin);
+        await Lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: $"T{NextNumber()}"), Lender.SecondAdmin);
         var left = (before - await Lender.BalanceAsync(LedgerAccount.MobileMoney)).MinorUnits / 100m;
         Note("the payout", await house.TextAsync(member, $"{expected:N2} paid out"), "[,:]");
         Note("the receipt", await PageAsync($"receipts/{payout.Key}"), ShortNumber.Of(payout.Key.Value));
