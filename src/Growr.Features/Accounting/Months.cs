@@ -48,6 +48,11 @@ internal sealed class Months(AccountsStore store)
             Of(db, tenant).Where(row => row.Month == first).Select(row => row.Report).FirstOrDefaultAsync());
     }
 
+    /// <summary>The reports of the last months that two admins have closed, oldest first.</summary>
+    public async Task<IEnumerable<string>> LastReportsAsync(TenantId tenant, int count) =>
+        Enumerable.Reverse(await store.DoAsync(db => Of(db, tenant).Where(row => row.ClosedBy != null)
+            .OrderByDescending(row => row.Number).Take(count).Select(row => row.Report).ToListAsync()));
+
     /// <summary>The stored postings of the first months.</summary>
     public async Task<List<PlacedPosting>> PostingsAsync(TenantId tenant, int count) =>
     [

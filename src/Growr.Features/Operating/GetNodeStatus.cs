@@ -25,6 +25,7 @@ internal sealed record GetNodeStatus : Query<NodeStatus>
                    from book in node.BooksOf(lender.Id).OutOfService
                    select new StoppedBook(lender.Name, book.Kind.Name, book.Kind.IsPublic, book.Message),
             ],
+            FreeDiskBytes = new DriveInfo(node.Folder.Path).AvailableFreeSpace,
             UsesPostgreSql = settings.Database is not null,
             Databases = [.. node.Folder.Databases.Select(database => database.Health)],
             StoppedOrganizations =
@@ -62,6 +63,9 @@ internal sealed record NodeStatus
 
     /// <summary>Books that are neither read nor written until somebody repairs them.</summary>
     public required ImmutableArray<StoppedBook> BooksOutOfService { get; init; }
+
+    /// <summary>Room that is left on the disk of its data folder.</summary>
+    public required long FreeDiskBytes { get; init; }
 
     /// <summary>True for PostgreSQL, false for SQLite in the data folder.</summary>
     public required bool UsesPostgreSql { get; init; }

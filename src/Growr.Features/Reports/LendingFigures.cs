@@ -20,6 +20,9 @@ internal sealed record LendingFigures
     /// <summary>What is at risk, as investors and the public book count it.</summary>
     public required PortfolioRisk Risk { get; init; }
 
+    /// <summary>Principal of loans that are late at all, or rescheduled and not yet cured.</summary>
+    public required PrincipalAtRisk AtRisk0 { get; init; }
+
     /// <summary>Principal of loans that are more than 30 days late, or rescheduled and not yet cured.</summary>
     public required PrincipalAtRisk AtRisk30 { get; init; }
 
@@ -74,6 +77,7 @@ internal sealed record LendingFigures
             RunningLoans = Count(some => some.Status is LoanStatus.Disbursed or LoanStatus.Defaulted),
             OutstandingPrincipal = quality.GrossLoanPortfolio,
             Risk = portfolio.RiskOn(today, currency),
+            AtRisk0 = AtRisk(0),
             AtRisk30 = AtRisk(30),
             AtRisk90 = AtRisk(90),
             Due = Sum(SumKind.Unpaid, null, dueUntil),

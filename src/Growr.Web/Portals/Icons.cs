@@ -4,6 +4,8 @@ namespace Growr.Web.Portals;
 internal static class Icons
 {
     public const string Home = "M3 9l7-6 7 6v8h-5v-5H8v5H3z";
+    public const string Dots =
+        "M3 10a1 1 0 102 0 1 1 0 00-2 0m6 0a1 1 0 102 0 1 1 0 00-2 0m6 0a1 1 0 102 0 1 1 0 00-2 0";
     public const string Tray = "M3 11l2-7h10l2 7v5H3zm0 0h4l1 2h4l1-2h4";
     public const string Sheet = "M7 4H4v14h12V4h-3M7 2h6v4H7zm0 10l2 2 4-4";
     public const string Paper = "M4 2h8l4 4v12H4zm8 0v4h4M7 10h6m-6 4h6";

@@ -64,7 +64,8 @@ internal static class Places
 
     /// <summary>Of the office, a fund has only the settings.</summary>
     public static bool IsForLenders(string path) => path.ToLowerInvariant().Split('/')
-        is ["office", ..] and not [_, "settings"] and not [_, "settings", not ("partners" or "backups")];
+        is ["office", ..] and not [_, "settings"]
+        and not [_, "settings", not ("partners" or "backups" or "lending" or "days")];
 
     public static bool IsOffice(Visit visit) =>
         visit.Caller.RightTo(Act.ReadLoans) is Scope.OwnOrganization or Scope.AssignedBorrowers;

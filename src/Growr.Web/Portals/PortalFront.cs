@@ -129,9 +129,13 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         }
         catch (Exception fault) when (visit.RefusalOf(fault) is { } refusal)
         {
-            visit.Refuse(fault);
+            var departure = Departure.Of(refusal, visit.Caller.Tenant, gate.Node.Organizations);
+            if (departure is null)
+                visit.Refuse(fault);
             visit.Status = HttpProblem.Of(refusal).Status;
-            return await RenderAsync(visit, typeof(Trouble), []);
+            return departure is null
+                ? await RenderAsync(visit, typeof(Trouble), [])
+                : await RenderAsync(visit, typeof(Departed), new() { [nameof(Departed.Departure)] = departure });
         }
     }
 

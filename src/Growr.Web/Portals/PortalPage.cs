@@ -21,7 +21,9 @@ public abstract class PortalPage : PortalPart
                 Visit.RequireOwnForm();
                 await SendAsync(form);
             }
-            catch (Exception fault) when (Visit.RefusalOf(fault) is not null)
+            // Signing in to an organization that has moved leads to the page about its move.
+            catch (Exception fault) when (Visit.RefusalOf(fault) is { } refusal
+                && (refusal.Code != Codes.OrgMoved || Visit.Me is not null))
             {
                 Visit.Refuse(fault);
             }

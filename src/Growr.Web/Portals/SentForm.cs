@@ -55,6 +55,13 @@ internal sealed partial class SentForm(IFormCollection form, Words words)
             ? amount
             : throw RefusedError.Invalid(field, problem);
 
+    /// <summary>The same for a form that is still being filled in; null if it cannot be read.</summary>
+    public Money? ReadableAmount(string field, Currency currency) =>
+        TypedAmount.TryRead(this[field].Trim(), currency, out var amount, out _)
+        || TypedAmount.TryRead(WithoutName(this[field].Trim(), currency), currency, out amount, out _)
+            ? amount
+            : null;
+
     public int Number(string field) =>
         int.TryParse(Digits(field), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number

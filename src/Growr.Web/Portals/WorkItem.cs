@@ -10,4 +10,12 @@ public record WorkItem(string Title, string Path)
 
     /// <summary>Shown as it is, such as the words of an error.</summary>
     public string? Note { get; init; }
+
+    /// <summary>The part of the office's work that it belongs to; null in the operator's list.</summary>
+    public WorkKind? Kind { get; init; }
+
+    /// <summary>How long it has waited; null where nothing records that.</summary>
+    public int? AgeDays { get; init; }
 }
+
+public enum WorkKind { Organization, Loans, Money, Capital, People, Groups }

@@ -241,7 +241,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
 
     [Fact]
     public async Task The_operator_finds_nothing_wrong() =>
-        (await (await AsAsync("Kofi")).GetAsync("node")).Says("Nothing is wrong.");
+        (await (await AsAsync("Kofi")).GetAsync("node")).Omits("Waits for you");
 
     [Fact]
     public async Task The_calendar_stands_still_from_the_first_visitor_on()

@@ -93,6 +93,7 @@ internal sealed class Words
         RateE4 rate => $"{(rate.Value / 10_000m).ToString("#,0.##", Numbers)}{Space}%",
         long number => number.ToString("N0", Numbers),
         int number => number.ToString("N0", Numbers),
+        decimal number => number.ToString("#,0.##", Numbers),
         null => "–",
         _ => $"{value}",
     };

@@ -17,7 +17,7 @@
     event.preventDefault()
   })
 
-  // The cost of a project's loans follows its form. A cost that no longer fits the form is taken away.
+  // The cost of a project's loans, or the rest of a transfer, follows its form. One that no longer fits is taken away.
   var button = document.querySelector('[name=preview]')
   var newest
   if (button && window.fetch) {
@@ -73,6 +73,14 @@
   ;[].forEach.call(document.querySelectorAll('[data-print]'), function (printer) {
     printer.hidden = !window.print
     printer.addEventListener('click', function () { window.print() })
+  })
+
+  ;[].forEach.call(navigator.clipboard ? document.querySelectorAll('[data-copy]') : [], function (copier) {
+    copier.hidden = false
+    copier.addEventListener('click', function () {
+      navigator.clipboard.writeText(copier.getAttribute('data-copy'))
+        .then(function () { copier.textContent = copier.getAttribute('data-copied') })
+    })
   })
 
   // Signing out needs no network. The node answers a request with this cookie only by ending the session.

@@ -34,13 +34,20 @@ internal sealed class InboxItems(Visit visit, IReadOnlyList<LendingFigures> figu
         var inbox = new InboxItems(visit, await visit.AskAsync(new GetLendingFigures()));
         foreach (var source in visit.Added<InboxSource>())
             if (visit.May(source.IsForAgents ? Act.CollectCash : Act.MoveLoans))
-                await source.FindAsync(inbox);
+                await inbox.AskAsync(source);
         visit.Counts.Note(visit, Path, inbox.Mine.Count);
         return inbox;
     }
 
     /// <summary>Adds a task that needs no second person.</summary>
-    public void Add(string title, string path) => Tasks.Add(new(title, path));
+    public void Add(string title, string path, int? ageDays = null) =>
+        Tasks.Add(new(title, path) { AgeDays = ageDays });
+
+    /// <summary>The age of something that has a business date.</summary>
+    public int DaysSince(DateOnly day) => Math.Max(0, visit.Today.DayNumber - day.DayNumber);
+
+    /// <summary>The age of something that has a moment, which a sandbox's business date does not follow.</summary>
+    public int DaysSince(DateTimeOffset at) => Math.Max(0, (LocalDayOf(visit.Now) - LocalDayOf(at)).Days);
 
     public Task AddAsync(
         ApprovalRule rule, ActorId by, string title, string path, InboxDetails details, DateTimeOffset? at = null) =>
@@ -57,7 +64,11 @@ internal sealed class InboxItems(Visit visit, IReadOnlyList<LendingFigures> figu
         // That admin is refused on confirming it.
         var refusal = ApprovalRule.RefusalOf(
             needed, first?.AsAdmin() ?? new(by, []), ActTime.At(at ?? Visit.Now), Visit.Me!.AsAdmin());
-        Found.Add(new(title, path, by, refusal is null) { Details = details });
+        Found.Add(new(title, path, by, refusal is null)
+        {
+            Details = details,
+            AgeDays = at is { } asked ? DaysSince(asked) : null,
+        });
     }
 
     public bool IsApart(User admin) => visit.IsApart(admin);
@@ -70,11 +81,25 @@ internal sealed class InboxItems(Visit visit, IReadOnlyList<LendingFigures> figu
 
     public async Task<LoanRow?> RowAsync(LoanKey key) =>
         await Visit.AskAsync(new GetLoan(key)) is { } loan ? (await LoanRow.OfAsync(visit, [loan]))[0] : null;
+
+    private async Task AskAsync(InboxSource source)
+    {
+        var firstRequest = Found.Count;
+        var firstTask = Tasks.Count;
+        await source.FindAsync(this);
+        for (var at = firstRequest; at < Found.Count; at++)
+            Found[at] = Found[at] with { Kind = Found[at].Kind ?? source.Kind };
+        for (var at = firstTask; at < Tasks.Count; at++)
+            Tasks[at] = Tasks[at] with { Kind = Tasks[at].Kind ?? source.Kind };
+    }
+
+    private DateTime LocalDayOf(DateTimeOffset at) => TimeZoneInfo.ConvertTime(at, visit.Zone).Date;
 }
 
 /// <summary>One kind of work in the inbox. A feature adds it to the node.</summary>
 /// <param name="FindAsync">Adds the requests and tasks that wait.</param>
-internal sealed record InboxSource(Func<InboxItems, Task> FindAsync)
+/// <param name="Kind">Of all that it adds without a kind. With null, the title must be enough.</param>
+internal sealed record InboxSource(Func<InboxItems, Task> FindAsync, WorkKind? Kind = null)
 {
     /// <summary>True if it is asked for agents too, and not only for admins.</summary>
     public bool IsForAgents { get; init; }

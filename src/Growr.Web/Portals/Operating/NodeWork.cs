@@ -34,12 +34,9 @@ internal sealed class NodeWork(NodeStatus status)
             work.Warn(T["Changes wait until today's date is confirmed"], null, "date");
         foreach (var book in work.Status.BooksOutOfService)
             work.Warn(T["A book of {0} is out of service", book.Organization], book.Reason, "node/network");
-        foreach (var stopped in work.Status.StoppedOrganizations)
-            if (stopped.Reason == Node.Running.OrganizationGuard.GoingBackReason)
-                work.Warn(T["{0} is stopped while it goes back to a backup", stopped.Name], null, "node/organizations");
-            else
-                work.Warn(T["{0} is stopped, because some of its data cannot be used", stopped.Name], stopped.Reason,
-                    "node/organizations");
+        work.Items.AddRange(work.Status.StoppedOrganizations.Select(stopped => WarningOf(T, stopped)));
+        if (work.Status.FreeDiskBytes < HealthCheck.FreeBytesMin)
+            work.Warn(T["The disk is nearly full"], null, Path);
         foreach (var database in work.Status.Databases.Where(database => database.Problem is not null))
             work.Warn(T["A server of the database needs attention"], database.Problem, Path);
         // What is asked next would wait for the part that is silent, and the warning would never be seen.
@@ -52,6 +49,15 @@ internal sealed class NodeWork(NodeStatus status)
         }
         visit.Counts.Note(visit, Path, work.Items.Count);
         return work;
+    }
+
+    internal static WorkItem WarningOf(Words T, StoppedOrganization stopped)
+    {
+        var isGoingBack = stopped.Reason == Node.Running.OrganizationGuard.GoingBackReason;
+        var title = isGoingBack
+            ? T["{0} is stopped while it goes back to a backup", stopped.Name]
+            : T["{0} is stopped, because some of its data cannot be used", stopped.Name];
+        return new(title, "node/organizations") { IsWarning = true, Note = isGoingBack ? null : stopped.Reason };
     }
 
     private async Task FindFaultsAsync(Visit visit, Words T)

@@ -9,6 +9,7 @@ using Growr.Features.Operating;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Host.Tests.Web.Portals.Lending;
 using static Growr.Host.Tests.Backup.Leaving.LeavingSteps;
 
 namespace Growr.Host.Tests.Backup.Leaving;
@@ -37,6 +38,11 @@ public sealed class LeavingPageTests
         var sheet = await (await Meeting.GatherAsync(lender, members: 1)).OpenAsync();
         await lender.DoAsync(new CreateApiKey("Till", [ApiRight.ReadLoans], portal.Node.Now.AddDays(9)), scene.Admin);
 
+        var borrower = await lender.BorrowerAsync();
+        var member = await scene.BrowserAsync(borrower.Caller);
+        await scene.SendAsync(scene.Admin, "office/settings", "save", "helpContact=0700 111 222");
+        (await browser.GetAsync(Page)).Reads("Rent a bucket", "Print the recovery key", "check the first copy");
+
         var paper = await walk.AtAsync(browser, $"{Page}?key=new");
         paper.Says("opens all members' records, and signs as your organization");
         Assert.DoesNotContain("Backups are kept in", paper.Text);
@@ -63,7 +69,7 @@ public sealed class LeavingPageTests
         await browser.DoAsync(Page, "move", $"keyEnding={ending.ToLowerInvariant()}", $"to={NewHost}");
         await ConfirmAsync(lender, NewHost);
 
-        Assert.All([$"has moved to {NewHost}", "Move to another host"], (await browser.GetAsync(Page)).Says);
+        await EverybodyIsShownTheWayAsync(browser, member, borrower);
         // An admin who has set up the node still operates it.
         await portal.Node.Get<AccountsStore>()
             .DoAsync(async db => (await db.Users.FindAsync(scene.Admin.User.Value))!.HasOperatorRights = true);
@@ -79,6 +85,22 @@ public sealed class LeavingPageTests
         await scene.SendAsync(scene.Admin, Page, "stop");
         await ConfirmOnlyAsync(lender, "Turn off our copies");
         Assert.DoesNotContain("own copies need attention", (await browser.GetAsync("office")).Text);
+    }
+
+    private static async Task EverybodyIsShownTheWayAsync(PageClient admin, PageClient member, Member borrower)
+    {
+        var ofAdmin = await admin.GetAsync(Page);
+        ofAdmin.Reads("We have a new address", "Next steps for admins", "The last copy is stored.");
+        var signingIn = await new PageClient(admin.Node)
+            .PostAsync("sign-in", "phone", $"phone={borrower.Phone}", $"pin={Lender.Pin}");
+        PageClient.Shown[] ofBorrower = [await member.GetAsync("my"), signingIn];
+        Assert.All(ofBorrower, page => page.Reads("We have a new address", "Loans go on as before", "0700 111 222"));
+        Assert.All([ofAdmin, .. ofBorrower], page =>
+        {
+            Assert.Equal(410, page.Status);
+            Assert.Contains($"href=\"{NewHost}/sign-in\"", page.Html);
+            Assert.DoesNotContain("notice problem", page.Html);
+        });
     }
 
     private static async Task OnlyTheMoveIsLeftAsync(Lender lender, PageClient browser)

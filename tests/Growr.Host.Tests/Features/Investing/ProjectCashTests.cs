@@ -17,6 +17,7 @@ using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Host.Tests.Web.Portals.Lending;
 using Growr.Node.Jobs;
 using static Growr.Host.Tests.Features.Accounting.LedgerHouse;
 using static Growr.Host.Tests.Support.Lender;
@@ -56,8 +57,9 @@ public sealed class ProjectCashTests : IAsyncLifetime
         await RefusesAsync(Codes.Validation, Lender.DoAsync(atBank with { Amount = atBank.Amount + Kes("1") }));
         await RefusesAsync(Codes.Validation, Lender.DoAsync(atBank with { ValueDate = _scene.Today.AddYears(-1) }));
         var waiting = await Lender.DoAsync(atBank);
-        await _scene.SendAsync(_scene.Admin, "office/money/book", "difference",
-            $"holderId={Lender.Agent.Id}", "amount=41200", "reference=OB 17");
+        var cards = await (await _scene.BrowserAsync()).GetAsync("office/money/agents");
+        await _scene.SendAsync(
+            _scene.Admin, cards.LinkTo("office/money/missing?"), "propose", "amount=41200", "reference=OB 17");
         var entry = (await Lender.AskAsync(new ListCashEntries("OB 17"))).Edges.Single().Node.Key;
         await RefusesAsync(Codes.Forbidden, Lender.DoAsync(new ConfirmCashEntry(entry), _scene.Admin));
         await Lender.DoAsync(new ConfirmCashEntry(entry));

@@ -242,7 +242,7 @@ public sealed class ChargeTests : IAsyncDisposable
             "chargeBase0=OfFee", "charges[0]=20", "chargeKind1=RefundedInsurance", "charges[1]=1");
         Assert.Equal([Tax, Premium], (await lender.AskAsync(new GetProject(draft)))!.Offer.LoanTerms.Charges!.Value);
         await lender.LendAsync(await lender.BorrowerAsync(), await lender.ProjectAsync("Taxed", _ => Terms));
-        await scene.SendAsync(scene.Admin, "office/money/book", "remit", "amount=24", "reference=KRA 1");
+        await scene.SendAsync(scene.Admin, "office/money/remittance", "propose", "amount=24", "reference=KRA 1");
     }
 
     public async ValueTask DisposeAsync()

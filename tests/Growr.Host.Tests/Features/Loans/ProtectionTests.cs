@@ -102,9 +102,9 @@ public sealed class ProtectionTests(LendingHouse house)
     {
         var (id, client) = await house.OrganizationAsync("Protection");
         var admin = PageClient.Of(client);
-        (await admin.GetAsync("office/settings")).Says("model-made");
+        (await admin.GetAsync("office/settings/lending")).Says("model-made");
         Assert.Contains("Mkataba wa mkopo", (await admin.GetAsync("office/settings?sample=sw")).Html);
-        await admin.DoAsync("office/settings", "protection", "yearlyRateMax=24", "agreementLanguages-sw=yes");
+        await admin.DoAsync("office/settings/lending", "protection", "yearlyRateMax=24", "agreementLanguages-sw=yes");
         var saved = house.Node.FindOrganization(new(id))!;
         Assert.Equal((RateE4.FromPercent(24), "sw"), (saved.YearlyRateMax, saved.AgreementLanguages?.Single()));
     }

@@ -37,7 +37,9 @@ public sealed class SchemaTests
             "laterHosts", // at most 100
             "lendingFigures", "listEndingEscrows", "listVC", "loanOffers",
             "loanSample",
-            "moneyBalances", "monthClosings", "monthsToConfirm",
+            "moneyBalances", "monthClosings",
+            "monthEnds", // twelve for each currency
+            "monthsToConfirm",
             "myCodes", "myOrganizations", "namesakes", "nearLimits", "partners", "pauses",
             "paymentWays", "payoutRails", "rails", "ratesToConfirm", "restoreHolds",
             "sessions", "statementLayouts", "uncheckedTokens", "vcOffers", "waitingCredentials",

@@ -83,7 +83,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _operator.IsRefusedAsync();
         await _operator.SendAsync("setup", [$"setupCode={_node.Api.SetupCode}", .. secret]);
         await _operator.ProtectAsync(_node.Clock);
-        await _operator.SeesAsync("Nothing is wrong.");
+        await _operator.SeesAsync("There is no automatic backup yet.");
         await TourAsync(_operator, "node/backups node/backups/recovery-key");
         await TourAsync(_operator, "node/network node/keys node/jobs node/settings node/audit node/organizations");
         await _operator.SendAsync("create", "name=Ahero Growers", "legalName=Ahero Growers", "country=KE",

@@ -35,7 +35,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
             "/audit", "/office/newcomers", "/books/{Key}/rows", "/contracts/{Id}", "/impact.csv", "/impact.json",
             "/invest/statements/{Year}/{Kind}", "/join/{Code}", "/loans/{Key}/{Kind}", "/my/sign/{Key}", "/setup",
             "/give/{Key}", "/pay/{Code}", "/office/projects/{Key}/posts", "/office/money/payouts",
-            "/office/money/payouts/{Key}",
+            "/office/money/payouts/{Key}", "/office/money/remittance",
             "/my/plan/{Key}", "/office/money/held", "/office/search", "/sign-in/with/{Provider}",
             "/office/loans/{Key}/history", "/office/people/{Id}/history", "/date", "/node/backups/recovery-key",
             "/office/people/{Id}/card", "/office/sheets", "/fund/people", "/fund/people/{Id}",

@@ -190,9 +190,10 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
     [Fact]
     public async Task The_office_enters_cash_that_it_draws_from_the_bank_and_brings_back()
     {
-        const string page = "office/money";
+        const string page = "office/money/deposit";
         var admin = PageClient.Of(house.Admin);
-        var drawn = await admin.PostAsync(page, "withdraw", "amount=700", "reference=CHQ-1", "valueDate=2026-01-12");
+        var drawn = await admin.PostAsync(
+            "office/money/withdrawal", "withdraw", "amount=700", "reference=CHQ-1", "valueDate=2026-01-12");
         Assert.Equal(303, drawn.Status);
         (await admin.PostAsync(page, "bringBack", "amount=701", "reference=BACK-1")).Says("Give at most KES 700.00");
         Assert.Equal(303, (await admin.PostAsync(page, "bringBack", "amount=700", "reference=BACK-1")).Status);
@@ -214,17 +215,18 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
     [Fact]
     public async Task Settings_and_a_draft_are_changed_only_from_what_was_seen_last()
     {
+        const string days = "office/settings/days";
         var admin = PageClient.Of(house.Stranger);
         var stale = await admin.FillAsync("office/settings", "save", "name=Old", "legalName=Old");
-        Assert.Equal(303, (await admin.PostAsync("office/settings", "holiday", "holiday=Jamhuri", "on=2026-12-12",
+        Assert.Equal(303, (await admin.PostAsync(days, "holiday", "holiday=Jamhuri", "on=2026-12-12",
             "isYearly=yes")).Status);
         Assert.Equal(422, (await admin.PostAsync("office/settings", stale)).Status);
         Assert.Equal(303, (await admin.PostAsync("office/settings", "save", "name=Nakuru", "legalName=Nakuru Ltd"))
             .Status);
-        Assert.Equal(303, (await admin.PostAsync("office/settings", "days", "dueOnDayOff=Next", "Sunday=yes")).Status);
-        (await admin.GetAsync("office/settings")).Says("Jamhuri");
-        await admin.PostAsync("office/settings", "remove:");
-        Assert.DoesNotContain("Jamhuri", (await admin.GetAsync("office/settings")).Text, StringComparison.Ordinal);
+        Assert.Equal(303, (await admin.PostAsync(days, "days", "dueOnDayOff=Next", "Sunday=yes")).Status);
+        (await admin.GetAsync(days)).Says("Jamhuri");
+        await admin.PostAsync(days, "remove:");
+        Assert.DoesNotContain("Jamhuri", (await admin.GetAsync(days)).Text, StringComparison.Ordinal);
     }
 
     private async Task CollectAndDepositAsync(string phone, string amount)

@@ -52,7 +52,7 @@ public sealed class InboxTests(LendingHouse house)
         var (loan, payout) = await office.OrderAsync(borrower, project);
         await SeesAsync("Waits for you 1", "Payout: Chebet", "Asked by Some Admin", "KES 0.00 → KES 20,000.00",
             "Check who uses the admin account of Brian");
-        await office.DoAsync("office/money", "withdraw", "amount=20000", "reference=CASH-1");
+        await office.DoAsync("office/money/withdrawal", "withdraw", "amount=20000", "reference=CASH-1");
         await HandOverAsync(second, borrower, payout);
         await SeesAsync("Nothing waits for you.");
 

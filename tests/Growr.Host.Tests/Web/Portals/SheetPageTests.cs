@@ -119,7 +119,7 @@ public sealed class SheetPageTests(ITestOutputHelper output)
         var scene = await new Scene(walk, node, meeting.Lender).OpenAsync();
         var (admin, agent, loans) = (scene.Admin, meeting.Agent, meeting.Loans);
         await node.PassAsync(days: 7);
-        await SaysAsync("office/settings", "This node sends no receipts by text message.");
+        await SaysAsync("office/settings/lending", "This node sends no receipts by text message.");
         var group = await scene.SendAsync(admin, "office/groups", "add", "name=Friday");
         var searched = await (await scene.BrowserAsync()).PostAsync(group, "save",
             "name=Saturday", $"memberIds-{meeting.Members[0].Id}=yes", "tryOut=yes", "find=Nobody");
@@ -130,6 +130,7 @@ public sealed class SheetPageTests(ITestOutputHelper output)
         var id = Assert.Single((await meeting.Lender.AskAsync(new ListSheets())).Edges).Node.Id;
         var sheet = $"office/sheets/{id}";
         await SaysAsync("office/round", "Not sent yet", agent);
+        await scene.SeeAsync($"office/meetings/{id}/move");
 
         await node.PassAsync(days: 3);
         await SaysAsync("office", "has not come");

@@ -81,8 +81,8 @@ internal sealed class Visitor(IPage page, Words words, Inspector? inspector) : I
     {
         var form = page.Locator($"form[data-name{(name.EndsWith(':') ? "^" : "")}='{name}']").First;
         Assert.True(await form.CountAsync() > 0, $"{Place} has no form {name}: {await TextAsync()}");
-        if (!await form.IsVisibleAsync())
-            await form.Locator("xpath=../summary").ClickAsync();
+        for (var shut = form.Locator("xpath=ancestor::details[not(@open)]/summary"); await shut.CountAsync() > 0;)
+            await shut.First.ClickAsync();
         foreach (var (field, value) in fields.Select(one => one.Split('=', 2)).Select(one => (one[0], one[1])))
         {
             var input = form.Locator($"[name='{field}']");

@@ -15,7 +15,7 @@ public sealed class WorkListTests(LendingHouse house)
     public async Task Today_the_inbox_and_the_menu_agree_for_each_person()
     {
         var desk = await LoanDesk.OpenAsync(house);
-        await desk.Admin.DoAsync("office/money", "withdraw", "amount=20000", "reference=CASH-1");
+        await desk.Admin.DoAsync("office/money/withdrawal", "withdraw", "amount=20000", "reference=CASH-1");
         var other = await desk.Sandbox.BorrowerAsync(LoanDesk.NewPhone());
         var application = await house.KeptApplicationAsync(other, desk.Sandbox.Project);
         var loan = LendingHouse.TextOf(
@@ -50,7 +50,7 @@ public sealed class WorkListTests(LendingHouse house)
     {
         await using var own = new LendingHouse();
         var desk = await LoanDesk.OpenAsync(own);
-        await desk.Admin.DoAsync("office/money", "withdraw", "amount=20000", "reference=CASH-1");
+        await desk.Admin.DoAsync("office/money/withdrawal", "withdraw", "amount=20000", "reference=CASH-1");
         Assert.Equal(0, CountIn(await desk.Second.GetAsync("office/loans"), Inbox));
         await desk.Admin.DoAsync(desk.Loan, "waive", "charge=Principal", "amount=40", "reason=Flood");
 

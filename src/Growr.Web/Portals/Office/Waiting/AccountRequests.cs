@@ -7,7 +7,7 @@ namespace Growr.Web.Portals.Office.Waiting;
 /// <summary>New accounts for the repayments of investors.</summary>
 internal sealed class AccountRequests : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Add(new InboxSource(FindAsync));
+    public void AddTo(NodeBuilder node) => node.Add(new InboxSource(FindAsync, WorkKind.Capital));
 
     private static async Task FindAsync(InboxItems inbox)
     {

@@ -9,7 +9,7 @@ namespace Growr.Web.Portals.Office.Waiting;
 internal sealed class CapitalRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Add(new InboxSource(FindAsync));
+        .Add(new InboxSource(FindAsync, WorkKind.Capital));
 
     public static string Advice(Words words, ProposedEntry entry) => entry.Row switch
     {

@@ -7,15 +7,15 @@ namespace Growr.Web.Portals.Office.Waiting;
 internal sealed class CashRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Add(new InboxSource(FindAsync))
-        .Add(new InboxSource(FindMissingAsync));
+        .Add(new InboxSource(FindAsync, WorkKind.Money))
+        .Add(new InboxSource(FindMissingAsync, WorkKind.Money));
 
     private static async Task FindMissingAsync(InboxItems inbox)
     {
         var visit = inbox.Visit;
         if (!visit.Caller.IsSuspended
             && await CashBoxPage.OfficeBalanceAsync(visit, visit.Organization!.Currency) is { IsNegative: true } cash)
-            inbox.Add(visit.Words["Enter where {0} of the office's cash came from", -cash], "office/money");
+            inbox.Add(visit.Words["Enter where {0} of the office's cash came from", -cash], CashJobs.Withdrawal);
     }
 
     private static async Task FindAsync(InboxItems inbox)

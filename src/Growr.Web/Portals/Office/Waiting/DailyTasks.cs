@@ -17,15 +17,20 @@ internal sealed class DailyTasks : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Add(new InboxSource(FindFaultsAsync))
-        .Add(new InboxSource(FindLoansAsync))
-        .Add(new InboxSource(FindTransfersAsync))
-        .Add(new InboxSource(FindCapitalAsync))
-        .Add(new InboxSource(FindBorrowersAsync) { IsForAgents = true });
+        .Add(new InboxSource(FindLoansAsync, WorkKind.Loans))
+        .Add(new InboxSource(FindTransfersAsync, WorkKind.Money))
+        .Add(new InboxSource(FindCapitalAsync, WorkKind.Capital))
+        .Add(new InboxSource(FindBorrowersAsync, WorkKind.People) { IsForAgents = true });
 
-    private static async Task FindFaultsAsync(InboxItems inbox) => inbox.Tasks.AddRange(
-        from task in (await DueTasks.FindAsync(inbox.Visit)).Concat(await ProviderTasks.FindAsync(inbox.Visit))
-            .Concat(await NostrWords.TasksAsync(inbox.Visit))
-        select new WorkItem(task.Text, task.Path) { IsWarning = true });
+    private static async Task FindFaultsAsync(InboxItems inbox)
+    {
+        Warn(WorkKind.Capital, await DueTasks.FindAsync(inbox.Visit));
+        Warn(WorkKind.Money, await ProviderTasks.FindAsync(inbox.Visit));
+        Warn(WorkKind.Organization, await NostrWords.TasksAsync(inbox.Visit));
+
+        void Warn(WorkKind kind, IEnumerable<(string Path, string Text)> faults) => inbox.Tasks.AddRange(
+            faults.Select(fault => new WorkItem(fault.Text, fault.Path) { IsWarning = true, Kind = kind }));
+    }
 
     private static async Task FindLoansAsync(InboxItems inbox)
     {
@@ -40,6 +45,7 @@ internal sealed class DailyTasks : IFeature
             var title = T["{0} asks for {1}", row.Borrower, row.Loan.AmountWanted()];
             inbox.Tasks.Add(new(title, $"office/loans/{row.Loan.Key}")
             {
+                AgeDays = inbox.DaysSince(row.Loan.AppliedOn),
                 Note = review is { VotesNeeded: > 0 }
                     ? $"{T["Votes in favour"]}: {T["{0} of {1}", review.VotesCounted, review.VotesNeeded]}"
                     : null,
@@ -71,7 +77,7 @@ internal sealed class DailyTasks : IFeature
         foreach (var transfer in inbox.Some(transfers))
             inbox.Add(
                 T["{0} of a transfer of {1} is not divided yet: {2}", transfer.Rest, transfer.Total, transfer.Proof],
-                TransferPage.PathOf(transfer.Rail, transfer.Proof, transfer.On));
+                TransferPage.PathOf(transfer.Rail, transfer.Proof, transfer.On), inbox.DaysSince(transfer.On));
     }
 
     private static async Task FindCapitalAsync(InboxItems inbox)
@@ -87,18 +93,22 @@ internal sealed class DailyTasks : IFeature
                 inbox.Add(T["Sign the contract with {0}", intent.Investor], investors);
         }
         foreach (var entry in inbox.Some(await visit.AskAsync(new ListUnmatched { First = InboxItems.KindMax })))
-            inbox.Add(
-                T["Capital of {0} is not posted yet", entry.Row.Amount], $"office/projects/{entry.ProjectKey}/capital");
+            inbox.Add(T["Capital of {0} is not posted yet", entry.Row.Amount],
+                $"office/projects/{entry.ProjectKey}/capital", inbox.DaysSince(entry.Row.ValueDate));
     }
 
     private static async Task FindBorrowersAsync(InboxItems inbox)
     {
         var (visit, T) = (inbox.Visit, inbox.Visit.Words);
         foreach (var call in inbox.Some(await visit.AskAsync(new ListHelpRequests { First = InboxItems.KindMax })))
-            inbox.Add($"{T["Call {0}", call.Borrower.Name]}: {T.Name(call.Kind)}", $"office/people/{call.Borrower.Id}");
+            inbox.Add($"{T["Call {0}", call.Borrower.Name]}: {T.Name(call.Kind)}", $"office/people/{call.Borrower.Id}",
+                inbox.DaysSince(call.AskedAt));
         // Admins get a request for each payment that needs a second person.
         var waiting = new ListPayments(Waiting: true, NeedsChecker: visit.May(Act.MoveLoans) ? false : null);
         if ((await visit.AskAsync(waiting with { First = 1 })).TotalCount is > 0 and var payments)
-            inbox.Add(T.Count(payments, "{0} payment to confirm", "{0} payments to confirm"), "office/money");
+            inbox.Tasks.Add(new(T.Count(payments, "{0} payment to confirm", "{0} payments to confirm"), "office/money")
+            {
+                Kind = WorkKind.Money,
+            });
     }
 }

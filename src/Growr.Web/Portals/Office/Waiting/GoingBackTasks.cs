@@ -7,7 +7,7 @@ namespace Growr.Web.Portals.Office.Waiting;
 /// <summary>Warns admins whose organization is about to go back to a backup.</summary>
 internal sealed class GoingBackTasks : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Add(new InboxSource(FindAsync));
+    public void AddTo(NodeBuilder node) => node.Add(new InboxSource(FindAsync, WorkKind.Organization));
 
     private static async Task FindAsync(InboxItems inbox)
     {

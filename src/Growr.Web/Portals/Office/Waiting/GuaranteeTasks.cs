@@ -7,7 +7,7 @@ namespace Growr.Web.Portals.Office.Waiting;
 internal sealed class GuaranteeTasks : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Add(new InboxSource(FindAsync));
+        .Add(new InboxSource(FindAsync, WorkKind.Loans));
 
     private static async Task FindAsync(InboxItems inbox)
     {

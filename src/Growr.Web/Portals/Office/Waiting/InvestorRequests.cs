@@ -7,7 +7,7 @@ namespace Growr.Web.Portals.Office.Waiting;
 /// <summary>Money that investors have noted and the office has not entered, and entries that they dispute.</summary>
 internal sealed class InvestorRequests : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Add(new InboxSource(FindAsync));
+    public void AddTo(NodeBuilder node) => node.Add(new InboxSource(FindAsync, WorkKind.Capital));
 
     private static async Task FindAsync(InboxItems inbox)
     {

@@ -6,7 +6,7 @@ namespace Growr.Web.Portals.Office.Waiting;
 /// <summary>Warns admins whose payouts are held because of another host.</summary>
 internal sealed class LaterHostTasks : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Add(new InboxSource(FindAsync));
+    public void AddTo(NodeBuilder node) => node.Add(new InboxSource(FindAsync, WorkKind.Organization));
 
     private static async Task FindAsync(InboxItems inbox)
     {

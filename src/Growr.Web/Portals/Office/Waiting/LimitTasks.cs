@@ -7,8 +7,8 @@ namespace Growr.Web.Portals.Office.Waiting;
 /// <summary>The limits that are near, in the lists of work of admins and operators.</summary>
 internal sealed class LimitTasks : IFeature
 {
-    public void AddTo(NodeBuilder node) =>
-        node.Add(new InboxSource(async inbox => inbox.Tasks.AddRange(await FindAsync(inbox.Visit))));
+    public void AddTo(NodeBuilder node) => node.Add(
+        new InboxSource(async inbox => inbox.Tasks.AddRange(await FindAsync(inbox.Visit)), WorkKind.Organization));
 
     public static async Task<IEnumerable<WorkItem>> FindAsync(Visit visit) =>
         from limit in await visit.AskAsync(new ListNearLimits())
@@ -18,7 +18,8 @@ internal sealed class LimitTasks : IFeature
     private static WorkItem TaskOf(Words T, LimitKind kind, string used) => kind switch
     {
         LimitKind.Holidays => new(
-            T["The calendar has {0} of the holidays that it can have. Remove past ones.", used], "office/settings"),
+            T["The calendar has {0} of the holidays that it can have. Remove past ones.", used],
+            "office/settings/days"),
         LimitKind.StoredBytes => new(
             T["Your organization has used {0} of its storage. Ask the operator for more.", used], "office/settings"),
         LimitKind.Texts => new(

@@ -10,7 +10,7 @@ namespace Growr.Web.Portals.Office.Waiting;
 internal sealed class LoanRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Add(new InboxSource(FindAsync));
+        .Add(new InboxSource(FindAsync, WorkKind.Loans));
 
     private static async Task FindAsync(InboxItems inbox)
     {

@@ -8,7 +8,7 @@ namespace Growr.Web.Portals.Office.Waiting;
 internal sealed class MonthRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Add(new InboxSource(FindAsync));
+        .Add(new InboxSource(FindAsync, WorkKind.Money));
 
     private static async Task FindAsync(InboxItems inbox)
     {

@@ -6,7 +6,7 @@ namespace Growr.Web.Portals.Office.Waiting;
 /// <summary>What other nodes hold against the organization.</summary>
 internal sealed class NetworkTasks : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Add(new InboxSource(FindAsync));
+    public void AddTo(NodeBuilder node) => node.Add(new InboxSource(FindAsync, WorkKind.Organization));
 
     private static async Task FindAsync(InboxItems inbox)
     {

@@ -6,7 +6,7 @@ namespace Growr.Web.Portals.Office.Waiting;
 /// <summary>People who have asked on a public page to join or to invest.</summary>
 internal sealed class NewcomerRequests : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Add(new InboxSource(FindAsync));
+    public void AddTo(NodeBuilder node) => node.Add(new InboxSource(FindAsync, WorkKind.People));
 
     private static async Task FindAsync(InboxItems inbox)
     {
@@ -20,6 +20,7 @@ internal sealed class NewcomerRequests : IFeature
             inbox.Found.Add(new(title, "office/newcomers", visit.Caller.User, IsForMe: true)
             {
                 Asker = request.Name,
+                AgeDays = inbox.DaysSince(request.AskedAt),
                 Details = () => Task.FromResult(new InboxDetails(advice, null)),
             });
         }

@@ -12,8 +12,8 @@ namespace Growr.Web.Portals.Office.Waiting;
 internal sealed class PaymentRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Add(new InboxSource(FindReversalsAsync))
-        .Add(new InboxSource(FindPaymentsAsync));
+        .Add(new InboxSource(FindReversalsAsync, WorkKind.Money))
+        .Add(new InboxSource(FindPaymentsAsync, WorkKind.Money));
 
     private static async Task FindReversalsAsync(InboxItems inbox)
     {

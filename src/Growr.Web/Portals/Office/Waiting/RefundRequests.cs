@@ -10,7 +10,7 @@ namespace Growr.Web.Portals.Office.Waiting;
 internal sealed class RefundRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Add(new InboxSource(FindAsync));
+        .Add(new InboxSource(FindAsync, WorkKind.Capital));
 
     private static async Task FindAsync(InboxItems inbox)
     {

@@ -10,7 +10,8 @@ namespace Growr.Web.Portals.Office.Waiting;
 internal sealed class SheetRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Add(new InboxSource(FindSheetsAsync)).Add(new InboxSource(FindVisitsAsync));
+        .Add(new InboxSource(FindSheetsAsync, WorkKind.Groups))
+        .Add(new InboxSource(FindVisitsAsync, WorkKind.Groups));
 
     private static async Task FindSheetsAsync(InboxItems inbox)
     {
@@ -21,7 +22,7 @@ internal sealed class SheetRequests : IFeature
             var (name, on, path) = (sheet.GroupName, sheet.On, $"office/sheets/{sheet.Id}");
             if (sheet.Status == SheetStatus.Open)
             {
-                inbox.Add(T["The sheet of {0} for {1} has not come", name, on], path);
+                inbox.Add(T["The sheet of {0} for {1} has not come", name, on], path, inbox.DaysSince(on));
                 continue;
             }
             if (sheet.CancelProposedBy is { } proposer)
@@ -58,6 +59,6 @@ internal sealed class SheetRequests : IFeature
                 visit.IsShort
                     ? T["Visit {0}, whose line was short on {1}, and add a note", visit.Name, visit.On]
                     : T["Visit {0}, who was picked by chance, and add a note", visit.Name],
-                $"office/people/{visit.MemberId}");
+                $"office/people/{visit.MemberId}", inbox.DaysSince(visit.On));
     }
 }

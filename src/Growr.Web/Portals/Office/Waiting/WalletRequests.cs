@@ -13,9 +13,9 @@ namespace Growr.Web.Portals.Office.Waiting;
 internal sealed class WalletRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Add(new InboxSource(FindIncomingAsync))
-        .Add(new InboxSource(FindOutgoingAsync))
-        .Add(new InboxSource(FindRatesAsync));
+        .Add(new InboxSource(FindIncomingAsync, WorkKind.Money))
+        .Add(new InboxSource(FindOutgoingAsync, WorkKind.Money))
+        .Add(new InboxSource(FindRatesAsync, WorkKind.Money));
 
     private static async Task FindIncomingAsync(InboxItems inbox)
     {

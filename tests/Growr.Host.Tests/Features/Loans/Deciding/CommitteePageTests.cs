@@ -6,6 +6,7 @@ using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Host.Tests.Web.Portals.Lending;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Loans;
@@ -40,7 +41,8 @@ public sealed class CommitteePageTests
 
         await scene.SendAsync(desk.Chege, Meeting, "against", "reason=Her shop is too small");
         await scene.SendAsync(desk.Amina, Meeting, "offer", "amount=60,000", "reason=Enough for the stock");
-        (await (await scene.BrowserAsync()).GetAsync("office/inbox")).Says("Votes in favour: 1 of 2");
+        (await (await scene.BrowserAsync()).GetAsync("office/inbox"))
+            .Reads("To do", "Votes in favour: 1 of 2", "4 days Loans");
         var borrower = await scene.BrowserAsync(member.Caller);
         Assert.DoesNotContain("60,000", (await borrower.GetAsync("my")).Text);
         await scene.SeeAsync(Meeting);
@@ -57,7 +59,7 @@ public sealed class CommitteePageTests
         Assert.Contains("You asked for KES 80,000.00, 12 months. We offer KES 60,000.00", phone.Screen);
         Assert.Contains("Signed. KES 57,960.00", await phone.TypeAsync("1", "1", "1", Pin));
         Assert.Equal(Kes("57960"), await desk.PayOutAsync(key));
-        await scene.SendAsync(scene.Admin, "office/money/book", "remit", "amount=240", "reference=KRA 1");
+        await scene.SendAsync(scene.Admin, "office/money/remittance", "propose", "amount=240", "reference=KRA 1");
 
         await ReadMinutesAsync(scene, desk);
         await ChangeVotersAsync(scene, desk, member);
@@ -86,7 +88,10 @@ public sealed class CommitteePageTests
         await lender.DoAsync(new ConfirmProposal(proposal.Id), lender.SecondAdmin);
         Assert.Contains(new Voter(elected.User, member.Id), (await lender.AskAsync(new GetCreditCommittee()))!.Voters);
 
+        const string task = "Check who uses the account of the voter Dan Otieno";
+        (await (await scene.BrowserAsync()).GetAsync("office/inbox")).Reads("To decide", $"{task} People");
         await scene.SendAsync(scene.Admin, place, "confirm", "spoken=yes");
+        (await (await scene.BrowserAsync()).GetAsync("office/inbox")).Omits(task);
         Assert.Empty((await lender.AskAsync(new GetUser(elected.User)))!.AuditorSetUpBy);
     }
 }

@@ -22,7 +22,7 @@ public sealed class FormsInBrowserTests(Chromium chromium)
         await admin.Page.GotoAsync($"join/{invited.Otp}");
         await admin.SendAsync("join", "contact=grace@ahero.example", $"secret={secret}", $"again={secret}");
 
-        await admin.Page.GotoAsync("office/settings");
+        await admin.Page.GotoAsync("office/settings/days");
         await admin.SendAsync("holiday", "holiday=Jamhuri", "on=1999-12-12");
         await Microsoft.Playwright.Assertions.Expect(admin.Page.Locator("[name=on]")).ToBeFocusedAsync();
         await admin.FollowAsync("API keys");

@@ -45,7 +45,7 @@ internal static class OfficeScenes
     private static async Task SettingsAsync(Scene scene, WebhookInbox inbox)
     {
         var admin = scene.Admin;
-        await scene.SendAsync(admin, "office/settings", "holiday", "holiday=Jamhuri", "on=2026-12-12");
+        await scene.SendAsync(admin, "office/settings/days", "holiday", "holiday=Jamhuri", "on=2026-12-12");
         await scene.SendAsync(admin, "office/settings/data", "allow");
         await scene.SendAsync(admin, "office/settings/keys", "create", "name=Books", "rights-ReadLoans=yes");
         // Its messages will wait.

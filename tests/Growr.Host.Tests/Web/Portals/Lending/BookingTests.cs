@@ -35,9 +35,10 @@ public sealed class BookingTests(LendingHouse house)
         (await desk.Agent.PostAsync(desk.Loan, "cash", "amount=500")).Says("is already posted for this day.");
 
         string[] drawn = ["amount=2,000,000", "reference=ODD-2", "valueDate=2026-01-12", "unusual=yes"];
-        var doubted = await desk.Admin.PostAsync("office/money", "withdraw", drawn);
+        var doubted = await desk.Admin.PostAsync("office/money/withdrawal", "withdraw", drawn);
         doubted.Says("is more than the KES 196,500.00 that we have for payouts.");
-        Assert.Equal(303, (await desk.Admin.PostAsync("office/money", doubted.Form("withdraw", drawn))).Status);
+        Assert.Equal(303,
+            (await desk.Admin.PostAsync("office/money/withdrawal", doubted.Form("withdraw", drawn))).Status);
     }
 
     [Fact]
@@ -102,7 +103,7 @@ public sealed class BookingTests(LendingHouse house)
     {
         const string book = "office/money/book";
         var desk = await OpenAsync(house);
-        (await desk.Admin.DoAsync(book, "propose",
+        (await desk.Admin.DoAsync("office/money/entry", "propose",
                 "kind=Charge", "account=Bank", "amount=35", "reference=FEE-31", "valueDate=2026-01-02"))
             .Reads("(not posted)", "KES 35.00", "Another person must confirm it.");
         (await desk.Second.GetAsync("office/inbox")).Says("An entry of the cash book is to be posted");

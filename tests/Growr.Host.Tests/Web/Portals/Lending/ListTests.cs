@@ -85,7 +85,7 @@ public sealed class ListTests(LendingHouse house) : IClassFixture<LendingHouse>
     public async Task Each_cash_box_has_its_own_book_and_an_agent_reads_no_other()
     {
         var desk = await OpenAsync(house);
-        await desk.Admin.DoAsync("office/money", "withdraw", "amount=25000", "reference=CHQ-1");
+        await desk.Admin.DoAsync("office/money/withdrawal", "withdraw", "amount=25000", "reference=CHQ-1");
         await desk.CollectAsync("700");
         await desk.Agent.DoAsync("office/money", "deposit:", "amount=500", "reference=SLIP-1");
         var own = await ReadAsync(desk.Agent, "office/money/box");
