@@ -25,6 +25,8 @@ internal static class Correcting
             Undoing.PauseFault(loan, new(fromOn, untilOn)),
         { Kind: CorrectionKind.UndoPlan } => Undoing.PlanFault(loan, on),
         { Kind: CorrectionKind.ChargeBounceFee, Payment: { } payment } => BounceFees.Fault(loan, payment, on),
+        { Kind: CorrectionKind.ReleaseCollateral, Collateral: { } item } =>
+            Collateral.ReleaseFault(loan, item, correction.Payment),
         { Kind: CorrectionKind.DemandGuarantees } => Demanding.Fault(loan, on),
         { Kind: CorrectionKind.ReleaseGuarantor, Guarantee: { } number } => Demanding.ReleaseFault(loan, [number]),
         _ => Refuse(Codes.Validation, "A waiver needs a charge and an amount, and a pause needs its two days."),
@@ -50,6 +52,12 @@ internal static class Correcting
                 return Undoing.Pause(loan, proposal, new(correction.FromOn!.Value, correction.UntilOn!.Value), meta);
             case CorrectionKind.ChargeBounceFee:
                 return [BounceFees.Charge(loan, proposal, on, meta)];
+            case CorrectionKind.ReleaseCollateral:
+                return
+                [
+                    new CollateralEvents.CollateralReleased(
+                        meta, loan.Key, correction.Collateral!.Value, proposal.By, proposal.Reason, correction.Payment),
+                ];
             case CorrectionKind.DemandGuarantees:
                 return Demanding.Events(loan, proposal, on, meta);
             case CorrectionKind.ReleaseGuarantor:

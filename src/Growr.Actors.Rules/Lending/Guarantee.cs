@@ -31,6 +31,10 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     /// <summary>Each has the sum that her payments must reach.</summary>
     public ImmutableList<(DateOnly On, Money Total)> Demands { get; private init; } = [];
     public DateTimeOffset? RevivesUntil { get; private init; }
+    public DateTimeOffset? EndedAt { get; private init; }
+
+    /// <inheritdoc cref="GuaranteeCommands.NoteGuarantorLate"/>
+    public bool IsLate { get; private init; }
     public long ForgivenMinorUnits { get; private init; }
     public UntoldNews? Untold { get; init; }
 
@@ -101,11 +105,13 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
         {
             Status = e.Status,
             AwaitsConfirmation = false,
+            EndedAt = e.Meta.At,
             RevivesUntil = e.Status == GuaranteeStatus.Ended ? e.Meta.At + RevivesWithin : null,
             Untold = e.Status == GuaranteeStatus.Released || Signature is null || e.Meta.By == Guaranteeing.Guarantor
                 ? null
                 : new(GuarantorNews.Ended, e.Meta.At),
         },
+        GuarantorLateNoted e => this with { IsLate = e.IsLate },
         GuaranteeRevived e =>
             Telling(GuarantorNews.Revived, e) with { Status = GuaranteeStatus.Running, RevivesUntil = null },
         ClaimEnded e => this with { ForgivenMinorUnits = ForgivenMinorUnits + e.Amount.MinorUnits },

@@ -103,6 +103,10 @@ public static class GuaranteeCommands
         IEntityCommand IEntityCommand.AsMeant => this with { News = null, On = default };
     }
 
+    /// <summary>Whether she is over 30 days late with a loan or a demand. Books cannot find that out.</summary>
+    public sealed record NoteGuarantorLate(EntityId EntityId, CommandId CommandId, ActorId By, int Number, bool IsLate)
+        : IGuaranteeCommand;
+
     /// <summary>The guarantor gives up what the borrower owes her. CONFLICT unless that is this amount.</summary>
     public sealed record EndClaim(EntityId EntityId, CommandId CommandId, ActorId By, int Number, Money Amount)
         : IGuaranteeCommand;
@@ -152,6 +156,9 @@ public static class GuaranteeEvents
         : IGuaranteeEvent;
 
     [Since(Releases.Sixth)]
+    public sealed record GuarantorLateNoted(EventMeta Meta, LoanKey LoanKey, int Number, bool IsLate) : IGuaranteeEvent;
+
+    [Since(Releases.Sixth)]
     public sealed record GuaranteeRevived(EventMeta Meta, LoanKey LoanKey, int Number) : IGuaranteeEvent;
 
     [Since(Releases.Sixth)]
@@ -165,7 +172,11 @@ public sealed record GetSecurity(EntityId EntityId, DateOnly? On) : IEntityQuery
 /// <param name="Shortfall">Why the loan cannot be approved or paid out yet; null if its cover is enough.</param>
 /// <param name="DemandObstacle">Why no demand is possible; null if one is.</param>
 public sealed record SecurityView(ImmutableArray<GuaranteeView> Guarantees, Refusal? Shortfall, Refusal? DemandObstacle)
-    : IWire;
+    : IWire
+{
+    /// <summary>The sealed identifiers of all collateral that was added, in the order of its numbers.</summary>
+    public ImmutableArray<string> Identifiers { get; init; } = [];
+}
 
 /// <summary>One guarantee on a day.</summary>
 public sealed record GuaranteeView(
@@ -184,6 +195,12 @@ public sealed record GuaranteeView(
     public DateTimeOffset? RevivesUntil { get; init; }
 
     public bool WasDemanded { get; init; }
+
+    /// <inheritdoc cref="GuaranteeCommands.NoteGuarantorLate"/>
+    public bool IsLate { get; init; }
+
+    /// <summary>When it has ended last; null if it never has.</summary>
+    public DateTimeOffset? EndedAt { get; init; }
 }
 
 /// <summary>The money of a guarantee, as of today.</summary>
@@ -200,4 +217,6 @@ public sealed record GuaranteeFigures(
 {
     /// <summary>What a demand would ask this guarantor for today; zero if it would change nothing.</summary>
     public Money Demandable { get; init; } = Money.Zero(Amount.Currency);
+
+    public bool IsUnpaidOn(DateOnly day) => DueSince?.AddDays(Demanding.PayWithinDays) <= day;
 }

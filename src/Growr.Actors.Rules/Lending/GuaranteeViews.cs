@@ -17,10 +17,19 @@ public static class GuaranteeViews
             ContractHash = guarantee.Signature?.ContractHash,
             Untold = guarantee.Untold,
             RevivesUntil = guarantee.RevivesUntil,
+            IsLate = guarantee.IsLate,
+            EndedAt = guarantee.EndedAt,
             WasDemanded = !guarantee.Demands.IsEmpty,
         });
-        return new([.. guarantees], Guaranteeing.Shortfall(loan), Demanding.Fault(loan, on));
+        return new([.. guarantees], Guaranteeing.Shortfall(loan), Demanding.Fault(loan, on))
+        {
+            Identifiers = [.. loan.Collateral.Select(item => item.Added.Identifier)],
+        };
     }
+
+    /// <summary>Whether a day can change that a guarantor is late, although none of her own loans is.</summary>
+    public static bool HasDoubtfulGuarantor(Loan loan) => loan.Guarantees.Exists(guarantee =>
+        guarantee.Status == GuaranteeStatus.Running && (guarantee.IsLate || !guarantee.Demands.IsEmpty));
 
     /// <summary>Whether a guarantor may wait for news, for a confirmation or for money.</summary>
     public static bool NeedsOffice(Loan loan) =>

@@ -28,6 +28,9 @@ public static class Guaranteeing
             NoteGuarantorTold told => With(told.Number, guarantee => told.News is { } news && news == guarantee.Untold
                 ? Accept<ILoanEvent>(new GuarantorTold(meta, loan.Key, told.Number, told.On))
                 : AlreadyDone<ILoanEvent>()),
+            NoteGuarantorLate note => With(note.Number, guarantee => guarantee.IsLate != note.IsLate
+                ? Accept<ILoanEvent>(new GuarantorLateNoted(meta, loan.Key, note.Number, note.IsLate))
+                : AlreadyDone<ILoanEvent>()),
             EndClaim end => With(end.Number, guarantee => Forgive(loan, guarantee, end.Amount, meta)),
             _ => throw new UnreachableException(command.GetType().Name),
         };
@@ -52,7 +55,10 @@ public static class Guaranteeing
         var amount = loan.Contract!.Amount;
         var cover = signed.Aggregate(Rational.Zero, (sum, guarantee) => sum + guarantee.CoverOf(amount));
         var missing = (amount.Exact() * (required.Cover.Fraction - cover)).RoundTo(amount.Currency, RoundingMode.Up);
-        return missing.IsPositive ? Refuse(Codes.IllegalState, $"This loan needs {missing} more in guarantees.") : null;
+        var pledged = Collateral.CoverOf(loan);
+        return missing > pledged
+            ? Refuse(Codes.IllegalState, $"This loan needs {missing - pledged} more in guarantees or collateral.")
+            : null;
     }
 
     /// <summary>The plan that waits for a guarantor's signature; null if none does.</summary>

@@ -90,6 +90,7 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     internal ImmutableList<(PaymentKey Settlement, TopUpLink Link)> TopUps { get; init; } = [];
     internal ImmutableList<TopUpSettlement> Settlements { get; init; } = [];
     internal ImmutableList<Guarantee> Guarantees { get; init; } = [];
+    internal ImmutableList<Collateral> Collateral { get; init; } = [];
 
     /// <summary>What was told for a payout that has not reached this loan yet.</summary>
     internal ArrearsCapitalised? ArrearsUnderWay { get; init; }
@@ -164,6 +165,7 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         ProposeWriteOff or ProposeReschedule or ProposeCorrection or PauseDelinquency or ConfirmProposal
             or RejectProposal => Proposing.Decide(this, command, meta),
         IGuaranteeCommand about => Guaranteeing.Decide(this, about, meta),
+        ICollateralCommand about => Lending.Collateral.Decide(this, about, meta),
         SignPlan sign => Replanning.Sign(this, sign, meta),
         DeclinePlan decline => Replanning.Decline(this, decline.Proposal, meta),
         _ => throw new UnreachableException(command.GetType().Name),

@@ -102,6 +102,9 @@ public enum CorrectionKind
     /// <summary>The fee for a bounced payment is charged.</summary>
     [Since(Releases.Sixth)] ChargeBounceFee,
 
+    /// <summary>An item of collateral is freed, or with `payment` noted as sold.</summary>
+    [Since(Releases.Sixth)] ReleaseCollateral,
+
     /// <summary>The guarantors are asked to pay their parts of what is late.</summary>
     [Since(Releases.Sixth)] DemandGuarantees,
 
@@ -156,7 +159,11 @@ public sealed record LoanCorrection(CorrectionKind Kind)
     [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Waiver { get; init; }
 
-    /// <summary>Key of the payment that has bounced; null unless `kind` is CHARGE_BOUNCE_FEE.</summary>
+    /// <summary>Number of the item; null unless `kind` is RELEASE_COLLATERAL.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Collateral { get; init; }
+
+    /// <summary>Key of the payment that has bounced, or that a sale of collateral has brought; else null.</summary>
     [Since(Releases.Sixth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public PaymentKey? Payment { get; init; }
 

@@ -51,6 +51,7 @@ public static class LoanViews
             CreditBalance = account?.CreditBalance ?? none,
             GuarantorClaims = GuaranteeViews.ClaimsOf(loan),
             Security = application.Security,
+            Collateral = Collateral.ItemsOf(loan) is [_, ..] items ? items : null,
             RecoveredAfterWriteOff = Recovered(loan, none, line => line.Total),
             WrittenOffPrincipal = loan.Status == LoanStatus.WrittenOff
                 ? account!.OutstandingPrincipal + Recovered(loan, none, line => line.Principal)

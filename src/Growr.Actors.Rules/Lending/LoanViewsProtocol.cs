@@ -147,6 +147,10 @@ public sealed record LoanView : IWire
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RequiredSecurity? Security { get; init; }
 
+    /// <summary>What the borrower has pledged for it; null for nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<CollateralItem>? Collateral { get; init; }
+
     /// <summary>What was repaid after the loan was written off.</summary>
     public required Money RecoveredAfterWriteOff { get; init; }
 

@@ -45,6 +45,8 @@ internal static class LoanRows
         Set<ImmutableArray<FailedCheck>?>("unproven", loan => loan.Unproven.IsEmpty ? null : loan.Unproven);
         // Deliveries stand among the events, once they are confirmed.
         RowForm.Leave(form, "services", "payoutUnderWay", "resultId", "approvedBy", "agreementVersion");
+        // A kind and a value can lead to a person.
+        RowForm.Leave(form, "collateral");
         // What was asked for is among the events.
         RowForm.Leave(form, "asked", "decideUntil");
         // The schedule has the dates that follow from them.

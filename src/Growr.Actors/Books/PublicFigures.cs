@@ -19,7 +19,8 @@ internal sealed class PublicFigures
 
     /// <summary>The figures after a day; null while fewer than five borrowers stand behind the project.</summary>
     public JsonObject? Of(
-        ProjectKey project, string month, BusinessDayEvents.DayClosed closed, Items<LoanKey, PublicLoan> all)
+        ProjectKey project, string month, BusinessDayEvents.DayClosed closed, Items<LoanKey, PublicLoan> all,
+        Items<LoanKey, SecuredPrincipal> secured)
     {
         var loans = all.Select(one => Count(one.Key, one.Value, closed)).ToList();
         var paidOut = loans.Where(known => known.Loan.IsPaidOut).ToList();
@@ -41,7 +42,23 @@ internal sealed class PublicFigures
         if (closed.WithRisk)
             SayRisk(figures, paidOut,
                 PortfolioRisk.Of(CurrencyOf(paidOut), all.Values.SelectMany(one => one.Exposures), closed.On));
+        var parts = secured.ToDictionary();
+        SaySecured(figures, "guaranteedPercent", paidOut, one => parts.GetValueOrDefault(one.Key)?.Guaranteed);
+        SaySecured(figures, "pledgedPercent", paidOut, one => parts.GetValueOrDefault(one.Key)?.Pledged);
         return figures;
+    }
+
+    /// <summary>A secured share needs a crowd behind it, and behind the rest of the principal.</summary>
+    private static void SaySecured(JsonObject figures, string name, List<Counted> paidOut, Func<Counted, Money?> part)
+    {
+        var none = Money.Zero(CurrencyOf(paidOut));
+        if (Sum(Secured).IsPositive && MaySay(Secured) && MaySay(one => one.Risk.Principal - Secured(one)))
+            figures[name] = SecuredShares.PercentOf(Sum(Secured), Sum(one => one.Risk.Principal));
+
+        Money Secured(Counted one) => Money.Min(part(one) ?? none, one.Risk.Principal);
+        Money Sum(Func<Counted, Money> amount) => paidOut.Aggregate(none, (sum, one) => sum + amount(one));
+        bool MaySay(Func<Counted, Money> amount) =>
+            KAnonymity.MaySay(paidOut.Select(one => (one.Loan.UserDid, amount(one).MinorUnits)));
     }
 
     private static Counted Count(string key, PublicLoan loan, BusinessDayEvents.DayClosed closed)

@@ -21,6 +21,8 @@ public sealed class PublicLoanBook : IBook
 
     public IEnumerable<BookRow> Project(JournalEntry entry)
     {
+        if (entry.State is Loan { Application: { Security: not null } application } secured)
+            Portfolio(application.ProjectKey).LearnSecurity(secured);
         switch (entry.Event)
         {
             case IProjectEvent:

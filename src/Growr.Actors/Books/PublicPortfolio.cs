@@ -13,13 +13,17 @@ internal sealed class PublicPortfolio
     private readonly Dictionary<string, Crowd> _servedBy = [];
     private readonly PublicFigures _figures = new();
     private Items<LoanKey, PublicLoan> _loans = new();
+    private Items<LoanKey, SecuredPrincipal> _secured = new();
     private string? _lastFigures;
 
     public IEnumerable<(string LoanRef, JsonObject Row)> Release(ProjectKey project, DateTimeOffset now) =>
         _queue.Release(now).Select(one => (one.LoanRef, one.Row.ToJson(project, one.LoanRef, _loans[one.Row.Key])));
 
     public JsonObject? Figures(ProjectKey project, string month, BusinessDayEvents.DayClosed closed) =>
-        _figures.Of(project, month, closed, _loans);
+        _figures.Of(project, month, closed, _loans, _secured);
+
+    public void LearnSecurity(Loan loan) => _secured =
+        SecuredPrincipal.Of(loan) is { } parts ? _secured.SetItem(loan.Key, parts) : _secured.Remove(loan.Key);
 
     /// <summary>Remembers the figures of a month that is due to be published.</summary>
     /// <returns>True if they show that nothing is owed, and are those of the month before.</returns>

@@ -28,6 +28,12 @@ public sealed record PublishedMonth(
     /// <summary>As in `PortfolioRisk`. Months before release 1.3.0 have neither this nor its band.</summary>
     public int? AtRiskPercent { get; init; }
 
+    /// <summary>As in `SecuredShares`; null also if nothing is guaranteed.</summary>
+    public int? GuaranteedPercent { get; init; }
+
+    /// <summary>As in `SecuredShares`; null also if nothing is pledged.</summary>
+    public int? PledgedPercent { get; init; }
+
     /// <summary>Where `atRiskPercent` is kept back: the band in which it lies.</summary>
     public Band? AtRiskBand { get; init; }
 
@@ -52,6 +58,8 @@ public sealed record PublishedMonth(
         {
             OnTimePercent = (int?)row["onTimePercent"],
             AtRiskPercent = (int?)row["atRiskPercent"],
+            GuaranteedPercent = (int?)row["guaranteedPercent"],
+            PledgedPercent = (int?)row["pledgedPercent"],
             AtRiskBand = Band.Of(row["atRiskBand"]),
             Par30Band = Band.Of(row["par30Band"]),
             OutstandingBand = Band.Of(row["outstandingBand"]),

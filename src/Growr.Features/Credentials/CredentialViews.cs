@@ -38,7 +38,7 @@ internal sealed record NewCredential
 
 /// <summary>One of your credentials, without its claims.</summary>
 /// <param name="Id">ID of the credential in your record.</param>
-/// <param name="Category">One of the nine kinds, such as kyc.</param>
+/// <param name="Category">Its kind, such as kyc.</param>
 /// <param name="Type">Type of the credential (vct).</param>
 /// <param name="Issuer">DID of the issuer.</param>
 /// <param name="IssuedAt">When it was issued.</param>

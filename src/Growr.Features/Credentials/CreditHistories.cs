@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using Growr.Actors.Books;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
@@ -17,14 +18,14 @@ using Growr.Features.Loans;
 namespace Growr.Features.Credentials;
 
 /// <summary>
-/// How a borrower's loans went, as a credential of her organization in her record. It is written when the record is
-/// looked into or shown, if loans have ended since: nothing has to find out whose a loan was, and nobody shows a
-/// history from before a default.
+/// How a borrower's loans and guarantees went, as two credentials of her organization in her record. Each is written
+/// when the record is looked into or shown, if it has changed: nothing has to find out whose a loan was, and nobody
+/// shows a history from before a default.
 /// </summary>
 internal sealed class CreditHistories(
-    GrowrNode node, AccountKeys keys, AttemptLimits attempts, LoanLookup lookup)
+    GrowrNode node, AccountKeys keys, AttemptLimits attempts, LoanLookup lookup, Guarantors guarantors)
 {
-    public const string Category = "credit-history";
+    public const string Category = "credit-history", OfGuarantees = CredentialCategory.GuaranteeHistory;
 
     /// <summary>
     /// Shows what a request asks for out of a record, the best that is known to count, after its history was brought up
@@ -40,17 +41,21 @@ internal sealed class CreditHistories(
         var environment = verifiers.Of(order.EntityId.Tenant).Environment;
         return await node.Wallets.PresentAsync(order with
         {
-            Counts = (wanted, held) =>
-                verifiers.StatusOf(held, now) is null or CredentialStatus.Valid
-                    && (order.Project is not { } project || environment.Trusts(wanted, held, project, now)),
+            Counts = (wanted, held) => order.Counts?.Invoke(wanted, held) != false
+                && verifiers.StatusOf(held, now) is null or CredentialStatus.Valid
+                && (order.Project is not { } project || environment.Trusts(wanted, held, project, now)),
         });
     }
 
     /// <summary>Ends a history that is not true any more before somebody is asked for one.</summary>
-    public Task UpdateForAsync(EntityId record, EligibilityCriteria criteria) =>
-        criteria.Credentials.Any(one => one.Types.Contains(CredentialCategory.VctOf(Category)))
-            ? UpdateAsync(record)
-            : Task.CompletedTask;
+    public async Task UpdateForAsync(EntityId record, EligibilityCriteria criteria)
+    {
+        var asked = criteria.Credentials.SelectMany(one => one.Types).ToList();
+        if (asked.Contains(CredentialCategory.VctOf(Category)))
+            await UpdateLoansAsync(record, Exact);
+        if (asked.Contains(CredentialCategory.VctOf(OfGuarantees)))
+            await UpdateGuaranteesAsync(record, isAsked: true);
+    }
 
     /// <summary>The same where nobody is shown anything: what cannot be issued now is the next time.</summary>
     /// <param name="record">Whose.</param>
@@ -69,9 +74,14 @@ internal sealed class CreditHistories(
     /// next record to the loans of this one.
     /// </summary>
     /// <exception cref="RefusedError">They stand yet, so nothing may be erased; the same again goes on.</exception>
-    public async Task EndAsync(EntityId record, CommandId command, ActorId by) => (await node.Issuing.EndAllAsync(
-        record.Tenant, new CommandId($"{command}:histories"), by, new ActorId(record.Key), Category,
+    public async Task EndAsync(EntityId record, CommandId command, ActorId by)
+    {
+        var person = new ActorId(record.Key);
+        (await node.Issuing.EndAllAsync(record.Tenant, new($"{command}:histories"), by, person, Category,
             new JsonObject { ["source"] = Source })).OrThrow();
+        (await node.Issuing.EndAllAsync(record.Tenant, new($"{command}:guarantees"), by, person, OfGuarantees, []))
+            .OrThrow();
+    }
 
     /// <summary>
     /// Issues the history once more if it says something else by now. Nothing happens for who has ended no loan, or
@@ -90,11 +100,27 @@ internal sealed class CreditHistories(
     {
         var loans = await LoansAsync(record);
         if (!loans.Any(HasEnded)) return null;
-        var claims = ClaimsOf(loans, node.FindOrganization(record.Tenant)!.Currency);
+        return await CollectAsync(
+            record, Category, ClaimsOf(loans, node.FindOrganization(record.Tenant)!.Currency), wallet);
+    }
+
+    /// <summary>The same for guarantees. Null for a member without any, unless a project here asks for it.</summary>
+    public async Task<string?> CollectGuaranteesAsync(EntityId record, VerificationKey wallet)
+    {
+        var isAsked = node.BooksOf(record.Tenant).Read("projects").Rows(BookKeys.AllProjects)
+            .Any(row => $"{row.Value["eligibilityCriteria"]}".Contains(OfGuarantees, StringComparison.Ordinal));
+        return await GuaranteesAsync(record, isAsked) is { } claims
+            ? await CollectAsync(record, OfGuarantees, claims, wallet)
+            : null;
+    }
+
+    private async Task<string?> CollectAsync(
+        EntityId record, string category, JsonObject claims, VerificationKey wallet)
+    {
         // The same content is needed again after it has expired, or when a reversal has made it true again.
         for (var edition = 0; ; edition++)
         {
-            var order = OrderOf(record, $"{wallet.Thumbprint()}\0{edition}", claims, wallet);
+            var order = OrderOf(record, category, $"{wallet.Thumbprint()}\0{edition}", claims, wallet);
             switch (await node.Issuing.IssueAsync(order))
             {
                 case IssueOutcome.Refused { Refusal: { Code: not Codes.Duplicate } why }:
@@ -117,27 +143,64 @@ internal sealed class CreditHistories(
             .Select(key => node.Lending.OutcomeOf(record.Tenant, key)))).OfType<LoanOutcome>()];
     }
 
+    // Criteria that ask for it must be able to read that a member has never guaranteed.
+    private async Task<JsonObject?> GuaranteesAsync(EntityId record, bool isAsked)
+    {
+        var given = (await guarantors.GivenAsync(record.Tenant, new(record.Key))).FindAll(one => one.IsOnRecord);
+        if ((given is [] && !isAsked) || !node.Release.TryRequire(Releases.Sixth))
+            return null;
+        var today = await node.TodayAsync(record.Tenant);
+        return new()
+        {
+            ["guarantees_given"] = given.Count,
+            ["guarantees_honoured"] =
+                given.Count(one => one.Guarantee.Figures is { Paid.IsPositive: true, Due.IsZero: true }),
+            [Unpaid] = given.Count(one => one.IsUnpaidOn(today)),
+        };
+    }
+
     private async Task UpdateAsync(EntityId record, ImmutableArray<string> told)
     {
-        var (tenant, loans) = (record.Tenant, await LoansAsync(record));
+        await UpdateLoansAsync(record, told);
+        await UpdateGuaranteesAsync(record, isAsked: false);
+    }
+
+    private async Task UpdateGuaranteesAsync(EntityId record, bool isAsked)
+    {
+        if (await GuaranteesAsync(record, isAsked) is not { } claims)
+            return;
+        if ((int)claims[Unpaid]! > 0
+            && await node.Wallets.Find(record) is { Custodian: Custodian.Self, IsErased: false } moved)
+            await CollectAsync(record, OfGuarantees, claims, WalletGateway.HolderOf(moved));
+        await KeepAsync(record, OfGuarantees, claims, claims.Select(claim => claim.Key));
+    }
+
+    private async Task UpdateLoansAsync(EntityId record, ImmutableArray<string> told)
+    {
+        var loans = await LoansAsync(record);
         // A wallet would otherwise go on showing the history from before a default.
         if (told == Exact && loans.Any(loan => loan.HasDefaulted)
             && await node.Wallets.Find(record) is { Custodian: Custodian.Self, IsErased: false } moved)
             await CollectAsync(record, WalletGateway.HolderOf(moved));
-        using var opened = loans.Any(HasEnded) ? await node.Wallets.OpenAsync(record) : null;
+        if (loans.Any(HasEnded))
+            await KeepAsync(record, Category, ClaimsOf(loans, node.FindOrganization(record.Tenant)!.Currency), told);
+    }
+
+    private async Task KeepAsync(EntityId record, string category, JsonObject claims, IEnumerable<string> told)
+    {
+        using var opened = await node.Wallets.OpenAsync(record);
         if (opened is null) return;
         var now = node.Settings.Clock.GetUtcNow();
-        var known = opened.Credentials.LastOrDefault(held => held.Category == Category
-            && node.CanReissue(tenant, held)
-            && held.Content.ExpiresAt > now && held.Content.CategoryClaims()["source"]?.GetValue<string>() == Source);
-        var claims = ClaimsOf(loans, node.Organizations.First(one => one.Id == tenant).Currency);
+        var known = opened.Credentials.LastOrDefault(held => held.Category == category
+            && node.CanReissue(record.Tenant, held) && held.Content.ExpiresAt > now
+            && JsonNode.DeepEquals(held.Content.CategoryClaims()["source"], claims["source"]));
         if (known is not null
             && told.All(name => known.Content.CategoryClaims()[name]?.ToJsonString() == claims[name]!.ToJsonString()))
             return;
         // Made from the record as it is and what it will say, so that two who look at once get one.
         if (await node.Wallets.Find(record) is not { } kept) return;
-        var order = OrderOf(record, $"{kept.Version}", claims, VerificationKey.Of(opened.Holder.PublicKey));
-        var door = keys.Lookup("history door", record.Key);
+        var order = OrderOf(record, category, $"{kept.Version}", claims, VerificationKey.Of(opened.Holder.PublicKey));
+        var door = keys.Lookup(category == Category ? "history door" : "guarantees door", record.Key);
         (await attempts.CountAsync<IssuedCredential>(door, LockPolicy.Reissue, async () =>
             await RecordIssuance.IssueAsync(node, record, order))).OrThrow();
     }
@@ -153,7 +216,8 @@ internal sealed class CreditHistories(
 
     private const string CommandStart = "history:";
 
-    private IssueOrder OrderOf(EntityId record, string edition, JsonObject claims, VerificationKey holder)
+    private IssueOrder OrderOf(
+        EntityId record, string category, string edition, JsonObject claims, VerificationKey holder)
     {
         var made = Convert.ToHexStringLower(SHA256.HashData(
             Encoding.UTF8.GetBytes($"{record.Key}\0{edition}\0{Jws.Compact(claims)}")).AsSpan(0, 16));
@@ -164,8 +228,8 @@ internal sealed class CreditHistories(
             Tenant = record.Tenant,
             CommandId = command,
             By = ActorId.System,
-            CredentialId = own.Carried(command.Value, () => own.MadeBy(Category, new(record.Key), new(made))),
-            Category = Category,
+            CredentialId = own.Carried(command.Value, () => own.MadeBy(category, new(record.Key), new(made))),
+            Category = category,
             Claims = claims,
             Person = new ActorId(record.Key),
             Holder = holder,
@@ -197,7 +261,7 @@ internal sealed class CreditHistories(
     private static bool HasEnded(LoanOutcome loan) =>
         loan.HasDefaulted || loan.Status is LoanStatus.Repaid or LoanStatus.WrittenOff;
 
-    private const string Source = "GROWR";
+    private const string Source = "GROWR", Unpaid = "guarantees_unpaid";
 
     // What a new history is written for; the rest changes with every day.
     private static readonly ImmutableArray<string> Told =

@@ -8,7 +8,7 @@ namespace Growr.Features.Credentials;
 
 /// <summary>Credentials that your organization issued, oldest first, without their claims.</summary>
 /// <param name="BorrowerId">Only credentials that this borrower holds with their current keys.</param>
-/// <param name="Category">One of the nine kinds of credentials, such as kyc.</param>
+/// <param name="Category">A kind of credential, such as kyc.</param>
 /// <param name="State">Only credentials in this state.</param>
 [Needs(Act.IssueCredentials), ForKeys(ApiRight.IssueCredentials)]
 internal sealed record ListIssued(ActorId? BorrowerId = null, string? Category = null, CredentialState? State = null)

@@ -3,6 +3,7 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
+using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Projects;
 using Growr.Features.OpenId;
 
@@ -28,9 +29,14 @@ internal static class Presenting
     public static EligibilityCriteria CriteriaOf(string stored) => KeptCriteria.Of(stored).Criteria;
 
     /// <summary>Shows credentials out of a record that the node keeps; for a project also from its keeper.</summary>
-    public static async Task<ImmutableArray<Presentation>> PresentAsync(this Call call, PresentOrder order) =>
-        await call.Get<CreditHistories>().PresentAsync(order with
+    public static async Task<ImmutableArray<Presentation>> PresentAsync(this Call call, PresentOrder order)
+    {
+        // Ours is always there, and would hide the guarantees that a member has given at her keeper.
+        var isKeepers = order.Project is not null
+            && (await call.Get<IKeepers>().CategoriesAsync(order.EntityId)).Contains(CreditHistories.OfGuarantees);
+        return await call.Get<CreditHistories>().PresentAsync(order with
         {
+            Counts = (_, held) => !isKeepers || held.Type != CredentialCategory.VctOf(CreditHistories.OfGuarantees),
             FromKeeper = order.Project is null
                 ? null
                 : lacking => call.Get<IKeepers>().PresentAsync(order.EntityId, lacking, order.Nonce),
@@ -39,6 +45,7 @@ internal static class Presenting
             PresentOutcome.Shown shown => shown.Presentations,
             var no => throw new RefusedError(((PresentOutcome.Refused)no).Refusal),
         };
+    }
 
     /// <summary>Asks a server elsewhere for the caller: a few at a time for each person, and never from a sandbox.
     /// </summary>

@@ -40,7 +40,11 @@ internal static class PlainLoanAgreement
             version, LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan), loan.AppliedOn, loan.PayoutTo,
             loan.Key.Value, loan.ProjectKey.Value, loan.UserDid, loan.VerificationResultHash, loan.AgreementClauses,
             loan.Settles)
-        { Asked = loan.Asked, HasGuarantors = loan.Security is not null });
+        {
+            Asked = loan.Asked,
+            HasGuarantors = loan.Security is not null,
+            Collateral = [.. (loan.Collateral ?? []).Where(item => item.Status == CollateralStatus.Pledged)],
+        });
     }
 
     /// <summary>The agreement of an invented loan whose terms call for most of the sentences.</summary>
@@ -91,6 +95,7 @@ internal static class PlainLoanAgreement
                     + "you are 7 days late, and can ask them to pay when you are 30 days late."),
                 language.Say("You then owe them what they have paid, without interest. Pay it to us after this loan, "
                     + "and we pass it on. Until then you cannot get another loan from us."));
+        Collateral(pdf, loan.Collateral, language);
         pdf.Section(language.Say("If you pay early"),
             [.. words.Early(), .. loan.Version < PrepaymentVersion ? [] : words.PrepaymentClause()]);
         pdf.Section(language.Say("Questions and complaints"),
@@ -117,6 +122,25 @@ internal static class PlainLoanAgreement
                 ? language.Say("This loan runs longer than you asked for. The table shows all its payments.")
                 : language.Say("This loan ends sooner than you asked for. The table shows all its payments.");
         yield return language.Say("If you sign, you accept this offer. If you do not sign, it costs you nothing.");
+    }
+
+    private static void Collateral(PdfDocument pdf, CollateralItem[] items, AgreementLanguage language)
+    {
+        if (items is [])
+            return;
+        pdf.Section(language.Say("Your collateral"), language.Say("You pledge this collateral, and get it back when "
+            + "the loan is paid. If you do not pay, we can sell it as the law allows. The money counts as your "
+            + "payment, and what is left after the loan and your guarantors is yours."));
+        foreach (var item in items)
+            pdf.Row(item.Kind switch
+            {
+                CollateralKind.Land => language.Say("Pledged land or building"),
+                CollateralKind.Vehicle => language.Say("Pledged vehicle"),
+                CollateralKind.Goods => language.Say("Pledged goods"),
+                CollateralKind.Livestock => language.Say("Pledged livestock"),
+                CollateralKind.Savings => language.Say("Pledged savings"),
+                _ => language.Say("Pledged item"),
+            }, language.Text(item.Value));
     }
 
     private static void Payments(PdfDocument pdf, LoanInWords words, DateOnly on, AgreementLanguage language)
@@ -164,7 +188,7 @@ internal static class PlainLoanAgreement
             yield return language.Say($"But we first lock away your name, ID number, address, the scans of your "
                 + $"identity documents and the numbers of all your loans. Only our admins and auditors can open them, "
                 + $"and each time we record who did and why. We destroy them when this many years have passed since "
-                + $"your last loan ended: {years}.");
+                + $"your last loan or guarantee ended: {years}.");
     }
 
     private static string HandedOver(PayoutTo to, AgreementLanguage language) => to switch
@@ -208,5 +232,6 @@ internal static class PlainLoanAgreement
     {
         public LoanSize? Asked { get; init; }
         public bool HasGuarantors { get; init; }
+        public CollateralItem[] Collateral { get; init; } = [];
     }
 }

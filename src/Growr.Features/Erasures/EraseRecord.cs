@@ -38,6 +38,7 @@ internal sealed record EraseRecord : Command<bool>
                 + "nothing is erased yet. Ask again later, or ask the office to erase your account.");
         if (await call.Get<Guarantors>().IsAnyOpenAsync(call.Tenant, call.User))
             throw GuaranteeGuard.IsOpen;
+        GuaranteeGuard.RequireHandedBack(loans);
         var record = call.OwnRecordId();
         // A repeat that comes late finds the next record, which keeps what it has.
         if (await call.Node.Wallets.Find(record) is { IsErased: false } next && next.Moves.Contains(call.Command))

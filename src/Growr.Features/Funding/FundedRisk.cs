@@ -20,6 +20,7 @@ internal sealed class FundedRisk(
         {
             AtRiskPercent = risk.AtRiskPercent,
             Provision = Provision,
+            Secured = loans.SecuredOf(risk.Principal),
         };
     }
 

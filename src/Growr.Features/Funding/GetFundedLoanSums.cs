@@ -1,3 +1,4 @@
+using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Funding;
@@ -33,6 +34,9 @@ public sealed record FundedLoanSums(Money OutstandingPrincipal, Money Late, int 
 
     /// <summary>What the lender sets aside for losses of these loans; null if it does not state it.</summary>
     public Money? Provision { get; init; }
+
+    /// <summary>Null if nothing is secured. For a lender on another node, it is the lender's word.</summary>
+    public SecuredShares? Secured { get; init; }
 
     internal static FundedLoanSums Of(Money all, Money late) =>
         new(all, late, all.IsPositive ? (int)Math.Ceiling(100m * late.MinorUnits / all.MinorUnits) : 0);

@@ -27,6 +27,9 @@ internal static class GuaranteeAccess
             ? given
             : throw new RefusedError(Codes.Forbidden, "Only the guarantor can do this.");
 
+    public static RowQuery Waiting(LoanWaits what) =>
+        new RowQuery().Where("waits", ">=", what).Where($"waits & {(int)what}", ">", 0);
+
     public static bool IsGuarantorOf(this Call call, GivenGuarantee given) =>
         call.Get<Guarantors>().IdOf(call.Tenant, given.Guarantee) == call.User;
 

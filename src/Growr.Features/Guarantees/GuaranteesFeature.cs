@@ -19,6 +19,7 @@ internal sealed class GuaranteesFeature : IFeature
             "guarantee_loans", TableOwner.Organization, table => table.HasKey(row => new { row.UserId, row.Loan }))
         .Table<GuaranteeLimitRow>(
             "guarantee_limits", TableOwner.Organization, table => table.HasKey(row => new { row.TenantId, row.UserId }))
+        .Job<LateGuarantors>()
         .Exported<GuarantorsFile>();
 }
 

@@ -14,8 +14,7 @@ internal sealed record ListGuaranteeTasks : Query<IReadOnlyList<GuaranteeShown>>
 {
     protected override async Task<IReadOnlyList<GuaranteeShown>> RunAsync(Call call)
     {
-        var waiting = new RowQuery { Limit = LoansMax }
-            .Where("waits", ">=", LoanWaits.Guarantor).Where($"waits & {(int)LoanWaits.Guarantor}", ">", 0);
+        var waiting = GuaranteeAccess.Waiting(LoanWaits.Guarantor) with { Limit = LoansMax };
         var guarantors = call.Get<Guarantors>();
         var tasks = new List<GuaranteeShown>();
         foreach (var entry in (await call.Node.ListsAsync(call.OwnTenant)).Rows(Tables.Loans, waiting).ToList())

@@ -72,8 +72,8 @@ internal sealed class Guarantors(
             return null;
         if ((await BorrowedAsync(person, loans)).Exists(loan => loan.OwedToGuarantors().IsPositive))
             return GuaranteeDebt.ToGuarantors;
-        var latest = (await node.Dates.OfAsync(tenant))?.AddDays(-Demanding.PayWithinDays);
-        return (await GivenAsync(person, loans)).Exists(given => given.Guarantee.Figures.DueSince <= latest)
+        var today = await node.TodayAsync(tenant);
+        return (await GivenAsync(person, loans)).Exists(given => given.IsUnpaidOn(today))
             ? GuaranteeDebt.UnpaidDemand
             : null;
     }
@@ -130,6 +130,12 @@ internal sealed record GivenGuarantee(LoanView Loan, GuaranteeView Guarantee)
 {
     public bool IsBinding =>
         Guarantee.Status is GuaranteeStatus.Unconfirmed or GuaranteeStatus.Signed or GuaranteeStatus.Running;
+
+    /// <summary>Whether it counts in her history, and for the retention of her file.</summary>
+    public bool IsOnRecord =>
+        Guarantee.Status is GuaranteeStatus.Running or GuaranteeStatus.Ended or GuaranteeStatus.Released;
+
+    public bool IsUnpaidOn(DateOnly day) => IsOnRecord && Guarantee.Figures.IsUnpaidOn(day);
 
     public bool HasMoney => Guarantee.Figures.Claim.IsPositive || Guarantee.Figures.Due.IsPositive;
 }

@@ -49,6 +49,9 @@ public enum AttachmentKind
     /// <summary>A payslip, a statement or the books of a business.</summary>
     ProofOfIncome,
 
+    /// <summary>A title, a valuation or a photo of a pledged item.</summary>
+    Collateral,
+
     /// <summary>Anything else.</summary>
     OtherDocument,
 }

@@ -16,16 +16,18 @@ namespace Growr.Features.MemberFiles;
 /// </summary>
 internal sealed class RetainedFiles(
     GrowrNode node, FileStore files, UserAccounts users, LoanLookup lookup, BorrowerTexts texts,
-    ILogger<RetainedFiles> log) : IBorrowerData
+    Guarantors guarantors, ILogger<RetainedFiles> log) : IBorrowerData
 {
     /// <summary>
-    /// The day on which nothing may be left: as many years after the last loan as the newest signed agreement says.
-    /// Null if that promises deletion, or no loan was paid out.
+    /// The day on which nothing may be left: as many years after the last loan or guarantee as the newest signed
+    /// agreement says. Null if that promises deletion, or no loan was paid out.
     /// </summary>
-    public static DateOnly? EndOf(IReadOnlyList<LoanView> loans, DateOnly today) =>
+    public static DateOnly? EndOf(IReadOnlyList<LoanView> loans, IEnumerable<GivenGuarantee> given, DateOnly today) =>
         loans.Where(loan => loan.Signature is not null).MaxBy(loan => loan.Signature!.At)?.AgreementClauses
             is { RetentionYears: > 0 and var years }
-            ? loans.Where(WasPaidOut).Max(loan => LastDayOf(loan, today))?.AddYears(years)
+        && loans.Where(WasPaidOut).Max(loan => LastDayOf(loan, today)) is { } last
+            ? given.Where(one => one.IsOnRecord).Select(one => LastDayOf(one.Guarantee, today)).Append(last).Max()
+                .AddYears(years)
             : null;
 
     public Task EraseAsync(User borrower) => files.InTurnAsync(borrower.Id, async () =>
@@ -72,7 +74,8 @@ internal sealed class RetainedFiles(
         var earlier = await OpenAsync(borrower.Id);
         var loans = await LoansOfAsync(borrower);
         var today = await node.Dates.OfAsync(borrower.Tenant) ?? DateOnly.FromDateTime(node.Now.UtcDateTime);
-        if (((DateOnly?[])[EndOf(loans, today), earlier?.RetainedUntil]).Max() is not { } until || until <= today)
+        var end = EndOf(loans, loans is [] ? [] : await guarantors.GivenAsync(borrower.Tenant, borrower.Id), today);
+        if (((DateOnly?[])[end, earlier?.RetainedUntil]).Max() is not { } until || until <= today)
         {
             // A restore with newer keys can bring a key without its file.
             await files.DestroyAsync(borrower.Tenant, id);
@@ -122,6 +125,11 @@ internal sealed class RetainedFiles(
     private static DateOnly? LastDayOf(LoanView loan, DateOnly today) => LoanLookup.IsOpen(loan)
         ? today
         : loan.Payments.Select(paid => (DateOnly?)paid.On).Append(loan.StartDate).Append(loan.WrittenOffOn).Max();
+
+    private static DateOnly LastDayOf(GuaranteeView guarantee, DateOnly today) =>
+        guarantee is { Status: not GuaranteeStatus.Running, EndedAt: { } at }
+            ? DateOnly.FromDateTime(at.UtcDateTime)
+            : today;
 
     private static IEnumerable<string> NumbersIn(FileContent file) => file.Loans
         .SelectMany(loan => (string[])[loan.Number, loan.Key.Value, ShortNumber.Of(loan.Key.Value)])

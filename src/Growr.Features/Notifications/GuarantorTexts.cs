@@ -16,7 +16,8 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
 {
     public static bool IsTold(IDomainEvent happened) =>
         IsAwaited(happened)
-        || happened is (IGuaranteeEvent and not GuarantorTold) or RepaymentReversed { Guarantee: not null }
+        || happened is (IGuaranteeEvent and not (GuarantorTold or GuarantorLateNoted))
+            or RepaymentReversed { Guarantee: not null }
             or RepaymentRegistered { Allocation.Credited.IsPositive: true }
             or RecoveryReceived { Allocation.Credited.IsPositive: true };
 

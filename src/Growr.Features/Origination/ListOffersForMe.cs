@@ -18,7 +18,7 @@ internal sealed record ListOffersForMe : ListQuery<Page<OfferForMe>>
         var held = (await OwnRecord.UnlessGoneAsync(gate.AskAsync(call.Caller, new ListVC(), call.Stop)) ?? [])
             .Where(one => one.LocalStatus == LocalStatus.Valid).Select(one => one.Type).ToHashSet();
         var kept = await call.Get<IKeepers>().CategoriesAsync(call.OwnRecordId());
-        held.UnionWith(kept.Select(CredentialCategory.VctOf));
+        held.UnionWith(kept.Append(CreditHistories.OfGuarantees).Select(CredentialCategory.VctOf));
         var (issued, projects) = (await call.OffersAsync(), gate.Admit(call.Caller, Access.To(Act.ReadProjects)));
         await call.Books.CaughtUpAsync();
         foreach (var key in call.Get<LoanLookup>().ProjectKeys(call.Tenant))

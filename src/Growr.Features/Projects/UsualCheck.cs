@@ -42,6 +42,8 @@ internal sealed record UsualCheck(
         new("noDefault", "credit-history", """{"==":[{"var":"ID.loans_defaulted"},0]}""",
             _ => "The credit history shows no loan in default.",
             _ => "Your credit history shows a loan in default."),
+        new("noUnpaidGuarantee", "guarantee-history", """{"==":[{"var":"ID.guarantees_unpaid"},0]}""",
+            _ => "The borrower has no unpaid guarantee.", _ => "You have not paid a guarantee.", Yes),
         new("businessMonths", "business-activity", MonthsSince("started_on"),
             months => $"The business has run for at least {months} months.",
             months => $"Your business must have run for at least {months} months."),

@@ -75,6 +75,10 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
             MoneyReturned { Guarantee: not null } e => Paid(Of(GuarantorRefunded, e.On), e.PaymentKey),
             GuaranteeEvents.GuaranteeDemanded e => Of(GuarantorAsked, e.On, e.Amount, e.Reason, e.ProposedBy),
             GuaranteeEvents.GuaranteeEnded { Status: GuaranteeStatus.Released } => Of(GuarantorFreed),
+            CollateralEvents.CollateralAdded e => Of(CollateralTaken, null, e.Value),
+            CollateralEvents.CollateralReleased e =>
+                Of(e.Proceeds is null ? CollateralFreed : CollateralSold, null, null, e.Reason, e.ProposedBy),
+            CollateralEvents.CollateralHandedBack => Of(CollateralReturned),
             RepaymentRegistered e => Paid(Of(Repayment, e.On), e.PaymentKey),
             RecoveryReceived e => Paid(Of(Recovery, e.On), e.PaymentKey),
             MoneyReturned { Direction: PaymentDirection.Refund } e => Paid(Of(Refund, e.On), e.PaymentKey),

@@ -149,4 +149,16 @@ internal enum TimelineKind
 
     /// <summary>A guarantor was released.</summary>
     GuarantorFreed,
+
+    /// <summary>An item of this value was pledged.</summary>
+    CollateralTaken,
+
+    /// <summary>Admins have released an item early.</summary>
+    CollateralFreed,
+
+    /// <summary>An item was sold.</summary>
+    CollateralSold,
+
+    /// <summary>An item was handed back.</summary>
+    CollateralReturned,
 }

@@ -70,7 +70,8 @@ public sealed record LoanEntry(
             Ref = loan.LoanRef,
             IsMarkedLate = state.DaysPastDue > 30,
             Position = LoanPosition.Of(loan),
-            Waits = WaitsOf(loan) | (GuaranteeViews.NeedsOffice(state) ? LoanWaits.Guarantor : 0),
+            Waits = WaitsOf(loan) | (GuaranteeViews.NeedsOffice(state) ? LoanWaits.Guarantor : 0)
+                | (GuaranteeViews.HasDoubtfulGuarantor(state) ? LoanWaits.GuarantorCheck : 0),
             Version = loan.Version,
             AgesOn = ChangesAfter(state, on).Append(lateOn).Min(),
             WakesOn = LoanDays.NextChangeOn(state),
@@ -79,7 +80,8 @@ public sealed record LoanEntry(
         {
             Check = CapitalCheck.Of(entry),
             Flows = LoanFlows.Of(loan, state.Account?.UnearnedPrincipal(on) ?? default, MovedBy(state, entry),
-                Exposure.Of(state.Account), entry.IsMarkedLate, LoanDays.DueDatesOf(state), state.Account),
+                Exposure.Of(state.Account), entry.IsMarkedLate, LoanDays.DueDatesOf(state), state.Account,
+                SecuredPrincipal.Of(state)),
         };
     }
 
@@ -148,6 +150,7 @@ public sealed record LoanEntry(
             ? LoanWaits.Payout
             : 0)
         | (loan is { MisenteredPayout: not null, PayoutUnderWay: null } ? LoanWaits.PayoutEntry : 0)
+        | (loan.Collateral?.Any(item => item.Status == CollateralStatus.ToHandBack) == true ? LoanWaits.HandingBack : 0)
         | (loan.Proposal is not null ? LoanWaits.SecondAdmin : 0)
         | (loan.OwnCredit().IsPositive && loan.PayoutUnderWay is null ? LoanWaits.Refund : 0);
 }
@@ -157,4 +160,5 @@ public sealed record LoanEntry(
 public enum LoanWaits
 {
     None = 0, Signature = 1, Payout = 2, SecondAdmin = 4, Refund = 8, PayoutEntry = 16, Guarantor = 64,
+    HandingBack = 256, GuarantorCheck = 512,
 }

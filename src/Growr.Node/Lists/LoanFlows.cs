@@ -13,13 +13,15 @@ internal static class LoanFlows
 {
     public static string Of(
         LoanView loan, Money unearned, LoanCash moved, IEnumerable<Exposure> exposures, bool isMarkedLate,
-        IEnumerable<DateOnly> dueDates, LoanAccount? account)
+        IEnumerable<DateOnly> dueDates, LoanAccount? account, SecuredPrincipal? secured)
     {
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes);
         var flows = All(loan).Concat(ChargesOf(account)).Prepend((Kind: SumKind.Unearned, Slot: 0, Amount: unearned))
             .Append((Kind: SumKind.Moved, Slot: 0, Amount: moved.PaidOut))
             .Append((Kind: SumKind.Moved, Slot: 1, Amount: moved.Collected));
+        if (secured is not null)
+            flows = flows.Concat([(SumKind.Secured, 0, secured.Guaranteed), (SumKind.Secured, 1, secured.Pledged)]);
         foreach (var (kind, slot, amount) in flows.Where(flow => !flow.Amount.IsZero))
             Write(kind, slot, amount);
         foreach (var day in dueDates)

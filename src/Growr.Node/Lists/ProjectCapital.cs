@@ -15,6 +15,7 @@ public sealed class ProjectCapital
     private readonly ProjectKey _project;
     private readonly Dictionary<LoanKey, LoanEntry> _newer = [];
     private readonly Int128[] _sums = new Int128[4], _moved = new Int128[2];
+    private readonly Int128[] _secured = new Int128[2];
     private readonly List<RowSum> _exposures = [];
     private bool _hasRows;
 
@@ -63,6 +64,11 @@ public sealed class ProjectCapital
 
     /// <summary>The exposures of loans that the book shows as more than 30 days late.</summary>
     public IEnumerable<Exposure> MarkedLate => _exposures.Where(ExposureSums.IsMarkedLate).Select(ExposureSums.Read);
+
+    /// <summary>Null if nothing of this running principal is secured.</summary>
+    public SecuredShares? SecuredOf(Money principal) => SecuredShares.Of(
+        new(checked((long)_secured[0]), principal.Currency), new(checked((long)_secured[1]), principal.Currency),
+        principal);
 
     public LoanPosition? PositionOf(LoanKey key) =>
         (_newer.GetValueOrDefault(key) ?? _lists.LoansOf([key]).Values.Select(Sound).SingleOrDefault())?.Position;
@@ -123,18 +129,19 @@ public sealed class ProjectCapital
     private long ReadSums()
     {
         var first = new LoanFilter { Project = _project }.Query(LoanOrder.AppliedOn) with { Limit = 1 };
-        var (mark, sums, exposures, moved, some) = _lists.Read(sql => sql.AtOneMoment(() => (
+        var (mark, sums, exposures, slotted, some) = _lists.Read(sql => sql.AtOneMoment(() => (
             ListTables.MarkIn(sql).Mark,
             SumsOf(sql, SumKind.Capital).Concat(SumsOf(sql, SumKind.Check)).ToList(),
             Tables.Loans.Sums.Read(sql, new(SumKind.Exposure, Part: _project.Value) { IsBySlot = true }),
-            Tables.Loans.Sums.Read(sql, new(SumKind.Moved, Part: _project.Value) { IsBySlot = true }),
+            Slotted.SelectMany(kind => Tables.Loans.Sums.Read(sql, new(kind, Part: _project.Value) { IsBySlot = true })
+                .Select(sum => (kind, sum))).ToList(),
             Tables.Loans.Rows(sql, first))));
         if (mark is not { Offset: > 0 })
             return 0;
         if (sums is not [] || some is not [])
             Add(CapitalCheck.Holds(sums) ? sums[0] : throw _lists.Discard(), 1);
         _exposures.AddRange(exposures);
-        AddMoved(moved, 1);
+        AddSlotted(slotted, 1);
         _hasRows = true;
         return mark.Offset;
     }
@@ -159,13 +166,13 @@ public sealed class ProjectCapital
     {
         Add(RowSum.Of(loan.CapitalShares().First(share => share.Key.Kind == SumKind.Capital)), sign);
         _exposures.AddRange(loan.Exposures().Select(one => one with { Amounts = [sign * one.Amounts[0]] }));
-        AddMoved(loan.FlowsOf(SumKind.Moved), sign);
+        AddSlotted(Slotted.SelectMany(kind => loan.FlowsOf(kind).Select(sum => (kind, sum))), sign);
     }
 
-    private void AddMoved(IEnumerable<RowSum> sums, int sign)
+    private void AddSlotted(IEnumerable<(SumKind Kind, RowSum Sum)> sums, int sign)
     {
-        foreach (var sum in sums)
-            _moved[sum.Key.Slot] += sign * sum.Amounts[0];
+        foreach (var (kind, sum) in sums)
+            (kind == SumKind.Moved ? _moved : _secured)[sum.Key.Slot] += sign * sum.Amounts[0];
     }
 
     private void Add(RowSum sum, int sign)
@@ -178,5 +185,6 @@ public sealed class ProjectCapital
     private Money Sum(int at, Currency currency) => new(checked((long)_sums[at]), currency);
 
     private const int PlansPerRead = 200;
+    private static readonly SumKind[] Slotted = [SumKind.Moved, SumKind.Secured];
     private static readonly LoanStatus[] Open = [LoanStatus.Approved, LoanStatus.Disbursed, LoanStatus.Defaulted];
 }

@@ -61,6 +61,9 @@ public enum SumKind
 
     /// <summary>What a project has paid beside its payouts, less premiums that went back, by day.</summary>
     Deducted,
+
+    /// <summary>Running principal that is guaranteed in slot 0, and that is pledged for in slot 1.</summary>
+    Secured,
 }
 
 /// <summary>Names one sum.</summary>

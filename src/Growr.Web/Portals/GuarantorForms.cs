@@ -8,7 +8,7 @@ using Growr.Features.Payments;
 
 namespace Growr.Web.Portals;
 
-/// <summary>Takes the forms of <see cref="Parts.Guarantors"/>, on the pages of the office and the borrower.</summary>
+/// <summary>Takes the forms of <see cref="Parts.Guarantors"/> and <see cref="Parts.CollateralList"/>.</summary>
 internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
 {
     /// <returns>Null for a form of another kind.</returns>
@@ -26,6 +26,13 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
         "guarantorCash" => DoAsync(
             new RequestPaymentCode(loan.Key, Amount, IsOfficeCash: visit.DecidesAlone, Guarantee: Number),
             T["Now ask the guarantor for the code."]),
+        "addCollateral" => DoAsync(new AddCollateral(loan.Key, form.Choice<CollateralKind>("kind"),
+            form.Text("identifier"), form.Amount("value", loan.ContractAmount.Currency), form.Day("valuedOn"),
+            form.Percent("cover")), T["The item is pledged."]),
+        "handBack" => DoAsync(new HandBackCollateral(loan.Key, Number), T["It no longer secures this loan."]),
+        "releaseItem" => DoAsync(new ReleaseCollateral(loan.Key, Number, form.Text("reason")), visit.Proposed),
+        "sellItem" => DoAsync(
+            new ReleaseCollateral(loan.Key, Number, form.Text("reason"), new(form.Id("paymentKey"))), visit.Proposed),
         "guarantorTransfer" => TransferAsync(),
         "guarantorRefund" => DoAsync(new AddReturn(loan.Key, PaymentDirection.Refund, Amount,
             IsOfficeCash: visit.DecidesAlone, Guarantee: Number, IsTransfer: form["isTransfer"] == "yes"),

@@ -16,7 +16,7 @@ public sealed class LoanSamples : IJournalSamples
     internal static IEnumerable<IReadOnlyList<ILoanEvent>> Lives =>
         [WrittenOff(), Repaid(), Returned(), Rescheduled(), Refinanced(), Declined(), NotFunded(), Cancelled(),
             Served(), NotMet(), Waived(), Imported(), Corrected(), Renewed(), TakenBack(), Recounted(), Unwaived(),
-            Undone(), Charged(), Voted(), Guaranteed()];
+            Undone(), Charged(), Voted(), Guaranteed(), CollateralTests.EveryEvent()];
 
     private static List<ILoanEvent> WrittenOff()
     {

@@ -16,6 +16,8 @@ public sealed class MoneyCommandTests
         "LeaveRemoteIntent",
         // These decide who guarantees a loan, before it is paid out.
         "ConfirmGuarantee", "WithdrawGuarantee", "SetGuaranteeLimit",
+        // These keep the record of collateral. Its proceeds are entered as a repayment.
+        "AddCollateral", "ReleaseCollateral", "HandBackCollateral",
         // These change texts, people or the records of deliveries.
         "UpdateProject", "SetPublicContact", "EraseGuest", "SaveStatementLayout", "RemoveStatementLayout",
         "RequestServiceOtp", "ConfirmService",

@@ -89,6 +89,13 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         var today = await _present.Node.TodayAsync(lender.Tenant);
         await PromiseAsync(lender, today.AddDays(400));
         await lender.DoAsync(new ChangeProjectTerms(lender.Project, new() { Security = new(1, RateE4.Zero) }));
+        await lender.DoAsync(new ModifyProjectParams(lender.Project, new()
+        {
+            EligibilityCriteria = """
+                {"version": 2, "credentials": [{"id": "stood", "categories": ["guarantee-history"]}],
+                 "rule": {"==": [{"var": "stood.guarantees_unpaid"}, 0]}}
+                """,
+        }));
         await _released.StartAsync("--join", $"127.0.0.1:{_present.Address.Port}", "--trust", _present.Did);
         var investor = await Office.InvestorAsync(await _released.OperatorAsync(), () => _released.Public, Clock);
         var deal = await office.FindAsync(investor, lender.Project.Value);
@@ -99,6 +106,9 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         await Wait.ForAsync(
             () => investor.ListAsync($"remoteLoans(id: \"{deal.Id}\")", "outstandingPrincipal { amount }"),
             loans => loans is [var loan] && AmountOf(loan, "outstandingPrincipal") == "6000.00");
+        // From here on, its statements have the guaranteed share.
+        await deal.GoAsync(Move.RepayPart, Move.RepayPart);
+        Assert.Equal(["UNCONFIRMED"], deal.Warnings);
         Assert.Empty(_present.Log.Faults);
     }
 

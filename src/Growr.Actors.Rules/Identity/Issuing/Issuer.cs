@@ -92,7 +92,7 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         IssuerQueries.ListIssued list => PageOf(list),
         IssuerQueries.GetIssuedAt find => new IssuedPage(Credentials.At(find.StatusIndex) is { } found
             ? [find.IsNewest ? Credentials.UnderEachKey(found)[^1] : found] : [], false),
-        IssuerQueries.GetOffers => new CategoryOffers([.. CredentialCategory.All.Select(category => OfferOf(category.Name))]),
+        IssuerQueries.GetOffers => new CategoryOffers([.. CredentialCategory.Offered.Select(category => OfferOf(category.Name))]),
         IssuerQueries.GetWishes => new CredentialWishes([.. Wishes]),
         IssuerQueries.GetKeys => new IssuerKeys(KeysRetiredAt),
         IssuerQueries.GetStatusEntries entries => Marks.EntriesOf(entries.List),
@@ -200,6 +200,7 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
     private Decision<IIssuerEvent> Set(IssuerCommands.SetOffer set, EventMeta meta) =>
         CredentialCategory.Named(set.Offer.Category) is null
             ? Refuse(Codes.Validation, CredentialCategory.Unknown(set.Offer.Category), "category")
+        : set.Offer.Category == CredentialCategory.GuaranteeHistory ? Refuse(Codes.Forbidden, NotOffered, "category")
         : set.Offer.Price is { IsPositive: false } ? Refuse(Codes.Validation,
             $"{set.Offer.Price} is not a price. Give an amount above zero, or leave it out if the credential is free.",
                 "price")
@@ -207,7 +208,8 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         : Accept<IIssuerEvent>(new IssuerEvents.OfferSet(meta, set.Offer));
 
     /// <summary>Every kind is issued, for nothing, unless the organization says something else. What the node issues by itself is no offer.</summary>
-    private CategoryOffer OfferOf(string category) => Offers.GetValueOrDefault(category) ?? new CategoryOffer(category, IsOpen: true, Price: null);
+    private CategoryOffer OfferOf(string category) => Offers.GetValueOrDefault(category)
+        ?? new CategoryOffer(category, IsOpen: category != CredentialCategory.GuaranteeHistory, Price: null);
 
     private IssuedPage PageOf(IssuerQueries.ListIssued list)
     {

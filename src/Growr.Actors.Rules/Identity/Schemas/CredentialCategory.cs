@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 
 namespace Growr.Actors.Identity.Schemas;
 
-/// <summary>One of the nine kinds of credential: what it is called, which claims it has and how long it usually holds.</summary>
+/// <summary>A kind of credential: what it is called, which claims it has and how long it usually holds.</summary>
 public sealed class CredentialCategory
 {
     private readonly ClaimSchema _schema;
@@ -23,6 +23,12 @@ public sealed class CredentialCategory
     public int ValidityMonths { get; }
 
     public static ImmutableArray<CredentialCategory> All => Loaded.Value;
+
+    /// <summary>Only the node issues it, from the guarantees that it keeps.</summary>
+    public const string GuaranteeHistory = "guarantee-history";
+
+    /// <summary>The nine that an office can offer and issue. All releases know them.</summary>
+    public static IEnumerable<CredentialCategory> Offered => All.Where(category => category.Name != GuaranteeHistory);
 
     public static string VctOf(string category) => $"urn:growr:credential:{category}:1";
 
@@ -82,6 +88,7 @@ public sealed class CredentialCategory
     [
         ("kyc", 24, []), ("financial-data", 6, ["provider_type"]), ("savings-history", 6, ["currency"]), ("credit-history", 12, ["source"]), ("business-activity", 12, ["sector", "started_on"]),
         ("ownership", 24, ["asset_type", "asset_digest"]), ("community-membership", 12, ["organization_did"]), ("social-endorsement", 12, ["endorser_did"]), ("financial-health", 36, ["program"]),
+        (GuaranteeHistory, 12, []),
     ];
 
     private static readonly Lazy<ImmutableArray<CredentialCategory>> Loaded = new(LoadAll);

@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
+using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Actors.Marketplace.Investing;
@@ -39,6 +40,11 @@ public sealed record Statement
     /// <summary>Null unless the investor's capital is in the project, and from programs that do not state it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public StatedRisk? Risk { get; init; }
+
+    /// <summary>What new loans need; null for nothing. The public row of the project does not have it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonConverter(typeof(PeerJson.NullIfMalformed<RequiredSecurity>))]
+    public RequiredSecurity? Security { get; init; }
 
     /// <summary>Null unless the project has senior terms.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -113,7 +113,13 @@ public sealed record StatedReturns(DateOnly On, Money Owed, Money Lost, DateOnly
 /// <param name="AtRiskPercent">The share at risk.</param>
 /// <param name="Provision">What is set aside for losses.</param>
 /// <param name="Cash">What could be paid to its capital today.</param>
-public sealed record StatedRisk(int AtRiskPercent, Money Provision, Money Cash);
+public sealed record StatedRisk(int AtRiskPercent, Money Provision, Money Cash)
+{
+    /// <summary>Null if nothing is secured, and from programs that do not state it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonConverter(typeof(PeerJson.NullIfMalformed<Lending.SecuredShares>))]
+    public Lending.SecuredShares? Secured { get; init; }
+}
 
 /// <summary>How the project keeps its senior terms, in the lender's word.</summary>
 /// <param name="State">As the end of the last day, or a waiver since, has left it.</param>

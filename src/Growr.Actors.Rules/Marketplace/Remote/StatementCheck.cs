@@ -57,9 +57,10 @@ public static class StatementCheck
 
     /// <summary>Whether the investment is open, and the project lends on other terms than it stated earlier.</summary>
     public static bool HasNewLoanTermsAfter(this Statement statement, Statement earlier) =>
-        Intent.MayEnd(statement.Current().Status) && LoanTermFields.Any(name =>
+        Intent.MayEnd(statement.Current().Status)
+        && (statement.Security != earlier.Security || LoanTermFields.Any(name =>
             statement.Project.Member(name) is { } now && earlier.Project.Member(name) is { } before
-            && !JsonElement.DeepEquals(now, before));
+            && !JsonElement.DeepEquals(now, before)));
 
     /// <summary>What is stated for the current contract; null unless it is offered or in force, and senior.</summary>
     public static SeniorPromise? Promise(this Statement statement) =>

@@ -111,7 +111,10 @@ public static class ForeignRows
         month is { Month.Year: >= 2000, Loans: >= 0, Borrowers: >= 0 } && month.Month <= latest
         && Amounts(month).Min() >= 0
         && Array.TrueForAll(
-            [month.RepaymentRatePercent, month.OnTimePercent, month.Par30Percent, month.AtRiskPercent],
+            [
+                month.RepaymentRatePercent, month.OnTimePercent, month.Par30Percent, month.AtRiskPercent,
+                month.GuaranteedPercent, month.PledgedPercent,
+            ],
             share => share is not (< 0 or > 100))
         && Array.TrueForAll(
             [month.Par30Band, month.OutstandingBand, month.WrittenOffBand, month.AtRiskBand],

@@ -40,6 +40,7 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
                 Project = JsonSerializer.SerializeToElement(PublicProjectBook.Sanitized(
                     call.Books.Read("projects").Row(BookKeys.Project(project))!,
                     [.. shown.Select(intent => intent.SourceId)])),
+                Security = (await node.Projects.Find(call.Tenant, project))!.Offer.AskedSecurity(),
                 Approvals = call.Organization.ForInvestors(),
                 Actions = InvestCall.NewActions,
                 Intents = shown,
@@ -63,7 +64,10 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
     private async Task<StatedRisk> RiskAsync(TenantId tenant, FundingView account)
     {
         var sums = (await loans.RiskAsync(tenant, account)).Sums();
-        return new(sums.AtRiskPercent!.Value, sums.Provision!.Value, (await loans.PlanAsync(tenant, account)).Cash);
+        return new(sums.AtRiskPercent!.Value, sums.Provision!.Value, (await loans.PlanAsync(tenant, account)).Cash)
+        {
+            Secured = sums.Secured,
+        };
     }
 
     private static StatedIntent Stated(IntentView intent, FundingProgress? progress) => new(intent.Id, intent.Status)

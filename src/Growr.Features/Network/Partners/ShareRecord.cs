@@ -20,10 +20,10 @@ internal sealed record ShareRecord(string OrganizationDid, ImmutableArray<string
 {
     public static readonly TimeSpan Lifetime = TimeSpan.FromDays(30);
 
-    /// <summary>The categories to offer. A history is among them even before the first loan has ended.</summary>
+    /// <summary>The categories to offer. The histories are among them even before they are issued.</summary>
     public static ImmutableArray<string> Choices(IEnumerable<CredentialView> held) =>
     [
-        .. held.Select(one => one.Category).Prepend(CreditHistories.Category)
+        .. held.Select(one => one.Category).Prepend(CreditHistories.Category).Append(CreditHistories.OfGuarantees)
             .Intersect(CredentialCategory.All.Select(one => one.Name)),
     ];
 

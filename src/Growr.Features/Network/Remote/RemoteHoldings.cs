@@ -38,11 +38,13 @@ internal sealed class RemoteHoldings(
             || await books.ShownAsync(organizationDid, project) is not { } book)
             return null;
         var facts = await lines.FactsAsync(deal);
+        var stated = (await papers.StatementAsync(deal, deal.State.Kept))!.Risk;
         return (await books.SumsAsync(book, facts.Currency, facts.Today)).Owed is { } sums
             ? sums with
             {
                 AtRiskPercent = Ledger.Of(facts).AtRiskPercent,
-                Provision = (await papers.StatementAsync(deal, deal.State.Kept))!.Risk?.Provision,
+                Provision = stated?.Provision,
+                Secured = stated?.Secured?.IsPossible() == true ? stated.Secured : null,
             }
             : null;
     }

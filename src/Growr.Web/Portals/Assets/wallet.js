@@ -127,8 +127,10 @@ async function add (wallet, text) {
 }
 
 async function collect (wallet, pin) {
-  const history = await command('collectHistory').catch(console.error)
-  if (history) await add(wallet, history)
+  for (const values of [{}, { ofGuarantees: true }]) {
+    const history = await command('collectHistory', values).catch(console.error)
+    if (history) await add(wallet, history)
+  }
   for (const { id, text } of (await api('{ waitingCredentials { id text } }')).data?.waitingCredentials ?? []) {
     await add(wallet, text)
     need((await unlock(pin, wallet.did)).held.some((held) => held.text === text), 'failed')

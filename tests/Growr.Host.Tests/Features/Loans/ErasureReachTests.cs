@@ -150,7 +150,7 @@ public sealed class ErasureReachTests(LendingHouse house) : IClassFixture<Lendin
         $"{await house.Admin.DataAsync($$"""{ getStatement(key: "{{loan}}") { edges { node { data } } } }""")}";
 
     /// <summary>The files of an organization's export, with all its events and books, that contain a text.</summary>
-    private static async Task<List<string>> ExportedWithAsync(ApiClient admin, string text)
+    internal static async Task<List<string>> ExportedWithAsync(ApiClient admin, string text)
     {
         using var answer = await admin.ExportAsync();
         await using var zip = new ZipArchive(await answer.EnsureSuccessStatusCode().Content.ReadAsStreamAsync());

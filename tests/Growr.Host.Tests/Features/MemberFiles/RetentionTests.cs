@@ -33,7 +33,7 @@ public sealed class RetentionTests
         var (member, card, _) = await lender.FiledAsync();
         var loan = await lender.RepaidLoanAsync(member);
         var paper = (await lender.AskAsync(new GetLoanAgreement(loan)))!;
-        Assert.Contains("have passed since your last loan ended: 7.",
+        Assert.Contains("have passed since your last loan or guarantee ended: 7.",
             DocumentSamples.TextOf(new(paper.Title, Convert.FromBase64String(paper.Content))));
         await lender.DoAsync(new EraseUser(member.Id));
 

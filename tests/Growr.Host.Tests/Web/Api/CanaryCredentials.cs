@@ -16,7 +16,7 @@ internal static class CanaryCredentials
     private static IEnumerable<(ClaimField Field, string Value)> Filled()
     {
         var claims = Claims();
-        foreach (var category in CredentialCategory.All)
+        foreach (var category in CredentialCategory.Offered)
             foreach (var field in category.Fields)
             {
                 var value = field.Name.Split('.').Aggregate(claims[category.Name], (at, name) => at?[name]) ?? throw new InvalidOperationException($"{category.Name} lacks {field.Name}.");

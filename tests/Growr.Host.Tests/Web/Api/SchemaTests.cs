@@ -29,7 +29,9 @@ public sealed class SchemaTests
         // 100 draws, 40 due days, 50 namesakes, five kinds of limits.
         Assert.Equal(["_entities", "borrowerDebts", "capitalDues", "cardShares",
             "chargesOwed", // two for each currency
-            "clusterMembers", "collectionsByMonth", "debtAnswers",
+            "clusterMembers",
+            "collateral", // of one loan, or of 100
+            "collectionsByMonth", "debtAnswers",
             "exchangeRates", "getSchedule",
             "getTrustedIssuers",
             "guaranteeTasks", "guarantees", // those of 100 loans, and of one person

@@ -49,7 +49,7 @@ internal static partial class PortalTexts
     {
         Type[] shown =
         [
-            typeof(Growr.Features.MemberFiles.AttachmentKind),
+            typeof(Growr.Features.MemberFiles.AttachmentKind), typeof(Growr.Actors.Lending.CollateralKind),
             typeof(Channel), typeof(ClusterMemberState), typeof(CredentialState),
                 typeof(DateOrder),
             typeof(DecimalSeparator), typeof(FundingKind), typeof(FundingRowStatus), typeof(FundingStatus),

@@ -13,6 +13,10 @@ internal static class ProposalWords
         { Kind: CorrectionKind.UndoPlan } => T["It is proposed to undo the rescheduling:"],
         { Kind: CorrectionKind.DemandGuarantees } => T["It is proposed to ask the guarantors to pay:"],
         { Kind: CorrectionKind.ReleaseGuarantor } => T["It is proposed to release a guarantor:"],
+        { Collateral: { } number } change when loan.Collateral!.Value.First(one => one.Number == number) is var item =>
+            loan.Payments.FirstOrDefault(payment => payment.PaymentKey == change.Payment) is { } proceeds
+                ? T["It is proposed to note that collateral worth {0} was sold for {1}:", item.Value, proceeds.Amount]
+                : T["It is proposed to release collateral worth {0}:", item.Value],
         { Kind: CorrectionKind.UndoPause } pause =>
             T["It is proposed to undo the pause from {0} to {1}:", pause.FromOn, pause.UntilOn?.AddDays(-1)],
         { Payment: { } bounced } => T["It is proposed to charge at most {0} for the bounced payment of {1}:",

@@ -3,11 +3,23 @@ using Growr.Node.Hosting;
 
 namespace Growr.Web.Portals.Office.Waiting;
 
-/// <summary>Guarantors who wait for news, for a confirmation or for money.</summary>
+/// <summary>Guarantors who wait for news, for a confirmation or for money, and collateral to hand back.</summary>
 internal sealed class GuaranteeTasks : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Add(new InboxSource(FindAsync, WorkKind.Loans));
+        .Add(new InboxSource(FindAsync, WorkKind.Loans)).Add(new InboxSource(FindCollateralAsync, WorkKind.Loans));
+
+    private static async Task FindCollateralAsync(InboxItems inbox)
+    {
+        var T = inbox.Visit.Words;
+        var items = await inbox.Visit.AskAsync(new ListCollateral());
+        inbox.HasMore |= items.Count > InboxItems.KindMax;
+        foreach (var shown in items.Take(InboxItems.KindMax))
+            if (await inbox.RowAsync(shown.LoanKey) is { } row)
+                inbox.Add(shown.SecuresOtherLoan
+                    ? T["Take the collateral of {0} off the earlier loan, and keep it", row.Borrower]
+                    : T["Hand back the collateral of {0}", row.Borrower], $"office/loans/{shown.LoanKey}");
+    }
 
     private static async Task FindAsync(InboxItems inbox)
     {

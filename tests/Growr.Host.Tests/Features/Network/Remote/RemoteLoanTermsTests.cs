@@ -40,6 +40,9 @@ public sealed class RemoteLoanTermsTests
         await lender.DoAsync(shorten);
         await nodes.VisitAsync();
         Assert.Contains("One of your lenders has new terms for its loans", await mail.NextAsync());
+        await lender.DoAsync(new ChangeProjectTerms(key, new() { Security = new(2, RateE4.Zero) }));
+        await nodes.VisitAsync();
+        Assert.Contains("One of your lenders has new terms for its loans", await mail.NextAsync());
         var kept = await deal.Investor.AskAsync($"remoteIntent(id: \"{deal.Id}\") {{ statement }}");
         var latest = Statement.ReadStored(kept.GetProperty("statement").GetString()!);
         Assert.False((latest with { Version = latest.Version + 1 }).HasNewLoanTermsAfter(latest));

@@ -40,6 +40,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
             await FundScenes.PlayAsync(walk, nodes);
         await new RemoteTermsTests().PlayAsync(walk);
         await TransferTests.PlayAsync(walk);
+        await CollateralStoryTests.PlayAsync(walk);
         await GuaranteePageTests.PlayAsync(walk);
         await LeavingPageTests.PlayAsync(walk);
         await GoingBackTests.PlayAsync(walk);
