@@ -89,7 +89,7 @@ public sealed class CommitteePageTests
         Assert.Contains(new Voter(elected.User, member.Id), (await lender.AskAsync(new GetCreditCommittee()))!.Voters);
 
         const string task = "Check who uses the account of the voter Dan Otieno";
-        (await (await scene.BrowserAsync()).GetAsync("office/inbox")).Reads("To decide", $"{task} People");
+        (await (await scene.BrowserAsync()).GetAsync("office/inbox")).Reads("To decide", task, "People");
         await scene.SendAsync(scene.Admin, place, "confirm", "spoken=yes");
         (await (await scene.BrowserAsync()).GetAsync("office/inbox")).Omits(task);
         Assert.Empty((await lender.AskAsync(new GetUser(elected.User)))!.AuditorSetUpBy);
