@@ -12,6 +12,9 @@ namespace Growr.Actors.Lending;
 /// From an application to a loan: the project is asked to hold the amount, in AUTO mode its funds to hold the payout. A
 /// failed verification is completed by a dry run at the project, so that the borrower hears of every failure at once.
 /// </summary>
+/// <remarks>
+/// The project's mode of approval is stored too, because an admin might change it between a crash and the retry.
+/// </remarks>
 internal static class Applying
 {
     public static Decision<ILoanEvent> Receive(Loan loan, Apply apply, EventMeta meta)

@@ -11,6 +11,10 @@ namespace Growr.Actors.Lending;
 /// The decision on a draft: the time for it, votes, and a lower offer. The organization knows who may vote and how many
 /// must, and sends that as a <see cref="Tally"/>.
 /// </summary>
+/// <remarks>
+/// A loan does not store who may vote, because a voter can be blocked and a debt can grow between two meetings. A lower
+/// offer is measured against the application, so that a mistyped one can be raised again.
+/// </remarks>
 public static class Deciding
 {
     public static LoanSize Size(this LoanContract contract) => new(contract.Amount, contract.DurationPeriods);

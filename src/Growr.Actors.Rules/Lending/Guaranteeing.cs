@@ -7,6 +7,10 @@ using static Growr.Actors.Lending.GuaranteeEvents;
 namespace Growr.Actors.Lending;
 
 /// <summary>What people do with a guarantee: name its guarantor, sign it, withdraw it, and end its claim.</summary>
+/// <remarks>
+/// The 14 days before a demand begin when a gateway or an admin has passed the warning on, because a queued text tells
+/// nobody. The borrower signs a new plan after the guarantors, because that signature starts it.
+/// </remarks>
 public static class Guaranteeing
 {
     /// <summary>Whom events name for the guarantor's own acts. The audit log has her account.</summary>

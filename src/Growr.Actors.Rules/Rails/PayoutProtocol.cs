@@ -39,7 +39,10 @@ public enum PayoutStatus
 [JsonConverter(typeof(CodeEnumConverter<PayoutDoubt>))]
 public enum PayoutDoubt
 {
-    /// <summary>For a day the provider has not said what became of it, or it has lost the order.</summary>
+    /// <summary>
+    /// A provider of mobile money has not said for a day what became of it, or has lost the order. For a wallet, this
+    /// is an hour without an answer, or the expiry of the invoice.
+    /// </summary>
     ProviderSilent,
 
     /// <summary>It had been ended as failed, and then the provider said that it was paid.</summary>

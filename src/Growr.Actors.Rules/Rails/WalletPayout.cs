@@ -12,6 +12,11 @@ namespace Growr.Actors.Rails;
 /// One payment to a borrower, or refund to an investor, from a wallet. No provider refuses a repeat here, so what may
 /// leave is stored first, and only that is ever sent. It holds the money in the books, and makes them follow the rail.
 /// </summary>
+/// <remarks>
+/// A different request needs an approval, or certainty that the first did not pay. An error in answer to a repeat gives
+/// no certainty, because the first request may still be on its way. Nor does an error from the untrusted Nostr relay
+/// that carries requests to a Lightning wallet.
+/// </remarks>
 public sealed record WalletPayout(EntityId Id) : IAggregate<WalletPayout, IWalletPayoutCommand, IWalletPayoutEvent>
 {
     // This is separate from Payout, which relies on deadlines and on a provider that refuses duplicates. Wallets also

@@ -10,6 +10,7 @@ using Growr.Hypercore.Log;
 namespace Growr.Actors.Marketplace;
 
 /// <summary>What an organization says about itself and its public books, signed by the key of its contracts.</summary>
+/// <remarks>The lender's profile is here, because a book could never drop a phone number.</remarks>
 public sealed record OrganizationManifest
 {
     public const string Type = "growr-organization+jwt";

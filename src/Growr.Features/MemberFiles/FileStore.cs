@@ -7,6 +7,10 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.MemberFiles;
 
 /// <summary>Reads, writes and destroys files. Who may do so is decided before.</summary>
+/// <remarks>
+/// Each attachment has its own key, so retention seals a few bytes again instead of a scan, and a differential backup
+/// stays small.
+/// </remarks>
 internal sealed class FileStore(GrowrNode node, AccountsStore store, AccountKeys keys) : IIdNumbers
 {
     private readonly KeyedLock _members = new();

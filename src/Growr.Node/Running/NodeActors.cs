@@ -13,6 +13,10 @@ using Microsoft.Extensions.Logging;
 namespace Growr.Node.Running;
 
 /// <summary>The one host of a node: its services, its log, and the actors with their entities and journal.</summary>
+/// <remarks>
+/// It uses Akka's own dispatcher and timers, because a dispatcher of our own saved no processor time, and earlier
+/// timers shorten a failover by only 0.4 s.
+/// </remarks>
 internal static class NodeActors
 {
     public static IHost Build(GrowrNode node)

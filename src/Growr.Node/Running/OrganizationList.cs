@@ -8,6 +8,11 @@ namespace Growr.Node.Running;
 /// The organizations of a node, and the rules by which they are added and changed. The list is in memory, because every
 /// request looks at it.
 /// </summary>
+/// <remarks>
+/// Without a cluster the list is a file, because it is needed before the database opens. A node does not start while
+/// one entry is unreadable. An entry says whether its organization has moved or has begun its books again, so a guess
+/// could sign a second history, and leaving it out would make it look deleted.
+/// </remarks>
 public abstract class OrganizationList
 {
     private volatile IdIndex _index = new([], []);

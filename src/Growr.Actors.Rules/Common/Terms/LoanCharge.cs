@@ -6,6 +6,9 @@ namespace Growr.Actors.Common;
 /// <summary>
 /// A tax or an insurance premium that is deducted at the payout. The organization passes it on, so it is not income.
 /// </summary>
+/// <remarks>
+/// It has no name, because typed text would reach public books, USSD screens and agreements in other languages.
+/// </remarks>
 public sealed record LoanCharge
 {
     public const int CountMax = 4;

@@ -10,6 +10,7 @@ namespace Growr.Actors.Marketplace.Remote;
 /// What a lender's signed quotes promise for the payments that have a receipt. It reads the round's statements, oldest
 /// first. A payment takes the quote for exactly its tokens, or else the last one before it, and a quote holds once.
 /// </summary>
+/// <remarks>Quotes are part of the signed statements, so that a fund can prove what it was promised.</remarks>
 /// <param name="Round">The intent that was paid.</param>
 /// <param name="Unseen">The proofs that no statement has shown yet.</param>
 public sealed record QuotedPayments(IntentId Round, ImmutableSortedSet<string> Unseen)

@@ -14,6 +14,10 @@ namespace Growr.Actors.Marketplace.Remote;
 /// investor opens one step at a time; visits carry it to the lender and bring statements back. It is rebuilt from its
 /// events, and talks to nobody.
 /// </summary>
+/// <remarks>
+/// Its ID is derived from its investor and project, so that a restored fund finds it again. Successive investments in
+/// one project therefore share that ID.
+/// </remarks>
 public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentCommand, IRemoteIntentEvent>, IWire
 {
     public const string Kind = "remote";

@@ -8,6 +8,9 @@ namespace Growr.Actors.Common;
 /// One write of an entity: the events of the commands that it has decided in one go, and every answer that it has made
 /// since the first of them. All of it is stored and sent, or none.
 /// </summary>
+/// <remarks>
+/// The entity decides nothing during a write, so a failure leaves no gap, and a stalled disk piles up no decisions.
+/// </remarks>
 /// <param name="max">How many events or answers make it full. The events of one command are never divided.</param>
 internal sealed class Batch(int max)
 {

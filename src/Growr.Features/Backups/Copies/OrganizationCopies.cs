@@ -8,8 +8,19 @@ namespace Growr.Features.Backups;
 
 /// <summary>
 /// Sends organizations their copies. A copy is a backup that contains one organization. After a move, one more is made:
-/// the last copy, with which the organization goes on elsewhere. The steps are in docs/internals/moving.md.
+/// the last copy, with which the organization goes on elsewhere. See also docs/internals/moving.md.
 /// </summary>
+/// <remarks>
+/// Each run derives the <c>MoveStage</c> from stored data, so it goes on after a crash.
+/// <list type="number">
+/// <item>It waits up to two minutes for running requests, and <c>Departures</c> sets the fence.</item>
+/// <item><c>BackupRun</c> writes the last copy, sends it and reads it back. An unfinished one is made again, 30 seconds
+/// after its start at the earliest.</item>
+/// <item><c>Departures</c> lists the move among the node's keys, and then names the last copy in the
+/// organization.</item>
+/// </list>
+/// <c>ResumeOrganization</c> removes the move and the fence, and after the last step holds payouts.
+/// </remarks>
 internal sealed class OrganizationCopies(GrowrNode node, CopyStore store, ILogger<OrganizationCopies> log)
     : Job<TenantId>("backups"), IDisposable
 {

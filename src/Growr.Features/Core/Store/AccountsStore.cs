@@ -15,6 +15,7 @@ namespace Growr.Features.Core.Store;
 /// whole or not at all. A file has one writer: units that change something queue for it, because SQLite lets a second
 /// writer sleep. A database that is away for a moment is waited for.
 /// </summary>
+/// <remarks>The busiest statements are plain SQL, since EF Core would take a quarter of a repayment's time.</remarks>
 internal sealed class AccountsStore : IDisposable
 {
     private readonly Database _database;

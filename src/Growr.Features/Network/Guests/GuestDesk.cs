@@ -8,6 +8,7 @@ using Growr.Features.Investing;
 namespace Growr.Features.Network.Guests;
 
 /// <summary>Answers investors on other nodes, on the home of the organization.</summary>
+/// <remarks>They have their own table, so that code for signing in or sending e-mail cannot find them.</remarks>
 internal sealed class GuestDesk(
     Gate gate, GuestAccounts guests, GuestSteps steps, GuestStatements statements, InvestorsBooks books,
     LongAnswers answers)

@@ -3,6 +3,9 @@ using System.Text.Json.Serialization;
 namespace Growr.Features.Network.Witnessing;
 
 /// <summary>The whole status list of an issuer of this node, or of one whose witness it is.</summary>
+/// <remarks>
+/// Released witnesses take a list of at most 64 KiB, so a full list is followed by another instead of growing.
+/// </remarks>
 /// <param name="Issuer">The DID in the credential.</param>
 /// <param name="Uri">The address in the credential. A witness has no credential, and leaves it out.</param>
 [Named("getStatusList")]

@@ -18,6 +18,9 @@ using Growr.Web.Http;
 namespace Growr.Web.Api.Federation;
 
 /// <summary>What a gateway of Apollo Federation 2 asks of a service: its schema, and records of the types it owns by their keys.</summary>
+/// <remarks>
+/// The library is not used for this, because it would add <c>_entities</c> outside the authorization check.
+/// </remarks>
 internal static class FederationFields
 {
     public const int EntitiesMax = Paging.SizeMax;

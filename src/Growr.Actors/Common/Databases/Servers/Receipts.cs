@@ -9,6 +9,10 @@ namespace Growr.Actors.Common;
 /// one has lost a change. Transactions that run side by side use different rows, called lanes, so that none waits for
 /// another.
 /// </summary>
+/// <remarks>
+/// A timeline does not show whether a promoted standby was behind. Log positions and transaction IDs do not either,
+/// because the new primary gives them out again. A heartbeat would miss the last second, or report a loss of nothing.
+/// </remarks>
 public sealed class Receipts
 {
     public const string Table = "growr_receipt";

@@ -1,6 +1,10 @@
 namespace Growr.Actors.Common;
 
 /// <summary>The rule that tells which of the hosts is the primary to use. All processes apply the same one.</summary>
+/// <remarks>
+/// It orders primaries by PostgreSQL's timeline, which needs no write, and so also works for commands and beside older
+/// members.
+/// </remarks>
 public static class ServerChoice
 {
     /// <param name="sights">What each host has shown.</param>

@@ -10,6 +10,15 @@ namespace Growr.Features.Backups.Archives;
 /// Takes in a <see cref="HandedCopy"/> while the other organizations work. Each copy gets one try, so one that kills
 /// the process cannot keep the node down.
 /// </summary>
+/// <remarks>
+/// <list type="number">
+/// <item>The folder <c>arrival.waiting</c> becomes <c>arrival.running</c>, and the copy is checked again. The node's
+/// backups fail until the organization is listed.</item>
+/// <item><c>LiveLoad</c> stores and lists it, while <c>OrganizationGuard</c> holds it as stopped.</item>
+/// <item>Its books are opened, the hold ends, and its missed days, jobs and open steps go on. After a crash, the next
+/// start does this.</item>
+/// </list>
+/// </remarks>
 internal sealed class IncomingJob(GrowrNode node, ILogger<IncomingJob> log) : Job<WholeNode>("incoming-organizations")
 {
     /// <summary>The <see cref="IncomingOrganization"/> lies among the keys, which cluster members share.</summary>

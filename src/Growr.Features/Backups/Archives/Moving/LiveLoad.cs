@@ -10,6 +10,12 @@ namespace Growr.Features.Backups.Archives;
 /// rows through which requests and jobs find the organization come at once. If it throws, an
 /// <see cref="UnfinishedArrival"/> names what must be removed.
 /// </summary>
+/// <remarks>
+/// On PostgreSQL, one transaction holds <c>Locks.Arrival</c> while the data is stored, so a member that starts
+/// meanwhile removes nothing. In a cluster that transaction also has the documents and the listing. If the member
+/// crashes or the database fails over, either the whole organization is left, or only its keys, which the next start or
+/// copy removes. If the member is cut off, further copies wait until the server ends its transaction, within an hour.
+/// </remarks>
 /// <param name="node">Goes on working.</param>
 /// <param name="copy">Has passed <see cref="CopyClashes"/>.</param>
 /// <param name="nodeKey">The node's newest data key before the copy's investors were sealed.</param>

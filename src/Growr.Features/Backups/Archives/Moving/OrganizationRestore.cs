@@ -13,6 +13,9 @@ namespace Growr.Features.Backups.Archives;
 /// place, all changes are in open transactions. From the first commit on, an <see cref="UnfinishedArrival"/> lets the
 /// next start undo them.
 /// </summary>
+/// <remarks>
+/// If a crash interrupts the commits, an organization that the copy replaces is gone until it is loaded again.
+/// </remarks>
 internal sealed class OrganizationRestore(
     NodeFeatures features, StagedCopy copy, NodeFolder host, Progress progress, DateTimeOffset now)
 {

@@ -12,6 +12,12 @@ namespace Growr.Features.Backups.Archives;
 /// step that the organization's <see cref="GoingBack"/> gives it: as the process that has the backup, as the home, or
 /// as one that must forget. So it goes on after any crash.
 /// </summary>
+/// <remarks>
+/// The process with the backup tells the admins, and stops the organization when that is allowed or due. The home ends
+/// its requests, sets the fence and closes its books. The first process then keeps the present state and replaces the
+/// data. The home ends the entities that know the earlier data, and repeats the erasures. Each process holds the
+/// organization as stopped until it has forgotten what it remembers.
+/// </remarks>
 internal sealed class GoingBackJob : Job<TenantId>
 {
     // A backup that kills the process must not keep the node down.

@@ -5,6 +5,7 @@ using Growr.Node.Outbound;
 namespace Growr.Features.Rails.Providers.Lightning;
 
 /// <summary>Lightning through the organization's own wallet, which is reached by Nostr Wallet Connect.</summary>
+/// <remarks>That one protocol reaches several wallets.</remarks>
 internal sealed class LightningRail(GrowrNode node, LightningSettings options) : IWatchedRail, IHasTargets, IDisposable
 {
     public const string Connection = "connection", PayoutsUpTo = "payoutsUpTo", PayoutsPerDay = "payoutsPerDay";
