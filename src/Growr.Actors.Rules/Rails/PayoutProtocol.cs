@@ -40,8 +40,8 @@ public enum PayoutStatus
 public enum PayoutDoubt
 {
     /// <summary>
-    /// A provider of mobile money has not said for a day what became of it, or has lost the order. For a wallet, this
-    /// is an hour without an answer, or the expiry of the invoice.
+    /// A provider of mobile money has not said for a day what became of it, or has lost the order. A Lightning wallet
+    /// has an hour, or until the invoice expires.
     /// </summary>
     ProviderSilent,
 

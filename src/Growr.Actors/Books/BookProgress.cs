@@ -14,7 +14,7 @@ internal sealed class BookProgress
         "growr.books.lag",
         () => BehindSince.Select(one => Stopwatch.GetElapsedTime(one.Value).TotalSeconds).DefaultIfEmpty().Max(),
         "s",
-        "For how long the slowest books have not reached the end of the journal."
+        "Seconds that the slowest books lag behind the journal."
     );
 
     private long _began;

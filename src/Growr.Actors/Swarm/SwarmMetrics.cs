@@ -5,7 +5,7 @@ using Growr.Hypercore.HyperDht;
 namespace Growr.Actors.Swarm;
 
 /// <summary>
-/// What one swarm measures. Names and units are in docs/reference/metrics.md; each swarm has a meter of its own, with the node's key as a tag. Nothing is
+/// What one swarm measures. Each swarm has a meter of its own, with the node's key as a tag. Nothing is
 /// counted by the datagram. From any thread.
 /// </summary>
 internal sealed class SwarmMetrics : IDisposable
@@ -36,15 +36,21 @@ internal sealed class SwarmMetrics : IDisposable
         _meter = new Meter(new MeterOptions(SwarmSettings.MeterName) { Tags = [new(NodeTag, node.ToHex())] });
         _meter.CreateObservableUpDownCounter(
             "growr.swarm.peers", () => new[] { Tagged(_tcpPeers, TcpName), Tagged(_udxPeers, UdxName) },
-                "{peer}", "Open connections.");
-        var sent = _meter.CreateCounter<long>("growr.swarm.bytes.sent", "By", "Bytes sent to peers.");
-        var received = _meter.CreateCounter<long>("growr.swarm.bytes.received", "By", "Bytes received from peers.");
+                "{peer}", "Open connections, by transport (tcp, udx).");
+        var sent = _meter.CreateCounter<long>("growr.swarm.bytes.sent", "By",
+            "Bytes sent to peers, encryption included, by transport.");
+        var received = _meter.CreateCounter<long>("growr.swarm.bytes.received", "By",
+            "Bytes received from peers, encryption included, by transport.");
         (Tcp, Udx) = (new LinkTraffic(sent, received, TcpName), new LinkTraffic(sent, received, UdxName));
         _retransmits = _meter.CreateCounter<long>("growr.swarm.retransmits",
             "{packet}", "UDX packets that were sent again.");
-        _roundTrip = _meter.CreateHistogram("growr.swarm.rtt", "s", "Smoothed round trip of each UDX connection, every second.", tags: null, new InstrumentAdvice<double> { HistogramBucketBoundaries = Buckets });
-        _dials = _meter.CreateCounter<long>("growr.swarm.dials", "{dial}", "Finished attempts to connect.");
-        _failures = _meter.CreateCounter<long>("growr.swarm.dials.failed", "{dial}", "Failed attempts to connect.");
+        _roundTrip = _meter.CreateHistogram("growr.swarm.rtt", "s",
+            "Seconds of a round trip, with one value for each UDX connection and second.",
+            tags: null, new InstrumentAdvice<double> { HistogramBucketBoundaries = Buckets });
+        _dials = _meter.CreateCounter<long>("growr.swarm.dials", "{dial}",
+            "Finished attempts to connect, by transport.");
+        _failures = _meter.CreateCounter<long>("growr.swarm.dials.failed", "{dial}",
+            "Failed attempts to connect, by transport and reason.");
         _nodes = _meter.CreateObservableGauge("growr.swarm.dht.nodes", () => _nodesKnown, "{node}", "Nodes of the DHT in the routing table.");
     }
 

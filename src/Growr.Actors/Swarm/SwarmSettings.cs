@@ -10,7 +10,7 @@ namespace Growr.Actors.Swarm;
 /// <summary>What the swarm of a node is made of.</summary>
 public sealed record SwarmSettings
 {
-    /// <summary>The name of the meter under which a swarm publishes its figures; docs/reference/metrics.md lists them.</summary>
+    /// <summary>The name of the meter under which a swarm publishes its figures.</summary>
     public const string MeterName = "Growr.Swarm";
 
     /// <summary>For cores that a peer opens and we do not follow.</summary>

@@ -30,9 +30,10 @@ internal sealed class BackupJob : Job<WholeNode>
         var meter = meters.Create("Growr.Backups");
         meter.CreateObservableGauge(
             "growr.backup.age", () => _known.LastGoodAt() is { } at ? (int)(node.Now - at).TotalSeconds : -1, "s",
-            "Age of the last good backup; -1 if there is none.");
+            "Seconds since the last good automatic backup; -1 if there is none.");
         meter.CreateObservableGauge(
-            "growr.backup.overdue", () => IsOverdue(_known) ? 1 : 0, null, "1 if there is no recent good backup.");
+            "growr.backup.overdue", () => IsOverdue(_known) ? 1 : 0, null,
+            "1 if there is no good automatic backup, or the next is over an hour late.");
         meter.CreateObservableGauge(
             "growr.backup.alerts", () => _known.Alerts().Length + (_known.HasFaultInThinning() ? 1 : 0), null,
             "Problems with the backups that wait for an operator.");

@@ -15,9 +15,9 @@ internal sealed class ApiMetrics
     {
         Meter = meters.Create(MeterName);
         _requests = Meter.CreateCounter<long>("growr.api.requests",
-            description: "GraphQL documents that were run or refused.");
+            description: "GraphQL requests, including refused ones, by operation.");
         _seconds = Meter.CreateHistogram("growr.api.duration", "s",
-            "Time from a document to its answer, or to the start of a subscription.", tags: null,
+            "Seconds from a request to its answer, or to the start of a subscription, by operation.", tags: null,
             new InstrumentAdvice<double> { HistogramBucketBoundaries = Buckets });
         _errors = Meter.CreateCounter<long>("growr.api.errors", description: "Errors sent to clients, by code.");
         _reads = Meter.CreateCounter<long>("growr.api.reads", description: "Entities that were read, by kind.");

@@ -22,9 +22,9 @@ internal sealed class EscrowWatcher(
     private readonly ConcurrentDictionary<TenantId, (int Ending, bool IsSilent)> _alarms =
         new ConcurrentDictionary<TenantId, (int Ending, bool IsSilent)>()
             .WithGauge(meters.Create("Growr.Escrows"), "growr.escrows.ending",
-                all => all.Values.Sum(one => one.Ending), "Escrows to be claimed soon.")
+                all => all.Values.Sum(one => one.Ending), "Escrows that are unclaimed near their end.")
             .WithGauge(meters.Create("Growr.Escrows"), "growr.escrows.silent",
-                all => all.Values.Count(one => one.IsSilent), "Organizations with unread escrows.");
+                all => all.Values.Count(one => one.IsSilent), "Organizations with unreadable escrows.");
 
     public override bool IsOn => rail.IsOffered;
 

@@ -30,7 +30,8 @@ internal sealed class WebhookCourier(
     private readonly OutsideWeb _web = new(node.Settings, atOnceMax: int.MaxValue);
 
     private readonly StrongBox<int> _stopped = new StrongBox<int>().WithGauge(
-        meters.Create("Growr.Webhooks"), "growr.webhooks.stopped", box => box.Value, "Webhooks that send nothing.");
+        meters.Create("Growr.Webhooks"), "growr.webhooks.stopped", box => box.Value,
+        "Webhooks that send nothing until an admin retries them.");
 
     // The events of investments are stored under no organization, so they wake the webhooks of all funds.
     private readonly ConcurrentDictionary<WebhookKey, bool> _ofFunds = [];

@@ -16,7 +16,8 @@ internal sealed class NetworkMetrics
         _visits = Meter.CreateCounter<long>("growr.network.visits", description: "Visits to other nodes, by outcome.");
         _calls = Meter.CreateCounter<long>("growr.network.calls", description: "Calls of other nodes, by method.");
         _refused = Meter.CreateCounter<long>(
-            "growr.network.refused", description: "Forged, malformed or excessive input from other nodes, by kind.");
+            "growr.network.refused",
+            description: "Forged, malformed or excessive input from other nodes, by what (such as manifest or row).");
         _skipped = Meter.CreateCounter<long>(
             "growr.network.skipped", description: "Manifests of unknown nodes that were over a limit.");
     }

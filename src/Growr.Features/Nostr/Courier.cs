@@ -17,7 +17,8 @@ internal sealed class Courier(
     : DueQueue<CourierKey, EventRow>("nostr-events", EventsPerRound, store, node.Settings.Clock)
 {
     private readonly StrongBox<int> _waiting = new StrongBox<int>().WithGauge(
-        meters.Create("Growr.Nostr"), "growr.nostr.waiting", box => box.Value, "Events that no relay has taken.");
+        meters.Create("Growr.Nostr"), "growr.nostr.waiting", box => box.Value,
+        "Profiles and posts that no relay has taken.");
 
     public override bool SendsMessages => true;
 

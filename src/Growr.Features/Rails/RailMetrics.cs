@@ -19,12 +19,18 @@ internal sealed class RailMetrics : Job<WholeNode>
     {
         var meter = meters.Create("Growr.Rails");
         (_node, _store, _refusals) = (node, store, refusals);
-        meter.CreateObservableGauge("growr.rails.refusals", () => _refused, null, "Refusals of providers that stand.");
-        meter.CreateObservableGauge("growr.rails.payouts.doubted", () => _doubted, null, "Payouts with a doubt.");
-        meter.CreateObservableGauge("growr.rails.payouts.failed", () => _failed, null, "Failed payouts not yet seen.");
-        meter.CreateObservableGauge("growr.rails.payouts.waiting", () => _waiting, null, "Payouts open for an hour.");
-        meter.CreateObservableGauge("growr.rails.paused", () => _paused, null, "Providers that a restore holds back.");
-        meter.CreateObservableGauge("growr.wallets.differing", () => _differing, null, "Balances that need review.");
+        meter.CreateObservableGauge("growr.rails.refusals", () => _refused, null,
+            "Unresolved errors of mobile money accounts.");
+        meter.CreateObservableGauge("growr.rails.payouts.doubted", () => _doubted, null,
+            "Mobile money payouts that need review.");
+        meter.CreateObservableGauge("growr.rails.payouts.failed", () => _failed, null,
+            "Failed mobile money payouts that no admin has seen.");
+        meter.CreateObservableGauge("growr.rails.payouts.waiting", () => _waiting, null,
+            "Mobile money payouts that are open for over an hour.");
+        meter.CreateObservableGauge("growr.rails.paused", () => _paused, null,
+            "Providers that are paused, or held after a restore.");
+        meter.CreateObservableGauge("growr.wallets.differing", () => _differing, null,
+            "Wallet or mobile money balances with an unreviewed difference.");
     }
 
     public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)

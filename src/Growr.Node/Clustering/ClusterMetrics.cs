@@ -30,7 +30,7 @@ internal sealed class ClusterMetrics : IDisposable
             node.Organizations.Count(one => homes.Fence.WhyNotStored(one.Id) is not null));
         Gauge("majority", "1 while this member reaches the majority.", () => member.ReachesMajority ? 1 : 0);
         Gauge("members", "Members that this one knows.", () => cluster.State.Members.Count);
-        Gauge("unreachable", "Members that are not reached.", () => cluster.State.Unreachable.Count);
+        Gauge("unreachable", "Members that this one cannot reach.", () => cluster.State.Unreachable.Count);
     }
 
     public void Dispose() => _meter.Dispose();

@@ -7,11 +7,14 @@ internal static class DatabaseMetrics
 {
     public static void Observe(Meter meter, IReadOnlyList<DatabaseWatch> databases)
     {
-        Gauge("server", "1 for the server in use.", health => Hosts(health, health.Server is { } one ? [one] : []));
-        Gauge("standby", "1 for each of its standbys.", health => Hosts(health, health.Standbys));
-        Gauge("standby.missing", "1 while a standby is expected, and none confirms commits.",
+        Gauge("server",
+            "1 for the PostgreSQL server in use, by host and database (data, keys).",
+            health => Hosts(health, health.Server is { } one ? [one] : []));
+        Gauge("standby",
+            "1 for each standby of the server in use, by host and database.", health => Hosts(health, health.Standbys));
+        Gauge("standby.missing", "1 while an expected standby confirms no commits, by database.",
             health => [new(health.LacksStandby ? 1 : 0, LabelOf(health))]);
-        Gauge("primaries", "Hosts that take writes.", health => [new(health.Primaries, LabelOf(health))]);
+        Gauge("primaries", "Hosts that take writes, by database.", health => [new(health.Primaries, LabelOf(health))]);
 
         void Gauge(string name, string description, Func<DatabaseHealth, IEnumerable<Measurement<int>>> read) =>
             meter.CreateObservableGauge(

@@ -27,7 +27,7 @@ internal sealed class Scheduler
             "growr.jobs.failing",
             () => failing.GroupBy(job => job.Key.Name, job => job.Value).Select(named =>
                 new Measurement<int>(named.Sum(), new KeyValuePair<string, object?>("name", named.Key))),
-            description: "Keys of a background job whose last run has failed.");
+            description: "Organizations or items for which the last run of a background job failed, by name.");
     }
 
     /// <summary>Starts those jobs that are on.</summary>

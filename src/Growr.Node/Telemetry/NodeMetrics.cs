@@ -16,7 +16,8 @@ internal sealed class NodeMetrics : IDisposable
     private volatile bool _isReady;
 
     public NodeMetrics() =>
-        _meter.CreateObservableGauge("growr.ready", () => _isReady ? 1 : 0, null, "1 while the node can do its work.");
+        _meter.CreateObservableGauge("growr.ready", () => _isReady ? 1 : 0, null,
+            "1 while the node can do its work, as /health/ready reports.");
 
     /// <summary>From now on a node that has started is measured.</summary>
     public void Watch(GrowrNode node, TlsFiles? ofApi = null)
@@ -34,7 +35,7 @@ internal sealed class NodeMetrics : IDisposable
             "growr.disk.free",
             () => new DriveInfo(folder).AvailableFreeSpace,
             "By",
-            "Room that is left for the data folder."
+            "Bytes that are left for the data folder."
         );
         _meter.CreateObservableGauge("growr.date.in_doubt", () => node.Settings.Clock.IsInDoubt ? 1 : 0, null,
             "1 while the date of the clock waits for a confirmation.");
@@ -51,7 +52,7 @@ internal sealed class NodeMetrics : IDisposable
             "growr.certificate.expiry",
             () => certificates.Select(expiry => expiry()),
             "s",
-            "When a certificate in use expires, as Unix time."
+            "Unix time at which a certificate expires, by use (api, member, authority)."
         );
     }
 

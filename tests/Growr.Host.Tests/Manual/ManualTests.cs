@@ -45,14 +45,6 @@ public sealed partial class ManualTests(ApiNode node)
         AssertListed("docs/reference/errors.md", "", typeof(Codes).GetFields()
             .Where(code => code.IsLiteral).Select(code => (string)code.GetRawConstantValue()!));
 
-    /// <summary>No single node creates all metrics, so their names are read from the source.</summary>
-    [Fact]
-    public void Metrics_are_those_of_the_program() =>
-        AssertListed("docs/reference/metrics.md", "growr.",
-            from text in Source()
-            from name in Names(Instrument(), text)
-            select name.StartsWith("growr.", StringComparison.Ordinal) ? name : Names(Prefix(), text).First() + name);
-
     private static async Task AssertPrintsAsync(string block, string expected) =>
         Assert.Contains(expected, await ManualShell.RunAsync([block]), StringComparison.Ordinal);
 
@@ -63,11 +55,11 @@ public sealed partial class ManualTests(ApiNode node)
             Names(Listed(), new ManualPage(page).Text)
                 .Where(name => name.StartsWith(prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal));
 
-    private static IEnumerable<string> Source() =>
+    internal static IEnumerable<string> Source() =>
         Directory.EnumerateFiles(Path.Combine(Sources.Root, "src"), "*.cs", SearchOption.AllDirectories)
             .Select(File.ReadAllText);
 
-    private static IEnumerable<string> Names(Regex pattern, string text) =>
+    internal static IEnumerable<string> Names(Regex pattern, string text) =>
         pattern.Matches(text).SelectMany(found => found.Groups[1].Captures).Select(name => name.Value);
 
     [GeneratedRegex("\"(GROWR_[A-Z_]+)\"")]
@@ -75,11 +67,4 @@ public sealed partial class ManualTests(ApiNode node)
 
     [GeneratedRegex(@"^\|(?: `([^`]+)`,?)+ \|", RegexOptions.Multiline)]
     private static partial Regex Listed();
-
-    [GeneratedRegex(@"(?:Gauge|Counter|Histogram)(?:<\w+>)?\(\s*(?:meter[^,]*,\s*)?""([a-z._]+)""")]
-    private static partial Regex Instrument();
-
-    /// <summary>What a file puts before the short names of its instruments.</summary>
-    [GeneratedRegex(@"""(growr\.[a-z.]+)\{name\}""")]
-    private static partial Regex Prefix();
 }

@@ -6,7 +6,7 @@ using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Manual;
 
-/// <summary>The references that the site generates have every command, option and field of the program.</summary>
+/// <summary>The references that the site generates have every command, option, field and metric.</summary>
 public sealed partial class ReferenceTests(ReferenceTests.Pages pages) : IClassFixture<ReferenceTests.Pages>
 {
     private static readonly Dictionary<string, string> RootPages = new()
@@ -58,6 +58,21 @@ public sealed partial class ReferenceTests(ReferenceTests.Pages pages) : IClassF
             Named().Matches(new ManualPage("docs/reference/commands.md").Text)
                 .Select(found => found.Value).Distinct().Order());
 
+    /// <summary>No single node creates all metrics, so their names are read from the source.</summary>
+    [Fact]
+    public void Each_metric_is_listed_with_a_description_of_its_own()
+    {
+        var declared =
+            from text in ManualTests.Source()
+            from name in ManualTests.Names(Instrument(), text)
+            let isWhole = name.StartsWith("growr.", StringComparison.Ordinal)
+            select isWhole ? name : ManualTests.Names(Prefix(), text).First() + name;
+        var rows = MetricRow().Matches(pages["metrics"].Text);
+        Assert.NotEmpty(rows);
+        Assert.Equal(declared.Order(StringComparer.Ordinal), rows.Select(row => row.Groups[1].Value));
+        Assert.Distinct(rows.Select(row => row.Groups[2].Value));
+    }
+
     private static IEnumerable<(string Path, Command Command)> Commands() =>
         From("growr", CommandLine.Root(TextWriter.Null, TextWriter.Null));
 
@@ -72,6 +87,16 @@ public sealed partial class ReferenceTests(ReferenceTests.Pages pages) : IClassF
 
     [GeneratedRegex("(?<=`)growr [a-z -]+(?=`)")]
     private static partial Regex Named();
+
+    [GeneratedRegex(@"^\| `(.+)` \| (.+\.) \|$", RegexOptions.Multiline)]
+    private static partial Regex MetricRow();
+
+    [GeneratedRegex(@"(?:Gauge|Counter|Histogram)(?:<\w+>)?\(\s*(?:meter[^,]*,\s*)?""([a-z._]+)""")]
+    private static partial Regex Instrument();
+
+    /// <summary>What a file puts before the short names of its instruments.</summary>
+    [GeneratedRegex(@"""(growr\.[a-z.]+)\{name\}""")]
+    private static partial Regex Prefix();
 
     /// <summary>The pages, made once by the script that the site uses.</summary>
     public sealed class Pages : IAsyncLifetime

@@ -8,6 +8,7 @@ namespace Growr.Actors.Common;
 /// </summary>
 /// <remarks>
 /// It has no name, because typed text would reach public books, USSD screens and agreements in other languages.
+/// It is part of the terms, so that each loan copies it, and older nodes omit an offer that they would price too low.
 /// </remarks>
 public sealed record LoanCharge
 {

@@ -6,6 +6,10 @@ using Growr.Actors.Funding;
 namespace Growr.Actors.Marketplace.Ledgers;
 
 /// <summary>An investor's own record of one project, compared with all that the lender has stated.</summary>
+/// <remarks>
+/// Each statement of the lender repeats the whole history with the investor's signed lines, as a receipt and a backup.
+/// The ledger's limits therefore also count what has ended, and are sized for thirty years.
+/// </remarks>
 public sealed record Ledger
 {
     /// <summary>The currency of the project.</summary>

@@ -11,6 +11,11 @@ namespace Growr.Actors.Common.Checkpoints;
 /// The rows of all checkpoints. It needs no fence: whoever stores one stores what the journal says, and an owner whose
 /// checkpoint was replaced finds that out by the hashes.
 /// </summary>
+/// <remarks>
+/// An entity's checkpoint is one row with its small fields. A large map (<c>Items</c>) is stored in pages that load
+/// when a rule reads them. If the page with a certain loan is lost, the project must not conclude that this loan never
+/// existed. So the row has the hashes of the top pages, and each page those of the pages below it.
+/// </remarks>
 public sealed class CheckpointStore(CheckpointTables database) : Setup
 {
     /// <summary>Raise it when the same events give other values in the same fields.</summary>

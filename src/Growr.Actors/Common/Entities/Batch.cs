@@ -10,6 +10,8 @@ namespace Growr.Actors.Common;
 /// </summary>
 /// <remarks>
 /// The entity decides nothing during a write, so a failure leaves no gap, and a stalled disk piles up no decisions.
+/// Entities do not share their writes, although a request would then wait half as often: they would act on events that
+/// are not stored yet, and one failed write would fail all of the organization's requests.
 /// </remarks>
 /// <param name="max">How many events or answers make it full. The events of one command are never divided.</param>
 internal sealed class Batch(int max)

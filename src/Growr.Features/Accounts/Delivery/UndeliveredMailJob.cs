@@ -12,7 +12,7 @@ internal sealed class UndeliveredMailJob(AccountsStore store, DeliverySettings s
 {
     private readonly StrongBox<int> _count = new StrongBox<int>().WithGauge(
         meters.Create("Growr.Mail"), "growr.mail.undelivered", box => box.Value,
-        "E-mails that the mail server has not taken.");
+        "E-mails that wait for another try.");
 
     public override bool IsOn => settings.Smtp is not null;
 

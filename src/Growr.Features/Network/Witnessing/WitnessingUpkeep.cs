@@ -19,8 +19,8 @@ internal sealed class WitnessingUpkeep(
         if (!Network.IsOn) return;
         Node.Verifiers.Foreign.Peers = peers;
         standings.Changed += () => Wake(default);
-        Gauge("mirror.used", "By", "Space that mirrored books take.", now => now.Mirror?.UsedBytes);
-        Gauge("mirror.limit", "By", "Space that mirrored books may take.", now => now.Mirror?.BytesMax);
+        Gauge("mirror.used", "By", "Bytes that mirrored books take.", now => now.Mirror?.UsedBytes);
+        Gauge("mirror.limit", "By", "Bytes that mirrored books may take.", now => now.Mirror?.BytesMax);
         Gauge("mirror.stopped", null, "Organizations whose books are not copied for lack of room.",
             now => now.Mirror?.StoppedOrganizations);
         Gauge("conflicts.recent", null, "Books of other nodes in which two histories were found within a day.",

@@ -15,7 +15,7 @@ internal sealed class SpendingMetrics
         var meter = meters.Create("Growr.Spending");
         _node = node;
         meter.CreateObservableGauge("growr.spending.troubled", () => _counts.Values.Sum(one => one.Troubled), null,
-            "Payouts from wallets with a doubt, or failed and not yet seen.");
+            "Payouts from wallets that need review, or have failed unseen.");
         meter.CreateObservableGauge("growr.spending.waiting", () => _counts.Values.Sum(one => one.Waiting), null,
             "Payouts from wallets that are open for a day.");
         meter.CreateObservableGauge("growr.spending.unknown", () => _counts.Values.Sum(one => one.Unknown), null,

@@ -17,9 +17,12 @@ internal sealed class WalletMetrics : Job<WholeNode>
     {
         (_node, _store, _wallets) = (node, store, wallets);
         var meter = meters.Create("Growr.Wallets");
-        meter.CreateObservableGauge("growr.wallets.silent", () => _silent, null, "Rails that are not being read.");
-        meter.CreateObservableGauge("growr.wallets.unmatched", () => _unmatched, null, "Payments that need an admin.");
-        meter.CreateObservableGauge("growr.wallets.delayed", () => _delayed, null, "Payments whose booking fails.");
+        meter.CreateObservableGauge("growr.wallets.silent", () => _silent, null,
+            "Rails that are paused or unreadable.");
+        meter.CreateObservableGauge("growr.wallets.unmatched", () => _unmatched, null,
+            "Payments into wallets that need review.");
+        meter.CreateObservableGauge("growr.wallets.delayed", () => _delayed, null,
+            "Payments into wallets that fail to post.");
     }
 
     // Without an offered rail it raises the alarm for wallets that nobody reads. Another member may connect one.
