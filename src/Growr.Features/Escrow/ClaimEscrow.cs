@@ -5,7 +5,8 @@ namespace Growr.Features.Escrow;
 
 /// <summary>
 /// Prepares the PSBT that pays an escrow to the project, once the organization has signed the contract too. What is
-/// more than the contract leaves to pay goes back to the investor. Call it again to raise the fee.
+/// more than the contract leaves to pay goes back to the investor. Call it again to raise the fee. It spends up to ten
+/// confirmed deposits, and its fee can be up to a tenth of them. An excess below 546 sat does not go back.
 /// </summary>
 /// <param name="IntentId">ID of the intent.</param>
 /// <param name="FeeRate">In sat/vB; by default the estimate of the Bitcoin node.</param>

@@ -9,9 +9,14 @@ namespace Growr.Features.Loans;
 /// a vote, and the loan stays DRAFT until enough voters agree.
 /// </summary>
 /// <param name="Key">Key of the loan.</param>
-/// <param name="Amount">Makes a lower offer, which voids earlier votes. It is at most the amount applied for.</param>
-/// <param name="Duration">The same with another number of instalment periods. No payment may be larger than the
-/// largest of the application.</param>
+/// <param name="Amount">
+/// Makes a lower offer, which voids earlier votes. It is at most the amount applied for. The limits of the project, the
+/// rate cap, senior terms and the payoff of a top-up are checked again. Fees, charges and caps follow this amount.
+/// </param>
+/// <param name="Duration">
+/// The same with another number of instalment periods. No payment may be larger than the largest of the application.
+/// Nor may the monthly burden. The duration is fixed if the criteria read it.
+/// </param>
 /// <param name="Reason">For the minutes, up to 500 characters.</param>
 /// <param name="OfferVersion">That of `applicationReview` when you read it. CONFLICT if somebody has made another offer
 /// since, unless you send the same one.</param>

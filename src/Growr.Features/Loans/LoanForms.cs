@@ -33,7 +33,8 @@ internal sealed record LoanForm
 
     /// <summary>
     /// When the first instalment is due; by default one period after the payout. Interest is charged for the actual
-    /// days.
+    /// days. It must be at least half a period or 14 days ahead, whichever is less, and at most two periods or 31 days,
+    /// whichever is more.
     /// </summary>
     public DateOnly? FirstDueOn { get; init; }
 

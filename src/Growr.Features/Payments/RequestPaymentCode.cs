@@ -13,7 +13,8 @@ namespace Growr.Features.Payments;
 /// Starts a repayment in cash. Count the cash before you call this. The borrower gets a code by text message, and sees
 /// it under `myCodes`; an earlier code for the same loan stops working. RATE_LIMITED for a day after five codes that
 /// were not confirmed. LIMIT_EXCEEDED for an agent who holds more than `agentCashMax`, except under the approval policy
-/// BASIC without `hasSafeguards`.
+/// BASIC without `hasSafeguards`. A code lasts 15 minutes and three tries, and covers at most 10 % more than the debt.
+/// After a restart of the node, repeat the request with the same `commandId` to get it back.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Amount">The amount, more than zero.</param>

@@ -5,7 +5,7 @@ namespace Growr.Features.Reports;
 /// <summary>
 /// The accounts of a period, and your organization's loans as they stood on its last day. A closed month is stored.
 /// Another period is counted from all loans once, and then kept current. After a TIMEOUT the count goes on, and the
-/// same request gets its result.
+/// same request gets its result. Ask again within ten minutes.
 /// </summary>
 /// <param name="From">The first day; not after the business date.</param>
 /// <param name="Until">The last day. One that is still to come counts as the business date.</param>

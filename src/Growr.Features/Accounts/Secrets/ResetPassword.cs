@@ -7,7 +7,8 @@ namespace Growr.Features.Accounts;
 /// Makes a code for `setPassword` for a person who forgot their password. Admins can do this for people of their
 /// organization, operators for admins, investors and other operators. If this node sends no e-mail, you get the code
 /// and hand it over within ten minutes. The authenticator is still needed. As after `changeContact`, an admin's account
-/// counts as that of the admin who helped, until `confirmAdmin`.
+/// counts as that of the admin who helped, until `confirmAdmin`. A code that is e-mailed lasts a day. Any code expires
+/// at `confirmAdmin`, or when somebody who could have made it is blocked or removed.
 /// </summary>
 /// <param name="UserId">ID of the person's account.</param>
 [Needs(Act.ManageUsers), Essential, OnRepeat(Repeat.RunAgain)]

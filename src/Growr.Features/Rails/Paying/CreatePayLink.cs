@@ -6,8 +6,9 @@ using Growr.Features.Texts;
 namespace Growr.Features.Rails.Paying;
 
 /// <summary>
-/// Makes a page on which anybody can repay this amount from a wallet, for 7 days and without signing in.
-/// RATE_LIMITED for an hour after ten.
+/// Makes a page on which anybody can repay this amount from a wallet, for 7 days and without signing in. RATE_LIMITED
+/// for an hour after ten. The link is secret, shows no personal data, takes one payment, and stays readable for 30
+/// days.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Amount">The amount, more than zero and at most 10 % above what is owed.</param>
