@@ -9,8 +9,9 @@ namespace Growr.Features.Rails.Spending;
 
 /// <summary>
 /// Does what `sendPayout` does for several Bitcoin payouts, and gives them one `psbt`. `submitSigned`, `raiseFee` and
-/// `renewPayout` take the key of any of them, and act on all. If you stop one before signing, renew the others. It can
-/// be sent again only after they are confirmed. If one cannot be sent, all are refused, and `reasons` names it.
+/// `renewPayout` take the key of any of them, and act on all. If you stop one before signing, renew the others. A
+/// stopped one can be sent again only after the others are confirmed. If one cannot be sent, all are refused, and
+/// `reasons` names it.
 /// </summary>
 /// <param name="Keys">Keys of up to 50 payments to borrowers, or of refunds to investors, with different
 /// receivers.</param>
