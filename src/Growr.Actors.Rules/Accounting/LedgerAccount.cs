@@ -40,6 +40,7 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount Provisions = new(5030, "Provisions for loan losses");
     public static readonly LedgerAccount NetworkFees = new(5040, "Network fees");
 
+    public static readonly LedgerAccount Unearned = Added(1130, "Refunds that guarantors owe back", nearest: Credit);
     public static readonly LedgerAccount TaxOwed = Added(2040, "Withheld tax owed", nearest: Capital);
     public static readonly LedgerAccount LoanTax = Added(2045, "Tax on loans owed", nearest: Credit);
     public static readonly LedgerAccount Premiums = Added(2060, "Premiums owed", nearest: Credit);

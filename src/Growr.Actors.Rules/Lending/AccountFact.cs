@@ -13,7 +13,9 @@ public abstract record AccountFact(DateOnly On)
     /// <summary>Money from the borrower.</summary>
     public sealed record Repaid(DateOnly On, PaymentKey Payment, Money Amount) : AccountFact(On)
     {
-        public bool IsByGuarantor { get; init; }
+        public int? Guarantee { get; init; }
+
+        public bool IsByGuarantor => Guarantee is not null;
     }
 
     /// <summary>Credit, or deposit, that went back to the borrower.</summary>
@@ -21,6 +23,8 @@ public abstract record AccountFact(DateOnly On)
     {
         /// <inheritdoc cref="LoanEvents.MoneyReturned.Premium"/>
         public Money? Premium { get; init; }
+
+        public int? Guarantee { get; init; }
     }
 
     /// <summary>A new plan for what is unpaid.</summary>

@@ -38,6 +38,11 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     public long ForgivenMinorUnits { get; private init; }
     public UntoldNews? Untold { get; init; }
 
+    /// <summary>The claim that her card has given up, until an admin confirms it.</summary>
+    public Money? GivenUp { get; private init; }
+
+    public bool WaitsToReplace => IsBeforePayout && Named.Replaces is not null && Base is null;
+
     public bool IsBeforePayout =>
         Status is GuaranteeStatus.Asked or GuaranteeStatus.Unconfirmed or GuaranteeStatus.Signed;
 
@@ -50,13 +55,20 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     public Money PaidIn(Loan loan) =>
         PaymentsIn(loan).Aggregate(Money.Zero(NamedFor.Currency), (sum, payment) => sum + payment.Amount);
 
+    /// <summary>Her payments without those that only gave back a refund.</summary>
+    public Money StakeIn(Loan loan) => PaidIn(loan) - UnearnedRefunds.Of(loan.Account!, Number).Restored;
+
     public IEnumerable<LoanPayment> PaymentsIn(Loan loan) => loan.Receipts.Values.Select(receipt => receipt.Payment)
         .Where(payment => payment.Guarantee == Number && !payment.IsReversed);
 
     public static Loan Apply(Loan loan, IGuaranteeEvent @event) => loan with
     {
         Guarantees = @event is GuarantorNamed named
-            ? loan.Guarantees.Add(new(named, loan.Contract!.Amount))
+            ? loan.Guarantees.RemoveAll(known => known.Number == named.Number)
+                .Insert(named.Number - 1, new(named, loan.Contract!.Amount)
+                {
+                    Untold = named.IsPledged ? new(GuarantorNews.Pledged, named.Meta.At) : null,
+                })
             : loan.Guarantees.SetItem(@event.Number - 1, loan.Guarantees[@event.Number - 1].After(@event, loan)),
         Proposal = @event is GuaranteeDemanded
             || (@event is GuaranteeEnded && loan.Proposal?.Correction?.Guarantee == @event.Number)
@@ -100,7 +112,7 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             ToldOn = Untold!.News is GuarantorNews.Late or GuarantorNews.Demanded ? ToldOn.Add(e.On) : ToldOn,
         },
         GuaranteeDemanded e =>
-            Telling(GuarantorNews.Demanded, e) with { Demands = Demands.Add((e.On, PaidIn(loan) + e.Amount)) },
+            Telling(GuarantorNews.Demanded, e) with { Demands = Demands.Add((e.On, StakeIn(loan) + e.Amount)) },
         GuaranteeEnded e => this with
         {
             Status = e.Status,
@@ -114,7 +126,8 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
         GuarantorLateNoted e => this with { IsLate = e.IsLate },
         GuaranteeRevived e =>
             Telling(GuarantorNews.Revived, e) with { Status = GuaranteeStatus.Running, RevivesUntil = null },
-        ClaimEnded e => this with { ForgivenMinorUnits = ForgivenMinorUnits + e.Amount.MinorUnits },
+        ClaimEndSigned e => this with { GivenUp = e.Amount },
+        ClaimEnded e => this with { ForgivenMinorUnits = ForgivenMinorUnits + e.Amount.MinorUnits, GivenUp = null },
         _ => throw new UnreachableException(@event.GetType().Name),
     };
 

@@ -24,6 +24,8 @@ internal static class GuaranteeConsequences
                 added.Add(next);
                 after = after.Apply(next);
             }
+        if (events.OfType<PayoutBegun>().Any() && Pledging.PayoutFault(after) is { } untold)
+            return untold;
         if (!events.Any(@event => @event is ApprovalBegun or PayoutBegun)
             || Guaranteeing.Shortfall(after) is not { } shortfall)
             return Decision.Accept<ILoanEvent>([.. events, .. added]);
@@ -33,10 +35,27 @@ internal static class GuaranteeConsequences
             : shortfall;
     }
 
+    /// <summary>When each guarantor of a written-off loan is next warned, as long as she has a part to pay.</summary>
+    public static IEnumerable<(int Number, DateOnly On)> MonthlyWarnings(Loan loan) =>
+        from guarantee in loan.Guarantees
+        where guarantee.WarnedOn is not null && MayRemind(guarantee)
+            && GuaranteeViews.FiguresOf(loan, guarantee.Number).Overdue.IsPositive
+        select (guarantee.Number, guarantee.WarnedOn!.Value.AddMonths(1));
+
+    /// <summary>Days leave no other mark on a written-off loan.</summary>
+    public static ILoanEvent[] Warnings(Loan loan, DateOnly day, EventMeta meta) =>
+    [
+        .. from warning in MonthlyWarnings(loan)
+           where warning.On <= day
+           select new GuarantorWarned(meta, loan.Key, warning.Number, day),
+    ];
+
     private static IGuaranteeEvent? Next(
         Loan loan, Guarantee guarantee, ImmutableArray<ILoanEvent> events, EventMeta meta)
     {
         var number = guarantee.Number;
+        if (guarantee.WaitsToReplace)
+            return Replacing.Next(loan, guarantee, events.OfType<LoanRescheduled>().Any(), meta);
         if (guarantee.IsBeforePayout)
             return BeforePayout(loan, guarantee, meta);
         if (loan.Account is not { } account)
@@ -48,9 +67,7 @@ internal static class GuaranteeConsequences
             GuaranteeStatus.Running when loan.Offer?.Plan is { } plan && guarantee.AskedFor != plan.Number
                 && Guaranteeing.IsBound(guarantee, plan) =>
                 new GuarantorAskedAgain(meta, loan.Key, number, plan.Number),
-            // News that waits is not replaced by a reminder, unless it says less.
-            GuaranteeStatus.Running when NeedsWarning(guarantee, account)
-                && guarantee.Untold?.News is null or GuarantorNews.PaidOut or GuarantorNews.Late =>
+            GuaranteeStatus.Running when NeedsWarning(guarantee, account) && MayRemind(guarantee) =>
                 new GuarantorWarned(meta, loan.Key, number, account.AsOf),
             GuaranteeStatus.Ended when isOwed && (meta.At < guarantee.RevivesUntil
                 || events.OfType<RepaymentReversed>().Any(reversed => reversed.Guarantee == number)) =>
@@ -78,7 +95,10 @@ internal static class GuaranteeConsequences
         loan.Guarantees.Where(other => other.Status is GuaranteeStatus.Signed or GuaranteeStatus.Running)
             .Aggregate(loan.Account!.Zero, (sum, other) => sum + other.AmountIn(loan)));
 
-    // LIMIT: days do not pass for a loan that is written off, so its guarantors get one warning and no monthly ones.
+    // News that waits is not replaced by a reminder, unless it says less.
+    private static bool MayRemind(Guarantee guarantee) =>
+        guarantee.Untold?.News is null or GuarantorNews.PaidOut or GuarantorNews.Late;
+
     private static bool NeedsWarning(Guarantee guarantee, LoanAccount account)
     {
         if (account.WriteOff is { } lost)

@@ -51,6 +51,10 @@ public enum GuarantorNews
 
     /// <summary>The guarantee has ended.</summary>
     Ended,
+
+    /// <summary>The loan has taken this guarantee from the guarantor's pledge. Its payout waits until that is told.
+    /// </summary>
+    Pledged,
 }
 
 /// <summary>News that has not reached its guarantor.</summary>
@@ -65,6 +69,13 @@ public sealed record UntoldNews(GuarantorNews News, DateTimeOffset At);
 /// <param name="Proposal">Number of the proposal of a new plan; null for the loan's first plan.</param>
 public sealed record GuaranteedPlan(Money LoanAmount, int Duration, DateOnly EndsOn, int? Proposal);
 
+/// <summary>A member's pledge, as one loan can use it.</summary>
+/// <param name="Guarantor">The member, sealed.</param>
+/// <param name="ContractHash">Of the pledge's paper.</param>
+/// <param name="Room">The most that this loan can take.</param>
+/// <param name="Number">Of the guarantee that it has taken from her before; null if there is none.</param>
+public sealed record OfferedPledge(string Guarantor, string ContractHash, Money Room, int? Number);
+
 /// <summary>A command about one guarantee. Guarantees are numbered from 1 in each loan.</summary>
 public interface IGuaranteeCommand : ILoanCommand;
 
@@ -77,7 +88,17 @@ public static class GuaranteeCommands
         EntityId EntityId, CommandId CommandId, ActorId By, string? Guarantor, string Hint, Money Amount)
         : IGuaranteeCommand
     {
+        /// <summary>After the payout: the number of the guarantee whose place it takes.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public int? Replaces { get; init; }
+
         IEntityCommand IEntityCommand.AsMeant => this with { Guarantor = null };
+    }
+
+    /// <summary>Spreads the cover that a loan needs equally over pledges.</summary>
+    public sealed record TakePledges(
+        EntityId EntityId, CommandId CommandId, ActorId By, ImmutableArray<OfferedPledge> Pledges) : IGuaranteeCommand
+    {
+        IEntityCommand IEntityCommand.AsMeant => this with { Pledges = [] };
     }
 
     /// <summary>CONFLICT unless the plan is the one that waits for a signature.</summary>
@@ -90,7 +111,11 @@ public static class GuaranteeCommands
 
     /// <summary>An admin has heard from a guarantor without a phone that the signature is hers.</summary>
     public sealed record ConfirmGuarantee(EntityId EntityId, CommandId CommandId, ActorId By, int Number)
-        : IGuaranteeCommand;
+        : IGuaranteeCommand
+    {
+        /// <summary>The claim that she gives up, if that is what she has signed.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public Money? Claim { get; init; }
+    }
 
     public sealed record WithdrawGuarantee(EntityId EntityId, CommandId CommandId, ActorId By, int Number)
         : IGuaranteeCommand;
@@ -109,7 +134,12 @@ public static class GuaranteeCommands
 
     /// <summary>The guarantor gives up what the borrower owes her. CONFLICT unless that is this amount.</summary>
     public sealed record EndClaim(EntityId EntityId, CommandId CommandId, ActorId By, int Number, Money Amount)
-        : IGuaranteeCommand;
+        : IGuaranteeCommand
+    {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsByCard { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { IsByCard = false };
+    }
 }
 
 public interface IGuaranteeEvent : ILoanEvent
@@ -119,9 +149,15 @@ public interface IGuaranteeEvent : ILoanEvent
 
 public static class GuaranteeEvents
 {
+    /// <summary>With a known number, a pledge is taken again for another amount.</summary>
     [Since(Releases.Sixth)]
     public sealed record GuarantorNamed(
-        EventMeta Meta, LoanKey LoanKey, int Number, string? Guarantor, string Hint, Money Amount) : IGuaranteeEvent;
+        EventMeta Meta, LoanKey LoanKey, int Number, string? Guarantor, string Hint, Money Amount) : IGuaranteeEvent
+    {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsPledged { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Replaces { get; init; }
+    }
 
     /// <summary>Her signature does not cover the offer, or the new plan of this proposal.</summary>
     [Since(Releases.Sixth)]
@@ -160,6 +196,11 @@ public static class GuaranteeEvents
 
     [Since(Releases.Sixth)]
     public sealed record GuaranteeRevived(EventMeta Meta, LoanKey LoanKey, int Number) : IGuaranteeEvent;
+
+    /// <summary>A card has given up this claim, which waits for an admin. Without an amount, that is taken back.
+    /// </summary>
+    [Since(Releases.Sixth)]
+    public sealed record ClaimEndSigned(EventMeta Meta, LoanKey LoanKey, int Number, Money? Amount) : IGuaranteeEvent;
 
     [Since(Releases.Sixth)]
     public sealed record ClaimEnded(EventMeta Meta, LoanKey LoanKey, int Number, Money Amount) : IGuaranteeEvent;
@@ -201,6 +242,15 @@ public sealed record GuaranteeView(
 
     /// <summary>When it has ended last; null if it never has.</summary>
     public DateTimeOffset? EndedAt { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsPledged { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public int? Replaces { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool CanBeReplaced { get; init; }
+
+    /// <summary>Her card has given up the claim, and that waits for an admin.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsGivingUp { get; init; }
 }
 
 /// <summary>The money of a guarantee, as of today.</summary>

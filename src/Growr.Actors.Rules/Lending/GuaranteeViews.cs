@@ -20,6 +20,10 @@ public static class GuaranteeViews
             IsLate = guarantee.IsLate,
             EndedAt = guarantee.EndedAt,
             WasDemanded = !guarantee.Demands.IsEmpty,
+            IsPledged = guarantee.Named.IsPledged,
+            Replaces = guarantee.Named.Replaces,
+            CanBeReplaced = Replacing.Fault(loan, guarantee) is null,
+            IsGivingUp = guarantee.GivenUp == figures.Claim && figures.Refund.IsZero,
         });
         return new([.. guarantees], Guaranteeing.Shortfall(loan), Demanding.Fault(loan, on))
         {
@@ -34,7 +38,9 @@ public static class GuaranteeViews
     /// <summary>Whether a guarantor may wait for news, for a confirmation or for money.</summary>
     public static bool NeedsOffice(Loan loan) =>
         loan.Guarantees.Exists(guarantee =>
-            guarantee.Untold is not null || Guaranteeing.AwaitsConfirmation(loan, guarantee))
+            guarantee.Untold is not null || Guaranteeing.AwaitsConfirmation(loan, guarantee)
+            || (guarantee.GivenUp is not null && ClaimsOf(loan) is not null))
+        || loan.Account?.Unearned.IsPositive == true
         || (ClaimsOf(loan) is not null && loan.Account!.CreditBalance.IsPositive);
 
     /// <summary>What guarantors have paid and not got back; null for nothing.</summary>
@@ -67,7 +73,7 @@ public static class GuaranteeViews
         var debt = GuaranteedDebt.Of(account);
         var stakes = loan.Guarantees.ConvertAll(guarantee => new Stake(
             guarantee.Status == GuaranteeStatus.Running ? guarantee.AmountIn(loan) : none, guarantee.Base ?? none,
-            guarantee.PaidIn(loan)));
+            guarantee.StakeIn(loan), Replacing.PaidBefore(loan, guarantee)));
         var claims = loan.Guarantees.ConvertAll(guarantee => RecourseOf(loan, guarantee));
         var overdue = Liability.PartsOf(debt.Overdue, stakes);
         var exposures = Liability.PartsOf(GuaranteedDebt.PayoffOf(account), stakes);
@@ -80,12 +86,12 @@ public static class GuaranteeViews
             // A demand ends with the arrears that it was made for, and is back if the money for them bounces.
             var unpaid = guarantee.Demands.FindAll(demand => debt.LateSince < demand.On && demand.Total > paid);
             var due = Money.Min(overdue[at], unpaid.Select(demand => demand.Total - paid).Aggregate(none, Money.Max));
-            // LIMIT: if her own payment bounces after its refund, she is asked for that refund, but the loan shows it
-            // as the borrower's debt until she has paid.
-            var unearned = Money.Min(account.CreditOverdrawn, Money.Max(none, claims[at].Refunded - paid));
-            var asked = Money.Max(due, unearned);
-            return new(guarantee.AmountIn(loan), Money.Max(exposures[at], Money.Max(overdue[at], asked)), overdue[at],
-                asked, due.IsPositive ? unpaid[0].On : null, paid, claims[at].Open, refunds[at])
+            var unearned = UnearnedRefunds.Of(account, guarantee.Number).Owed;
+            DateOnly? since = due.IsPositive ? unpaid[0].On : unearned.IsPositive ? guarantee.Demands[^1].On : null;
+            var amount = guarantee.AmountIn(loan);
+            var exposure = guarantee.WaitsToReplace ? amount : Money.Max(exposures[at], overdue[at]) + unearned;
+            return new(amount, exposure, overdue[at], due + unearned, since, guarantee.PaidIn(loan), claims[at].Open,
+                refunds[at])
             {
                 Demandable = overdue[at] > due && Demanding.MayAsk(guarantee, debt, account.AsOf) ? overdue[at] : none,
             };

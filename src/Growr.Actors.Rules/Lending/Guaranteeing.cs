@@ -25,8 +25,13 @@ public static class Guaranteeing
     {
         return command switch
         {
-            NameGuarantor name => Name(loan, name, meta),
+            NameGuarantor { Replaces: { } number } name => With(number, earlier =>
+                Replacing.Fault(loan, earlier) ?? Name(loan, name, earlier.AmountIn(loan), meta)),
+            NameGuarantor name => NamingFault(loan) ?? Name(loan, name, loan.Contract!.Amount, meta),
+            TakePledges take => NamingFault(loan) ?? Pledging.Take(loan, take.Pledges, meta),
             SignGuarantee sign => With(sign.Number, guarantee => Sign(loan, guarantee, sign, meta)),
+            ConfirmGuarantee { Claim: { } claim } confirm => With(confirm.Number, guarantee =>
+                guarantee.GivenUp == claim ? Forgive(loan, guarantee, claim, isByCard: false, meta) : NotCurrent),
             ConfirmGuarantee confirm => With(confirm.Number, guarantee => Confirm(loan, guarantee, meta)),
             WithdrawGuarantee withdraw => With(withdraw.Number, guarantee => Withdraw(loan, guarantee, meta)),
             NoteGuarantorTold told => With(told.Number, guarantee => told.News is { } news && news == guarantee.Untold
@@ -35,7 +40,7 @@ public static class Guaranteeing
             NoteGuarantorLate note => With(note.Number, guarantee => guarantee.IsLate != note.IsLate
                 ? Accept<ILoanEvent>(new GuarantorLateNoted(meta, loan.Key, note.Number, note.IsLate))
                 : AlreadyDone<ILoanEvent>()),
-            EndClaim end => With(end.Number, guarantee => Forgive(loan, guarantee, end.Amount, meta)),
+            EndClaim end => With(end.Number, guarantee => Forgive(loan, guarantee, end.Amount, end.IsByCard, meta)),
             _ => throw new UnreachableException(command.GetType().Name),
         };
 
@@ -70,8 +75,7 @@ public static class Guaranteeing
     {
         var contract = loan.Contract!;
         if (guarantee.Status == GuaranteeStatus.Asked)
-            return new(contract.Amount, contract.DurationPeriods,
-                RepaymentSchedule.Of(contract, loan.PlannedOn ?? loan.Application!.On).EndsOn, Proposal: null);
+            return PlanOf(loan);
         if (loan.Offer is not var (plan, untilOn) || !IsBound(guarantee, plan)
             || guarantee.Signature!.Plan.Proposal == plan.Number)
             return null;
@@ -79,6 +83,10 @@ public static class Guaranteeing
         var lastDay = untilOn > loan.Account!.AsOf ? untilOn : loan.Account.AsOf;
         return new(contract.Amount, plan.Duration, Replanning.Account(loan.Account, plan, lastDay).EndsOn, plan.Number);
     }
+
+    internal static GuaranteedPlan PlanOf(Loan loan) => new(loan.Contract!.Amount, loan.Contract.DurationPeriods,
+        loan.Account?.EndsOn ?? RepaymentSchedule.Of(loan.Contract, loan.PlannedOn ?? loan.Application!.On).EndsOn,
+        Proposal: null);
 
     internal static bool IsBound(Guarantee guarantee, LoanProposal plan) =>
         guarantee.Status == GuaranteeStatus.Running && plan.Released?.Contains(guarantee.Number) != true;
@@ -91,18 +99,20 @@ public static class Guaranteeing
     internal static bool AwaitsConfirmation(Loan loan, Guarantee guarantee) => guarantee.AwaitsConfirmation
         && guarantee.Signature!.Plan.Proposal == (guarantee.IsBeforePayout ? null : loan.Offer?.Plan.Number);
 
-    private static Decision<ILoanEvent> Name(Loan loan, NameGuarantor name, EventMeta meta)
+    private static Refusal? NamingFault(Loan loan) =>
+        loan.Application!.Security is null
+            ? Refuse(Codes.IllegalState, "This loan's project does not ask for guarantors.")
+        : IsBeforePayout(loan) ? null
+        : TooLate;
+
+    private static Decision<ILoanEvent> Name(Loan loan, NameGuarantor name, Money most, EventMeta meta)
     {
-        if (loan.Application!.Security is null)
-            return Refuse(Codes.IllegalState, "This loan's project does not ask for guarantors.");
-        if (!IsBeforePayout(loan))
-            return TooLate;
-        var most = loan.Contract!.Amount;
         if (name.Amount.Currency != most.Currency || !name.Amount.IsPositive || name.Amount > most)
-            return Refusal.Invalid("amount", $"Give an amount above zero, up to the loan's {most}.");
+            return Refusal.Invalid("amount", $"Give an amount above zero, up to {most}.");
+        var named =
+            new GuarantorNamed(meta, loan.Key, loan.Guarantees.Count + 1, name.Guarantor, name.Hint, name.Amount);
         return loan.Guarantees.Count < NamedMax
-            ? Accept<ILoanEvent>(
-                new GuarantorNamed(meta, loan.Key, loan.Guarantees.Count + 1, name.Guarantor, name.Hint, name.Amount))
+            ? Accept<ILoanEvent>(named with { Replaces = name.Replaces })
             : Refuse(Codes.LimitExceeded, $"{NamedMax} guarantors were named for this loan. More are not possible.");
     }
 
@@ -110,8 +120,10 @@ public static class Guaranteeing
     {
         if (ToSign(loan, guarantee) is not { } plan || guarantee.Named.Guarantor is null)
             return Refuse(Codes.IllegalState, "This guarantee does not wait for a signature.");
-        if (plan.Proposal is null && !IsBeforePayout(loan))
+        if (plan.Proposal is null && !IsOpen(loan, guarantee))
             return TooLate;
+        if (guarantee.WaitsToReplace && Replacing.LoanFault(loan) is { } late)
+            return late;
         return plan == sign.Plan && Agreeing.IsHash(sign.ContractHash)
             ? Accept<ILoanEvent>(
                 new GuaranteeSigned(meta, loan.Key, sign.Number, sign.ContractHash, plan, sign.IsByCard))
@@ -121,23 +133,29 @@ public static class Guaranteeing
     private static Decision<ILoanEvent> Confirm(Loan loan, Guarantee guarantee, EventMeta meta) =>
         !AwaitsConfirmation(loan, guarantee)
             ? Refuse(Codes.IllegalState, "This guarantee has no signature that waits for an admin.")
-        : guarantee.IsBeforePayout && !IsBeforePayout(loan) ? TooLate
+        : guarantee.IsBeforePayout && !IsOpen(loan, guarantee) ? TooLate
         : Accept<ILoanEvent>(new GuaranteeConfirmed(meta, loan.Key, guarantee.Number));
 
     private static Decision<ILoanEvent> Withdraw(Loan loan, Guarantee guarantee, EventMeta meta) =>
         guarantee.Status == GuaranteeStatus.Withdrawn ? AlreadyDone<ILoanEvent>()
-        : !guarantee.IsBeforePayout || (guarantee.Status == GuaranteeStatus.Signed && !IsBeforePayout(loan)) ? TooLate
+        : guarantee.GivenUp is not null ? Accept<ILoanEvent>(new ClaimEndSigned(meta, loan.Key, guarantee.Number, null))
+        : !guarantee.IsBeforePayout || (guarantee.Status == GuaranteeStatus.Signed && !IsOpen(loan, guarantee))
+            ? TooLate
         : Accept<ILoanEvent>(new GuaranteeEnded(meta, loan.Key, guarantee.Number, GuaranteeStatus.Withdrawn));
 
-    private static Decision<ILoanEvent> Forgive(Loan loan, Guarantee guarantee, Money amount, EventMeta meta) =>
+    private static Decision<ILoanEvent> Forgive(
+        Loan loan, Guarantee guarantee, Money amount, bool isByCard, EventMeta meta) =>
         GuaranteeViews.FiguresOf(loan, guarantee.Number) switch
         {
             { Claim.IsZero: true } => Refuse(Codes.IllegalState, "The borrower owes you nothing."),
             { Refund.IsPositive: true } figures =>
                 Refuse(Codes.IllegalState, $"The office holds {figures.Refund} for you. Collect that first."),
             var figures when figures.Claim != amount => NotCurrent,
+            _ when isByCard => Accept<ILoanEvent>(new ClaimEndSigned(meta, loan.Key, guarantee.Number, amount)),
             _ => Accept<ILoanEvent>(new ClaimEnded(meta, loan.Key, guarantee.Number, amount)),
         };
+
+    private static bool IsOpen(Loan loan, Guarantee guarantee) => guarantee.WaitsToReplace || IsBeforePayout(loan);
 
     // After a payout that was only entered wrongly, the borrower has the money.
     private static bool IsBeforePayout(Loan loan) =>

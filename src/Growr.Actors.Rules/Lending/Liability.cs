@@ -15,7 +15,7 @@ public static class Liability
         var none = Money.Zero(debt.Currency);
         var whole = stakes.Aggregate(debt, (sum, stake) => sum + stake.Paid);
         var parts = stakes.Select(stake =>
-            Money.Min(stake.Amount, Part(whole, stake.Amount, stake.Base)) - stake.Paid);
+            Money.Min(stake.Amount, Part(whole, stake.Amount, stake.Base)) - stake.Paid - (stake.PaidBefore ?? none));
         return
         [
             .. Within(debt, [.. parts.Select(part => Money.Max(none, part))])
@@ -53,7 +53,8 @@ public static class Liability
 /// <param name="Amount">The most that a guarantor pays in all; zero once she is free.</param>
 /// <param name="Base">Her share is her amount divided by this.</param>
 /// <param name="Paid">Her payments, whatever she has got back.</param>
-public readonly record struct Stake(Money Amount, Money Base, Money Paid);
+/// <param name="PaidBefore">The payments of those whom she has replaced.</param>
+public readonly record struct Stake(Money Amount, Money Base, Money Paid, Money? PaidBefore = null);
 
 /// <param name="Paid">A guarantor's payments, without what she has forgiven.</param>
 /// <param name="Overpaid">The part of them that the loan did not need.</param>

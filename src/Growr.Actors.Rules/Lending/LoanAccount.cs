@@ -115,6 +115,10 @@ public sealed record LoanAccount
     /// <summary>The day of the last payment by a guarantor; null if there is none.</summary>
     internal DateOnly? BackedOn { get; init; }
 
+    internal ImmutableDictionary<int, UnearnedRefunds> Guarantors { get; init; } = [];
+    internal Money Unearned =>
+        Guarantors.IsEmpty ? Zero : Guarantors.Values.Aggregate(Zero, (sum, refunds) => sum + refunds.Owed);
+
     public Currency Currency => Contract.Amount.Currency;
     public Money Zero => Money.Zero(Currency);
 
@@ -140,7 +144,7 @@ public sealed record LoanAccount
     /// <summary>Money above everything owed; belongs to the borrower.</summary>
     public Money CreditBalance => Money.Max(Zero, SignedCredit);
 
-    internal Money SignedCredit => Credited + this.PremiumRefund - CreditReturned - CashBackOwed;
+    internal Money SignedCredit => Credited + this.PremiumRefund - CreditReturned - CashBackOwed + Unearned;
 
     /// <summary>Deposit that is held for the borrower.</summary>
     public Money RiskDeposit => Money.Max(Zero, Deposited - DepositReturned);
@@ -360,9 +364,9 @@ public sealed record LoanAccount
 
     private LoanAccount Apply(AccountFact fact) => fact switch
     {
-        AccountFact.Repaid repaid => Pyramiding.Prevent(PaymentAllocation.Apply(this, repaid), fact.On),
+        AccountFact.Repaid repaid => Pyramiding.Prevent(UnearnedRefunds.Pay(this, repaid), fact.On),
         AccountFact.Returned { IsDeposit: true } returned => this with { DepositReturned = DepositReturned + returned.Amount },
-        AccountFact.Returned returned => this with
+        AccountFact.Returned returned => UnearnedRefunds.Refunded(this, returned) with
         {
             CreditReturned = CreditReturned + returned.Amount,
             PremiumReturnedMinorUnits = PremiumReturnedMinorUnits + (returned.Premium?.MinorUnits ?? 0),

@@ -15,7 +15,7 @@ public static class LoanDays
         _ when loan.Services.Exists(request => request.CodeHash is not null) => AnyDay,
         _ when loan.IsPyramiding || loan.HasMissedRebate || Recounting.IsNeeded(loan.Account!) => AnyDay,
         _ when RaisedInstalments.MustEnd(loan) => AnyDay,
-        LoanStatus.WrittenOff => null,
+        LoanStatus.WrittenOff => GuaranteeConsequences.MonthlyWarnings(loan).Min(warning => (DateOnly?)warning.On),
         _ => OfRunning(loan, loan.Account!),
     };
 

@@ -227,7 +227,7 @@ internal static class LoanHistory
         var paid = new AccountFact.Repaid(quotedOn ?? on, payment, amount)
         {
             IsInDayOrder = isInDayOrder,
-            IsByGuarantor = guarantee is not null,
+            Guarantee = guarantee,
         };
         var account = loan.Account!.Add(paid);
         MustBe(loan, account.Allocations[payment].IsSame(allocation) && account.Outstanding == outstandingAfter,
@@ -273,7 +273,8 @@ internal static class LoanHistory
 
     private static Loan Return(Loan loan, MoneyReturned e)
     {
-        var account = Returning.Returned(loan.Account!, e.Direction, e.PaymentKey, e.Amount, e.On, e.Premium);
+        var account =
+            Returning.Returned(loan.Account!, e.Direction, e.PaymentKey, e.Amount, e.On, e.Premium, e.Guarantee);
         MustBe(loan, account.Outstanding == e.OutstandingAfter, e.PaymentKey);
         var returned = new LoanReturn(e.PaymentKey, e.Direction, e.Amount, e.On, IsReversed: false);
         return loan with

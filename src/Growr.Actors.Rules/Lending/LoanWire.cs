@@ -101,6 +101,8 @@ public static class LoanWire
         new("loans.confirm-guarantee", typeof(GuaranteeCommands.ConfirmGuarantee)),
         new("loans.withdraw-guarantee", typeof(GuaranteeCommands.WithdrawGuarantee)),
         new("loans.note-guarantor-told", typeof(GuaranteeCommands.NoteGuarantorTold)),
+        new("loans.take-pledges", typeof(GuaranteeCommands.TakePledges)),
+        new("loans.claim-end-signed", typeof(GuaranteeEvents.ClaimEndSigned)),
         new("loans.end-claim", typeof(GuaranteeCommands.EndClaim)),
         new("loans.guarantor-named", typeof(GuaranteeEvents.GuarantorNamed)),
         new("loans.guarantor-asked-again", typeof(GuaranteeEvents.GuarantorAskedAgain)),

@@ -21,7 +21,7 @@ public static class Premiums
 
         /// <summary>What went back to the borrower and is owed again, as far as the project's funds lack it.</summary>
         public Money OverdrawnOfFunds =>
-            account.Overdrawn - Money.Min(account.CreditOverdrawn, account.PremiumOwedAgain);
+            account.Overdrawn - Money.Min(account.CreditOverdrawn, account.PremiumOwedAgain) + account.Unearned;
 
         /// <summary>The part of the loan's cash that is charges or credit, and so not the project's.</summary>
         internal Money CashOfOthers => account.Contract.ChargesOf() - account.PremiumRefund

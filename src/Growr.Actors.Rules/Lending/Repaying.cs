@@ -60,7 +60,7 @@ internal static class Repaying
         var paid = new AccountFact.Repaid(topUp?.QuotedOn ?? register.On, register.PaymentKey, register.Amount)
         {
             IsInDayOrder = register.On == loan.WrittenOffOn && !loan.AwaitsUpgrade,
-            IsByGuarantor = register.Guarantee is not null,
+            Guarantee = register.Guarantee,
         };
         var isRecovery = register.On >= loan.WrittenOffOn && !paid.IsInDayOrder;
         var after = (isRecovery ? account : account.Corrected()).Add(paid);

@@ -24,12 +24,13 @@ internal static class Returning
     /// <summary>Without the returned money: a fact for credit and deposit, and a sum for cash-back.</summary>
     public static LoanAccount Returned(
         LoanAccount account, PaymentDirection direction, PaymentKey payment, Money amount, DateOnly on,
-        Money? premium = null) =>
+        Money? premium = null, int? guarantee = null) =>
         direction == PaymentDirection.CashBack
             ? account with { CashBackPaidMinorUnits = account.CashBackPaidMinorUnits + amount.MinorUnits }
             : account.Add(new AccountFact.Returned(on, payment, amount, direction == PaymentDirection.DepositReturn)
             {
                 Premium = premium,
+                Guarantee = guarantee,
             });
 
     /// <summary>As if the money had never gone back.</summary>
@@ -50,7 +51,8 @@ internal static class Returning
         if (loan.PayoutUnderWay != register.PaymentKey
             && Fault(loan, register.PaymentKey, register.Direction, register.Amount, register.On, register.Guarantee)
                 is { } fault) return fault;
-        var after = Returned(loan.Account!, register.Direction, register.PaymentKey, register.Amount, register.On);
+        var after = Returned(loan.Account!, register.Direction, register.PaymentKey, register.Amount, register.On,
+            guarantee: register.Guarantee);
         var returned = new MoneyReturned(meta, loan.Key, register.PaymentKey, register.Direction, register.Amount, register.On, after.Outstanding)
         {
             Premium = register.Direction == PaymentDirection.Refund ? loan.Account!.PremiumIn(register.Amount) : null,

@@ -58,7 +58,7 @@ internal static class PaymentAddition
     {
         var facts = new PaymentFacts(PaymentDirection.Repayment, line.LoanKey, line.ProjectKey, PaymentRail.Cash,
             line.Amount, line.On, line.By, Target: null, Proof: null, NeedsChecker: false);
-        return Confirmed(payment, facts, ConfirmationMethod.Sheet, meta);
+        return Confirmed(payment, facts with { Guarantee = line.Guarantee }, ConfirmationMethod.Sheet, meta);
     }
 
     public static Decision<IPaymentEvent> Move(Payment payment, PaymentFacts facts, EventMeta meta)

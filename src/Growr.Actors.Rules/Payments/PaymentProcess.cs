@@ -110,6 +110,9 @@ internal static class PaymentProcess
         // What has arrived already is taken, however much it is.
         if (facts is { Proof: not null, Move: null } or { Reentry: not null })
             return null;
+        // A guarantor's code was checked against her own debt, which can outlast the loan.
+        if (facts.Guarantee is not null)
+            return null;
         var owed = payoff.Payoff + payoff.OwedToGuarantors ?? payoff.Payoff;
         if (!owed.IsPositive)
             return Refuse(Codes.IllegalState, "This loan is repaid: nothing is owed any more.");

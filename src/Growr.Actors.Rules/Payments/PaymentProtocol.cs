@@ -303,7 +303,10 @@ public static class PaymentCommands
     /// <summary>A line of a <see cref="Sheet"/>: cash that its agent has taken. It counts at once.</summary>
     public sealed record AddSheetPayment(
         EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, ProjectKey ProjectKey, Money Amount,
-        DateOnly On) : IPaymentCommand;
+        DateOnly On) : IPaymentCommand
+    {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Guarantee { get; init; }
+    }
 
     /// <summary>
     /// CODE_INVALID, and after three wrong codes the payment is void; CODE_EXPIRED, CODE_USED. FORBIDDEN for the maker when a

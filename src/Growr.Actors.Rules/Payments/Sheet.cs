@@ -16,8 +16,8 @@ public sealed record Sheet(EntityId Id, SheetView? View) : IAggregate<Sheet, ISh
     // A borrower who has paid the lender's agent has paid, so lines need no codes, and the agent owes any shortage. A
     // message to the borrower reveals an omitted payment, which a signature on the agent's phone would not. A payment's
     // key derives from the sheet, the loan and the number of the correction, never from the sender, so the agent and an
-    // admin with the paper copy cannot both post it. The group itself owes nothing, because joint liability would be a
-    // second kind of debt.
+    // admin with the paper copy cannot both post it. The group itself owes nothing: a member who pays for another
+    // has a line of her own, as a guarantor.
 
     public const string Kind = "sheets";
 
@@ -79,7 +79,7 @@ public sealed record Sheet(EntityId Id, SheetView? View) : IAggregate<Sheet, ISh
     };
 
     private static SheetView Submitted(SheetView sheet, SheetSubmitted e) => Doubled(e.Lines.Aggregate(sheet,
-        (so, one) => With(so, [one.LoanKey], line => line with { Sent = one.Amount, Paid = one.Amount })), e.Doubles)
+        (so, one) => With(so, [one.Key()], line => line with { Sent = one.Amount, Paid = one.Amount })), e.Doubles)
         with
     {
         Status = e.Holds.IsEmpty ? SheetStatus.Booking : SheetStatus.Waiting,
@@ -124,5 +124,5 @@ public sealed record Sheet(EntityId Id, SheetView? View) : IAggregate<Sheet, ISh
         With(sheet, loans, line => line.IsToBook ? line with { Problem = SheetRules.Double } : line);
 
     private static SheetView With(SheetView sheet, ImmutableArray<LoanKey> loans, Func<SheetLine, SheetLine> change) =>
-        sheet with { Lines = [.. sheet.Lines.Select(line => loans.Contains(line.LoanKey) ? change(line) : line)] };
+        sheet with { Lines = [.. sheet.Lines.Select(line => loans.Contains(line.Key) ? change(line) : line)] };
 }

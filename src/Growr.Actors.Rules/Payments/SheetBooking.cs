@@ -18,7 +18,10 @@ internal static class SheetBooking
                 On = sheet.On,
             })
             : Step("book a line", new PaymentCommands.AddSheetPayment(IdOf(key),
-                new($"{key}:add"), sheet.AgentId, loan.LoanKey, loan.ProjectKey, line.Paid, sheet.On));
+                new($"{key}:add"), sheet.AgentId, loan.LoanKey, loan.ProjectKey, line.Paid, sheet.On)
+            {
+                Guarantee = loan.Guarantee,
+            });
 
         EntityId IdOf(PaymentKey payment) => EntityId.Of(id.Tenant, EntityKinds.Payments, payment.Value);
 
@@ -31,10 +34,10 @@ internal static class SheetBooking
         return reply switch
         {
             Replies.Refused { Refusal: { Retryable: false } refusal } =>
-                Accept<ISheetEvent>(new LineRefused(meta, line.LoanKey, refusal)),
+                Accept<ISheetEvent>(new LineRefused(meta, line.Key, refusal)),
             Replies.Done => Accept<ISheetEvent>(line.PaymentKey is null
-                ? new LineBooked(meta, line.LoanKey, KeyOf(sheet, line))
-                : new LineReversed(meta, line.LoanKey)),
+                ? new LineBooked(meta, line.Key, KeyOf(sheet, line))
+                : new LineReversed(meta, line.Key)),
             _ => AskAgain<ISheetEvent>(),
         };
     }
@@ -43,5 +46,5 @@ internal static class SheetBooking
 
     /// <summary>It does not depend on who has sent the sheet, so a second sender cannot pay again.</summary>
     private static PaymentKey KeyOf(SheetView sheet, SheetLine line) =>
-        new($"{new Guid(ShortHashes.Sha256($"{sheet.Id}/{line.LoanKey}/{line.Number}").AsSpan(0, 16))}");
+        new($"{new Guid(ShortHashes.Sha256($"{sheet.Id}/{line.Key}/{line.Number}").AsSpan(0, 16))}");
 }

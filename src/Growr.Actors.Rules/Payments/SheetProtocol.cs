@@ -44,7 +44,17 @@ public enum SheetHold
 /// <summary>What was paid for one loan at a meeting.</summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Amount">The amount; 0 for no payment.</param>
-public sealed record SheetAmount(LoanKey LoanKey, Money Amount);
+public sealed record SheetAmount(LoanKey LoanKey, Money Amount)
+{
+    /// <summary>Number of the guarantee whose guarantor has paid it; null for the borrower.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Guarantee { get; init; }
+
+    /// <summary>The key by which commands and events name a line. A borrower's line has that of its loan.</summary>
+    public static LoanKey KeyOf(LoanKey loan, int? guarantee) => guarantee is null ? loan : new($"{loan}:{guarantee}");
+
+    public LoanKey Key() => KeyOf(LoanKey, Guarantee);
+}
 
 /// <summary>Other amounts that were sent for a sheet that had come already.</summary>
 /// <param name="By">ID of the person who sent them.</param>
@@ -53,7 +63,12 @@ public sealed record SheetAmount(LoanKey LoanKey, Money Amount);
 public sealed record SheetConflict(ActorId By, ImmutableArray<SheetAmount> Lines, bool IsSettled);
 
 /// <summary>A loan as it was put on a sheet.</summary>
-public sealed record SheetLoan(LoanKey LoanKey, ProjectKey ProjectKey, Money Due, Money? LastPaid);
+public sealed record SheetLoan(LoanKey LoanKey, ProjectKey ProjectKey, Money Due, Money? LastPaid)
+{
+    /// <summary>For the line of a guarantor: the number of her guarantee.</summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Guarantee { get; init; }
+}
 
 /// <summary>What a sheet is opened with.</summary>
 public sealed record SheetFacts(

@@ -65,7 +65,7 @@ public static class SheetRules
             : Accept<ISheetEvent>(new SheetContested(meta, paid, conflict));
 
         bool IsSame(Func<SheetLine, Money> amount) => Equal(
-            from line in sheet.Lines where amount(line).IsPositive select new SheetAmount(line.LoanKey, amount(line)));
+            from line in sheet.Lines where amount(line).IsPositive select line.With(amount(line)));
 
         bool Equal(IEnumerable<SheetAmount> other) => paid.ToHashSet().SetEquals(other);
     }
@@ -86,7 +86,7 @@ public static class SheetRules
     {
         if (IsLate(sheet.On, submit.Checks.Today))
             yield return SheetHold.CameLate;
-        if (submit.Lines.Join(submit.Checks.Payoffs, one => one.LoanKey, one => one.LoanKey,
+        if (submit.Lines.Join(submit.Checks.Payoffs, one => one.Key(), one => one.Key(),
             (paid, payoff) => PaymentProcess.IsTooMuch(paid.Amount, payoff.Amount)).Contains(true))
             yield return SheetHold.AbovePayoff;
         if (submit.Total - sheet.Sum(line => line.Loan.Due) > submit.Checks.CashMax)
@@ -99,7 +99,7 @@ public static class SheetRules
             return Refuse(Codes.IllegalState, "This sheet has not come yet. Enter its amounts, or cancel it first.");
         if (FaultOf(sheet, new(correct.LoanKey, correct.Amount), "loanKey", "amount") is { } fault)
             return fault;
-        return sheet.Lines.Any(line => line.LoanKey == correct.LoanKey && line.Paid == correct.Amount)
+        return sheet.Lines.Any(line => line.Key == correct.LoanKey && line.Paid == correct.Amount)
             ? Invalid("amount", $"This line has {correct.Amount} already. Give what the borrower has really paid.")
             : Accept<ISheetEvent>(new SheetCorrected(meta, correct.LoanKey, correct.Amount, correct.Reason));
     }
@@ -114,7 +114,7 @@ public static class SheetRules
         return Accept<ISheetEvent>(sheet.Status == SheetStatus.Waiting || sheet.HasConflict
             ? new SheetApproved(meta, approve.Admins, approve.Doubles, Retried: [])
             : new SheetApproved(meta, approve.Admins, Doubles: [],
-                [.. sheet.Lines.Where(line => line.Problem is not null).Select(line => line.LoanKey)]));
+                [.. sheet.Lines.Where(line => line.Problem is not null).Select(line => line.Key)]));
     }
 
     private static Decision<ISheetEvent> Cancel(SheetView sheet, CancelSheet cancel, EventMeta meta)
@@ -137,7 +137,9 @@ public static class SheetRules
         {
             if (FaultOf(sheet, line, "lines", "lines") is { } fault)
                 return fault;
-            if (!named.Add(line.LoanKey))
+            if (!sheet.Lines.Any(known => known.With(line.Amount) == line))
+                return Invalid("lines", "This loan is not on the sheet.");
+            if (!named.Add(line.Key()))
                 return Invalid("lines", "A loan is named twice. Give one amount for it.");
             sum += line.Amount;
         }
@@ -148,7 +150,7 @@ public static class SheetRules
     }
 
     private static Refusal? FaultOf(SheetView sheet, SheetAmount paid, string loanField, string amountField) =>
-        sheet.Lines.All(line => line.LoanKey != paid.LoanKey)
+        sheet.Lines.All(line => line.Key != paid.Key())
             ? Invalid(loanField, "This loan is not on the sheet.")
         : paid.Amount.IsNegative || paid.Amount.Currency != sheet.Currency
             ? Invalid(amountField, $"{paid.Amount} cannot be on this sheet. Give 0 or more in {sheet.Currency}.")

@@ -92,5 +92,10 @@ public sealed record SheetLine(SheetLoan Loan, Money Sent, Money Paid, Money Boo
 
     [JsonIgnore] public LoanKey LoanKey => Loan.LoanKey;
 
+    /// <inheritdoc cref="SheetAmount.KeyOf"/>
+    [JsonIgnore] public LoanKey Key => SheetAmount.KeyOf(LoanKey, Loan.Guarantee);
+
     [JsonIgnore] public bool IsToBook => Paid != Booked && Problem is null;
+
+    public SheetAmount With(Money amount) => new(LoanKey, amount) { Guarantee = Loan.Guarantee };
 }

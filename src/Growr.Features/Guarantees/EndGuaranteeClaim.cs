@@ -5,8 +5,8 @@ using Growr.Features.Loans;
 namespace Growr.Features.Guarantees;
 
 /// <summary>
-/// Gives up, as a guarantor, what the borrower owes you. It cannot be undone. FORBIDDEN within a day of a PIN reset,
-/// and with a card.
+/// Gives up, as a guarantor, what the borrower owes you. It cannot be undone. With a card it counts after
+/// `confirmGuarantee`. FORBIDDEN within a day of a PIN reset.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Number">Number of the guarantee.</param>
@@ -20,10 +20,9 @@ internal sealed record EndGuaranteeClaim(LoanKey LoanKey, int Number, Money Amou
     {
         await call.OwnGuaranteeAsync(LoanKey, Number);
         // Whoever lends a phone to a member sees the PIN, and that may be the borrower.
-        if (await call.ProveGuarantorAsync(Pin) is { CardNumber: not null })
-            throw new RefusedError(Codes.Forbidden, "A member without a phone cannot give up a claim.");
-        return await call.ChangeAsync(
-            new GuaranteeCommands.EndClaim(call.IdOf(LoanKey), call.Command, Guaranteeing.Guarantor, Number, Amount),
-            Number);
+        var isByCard = await call.ProveGuarantorAsync(Pin) is { CardNumber: not null };
+        var end =
+            new GuaranteeCommands.EndClaim(call.IdOf(LoanKey), call.Command, Guaranteeing.Guarantor, Number, Amount);
+        return await call.ChangeAsync(end with { IsByCard = isByCard }, Number);
     }
 }

@@ -21,7 +21,7 @@ internal sealed record GetGuaranteePaper(LoanKey LoanKey, int Number) : Query<Do
             return given.Guarantee.ContractHash is { } hash && call.Node.Documents.Find(call.Tenant, hash) is { } kept
                 ? DocumentView.Of(kept)
                 : null;
-        using var keys = await GuaranteePaper.KeysAsync(call, LoanKey);
+        using var keys = await GuaranteePaper.KeysAsync(call, LoanKey.Value);
         var person = (await call.Get<UserAccounts>().FindAsync(call.User))!;
         return DocumentView.Of(GuaranteePaper.Of(call, person, new Ed25519Signer(keys), given));
     }

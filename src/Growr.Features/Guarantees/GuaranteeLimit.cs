@@ -11,7 +11,7 @@ namespace Growr.Features.Guarantees;
 /// <param name="Free">What is left of it after the member's `exposure`s; null without a limit or a member.</param>
 internal sealed record GuaranteeLimit(Money? Amount, bool IsOwn, Money? Free)
 {
-    public static async Task<GuaranteeLimit> OfAsync(Call call, ActorId? member)
+    public static async Task<GuaranteeLimit> OfAsync(Call call, ActorId? member, LoanKey? except = null)
     {
         var row = await call.Get<AccountsStore>().DoAsync(async db =>
             await db.FindAsync<GuaranteeLimitRow>(call.Tenant.Value, member?.Value ?? "")
@@ -19,7 +19,8 @@ internal sealed record GuaranteeLimit(Money? Amount, bool IsOwn, Money? Free)
         if (row?.Amount() is not { } limit || member is null)
             return new(row?.Amount(), IsOwn: false, Free: null);
         var used = (await call.Get<Guarantors>().GivenAsync(call.Tenant, member.Value))
-            .Where(given => given.IsBinding && given.Loan.ContractAmount.Currency == limit.Currency)
+            .Where(given => given.IsBinding && given.Loan.ContractAmount.Currency == limit.Currency
+                && given.Loan.Key != except)
             .Aggregate(Money.Zero(limit.Currency), (sum, given) => sum + given.Guarantee.Figures.Exposure);
         return new(limit, row.UserId != "", limit - Money.Min(limit, used));
     }

@@ -39,6 +39,18 @@ internal sealed record GuaranteeShown(
     /// <summary>True once the guarantor was asked to pay, so that repayments can name this guarantee.</summary>
     public bool WasDemanded { get; init; }
 
+    /// <summary>True if it was taken from the guarantor's pledge for a group.</summary>
+    public bool IsPledged { get; init; }
+
+    /// <summary>Number of the guarantee whose place it takes; null if it was named before the payout.</summary>
+    public int? Replaces { get; init; }
+
+    /// <summary>True if `nameGuarantor` can name somebody in its place.</summary>
+    public bool CanBeReplaced { get; init; }
+
+    /// <summary>True if a card has given up the claim, and that waits for `confirmGuarantee`.</summary>
+    public bool IsGivingUp { get; init; }
+
     /// <summary>News that has not reached the guarantor; null if there is none.</summary>
     public UntoldNews? Untold { get; init; }
 
@@ -64,6 +76,10 @@ internal sealed record GuaranteeShown(
             AwaitsConfirmation = guarantee.AwaitsConfirmation,
             HasPaper = guarantee.ContractHash is not null,
             WasDemanded = guarantee.WasDemanded,
+            IsPledged = guarantee.IsPledged,
+            Replaces = guarantee.Replaces,
+            CanBeReplaced = guarantee.CanBeReplaced,
+            IsGivingUp = guarantee.IsGivingUp,
             Untold = guarantee.Untold,
         };
     }
@@ -78,6 +94,9 @@ internal sealed record GuaranteeShown(
 internal sealed record LoanSecurity(
     ImmutableArray<GuaranteeShown> Guarantees, Refusal? Shortfall, Refusal? DemandObstacle)
 {
+    /// <summary>True if the loan is not paid out, and `takePledges` applies to its borrower.</summary>
+    public bool HasPledges { get; init; }
+
     public static async Task<LoanSecurity> OfAsync(Call call, LoanView loan)
     {
         var guarantors = call.Get<Guarantors>();
@@ -91,6 +110,10 @@ internal sealed record LoanSecurity(
         var shown = await Task.WhenAll(
             security.Guarantees.Select(guarantee => GuaranteeShown.OfAsync(call, new(loan, guarantee))));
         return new([.. shown.Select(found => found with { IsMutual = backed.Contains(found.Guarantor?.Id) })],
-            security.Shortfall, security.DemandObstacle);
+            security.Shortfall, security.DemandObstacle)
+        {
+            HasPledges = loan is { Security: not null, StartDate: null }
+                && await call.Get<IPledges>().ApplyToAsync(call, loan),
+        };
     }
 }

@@ -7,7 +7,7 @@ namespace Growr.Features.Guarantees;
 
 /// <summary>
 /// The guarantees of up to 100 loans that wait for the office: for news that no text message has brought within a day,
-/// for the confirmation of a card, or for a refund.
+/// for the confirmation of a card, for a refund, or for one that must come back.
 /// </summary>
 [Named("guaranteeTasks"), Needs(Act.MoveLoans)]
 internal sealed record ListGuaranteeTasks : Query<IReadOnlyList<GuaranteeShown>>
@@ -23,7 +23,8 @@ internal sealed record ListGuaranteeTasks : Query<IReadOnlyList<GuaranteeShown>>
             foreach (var guarantee in (await guarantors.OfAsync(call.Tenant, loan.Key))!.Guarantees)
             {
                 var untold = await IsLeftToOfficeAsync(call, guarantee) ? guarantee.Untold : null;
-                if (untold is not null || guarantee.AwaitsConfirmation
+                if (untold is not null || guarantee.AwaitsConfirmation || guarantee.IsGivingUp
+                    || (guarantee.Figures.Due.IsPositive && guarantee.Status != GuaranteeStatus.Running)
                     || (guarantee.Figures.Refund.IsPositive && loan.PayoutUnderWay is null))
                     tasks.Add(await GuaranteeShown.OfAsync(call, new(loan, guarantee with { Untold = untold })));
             }

@@ -7,14 +7,16 @@ using Growr.Features.Loans;
 namespace Growr.Features.Guarantees;
 
 /// <summary>
-/// Asks a member to guarantee a part of a loan that is not paid out yet. The answer is the same if the number is not a
-/// member's.
+/// Asks a member to guarantee a part of a loan. The answer is the same if the number is not a member's.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Phone">The guarantor's phone or card number.</param>
 /// <param name="Amount">The most that the guarantor is to pay, up to the loan's amount.</param>
+/// <param name="Replaces">After the payout, while nothing is late: number of the guarantee whose place it takes, with
+/// at most its amount. It begins once it is signed and that one is released.</param>
 [Needs(Act.ApplyForLoans), OnRepeat(Repeat.RunAgain)]
-internal sealed record NameGuarantor(LoanKey LoanKey, string Phone, Money Amount) : Command<LoanSecurity>
+internal sealed record NameGuarantor(LoanKey LoanKey, string Phone, Money Amount, int? Replaces = null)
+    : Command<LoanSecurity>
 {
     protected override async Task<LoanSecurity> RunAsync(Call call)
     {
@@ -22,8 +24,9 @@ internal sealed record NameGuarantor(LoanKey LoanKey, string Phone, Money Amount
         var contact = await call.Get<UserAccounts>().KnownAsync(Phone, call.Node.CountryOf(call.Tenant))
             ?? throw RefusedError.Invalid("phone", "Give the guarantor's phone or card number.");
         var guarantor = loan.Security is null ? null : await NoteAsync(call, loan, contact);
-        return await LoanSecurity.OfAsync(call, await call.ChangeAsync(new GuaranteeCommands.NameGuarantor(
-            call.IdOf(LoanKey), call.Command, call.ActorAs(loan.UserDid), guarantor, contact.Value[^3..], Amount)));
+        var name = new GuaranteeCommands.NameGuarantor(
+            call.IdOf(LoanKey), call.Command, call.ActorAs(loan.UserDid), guarantor, contact.Value[^3..], Amount);
+        return await LoanSecurity.OfAsync(call, await call.ChangeAsync(name with { Replaces = Replaces }));
     }
 
     private static async Task<string?> NoteAsync(Call call, LoanView loan, Contact contact)

@@ -1,4 +1,3 @@
-using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
@@ -33,48 +32,22 @@ internal sealed record SignGuarantee(LoanKey LoanKey, int Number, string Contrac
         if (sign.Plan is null)
             return await call.ChangeAsync(sign, Number);
         var person = await call.ProveGuarantorAsync(Pin);
-        using var keys = await GuaranteePaper.KeysAsync(call, LoanKey);
+        using var keys = await GuaranteePaper.KeysAsync(call, LoanKey.Value);
         var signer = new Ed25519Signer(keys);
         var paper = GuaranteePaper.Of(call, person, signer, given);
         if (ContractHash != paper.Hash)
             throw new RefusedError(Guaranteeing.NotCurrent);
         if (sign.Plan.Proposal is null)
-        {
-            await RequireOtherPersonAsync(call, given.Loan);
-            await RequireStandingAsync(call, person, given.Guarantee.Figures.Amount);
-        }
-        call.Node.Documents.Keep(call.Tenant, paper, () =>
-        [
-            DetachedJws.Sign(paper.Content, call.Now, call.Node.Verifiers.SignerOf(call.Tenant)),
-            DetachedJws.Sign(paper.Content, call.Now, signer),
-        ]);
+            await RequireAbleAsync(call, person, given);
+        GuaranteePaper.Keep(call, paper, signer);
         return await call.ChangeAsync(sign with { IsByCard = person.CardNumber is not null }, Number);
     }
 
-    private static async Task RequireOtherPersonAsync(Call call, LoanView loan)
+    private async Task RequireAbleAsync(Call call, User person, GivenGuarantee given)
     {
-        var identities = call.Get<Identities>();
-        var guarantors = call.Get<Guarantors>();
-        var marks = new IdentityMarks(await identities.OfAsync(call.User));
-        HashSet<ActorId?> own = [call.User, .. await identities.OthersAsync(call.User, marks.OfSamePerson)];
-        if (own.Contains((await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan))?.Id))
-            throw new RefusedError(Codes.NotEligible, "Nobody can guarantee their own loan.");
-        if ((await guarantors.OfAsync(call.Tenant, loan.Key))!.Guarantees.Any(other =>
-            new GivenGuarantee(loan, other).IsBinding && own.Contains(guarantors.IdOf(call.Tenant, other))))
-            throw new RefusedError(Codes.Duplicate, "You have already signed a guarantee for this loan.");
-    }
-
-    private static async Task RequireStandingAsync(Call call, User person, Money amount)
-    {
-        var guarantors = call.Get<Guarantors>();
-        if (person.IsRestricted)
-            throw new RefusedError(Codes.NotEligible, "You have asked to be erased, so no new guarantee can begin.");
-        if (await guarantors.DebtAsync(call.Tenant, person.Id) is not null
-            || (await call.Get<LoanLookup>().LoansOfAsync(call.Tenant, person.Id)).Any(loan =>
-                loan is { Status: LoanStatus.Defaulted }
-                    or { Status: LoanStatus.WrittenOff, OutstandingAmount.IsPositive: true }))
-            throw new RefusedError(Codes.NotEligible,
-                "You cannot guarantee a loan while a loan or guarantee of yours is unpaid.");
+        if (await GuarantorChecks.FaultAsync(call, person, given.Loan, Number) is { } fault)
+            throw new RefusedError(fault);
+        var amount = given.Guarantee.Figures.Amount;
         if (await GuaranteeLimit.OfAsync(call, person.Id) is { Free: { } free }
             && (free.Currency != amount.Currency || amount > free))
             throw new RefusedError(Codes.LimitExceeded, $"Your limit allows only {free} more in guarantees.");

@@ -16,7 +16,7 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
 {
     public static bool IsTold(IDomainEvent happened) =>
         IsAwaited(happened)
-        || happened is (IGuaranteeEvent and not (GuarantorTold or GuarantorLateNoted))
+        || happened is (IGuaranteeEvent and not (GuarantorTold or GuarantorLateNoted or GuaranteeSigned))
             or RepaymentReversed { Guarantee: not null }
             or RepaymentRegistered { Allocation.Credited.IsPositive: true }
             or RecoveryReceived { Allocation.Credited.IsPositive: true };
@@ -72,6 +72,7 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
     private static (string, Money?, DateOnly?)? TextOf(GuarantorNews news, LoanView loan, GuaranteeView guarantee) =>
         (news, guarantee.Figures) switch
         {
+            (GuarantorNews.Pledged, _) => ("sms.guarantee.pledged", loan.ContractAmount, null),
             (GuarantorNews.PaidOut, _) => ("sms.guarantee.paidout", null, loan.EndDate),
             (GuarantorNews.Late or GuarantorNews.Demanded, { DueSince: { } since } figures) =>
                 ("sms.guarantee.demand", figures.Due, since.AddDays(Demanding.PayWithinDays)),
@@ -79,6 +80,7 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
                 ("sms.guarantee.late", figures.Overdue, null),
             (GuarantorNews.NewPlan, _) when guarantee.ToSign is { } plan => ("sms.guarantee.plan", null, plan.EndsOn),
             (GuarantorNews.Revived, _) => ("sms.guarantee.revived", null, null),
+            (GuarantorNews.Ended, { Claim: { IsPositive: true } claim }) => ("sms.guarantee.owed", claim, null),
             (GuarantorNews.Ended, _) => ("sms.guarantee.ended", null, null),
             _ => null,
         };

@@ -8,6 +8,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Credentials;
 using Growr.Features.Documents;
+using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 
 namespace Growr.Features.Origination;
@@ -78,6 +79,11 @@ internal sealed class Applications(
             node.BooksOf(tenant).Promise(id, declined.Version);
         if (shown.Criteria.DebtsElsewhere && answer is not Replies.Refused { Refusal.Retryable: true })
             await call.Get<IPartnerDebts>().DecidedAsync(borrower.Record, application.Verification.ResultId!);
+        // If the pledges have no room, the loan says what it lacks.
+        if (application.Security is not null && answer is not Replies.Refused
+            && await node.Lending.Find(tenant, key) is { Status: LoanStatus.Draft } draft
+            && await call.Get<IPledges>().ApplyToAsync(call, draft))
+            await call.Get<IPledges>().TakeAsync(call, draft, new($"pledges:{application.LoanRef}"));
         return answer;
     }
 

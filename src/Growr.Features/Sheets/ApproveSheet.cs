@@ -21,7 +21,7 @@ internal sealed record ApproveSheet(string Id, int? ExpectedVersion = null) : Ap
         var isNew = sheet.NeedsAdmin && !await call.Node.Entities.HasDone(call.SheetIdOf(Id), call.Command);
         var admins = isNew ? await ApprovedAsync(call, sheet.EnteredBy) : [];
         var doubles = await call.DoublesAsync(
-            sheet, sheet.Lines.Where(line => line.IsToBook).Select(line => new SheetAmount(line.LoanKey, line.Paid)));
+            sheet, sheet.Lines.Where(line => line.IsToBook).Select(line => line.With(line.Paid)));
         return await call.ChangeAsync(new SheetCommands.ApproveSheet(
             call.SheetIdOf(Id), call.Command, call.User, ExpectedVersion ?? sheet.Version, admins, doubles));
     }

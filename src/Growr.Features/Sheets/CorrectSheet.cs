@@ -12,14 +12,16 @@ namespace Growr.Features.Sheets;
 /// <param name="LoanKey">Key of a loan on it.</param>
 /// <param name="Amount">The amount; 0 for no payment.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
+/// <param name="Guarantee">Number of the guarantee, for the line of a guarantor.</param>
 [Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
-internal sealed record CorrectSheet(string Id, LoanKey LoanKey, Money Amount, string Reason) : Command<ShownSheet>
+internal sealed record CorrectSheet(string Id, LoanKey LoanKey, Money Amount, string Reason, int? Guarantee = null)
+    : Command<ShownSheet>
 {
     protected override async Task<ShownSheet> RunAsync(Call call)
     {
         var sheet = await call.SheetAsync(Id);
-        var shown = await call.ChangeAsync(new SheetCommands.CorrectSheet(
-            call.SheetIdOf(Id), call.Command, call.User, LoanKey, Amount, await call.ReasonAsync(LoanKey, Reason)));
+        var shown = await call.ChangeAsync(new SheetCommands.CorrectSheet(call.SheetIdOf(Id), call.Command, call.User,
+            SheetAmount.KeyOf(LoanKey, Guarantee), Amount, await call.ReasonAsync(LoanKey, Reason)));
         if (sheet.Status == SheetStatus.Cancelled && call.Receipt is null)
             await MeetingDays.RestoreAsync(call, sheet);
         return shown;

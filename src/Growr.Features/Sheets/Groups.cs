@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
@@ -11,7 +12,12 @@ namespace Growr.Features.Sheets;
 /// <param name="Name">Name of the group.</param>
 /// <param name="AgentId">The agent who meets it; null until an admin names one.</param>
 /// <param name="MemberIds">Its members. One who was assigned to another agent since is left off its sheets.</param>
-internal sealed record GroupView(string Id, string Name, ActorId? AgentId, ImmutableArray<ActorId> MemberIds);
+internal sealed record GroupView(string Id, string Name, ActorId? AgentId, ImmutableArray<ActorId> MemberIds)
+{
+    /// <summary>What each member is asked to pledge for the loans of the others; null if the group has no pledges.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? PledgeTotal { get; init; }
+}
 
 /// <summary>Reads the groups of an organization, and adds the members of an import to them.</summary>
 internal sealed class Groups(AccountsStore store)
@@ -37,7 +43,10 @@ internal sealed class Groups(AccountsStore store)
             .Where(row => row.TenantId == tenant.Value && EF.Parameter(ids).Contains(row.GroupId))
             .OrderBy(row => row.UserId).ToListAsync()).ToLookup(row => row.GroupId, row => new ActorId(row.UserId));
         return groups.ConvertAll(row =>
-            new GroupView(row.Id, row.Name, row.AgentId is null ? null : new(row.AgentId), [.. members[row.Id]]));
+            new GroupView(row.Id, row.Name, row.AgentId is null ? null : new(row.AgentId), [.. members[row.Id]])
+            {
+                PledgeTotal = Pledges.Read<Money?>(row.PledgeTotal),
+            });
     });
 
     public Task<string> NameAsync(TenantId tenant, string id) =>
@@ -78,6 +87,9 @@ internal sealed class GroupRow
     public required string Id { get; init; }
     public required string Name { get; set; }
     public string? AgentId { get; set; }
+
+    /// <summary><see cref="Money"/> as JSON.</summary>
+    public string? PledgeTotal { get; set; }
 }
 
 internal sealed class GroupMemberRow
@@ -85,4 +97,7 @@ internal sealed class GroupMemberRow
     public required string UserId { get; init; }
     public required string TenantId { get; init; }
     public required string GroupId { get; set; }
+
+    /// <summary>A <see cref="SignedPledge"/> as JSON. It ends with the membership.</summary>
+    public string? Pledge { get; set; }
 }

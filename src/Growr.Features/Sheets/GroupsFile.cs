@@ -1,7 +1,7 @@
 namespace Growr.Features.Sheets;
 
-/// <summary>The groups in the export of an organization. Its events have the sheets.</summary>
-internal sealed class GroupsFile(Groups groups) : IExportedFile
+/// <summary>The groups and pledges in the export of an organization. Its events have the sheets.</summary>
+internal sealed class GroupsFile(Groups groups, Pledges pledges) : IExportedFile
 {
     public string Name => "groups.jsonl";
 
@@ -9,5 +9,7 @@ internal sealed class GroupsFile(Groups groups) : IExportedFile
     {
         foreach (var group in await groups.ReadAsync(tenant, id: null, agent: null))
             yield return group;
+        foreach (var member in await pledges.SignedAsync(tenant))
+            yield return new { member.GroupId, member.UserId, Pledge = member.Signed };
     }
 }

@@ -90,7 +90,7 @@ internal sealed class MeetingDays : IMeetingCalendar
         if (!(isCancelled || mayBeRestored || isInserted) || !node.Release.TryRequire(Releases.Fifth))
             return;
         // A loan that was entered late, or is in another currency, knows the meeting and has no line.
-        var keys = sheet.Lines.Select(line => line.LoanKey).ToHashSet();
+        var keys = sheet.Lines.Where(line => line.Loan.Guarantee is null).Select(line => line.LoanKey).ToHashSet();
         var meeting = new GroupMeeting(sheet.On, PreviousOn: null);
         var groups = await node.Get<Groups>().ReadAsync(tenant, sheet.GroupId, agent: null);
         foreach (var member in groups.SelectMany(group => group.MemberIds))
@@ -171,7 +171,7 @@ internal sealed class MeetingDays : IMeetingCalendar
     }
 
     private static Task<LoanView[]> LoansOfAsync(Call call, SheetView sheet) =>
-        Task.WhenAll(sheet.Lines.Select(line => call.ShownAsync(line.LoanKey)));
+        Task.WhenAll(from line in sheet.Lines where line.Loan.Guarantee is null select call.ShownAsync(line.LoanKey));
 
     private const int UnapprovedDaysMax = 14, ExcusingDaysBackMax = 30;
 }

@@ -68,6 +68,7 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
         var currency = call.Organization.Currency;
         var lines = running.Where(loan => loan.ContractAmount.Currency == currency)
             .Select(loan => LineOf(loan, today)).ToList();
+        lines.AddRange(await GuarantorsAsync(call, group, lines));
         return lines is []
             ? throw new RefusedError(Codes.IllegalState, "No member of this group has a running loan on this day.")
             : await call.ChangeAsync(new SheetCommands.OpenSheet(
@@ -113,16 +114,33 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
     {
         LoanStatus.Disbursed or LoanStatus.Defaulted => true,
         LoanStatus.WrittenOff => loan.OutstandingAmount.IsPositive,
+        LoanStatus.Repaid when loan.OwedToGuarantors().IsPositive => true,
         LoanStatus.Repaid => loan.Payments.Any(paid => !paid.IsReversed && paid.On > On),
         _ => false,
     };
 
     private SheetLoan LineOf(LoanView loan, DateOnly today) => new(loan.Key, loan.ProjectKey,
-        On >= today
+        loan.Status == LoanStatus.Repaid && loan.OwedToGuarantors() is { IsPositive: true } owed ? owed
+        : On >= today
             ? RoundStop.DueBy(loan, today, On)
             : loan.Schedule.Where(line => line.Due <= On)
                 .Aggregate(Money.Zero(loan.ContractAmount.Currency), (sum, line) => sum + line.Unpaid()),
-        loan.Payments.Where(paid => !paid.IsReversed && paid.On < On).OrderBy(paid => paid.On).LastOrDefault()?.Amount);
+        loan.Payments.Where(paid => paid is { IsReversed: false, Guarantee: null } && paid.On < On)
+            .OrderBy(paid => paid.On).LastOrDefault()?.Amount);
+
+    // LIMIT: an instalment that the meeting excuses is not late on its day, so a line can be below the demand.
+    /// <summary>What members are asked to pay for this group's loans, also if the borrower has left it.</summary>
+    private async Task<List<SheetLoan>> GuarantorsAsync(Call call, GroupView group, List<SheetLoan> loans)
+    {
+        var lines = new List<SheetLoan>();
+        foreach (var member in group.MemberIds)
+            foreach (var (loan, guarantee) in await call.Get<Guarantors>().GivenAsync(call.Tenant, member))
+                if (guarantee.Figures is { Due: var due, DueSince: { } since } && since <= On
+                    && due.Currency == call.Organization.Currency
+                    && (guarantee.IsPledged || loans.Exists(line => line.LoanKey == loan.Key)))
+                    lines.Add(new(loan.Key, loan.ProjectKey, due, LastPaid: null) { Guarantee = guarantee.Number });
+        return lines;
+    }
 
     private const int DaysAheadMax = 7, DaysBackMax = 366;
 }

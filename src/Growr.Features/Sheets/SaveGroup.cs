@@ -64,7 +64,10 @@ internal sealed record SaveGroup(GroupFields Group) : Command<GroupView>
         db.GroupMembers.RemoveRange(known.Where(row => !ids.Contains(row.UserId)));
         foreach (var user in ids)
             if (known.Find(row => row.UserId == user) is { } row)
+            {
+                row.Pledge = row.GroupId == group.Id ? row.Pledge : null;
                 row.GroupId = group.Id;
+            }
             else
                 db.GroupMembers.Add(new() { UserId = user, TenantId = group.TenantId, GroupId = group.Id });
     }

@@ -62,9 +62,10 @@ internal static class SheetAccess
             var same = await Task.WhenAll(
                 from paid in loan?.Payments ?? []
                 where !paid.IsReversed && paid.On == sheet.On && paid.Amount == line.Amount
+                    && paid.Guarantee == line.Guarantee
                 select call.Node.Payments.Find(call.Tenant, paid.PaymentKey));
-            return (line.LoanKey, IsDouble: same.Any(payment => payment?.Facts.Rail == PaymentRail.Cash));
+            return (Key: line.Key(), IsDouble: same.Any(payment => payment?.Facts.Rail == PaymentRail.Cash));
         }));
-        return [.. found.Where(one => one.IsDouble).Select(one => one.LoanKey)];
+        return [.. found.Where(one => one.IsDouble).Select(one => one.Key)];
     }
 }

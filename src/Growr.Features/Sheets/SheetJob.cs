@@ -17,7 +17,7 @@ namespace Growr.Features.Sheets;
 /// </summary>
 internal sealed partial class SheetJob(
     GrowrNode node, AccountsStore store, SheetIndex index, LoanLookup lookup, TextQueue texts, Outbox outbox,
-    MemberVisits visits) : Job<TenantId>("sheets")
+    MemberVisits visits, Guarantors guarantors) : Job<TenantId>("sheets")
 {
     public override IReadOnlyCollection<string> Kinds { get; } = [Sheet.Kind, EntityKinds.Days];
 
@@ -69,7 +69,7 @@ internal sealed partial class SheetJob(
 
     private async Task TellAsync(TenantId tenant, SheetView sheet, SheetNews news)
     {
-        if (await BorrowerAsync(tenant, news.Line) is not var (loan, to))
+        if (await PayerAsync(tenant, news.Line) is not var (loan, to))
             return;
         if (news.Kind == SheetNewsKind.Short)
         {
@@ -78,12 +78,19 @@ internal sealed partial class SheetJob(
             return;
         }
         // A borrower who has paid in another way that day has its receipt, and would be misled.
-        if (news.Kind == SheetNewsKind.None && loan.Payments.Any(paid => !paid.IsReversed && paid.On == sheet.On))
+        var guarantee = news.Line.Loan.Guarantee;
+        if (news.Kind == SheetNewsKind.None
+            && loan.Payments.Any(paid => !paid.IsReversed && paid.On == sheet.On && paid.Guarantee == guarantee))
             return;
         var words = PhoneTexts.Of(to.Locale);
         var office = PhoneIn(node.FindOrganization(tenant)!.HelpContact) ?? words.Say("sheet.office");
-        var text = words.Message(news.Kind == SheetNewsKind.None ? "sms.sheet.none" : "sms.sheet.noted",
-            outbox.NameOf(tenant), [("inst", news.Line.Paid), ("due", sheet.On), ("office", office)]);
+        var id = (guarantee is null ? "sms.sheet" : "sms.guarantee")
+            + (news.Kind == SheetNewsKind.None ? ".none" : ".noted");
+        var ofGuarantee = guarantee is null ? [] : GuarantorTexts.ValuesOf(
+            (await lookup.BorrowerOfAsync(tenant, loan))?.Name,
+            (await guarantors.OfAsync(loan, guarantee.Value)).Figures);
+        var text = words.Message(id, outbox.NameOf(tenant),
+            [("inst", news.Line.Paid), ("due", sheet.On), ("office", office), .. ofGuarantee]);
         await texts.AddAsync(to, $"{sheet.Id}:{news.Id}", MessageKind.News, text, isAwaited: false);
     }
 
@@ -97,14 +104,14 @@ internal sealed partial class SheetJob(
     {
         var people = new List<User>();
         foreach (var line in sheet.Lines)
-            if (await BorrowerAsync(tenant, line) is var (_, person) && !texts.Reaches(person))
+            if (await PayerAsync(tenant, line) is var (_, person) && !texts.Reaches(person))
                 people.Add(person);
         return people;
     }
 
-    private async Task<(LoanView Loan, User Person)?> BorrowerAsync(TenantId tenant, SheetLine line) =>
+    private async Task<(LoanView Loan, User Person)?> PayerAsync(TenantId tenant, SheetLine line) =>
         await node.Lending.Find(tenant, line.LoanKey, await node.TodayAsync(tenant)) is { } loan
-        && await lookup.BorrowerOfAsync(tenant, loan) is { } person
+        && await guarantors.PersonAsync(loan, line.Loan.Guarantee) is { } person
             ? (loan, person)
             : null;
 

@@ -1,6 +1,7 @@
 using Growr.Actors.Payments;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
+using Growr.Features.Guarantees;
 using Growr.Features.Notifications;
 using Growr.Features.Payments;
 using Growr.Features.Tenancy;
@@ -21,6 +22,7 @@ internal sealed class SheetsFeature : IFeature
         .Service<Groups>().Service<SheetIndex>().Service<MemberVisits>().Service<IMeetingCalendar, MeetingDays>()
         .Service<IEntryGuard, SheetGuard>().Service<IReminderHold, SheetReminderHold>()
         .Service<IAssignmentFollower, GroupTransfers>().Made<ITypedCash>(running => running.Get<SheetIndex>())
+        .Service<Pledges>().Made<IPledges>(running => running.Get<Pledges>())
         .Service<ICashLimit, AgentCashLimit>().Job<SheetJob>().Add(MeetingProposal.Kind)
         .Carried(OpenSheet.Carry)
         .Travels("groups", "group_members", "sheets", "member_visits")

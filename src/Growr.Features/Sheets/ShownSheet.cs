@@ -13,7 +13,7 @@ namespace Growr.Features.Sheets;
 /// <param name="AgentId">The agent whose cash it is, whoever types it.</param>
 /// <param name="On">The day of the meeting, from which its payments count.</param>
 /// <param name="Status">How far it has come.</param>
-/// <param name="Due">What was due on all lines.</param>
+/// <param name="Due">What was due on all lines. A guarantor's part counts once, if its loan has a line too.</param>
 /// <param name="Total">What was paid on all lines; null while the sheet is open.</param>
 /// <param name="Lines">One for each loan, in the order of the borrowers' names.</param>
 internal sealed record ShownSheet(
@@ -46,7 +46,7 @@ internal sealed record ShownSheet(
 
     internal static async Task<ShownSheet> OfAsync(Call call, SheetView sheet)
     {
-        var rows = sheet.Lines.Select(RowOf).ToList();
+        var rows = sheet.Lines.Select(RowOf).Distinct().ToList();
         var loans = (await call.Node.ListsAsync(call.Tenant)).Read(sql => Tables.Loans.Find(sql, rows));
         var people = await call.Get<People>().BorrowersAsync(call.Tenant, loans.Values.Select(loan => loan.UserDid));
         var members = await call.Get<People>().UsersAsync(call.Tenant, people.Values.Select(person => person.Id.Value));
@@ -62,9 +62,15 @@ internal sealed record ShownSheet(
                     ? ShortNumber.Of(members[member.Id.Value])
                     : null,
             });
+        foreach (var (at, line) in sheet.Lines.Index())
+            if (line.Loan.Guarantee is { } guarantee)
+                lines[at] = await OfGuarantorAsync(call, lines[at], guarantee);
+        var owing = sheet.Lines.Where(line => line.Loan.Guarantee is null).Select(line => line.LoanKey).ToHashSet();
+        var due = sheet.Sum(line => line.Loan.Guarantee is not null && owing.Contains(line.LoanKey)
+            ? Money.Zero(sheet.Currency)
+            : line.Loan.Due);
         return new(sheet.Id, sheet.GroupId, await call.Get<Groups>().NameAsync(call.Tenant, sheet.GroupId),
-            sheet.AgentId, sheet.On, sheet.Status, sheet.Sum(line => line.Loan.Due),
-            isOpen ? null : sheet.Sum(line => line.Paid),
+            sheet.AgentId, sheet.On, sheet.Status, due, isOpen ? null : sheet.Sum(line => line.Paid),
             [.. lines.OrderBy(line => SearchText.Folded(line.Name ?? ""), StringComparer.Ordinal)])
         {
             NeedsAdmin = sheet.NeedsAdmin,
@@ -82,6 +88,19 @@ internal sealed record ShownSheet(
         static string RowOf(SheetLine line) => BookKeys.Loan(line.Loan.ProjectKey, line.LoanKey.Value);
     }
 
+    private static async Task<ShownLine> OfGuarantorAsync(Call call, ShownLine line, int guarantee)
+    {
+        var loan = (await call.Node.Lending.Find(call.Tenant, line.LoanKey))!;
+        var person = await call.Get<Guarantors>().PersonAsync(loan, guarantee);
+        return line with
+        {
+            Guarantee = guarantee,
+            BorrowerName = line.Name,
+            Name = person?.Name,
+            MemberNumber = person is null ? null : ShortNumber.Of(person),
+        };
+    }
+
     // Only an imported loan can have another number, so the others need not be loaded.
     private static async Task<string> NumberAsync(Call call, LoanEntry loan) => loan.IsImported
         ? await call.Get<BorrowerTexts>().NumberAsync((await call.Node.Lending.Find(call.Tenant, loan.Key))!)
@@ -90,7 +109,7 @@ internal sealed record ShownSheet(
 
 /// <summary>One loan on a collection sheet.</summary>
 /// <param name="LoanKey">Key of the loan.</param>
-/// <param name="Name">Name of the borrower; null once their record has been erased.</param>
+/// <param name="Name">Name of the borrower, or of the guarantor; null once their record has been erased.</param>
 /// <param name="Due">What was due by the sheet's day, when the sheet was opened.</param>
 /// <param name="LastPaid">The last payment before the sheet's day; null if there was none.</param>
 /// <param name="Sent">The amount that was submitted; null if the sheet never was.</param>
@@ -105,8 +124,14 @@ internal sealed record ShownLine(
     /// <summary>The number by which people know the loan.</summary>
     public required string LoanNumber { get; init; }
 
-    /// <summary>The borrower's member number; null once their record has been erased.</summary>
+    /// <summary>The payer's member number; null once their record has been erased.</summary>
     public string? MemberNumber { get; init; }
+
+    /// <summary>For the line of a guarantor: the number of the guarantee. Otherwise null.</summary>
+    public int? Guarantee { get; init; }
+
+    /// <summary>For the line of a guarantor: the name of the borrower. Otherwise null, and after an erasure.</summary>
+    public string? BorrowerName { get; init; }
 
     public override string ToString() => $"line of {LoanKey}";
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Loans;
 
 namespace Growr.Features.Sheets;
 
@@ -18,12 +19,12 @@ internal sealed record SubmitSheet(string Id, ImmutableArray<SheetAmount> Lines,
     protected override async Task<ShownSheet> RunAsync(Call call)
     {
         var sheet = await call.SheetAsync(Id);
-        var known = sheet.Lines.Where(_ => sheet.Status == SheetStatus.Open).ToDictionary(line => line.LoanKey);
-        var paid = Lines.Where(one => one.Amount.IsPositive && known.ContainsKey(one.LoanKey))
-            .DistinctBy(one => one.LoanKey).ToList();
+        var known = sheet.Lines.Where(_ => sheet.Status == SheetStatus.Open).ToDictionary(line => line.Key);
+        var paid = Lines.Where(one => one.Amount.IsPositive && known.ContainsKey(one.Key()))
+            .DistinctBy(one => one.Key()).ToList();
         var checks = new SheetChecks(
             await call.TodayAsync(), call.Organization.AgentCashMax ?? Money.Zero(sheet.Currency),
-            [.. await Task.WhenAll(paid.Select(one => PayoffAsync(call, known[one.LoanKey], sheet.On)))],
+            [.. await Task.WhenAll(paid.Select(one => PayoffAsync(call, known[one.Key()], sheet.On)))],
             await call.DoublesAsync(sheet, paid));
         return await call.ChangeAsync(
             new SheetCommands.SubmitSheet(call.SheetIdOf(Id), call.Command, call.User, Lines, Total, checks));
@@ -33,7 +34,13 @@ internal sealed record SubmitSheet(string Id, ImmutableArray<SheetAmount> Lines,
     private static async Task<SheetAmount> PayoffAsync(Call call, SheetLine line, DateOnly on)
     {
         var (lending, due) = (call.Node.Lending, line.Loan.Due);
-        var payoff = (await lending.PayoffOn(call.Tenant, line.LoanKey, on))?.Payoff ?? due;
+        if (line.Loan.Guarantee is { } number)
+        {
+            var security = await call.Get<Guarantors>().OfAsync(call.Tenant, line.LoanKey);
+            return line.With(Money.Max(due, security!.Guarantees[number - 1].Figures.Exposure));
+        }
+        var owed = await lending.PayoffOn(call.Tenant, line.LoanKey, on);
+        var payoff = (owed?.Payoff + owed?.OwedToGuarantors) ?? owed?.Payoff ?? due;
         var since = (await lending.Find(call.Tenant, line.LoanKey))!.Payments
             .Where(paid => !paid.IsReversed && paid.On > on);
         return new(line.LoanKey, Money.Max(due, since.Aggregate(payoff, (sum, paid) => sum + paid.Amount)));

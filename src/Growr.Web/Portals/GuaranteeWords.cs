@@ -16,13 +16,16 @@ internal static class GuaranteeWords
         public bool CanBeWithdrawn() =>
             given.Status is GuaranteeStatus.Asked or GuaranteeStatus.Unconfirmed or GuaranteeStatus.Signed;
 
-        public bool CanBeForgiven() => given.Figures is { Claim.IsPositive: true, Refund.IsZero: true };
+        public bool CanBeForgiven() =>
+            given is { Figures: { Claim.IsPositive: true, Refund.IsZero: true }, IsGivingUp: false };
     }
 
     public static string NameOf(GuaranteeShown given) => given.Guarantor?.Name ?? $"…{given.Hint}";
 
-    public static string Of(Words T, GuaranteeStatus status) => status switch
+    public static string Of(Words T, GuaranteeShown given) => given.Status switch
     {
+        GuaranteeStatus.Signed when given.Replaces is not null => T["Signed, and waits for the release of another"],
+        GuaranteeStatus.Signed when given.IsPledged => T["Taken from the pledge, and the loan is not paid out yet"],
         GuaranteeStatus.Asked => T["Not signed yet"],
         GuaranteeStatus.Unconfirmed => T["Signed with a card, and not confirmed by an admin yet"],
         GuaranteeStatus.Signed => T["Signed, and the loan is not paid out yet"],
@@ -30,11 +33,12 @@ internal static class GuaranteeWords
         GuaranteeStatus.Ended => T["The guarantee has ended."],
         GuaranteeStatus.Released => T["The guarantor is released."],
         GuaranteeStatus.Withdrawn => T["The guarantee is withdrawn."],
-        _ => throw new UnreachableException($"{status}"),
+        _ => throw new UnreachableException($"{given.Status}"),
     };
 
     public static string Of(Words T, GuarantorNews news) => news switch
     {
+        GuarantorNews.Pledged => T["Their pledge covers this loan. They can withdraw until the payout."],
         GuarantorNews.PaidOut => T["The loan is paid out."],
         GuarantorNews.Late => T["The borrower is behind with the loan."],
         GuarantorNews.Demanded => T["The guarantor is asked to pay."],
@@ -55,7 +59,11 @@ internal static class GuaranteeWords
         [
             .. from given in all
                where proposal.Correction?.Guarantee == given.Number || proposal.Released?.Contains(given.Number) == true
-               select T["{0} is released, so {1} of cover is lost.", NameOf(given), given.Figures.Exposure],
+               select all.FirstOrDefault(other =>
+                       other.Replaces == given.Number && other.Status == GuaranteeStatus.Signed) is { } next
+                   ? T["{0} is released, and {1} guarantees {2} instead.", NameOf(given), NameOf(next),
+                       next.Figures.Amount]
+                   : T["{0} is released, so {1} of cover is lost.", NameOf(given), given.Figures.Exposure],
             .. from given in all
                where proposal.Correction?.Kind == CorrectionKind.DemandGuarantees
                    && given.Figures.Demandable.IsPositive

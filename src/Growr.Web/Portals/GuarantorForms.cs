@@ -16,6 +16,12 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
     {
         "nameGuarantor" => DoAsync(new NameGuarantor(loan.Key, form.Text("phone"), Amount),
             T["If this number is a member's, that member can sign now. Tell them."]),
+        "replaceGuarantor" => DoAsync(new NameGuarantor(loan.Key, form.Text("phone"), Amount, Replaces: Number),
+            T["If this number is a member's, that member can sign now. Tell them."]),
+        "takePledges" => DoAsync(new TakePledges(loan.Key), T["The pledges cover this loan."]),
+        "confirmClaimEnd" when form.Text("asked") is not null =>
+            DoAsync(new ConfirmGuarantee(loan.Key, Number, Amount), T["The guarantor has given up the claim."]),
+        "keepClaim" => DoAsync(new WithdrawGuarantee(loan.Key, Number), T["The guarantor keeps the claim."]),
         "removeGuarantor" => DoAsync(new WithdrawGuarantee(loan.Key, Number), T["The guarantee is withdrawn."]),
         "confirmGuarantee" when form.Text("asked") is not null =>
             DoAsync(new ConfirmGuarantee(loan.Key, Number), T["The guarantee is signed."]),

@@ -91,7 +91,7 @@ public sealed class GuaranteeConsentTests
     public void A_guarantee_is_above_zero_and_at_most_the_loan(string amount)
     {
         var loan = new GuaranteedLoan();
-        Assert.Contains("up to the loan's 60000.00 KES", loan.Refusal(loan.Name(amount)));
+        Assert.Contains("up to 60000.00 KES", loan.Refusal(loan.Name(amount)));
     }
 
     [Fact]

@@ -224,9 +224,38 @@ public sealed class GuaranteeTests
         var loan = Demanded();
         var cheque = loan.Pay("8251", Amina);
         loan.Pay(loan.Payoff + Kesh("8251"));
-        AssertDue(loan.Do(loan.Refund(Kesh("8251"), Amina)).Bounce(cheque), "8251", "0");
+        AssertDue(loan.Do(loan.Refund(Kesh("8251"), Amina)).Bounce(cheque).After(100), "8251", "0");
+        Assert.Equal((LoanStatus.Repaid, Kesh("0")), (loan.View.Status, loan.View.OutstandingAmount));
+        Assert.Equal(Kesh("8251"), loan.Loan.Account!.OverdrawnOfFunds);
+        Assert.Equal(new DateOnly(2026, 8, 20), loan[Amina].Figures.DueSince);
+
         loan.Pay("8251", Amina);
-        Assert.Equal((LoanStatus.Repaid, null), (loan.View.Status, loan.View.GuarantorClaims));
+        AssertDue(loan, "0", "0");
+        Assert.Equal((null, Kesh("0")), (loan.View.GuarantorClaims, loan.View.CreditBalance));
+        Assert.Equal(Kesh("0"), loan.Loan.Account!.OverdrawnOfFunds);
+    }
+
+    [Fact]
+    public void Her_next_payment_gives_an_unearned_refund_back_before_it_pays_the_loan()
+    {
+        var loan = Demanded();
+        var cheque = loan.Pay("8251", Amina);
+        loan.Pay(loan.Payoff + Kesh("2000"));
+        loan.Do(loan.Refund(Kesh("2000"), Amina)).Bounce(cheque);
+        Assert.Equal(Kesh("6251"), loan.Payoff);
+        loan.Pay("2500", Amina);
+        Assert.Equal((Kesh("5751"), Kesh("500")), (loan.Payoff, loan[Amina].Figures.Claim));
+    }
+
+    [Fact]
+    public void One_guarantors_unearned_refund_takes_nothing_from_another()
+    {
+        var loan = Demanded();
+        var cheque = loan.Pay("8251", Amina);
+        loan.Pay("4950", Beth);
+        loan.Pay(loan.Payoff + Kesh("13201"));
+        loan.Do(loan.Refund(Kesh("8251"), Amina)).Bounce(cheque);
+        Assert.Equal((Kesh("4950"), Kesh("0")), (loan[Beth].Figures.Refund, loan.View.OwedToGuarantors()));
     }
 
     [Fact]
@@ -260,6 +289,37 @@ public sealed class GuaranteeTests
         loan.Pay("30000", Amina);
         Assert.Equal(Kesh("30000"), loan.View.RecoveredAfterWriteOff);
         AssertDue(loan, "0", "18000");
+    }
+
+    [Fact]
+    public void After_a_write_off_guarantors_are_warned_monthly_until_they_have_paid()
+    {
+        var loan = Running().After(10);
+        loan.Agree(new ProposeWriteOff(Id, loan.NextId, Admin, loan.Today, "died") { IsEarly = true });
+        loan.After(40).Agree(loan.Demand).Pay("30000", Amina);
+        loan.After(60);
+        var warned = loan.Story.Events.OfType<GuaranteeEvents.GuarantorWarned>().ToLookup(e => e.Number, e => e.On);
+        Assert.Equal([new(2026, 1, 25), new(2026, 2, 25)], warned[Amina]);
+        Assert.Equal([.. warned[Amina], new(2026, 3, 25), new(2026, 4, 25)], warned[Beth]);
+        Assert.Equal(new DateOnly(2026, 5, 25), LoanDays.NextChangeOn(loan.Loan));
+    }
+
+    [Fact]
+    public void A_card_ends_a_claim_only_once_an_admin_has_confirmed_that_amount()
+    {
+        var loan = Demanded();
+        loan.Pay("8000", Amina);
+        Assert.Contains("has changed", loan.Refusal(Confirm("8000")));
+        loan.Do(loan.EndClaim(Amina, "8000") with { IsByCard = true });
+        Assert.Equal((true, Kesh("8000")), (loan[Amina].IsGivingUp, loan[Amina].Figures.Claim));
+        Assert.Contains("has changed", loan.Do(loan.Withdraw(Amina)).Refusal(Confirm("8000")));
+
+        loan.Do(loan.EndClaim(Amina, "8000") with { IsByCard = true }).Pay("251", Amina);
+        Assert.All(["8000", "8251"], amount => Assert.Contains("has changed", loan.Refusal(Confirm(amount))));
+        loan.Do(loan.EndClaim(Amina, "8251") with { IsByCard = true });
+        Assert.Null(loan.Do(Confirm("8251")).View.GuarantorClaims);
+
+        ConfirmGuarantee Confirm(string claim) => new(Id, loan.NextId, Admin, Amina) { Claim = Kesh(claim) };
     }
 
     private static void AssertDue(GuaranteedLoan loan, string amina, string beth) =>

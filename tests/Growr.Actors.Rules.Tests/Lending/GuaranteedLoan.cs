@@ -110,6 +110,9 @@ internal sealed class GuaranteedLoan
 
     public WithdrawGuarantee Withdraw(int number) => new(Id, NextId, Guaranteeing.Guarantor, number);
 
+    public EndClaim EndClaim(int number, string amount) =>
+        new(Id, NextId, Guaranteeing.Guarantor, number, Kesh(amount));
+
     public ProposeCorrection Release(int number) =>
         Story.Correct(new(CorrectionKind.ReleaseGuarantor) { Guarantee = number }, Today);
 

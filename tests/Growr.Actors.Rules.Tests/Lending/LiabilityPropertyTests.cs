@@ -101,25 +101,30 @@ public sealed class LiabilityPropertyTests
         var overdue = Sum(view.Schedule.Where(line => line.Due < loan.Today || view.Status == LoanStatus.WrittenOff)
             .Select(line => line.Unpaid()));
         var asked = new List<Money>();
+        var owedBack = Kesh("0");
         foreach (var (guarantee, amount) in guarantees.Zip(signed))
         {
             var figures = guarantee.Figures;
             var paid = Sum(Paid(view).Where(one => one.Guarantee == guarantee.Number).Select(one => one.Amount));
             var back = Sum(Back(view).Where(one => one.Guarantee == guarantee.Number).Select(one => one.Amount));
-            Assert.True(figures.Due.IsZero || paid + figures.Due <= Money.Max(amount, back), "More than she signed.");
-            Assert.True(figures.Due <= figures.Exposure && figures.Exposure <= Money.Max(amount, back));
+            var unearned = back - Money.Min(back, paid);
+            var bounced = Sum(view.Payments.Where(one => one.IsReversed && one.Guarantee == guarantee.Number)
+                .Select(one => one.Amount));
+            var most = Money.Max(back, amount + Money.Min(back, bounced));
+            Assert.True(figures.Due.IsZero || paid + figures.Due <= most, "More than she signed.");
+            Assert.True(figures.Due <= figures.Exposure && figures.Exposure <= amount + unearned);
             Assert.True(figures.Refund.IsZero || back + figures.Refund <= paid, "More back than she paid.");
-            if (back <= paid)
-                asked.Add(figures.Due);
-            if (back <= paid && guarantee.Status != GuaranteeStatus.Running)
-                Assert.True(figures.Exposure.IsZero, "She is free.");
+            asked.Add(figures.Due - unearned);
+            owedBack += unearned;
+            if (guarantee.Status != GuaranteeStatus.Running)
+                Assert.True(figures.Exposure == unearned, "She is free.");
         }
         Assert.True(Sum(asked) <= overdue, "More than is overdue.");
 
         // All money beyond the debt is somebody's credit, and none of it is promised twice.
         var held = Sum(Paid(view).Select(one => one.Amount)) - Sum(Back(view).Select(one => one.Amount));
         var debt = Sum(view.Schedule.Select(line => line.Total()));
-        Assert.Equal(debt - view.OutstandingAmount, held - view.CreditBalance);
+        Assert.Equal(debt - view.OutstandingAmount, held + owedBack - view.CreditBalance);
         var promised = Sum(guarantees.Select(guarantee => guarantee.Figures.Refund)) + view.OwnCredit();
         Assert.InRange((view.CreditBalance - promised).MinorUnits, 0, 10);
     }

@@ -167,7 +167,8 @@ public sealed class LoanSamples : IJournalSamples
         loan.Bounce(loan.Pay(loan.Payoff)).Agree(loan.Story.Plan(GuaranteedLoan.Declining, 24));
         loan.Do(loan.Sign(GuaranteedLoan.Beth, isByCard: true));
         loan.Do(new GuaranteeCommands.ConfirmGuarantee(Id, loan.NextId, Admin, GuaranteedLoan.Beth));
-        loan.Do(new GuaranteeCommands.EndClaim(Id, loan.NextId, Admin, GuaranteedLoan.Amina, Kesh("8251")));
+        loan.Do(loan.EndClaim(GuaranteedLoan.Amina, "8251") with { IsByCard = true });
+        loan.Do(loan.EndClaim(GuaranteedLoan.Amina, "8251"));
         return loan.Story.Events;
     }
 

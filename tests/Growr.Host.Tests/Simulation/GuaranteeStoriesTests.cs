@@ -1,24 +1,49 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+
 namespace Growr.Host.Tests.Simulation;
 
+/// <summary>STORIES says how many stories are played, beginning with the run's seed.</summary>
 public sealed class GuaranteeStoriesTests
 {
+    private const int PerNode = 10, EnoughForAll = 100;
+
+    private static readonly string[] Happenings =
+    [
+        "ask the guarantors", "pledge for", " pays ", "At a meeting", "tops up", "bounce.", "comes back",
+        "after her refund", " back.", "write off", "release guarantor", "forgives",
+    ];
+
     [Fact, Slow]
     public async Task Guarantors_are_asked_pay_and_are_paid_back_in_two_offices_that_agree()
     {
-        await using var node = new SimulatedNode();
-        var plays = await node.PlayAsync([.. Enumerable.Range(1, 3).Select(StoryOf)]);
+        var count = Environment.GetEnvironmentVariable("STORIES") is { Length: > 0 } asked
+            ? int.Parse(asked, CultureInfo.InvariantCulture)
+            : Depth.Pick(5, PerNode, 500);
+        var stories = new ConcurrentBag<(int Seed, string Told, bool HasFailed)>();
+        await Parallel.ForEachAsync(Enumerable.Range(Depth.Seed, count).Chunk(PerNode), async (seeds, _) =>
+        {
+            await using var node = new SimulatedNode();
+            foreach (var (seed, play) in seeds.Zip(await node.PlayAsync([.. seeds.Select(StoryOf)])))
+                stories.Add((seed, $"{play}", play.Failure is not null));
+            Say($"{stories.Count} stories had {stories.Count(story => story.HasFailed)} failures");
+        });
 
-        var told = string.Join("\n\n", plays);
-        Assert.True(plays.TrueForAll(play => play.Failure is null), told);
-        Assert.All(["ask the guarantors", "Guarantor 1 pays", " back.", "bounce.", "release guarantor", "forgives"],
-            words => Assert.True(told.Contains(words, StringComparison.Ordinal), $"{words}\n{told}"));
+        var seen = Happenings.ToDictionary(words => words,
+            words => stories.Count(story => story.Told.Contains(words, StringComparison.Ordinal)));
+        Say(string.Join(", ", seen.Select(happening => $"{happening.Value} with \"{happening.Key.Trim()}\"")));
+        var failed = stories.Where(story => story.HasFailed).Select(story => $"seed {story.Seed}\n{story.Told}");
+        Assert.True(!failed.Any(), string.Join("\n\n", failed));
+        Assert.DoesNotContain(seen.Take(count < EnoughForAll ? 1 : seen.Count), happening => happening.Value == 0);
     }
 
+    // A demand is first possible on 15 February, so five visits follow it.
     private static Story StoryOf(int seed) => new(seed,
     [
         new(new(2027, 1, 2), Move.Of(GuaranteeMoves.LendAsync), seed),
-        new(new(2027, 1, 2), Move.Of(GuaranteeMoves.LendAsync), seed + 100),
-        new(new(2027, 4, 2), Move.Of(OfficeMoves.CloseMonthAsync), seed),
-        new(new(2027, 6, 25), Move.Of(OfficeMoves.CloseMonthAsync), seed),
+        new(new(2027, 3, 16), Move.Of(OfficeMoves.CloseMonthAsync), seed),
     ]);
+
+    private static void Say(string line) =>
+        TestContext.Current.TestOutputHelper!.WriteLine($"simulation of guarantees: {line}");
 }

@@ -30,6 +30,9 @@ internal sealed class Borrower(string name, int number, Dictionary<Office, Suppo
     /// <summary>What she has really received.</summary>
     public decimal PaidOut { get; set; }
 
+    /// <summary>What her top-up has kept back for this loan.</summary>
+    public decimal Settled { get; set; }
+
     /// <summary>True while one move decides what she does, so that no other may choose her.</summary>
     public bool IsReserved { get; set; }
 
@@ -67,6 +70,12 @@ internal sealed record Guarantor(int Number, decimal Signed, Dictionary<Office, 
 {
     public decimal Paid { get; set; }
     public decimal Refunded { get; set; }
+
+    /// <summary>Refunds of payments that have bounced. She gives them back beyond what she has signed.</summary>
+    public decimal WronglyRefunded { get; set; }
+
+    /// <summary>Her group in each office; null unless she has pledged.</summary>
+    public Dictionary<Office, string>? Group { get; init; }
 
     /// <summary>Her payments by bank that have not bounced.</summary>
     public Stack<(Slip Slip, Dictionary<Office, PaymentKey> Key)> Transfers { get; } = [];

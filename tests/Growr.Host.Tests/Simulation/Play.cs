@@ -16,6 +16,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
     public Office Careful => careful;
     public Office Careless => careless;
     public List<Borrower> Borrowers { get; } = [];
+    public List<Guarantor> Guarantors { get; } = [];
     public List<Investor> Investors { get; } = [];
 
     /// <summary>The investor on another node; null in most stories.</summary>
@@ -115,6 +116,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
         {
             await ClosedCheck.RunAsync(this);
             await BothAsync(FileCheck.RunAsync);
+            await BothAsync(office => GuaranteeCheck.BooksAsync(this, office));
             await BothAsync(office => WorldCheck.StatementAsync(this, office));
         }
     });

@@ -2,6 +2,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Loans;
+using Growr.Features.Sheets;
 using Growr.Features.Texts;
 
 namespace Growr.Web.Ussd.Menu;
@@ -127,7 +128,7 @@ internal static class Entrance
             return d.MainMenu();
         var codes = await d.AskAsync(new ListMyCodes());
         var given = await d.GuaranteesAsync();
-        d.HasGuarantees = given is not [];
+        d.HasGuarantees = given is not [] || await d.AskAsync(new ListPledges()) is not [];
         if (!d.SendsCodes && codes is [.., var newest])
             return d.Ask("code.show", [("otp", newest.Code), ("what", d.Texts.PurposeOf(newest))],
                 key => key == "0" ? d.MainAsync() : Step.NotUnderstood);

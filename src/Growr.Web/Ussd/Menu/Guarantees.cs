@@ -3,6 +3,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Guarantees;
 using Growr.Features.Notifications;
 using Growr.Features.Rails;
+using Growr.Features.Sheets;
 using Growr.Features.Texts;
 using Growr.Web.Portals;
 
@@ -23,9 +24,15 @@ internal static class Guarantees
         [.. (await d.AskAsync(new ListGuarantees())).Where(given => given.IsOpen())];
 
     public static Task<Step> GuaranteeListAsync(this Dialogue d) => d.ListAsync("guarantees", "duelist", async () =>
-        (await d.GuaranteesAsync()).ConvertAll(given => new Line(
-            $"{PhoneTexts.ShortName(given.BorrowerName ?? "-")} {d.Texts.Of(given.Figures.Amount)}",
-            () => d.ShowAsync(given))), d.MainAsync);
+    [
+        // What she must pay comes first.
+        .. from given in await d.GuaranteesAsync()
+           orderby given.Figures.Due.IsZero, given.Figures.Claim.IsZero
+           select new Line($"{PhoneTexts.ShortName(given.BorrowerName ?? "-")} {d.Texts.Of(given.Figures.Amount)}",
+               () => d.ShowAsync(given)),
+        .. from pledge in await d.AskAsync(new ListPledges())
+           select new Line(d.Texts.Say("pledge.line"), () => d.ShowAsync(pledge)),
+    ], d.MainAsync);
 
     public static async Task<Step> SignGuaranteeAsync(this Dialogue d, GuaranteeShown given)
     {
@@ -40,18 +47,8 @@ internal static class Guarantees
             _ => Step.NotUnderstood,
         });
 
-        async Task<Step> SignAsync(string pin)
-        {
-            try
-            {
-                await d.DoAsync(new SignGuarantee(given.LoanKey, given.Number, hash, pin));
-                return d.End("guarantee.signed", values);
-            }
-            catch (RefusedError refused) when (Refusals.TryGetValue(refused.Refusal.Code, out var screen))
-            {
-                return d.End(screen);
-            }
-        }
+        Task<Step> SignAsync(string pin) =>
+            d.SignedAsync(new SignGuarantee(given.LoanKey, given.Number, hash, pin), d.End("guarantee.signed", values));
     }
 
     public static Step NameGuarantor(this Dialogue d, LoanView loan) => d.Ask("guarantor.phone", [], phone =>
@@ -62,6 +59,40 @@ internal static class Guarantees
             await d.DoAsync(new NameGuarantor(loan.Key, phone, amount));
             return d.GoOn("guarantor.named", ("max", amount));
         }, d.MainAsync));
+
+    private static async Task<Step> SignedAsync<T>(this Dialogue d, Command<T> signature, Step signed)
+    {
+        try
+        {
+            await d.DoAsync(signature);
+            return signed;
+        }
+        catch (RefusedError refused) when (Refusals.TryGetValue(refused.Refusal.Code, out var screen))
+        {
+            return d.End(screen);
+        }
+    }
+
+    private static async Task<Step> ShowAsync(this Dialogue d, Pledge pledge)
+    {
+        var hash = pledge.ToSign is null ? null : (await d.AskAsync(new GetPledgePaper()))!.Hash;
+        (string, object?)[] values =
+            [("max", pledge.ToSign ?? pledge.Total), ("due", pledge.Until), ("bal", pledge.Free)];
+        return d.Ask(hash is null ? "pledge" : "pledge.ask", values, choice => choice switch
+        {
+            "1" when hash is not null => d.Pin("pledge.pin", values,
+                pin => d.SignedAsync(new SignPledge(hash, pin), d.End("pledge.signed", values)), d.MainAsync),
+            "2" when pledge.Total is not null => EndAsync(),
+            "0" => d.MainAsync(),
+            _ => Step.NotUnderstood,
+        }).Offering(2, pledge.Total is not null);
+
+        async Task<Step> EndAsync()
+        {
+            await d.DoAsync(new EndPledge());
+            return d.End("pledge.ended", ("max", pledge.Total));
+        }
+    }
 
     private static (string, object?)[] ValuesOf(GuaranteeShown given) =>
         GuarantorTexts.ValuesOf(given.BorrowerName, given.Figures);

@@ -4,6 +4,8 @@ using Growr.Features.Core;
 using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
+using Growr.Features.Sheets;
+using Growr.Features.Tenancy;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
@@ -15,10 +17,10 @@ internal static class GuaranteeDesk
 {
     extension(Lender lender)
     {
-        public async Task<Lender> WithGuaranteesAsync(string criteria = Criteria)
+        public async Task<Lender> WithGuaranteesAsync(string criteria = Criteria, int cover = 50)
         {
             lender.Project = await lender.ProjectAsync("Guaranteed", terms => terms with { CurrencyMultiple = 100 },
-                criteria, isPublic: true, security: new(1, RateE4.FromPercent(50)));
+                criteria, isPublic: true, security: new(1, RateE4.FromPercent(cover)));
             return lender;
         }
 
@@ -37,6 +39,32 @@ internal static class GuaranteeDesk
             await lender.DoAsync(
                 await lender.SignatureAsync(loan, await lender.NameAsync(loan, guarantor, amount), guarantor),
                 guarantor.Caller);
+
+        /// <summary>A group of the lender's agent that asks for pledges. Sheets are turned on.</summary>
+        public async Task<GroupView> GroupAsync(string total, params Member[] members)
+        {
+            var version = (int)lender.Gate.Node.FindOrganization(lender.Tenant)!.Version;
+            await lender.DoAsync(new UpdateOrganization(new() { AgentCashMax = Kes("50000") }, version));
+            var group = await lender.DoAsync(
+                new SaveGroup(new("Umoja", lender.Agent.Id, [.. members.Select(member => member.Id)])));
+            return total is "" ? group : await lender.DoAsync(new AskForPledges(group.Id, Kes(total)));
+        }
+
+        public async Task<SignPledge> PledgeSignatureAsync(Member member) =>
+            new((await lender.AskAsync(new GetPledgePaper(), member.Caller))!.Hash, Pin);
+
+        public async Task PledgeAsync(params Member[] members)
+        {
+            foreach (var member in members)
+                await lender.DoAsync(await lender.PledgeSignatureAsync(member), member.Caller);
+        }
+
+        public async Task TellAllAsync(LoanKey loan)
+        {
+            foreach (var given in (await lender.AskAsync(new GetLoanSecurity(loan)))!.Guarantees)
+                if (given.Untold is { } untold)
+                    await lender.DoAsync(new NoteGuarantorTold(loan, given.Number, untold.News));
+        }
 
         public async Task PayOutAsync(LoanKey loan, Member borrower)
         {

@@ -26,9 +26,13 @@ public sealed class GuaranteePageTests
         var scene = await new Scene(new(), node, await FoundAsync(node.Api.Gate)).OpenAsync();
         var member = await scene.Lender.BorrowerAsync();
         var loan = await scene.LendAsync(member);
-        foreach (var place in (string[])[$"office/loans/{loan}", $"office/people/{member.Id}", "office/inbox"])
-            Assert.DoesNotMatch("(?i)guarant", (await (await scene.BrowserAsync()).GetAsync(place)).Text);
-        Assert.DoesNotMatch("(?i)guarant", (await (await scene.BrowserAsync(member.Caller)).GetAsync("my")).Text);
+        var group = await scene.Lender.GroupAsync("", member);
+        string[] places =
+            [$"office/loans/{loan}", $"office/people/{member.Id}", $"office/groups/{group.Id}", "office/inbox"];
+        foreach (var place in places)
+            Assert.DoesNotMatch("(?i)guarant|pledg", (await (await scene.BrowserAsync()).GetAsync(place)).Text);
+        var own = await (await scene.BrowserAsync(member.Caller)).GetAsync("my");
+        Assert.DoesNotMatch("(?i)guarant|pledg", own.Text);
     }
 
     [Fact]
@@ -82,6 +86,9 @@ public sealed class GuaranteePageTests
         await scene.SendAsync(scene.Admin, page, "confirmGuarantee", "asked=yes");
         await lender.PayOutAsync(loan, halima);
 
+        await scene.SendAsync(scene.Admin, page, "replaceGuarantor", "phone=+254799999123");
+        await scene.SendAsync(scene.Admin, page, "removeGuarantor");
+
         await PassAsync(40);
         await SaysAsync("office/inbox", "Tell the guarantor Beth Akinyi: The borrower is behind");
         await scene.SendAsync(scene.Admin, page, "told");
@@ -114,6 +121,10 @@ public sealed class GuaranteePageTests
         await lender.DoAsync(new ConfirmReturn(new(refund.Key), refund.Code), lender.SecondAdmin);
         var given = Assert.Single(await lender.AskAsync(new ListGuarantees(beth.Id)));
         Assert.Equal((GuaranteeStatus.Released, Kes("236")), (given.Status, given.Figures.Claim));
+        await scene.SendAsync(beth.Caller, Mine, "endClaim", $"pin={Pin}");
+        await SaysAsync(Mine, "You give up KES 236.00 once an admin", beth);
+        await scene.SendAsync(scene.Admin, page, "confirmClaimEnd", "asked=yes");
+        Assert.Null((await lender.LoanAsync(loan)).GuarantorClaims);
 
         async Task SaysAsync(string place, string words, Member? member = null)
         {

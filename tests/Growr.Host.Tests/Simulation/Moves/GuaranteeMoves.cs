@@ -14,6 +14,8 @@ namespace Growr.Host.Tests.Simulation;
 /// </summary>
 internal static class GuaranteeMoves
 {
+    public const string Name = "Guarantor ";
+
     [Move]
     public static async Task LendAsync(Play play)
     {
@@ -26,19 +28,51 @@ internal static class GuaranteeMoves
         var guarantors = new List<Guarantor>();
         foreach (var number in Enumerable.Range(1, play.Dice.Next(1, 4)))
             guarantors.Add(new(number, play.Dice.Hundreds(10, 30),
-                await play.BothAsync(office => office.RegisterAsync($"Guarantor {number}"))));
-        play.Tell($"{borrower.Name} borrows {amount:N2}, with guarantees of "
+                await play.BothAsync(office => office.RegisterAsync($"{Name}{number}"))));
+        play.Guarantors.AddRange(guarantors);
+        if (play.Dice.Next(3) > 0)
+            guarantors = await PledgeMoves.PledgeAsync(play, borrower, guarantors);
+        await BorrowAsync(play, borrower, amount, guarantors, earlier: null);
+    }
+
+    private static async Task BorrowAsync(
+        Play play, Borrower borrower, decimal amount, List<Guarantor> people, Borrower? earlier)
+    {
+        var guarantors = people.ConvertAll(person => new Guarantor(person.Number,
+            person.Group is null ? person.Signed : Math.Ceiling(amount / people.Count), new(person.Person))
+        {
+            Group = person.Group,
+        });
+        play.Tell($"{borrower.Name} {(earlier is null ? "borrows" : "tops up with")} {amount:N2}, with guarantees of "
             + $"{string.Join(" and ", guarantors.Select(guarantor => $"{guarantor.Signed:N2}"))}.");
         borrower.Loan = await play.BothAsync(office => LendingMoves.SignAsync(office, borrower, amount, 6,
-            PaymentRail.Bank, office.GuaranteedProject, decide: loan => SecureAsync(office, loan, guarantors)));
+            PaymentRail.Bank, office.GuaranteedProject, isTopUp: earlier is not null,
+            decide: loan => SecureAsync(office, loan, guarantors)));
         play.Borrowers.Add(borrower);
         borrower.IsReserved = true;
-        borrower.PaidOut = (await play.Careful.LoanAsync(borrower)).PayoutAmount.Units();
+        await play.BothAsync(office => TellAsync(office, borrower));
+        var orders = await play.BothAsync(office => office.DoAsync(new AddDisbursement(borrower.Loan[office])));
+        var settled = orders[play.Careful].Facts.Settles?.Amount.Units() ?? 0;
+        earlier?.Settled = settled;
+        borrower.PaidOut = (await play.Careful.LoanAsync(borrower)).PayoutAmount.Units() - settled;
         var slip = play.World.Pay(Purse.Bank, borrower.PaidOut, play.Today);
-        await play.BothAsync(async office => await office.DoAsync(new ConfirmDisbursement(
-            (await office.DoAsync(new AddDisbursement(borrower.Loan[office]))).Key, Proof: slip.Reference),
-            office.Second));
+        await play.BothAsync(office =>
+            office.DoAsync(new ConfirmDisbursement(orders[office].Key, Proof: slip.Reference), office.Second));
         play.Later(Story.OfficeDayAfter(play.Today), () => VisitAsync(play, borrower, guarantors));
+    }
+
+    // The same members guarantee the new loan, and their guarantees of the old one end.
+    private static async Task TopUpAsync(Play play, Borrower borrower, List<Guarantor> guarantors)
+    {
+        var loan = await play.Careful.LoanAsync(borrower);
+        var amount = Math.Ceiling(loan.OutstandingAmount.Units() / 100) * 100 + 2_000;
+        if (loan is not { Status: LoanStatus.Disbursed, GuarantorClaims: null, IsTopUp: false }
+            || await LendingMoves.FreeAsync(play, loan.ProjectKey) < amount)
+            return;
+        var again = new Borrower($"{borrower.Name}b", borrower.Number, borrower.Person) { Agent = borrower.Agent };
+        await BorrowAsync(play, again, amount, guarantors, borrower);
+        if ((await SecurityAsync(play.Careful, borrower)).Guarantees.Any(old => old.Figures.Exposure.IsPositive))
+            throw new FailedCheckException("a top-up", $"the guarantors of {borrower.Name} are still liable");
     }
 
     private static async Task OpenProjectAsync(Play play)
@@ -49,12 +83,16 @@ internal static class GuaranteeMoves
         var capital = play.World.Receive(Purse.Bank, 30_000, play.Today);
         play.Tell($"A project with guarantors has {capital.Amount:N2}. It lends {OfficeMoves.InWords(terms)}.");
         await play.BothAsync(async office => office.GuaranteedProject =
-            await OfficeMoves.OpenAsync(office, "Tailors", terms, capital, new(1, RateE4.FromPercent(10))));
+            await OfficeMoves.OpenAsync(office, "Tailors", terms, capital, new(1, RateE4.Zero)));
     }
 
     private static async Task SecureAsync(Office office, LoanKey loan, List<Guarantor> guarantors)
     {
-        foreach (var (number, amount, accounts) in guarantors)
+        // The application has taken the pledges, and each office has given them other numbers.
+        var members = guarantors.ToDictionary(one => one.Person[office].Id, one => one.Person[office]);
+        foreach (var taken in (await office.AskAsync(new GetLoanSecurity(loan)))!.Guarantees)
+            guarantors[taken.Number - 1].Person[office] = members[taken.Guarantor!.Id];
+        foreach (var (number, amount, accounts) in guarantors.Where(guarantor => guarantor.Group is null))
         {
             var person = accounts[office];
             await office.DoAsync(new NameGuarantor(loan, person.Phone, amount.Kes()));
@@ -64,22 +102,38 @@ internal static class GuaranteeMoves
         await office.DoAsync(new ApproveLoan(loan));
     }
 
-    // A payment that was entered wrongly would end the guarantees for good after 30 days, so it is corrected first.
+    // The checks of a day cost more than its moves, so several things happen at one visit.
     private static async Task VisitAsync(Play play, Borrower borrower, List<Guarantor> guarantors)
     {
-        await play.Careless.CorrectAsync();
+        await CheckAsync();
         await play.BothAsync(office => TellAsync(office, borrower));
         await DemandAsync(play, borrower);
-        await play.BothAsync(office => GuaranteeCheck.RunAsync(play, office, borrower, guarantors));
-        var guarantor = play.Dice.Pick([.. guarantors]);
-        var guarantee = (await SecurityAsync(play.Careful, borrower)).Guarantees[guarantor.Number - 1];
-        if (guarantee.Figures.Refund.IsPositive)
-            await RefundAsync(play, borrower, guarantor, guarantee.Figures.Refund);
-        else if (guarantee.Figures.Due.IsPositive && play.Dice.Next(4) > 0)
-            await PayAsync(play, borrower, guarantor, guarantee.Figures.Due.Units());
-        else if (guarantee.WasDemanded)
-            await TurnAsync(play, borrower, guarantor, guarantee);
+        var all = (await SecurityAsync(play.Careful, borrower)).Guarantees;
+        if (guarantors[0].Group is not null && all.Any(one => one.Figures.Due.IsPositive) && play.Dice.Next(4) > 0)
+            await PledgeMoves.MeetAsync(play, borrower, guarantors);
+        else if (all.All(one => !(one.Figures.DueSince < play.Today)) && play.Dice.Next(16) == 0)
+            await TopUpAsync(play, borrower, guarantors);
+        for (var turn = 0; turn < TurnsPerVisit && all.Any(one => one.WasDemanded); turn++)
+        {
+            await CheckAsync();
+            var guarantor = play.Dice.Pick([.. guarantors]);
+            var guarantee = (await SecurityAsync(play.Careful, borrower)).Guarantees[guarantor.Number - 1];
+            if (guarantee.Figures.Refund.IsPositive)
+                await RefundAsync(play, borrower, guarantor, guarantee.Figures.Refund);
+            else if (guarantee.Figures.Due.IsPositive && play.Dice.Next(4) > 0)
+                await PayAsync(play, borrower, guarantor, guarantee.Figures.Due.Units());
+            else if (guarantee.WasDemanded)
+                await TurnAsync(play, borrower, guarantor, guarantee);
+        }
+        await CheckAsync();
         play.Later(Story.OfficeDayAfter(play.Today), () => VisitAsync(play, borrower, guarantors));
+
+        // A payment that was entered wrongly would end the guarantees for good after 30 days, so it is corrected first.
+        async Task CheckAsync()
+        {
+            await play.Careless.CorrectAsync();
+            await play.BothAsync(office => GuaranteeCheck.RunAsync(play, office, borrower, guarantors));
+        }
     }
 
     private static async Task TellAsync(Office office, Borrower borrower)
@@ -149,10 +203,13 @@ internal static class GuaranteeMoves
             case < 3 when owed > 0:
                 await RepaymentMoves.TransferAsync(play, borrower, play.Dice.Pick(owed, owed, Math.Ceiling(owed / 2)));
                 break;
-            case 3 when borrower.Transfers.TryPop(out var transfer):
+            case 3 when borrower.Settled == 0 && borrower.Transfers.TryPop(out var transfer):
                 await BounceAsync(play, transfer.Slip, transfer.Key);
                 break;
-            case 4 when guarantor.Refunded == 0 && guarantor.Transfers.TryPop(out var transfer):
+            case 4 when guarantor.Transfers.TryPop(out var transfer):
+                play.Tell($"A payment of guarantor {guarantor.Number} comes back"
+                    + (guarantor.Refunded > 0 ? " after her refund." : "."));
+                guarantor.WronglyRefunded += Math.Min(guarantor.Refunded, transfer.Slip.Amount);
                 guarantor.Paid -= transfer.Slip.Amount;
                 await BounceAsync(play, transfer.Slip, transfer.Key);
                 break;
@@ -186,4 +243,6 @@ internal static class GuaranteeMoves
 
     private static async Task<LoanSecurity> SecurityAsync(Office office, Borrower borrower) =>
         (await office.AskAsync(new GetLoanSecurity(borrower.Loan[office])))!;
+
+    private const int TurnsPerVisit = 4;
 }

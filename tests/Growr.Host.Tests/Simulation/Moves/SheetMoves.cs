@@ -173,7 +173,7 @@ internal static class SheetMoves
     }
 
     // The first approval books a sheet that waits, and the second an amount that a code has brought on the same day.
-    private static async Task ApproveAsync(Office office, ShownSheet sheet)
+    public static async Task ApproveAsync(Office office, ShownSheet sheet)
     {
         for (var approvals = 0; await office.AskAsync(new GetSheet(sheet.Id)) is { NeedsAdmin: true } now; approvals++)
             await (approvals < 2

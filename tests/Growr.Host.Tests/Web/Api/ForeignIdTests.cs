@@ -55,6 +55,8 @@ public sealed class ForeignIdTests
         "reassignSheet", "answerHandover", "proposeManualEntry",
         // These are asked in AutomaticCopyTests.
         "resolveBackupAlert", "backups", "backUpNow", "moveOrganization",
+        // These are asked in PledgeTests.
+        "askForPledges", "pledges", "pledgePaper", "confirmPledge", "endPledge",
         // It is asked in CommitteeTests.
         "setCreditCommittee",
         // These need a guarantee or a backup that waits, so the loan's and the organization's IDs alone lead nowhere.

@@ -43,7 +43,9 @@ public sealed class SchemaTests
             "monthEnds", // twelve for each currency
             "monthsToConfirm",
             "myCodes", "myOrganizations", "namesakes", "nearLimits", "partners", "pauses",
-            "paymentWays", "payoutRails", "rails", "ratesToConfirm", "restoreHolds",
+            "paymentWays", "payoutRails",
+            "pledges", // those of one group, or that wait for an admin
+            "rails", "ratesToConfirm", "restoreHolds",
             "sessions", "statementLayouts", "uncheckedTokens", "vcOffers", "waitingCredentials",
             "walletBalances", "walletWays", "webhooks"], whole);
     }

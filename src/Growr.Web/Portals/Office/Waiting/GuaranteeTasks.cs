@@ -1,4 +1,5 @@
 using Growr.Features.Guarantees;
+using Growr.Features.Sheets;
 using Growr.Node.Hosting;
 
 namespace Growr.Web.Portals.Office.Waiting;
@@ -31,10 +32,15 @@ internal sealed class GuaranteeTasks : IFeature
             var name = GuaranteeWords.NameOf(given);
             inbox.Add(
                 given.AwaitsConfirmation ? T["Confirm the guarantee with {0}", name]
+                : given.IsGivingUp ? T["Ask {0} whether they give up {1}", name, given.Figures.Claim]
                 : given.Untold is { } untold
                     ? $"{T["Tell the guarantor {0}:", name]} {GuaranteeWords.Of(T, untold.News)}"
+                : given.Figures.Refund.IsZero ? T["Collect {1} from the guarantor {0}", name, given.Figures.Due]
                 : T["Pay {1} back to the guarantor {0}", name, given.Figures.Refund],
                 $"office/loans/{given.LoanKey}");
         }
+        foreach (var pledge in (await inbox.Visit.AskAsync(new ListPledges())).Take(InboxItems.KindMax))
+            if (pledge.AwaitsConfirmation)
+                inbox.Add(T["Confirm the pledge with {0}", pledge.Name], $"office/groups/{pledge.GroupId}");
     }
 }

@@ -42,6 +42,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await TransferTests.PlayAsync(walk);
         await CollateralStoryTests.PlayAsync(walk);
         await GuaranteePageTests.PlayAsync(walk);
+        await new PledgeStoryTests().PlayAsync(walk);
         await LeavingPageTests.PlayAsync(walk);
         await GoingBackTests.PlayAsync(walk);
         await NewHostTests.PlayAsync(walk);

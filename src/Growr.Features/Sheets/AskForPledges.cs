@@ -1,0 +1,34 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+
+namespace Growr.Features.Sheets;
+
+/// <summary>
+/// Asks each member of a group to pledge for the loans of the others. A pledge keeps its total until its member signs
+/// again. Only loans whose project asks for guarantors take pledges.
+/// </summary>
+/// <param name="GroupId">ID of the group.</param>
+/// <param name="Total">The most that a member pays for all these loans. Without it, no new loan takes pledges.</param>
+[Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
+internal sealed record AskForPledges(string GroupId, Money? Total = null) : Command<GroupView>
+{
+    protected override async Task<GroupView> RunAsync(Call call)
+    {
+        var groups = call.Get<Groups>();
+        if (await groups.OfAsync(call, Input.Id(GroupId, "groupId")) is [])
+            throw Groups.Unknown;
+        var currency = call.Organization.Currency;
+        if (Total is { } total && (!total.IsPositive || total.Currency != currency))
+            throw RefusedError.Invalid("total", $"Give an amount above zero in {currency}.");
+        call.Node.Release.Require(Releases.Sixth);
+        (await call.Get<AccountsStore>().DoAsync(async db =>
+        {
+            var taken = await call.Get<DoneCommands>().TakeAsync(db, call.Command, GroupId, Pledges.Write(Total));
+            if (taken is Answer<bool>.Granted { Value: false })
+                (await db.Groups.FindAsync(call.Tenant.Value, GroupId))!.PledgeTotal = Pledges.Write(Total);
+            return taken;
+        })).OrThrow();
+        return (await groups.OfAsync(call, GroupId))[0];
+    }
+}
