@@ -28,20 +28,28 @@ internal sealed record ListInvestmentOffers(InvestmentOrder? OrderBy = null) : L
 
     private long? RankOf(InvestmentOffer offer) => OrderBy switch
     {
-        InvestmentOrder.Yield => LoanTerms.InterestRateMax.Value - offer.Yield?.Value,
+        InvestmentOrder.Yield => YieldRank(offer),
         InvestmentOrder.Term => offer.CapitalDueOn?.DayNumber ?? DateOnly.MaxValue.DayNumber + offer.EndDate?.DayNumber,
         // Watching nodes do not copy the book of capital, so progress is the share of the limit that is lent out.
         InvestmentOrder.Progress => 100 - offer.LentPercent,
         InvestmentOrder.Risk => offer.Risk?.To,
-        _ => 100 - offer.Score,
+        _ => (ScoreRank(offer) * RanksOfYield) + (YieldRank(offer) ?? (RanksOfYield - 1)),
     };
+
+    private static long? YieldRank(InvestmentOffer offer) => LoanTerms.InterestRateMax.Value - offer.Yield?.Value;
+
+    // Without a witnessed month the score is 0 only because nothing is known.
+    private static long ScoreRank(InvestmentOffer offer) =>
+        offer.Lender.Record is { WitnessedMonths: > 0, Score: { } score } ? 100 - score : 101;
+
+    private static long RanksOfYield => LoanTerms.InterestRateMax.Value + 2;
 }
 
 /// <summary>The order of projects for investors.</summary>
 [JsonConverter(typeof(CodeEnumConverter<InvestmentOrder>))]
 internal enum InvestmentOrder
 {
-    /// <summary>The lender with the highest score comes first.</summary>
+    /// <summary>The lender with the highest score comes first. Equal or unwitnessed ones follow by yield.</summary>
     Score,
 
     /// <summary>The highest yield comes first.</summary>

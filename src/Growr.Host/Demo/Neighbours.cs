@@ -1,3 +1,4 @@
+using Growr.Features.Accounts;
 using Growr.Features.Ledgers;
 
 namespace Growr.Host.Demo;
@@ -11,7 +12,10 @@ internal sealed class Neighbours(Stage host, IDemoInvestor investor, DateOnly fi
     private readonly List<Neighbour> _lenders = [];
     private DateOnly _nextMeeting = firstMeeting;
 
-    public Stage Cheapest => _lenders.Single(lender => lender.Plan == NeighbourPlan.Tailors).Stage;
+    /// <summary>Gives the cheapest lender two admins, and returns the one whom visitors can become.</summary>
+    public Task<User> OpenOfficeAsync(string password) =>
+        new Staff(_lenders.Single(lender => lender.Plan == NeighbourPlan.Tailors).Stage, password)
+            .OpenOfficeAsync("Ruth Awuor", "Susan Akoth");
 
     /// <summary>Holds their meeting, if one comes before a day to which the host is about to go.</summary>
     /// <param name="day">The host's next day.</param>

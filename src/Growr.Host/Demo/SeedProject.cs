@@ -17,31 +17,36 @@ namespace Growr.Host.Demo;
 /// </summary>
 internal sealed class SeedProject(Stage stage, Visits visits)
 {
+    public Visits Visits => visits;
+
     /// <summary>Opens it with the cooperative's own capital, and a little dearer than another project.</summary>
-    public static async Task<SeedProject> OpenAsync(Stage stage, ProjectKey like)
+    public static async Task<SeedProject> OpenAsync(Stage stage, ProjectKey like, int capital)
     {
-        var model = (await stage.AskAsync(stage.Admin, new GetProject(like)))!;
-        var key = (await stage.DoAsync(stage.Admin, new CreateProject(ForMembers(model.Offer) with
+        var model = (await stage.AskAsync(stage.Admin, new GetProject(like)))!.Offer;
+        var seeds = await OpenAsync(stage, capital, "RF18 AHERO 2", ForMembers(model) with
         {
             Name = "Seeds and fertilizer",
             Description = "For the next planting, for every member of the cooperative.",
-            StartDate = stage.Today,
-            LoanTerms = model.Offer.LoanTerms with { InterestRate = RateE4.FromPercent(20) },
-            Impact = model.Offer.Impact! with { Sector = "Crops" },
-        }))).Key;
-        var own = OwnSource.For(model.Offer);
-        await stage.DoAsync(stage.Admin, new AddProjectFunding(key, own));
-        await stage.DoAsync(stage.Admin, new ActivateProject(key));
-        await stage.DoAsync(stage.Admin, new Fund(key, new IncomingFunding
-        {
-            SourceId = own.Id,
-            Amount = Shillings.Of(400_000),
-            Proof = "RF18 AHERO 2",
-            ValueDate = stage.Today,
-        }));
+            LoanTerms = model.LoanTerms with { InterestRate = RateE4.FromPercent(20) },
+            Impact = model.Impact! with { Sector = "Crops" },
+        });
         await stage.DoAsync(stage.Admin, new SetVCOffer(Membership, IsOpen: true));
-        return new SeedProject(stage, new Visits(stage, key));
+        return seeds;
     }
+
+    /// <summary>Opens a private project like this one for large loans, each of which needs a guarantor.</summary>
+    public async Task<SeedProject> OpenGuaranteedAsync() => await OpenAsync(stage, 160_000, "RF18 AHERO 3",
+        (await stage.AskAsync(stage.Admin, new GetProject(visits.Project)))!.Offer with
+        {
+            Name = "Water pumps",
+            Description = "A solar pump and pipes. Another member guarantees a quarter of the loan.",
+            IsPublic = false,
+            IsOpenToNewcomers = false,
+            LoanMinAmount = Shillings.Of(30_000),
+            LoanMaxAmount = Shillings.Of(80_000),
+            Security = new(Guarantors: 1, Cover: RateE4.FromPercent(25)),
+            DecisionDays = 14,
+        });
 
     /// <summary>An offer with the criteria and the approval of such a project.</summary>
     public static ProjectOffer ForMembers(ProjectOffer offer) =>
@@ -74,6 +79,16 @@ internal sealed class SeedProject(Stage stage, Visits visits)
         var loan = await ApplyAsync(member, amount, duration);
         await stage.DoAsync(stage.Admin, new ApproveLoan(loan.Key));
         return loan;
+    }
+
+    private static async Task<SeedProject> OpenAsync(Stage stage, int capital, string proof, ProjectOffer offer)
+    {
+        var key = (await stage.DoAsync(stage.Admin, new CreateProject(offer with { StartDate = stage.Today }))).Key;
+        await stage.DoAsync(stage.Admin, new AddProjectFunding(key, OwnSource.For(offer)));
+        await stage.DoAsync(stage.Admin, new ActivateProject(key));
+        await stage.DoAsync(stage.Admin, new Fund(key,
+            new() { SourceId = OwnSource.Id, Amount = Shillings.Of(capital), Proof = proof, ValueDate = stage.Today }));
+        return new SeedProject(stage, new Visits(stage, key));
     }
 
     private const string Membership = "community-membership";

@@ -19,6 +19,7 @@ internal sealed class Stage
     private EndOfDay _endOfDay;
     private Gate _gate;
     private int _phones;
+    private int _slips;
 
     private Stage(Gate gate, DemoClock clock, TenantId tenant)
     {
@@ -38,8 +39,17 @@ internal sealed class Stage
     /// <summary>Of everybody here. Only a served demo shows it, so data that is kept lets nobody in.</summary>
     public string Pin { get; } = NewPin();
 
+    /// <summary>Cash that was paid out, and is not yet entered as drawn from the bank.</summary>
+    public Money Undrawn { get; set; } = Shillings.Of(0);
+
+    /// <summary>A new reference for a cheque or a deposit.</summary>
+    public string NextSlip() => $"{Today:yyyy-MM-dd}/{++_slips}";
+
+    public async Task<User> AccountAsync(Caller person) => (await Get<UserAccounts>().FindAsync(person.User))!;
+
     public T Get<T>() where T : notnull => _gate.Get<T>();
 
+    public Gate Gate => _gate;
     public GrowrNode Node => _gate.Node;
     public TenantId Tenant { get; }
     public DateOnly Today => _clock.Today;

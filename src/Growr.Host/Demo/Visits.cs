@@ -21,6 +21,8 @@ internal sealed record Borrowed(LoanKey Key, Caller Borrower);
 /// <summary>What borrowers, their agent and the admin do about the loans of one project.</summary>
 internal sealed class Visits(Stage stage, ProjectKey project)
 {
+    public ProjectKey Project => project;
+
     /// <summary>Somebody registers, asks what the project wants, and applies with that from their own wallet.</summary>
     /// <exception cref="RefusedError">The application was declined.</exception>
     public async Task<Borrowed> ApplyAsync(Person person, Money amount, int duration)
@@ -48,6 +50,7 @@ internal sealed class Visits(Stage stage, ProjectKey project)
         await stage.DoAsync(loan.Borrower, new SignLoan(loan.Key, agreement!.Hash, stage.Pin));
         var payout = await stage.DoAsync(stage.Admin, new AddDisbursement(loan.Key));
         await stage.DoAsync(stage.Agent, new ConfirmDisbursement(payout.Key, (await CodeAsync(loan)).Code));
+        stage.Undrawn += payout.Facts.Amount;
     }
 
     /// <summary>The supplier's goods arrive, the agent says so, and the borrower confirms it with a code.</summary>
@@ -79,21 +82,19 @@ internal sealed class Visits(Stage stage, ProjectKey project)
         return true;
     }
 
-    /// <summary>The office enters the cash that it drew from the bank for today's payouts.</summary>
+    /// <summary>The office enters the cash that it drew from the bank for its latest payouts.</summary>
     public async Task DrawCashAsync()
     {
-        var paid = await stage.AskAsync(stage.Admin,
-            new ListPayments(FromOn: stage.Today, Direction: PaymentDirection.Disbursement) { First = 100 });
-        var amount = paid.Edges.Select(one => one.Node.Facts.Amount).Aggregate((sum, one) => sum + one);
-        await stage.DoAsync(stage.Admin, new WithdrawCash(amount, $"CHEQUE {stage.Today:yyyy-MM-dd}"));
+        await stage.DoAsync(stage.Admin, new WithdrawCash(stage.Undrawn, $"CHEQUE {stage.NextSlip()}"));
+        stage.Undrawn = Shillings.Of(0);
     }
 
     /// <summary>The agent brings all their cash to the bank.</summary>
     public async Task BankCashAsync()
     {
-        var held = (await stage.AskAsync(stage.Agent, new ListCashFloats())).Edges.Single().Node.Held;
-        if (held.IsPositive)
-            await stage.DoAsync(stage.Agent, new DepositCash(held, $"SLIP {stage.Today:yyyy-MM-dd}"));
+        var floats = await stage.AskAsync(stage.Agent, new ListCashFloats());
+        if (floats.Edges is [{ Node.Held: { IsPositive: true } held }])
+            await stage.DoAsync(stage.Agent, new DepositCash(held, $"SLIP {stage.NextSlip()}"));
     }
 
     public async Task<bool> IsRepaidAsync(Borrowed loan) => (await FindAsync(loan)).Status == LoanStatus.Repaid;

@@ -1,4 +1,5 @@
 using Growr.Actors.Books;
+using Growr.Actors.Marketplace.Watching;
 using Growr.Features.Core.Wording;
 using Growr.Features.Impact;
 using Growr.Features.Network.Watching;
@@ -15,6 +16,17 @@ internal static class FigureWords
     public static string Months(this Words words, MonthRange months) => months.First == months.Last
         ? words.MonthOfYear(months.Last)
         : words["{0} to {1}", words.MonthOfYear(months.First), words.MonthOfYear(months.Last)];
+
+    /// <summary>The score of a young lender mostly measures its age, so its age is shown instead.</summary>
+    public static string Standing(this Words words, Reputation record) => record switch
+    {
+        _ when record.Warnings.Contains(LenderWarning.Conflict) => words["Score {0} of 100", 0],
+        { WitnessedMonths: 0 } => words["No witnessed record"],
+        { WitnessedMonths: < MonthsOfYoungLender and var months } =>
+            words.Count(months, "New, {0} month of record", "New, {0} months of record"),
+        { Score: { } score } => words["Score {0} of 100", score],
+        _ => words["No score yet"],
+    };
 
     /// <summary>Anybody can choose any name, so one from another node is always shown with this.</summary>
     public static string Source(this Words words, string? domain, string did) =>
@@ -36,4 +48,6 @@ internal static class FigureWords
     public static string Lender(this Words words, PublishedProject project) => project.NodeDid is { } node
         ? $"{project.Organization} ({words.Source(project.Domain, node)})"
         : project.Organization;
+
+    private const int MonthsOfYoungLender = 12;
 }

@@ -1,8 +1,11 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Lending;
+using Growr.Node.Running;
 using Growr.Web.Portals;
 
 namespace Growr.Host.Tests.Demo;
@@ -238,6 +241,29 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
         (await agent.GetAsync(ShownTable.LinkOf(await agent.GetAsync("office/groups"), "Tumaini")!))
             .Reads("Tumaini", "To collect", "Cash counted", "Send the sheet");
     }
+
+    [Fact]
+    public async Task Nobody_is_signed_out_or_finds_a_dead_end_a_false_warning_or_a_negative_balance()
+    {
+        await AsAsync("Juma");
+        var faults = await DemoVisit.FaultsAsync(demo.Node.Pages, "overdue");
+        Assert.True(faults is [], string.Join('\n', faults));
+    }
+
+    [Fact]
+    public async Task The_authenticator_of_somebody_whom_a_visitor_invites_is_checked_by_the_real_time()
+    {
+        var factors = demo.Node.Api.Gate.Get<SecondFactors>();
+        var fund = demo.Node.Api.Gate.Get<PortalFront>().Demo!.People.Single(one => one.Name == "Lakeside Fund");
+        var app = (await factors.BeginAsync(fund.Id, code: null, new("app"))).OrThrow();
+        (await factors.ConfirmAsync(
+            fund.Id, Totp.Code(Totp.Secret(app.Secret), Totp.StepAt(TimeProvider.System.GetUtcNow())))).OrThrow();
+        Assert.True(await factors.HasAsync(fund.Id));
+    }
+
+    [Fact]
+    public async Task The_regular_borrower_has_guaranteed_a_loan() => Assert.All(
+        ["Elijah Koech", "16,000"], (await (await AsAsync("Halima")).GetAsync("my/guarantees")).Says);
 
     [Fact]
     public async Task The_operator_finds_nothing_wrong() =>

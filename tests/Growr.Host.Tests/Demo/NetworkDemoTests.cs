@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Features.Network;
 using Growr.Features.Network.Watching;
@@ -28,12 +29,19 @@ public sealed class NetworkDemoTests
         var seen = await new ApiClient(fund).DataAsync("{ networkOrganizations { edges { node { name warnings } } } }");
         Assert.Contains("""{"name":"Ahero Growers","warnings":[]}""", $"{seen}", StringComparison.Ordinal);
         Assert.Contains("""{"name":"Bondo Traders","warnings":["CONFLICT"]}""", $"{seen}", StringComparison.Ordinal);
+        var host = new Uri(nodes[0].Text("http")!);
         var pages = new PageClient(fund);
-        await pages.PostAsync("sign-in", "as:");
+        var entrance = Regex.Match((await new PageClient(host).GetAsync("")).Html, $"{fund.Port}/([^\"]+)\">Ines");
+        Assert.Equal("/", (await pages.GetAsync(entrance.Groups[1].Value)).Location);
         await JudgeConductAsync(pages);
         await CompareOnMirrorAsync(new(new(nodes[3].Text("http")!)));
         Assert.All(["Halima", "Grace Atieno", "Wanjiru Kamau", "Miriam Wairimu", "Heron Fund", "Lakeside Mirror"],
-            (await new PageClient(new(nodes[0].Text("http")!)).GetAsync("")).Says);
+            (await new PageClient(host).GetAsync("")).Says);
+        await LookAtOfficeAsync(host);
+        var faults = new List<string>();
+        foreach (var node in nodes)
+            faults.AddRange(await DemoVisit.FaultsAsync(new(node.Text("http")!), "overdue", "two histories"));
+        Assert.True(faults is [], string.Join('\n', faults));
         (await pages.GetAsync("fund/people")).Says("Tom de Vries");
 
         await demo.SignalAsync("INT");
@@ -83,6 +91,18 @@ public sealed class NetworkDemoTests
     [Fact]
     public async Task An_option_of_the_single_node_is_refused() =>
         (await InProcess.RunAsync("demo", "--network", "--data", "d")).Fails("--data does not work", UserError.Usage);
+
+    private static async Task LookAtOfficeAsync(Uri host)
+    {
+        var admin = new PageClient(host);
+        var market = (await admin.GetAsync("projects")).Text;
+        Assert.Matches("(?s)Best score.*Ahero Growers.*New, 4 months of record.*Mbita Fishers", market);
+        Assert.DoesNotContain("of 100", market);
+        await admin.PostAsync("sign-in", "as:");
+        Assert.Matches(@"[34]\d loans", (await admin.GetAsync("office")).Text);
+        (await admin.GetAsync("office/groups")).Says("Tumaini");
+        await DemoVisit.CastLastVoteAsync(admin);
+    }
 
     private static async Task JudgeConductAsync(PageClient fund)
     {

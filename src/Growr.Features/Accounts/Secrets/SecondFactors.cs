@@ -14,6 +14,12 @@ internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserA
 {
     public const int RecoveryCodes = 10;
 
+    /// <summary>The time that authenticator apps have. Only a demo's calendar differs from it.</summary>
+    public TimeProvider AppClock { get; set; } = clock.Unchecked;
+
+    public Task<bool> HasAsync(ActorId user) =>
+        store.DoAsync(db => db.Users.AnyAsync(row => row.Id == user.Value && row.TotpSecret != null));
+
     /// <summary>Makes a secret for an authenticator. It counts for nothing until a code of it was shown.</summary>
     /// <param name="user">Whose.</param>
     /// <param name="code">A code of the one there is; null when there is none.</param>
@@ -120,7 +126,7 @@ internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserA
         return true;
     }
 
-    private DateTimeOffset AuthenticatorTime => clock.Unchecked.GetUtcNow();
+    private DateTimeOffset AuthenticatorTime => AppClock.GetUtcNow();
 
     private byte[] SecretIn(UserRow row, byte[] box) => Totp.Secret(keys.Open(row, "totp", box));
 

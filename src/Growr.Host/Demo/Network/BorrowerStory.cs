@@ -38,6 +38,7 @@ internal sealed class BorrowerStory(DemoLender keeper, DemoLender cheaper, Actio
         _atKeeper = new(stage, project);
         _first = await _atKeeper.ApplyAsync(member, Shillings.Of(8_000), DemoLender.Months);
         await _atKeeper.PayOutAsync(_first);
+        await _atKeeper.DrawCashAsync();
         await OpenAsync(cheaper.Stage, LoanType.Declining, 24, wantsHistory: true);
     }
 

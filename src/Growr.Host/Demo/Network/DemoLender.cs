@@ -81,6 +81,7 @@ internal sealed class DemoLender(DemoNode node, Stage stage, ProjectKey project)
             Collected += (await stage.AskAsync(stage.Admin, new GetLoan(loan.Key)))!.AmountDue!.Value;
             await _visits.RepayAsync(loan);
         }
+        await _visits.BankCashAsync();
         await stage.Books.CaughtUpAsync();
     }
 

@@ -20,6 +20,7 @@ namespace Growr.Host.Demo.Network;
 internal sealed class DemoNode(string role, string name, string folder, bool hasPages) : IAsyncDisposable
 {
     private readonly List<User> _people = [];
+    private User? _operator;
     private GrowrNode? _node;
     private ApiServer? _api;
 
@@ -31,12 +32,14 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
 
     public string Did { get; } = NetworkCommand.DidOf(folder);
 
-    public string Password { get; } = Guests.NewPassword();
+    public string Password { get; } = Staff.NewPassword();
 
     /// <summary>Turns the log off, for a node that goes wrong on purpose.</summary>
     public bool IsSilent { get; set; }
 
     public Gate Gate => _node!.Get<Gate>();
+
+    private List<User> People => [.. _people, _operator!];
 
     public Uri? Api => _api?.Endpoint;
 
@@ -77,38 +80,38 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
         Gate.Get<Features.Network.Visits>().RunAsync(
             witness.Did, visit => Gate.Get<Heads>().ReadAsync(visit, organizations, hasHistory: true), stop);
 
-    /// <summary>Somebody is invited, by default by the operator, and registers.</summary>
-    public async Task<Caller> InviteAsync(
-        UserType type, string person, TenantId? organization = null, Caller? by = null)
+    /// <summary>The operator invites an admin, who registers.</summary>
+    public async Task<Caller> InviteAsync(string person, TenantId organization)
     {
-        var email = Guests.NewAddress();
-        var member = new NewMember { Type = type, Name = person, Email = email, OrganizationId = organization };
-        var invited = await DoAsync(by ?? await OperatorAsync(), new AddMember(member));
+        var email = Staff.NewAddress();
+        var invited = await DoAsync(await OperatorAsync(), new AddMember(
+            new() { Type = UserType.OriginatorAdmin, Name = person, Email = email, OrganizationId = organization }));
         _people.Add((await DoAsync(Caller.Public, new RegisterInvited(email, invited.Otp!, Password))).User);
         return CallerOf(_people[^1]);
     }
 
-    public async Task<Caller> OperatorAsync()
-    {
-        if (_people.Count == 0)
-            _people.Add(await Gate.Get<Operators>().GuestAsync("Kofi Mensah", Contact.Email(Guests.NewAddress())!));
-        return CallerOf(_people[0]);
-    }
+    /// <summary>Makes the account if it is missing, as it is after the folder was replaced by an older one.</summary>
+    public async Task<Caller> OperatorAsync() => CallerOf(
+        _operator = await Gate.Get<Operators>().GuestAsync("Kofi Mensah", Contact.Email(Staff.NewAddress())!));
 
-    /// <summary>Lets a visitor become any of its people with one click.</summary>
-    /// <param name="network">All nodes of the demo.</param>
-    /// <param name="pin">The PIN of the further people.</param>
-    /// <param name="further">People whom a lender has invited.</param>
-    public async Task WelcomeAsync(IEnumerable<DemoNode> network, string pin = "", params Caller[] further)
+    /// <summary>Adds people whom visitors can become.</summary>
+    public void Add(IEnumerable<User> people) => _people.AddRange(people);
+
+    /// <summary>Lets a visitor become any of its people, or the first person of another node, with one press.</summary>
+    /// <param name="network">All nodes of the demo. Each has its operator.</param>
+    /// <param name="pin">The PIN of those with a phone.</param>
+    public async Task WelcomeAsync(IEnumerable<DemoNode> network, string pin)
     {
-        await OperatorAsync();
-        var people = Enumerable.Reverse(_people).ToList();
-        foreach (var caller in further) people.Add((await Gate.Get<UserAccounts>().FindAsync(caller.User))!);
-        Gate.Get<PortalFront>().Demo = new ReadyAccounts(people, pin, Password,
-            async one => (await Gate.Get<Logins>().BeginAsync(one.Id, Proof.Registration, Attempt.New())).Shown())
+        await GuestSessions.PrepareAsync(Gate, People);
+        Gate.Get<PortalFront>().Demo = new ReadyAccounts(
+            People, pin, Password, person => GuestSessions.BeginAsync(Gate, person))
         {
             Organizations = Gate.Node.Organizations.ToDictionary(organization => organization.Id),
-            OtherNodes = [.. network.Except([this]).Select(node => (node.Name, node.Role == "fund", node.Pages!))],
+            OtherNodes =
+            [
+                .. network.Except([this])
+                    .Select(node => new DemoNeighbour(node.Name, node.Pages!, node.People[0], node.Role == "fund")),
+            ],
         };
     }
 

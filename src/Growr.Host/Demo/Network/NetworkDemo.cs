@@ -1,5 +1,4 @@
 using Growr.Actors.Marketplace.Watching;
-using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Network.Watching;
 using Growr.Host.Cli;
@@ -12,24 +11,22 @@ internal static class NetworkDemo
     public static async Task TellAsync(string folder, bool isServed, Output print, CancellationToken stop)
     {
         print.Progress("This demo starts four nodes on this machine: two invented lenders, a fund and a mirror. It "
-            + "takes about a minute.");
+            + $"takes about {(isServed ? "two minutes" : "a minute")}.");
         await using var mirror = Node("mirror", "Lakeside Mirror");
         await using var honest = Node("lender", "Ahero Growers");
         await using var cheating = Node("lender", "Bondo Traders");
         await using var fund = Node("fund", "Heron Fund");
         DemoNode[] nodes = [honest, cheating, fund, mirror];
-        var story = new NetworkStory(honest, cheating, fund, mirror, print, stop) { HasNeighbours = isServed };
+        var story = new NetworkStory(honest, cheating, fund, mirror, print, stop) { HasVisitors = isServed };
         await story.TellAsync();
         if (isServed)
         {
+            honest.Add(await story.Office!.WelcomeAsync(story.Borrower, honest.Password));
+            var traders = new Staff(story.Lenders[1].Stage, cheating.Password);
+            cheating.Add([await traders.OpenOfficeAsync("Felix Ogutu", "Jane Were")]);
             await story.BeginRoundsAsync();
-            var office = story.Lenders[0].Stage;
-            await honest.InviteAsync(UserType.OriginatorAdmin, "Ruth Awuor", story.Neighbours!.Cheapest.Tenant);
-            var admin = await honest.InviteAsync(UserType.OriginatorAdmin, "Grace Atieno", office.Tenant);
-            await honest.InviteAsync(UserType.Auditor, "Miriam Wairimu", by: admin);
-            await cheating.InviteAsync(UserType.OriginatorAdmin, "Felix Ogutu", story.Lenders[1].Stage.Tenant);
-            await honest.WelcomeAsync(nodes, office.Pin, story.Borrower, office.Agent);
-            foreach (var node in nodes.Except([honest])) await node.WelcomeAsync(nodes);
+            foreach (var node in nodes) await node.OperatorAsync();
+            foreach (var node in nodes) await node.WelcomeAsync(nodes, story.Lenders[0].Stage.Pin);
         }
 
         await ReportAsync(story, nodes, fund, print);

@@ -8,6 +8,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Investing;
 using Growr.Features.Ledgers;
+using Growr.Features.Network;
 using Growr.Features.Network.Following;
 using Growr.Features.Network.Remote;
 using Growr.Features.Network.Watching;
@@ -40,11 +41,11 @@ internal sealed class NetworkStory(
     private Caller _investor = null!, _colleague = null!;
     private RemoteInvestor _remote = null!;
 
-    /// <summary>True to put two more lenders on the honest one's node, so that visitors can compare.</summary>
-    public bool HasNeighbours { get; init; }
+    /// <summary>True to play the <see cref="LivingOffice"/> too, which only visitors would see.</summary>
+    public bool HasVisitors { get; init; }
 
-    /// <summary>Null without <see cref="HasNeighbours"/>.</summary>
-    public Neighbours? Neighbours { get; private set; }
+    /// <summary>Null without <see cref="HasVisitors"/>.</summary>
+    public LivingOffice? Office { get; private set; }
 
     /// <summary>The borrower of the story, at the honest lender.</summary>
     public Caller Borrower => _borrower.Member;
@@ -67,6 +68,7 @@ internal sealed class NetworkStory(
     {
         await MeetAsync();
         await InvestAsync();
+        if (HasVisitors) Office = await LivingOffice.OpenAsync(_lender, _remote, lastDay: DueDays().Last());
         await RepayAsync();
         // The lenders are strangers so far, and a node forgets a stranger whose manifest has expired.
         foreach (var lender in Lenders) await lender.Node.ReadDirectoryAsync(mirror);
@@ -82,6 +84,10 @@ internal sealed class NetworkStory(
     {
         // The fund's pages show its business date, which the story has left on the first day.
         await new EndOfDay(fund.Gate.Node, _investor.Tenant).CloseAsync(_clock.Today.AddDays(-1));
+        // A node shows scores only if it trusts a witness.
+        await honest.DoAsync(await honest.OperatorAsync(), new SetNodeTrust(mirror.Did, NodeTrust.Trusted));
+        var listed = await honest.Gate.AskAsync(Caller.Public, new ListNetworkOrganizations(), stop);
+        await honest.AskWitnessAsync(mirror, listed.Edges.Select(lender => lender.Node.Did), stop);
         foreach (var node in Nodes) await node.StopAsync();
         await StartMirrorAsync(Usual with { VisitEvery = TimeSpan.FromSeconds(1) });
         foreach (var lender in Lenders) await lender.StartAgainAsync(_clock, _ofLenders);
@@ -135,10 +141,9 @@ internal sealed class NetworkStory(
             Currency = Shillings.Of(0).Currency,
             ApprovalPolicy = ApprovalPolicy.Strict,
         }));
-        _colleague = await fund.InviteAsync(UserType.OriginatorAdmin, "Tom de Vries", founded.Id);
-        _investor = await fund.InviteAsync(UserType.OriginatorAdmin, "Ines Weber", founded.Id);
+        _investor = await fund.InviteAsync("Ines Weber", founded.Id);
+        _colleague = await fund.InviteAsync("Tom de Vries", founded.Id);
         _remote = new(this, fund, honest, [_investor, _colleague]);
-        if (HasNeighbours) Neighbours = new(_lender.Stage, _remote, firstMeeting: new(_clock.Today.Year, 3, 3));
         await UntilAsync(new ListNetworkProjects(), found => found.Edges.Length == 4, mirror, honest, cheating);
         Say($"{fund.Name} starts a node, names only the mirror, and finds their projects.");
     }
@@ -178,7 +183,7 @@ internal sealed class NetworkStory(
         await WitnessAsync();
         foreach (var (month, day) in DueDays().Index())
         {
-            if (Neighbours is not null) await Neighbours.MeetBeforeAsync(day, isLast: day == DueDays().Last());
+            if (Office is not null) await Office.MeetBeforeAsync(day);
             // The first cosignature of a month counts, so it must not be left to a round in the middle of the day.
             _clock.GoTo(day);
             await WitnessAsync();
@@ -195,8 +200,8 @@ internal sealed class NetworkStory(
         await ReachAsync(IntentStatus.Settled);
         await ConfirmAsync();
         Say($"The fund gets back {Investment.RepaidPrincipal}, and {Investment.RepaidYield} of yield.");
-        if (Neighbours is null) return;
-        await Neighbours.CatchUpAsync();
+        if (Office is null) return;
+        await Office.Neighbours.CatchUpAsync();
         await _remote.HearOfAsync(_clock.Today);
         await WarnAsync();
         Say($"The fund also invests in two lenders that share the node of {honest.Name}. One of them is late.");
@@ -215,6 +220,7 @@ internal sealed class NetworkStory(
 
         async Task TurnAsync(DateOnly day, HealthState state)
         {
+            if (Office is not null) await Office.MeetBeforeAsync(day);
             await _lender.Stage.TurnToAsync(day);
             Investment = await UntilAsync(new FindRemoteIntent(Investment.Id),
                 now => now.Kept!.Health!.State == state && now.Health!.State == state, honest);

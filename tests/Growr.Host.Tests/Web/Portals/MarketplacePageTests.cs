@@ -70,8 +70,7 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
                 (await NamesAsync())[0]);
         }
         Assert.Equal(["Laying hens", "Fishing nets", "Dairy goats"], await NamesAsync());
-        await guest.SeesAsync("Score {0} of 100", 6);
-        await guest.SeesAsync("Score {0} of 100", 5);
+        await guest.SeesAsync("New, {0} month of record", 1);
         var card = guest.Page.Locator(".card:has-text('Fishing nets')");
         Assert.Equal(3, await card.Locator("dd:visible").CountAsync());
         await card.GetByText("More figures").ClickAsync();
