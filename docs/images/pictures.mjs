@@ -188,7 +188,7 @@ const network = () => withGrowr('demo --network --serve', async printed => {
   save('marketplace', await investor.page.locator('.cards').last().screenshot())
   await investor.page.setViewportSize({ width: 460, height: 800 })
   const marketplace = await investor.page.locator('.card', { hasText: 'Sewing machines' }).screenshot()
-  await investor.press('Other nodes', /Dairy goats/)
+  await investor.press('Investments', /Dairy goats/)
   save('remote-investment', await investor.top(760))
   return marketplace
 })

@@ -21,7 +21,10 @@ internal sealed class NewcomersFeature : IFeature
         })
         .Carried(JoinRequests.Rehash)
         .Forgets<ProjectDueDates>((dates, tenant) => dates.Forget(tenant))
-        .Travels("join_requests")
+        .Service<LenderPictures>()
+        .Travels("join_requests", LenderPictureRow.Table)
+        .Table<LenderPictureRow>(LenderPictureRow.Table, TableOwner.Organization,
+            table => table.HasKey(row => new { row.TenantId, row.Kind }))
         .Table<JoinRow>("join_requests", TableOwner.Organization, table =>
         {
             table.HasIndex(row => new { row.TenantId, row.ContactHash }).IsUnique();

@@ -18,14 +18,14 @@ internal static class FigureWords
         : words["{0} to {1}", words.MonthOfYear(months.First), words.MonthOfYear(months.Last)];
 
     /// <summary>The score of a young lender mostly measures its age, so its age is shown instead.</summary>
-    public static string Standing(this Words words, Reputation record) => record switch
+    public static string Standing(this Words T, Reputation record) => record switch
     {
-        _ when record.Warnings.Contains(LenderWarning.Conflict) => words["Score {0} of 100", 0],
-        { WitnessedMonths: 0 } => words["No witnessed record"],
+        _ when record.Warnings.Contains(LenderWarning.Conflict) => T["Score {0} of 100", 0],
+        { WitnessedMonths: 0 } => T["No witnessed record"],
         { WitnessedMonths: < MonthsOfYoungLender and var months } =>
-            words.Count(months, "New, {0} month of record", "New, {0} months of record"),
-        { Score: { } score } => words["Score {0} of 100", score],
-        _ => words["No score yet"],
+            T.Count(months, "New, {0} month of record", "New, {0} months of record"),
+        { Score: { } score } => T["Score {0} of 100", score],
+        _ => T["No score yet"],
     };
 
     /// <summary>Anybody can choose any name, so one from another node is always shown with this.</summary>
@@ -41,9 +41,8 @@ internal static class FigureWords
         { } age => words["seen {0} days ago", age.Days],
     };
 
-    public static string Whereabouts(this Words words, NetworkOrganization lender) => string.Join(
-        " · ", words.Source(lender.Domain, lender.NodeDid), words.Country(lender.Country),
-        words.Age(lender.SeenAt, lender.At));
+    public static string Whereabouts(this Words words, NetworkOrganization lender) =>
+        $"{words.Country(lender.Country)} · {words.Age(lender.SeenAt, lender.At)}";
 
     public static string Lender(this Words words, PublishedProject project) => project.NodeDid is { } node
         ? $"{project.Organization} ({words.Source(project.Domain, node)})"

@@ -10,7 +10,7 @@ internal static class Places
         var (T, loans) = (visit.Words, visit.Caller.RightTo(Act.ReadLoans));
         var (isInvestor, isOperator) = (loans == Scope.FundedPseudonymously, visit.May(Act.ManageNode));
         var isGuest = !visit.Caller.IsSignedIn && !visit.IsUnderOwnName
-            && visit.Path.Split('/')[0] is "" or "borrow" or "projects" or "impact";
+            && visit.Path.Split('/')[0] is "" or "borrow" or "projects" or "impact" or "lenders";
         var isFundAdmin = visit.Caller.IsOfFund && visit.May(Act.ManageOrganization);
         var isOfficeAdmin = !visit.Caller.IsOfFund && visit.May(Act.ManageOrganization);
         var (lending, finance, hosting, care) = (T["Lending"], T["Finance"], T["Hosting"], T["Maintenance"]);
@@ -39,8 +39,8 @@ internal static class Places
             (new("node", T["Node"], Icons.Pulse), visit.IsAlsoOperator && !isOperator),
             (new("invest", T["Discover"], Icons.Compass), isInvestor),
             (new("invest/portfolio", T["Portfolio"], Icons.Case), isInvestor),
-            (new("invest/remote", T["Other nodes"], Icons.Globe), isInvestor && visit.IsInNetwork),
-            (new("invest/live", T["Books"], Icons.Book), isInvestor),
+            (new("invest/remote", T["Investments"], Icons.Globe), isInvestor && visit.IsInNetwork),
+            (new("invest/live", T["Books"], Icons.Book), isInvestor && !visit.Caller.IsOfFund),
             (new("invest/statements", T["Statements"], Icons.Paper), isInvestor),
             (new("fund/people", T["People"], Icons.People), isFundAdmin),
             (new("office/settings", T["Settings"], Icons.Sliders), isFundAdmin),

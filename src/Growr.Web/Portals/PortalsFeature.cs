@@ -6,5 +6,6 @@ namespace Growr.Web.Portals;
 /// <summary>The pages.</summary>
 internal sealed class PortalsFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Endpoint<PortalFront>().Service<WorkCounts>();
+    public void AddTo(NodeBuilder node) =>
+        node.Endpoint<PortalFront>().Endpoint<LenderPictureEndpoint>().Service<WorkCounts>();
 }

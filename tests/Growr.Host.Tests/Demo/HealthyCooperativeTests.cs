@@ -125,6 +125,38 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
         "(?s)Nets and.*due by 3 Sep 2027.*Sewing.*due by 3 Nov 2027.*Dairy goats.*No date stated",
         (await (await AsAsync(null)).GetAsync("projects?sort=Term")).Text);
 
+    [Theory]
+    [InlineData("Sewing machines", "8 % a year.*3 Nov 2027.*4 of 4 dates.*own word.*monthly, and the capital on 3 Nov")]
+    [InlineData("Nets and cool boxes", "3 of 4 dates.*own word.*A payment is overdue")]
+    [InlineData("Dairy goats in Nyando", "No date stated.*No due date has passed yet.*states no due dates")]
+    public async Task A_project_has_four_figures_and_its_terms_above_the_form_and_one_chart(string name, string top)
+    {
+        await AsAsync("Juma");
+        var guest = await AsAsync(null);
+        var page = await guest.GetAsync(ShownTable.LinkOf(await guest.GetAsync("impact"), name)!);
+        Assert.Matches($"(?s){top}.*Ask to invest.*Published loans up to each month.*All terms", page.Text);
+        Assert.Equal(1, Regex.Count(page.Html, "class=\"chart"));
+        Assert.All([name, "Paid investors on time"], (await guest.GetAsync(page.LinkTo("lenders/"))).Says);
+    }
+
+    [Fact]
+    public async Task Without_a_witness_the_marketplace_has_no_scores_and_the_highest_yield_comes_first()
+    {
+        var market = (await (await AsAsync(null)).GetAsync("projects")).Text;
+        Assert.Matches("(?s)Nets and.*Dairy goats.*Sewing", market);
+        Assert.DoesNotContain("core", market);
+    }
+
+    [Fact]
+    public async Task The_portfolio_shows_what_is_due_until_the_last_date_and_each_lenders_share()
+    {
+        var page = await (await AsAsync("Lakeside")).GetAsync("invest/portfolio");
+        Assert.Matches(@"(?s)What is due until 3 Nov 2027.*Mar 2027.*Nov 2027\s*(135,[\d.]+)\s*\1", page.Text);
+        var shares = Regex.Matches(page.Html, "<progress max=\"100\" value=\"(\\d+)\"")
+            .Select(share => int.Parse(share.Groups[1].Value, CultureInfo.InvariantCulture));
+        Assert.Equal([46, 34, 21], shares);
+    }
+
     [Fact]
     public async Task Cash_is_collected_in_whole_shillings()
     {

@@ -111,7 +111,11 @@ public sealed class NetworkDemoTests
         var lender = await fund.GetAsync(investment.LinkTo("invest/lenders/"));
         foreach (var page in new[] { portfolio, investment, lender, await fund.GetAsync("invest") })
             Assert.All(["Paid 11 days late", "Had to stop lending"], page.Says);
-        Assert.All(["Overdue for 9 days", "No due date missed"], portfolio.Says);
+        Assert.All(["Overdue for 9 days", "No due date missed", "Investments"], portfolio.Says);
+        Assert.DoesNotMatch("no checked domain|Books", portfolio.Text);
+        Assert.Matches("(?s)Paid investors on time.*of 1 dates.*By your own ledger", lender.Text);
+        foreach (var list in (string[])["invest", "invest/lenders"])
+            Assert.Matches("(?s)Ahero Growers.*Bondo Traders(?!.*Kibuye)", (await fund.GetAsync(list)).Text);
     }
 
     private static async Task CompareOnMirrorAsync(PageClient guest)

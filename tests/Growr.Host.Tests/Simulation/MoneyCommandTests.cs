@@ -37,6 +37,8 @@ public sealed class MoneyCommandTests
         "MoveBusinessDate",
         // This upload brings people, and no balances.
         "MemberImport",
+        // These keep a lender's logo and photo.
+        "LenderPictures", "RemoveLenderPicture",
         // These keep members' files.
         "Attachments", "RemoveAttachment", "ShowMemberFile", "ShowRetainedFile",
         // These admit people, or change their names and addresses.

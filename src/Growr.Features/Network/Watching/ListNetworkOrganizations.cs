@@ -12,9 +12,15 @@ namespace Growr.Features.Network.Watching;
 [Named("networkOrganizations"), Anyone, Costly]
 internal sealed record ListNetworkOrganizations(string? Did = null) : ListQuery<Page<NetworkOrganization>>
 {
-    protected override async Task<Page<NetworkOrganization>> RunAsync(Call call) => this.PageOf(
-        (await call.Get<Lenders>().AllAsync(Did)).Where(one => one.IsShown), "lenders/", one => one.Did,
-        one => NetworkOrganization.Of(one, call.Now));
+    /// <summary>For pages; programs keep the order by DID.</summary>
+    internal bool IsBestFirst { get; init; }
+
+    protected override async Task<Page<NetworkOrganization>> RunAsync(Call call)
+    {
+        var shown = (await call.Get<Lenders>().AllAsync(Did)).FindAll(one => one.IsShown);
+        var keyOf = await LenderOrder.KeysAsync(call, shown, IsBestFirst);
+        return this.PageOf(shown, "lenders/", keyOf, one => NetworkOrganization.Of(one, call.Now));
+    }
 }
 
 /// <summary>A lender of the network.</summary>

@@ -27,15 +27,25 @@ internal sealed record ListNetworkProjects(
     /// <summary>For a page that lists those of this node by themselves.</summary>
     internal bool WithoutOwn { get; init; }
 
-    protected override async Task<Page<NetworkProject>> RunAsync(Call call) => this.PageOf(
-        from lender in await call.Get<Lenders>().AllAsync(OrganizationDid)
-        where !(WithoutOwn && lender.IsOwn)
-        from offer in lender.Offers()
-        let project = lender.Facts.IsInConflict ? offer with { Sources = [] } : offer
-        where (ProjectKey is null || project.Key == ProjectKey) && this.Takes(lender.Facts.Manifest.Country, project)
-        select (lender, project),
-        "network/", one => $"{one.lender.Did}/{one.project.Key}",
-        one => NetworkProject.Of(one.lender, one.project, call.Now));
+    /// <summary>For pages; programs keep the order by DID.</summary>
+    internal bool IsBestFirst { get; init; }
+
+    protected override async Task<Page<NetworkProject>> RunAsync(Call call)
+    {
+        var lenders = (await call.Get<Lenders>().AllAsync(OrganizationDid)).FindAll(one => !(WithoutOwn && one.IsOwn));
+        var keyOf = await LenderOrder.KeysAsync(call, lenders, IsBestFirst);
+        return this.PageOf(
+            from lender in lenders
+            from offer in lender.Offers()
+            let project = lender.Facts.IsInConflict ? offer with { Sources = [] } : offer
+            where ProjectKey is null || project.Key == ProjectKey
+            where this.Takes(lender.Facts.Manifest.Country, project)
+            select (lender, project),
+            "network/", one => $"{UseOf(one.project)}{keyOf(one.lender)}/{one.project.Key}",
+            one => NetworkProject.Of(one.lender, one.project, call.Now));
+    }
+
+    private string UseOf(ListedProject project) => !IsBestFirst ? "" : project.TakesCapital ? "0/" : "1/";
 }
 
 /// <summary>A project of the network. Only `organizationDid` and `projectKey` together identify it.</summary>

@@ -88,7 +88,8 @@ public sealed class AccountsStoreTests(PostgresServer server)
         var tables = new List<string>();
         foreach (var table in (string[])["users", "sessions", "refresh_tokens", "locks", "dispatches", "recovery_codes", "audit", "social_accounts", "commands", "identities", "subjects",
             "api_keys", "webhooks", "webhook_messages", "help_requests", "join_requests", "sent_messages",
-            "followers", "rails", "rail_items", "texts", "delivery_reports", "reversal_requests", "notes"])
+            "followers", "rails", "rail_items", "texts", "delivery_reports", "reversal_requests", "notes",
+            "lender_pictures"])
         {
             var columns = await db.Database.SqlQuery<string>($"SELECT name || ' ' || type || ' ' || \"notnull\" || ' ' || pk AS Value FROM pragma_table_info({table})").ToListAsync();
             tables.AddRange(columns.Order(StringComparer.Ordinal).Select(column => $"{table}: {column}"));

@@ -37,6 +37,7 @@ public sealed class SchemaTests
             "guaranteeTasks", "guarantees", // those of 100 loans, and of one person
             "importProposals",
             "laterHosts", // at most 100
+            "lenderPictures", // two for each of 100 lenders
             "lendingFigures", "listEndingEscrows", "listVC", "loanOffers",
             "loanSample",
             "moneyBalances", "monthClosings",

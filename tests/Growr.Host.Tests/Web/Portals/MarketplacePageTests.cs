@@ -26,6 +26,9 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         await SeesAsync("75 to 100 % late in one project", "Two versions of its books", "<img src=x>");
         Assert.Equal("75 to 100\u00a0%", await investor.ReadAsync(".card:has-text('Fishing nets') dd.high"));
         await investor.FollowAsync("Fishing nets");
+        await investor.Page.GetByText("Identity unchecked").PressAsync("Enter");
+        await investor.Page.GetByText("More figures").ClickAsync();
+        await SeesAsync($"key ends in {market.Peer.Did[^8..]}", "Not known on this node.");
         await SeesAsync("7 loans, as of Jul 2025; newer sums are withheld", "As of Dec 2025", "75 to 100 %");
         Assert.Equal("Invest", await investor.ReadAsync($"[href='invest/remote/ask/{market.Late.Did}/p']"));
         await investor.FollowAsync("Lake Fishers");
@@ -44,7 +47,7 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         async Task SeesAsync(params string[] texts)
         {
             var text = (await investor.TextAsync()).Replace('\u00a0', ' ');
-            string[] always = [Honest, $"no checked domain, …{market.Peer.Did[^8..]}", "seen just now"];
+            string[] always = [Honest, "Identity unchecked", "seen just now"];
             Assert.All([.. texts, .. always], wanted => Assert.Contains(wanted, text));
             Assert.DoesNotContain("pictures.example", await investor.Page.ContentAsync());
         }

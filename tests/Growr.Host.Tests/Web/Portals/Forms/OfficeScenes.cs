@@ -7,6 +7,7 @@ using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.MemberFiles;
+using Growr.Host.Tests.Features.Newcomers;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Web.Portals;
@@ -34,6 +35,7 @@ internal static class OfficeScenes
         await BounceFeeTests.PlayAsync(scene);
         await ChargeTests.PlayAsync(scene);
         await FilePageTests.PlayAsync(scene);
+        await LenderPictureTests.PlayAsync(scene);
         await MoneyScenes.CashBookAsync(scene);
         await MoneyScenes.MonthAsync(scene);
         await walk.FromAsync(await scene.BrowserAsync(), "office");

@@ -1,0 +1,117 @@
+using System.Security.Cryptography;
+using System.Text.Json.Serialization;
+using Growr.Actors.Pictures;
+using Growr.Actors.Tenancy;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Newcomers;
+
+/// <summary>
+/// The logo and the photo of each lender. They are public, so they are not encrypted. They are in no book or manifest,
+/// so they can be removed, and only this node shows them.
+/// </summary>
+internal sealed class LenderPictures(GrowrNode node, AccountsStore store)
+{
+    public static readonly FileUse Setting =
+        new("setLenderPicture", Access.To(Act.ManageOrganization)) { IsChange = true };
+
+    /// <summary>Replaces the caller's organization's picture of a kind.</summary>
+    /// <exception cref="RefusedError">Nothing of the file is kept.</exception>
+    public async Task<LenderPicture> SetAsync(Call call, LenderPictureKind kind, byte[]? sent)
+    {
+        call.NeedsLender();
+        if (call.Organization.IsSandbox)
+            throw new RefusedError(Codes.IllegalState, "A sandbox has no public page, so it needs no pictures.");
+        var content = Cleaned(sent, kind);
+        // Earlier releases would not delete it with its organization.
+        node.Release.Require(Releases.Sixth);
+        var row = new LenderPictureRow
+        {
+            TenantId = call.Tenant.Value,
+            Kind = kind,
+            Hash = Convert.ToHexStringLower(SHA256.HashData(content))[..HashLength],
+            Content = content,
+        };
+        return await store.DoAsync(async db =>
+        {
+            if (await db.Set<LenderPictureRow>().FindAsync(row.TenantId, kind) is { } earlier)
+                db.Entry(earlier).CurrentValues.SetValues(row);
+            else
+                db.Add(row);
+            return LenderPicture.Of(row.TenantId, kind, row.Hash);
+        });
+    }
+
+    /// <summary>Null unless an active lender has this picture now.</summary>
+    public async Task<Picture?> ReadAsync(TenantId lender, string hash)
+    {
+        if (node.FindOrganization(lender) is not { Status: OrganizationStatus.Active })
+            return null;
+        var content = await store.DoAsync(db => db.Set<LenderPictureRow>()
+            .Where(row => row.TenantId == lender.Value && row.Hash == hash)
+            .Select(row => row.Content).FirstOrDefaultAsync());
+        // An organization that has moved here has brought rows that this node never checked.
+        return content is { Length: <= PhotoBytesMax } && Picture.Clean(content) is { Pixels: <= PixelsMax } picture
+            ? picture
+            : null;
+    }
+
+    // Nothing is scaled down, and the pages must load on a slow network.
+    public static int BytesMaxOf(LenderPictureKind kind) =>
+        kind == LenderPictureKind.Logo ? LogoBytesMax : PhotoBytesMax;
+
+    /// <param name="sent">Null if it is too large.</param>
+    /// <param name="kind">Decides the limit.</param>
+    private static byte[] Cleaned(byte[]? sent, LenderPictureKind kind)
+    {
+        if (sent is null || sent.Length > BytesMaxOf(kind))
+            throw RefusedError.Invalid(
+                "file", $"This picture is larger than {BytesMaxOf(kind) / 1000} kB. Save it at a lower resolution.");
+        if (Picture.Clean(sent) is not { } picture)
+            throw RefusedError.Invalid("file", "This is not a whole JPEG or PNG picture. Save it as one of these.");
+        return picture.Pixels <= PixelsMax
+            ? picture.Bytes
+            : throw RefusedError.Invalid(
+                "file", "This picture has more than 16 megapixels. Save it at a lower resolution.");
+    }
+
+    private const int LogoBytesMax = 100_000;
+    private const int PhotoBytesMax = 1_000_000;
+    private const long PixelsMax = 4096 * 4096;
+    private const int HashLength = 32;
+}
+
+/// <summary>What a lender's picture shows.</summary>
+[JsonConverter(typeof(CodeEnumConverter<LenderPictureKind>))]
+internal enum LenderPictureKind
+{
+    /// <summary>It is shown beside the lender's name.</summary>
+    Logo,
+
+    /// <summary>It is shown on the lender's page.</summary>
+    Photo,
+}
+
+/// <summary>A picture that a lender of this node has published.</summary>
+/// <param name="OrganizationId">ID of the organization.</param>
+/// <param name="Kind">What it shows.</param>
+/// <param name="Path">Where this node serves it as JPEG or PNG, relative to its public URL.</param>
+internal sealed record LenderPicture(TenantId OrganizationId, LenderPictureKind Kind, string Path)
+{
+    internal static LenderPicture Of(string tenant, LenderPictureKind kind, string hash) =>
+        new(new(tenant), kind, $"lenders/{tenant}/pictures/{hash}");
+}
+
+internal sealed class LenderPictureRow
+{
+    public const string Table = "lender_pictures";
+
+    public required string TenantId { get; init; }
+    public required LenderPictureKind Kind { get; init; }
+
+    /// <summary>Of the content, so that a new picture has a new address.</summary>
+    public required string Hash { get; set; }
+
+    public required byte[] Content { get; set; }
+}
