@@ -22,7 +22,7 @@ internal sealed record ListInvestmentOffers(InvestmentOrder? OrderBy = null) : L
             from project in lender.ForInvestors()
             select InvestmentOffer.Of(lender, project, months.GetValueOrDefault((project.Key, project.Currency), []));
         return this.PageOf(offers, $"offers/{OrderBy ?? InvestmentOrder.Score}/",
-            one => $"{RankOf(one) ?? long.MaxValue:D19}/{one.OrganizationDid}/{one.ProjectKey}",
+            one => $"{RankOf(one) ?? long.MaxValue:D19}/{one.Months.Count == 0}/{one.OrganizationDid}/{one.ProjectKey}",
             one => one.Lender.Own is { } own ? one with { Raised = market.Raised(own, one.Listed) } : one);
     }
 

@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Newcomers;
 
 namespace Growr.Host.Demo;
 
@@ -16,4 +17,15 @@ internal static class DemoProfiles
 
     public static PublicProfile Mbita { get; } = new("Mbita", "+12025550140", "office@mbita.example",
         "We help fishing families on Lake Victoria to own their nets, and to bring their catch to market fresh.");
+
+    /// <summary>Publishes the picture in the folder Logos that has the first word of the lender's name.</summary>
+    public static async Task PublishLogoAsync(Stage stage)
+    {
+        var name = stage.Node.FindOrganization(stage.Tenant)!.Name.Split(' ')[0].ToLowerInvariant();
+        using var logo = new MemoryStream();
+        await using (var file = typeof(DemoProfiles).Assembly.GetManifestResourceStream($"logos/{name}")!)
+            await file.CopyToAsync(logo);
+        await stage.Gate.HandleFileAsync(stage.Admin, LenderPictures.Setting,
+            call => call.Get<LenderPictures>().SetAsync(call, LenderPictureKind.Logo, logo.ToArray()));
+    }
 }

@@ -26,6 +26,7 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
         var members = await Members.JoinAsync(stage, staff, regular: "Halima Njeri");
         await staff.RequireTwoAsync();
         await stage.ChangeAsync(new() { PublicProfile = DemoProfiles.Ahero });
+        await DemoProfiles.PublishLogoAsync(stage);
         var investor = await staff.JoinAsync("Lakeside Fund", UserType.Investor);
         await PlayYearAsync(members, new Caller(Role.Investor, investor.Id, investor.Tenant, stage.Admin.Session));
         List<User> people =

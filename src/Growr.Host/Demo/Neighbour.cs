@@ -32,6 +32,7 @@ internal sealed class Neighbour(NeighbourPlan plan, Stage stage, ProjectKey proj
         };
         var stage = await host.OpenBesideAsync(organization, Names.Of(plan.NamesFrom));
         await stage.ChangeAsync(new() { PublicProfile = plan.Profile });
+        await DemoProfiles.PublishLogoAsync(stage);
         var neighbour = new Neighbour(plan, stage, await OpenProjectAsync(plan, stage), investor);
         await neighbour.TakeCapitalAsync();
         var members = new List<Caller>();

@@ -24,6 +24,8 @@ internal static class CapitalSources
     public static ListedProject Listed(this ProjectShown project) =>
         new(project.Key, $"{project.Status}".ToUpperInvariant(), project.Offer.Name, project.Offer.Amount.Currency)
         {
+            Description = project.Offer.Description,
+            Sector = project.Offer.Impact?.Sector,
             Sources = [.. project.Offered()],
             Loans = ListedLoans.Of(project.Offer),
         };

@@ -126,8 +126,8 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
         (await (await AsAsync(null)).GetAsync("projects?sort=Term")).Text);
 
     [Theory]
-    [InlineData("Sewing machines", "8 % a year.*3 Nov 2027.*4 of 4 dates.*own word.*monthly, and the capital on 3 Nov")]
-    [InlineData("Nets and cool boxes", "3 of 4 dates.*own word.*A payment is overdue")]
+    [InlineData("Sewing machines", "8 % a year.*3 Nov 2027.*4 of 4.*own word.*monthly, and the capital on 3 Nov")]
+    [InlineData("Nets and cool boxes", "3 of 4.*own word.*A payment is overdue")]
     [InlineData("Dairy goats in Nyando", "No date stated.*No due date has passed yet.*states no due dates")]
     public async Task A_project_has_four_figures_and_its_terms_above_the_form_and_one_chart(string name, string top)
     {

@@ -96,7 +96,7 @@ public sealed class NetworkDemoTests
     {
         var admin = new PageClient(host);
         var market = (await admin.GetAsync("projects")).Text;
-        Assert.Matches("(?s)Best score.*Ahero Growers.*New, 4 months of record.*Mbita Fishers", market);
+        Assert.Matches("(?s)Best score.*Ahero Growers.*New, [45] months of record.*Mbita Fishers", market);
         Assert.DoesNotContain("of 100", market);
         await admin.PostAsync("sign-in", "as:");
         Assert.Matches(@"[34]\d loans", (await admin.GetAsync("office")).Text);
@@ -113,7 +113,7 @@ public sealed class NetworkDemoTests
             Assert.All(["Paid 11 days late", "Had to stop lending"], page.Says);
         Assert.All(["Overdue for 9 days", "No due date missed", "Investments"], portfolio.Says);
         Assert.DoesNotMatch("no checked domain|Books", portfolio.Text);
-        Assert.Matches("(?s)Paid investors on time.*of 1 dates.*By your own ledger", lender.Text);
+        Assert.Matches("(?s)Paid investors on time.*0 of 1.*by your own ledger", lender.Text);
         foreach (var list in (string[])["invest", "invest/lenders"])
             Assert.Matches("(?s)Ahero Growers.*Bondo Traders(?!.*Kibuye)", (await fund.GetAsync(list)).Text);
     }

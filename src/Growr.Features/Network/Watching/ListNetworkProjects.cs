@@ -41,11 +41,15 @@ internal sealed record ListNetworkProjects(
             where ProjectKey is null || project.Key == ProjectKey
             where this.Takes(lender.Facts.Manifest.Country, project)
             select (lender, project),
-            "network/", one => $"{UseOf(one.project)}{keyOf(one.lender)}/{one.project.Key}",
+            "network/", one => KeyOf(keyOf(one.lender), one.lender, one.project),
             one => NetworkProject.Of(one.lender, one.project, call.Now));
     }
 
-    private string UseOf(ListedProject project) => !IsBestFirst ? "" : project.TakesCapital ? "0/" : "1/";
+    // Projects that take capital lead, and of one lender those with figures: "False" sorts before "True".
+    private string KeyOf(string ofLender, NetworkLender lender, ListedProject project) => IsBestFirst
+        ? $"{!project.TakesCapital}/{ofLender}/{lender.Facts.Record.Figures.All(one => one.Key != project.Key)}/"
+            + project.Key
+        : $"{ofLender}/{project.Key}";
 }
 
 /// <summary>A project of the network. Only `organizationDid` and `projectKey` together identify it.</summary>

@@ -23,6 +23,9 @@ internal abstract class VisitingJob(GrowrNode node, OwnNetwork network, KnownNod
 
     public void PlanSoon() => Wake(new RoundKey.Plan());
 
+    /// <summary>Does the work at one node without waiting for a round. A failure is the caller's.</summary>
+    public Task VisitNowAsync(string did, CancellationToken stop) => WorkAsync(did, stop);
+
     public override Task<IEnumerable<RoundKey>> FindAsync() => Found([new RoundKey.Plan()]);
 
     /// <summary>The DIDs of the nodes at which there is work.</summary>

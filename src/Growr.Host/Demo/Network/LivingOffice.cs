@@ -23,6 +23,7 @@ internal sealed class LivingOffice(
         var stage = lender.Stage;
         var staff = new Staff(stage, lender.Node.Password);
         var members = await Members.JoinAsync(stage, staff, regular: "Rukia Njeri");
+        await DemoProfiles.PublishLogoAsync(stage);
         var seeds = await SeedProject.OpenAsync(stage, like: lender.Project, capital: 500_000);
         var neighbours = new Neighbours(stage, investor, firstMeeting: new(stage.Today.Year, 3, 3));
         return new(stage, staff, members, seeds, neighbours, lastDay);

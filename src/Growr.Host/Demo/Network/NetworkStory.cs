@@ -12,6 +12,7 @@ using Growr.Features.Network;
 using Growr.Features.Network.Following;
 using Growr.Features.Network.Remote;
 using Growr.Features.Network.Watching;
+using Growr.Features.Network.Witnessing;
 using Growr.Features.Newcomers;
 using Growr.Features.Tenancy;
 using Growr.Host.Cli;
@@ -86,8 +87,6 @@ internal sealed class NetworkStory(
         await new EndOfDay(fund.Gate.Node, _investor.Tenant).CloseAsync(_clock.Today.AddDays(-1));
         // A node shows scores only if it trusts a witness.
         await honest.DoAsync(await honest.OperatorAsync(), new SetNodeTrust(mirror.Did, NodeTrust.Trusted));
-        var listed = await honest.Gate.AskAsync(Caller.Public, new ListNetworkOrganizations(), stop);
-        await honest.AskWitnessAsync(mirror, listed.Edges.Select(lender => lender.Node.Did), stop);
         foreach (var node in Nodes) await node.StopAsync();
         await StartMirrorAsync(Usual with { VisitEvery = TimeSpan.FromSeconds(1) });
         foreach (var lender in Lenders) await lender.StartAgainAsync(_clock, _ofLenders);
@@ -181,6 +180,7 @@ internal sealed class NetworkStory(
     {
         await _lender.Stage.Books.CaughtUpAsync();
         await WitnessAsync();
+        await CollectCosignaturesAsync();
         foreach (var (month, day) in DueDays().Index())
         {
             if (Office is not null) await Office.MeetBeforeAsync(day);
@@ -191,6 +191,7 @@ internal sealed class NetworkStory(
             await _cheat.CollectAsync(day, month == 0 ? _cheat.Loans : 2);
             await _borrower.RepayAsync();
             await WitnessAsync();
+            await CollectCosignaturesAsync();
             await UntilAsync(new ListRemoteLoans(Investment.Id),
                 loans => loans.Edges.Sum(loan => loan.Node.Repaid.MinorUnits) == _lender.Collected.MinorUnits, honest);
             Say($"Instalment {month + 1}. The fund sees each loan, without names: {_lender.Collected} is repaid.");
@@ -270,6 +271,10 @@ internal sealed class NetworkStory(
         await fund.VisitAsync(mirror);
         foreach (var lender in Lenders) await fund.VisitAsync(lender.Node);
     }
+
+    /// <summary>Only its own marketplace needs the months that the mirror has witnessed for the honest node.</summary>
+    private Task CollectCosignaturesAsync() =>
+        HasVisitors ? honest.Gate.Get<Keeping>().VisitNowAsync(mirror.Did, stop) : Task.CompletedTask;
 
     private async Task StepAsync(Command<RemoteIntentView> step) => Investment = await fund.DoAsync(_investor, step);
 

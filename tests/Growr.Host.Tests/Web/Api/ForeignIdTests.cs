@@ -42,6 +42,8 @@ public sealed class ForeignIdTests
         "confirmCredentialStored",
         // It is asked in ListTests.
         "cashBoxLines",
+        // These are asked in LenderPictureTests.
+        "lenderPictures", "removeLenderPicture",
         // These are asked in JoinRequestTests.
         "askToJoin", "askToInvest", "admitApplicant", "admitInvestor", "declineApplicant",
         // These need a signed contract, and are asked in LocalLedgerTests.
@@ -140,8 +142,9 @@ public sealed class ForeignIdTests
     {
         (string Kind, IObjectGraphType Root)[] roots = [("query", schema.Query), ("mutation", schema.Mutation!), ("subscription", schema.Subscription!)];
         // The answer to a sign-in changes with the tries that are left. SharedPhoneTests names an organization in it.
+        // A lender with a public project is there for everybody. LenderPictureTests asks for one without any.
         return roots.SelectMany(one => one.Root.Fields.Select(field => (one.Kind, field)))
-            .Where(one => SchemaCall.TakesIds(one.field) && one.field.Name != "loginByPhone");
+            .Where(one => SchemaCall.TakesIds(one.field) && one.field.Name is not ("loginByPhone" or "publicLender"));
     }
 
     private static async Task<ApiClient[]> StrangersAsync(LendingHouse house) =>
