@@ -2,6 +2,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
 using Growr.Features.Core;
+using Growr.Features.Credentials;
 using Growr.Features.Guarantees;
 using Growr.Features.Help;
 using Growr.Features.Loans;
@@ -42,7 +43,10 @@ internal sealed class Morning(Stage stage, Routine routine, SeedProject seeds, M
             [new(From: Shillings.Of(60_000), Votes: 2)],
             [new(members.Admin.Id), new(members.Treasurer.Id), new(members.Auditor.Id)])));
         var pumps = await seeds.OpenGuaranteedAsync();
-        var loan = await pumps.ApplyAsync(await stage.RegisterAsync("Elijah Koech"), Shillings.Of(64_000), 12);
+        var farmer = await stage.RegisterAsync("Elijah Koech");
+        await stage.DoAsync(stage.Admin, new IssueVC(
+            new() { Category = "financial-data", BorrowerId = farmer.User, Claims = Cast.CashFlow("42000.00") }));
+        var loan = await pumps.ApplyAsync(farmer, Shillings.Of(64_000), 12);
         var phone = (await stage.AccountAsync(members.Regular)).Phone!;
         await stage.DoAsync(loan.Borrower, new NameGuarantor(loan.Key, phone, Shillings.Of(16_000)));
         var paper = await stage.AskAsync(members.Regular, new GetGuaranteePaper(loan.Key, Number: 1));

@@ -34,7 +34,8 @@ internal sealed class SeedProject(Stage stage, Visits visits)
         return seeds;
     }
 
-    /// <summary>Opens a private project like this one for large loans, each of which needs a guarantor.</summary>
+    /// <summary>Opens a private project like this one for large loans, each of which needs a guarantor and
+    /// a proof of income.</summary>
     public async Task<SeedProject> OpenGuaranteedAsync() => await OpenAsync(stage, 160_000, "RF18 AHERO 3",
         (await stage.AskAsync(stage.Admin, new GetProject(visits.Project)))!.Offer with
         {
@@ -46,6 +47,7 @@ internal sealed class SeedProject(Stage stage, Visits visits)
             LoanMaxAmount = Shillings.Of(80_000),
             Security = new(Guarantors: 1, Cover: RateE4.FromPercent(25)),
             DecisionDays = 14,
+            EligibilityCriteria = CriteriaForm.Asking(Membership, CriteriaForm.Income),
         });
 
     /// <summary>An offer with the criteria and the approval of such a project.</summary>

@@ -22,8 +22,8 @@ internal static class FigureWords
     {
         _ when record.Warnings.Contains(LenderWarning.Conflict) => T["Score {0} of 100", 0],
         { WitnessedMonths: 0 } => T["No witnessed record"],
-        { WitnessedMonths: < MonthsOfYoungLender and var months } =>
-            T.Count(months, "New, {0} month of record", "New, {0} months of record"),
+        { WitnessedMonths: 1 } => T["New, {0} month of record", 1],
+        { WitnessedMonths: < MonthsOfYoungLender } => T["New, {0} months of record", record.WitnessedMonths],
         { Score: { } score } => T["Score {0} of 100", score],
         _ => T["No score yet"],
     };

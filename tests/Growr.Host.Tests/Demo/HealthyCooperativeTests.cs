@@ -151,7 +151,12 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     public async Task The_portfolio_shows_what_is_due_until_the_last_date_and_each_lenders_share()
     {
         var page = await (await AsAsync("Lakeside")).GetAsync("invest/portfolio");
-        Assert.Matches(@"(?s)What is due until 3 Nov 2027.*Mar 2027.*Nov 2027\s*(135,[\d.]+)\s*\1", page.Text);
+        page.Says("Still due until 3 Nov 2027");
+        var left = Regex.Matches(page.Text.Split("Still due until")[1].Split("When the")[0], @"KES ([\d,.]+\.\d\d)")
+            .Select(point => ShownTable.AmountIn(point.Groups[1].Value)).ToList();
+        Assert.Equal(left.OrderDescending().Distinct(), left);
+        Assert.InRange(left[0], 195_000, 210_000);
+        Assert.InRange(left[^2], 135_000, 136_000);
         var shares = Regex.Matches(page.Html, "<progress max=\"100\" value=\"(\\d+)\"")
             .Select(share => int.Parse(share.Groups[1].Value, CultureInfo.InvariantCulture));
         Assert.Equal([46, 34, 21], shares);

@@ -40,6 +40,8 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
             "/office/loans/{Key}/history", "/office/people/{Id}/history", "/date", "/node/backups/recovery-key",
             "/office/people/{Id}/card", "/office/sheets", "/fund/people", "/fund/people/{Id}",
             "/fund/people/{Id}/correct",
+            // The demo's office keeps no members' files.
+            "/office/retained", "/office/retained/{Id}", "/office/people/{Id}/file", "/me/file",
         ];
         // The pages of a network have tours of their own.
         Assert.DoesNotContain(
