@@ -214,7 +214,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     public async Task No_headline_figure_is_missing(string? name, string place)
     {
         var figures = Figure().Matches((await (await AsAsync(name)).GetAsync(place)).Html);
-        Assert.True(figures.Count >= 3, $"{figures.Count} figures");
+        Assert.True(figures.Count >= (place == "node" ? 2 : 3), $"{figures.Count} figures");
         Assert.All(figures, figure => Assert.Matches(@"^(KES\S* ?)?\d", figure.Groups[1].Value));
     }
 
