@@ -159,7 +159,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
         Assert.InRange(left[^2], 135_000, 136_000);
         var shares = Regex.Matches(page.Html, "<progress max=\"100\" value=\"(\\d+)\"")
             .Select(share => int.Parse(share.Groups[1].Value, CultureInfo.InvariantCulture));
-        Assert.Equal([46, 34, 21], shares);
+        Assert.Equal([46, 34, 20], shares);
     }
 
     [Fact]

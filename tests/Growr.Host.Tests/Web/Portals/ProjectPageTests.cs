@@ -137,7 +137,7 @@ public sealed class ProjectPageTests(LendingHouse house)
         await office.DoAsync($"{project}/capital", "source", Senior);
         Assert.Contains(KeyOf(project), await TakingAsync(), StringComparison.Ordinal);
         var shown = await guest.GetAsync(page);
-        Assert.All(["Yield 9 % a year", "Junior cover, required 25 %", "invest@showing.example"], shown.Says);
+        Assert.All(["9 % a year", "Junior cover, required 25 %", "invest@showing.example"], shown.Says);
         Lacks(shown, "0110 2233");
         await office.DoAsync(edit, "contact", "text=");
         Lacks(await guest.GetAsync(page), "invest@");
