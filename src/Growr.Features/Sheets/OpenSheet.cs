@@ -63,12 +63,14 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
         var agent = await RequirePossibleAsync(call, group, today);
         var loans = await Task.WhenAll((await call.LoansOfAsync(group)).Where(loan => loan.IsPaidOut)
             .Select(loan => call.Node.Lending.Find(call.Tenant, loan.Key, today)));
+        var owing = loans.OfType<LoanView>().Where(HasRun).ToArray();
+        // A guarantor's line has what she was told, before the meeting excuses an instalment for its day.
+        var demanded = await GuarantorsAsync(call, group, owing);
         // A loan that the meeting's excuse repays keeps its line, so that cancelling the sheet reaches it.
-        var running = await MeetingDays.OpenAsync(call, group.Id, On, [.. loans.OfType<LoanView>().Where(HasRun)]);
+        var running = await MeetingDays.OpenAsync(call, group.Id, On, owing);
         var currency = call.Organization.Currency;
         var lines = running.Where(loan => loan.ContractAmount.Currency == currency)
-            .Select(loan => LineOf(loan, today)).ToList();
-        lines.AddRange(await GuarantorsAsync(call, group, lines));
+            .Select(loan => LineOf(loan, today)).Concat(demanded).ToList();
         return lines is []
             ? throw new RefusedError(Codes.IllegalState, "No member of this group has a running loan on this day.")
             : await call.ChangeAsync(new SheetCommands.OpenSheet(
@@ -128,16 +130,15 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
         loan.Payments.Where(paid => paid is { IsReversed: false, Guarantee: null } && paid.On < On)
             .OrderBy(paid => paid.On).LastOrDefault()?.Amount);
 
-    // LIMIT: an instalment that the meeting excuses is not late on its day, so a line can be below the demand.
     /// <summary>What members are asked to pay for this group's loans, also if the borrower has left it.</summary>
-    private async Task<List<SheetLoan>> GuarantorsAsync(Call call, GroupView group, List<SheetLoan> loans)
+    private async Task<List<SheetLoan>> GuarantorsAsync(Call call, GroupView group, LoanView[] loans)
     {
         var lines = new List<SheetLoan>();
         foreach (var member in group.MemberIds)
             foreach (var (loan, guarantee) in await call.Get<Guarantors>().GivenAsync(call.Tenant, member))
                 if (guarantee.Figures is { Due: var due, DueSince: { } since } && since <= On
                     && due.Currency == call.Organization.Currency
-                    && (guarantee.IsPledged || loans.Exists(line => line.LoanKey == loan.Key)))
+                    && (guarantee.IsPledged || loans.Any(other => other.Key == loan.Key)))
                     lines.Add(new(loan.Key, loan.ProjectKey, due, LastPaid: null) { Guarantee = guarantee.Number });
         return lines;
     }

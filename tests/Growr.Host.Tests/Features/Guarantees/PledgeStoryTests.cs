@@ -78,7 +78,6 @@ public sealed class PledgeStoryTests
         await Lender.AgreeAsync(new DemandGuarantees(loan, "Does not answer"));
         await TextAsync(amina, "please pay KES 1,030.00");
         await SeeAsync(Mine, "Asked to pay now", amina);
-        await PassAsync(25);
         await MeetAsync(group, "Amina Yusuf, as guarantor for Halima Njeri", ("Amina", 1030), ("Dora", 1030));
         await TextAsync(amina, "received KES 1,030.00 from you for Halima N");
         await TextAsync(beth, "nothing from you was recorded for Halima N");
@@ -87,7 +86,7 @@ public sealed class PledgeStoryTests
         await SeeAsync("office/inbox", "Ask Dora Wanjiku whether they give up KES 1,030.00");
         await _scene.SendAsync(_scene.Admin, page, "keepClaim");
 
-        await PassAsync(7);
+        await PassAsync(25);
         await MeetAsync(group, "Halima Njeri", ("Halima", 4120));
         await TextAsync(halima, "You still owe your guarantors KES 2,060.00");
         await DialAsync(amina, "Owed to you KES 1,030.00", "7", "1");
@@ -131,6 +130,7 @@ public sealed class PledgeStoryTests
     {
         var place = await _scene.SendAsync(_scene.Admin, group, "open");
         var lines = (await Lender.AskAsync(new GetSheet(place.Split('?')[0].Split('/')[^1])))!.Lines;
+        Assert.All(lines.Where(line => line.Guarantee is not null), line => Assert.Equal(Kes("1030"), line.Due));
         await SeeAsync(place, words, Lender.Agent);
         await _scene.SendAsync(Lender.Agent.Caller, place, "sheet",
         [
