@@ -64,8 +64,8 @@ internal enum ApiRight
     RecordPayouts,
 
     /// <summary>
-    /// `periodReport`, `income`, `vintages`, `moneyBalances`, `monthClosings`, `chargesOwed` and `reconcile`;
-    /// /statements, and the tables under /export.
+    /// `periodReport`, `income`, `vintages`, `moneyBalances`, `monthClosings`, `monthEnds`, `chargesOwed` and
+    /// `reconcile`; /statements, and the tables under /export.
     /// </summary>
     ReadAccounts,
 }

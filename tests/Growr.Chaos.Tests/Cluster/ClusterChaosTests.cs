@@ -7,6 +7,11 @@ namespace Growr.Chaos.Tests.Cluster;
 /// A cluster of real processes goes through a schedule of faults while organizations lend money. Afterwards what the
 /// clients and followers saw is compared with the journal and the books. <see cref="Schedule"/> lists the variables.
 /// </summary>
+/// <remarks>
+/// It fails if anything acknowledged is lost or doubled, a book has forked, a former primary was written to, or the
+/// money does not balance. It also fails if an answer was stale, showed another organization's data, or refused a
+/// correct request for good, and if an admin gets no command through for three minutes (the report's "silence").
+/// </remarks>
 [Collection(nameof(ClusterChaosTests))]
 [CollectionDefinition(nameof(ClusterChaosTests), DisableParallelization = true)]
 [Requires(Need.PostgreSql, Need.Node, Need.Root, Need.Tools)]

@@ -29,20 +29,16 @@ public sealed class ApiKeyTests(LendingHouse house) : IClassFixture<LendingHouse
     }
 
     [Fact]
-    public void Each_right_opens_exactly_the_fields_that_manual_and_schema_name()
+    public void Each_right_opens_exactly_the_fields_that_its_description_names()
     {
-        var manual = File.ReadAllText(Path.Combine(Sources.Root, "docs/reference/webhooks.md"));
-        var schema = File.ReadAllLines(Path.Combine(Sources.Root, "src/Growr.Web/Api/schema.graphql"));
         foreach (var right in Enum.GetValues<ApiRight>())
         {
             var key = new KeyGrant(new("key"), new("owner"), [right]);
             var program = new Caller(Role.OriginatorAdmin, key.Owner, new("coop"), Session: null) { Key = key };
             var open = UseCaseInfo.In(Composition.Features).Where(info => Record.Exception(() => Gate.ScopeOf(program, info.Access)) is null)
-                .Select(info => $"`{info.Name}`").Order(StringComparer.Ordinal);
+                .Select(info => info.Name).Order(StringComparer.Ordinal);
             var name = System.Text.Json.JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{right}");
-            Assert.Contains($"| `{name}` | {string.Join(", ", open)} |", manual, StringComparison.Ordinal);
-            var description = schema[Array.IndexOf(schema, $"  {name}") - 1];
-            Assert.All(open, field => Assert.Contains(field, description, StringComparison.Ordinal));
+            Assert.Equal(open, DescribedRights.Fields[name].Order(StringComparer.Ordinal));
         }
     }
 

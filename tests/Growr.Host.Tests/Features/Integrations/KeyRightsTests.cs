@@ -4,7 +4,6 @@ using GraphQL.Types;
 using Growr.Features.Exports;
 using Growr.Host.Run;
 using Growr.Host.Tests.Features.Loans;
-using Growr.Host.Tests.Manual;
 using Growr.Host.Tests.Web.Api;
 using Growr.Web.Api;
 using Growr.Web.Http;
@@ -13,7 +12,7 @@ using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
 namespace Growr.Host.Tests.Features.Integrations;
 
-/// <summary>The table of rights for API keys, over HTTP. The manual says which cells are allowed.</summary>
+/// <summary>The table of rights for API keys, over HTTP. The schema says which cells are allowed.</summary>
 [Slow]
 public sealed class KeyRightsTests(LendingHouse house) : IClassFixture<LendingHouse>
 {
@@ -191,13 +190,11 @@ public sealed class KeyRightsTests(LendingHouse house) : IClassFixture<LendingHo
     {
         var schema = new GrowrSchema(Composition.Features);
         schema.Initialize();
-        var rows = new ManualPage("docs/reference/webhooks.md").Section("## API keys").Split('\n')
-            .Where(line => line.StartsWith("| `", StringComparison.Ordinal)).Select(line => line.Split('`')).ToList();
         return
         [
             .. from root in (IObjectGraphType[])[schema.Query, schema.Mutation!, schema.Subscription!]
                from field in root.Fields.OrderBy(field => field.Name, StringComparer.Ordinal)
-               let right = rows.Find(row => row.Contains(field.Name))?[1]
+               let right = DescribedRights.Of(field.Name)
                select new ApiField(root.Name.ToLowerInvariant(), field, right),
         ];
     }
