@@ -4,7 +4,6 @@ using Growr.Features.Core;
 using Growr.Features.Integrations;
 using Growr.Host.Run;
 using Growr.Host.Tests.Features.Loans;
-using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
 using static Growr.Host.Tests.Features.Integrations.IntegrationCalls;
