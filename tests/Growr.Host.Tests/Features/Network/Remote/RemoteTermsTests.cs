@@ -196,7 +196,7 @@ public sealed class RemoteTermsTests
         Assert.Equal((25, 140), (health.Whole("atRiskPercent"), health.Whole("coverPercent")));
         Assert.Equal(25,
             (await _deal.Investor.AskAsync($"fundedLoanSums({Project}) {{ atRiskPercent }}")).Whole("atRiskPercent"));
-        Assert.Matches("(?s)Overdue.*been overdue.*No statement has come.*Last heard.*Lent although.*what is due",
+        Assert.Matches("(?s)Overdue.*been overdue.*No statement has come.*Last heard.*Lent although.*Next due",
             (await PageAsync("invest/portfolio")).Text);
 
         async Task<bool> IsCoverBrokenAsync() =>
