@@ -22,6 +22,9 @@ public sealed class AuditorTests(LendingHouse house)
         "setReminders", "updateUser", "withdrawErasure", "changeSecret",
     ];
 
+    /// <summary>These only read, and are commands for the sake of the audit log.</summary>
+    private static readonly string[] LoggedReads = ["showMemberFile", "showRetainedFile"];
+
     [Fact]
     public async Task Every_command_is_refused_but_those_for_everybody_and_for_the_own_account()
     {
@@ -30,7 +33,7 @@ public sealed class AuditorTests(LendingHouse house)
         var commands = Composition.Features.Types.Where(type => type.IsSubclassOf(typeof(UseCase)))
             .Select(UseCaseInfo.Of).Where(one => one.IsCommand && one.Access != Access.Anyone).ToList();
 
-        foreach (var command in commands.Where(one => !OwnAccount.Contains(one.Name)))
+        foreach (var command in commands.Where(one => !OwnAccount.Concat(LoggedReads).Contains(one.Name)))
             await IsForbiddenAsync(command.Name, house.Gate.RunAsync(
                 caller, command, new JsonObject(), Ids.NewRandom(), TestContext.Current.CancellationToken));
         await IsForbiddenAsync("import", house.Gate.HandleFileAsync(caller, LoanImport.Use, _ => Task.FromResult(0)));
