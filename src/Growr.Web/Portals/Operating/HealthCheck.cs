@@ -43,7 +43,7 @@ internal sealed record HealthCheck(string Name, string Path, CheckState State, s
         T["Disk"], "node/usage", freeBytes < FreeBytesMin ? CheckState.Fault : CheckState.Good,
         T["{0} GB are free.", Math.Floor(freeBytes / 100_000_000m) / 10], now);
 
-    private static HealthCheck OfBackups(Words T, BackupStatus? backups, DateTimeOffset now)
+    public static HealthCheck OfBackups(Words T, BackupStatus? backups, DateTimeOffset now)
     {
         var state = backups switch
         {

@@ -1,3 +1,4 @@
+using Growr.Features.Backups;
 using Growr.Features.Live;
 using Growr.Features.Operating;
 using Growr.Host.Tests.Support;
@@ -59,6 +60,20 @@ public sealed class HealthCheckTests
     {
         var check = HealthCheck.OfDisk(T, freeBytes, default);
         Assert.Equal((finding, isFault), (check.Finding, check.State == CheckState.Fault));
+    }
+
+    [Theory]
+    [InlineData(true, false, "Good")]
+    [InlineData(true, true, "Fault")]
+    [InlineData(false, false, "Unknown")]
+    public void Backups_are_in_order_only_with_a_recent_good_one(bool exists, bool isOverdue, string state)
+    {
+        var now = DateTimeOffset.UnixEpoch;
+        var backups = new BackupStatus("s3://copies", "age1", exists ? now : null, isOverdue, false, null, null, []);
+
+        var check = HealthCheck.OfBackups(T, backups, now);
+
+        Assert.Equal((state, backups.LastGoodAt), ($"{check.State}", check.At));
     }
 
     private static ClusterMemberView MemberThatIs(ClusterMemberState state) =>

@@ -62,7 +62,9 @@ public sealed class BadPartnerTests(PartnerNodes nodes)
         var signed = (await away.AskAsync(new ListDebtAnswers())).Single().Signed;
         Assert.True(SignedForm.TryRead<DebtStatement>(signed, DebtStatement.Type, signed.Length, out var said));
         Assert.Equal((Keeper.Did, "76543.21"), (said.Lender, said.Owed["KES"]));
-        (await (await away.BrowserAsync(nodes.Other.Public.Endpoint)).GetAsync("my/record")).Says(signed);
+        var record = await (await away.BrowserAsync(nodes.Other.Public.Endpoint)).GetAsync("my/record");
+        Assert.Matches(
+            $"(?s)<details class=\"fold unprinted\">.*?{signed}.*?class=\"printed\">.*?{signed}", record.Html);
         var stored = Stored(nodes.Other);
         Assert.Contains(away.Member.Id.Value, stored, StringComparison.Ordinal);
         foreach (var secret in new[] { "76543.21", signed[^40..], Inflow })

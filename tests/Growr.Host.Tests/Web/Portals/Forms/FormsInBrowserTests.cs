@@ -32,6 +32,17 @@ public sealed class FormsInBrowserTests(Chromium chromium)
         await admin.FollowAsync("API keys");
         await admin.SendAsync("create", "name=Accounting");
         await admin.SendAsync("create", "rights-ReadLoans=yes", "rights-ReadPayments=yes");
+        await admin.Page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
+        await admin.Page.Locator("[data-copy]").First.ClickAsync();
+        await admin.Page.GetByText("Copied").WaitForAsync();
+        Assert.Equal(await admin.ReadAsync("[data-code]"),
+            await admin.Page.EvaluateAsync<string>("navigator.clipboard.readText()"));
+
+        var reports = admin.Page.Locator("header a[href='office/reports']");
+        Assert.False(await reports.IsVisibleAsync());
+        await admin.Page.Locator("header summary").PressAsync("Enter");
+        Assert.True(await reports.IsVisibleAsync());
+
         await admin.Page.GotoAsync("office/settings/webhooks");
         await admin.SendAsync("create", $"url={inbox.Url}", "topics-Loans=yes");
         await admin.FollowAsync("Your data");
