@@ -25,6 +25,7 @@ internal static class Correcting
             Undoing.PauseFault(loan, new(fromOn, untilOn)),
         { Kind: CorrectionKind.UndoPlan } => Undoing.PlanFault(loan, on),
         { Kind: CorrectionKind.ChargeBounceFee, Payment: { } payment } => BounceFees.Fault(loan, payment, on),
+        { Kind: CorrectionKind.AddPaperGuarantors } => PaperGuarantors.Fault(loan),
         { Kind: CorrectionKind.ReleaseCollateral, Collateral: { } item } =>
             Collateral.ReleaseFault(loan, item, correction.Payment),
         { Kind: CorrectionKind.DemandGuarantees } => Demanding.Fault(loan, on),
@@ -52,6 +53,8 @@ internal static class Correcting
                 return Undoing.Pause(loan, proposal, new(correction.FromOn!.Value, correction.UntilOn!.Value), meta);
             case CorrectionKind.ChargeBounceFee:
                 return [BounceFees.Charge(loan, proposal, on, meta)];
+            case CorrectionKind.AddPaperGuarantors:
+                return PaperGuarantors.Begun(loan, meta);
             case CorrectionKind.ReleaseCollateral:
                 return
                 [

@@ -33,6 +33,9 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     public DateTimeOffset? RevivesUntil { get; private init; }
     public DateTimeOffset? EndedAt { get; private init; }
 
+    /// <inheritdoc cref="GuaranteeView.IsOnPaper"/>
+    public bool IsOnPaper { get; private init; }
+
     /// <inheritdoc cref="GuaranteeCommands.NoteGuarantorLate"/>
     public bool IsLate { get; private init; }
     public long ForgivenMinorUnits { get; private init; }
@@ -93,11 +96,16 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             Status = !IsBeforePayout ? Status : e.IsByCard ? GuaranteeStatus.Unconfirmed : GuaranteeStatus.Signed,
             Signature = e,
             AwaitsConfirmation = e.IsByCard,
-            Untold = Untold?.News == GuarantorNews.NewPlan ? null : Untold,
+            IsOnPaper = IsOnPaper && e.IsByCard,
+            Untold = Untold?.News is GuarantorNews.NewPlan or GuarantorNews.Imported ? null : Untold,
         },
-        GuaranteeConfirmed =>
-            this with { Status = IsBeforePayout ? GuaranteeStatus.Signed : Status, AwaitsConfirmation = false },
-        GuaranteeBegun e => Telling(GuarantorNews.PaidOut, e) with
+        GuaranteeConfirmed => this with
+        {
+            Status = IsBeforePayout ? GuaranteeStatus.Signed : Status,
+            AwaitsConfirmation = false,
+            IsOnPaper = false,
+        },
+        GuaranteeBegun e => Telling(IsOnPaper ? GuarantorNews.Imported : GuarantorNews.PaidOut, e) with
         {
             Status = GuaranteeStatus.Running,
             Base = e.Base,
@@ -119,10 +127,12 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             AwaitsConfirmation = false,
             EndedAt = e.Meta.At,
             RevivesUntil = e.Status == GuaranteeStatus.Ended ? e.Meta.At + RevivesWithin : null,
-            Untold = e.Status == GuaranteeStatus.Released || Signature is null || e.Meta.By == Guaranteeing.Guarantor
+            Untold = e.Status == GuaranteeStatus.Released || (Signature is null && Base is null)
+                || e.Meta.By == Guaranteeing.Guarantor
                 ? null
                 : new(GuarantorNews.Ended, e.Meta.At),
         },
+        GuarantorListed => this with { Status = GuaranteeStatus.Listed, IsOnPaper = true },
         GuarantorLateNoted e => this with { IsLate = e.IsLate },
         GuaranteeRevived e =>
             Telling(GuarantorNews.Revived, e) with { Status = GuaranteeStatus.Running, RevivesUntil = null },

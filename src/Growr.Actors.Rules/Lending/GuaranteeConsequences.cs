@@ -54,6 +54,8 @@ internal static class GuaranteeConsequences
         Loan loan, Guarantee guarantee, ImmutableArray<ILoanEvent> events, EventMeta meta)
     {
         var number = guarantee.Number;
+        if (PaperGuarantors.IsVoid(loan, guarantee))
+            return new GuaranteeEnded(meta, loan.Key, number, GuaranteeStatus.Withdrawn);
         if (guarantee.WaitsToReplace)
             return Replacing.Next(loan, guarantee, events.OfType<LoanRescheduled>().Any(), meta);
         if (guarantee.IsBeforePayout)

@@ -28,6 +28,9 @@ public enum GuaranteeStatus
 
     /// <summary>It ended before the payout.</summary>
     Withdrawn,
+
+    /// <summary>An import says that it was signed on paper, and a second admin must confirm that.</summary>
+    Listed,
 }
 
 /// <summary>What a guarantor is told.</summary>
@@ -36,6 +39,9 @@ public enum GuarantorNews
 {
     /// <summary>The loan was paid out.</summary>
     PaidOut,
+
+    /// <summary>A guarantee on paper was imported, which the guarantor can confirm.</summary>
+    Imported,
 
     /// <summary>The loan is late, or was written off.</summary>
     Late,
@@ -75,6 +81,9 @@ public sealed record GuaranteedPlan(Money LoanAmount, int Duration, DateOnly End
 /// <param name="Room">The most that this loan can take.</param>
 /// <param name="Number">Of the guarantee that it has taken from her before; null if there is none.</param>
 public sealed record OfferedPledge(string Guarantor, string ContractHash, Money Room, int? Number);
+
+/// <summary>As in <see cref="GuaranteeCommands.NameGuarantor"/>.</summary>
+public sealed record PaperGuarantor(string? Guarantor, string Hint, Money Amount);
 
 /// <summary>A command about one guarantee. Guarantees are numbered from 1 in each loan.</summary>
 public interface IGuaranteeCommand : ILoanCommand;
@@ -127,6 +136,11 @@ public static class GuaranteeCommands
     {
         IEntityCommand IEntityCommand.AsMeant => this with { News = null, On = default };
     }
+
+    /// <summary>Proposes all guarantors of an imported loan. Changes nothing if it has some.</summary>
+    public sealed record ListPaperGuarantors(
+        EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On, ImmutableArray<PaperGuarantor> Guarantors)
+        : IGuaranteeCommand;
 
     /// <summary>Whether she is over 30 days late with a loan or a demand. Books cannot find that out.</summary>
     public sealed record NoteGuarantorLate(EntityId EntityId, CommandId CommandId, ActorId By, int Number, bool IsLate)
@@ -191,6 +205,10 @@ public static class GuaranteeEvents
     public sealed record GuaranteeEnded(EventMeta Meta, LoanKey LoanKey, int Number, GuaranteeStatus Status)
         : IGuaranteeEvent;
 
+    /// <summary>The guarantor who was just named has signed on paper.</summary>
+    [Since(Releases.Sixth)]
+    public sealed record GuarantorListed(EventMeta Meta, LoanKey LoanKey, int Number) : IGuaranteeEvent;
+
     [Since(Releases.Sixth)]
     public sealed record GuarantorLateNoted(EventMeta Meta, LoanKey LoanKey, int Number, bool IsLate) : IGuaranteeEvent;
 
@@ -239,6 +257,9 @@ public sealed record GuaranteeView(
 
     /// <inheritdoc cref="GuaranteeCommands.NoteGuarantorLate"/>
     public bool IsLate { get; init; }
+
+    /// <summary>It was imported, and she has not confirmed it.</summary>
+    public bool IsOnPaper { get; init; }
 
     /// <summary>When it has ended last; null if it never has.</summary>
     public DateTimeOffset? EndedAt { get; init; }

@@ -17,6 +17,7 @@ public static class GuaranteeViews
             ContractHash = guarantee.Signature?.ContractHash,
             Untold = guarantee.Untold,
             RevivesUntil = guarantee.RevivesUntil,
+            IsOnPaper = guarantee.IsOnPaper,
             IsLate = guarantee.IsLate,
             EndedAt = guarantee.EndedAt,
             WasDemanded = !guarantee.Demands.IsEmpty,

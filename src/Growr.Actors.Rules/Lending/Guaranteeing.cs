@@ -37,6 +37,7 @@ public static class Guaranteeing
             NoteGuarantorTold told => With(told.Number, guarantee => told.News is { } news && news == guarantee.Untold
                 ? Accept<ILoanEvent>(new GuarantorTold(meta, loan.Key, told.Number, told.On))
                 : AlreadyDone<ILoanEvent>()),
+            ListPaperGuarantors list => PaperGuarantors.List(loan, list, meta),
             NoteGuarantorLate note => With(note.Number, guarantee => guarantee.IsLate != note.IsLate
                 ? Accept<ILoanEvent>(new GuarantorLateNoted(meta, loan.Key, note.Number, note.IsLate))
                 : AlreadyDone<ILoanEvent>()),
@@ -77,8 +78,9 @@ public static class Guaranteeing
         if (guarantee.Status == GuaranteeStatus.Asked)
             return PlanOf(loan);
         if (loan.Offer is not var (plan, untilOn) || !IsBound(guarantee, plan)
-            || guarantee.Signature!.Plan.Proposal == plan.Number)
-            return null;
+            || guarantee.Signature?.Plan.Proposal == plan.Number)
+            return guarantee is { IsOnPaper: true, Status: GuaranteeStatus.Running } && loan.Offer is null
+                && !AwaitsConfirmation(loan, guarantee) ? PlanOf(loan) : null;
         // The plan begins when the borrower signs it, so she agrees to its latest end.
         var lastDay = untilOn > loan.Account!.AsOf ? untilOn : loan.Account.AsOf;
         return new(contract.Amount, plan.Duration, Replanning.Account(loan.Account, plan, lastDay).EndsOn, plan.Number);
@@ -94,7 +96,7 @@ public static class Guaranteeing
     /// <summary>Whether a new plan waits for the signature of a guarantor, or for its confirmation.</summary>
     internal static bool IsAwaited(Loan loan, LoanProposal plan) => loan.Guarantees.Exists(guarantee =>
         IsBound(guarantee, plan)
-        && (guarantee.Signature!.Plan.Proposal != plan.Number || guarantee.AwaitsConfirmation));
+        && (guarantee.Signature?.Plan.Proposal != plan.Number || guarantee.AwaitsConfirmation));
 
     internal static bool AwaitsConfirmation(Loan loan, Guarantee guarantee) => guarantee.AwaitsConfirmation
         && guarantee.Signature!.Plan.Proposal == (guarantee.IsBeforePayout ? null : loan.Offer?.Plan.Number);
@@ -120,7 +122,7 @@ public static class Guaranteeing
     {
         if (ToSign(loan, guarantee) is not { } plan || guarantee.Named.Guarantor is null)
             return Refuse(Codes.IllegalState, "This guarantee does not wait for a signature.");
-        if (plan.Proposal is null && !IsOpen(loan, guarantee))
+        if (plan.Proposal is null && !IsOpen(loan, guarantee) && !guarantee.IsOnPaper)
             return TooLate;
         if (guarantee.WaitsToReplace && Replacing.LoanFault(loan) is { } late)
             return late;

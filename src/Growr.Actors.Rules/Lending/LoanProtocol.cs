@@ -102,6 +102,9 @@ public enum CorrectionKind
     /// <summary>The fee for a bounced payment is charged.</summary>
     [Since(Releases.Sixth)] ChargeBounceFee,
 
+    /// <summary>The LISTED guarantees of an imported loan begin.</summary>
+    [Since(Releases.Sixth)] AddPaperGuarantors,
+
     /// <summary>An item of collateral is freed, or with `payment` noted as sold.</summary>
     [Since(Releases.Sixth)] ReleaseCollateral,
 

@@ -115,6 +115,8 @@ public static class LoanWire
         new("loans.guarantee-ended", typeof(GuaranteeEvents.GuaranteeEnded)),
         new("loans.guarantee-revived", typeof(GuaranteeEvents.GuaranteeRevived)),
         new("loans.claim-ended", typeof(GuaranteeEvents.ClaimEnded)),
+        new("loans.list-paper-guarantors", typeof(GuaranteeCommands.ListPaperGuarantors)),
+        new("loans.guarantor-listed", typeof(GuaranteeEvents.GuarantorListed)),
         new("loans.note-guarantor-late", typeof(GuaranteeCommands.NoteGuarantorLate)),
         new("loans.guarantor-late-noted", typeof(GuaranteeEvents.GuarantorLateNoted)),
         new("loans.add-collateral", typeof(CollateralCommands.AddCollateral)),

@@ -14,7 +14,8 @@ public sealed record SecuredPrincipal(Money Guaranteed, Money Pledged)
         if (loan is not { Application.Security: not null, Account: { IsStopped: false, IsRepaid: false } account })
             return null;
         var principal = account.PrincipalOn(account.AsOf);
-        var guaranteed = loan.Guarantees.Where(given => given is { Status: GuaranteeStatus.Running, IsLate: false })
+        var guaranteed = loan.Guarantees
+            .Where(given => given is { Status: GuaranteeStatus.Running, IsLate: false, IsOnPaper: false })
             .Aggregate(account.Zero, (sum, given) => sum + Money.Min(
                 Liability.Part(principal, given.AmountIn(loan), given.Base!.Value),
                 Money.Max(account.Zero, given.AmountIn(loan) - given.PaidIn(loan))));

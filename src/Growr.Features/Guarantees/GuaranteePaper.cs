@@ -53,6 +53,9 @@ internal sealed class GuaranteePaper
         if (plan.Proposal is not null)
             pdf.Paragraph(language.Say("The loan gets a new plan, which can last longer or cost more. If you sign, "
                 + "your guarantee holds for that plan too."));
+        else if (guarantee.IsOnPaper)
+            pdf.Paragraph(language.Say("The loan is paid out, and you have guaranteed it on paper. If you sign, you "
+                + "confirm that, and you cannot withdraw."));
         else if (guarantee.Replaces is not null)
             pdf.Paragraph(language.Say("The loan is paid out, and you take the place of another guarantor. You can "
                 + "withdraw until we have released that guarantor."));

@@ -36,6 +36,10 @@ internal sealed record GuaranteeShown(
     /// <summary>True if a paper was signed, which `guaranteePaper` shows.</summary>
     public bool HasPaper { get; init; }
 
+    /// <summary>True if it was imported as signed on paper, until its guarantor confirms it with `signGuarantee`.
+    /// </summary>
+    public bool IsOnPaper { get; init; }
+
     /// <summary>True once the guarantor was asked to pay, so that repayments can name this guarantee.</summary>
     public bool WasDemanded { get; init; }
 
@@ -75,6 +79,7 @@ internal sealed record GuaranteeShown(
             ToSign = guarantee.ToSign,
             AwaitsConfirmation = guarantee.AwaitsConfirmation,
             HasPaper = guarantee.ContractHash is not null,
+            IsOnPaper = guarantee.IsOnPaper,
             WasDemanded = guarantee.WasDemanded,
             IsPledged = guarantee.IsPledged,
             Replaces = guarantee.Replaces,

@@ -17,7 +17,7 @@ internal sealed record ListGuarantees(ActorId? UserId = null) : Query<IReadOnlyL
         var person = UserId is { } id ? (await call.MemberAsync(id)).Id : call.User;
         return await Task.WhenAll(
             from given in await call.Get<Guarantors>().GivenAsync(call.Tenant, person)
-            where given.Guarantee.Status != GuaranteeStatus.Withdrawn
+            where given.Guarantee.Status is not (GuaranteeStatus.Withdrawn or GuaranteeStatus.Listed)
             select GuaranteeShown.OfAsync(call, given));
     }
 }

@@ -37,7 +37,7 @@ internal sealed record SignGuarantee(LoanKey LoanKey, int Number, string Contrac
         var paper = GuaranteePaper.Of(call, person, signer, given);
         if (ContractHash != paper.Hash)
             throw new RefusedError(Guaranteeing.NotCurrent);
-        if (sign.Plan.Proposal is null)
+        if (sign.Plan.Proposal is null && !given.Guarantee.IsOnPaper)
             await RequireAbleAsync(call, person, given);
         GuaranteePaper.Keep(call, paper, signer);
         return await call.ChangeAsync(sign with { IsByCard = person.CardNumber is not null }, Number);

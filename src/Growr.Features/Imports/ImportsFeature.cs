@@ -8,7 +8,7 @@ namespace Growr.Features.Imports;
 internal sealed class ImportsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<MemberImport>().Service<LoanImport>()
+        .Service<MemberImport>().Service<LoanImport>().Service<ListedGuarantors>()
         .DeletedAfter(ImportProposalRow.Kept, (db, day) => db.Set<ImportProposalRow>().Where(row => row.At <= day))
         .Travels("import_proposals")
         .Table<ImportProposalRow>("import_proposals", TableOwner.Organization,

@@ -188,6 +188,7 @@ internal sealed class LoanColumns
         "termUnit" or "frequency" => "The unit of the term, or how often instalments are due.",
         "status" => "The status. Only running loans are imported.",
         "currency" or "method" => "It must agree with the terms of the project.",
+        ListedGuarantors.Column => "The members who have guaranteed the loan on paper.",
         "instalment" => "The loan keeps this instalment.",
         "term" => "It is compared with the schedule of the loan.",
         "endsOn" => "The due date of the last instalment.",

@@ -30,7 +30,8 @@ internal sealed partial record LoanHeading(string? Column, int Rank = 0)
         var isFigure = figure.Column is not null && !words.HasAny(Unknown);
         var read = found.Contains switch
         {
-            "status" or "currency" or "method" or "endsOn" or "instalment" => new(found.Contains),
+            "status" or "currency" or "method" or "endsOn" or "instalment" or ListedGuarantors.Column =>
+                new(found.Contains),
             "paidOutOn" or "nextDueOn" when !words.HasAny(Amount | Parts) || words.HasAny(Date) =>
                 DayOf(found.Contains, words),
             "number" or "member" or "phone" or "name" when !isFigure =>

@@ -14,7 +14,7 @@ namespace Growr.Features.Imports;
 internal sealed class LoanImport(
     GrowrNode node, BorrowerTexts borrowerTexts, UserAccounts users, Subjects subjects, AccountKeys keys,
     People people, PeopleIndex index, MemberImports members, ApplicantLocks applicants, LoanLookup lookup,
-    Gate gate)
+    Gate gate, ListedGuarantors guarantors)
 {
     public static readonly FileUse Use = new("importLoans", Access.To(Act.MoveLoans)) { IsChange = true };
 
@@ -57,6 +57,7 @@ internal sealed class LoanImport(
         }
         await node.ListsAsync(tenant);
         (await ImportedLoans.OfAsync(await index.LinkedAsync(tenant), people, rows)).Compare(rows);
+        var guaranteed = await guarantors.ReadAsync(tenant, rows);
         if (form.IsDryRun || form.IsAllOrNothing)
             await EachBorrowerAsync(rows, (borrower, loans) => CanTakeAsync(tenant, borrower, loans), file.Stop);
         var isDone =
@@ -69,6 +70,8 @@ internal sealed class LoanImport(
                 .SubmitAsync(gate.Admit(caller, Use.Access), project.Key, on, rows);
         else if (isDone)
             await TakeAllAsync(run, rows);
+        if (isDone)
+            await guarantors.ProposeAsync(caller, guaranteed);
         return new ImportAnswer(
             isDone,
             list.Headings,

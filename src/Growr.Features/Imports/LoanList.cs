@@ -57,6 +57,8 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
                 "=maturity, =maturity date, =loan maturity date, =expected maturity date, =expected matured on, "
                 + "=matures on, =end date, =loan end date, =final due date, =date de fin, =echeance finale, "
                 + "=vencimiento final, =vencimento final, =laufzeitende, =tarehe ya kumaliza"),
+            new(ListedGuarantors.Column, ListValue.Text,
+                "=guarantors on paper, =cautions sur papier, =avalistas en papel, =wadhamini wa karatasi"),
             new("instalment", ListValue.Amount,
                 "=instalment amount, =installment amount, =monthly instalment, =monthly installment, "
                 + "=monthly payment, =monthly repayment, =weekly payment, =weekly instalment, =emi"),

@@ -84,7 +84,7 @@ internal sealed class Guarantors(
         var loans = await LoansAsync(tenant, person);
         return (await BorrowedAsync(person, loans)).Exists(loan => loan.GuarantorClaims is not null)
             || (await GivenAsync(person, loans)).Exists(given => given.IsBinding || given.HasMoney
-                || given.Guarantee.RevivesUntil > node.Now);
+                || (given.IsOnRecord && given.Guarantee.RevivesUntil > node.Now));
     }
 
     private async Task<List<LoanView>> LoansAsync(TenantId tenant, ActorId person)
@@ -128,16 +128,16 @@ internal sealed class Guarantors(
 
 internal sealed record GivenGuarantee(LoanView Loan, GuaranteeView Guarantee)
 {
-    public bool IsBinding =>
-        Guarantee.Status is GuaranteeStatus.Unconfirmed or GuaranteeStatus.Signed or GuaranteeStatus.Running;
+    public bool IsBinding => !Guarantee.IsOnPaper
+        && Guarantee.Status is GuaranteeStatus.Unconfirmed or GuaranteeStatus.Signed or GuaranteeStatus.Running;
 
     /// <summary>Whether it counts in her history, and for the retention of her file.</summary>
-    public bool IsOnRecord =>
-        Guarantee.Status is GuaranteeStatus.Running or GuaranteeStatus.Ended or GuaranteeStatus.Released;
+    public bool IsOnRecord => !Guarantee.IsOnPaper
+        && Guarantee.Status is GuaranteeStatus.Running or GuaranteeStatus.Ended or GuaranteeStatus.Released;
 
     public bool IsUnpaidOn(DateOnly day) => IsOnRecord && Guarantee.Figures.IsUnpaidOn(day);
 
-    public bool HasMoney => Guarantee.Figures.Claim.IsPositive || Guarantee.Figures.Due.IsPositive;
+    public bool HasMoney => Guarantee.Figures.Claim.IsPositive || (IsOnRecord && Guarantee.Figures.Due.IsPositive);
 }
 
 internal static class GuaranteeDues

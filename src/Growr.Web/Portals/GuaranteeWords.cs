@@ -32,6 +32,7 @@ internal static class GuaranteeWords
         GuaranteeStatus.Running => T["The guarantee is in force."],
         GuaranteeStatus.Ended => T["The guarantee has ended."],
         GuaranteeStatus.Released => T["The guarantor is released."],
+        GuaranteeStatus.Listed => T["Imported, and not confirmed by a second admin yet"],
         GuaranteeStatus.Withdrawn => T["The guarantee is withdrawn."],
         _ => throw new UnreachableException($"{given.Status}"),
     };
@@ -40,6 +41,7 @@ internal static class GuaranteeWords
     {
         GuarantorNews.Pledged => T["Their pledge covers this loan. They can withdraw until the payout."],
         GuarantorNews.PaidOut => T["The loan is paid out."],
+        GuarantorNews.Imported => T["Their guarantee on paper is now kept here, and they can confirm it."],
         GuarantorNews.Late => T["The borrower is behind with the loan."],
         GuarantorNews.Demanded => T["The guarantor is asked to pay."],
         GuarantorNews.NewPlan => T["The new schedule waits for this guarantor's signature."],
@@ -64,6 +66,9 @@ internal static class GuaranteeWords
                    ? T["{0} is released, and {1} guarantees {2} instead.", NameOf(given), NameOf(next),
                        next.Figures.Amount]
                    : T["{0} is released, so {1} of cover is lost.", NameOf(given), given.Figures.Exposure],
+            .. from given in all
+               where given.Status == GuaranteeStatus.Listed
+               select T["{0} guarantees up to {1}.", NameOf(given), given.Figures.Amount],
             .. from given in all
                where proposal.Correction?.Kind == CorrectionKind.DemandGuarantees
                    && given.Figures.Demandable.IsPositive

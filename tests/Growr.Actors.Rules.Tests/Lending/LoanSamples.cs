@@ -16,7 +16,8 @@ public sealed class LoanSamples : IJournalSamples
     internal static IEnumerable<IReadOnlyList<ILoanEvent>> Lives =>
         [WrittenOff(), Repaid(), Returned(), Rescheduled(), Refinanced(), Declined(), NotFunded(), Cancelled(),
             Served(), NotMet(), Waived(), Imported(), Corrected(), Renewed(), TakenBack(), Recounted(), Unwaived(),
-            Undone(), Charged(), Voted(), Guaranteed(), CollateralTests.EveryEvent()];
+            Undone(), Charged(), Voted(), Guaranteed(), CollateralTests.EveryEvent(),
+            PaperGuaranteeTests.EveryEvent()];
 
     private static List<ILoanEvent> WrittenOff()
     {

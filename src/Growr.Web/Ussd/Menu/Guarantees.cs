@@ -39,10 +39,13 @@ internal static class Guarantees
         var plan = given.ToSign!;
         var hash = (await d.AskAsync(new GetGuaranteePaper(given.LoanKey, given.Number)))!.Hash;
         (string, object?)[] values = [.. ValuesOf(given), ("amt", plan.LoanAmount), ("due", plan.EndsOn)];
-        return d.Ask(plan.Proposal is null ? "guarantee.ask" : "guarantee.plan", values, choice => choice switch
+        var screen = plan.Proposal is not null ? "guarantee.plan"
+            : given.IsOnPaper ? "guarantee.paper"
+            : "guarantee.ask";
+        return d.Ask(screen, values, choice => choice switch
         {
             "1" => d.Pin("guarantee.pin", values, SignAsync, d.MainAsync),
-            "2" when plan.Proposal is null => d.WithdrawAsync(given),
+            "2" when given.CanBeWithdrawn() => d.WithdrawAsync(given),
             "0" => d.MainAsync(),
             _ => Step.NotUnderstood,
         });
@@ -99,7 +102,8 @@ internal static class Guarantees
 
     private static async Task<Step> ShowAsync(this Dialogue d, GuaranteeShown given)
     {
-        if (given.ToSign is not null)
+        // She can pay without confirming what she has signed on paper.
+        if (given.ToSign is not null && !(given.IsOnPaper && given.Figures.Due.IsPositive))
             return await d.SignGuaranteeAsync(given);
         var figures = given.Figures;
         (string, object?)[] values =

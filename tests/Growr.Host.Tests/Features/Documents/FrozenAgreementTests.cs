@@ -42,7 +42,7 @@ public sealed class FrozenAgreementTests
         static bool IsOfGuarantees(string key) => key.Contains("guarant", StringComparison.OrdinalIgnoreCase)
             || ((string[])
             [
-                "Your collateral", "Pledged ",
+                "Your collateral", "Pledge", "For applications until", "members of your group",
                 "Last payment of the loan", "lends money to another member", "You then owe them", "You pay at most",
                 "30 days after we asked", "Amount of the loan", "A new plan that lasts longer", "What you get back",
                 "When it ends", "When you pay", "The borrower owes you", "or later if it is paid out later",

@@ -11,6 +11,7 @@ internal static class ProposalWords
         { Kind: CorrectionKind.UndoWriteOff } => T["It is proposed to undo the write-off:"],
         { Kind: CorrectionKind.TakeBackImport } => T["It is proposed to reverse the import:"],
         { Kind: CorrectionKind.UndoPlan } => T["It is proposed to undo the rescheduling:"],
+        { Kind: CorrectionKind.AddPaperGuarantors } => T["It is proposed to add guarantors who have signed on paper."],
         { Kind: CorrectionKind.DemandGuarantees } => T["It is proposed to ask the guarantors to pay:"],
         { Kind: CorrectionKind.ReleaseGuarantor } => T["It is proposed to release a guarantor:"],
         { Collateral: { } number } change when loan.Collateral!.Value.First(one => one.Number == number) is var item =>

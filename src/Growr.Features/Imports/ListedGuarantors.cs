@@ -1,0 +1,82 @@
+using System.Collections.Immutable;
+using Growr.Actors.Identity.Record;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Loans;
+
+namespace Growr.Features.Imports;
+
+/// <summary>The column with the guarantors of imported loans, such as "M-102: 3000; 0712 345678: 2000".</summary>
+internal sealed class ListedGuarantors(GrowrNode node, UserAccounts users, MemberImports members, Guarantors guarantors)
+{
+    public const string Column = "guarantors";
+
+    /// <summary>Refuses the rows in which a guarantor is wrong, and returns the guarantors of the others.</summary>
+    public async Task<List<(ReadRow Row, List<Listed> Guarantors)>> ReadAsync(TenantId tenant, List<ReadRow> rows)
+    {
+        var read = new List<(ReadRow Row, List<Listed> Guarantors)>();
+        foreach (var row in rows.Where(IsTaken).Where(row => LoanList.IsGiven(row.Shown.Listed![Column])))
+        {
+            var cell = Cell.Of(row.Shown.Listed!, Column);
+            var listed = new List<Listed>();
+            foreach (var entry in cell.Value.Split(';', Entries))
+                if (await AddAsync(tenant, row.Loan!, entry, listed) is { } fault)
+                {
+                    row.Refuse(cell.Fault(fault));
+                    break;
+                }
+            read.Add((row, listed));
+        }
+        return read.FindAll(one => IsTaken(one.Row));
+    }
+
+    /// <summary>Also for loans that were here, so that a list can add them later, or go on after a crash.</summary>
+    public async Task ProposeAsync(Caller caller, List<(ReadRow Row, List<Listed> Guarantors)> read)
+    {
+        foreach (var (row, listed) in read.Where(one => IsTaken(one.Row)))
+        {
+            node.Release.Require(Releases.Sixth);
+            var loan = row.Loan!;
+            await guarantors.NoteAsync(caller.Tenant, loan.Borrower!.Id, loan.Key);
+            var named = ImmutableArray.CreateBuilder<PaperGuarantor>();
+            foreach (var (member, hint, amount) in listed)
+            {
+                await node.Wallets.EnsureAsync(
+                    WalletGateway.IdOf(caller.Tenant, member), new($"begin:{member}"), caller.User);
+                named.Add(new(await guarantors.NoteAsync(caller.Tenant, member, loan.Key), hint, amount));
+            }
+            if (await node.Lending.Send(new GuaranteeCommands.ListPaperGuarantors(
+                LendingGateway.IdOf(caller.Tenant, loan.Key), new(Ids.NewRandom()), caller.User,
+                await node.TodayAsync(caller.Tenant), named.ToImmutable())) is Replies.Refused refused)
+                row.Shown = row.Shown with { Warning = refused.Refusal.Message };
+        }
+    }
+
+    /// <returns>What is wrong with the entry; null once it is added.</returns>
+    private async Task<string?> AddAsync(TenantId tenant, ImportedLoan loan, string entry, List<Listed> listed)
+    {
+        if (entry.Split(':', Entries) is not [var number, var figure]
+            || !Money.TryParse(figure, loan.Amount.Currency, out var amount) || !amount.IsPositive
+            || amount > loan.Amount)
+            return $"Write each guarantor like \"M-102: 3000\", with an amount up to {loan.Amount}, and put \";\" "
+                + $"between them.";
+        var member = await members.WithNumbersAsync(tenant, [number]) is [var id] ? await users.FindAsync(id)
+            : (Contact.Card(number) ?? Contact.Phone(number, node.CountryOf(tenant))) is { } contact
+                ? await users.FindAsync(tenant, contact)
+                : null;
+        if (member is not { Type: UserType.Borrower, Status: not (UserStatus.Erased or UserStatus.Left) })
+            return $"No member has the member, phone or card number {TypedText.Quoted(number)}.";
+        if (member.Id == loan.Borrower!.Id || listed.Exists(other => other.Member == member.Id))
+            return $"{TypedText.Quoted(number)} is the borrower, or is listed twice.";
+        listed.Add(new(member.Id, number[Math.Max(1, number.Length - 3)..], amount));
+        return null;
+    }
+
+    private static bool IsTaken(ReadRow row) =>
+        row.Shown.Outcome is LoanOutcomeOfImport.New or LoanOutcomeOfImport.Known;
+
+    private const StringSplitOptions Entries = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
+
+    internal sealed record Listed(ActorId Member, string Hint, Money Amount);
+}
