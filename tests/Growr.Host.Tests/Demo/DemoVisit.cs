@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Growr.Host.Tests.Web.Portals;
-using Growr.Web.Portals;
 
 namespace Growr.Host.Tests.Demo;
 

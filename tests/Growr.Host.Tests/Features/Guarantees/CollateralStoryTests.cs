@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Erasures;
 using Growr.Features.Guarantees;
@@ -11,7 +10,6 @@ using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
-using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
 using Growr.Node.Running;

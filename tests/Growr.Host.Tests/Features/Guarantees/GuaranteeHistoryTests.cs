@@ -4,7 +4,6 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
-using Growr.Actors.Payments;
 using Growr.Features.Credentials;
 using Growr.Features.Erasures;
 using Growr.Features.Network.Partners;

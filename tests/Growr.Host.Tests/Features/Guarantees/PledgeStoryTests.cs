@@ -1,13 +1,11 @@
 using System.Text;
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
-using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Sheets;
-using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals.Forms;
 using static Growr.Host.Tests.Support.Lender;
