@@ -185,6 +185,20 @@ public sealed class GuaranteeTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_guarantor_who_waits_for_erasure_signs_nothing_new()
+    {
+        await _lender.GuaranteedAsync(_halima, _amina);
+        var other = await _lender.DraftAsync(await _lender.BorrowerAsync());
+        await _lender.DoAsync(new NameGuarantor(other, _amina.Phone, Kes("1000")));
+        var paper = await _lender.AskAsync(new GetGuaranteePaper(other, Number: 1), _amina.Caller);
+        await _lender.RefusalAsync(new EraseUser(_amina.Id));
+
+        var refusal = await _lender.RefusalAsync(new SignGuarantee(other, Number: 1, paper!.Hash, Pin), _amina.Caller);
+
+        Assert.Contains("eras", refusal.Message);
+    }
+
+    [Fact]
     public async Task No_book_and_no_event_of_the_loan_identifies_a_guarantor()
     {
         var loan = await _lender.GuaranteedAsync(_halima, _amina);
