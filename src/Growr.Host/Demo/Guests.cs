@@ -70,7 +70,7 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
         await stage.DoAsync(stage.Admin, new SetPublicContact("Grace Atieno, invest@ahero.example"));
         var seeds = await SeedProject.OpenAsync(stage, like: story.Project, capital: 400_000);
         _routine = new Routine(stage, seeds, members.Regular, regularsDay: 8) { Goats = new(cast, goats, investment) };
-        _morning = new Morning(stage, _routine, seeds, members);
+        _morning = new Morning(stage, _routine, seeds, members, monthsToClose: 11);
         for (var meetings = 0; meetings < MeetingsOfFirstYear; meetings++)
             await MeetAsync();
         await _neighbours.CatchUpAsync();

@@ -17,7 +17,7 @@ namespace Growr.Host.Demo;
 /// apply, the agent has cash to bank and a group's sheet to fill in, and applications, a call and a waiver wait for the
 /// office. A guaranteed loan lacks one vote of the credit committee, and the past months are closed.
 /// </summary>
-internal sealed class Morning(Stage stage, Routine routine, SeedProject seeds, Members members)
+internal sealed class Morning(Stage stage, Routine routine, SeedProject seeds, Members members, int monthsToClose)
 {
     /// <summary>The stage must be on the day of the regular borrower's instalment.</summary>
     public async Task PlayAsync()
@@ -32,8 +32,11 @@ internal sealed class Morning(Stage stage, Routine routine, SeedProject seeds, M
         await stage.DoAsync(treasurer, new WaiveCharges(
             routine.Late!.Key, WaivedCharge.Penalty, Shillings.Of(100), "The borrower was in hospital."));
         // The first closing includes all earlier months.
-        var closing = await stage.DoAsync(treasurer, new ProposeMonthClosing(stage.Today.AddMonths(-1)));
-        await stage.DoAsync(stage.Admin, new ConfirmMonthClosing(closing.Id));
+        for (var ago = monthsToClose; ago > 0; ago--)
+        {
+            var closing = await stage.DoAsync(treasurer, new ProposeMonthClosing(stage.Today.AddMonths(-ago)));
+            await stage.DoAsync(stage.Admin, new ConfirmMonthClosing(closing.Id));
+        }
         await OpenSheetAsync();
     }
 

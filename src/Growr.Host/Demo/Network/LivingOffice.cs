@@ -48,7 +48,7 @@ internal sealed class LivingOffice(
     {
         await seeds.AdmitAsync(mover);
         await staff.RequireTwoAsync();
-        await new Morning(stage, _routine, seeds, members).PlayAsync();
+        await new Morning(stage, _routine, seeds, members, monthsToClose: 4).PlayAsync();
         await stage.Books.CaughtUpAsync();
         return
         [
