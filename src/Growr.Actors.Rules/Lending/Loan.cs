@@ -68,6 +68,9 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     public DateOnly? DefaultedOn { get; init; }
     public DateOnly? WrittenOffOn { get; init; }
     public bool IsWrittenOffBeforeDefault { get; init; }
+
+    /// <summary>It stays when a payment of an earlier day undoes it, because that payment may be reversed.</summary>
+    internal LoanEvents.LoanWrittenOff? DecidedWriteOff { get; init; }
     public bool IsRepaidInDefault { get; init; }
     public int UnnumberedWaivers { get; init; }
     public ImmutableList<ServiceRequest> Services { get; init; } = [];

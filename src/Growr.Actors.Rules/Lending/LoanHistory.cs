@@ -84,7 +84,8 @@ internal static class LoanHistory
         {
             Lowered = e.Lowered.IsPositive ? e.Lowered + (loan.Lowered ?? loan.Account!.Zero) : loan.Lowered,
         },
-        LoanReopened => (loan with { Status = LoanStatus.Disbursed, CashBack = null }).Tell(NoticeKind.Disbursed),
+        LoanReopened => (loan with { Status = LoanStatus.Disbursed, CashBack = null, DecidedWriteOff = null })
+            .Tell(NoticeKind.Disbursed),
         MoneyReturned e => Return(Without(loan, e.PaymentKey), e),
         ReturnReversed e => TakeBack(loan, e),
         LoanAged e => loan with { Account = loan.Account!.AdvanceTo(e.On).WithOverdrawnDue(e.OverdrawnDueOn) },
@@ -141,7 +142,7 @@ internal static class LoanHistory
         LoanWrittenOff e => WritingOff.WithRecoveries(loan with
         {
             Status = LoanStatus.WrittenOff, WrittenOffOn = e.On, Proposal = null,
-            IsWrittenOffBeforeDefault = e.IsBeforeDefault,
+            IsWrittenOffBeforeDefault = e.IsBeforeDefault, DecidedWriteOff = e,
             Account = loan.Account!.Add(new AccountFact.WrittenOff(e.On) { DecidedOn = e.DecidedOn }),
         }).Tell(NoticeKind.Ended),
         LoanRescheduled e => loan with
@@ -299,6 +300,7 @@ internal static class LoanHistory
         var running = (With(loan, loan.Account!.Resumed().AdvanceTo(e.On), e.OutstandingAfter) with
         {
             Status = LoanStatus.Disbursed, WrittenOffOn = null, Proposal = null,
+            DecidedWriteOff = e.Reason is null ? loan.DecidedWriteOff : null,
             Receipts = loan.Receipts.ToImmutableDictionary(
                 one => one.Key, one => one.Value with { Payment = one.Value.Payment with { IsRecovery = false } }),
         }).Tell(NoticeKind.Disbursed);

@@ -108,6 +108,8 @@ internal static class Repaying
         var reversed = new RepaymentReversed(meta, loan.Key, reverse.PaymentKey, known.Payment.Amount, reverse.Reason, after.Outstanding,
             Reallocated(account, after)) { On = reverse.On, Guarantee = known.Payment.Guarantee };
         if (loan.Status != LoanStatus.Repaid) return Accept<ILoanEvent>(reversed);
+        if (WritingOff.Again(loan, reversed, meta) is { } lostAgain)
+            return Accept(lostAgain);
         return after.IsRepaid
             ? Accept<ILoanEvent>([reversed, .. Consequences(loan, after, after.AsOf, meta)])
             : Accept<ILoanEvent>([reversed, .. Curing.Reopen(loan, after, meta)]);

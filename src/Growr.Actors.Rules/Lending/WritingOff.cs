@@ -38,8 +38,25 @@ internal static class WritingOff
         var after = loan.Apply(lost);
         if (Recounting.IsNeeded(after.Account!))
             return Recounting.Before(loan, confirm, on, meta);
-        var principal = LoanViews.Of(after).WrittenOffPrincipal!.Value - after.Account!.WaivedPrincipal;
-        return Accept<ILoanEvent>(lost with { Principal = principal });
+        return Accept<ILoanEvent>(WithPrincipal(lost, after));
+    }
+
+    /// <summary>
+    /// The reversal of a payment that has undone a write-off, and then that write-off again. Otherwise a mistyped date
+    /// would overrule two admins, and the borrower's debt would grow on.
+    /// </summary>
+    /// <returns>Null if there is no such write-off, or the loan was settled by its day all the same.</returns>
+    public static ILoanEvent[]? Again(Loan loan, RepaymentReversed reversed, EventMeta meta)
+    {
+        if (loan is not { DecidedWriteOff: { } decided, AwaitsUpgrade: false }
+            || loan.Receipts[reversed.PaymentKey].Payment.On > decided.On)
+            return null;
+        var account = loan.Account!.Reverse(reversed.PaymentKey);
+        ILoanEvent[] reopened = [reversed, .. Curing.Reopen(loan, account, meta)];
+        var lost = decided with { Meta = meta, DecidedOn = decided.DecidedOn ?? decided.On };
+        var after = reopened.Aggregate(loan, (before, @event) => before.Apply(@event)).Apply(lost);
+        lost = WithPrincipal(lost, after);
+        return lost.Principal.IsPositive && !Recounting.IsNeeded(after.Account!) ? [.. reopened, lost] : null;
     }
 
     /// <summary>After a backdated write-off, the day of a payment decides whether it is a recovery.</summary>
@@ -51,6 +68,9 @@ internal static class WritingOff
                 receipt => receipt with { Payment = receipt.Payment with { IsRecovery = receipt.Payment.On > on } }),
         }
         : loan;
+
+    private static LoanWrittenOff WithPrincipal(LoanWrittenOff lost, Loan after) =>
+        lost with { Principal = LoanViews.Of(after).WrittenOffPrincipal!.Value - after.Account!.WaivedPrincipal };
 
     private static Refusal? DayFault(LoanAccount account, DateOnly day, DateOnly today) =>
         day > today ? ValueDate.ToCome(day, today)

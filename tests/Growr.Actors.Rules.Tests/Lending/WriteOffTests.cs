@@ -66,6 +66,28 @@ public sealed class WriteOffTests
         Assert.Equal((Kesh("7240.00"), Kesh("0")), (earlier.WrittenOffPrincipal, earlier.RecoveredAfterWriteOff));
     }
 
+    [Theory]
+    [InlineData("0")]
+    [InlineData("700")]
+    public void A_write_off_is_back_when_the_payment_that_undid_it_is_reversed(string recovered)
+    {
+        var stories = new LoanStories();
+        var lost = stories.WrittenOff;
+        var day = lost.WrittenOffOn!.Value;
+        if (recovered != "0")
+            lost = stories.Do(lost, stories.Repay("later", recovered, day.AddDays(5)) with { AllowCredit = true });
+        var settled = stories.Do(lost, stories.Repay("typo", "9000", day.AddDays(-1)) with { AllowCredit = true });
+        Assert.Equal(LoanStatus.Repaid, settled.Status);
+
+        var again = stories.Do(settled,
+            new LoanCommands.ReverseRepayment(Id, stories.NextId, Admin, PaymentKey.From("typo"), "Mistyped"));
+
+        Assert.Equal((LoanStatus.WrittenOff, day), (again.Status, again.WrittenOffOn));
+        Assert.Equal(lost.Account!.Outstanding, again.Account!.Outstanding);
+        Assert.Equal(LoanViews.Of(lost).WrittenOffPrincipal, LoanViews.Of(again).WrittenOffPrincipal);
+        Assert.Equal(LoanViews.Of(lost).RecoveredAfterWriteOff, LoanViews.Of(again).RecoveredAfterWriteOff);
+    }
+
     [Fact]
     public void Two_admins_undo_a_write_off_and_the_loan_is_what_it_would_have_been()
     {
