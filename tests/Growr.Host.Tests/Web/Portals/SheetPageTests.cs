@@ -24,7 +24,9 @@ public sealed class SheetPageTests(ITestOutputHelper output)
         await using var node = await PortalNode.StartAsync(clock: new TestClock());
         var walk = new FormWalk();
         await PlayAsync(walk, node);
-        Assert.Empty(walk.Faults.Concat(walk.Unmet().Where(one => Regex.IsMatch(one, "^(Sheet|Group|Round|Agent)"))));
+        // Pledges have a story of their own.
+        const string Own = "^(Sheet|Group(?!Pledges)|Round|Agent)";
+        Assert.Empty(walk.Faults.Concat(walk.Unmet().Where(one => Regex.IsMatch(one, Own))));
     }
 
     [Fact]
