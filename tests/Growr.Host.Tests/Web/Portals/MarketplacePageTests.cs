@@ -28,7 +28,7 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         await investor.FollowAsync("Fishing nets");
         await investor.Page.GetByText("Identity unchecked").PressAsync("Enter");
         await investor.Page.GetByText("More figures").ClickAsync();
-        await SeesAsync($"key ends in {market.Peer.Did[^8..]}", "Not known on this node.");
+        await SeesAsync($"key ends in …{market.Peer.Did[^8..]}", "Not known on this node.");
         await SeesAsync("7 loans, as of Jul 2025; newer sums are withheld", "As of Dec 2025", "75 to 100 %");
         Assert.Equal("Invest", await investor.ReadAsync($"[href='invest/remote/ask/{market.Late.Did}/p']"));
         await investor.FollowAsync("Lake Fishers");
