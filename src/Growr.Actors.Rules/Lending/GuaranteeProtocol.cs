@@ -261,6 +261,9 @@ public sealed record GuaranteeView(
     /// <summary>It was imported, and she has not confirmed it.</summary>
     public bool IsOnPaper { get; init; }
 
+    /// <summary>Before it begins: the last instalment of the loan, as it is planned.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public DateOnly? PlannedEnd { get; init; }
+
     /// <summary>When it has ended last; null if it never has.</summary>
     public DateTimeOffset? EndedAt { get; init; }
 
@@ -288,6 +291,12 @@ public sealed record GuaranteeFigures(
 {
     /// <summary>What a demand would ask this guarantor for today; zero if it would change nothing.</summary>
     public Money Demandable { get; init; } = Money.Zero(Amount.Currency);
+
+    /// <summary>What the organization has paid back to the guarantor.</summary>
+    public Money Refunded { get; init; } = Money.Zero(Amount.Currency);
+
+    /// <summary>The part of `due` that returns a refund, because the guarantor's own payment was reversed.</summary>
+    public Money OwedBack { get; init; } = Money.Zero(Amount.Currency);
 
     public bool IsUnpaidOn(DateOnly day) => DueSince?.AddDays(Demanding.PayWithinDays) <= day;
 }

@@ -9,6 +9,7 @@ public static class GuaranteeViews
     public static SecurityView Of(Loan loan, DateOnly? on)
     {
         loan = On(loan, on);
+        var plan = loan.Guarantees.Exists(guarantee => guarantee.IsBeforePayout) ? Guaranteeing.PlanOf(loan) : null;
         var guarantees = loan.Guarantees.Zip(FiguresOf(loan), (guarantee, figures) => new GuaranteeView(
             guarantee.Number, guarantee.Named.Guarantor, guarantee.Named.Hint, guarantee.Status, figures)
         {
@@ -19,6 +20,7 @@ public static class GuaranteeViews
             RevivesUntil = guarantee.RevivesUntil,
             IsOnPaper = guarantee.IsOnPaper,
             IsLate = guarantee.IsLate,
+            PlannedEnd = guarantee.IsBeforePayout ? plan!.EndsOn : null,
             EndedAt = guarantee.EndedAt,
             WasDemanded = !guarantee.Demands.IsEmpty,
             IsPledged = guarantee.Named.IsPledged,
@@ -95,6 +97,8 @@ public static class GuaranteeViews
                 refunds[at])
             {
                 Demandable = overdue[at] > due && Demanding.MayAsk(guarantee, debt, account.AsOf) ? overdue[at] : none,
+                Refunded = claims[at].Refunded,
+                OwedBack = unearned,
             };
         }
     }

@@ -21,9 +21,7 @@ public static class OrganizationChecks
         foreach (var fault in facts.Loans.Faults(offer.OpenLoansPerBorrowerMax, application.IsTopUp))
             yield return new(Checks.OtherLoans, Codes.NotEligible, fault);
         if (facts.GuaranteeDebt is { } debt)
-            yield return new(Checks.OtherLoans, Codes.NotEligible, debt == GuaranteeDebt.ToGuarantors
-                ? "the borrower has not paid back a guarantor."
-                : "the borrower has not paid a demand as a guarantor.");
+            yield return FailureOf(debt);
         // A result is valid for a day, but counts only the loans of its moment. Check 14 stops an application while a
         // later one is open, and this stops it once that one runs.
         if (facts.LastSignedAt is { } signedAt
@@ -46,6 +44,11 @@ public static class OrganizationChecks
             && SeniorChecks.RoomFault(facts.Senior, priced, application.On, offer.LoanMinDuration) is { } noRoom)
             yield return new(Checks.Funds, noRoom.Code, noRoom.Message);
     }
+
+    public static FailedCheck FailureOf(GuaranteeDebt debt) =>
+        new(Checks.OtherLoans, Codes.NotEligible, debt == GuaranteeDebt.ToGuarantors
+            ? "the borrower has not paid back a guarantor."
+            : "the borrower has not paid a demand as a guarantor.");
 
     /// <summary>Why a top-up cannot settle an earlier loan; null if it can.</summary>
     /// <param name="payout">Of the top-up.</param>

@@ -24,7 +24,7 @@ internal sealed record GuaranteeShown(
     /// </summary>
     public BorrowerName? Guarantor { get; init; }
 
-    /// <summary>Day of the last instalment of the loan; null unless the guarantee is RUNNING.</summary>
+    /// <summary>Day of the loan's last instalment, as planned until the payout; null after the guarantee.</summary>
     public DateOnly? EndsOn { get; init; }
 
     /// <summary>The plan that waits for the guarantor's signature; null if none does.</summary>
@@ -75,7 +75,7 @@ internal sealed record GuaranteeShown(
             loan.ContractAmount)
         {
             Guarantor = person is null ? null : new(person.Id, person.Name),
-            EndsOn = guarantee.Status == GuaranteeStatus.Running ? loan.EndDate : null,
+            EndsOn = guarantee.Status == GuaranteeStatus.Running ? loan.EndDate : guarantee.PlannedEnd,
             ToSign = guarantee.ToSign,
             AwaitsConfirmation = guarantee.AwaitsConfirmation,
             HasPaper = guarantee.ContractHash is not null,

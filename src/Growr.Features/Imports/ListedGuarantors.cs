@@ -26,9 +26,12 @@ internal sealed class ListedGuarantors(GrowrNode node, UserAccounts users, Membe
                     row.Refuse(cell.Fault(fault));
                     break;
                 }
+            if (!IsTaken(row))
+                continue;
+            row.Shown = row.Shown with { Guarantors = [.. listed.Select(one => one.Shown)] };
             read.Add((row, listed));
         }
-        return read.FindAll(one => IsTaken(one.Row));
+        return read;
     }
 
     /// <summary>Also for loans that were here, so that a list can add them later, or go on after a crash.</summary>
@@ -40,11 +43,11 @@ internal sealed class ListedGuarantors(GrowrNode node, UserAccounts users, Membe
             var loan = row.Loan!;
             await guarantors.NoteAsync(caller.Tenant, loan.Borrower!.Id, loan.Key);
             var named = ImmutableArray.CreateBuilder<PaperGuarantor>();
-            foreach (var (member, hint, amount) in listed)
+            foreach (var (member, hint, shown) in listed)
             {
                 await node.Wallets.EnsureAsync(
                     WalletGateway.IdOf(caller.Tenant, member), new($"begin:{member}"), caller.User);
-                named.Add(new(await guarantors.NoteAsync(caller.Tenant, member, loan.Key), hint, amount));
+                named.Add(new(await guarantors.NoteAsync(caller.Tenant, member, loan.Key), hint, shown.Amount));
             }
             if (await node.Lending.Send(new GuaranteeCommands.ListPaperGuarantors(
                 LendingGateway.IdOf(caller.Tenant, loan.Key), new(Ids.NewRandom()), caller.User,
@@ -57,7 +60,7 @@ internal sealed class ListedGuarantors(GrowrNode node, UserAccounts users, Membe
     private async Task<string?> AddAsync(TenantId tenant, ImportedLoan loan, string entry, List<Listed> listed)
     {
         if (entry.Split(':', Entries) is not [var number, var figure]
-            || !Money.TryParse(figure, loan.Amount.Currency, out var amount) || !amount.IsPositive
+            || !TypedAmount.TryRead(figure, loan.Amount.Currency, out var amount, out _) || !amount.IsPositive
             || amount > loan.Amount)
             return $"Write each guarantor like \"M-102: 3000\", with an amount up to {loan.Amount}, and put \";\" "
                 + $"between them.";
@@ -69,7 +72,7 @@ internal sealed class ListedGuarantors(GrowrNode node, UserAccounts users, Membe
             return $"No member has the member, phone or card number {TypedText.Quoted(number)}.";
         if (member.Id == loan.Borrower!.Id || listed.Exists(other => other.Member == member.Id))
             return $"{TypedText.Quoted(number)} is the borrower, or is listed twice.";
-        listed.Add(new(member.Id, number[Math.Max(1, number.Length - 3)..], amount));
+        listed.Add(new(member.Id, number[Math.Max(1, number.Length - 3)..], new(member.Name, amount)));
         return null;
     }
 
@@ -78,5 +81,5 @@ internal sealed class ListedGuarantors(GrowrNode node, UserAccounts users, Membe
 
     private const StringSplitOptions Entries = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
 
-    internal sealed record Listed(ActorId Member, string Hint, Money Amount);
+    internal sealed record Listed(ActorId Member, string Hint, ImportedGuarantor Shown);
 }

@@ -69,6 +69,10 @@ internal sealed record LoanImportRow(int Line, int Sheet, LoanOutcomeOfImport Ou
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? InstalmentNote { get; init; }
 
+    /// <summary>Who has guaranteed it on paper, as the list has it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ImportedGuarantor>? Guarantors { get; init; }
+
     /// <summary>Why it is not taken.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportFault? Reason { get; init; }
@@ -78,4 +82,10 @@ internal sealed record LoanImportRow(int Line, int Sheet, LoanOutcomeOfImport Ou
     public ListRow? Listed { get; init; }
 
     public override string ToString() => $"line {Line}: {Outcome}";
+}
+
+/// <summary>A member whom a list names as a guarantor, with the most that they pay.</summary>
+internal sealed record ImportedGuarantor(string Name, Money Amount)
+{
+    public override string ToString() => $"guarantor of {Amount}";
 }

@@ -44,6 +44,8 @@ internal sealed class BorrowerNews(
         var topUp = stored.Event is LoanApproved or LoanDisbursed ? await topUps.OfAsync(loan!) : null;
         var text = stored.Event switch
         {
+            ApplicationDeclined declined when GuarantorTexts.ReasonOf(declined.Refusal) is { } debt =>
+                Say("sms.declined", [("reason", texts.Say(debt))], Dial("add.pay")),
             ApplicationDeclined declined => Say(
                 "sms.declined", [("reason", texts.Reason(declined.Refusal.Code))], Dial("add.record")),
             LoanCancelled { Cause: CancelCause.Declined } =>
@@ -82,8 +84,8 @@ internal sealed class BorrowerNews(
                 ("amt", paid.Amount), ("inst", first.Amount), ("due", first.On), ("total", paid.CommitmentAmount),
                 ("hash", await NumberAsync(tenant, loan)),
             ]),
-            RepaymentRegistered { Guarantee: not null } paid => Say("sms.backed", [("inst", paid.Amount)]),
-            RecoveryReceived { Guarantee: not null } paid => Say("sms.backed", [("inst", paid.Amount)]),
+            RepaymentRegistered { Guarantee: not null } paid => Backed(paid.Amount - paid.Allocation.Credited),
+            RecoveryReceived { Guarantee: not null } paid => Backed(paid.Amount - paid.Allocation.Credited),
             RepaymentReversed { Guarantee: not null } back =>
                 Say("sms.unbacked", [("inst", back.Amount), ("bal", back.OutstandingAfter)]),
             LoanRepaid when loan!.OwedToGuarantors().IsPositive =>
@@ -110,6 +112,9 @@ internal sealed class BorrowerNews(
             texts.Message(id, from, values, added);
 
         string? Dial(string added) => from.DialCode is null ? null : added;
+
+        // A guarantor's money that returns a refund, or is too much, pays nothing for the borrower.
+        string? Backed(Money amount) => amount.IsPositive ? Say("sms.backed", [("inst", amount)]) : null;
 
         async Task<string> ReceiptAsync(PaymentKey payment, Money amount, Money rest)
         {

@@ -1,4 +1,5 @@
 using Growr.Actors.Lending;
+using Growr.Actors.Origination;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Loans;
@@ -28,6 +29,13 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
     public static (string, object?)[] ValuesOf(string? borrower, GuaranteeFigures figures) =>
         [("name", PhoneTexts.ShortName(borrower ?? "-")), ("max", figures.Amount)];
 
+    /// <summary>The reason for a phone if a debt from a guarantee has stopped an application; null otherwise.</summary>
+    public static string? ReasonOf(Refusal declined) =>
+        declined.FailedChecks is not { } failed ? null
+        : failed.Contains(OrganizationChecks.FailureOf(GuaranteeDebt.UnpaidDemand)) ? "reason.demand"
+        : failed.Contains(OrganizationChecks.FailureOf(GuaranteeDebt.ToGuarantors)) ? "reason.guarantors"
+        : null;
+
     public async Task<List<(User To, string Text, string Id)>> OfAsync(StoredEvent stored)
     {
         var tenant = stored.Entity.Tenant;
@@ -44,8 +52,14 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
                     is not var (id, amount, day)
                 || await guarantors.FindAsync(tenant, guarantee) is not { Phone: not null } to)
                 continue;
-            var text = PhoneTexts.Of(to.Locale).Message(id, from,
-                [.. ValuesOf(borrower?.Name, guarantee.Figures), ("inst", amount), ("amt", amount), ("due", day)],
+            var figures = guarantee.Figures;
+            (string, object?)[] values =
+            [
+                .. ValuesOf(borrower?.Name, figures), ("inst", amount), ("amt", amount), ("due", day),
+                ("bal", id == OwedBack ? figures.OwedBack : figures.Due),
+            ];
+            var text = PhoneTexts.Of(to.Locale).Message(id, from, values,
+                id == NothingDue && figures.Exposure.IsPositive ? "add.later" : null,
                 guarantee.ToSign is not null && from.DialCode is not null ? "add.sign" : null);
             messages.Add((to, text, untold is null
                 ? $"{stored.Entity}:{stored.Seq}:{stored.Event.Meta.At.UtcTicks}"
@@ -76,6 +90,7 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
             (GuarantorNews.PaidOut, _) => ("sms.guarantee.paidout", null, loan.EndDate),
             (GuarantorNews.Late or GuarantorNews.Demanded, { DueSince: { } since } figures) =>
                 ("sms.guarantee.demand", figures.Due, since.AddDays(Demanding.PayWithinDays)),
+            (GuarantorNews.Late or GuarantorNews.Demanded, { Overdue.IsZero: true }) => (NothingDue, null, null),
             (GuarantorNews.Late or GuarantorNews.Demanded, var figures) =>
                 ("sms.guarantee.late", figures.Overdue, null),
             (GuarantorNews.NewPlan, _) when guarantee.ToSign is { } plan => ("sms.guarantee.plan", null, plan.EndsOn),
@@ -93,13 +108,18 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
             GuarantorNamed or GuarantorAskedAgain when guarantee.Status == GuaranteeStatus.Asked
                 && ((IGuaranteeEvent)happened).Number == guarantee.Number =>
                 ("sms.guarantee.asked", loan.ContractAmount, null),
-            RepaymentRegistered paid when paid.Guarantee == guarantee.Number =>
-                ("sms.guarantee.paid", paid.Amount, null),
-            RecoveryReceived paid when paid.Guarantee == guarantee.Number => ("sms.guarantee.paid", paid.Amount, null),
+            RepaymentRegistered paid when paid.Guarantee == guarantee.Number => Receipt(paid.Amount, paid.Allocation),
+            RecoveryReceived paid when paid.Guarantee == guarantee.Number => Receipt(paid.Amount, paid.Allocation),
             RepaymentReversed back when back.Guarantee == guarantee.Number =>
-                ("sms.guarantee.reversed", back.Amount, null),
+                (guarantee.Figures.OwedBack.IsPositive ? OwedBack : "sms.guarantee.reversed", back.Amount, null),
             RepaymentRegistered { Guarantee: null } or RecoveryReceived { Guarantee: null }
                 when guarantee.Figures.Refund.IsPositive => ("sms.guarantee.refund", guarantee.Figures.Refund, null),
             _ => null,
         };
+
+    // The borrower does not owe her what has returned a refund, or was too much.
+    private static (string, Money?, DateOnly?) Receipt(Money amount, RepaymentAllocation allocation) =>
+        (allocation.Credited.IsPositive ? "sms.guarantee.received" : "sms.guarantee.paid", amount, null);
+
+    private const string OwedBack = "sms.guarantee.back", NothingDue = "sms.guarantee.behind";
 }

@@ -1,6 +1,9 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
+using Growr.Features.Notifications;
+using Growr.Features.Texts;
 
 namespace Growr.Features.Sheets;
 
@@ -29,6 +32,23 @@ internal sealed record AskForPledges(string GroupId, Money? Total = null) : Comm
                 (await db.Groups.FindAsync(call.Tenant.Value, GroupId))!.PledgeTotal = Pledges.Write(Total);
             return taken;
         })).OrThrow();
+        await TellAsync(call);
         return (await groups.OfAsync(call, GroupId))[0];
+    }
+
+    private async Task TellAsync(Call call)
+    {
+        var today = await call.TodayAsync();
+        var from = call.Get<Outbox>().NameOf(call.Tenant);
+        foreach (var member in await call.Get<Pledges>().OfGroupAsync(call.Tenant, GroupId))
+        {
+            if (member.ToSignOn(today) is not { } total
+                || await call.Get<UserAccounts>().FindAsync(member.UserId) is not { Status: UserStatus.Active } to)
+                continue;
+            var text = PhoneTexts.Of(to.Locale).Message(
+                "sms.pledge.asked", from, [("max", total)], from.DialCode is null ? null : "add.sign");
+            await call.Get<TextQueue>()
+                .AddAsync(to, $"pledge-asked:{call.Command}", MessageKind.News, text, isAwaited: false);
+        }
     }
 }

@@ -152,6 +152,9 @@ internal static class Applying
         }
         catch (RefusedError refused) when (!refused.Refusal.Retryable)
         {
+            if (GuarantorTexts.ReasonOf(refused.Refusal) is { } owed)
+                return d.Ask("apply.no", [("reason", d.Texts.Say(owed))], choice =>
+                    choice == "1" ? d.PayAsync() : choice == "0" ? d.MainAsync() : Step.NotUnderstood);
             if (refused.Checks is [.., { CredentialId: PartnerDebts.Name, Code: Codes.NotEligible } debt]
                 && await d.DeclinedWithDebtAsync(request?.Id, debt.Check == Checks.Affordable) is { } named)
                 return named;

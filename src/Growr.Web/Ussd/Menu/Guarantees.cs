@@ -34,6 +34,15 @@ internal static class Guarantees
            select new Line(d.Texts.Say("pledge.line"), () => d.ShowAsync(pledge)),
     ], d.MainAsync);
 
+    /// <summary>"Pay" for somebody without a loan of her own.</summary>
+    public static async Task<Step> PayAsGuarantorAsync(this Dialogue d) =>
+        (await d.GuaranteesAsync()).FindAll(given => given.Figures.Due.IsPositive) switch
+        {
+            [] => d.NoLoan(),
+            [var only] => d.Demand(only),
+            _ => await d.GuaranteeListAsync(),
+        };
+
     public static async Task<Step> SignGuaranteeAsync(this Dialogue d, GuaranteeShown given)
     {
         var plan = given.ToSign!;
@@ -105,18 +114,28 @@ internal static class Guarantees
         // She can pay without confirming what she has signed on paper.
         if (given.ToSign is not null && !(given.IsOnPaper && given.Figures.Due.IsPositive))
             return await d.SignGuaranteeAsync(given);
-        var figures = given.Figures;
-        (string, object?)[] values =
-            [.. ValuesOf(given), ("inst", figures.Due), ("bal", figures.Exposure), ("amt", figures.Claim)];
-        return figures.Due.IsZero ? Details() : d.Ask("guarantee.due", values, choice => choice switch
+        return given.Figures.Due.IsZero ? d.Details(given) : d.Demand(given);
+    }
+
+    private static Step Demand(this Dialogue d, GuaranteeShown given) => d.Ask(
+        given.Figures.OwedBack == given.Figures.Due ? "guarantee.back" : "guarantee.due",
+        [.. ValuesOf(given), ("inst", given.Figures.Due)], choice => choice switch
         {
             "1" => d.PayAsync(given),
-            "2" => Details(),
+            "2" => d.Details(given),
             "0" => d.MainAsync(),
             _ => Step.NotUnderstood,
         });
 
-        Step Details() => d.Ask("guarantee", values, choice => choice switch
+    private static Step Details(this Dialogue d, GuaranteeShown given)
+    {
+        var figures = given.Figures;
+        (string, object?)[] values =
+        [
+            .. ValuesOf(given), ("bal", figures.Exposure), ("amt", figures.Claim), ("total", given.LoanAmount),
+            ("due", given.EndsOn),
+        ];
+        return d.Ask(given.CanBeWithdrawn() ? "guarantee.waits" : "guarantee", values, choice => choice switch
         {
             "1" when given.CanBeWithdrawn() => d.Pin("guarantee.withdraw", values, async pin =>
             {
@@ -130,7 +149,7 @@ internal static class Guarantees
             }, d.MainAsync),
             "0" => d.MainAsync(),
             _ => Step.NotUnderstood,
-        }).Offering(1, given.CanBeWithdrawn()).Offering(2, given.CanBeForgiven());
+        }).Offering(2, given.CanBeForgiven());
     }
 
     private static async Task<Step> WithdrawAsync(this Dialogue d, GuaranteeShown given)

@@ -12,7 +12,7 @@ internal static class Paying
     public static async Task<Step> PayAsync(this Dialogue d) =>
         (await d.LoansAsync()).FindAll(LoanFinder.IsBeingRepaid) is [_, ..] loans
             ? await d.WhichAsync(loans, loan => d.HowMuch(loan))
-            : d.NoLoan();
+            : await d.PayAsGuarantorAsync();
 
     public static async Task<Step> PayAsync(this Dialogue d, LoanKey key) => d.HowMuch(await d.LoanAsync(key));
 

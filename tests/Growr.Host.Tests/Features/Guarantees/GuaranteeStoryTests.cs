@@ -10,6 +10,7 @@ using Growr.Features.Guarantees;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Guarantees;
@@ -49,16 +50,21 @@ public sealed partial class GuaranteeStoryTests(PhoneHouse house) : IClassFixtur
         await PayAsync(amina, 2060, code);
         await ReadAsync(amina, "received KES 2,060.00 from you");
         await ReadAsync(halima, "a guarantor has paid KES 2,060.00");
+        await DialAsync(beth, "you owe KES 1,236.00 now", "2");
         await PayCashAsync(loan, beth);
+        await PassAsync(7);
+        await ReadAsync(amina, "You have nothing to pay now. You guarantee at most KES 3,000.00. We may ask you later");
 
         await lender.PayOffAsync(loan);
         await ReadAsync(halima, "You still owe your guarantors KES 3,296.00");
         await ReadAsync(amina, "has ended");
+        await DeclinedAsync(halima, "you still owe your guarantors");
         await DialAsync(amina, "Owed to you KES 2,060.00", "7", "1");
         code = Account().Match(await DialAsync(halima, "Pay KES 3,296.00 to paybill", "1", "1", "1", "1")).Value;
         await PayAsync(halima, 3296, code);
         await ReadAsync(amina, "Collect KES 2,060.00 at the office");
         await RefundAsync(loan, amina);
+        await BounceAsync(loan, amina, halima);
 
         Assert.Equal((LoanStatus.Repaid, null), ((await lender.LoanAsync(loan)).Status,
             (await lender.LoanAsync(loan)).GuarantorClaims));
@@ -94,6 +100,30 @@ public sealed partial class GuaranteeStoryTests(PhoneHouse house) : IClassFixtur
         var confirm = new ConfirmReturn(transfer.Key, Proof: "HEIRS1");
         Assert.Equal("FORBIDDEN", (await lender.RefusalAsync(confirm)).Code);
         await lender.DoAsync(confirm, lender.SecondAdmin);
+    }
+
+    private async Task BounceAsync(LoanKey loan, Member amina, Member halima)
+    {
+        var lender = house.Lender;
+        var paid = (await lender.LoanAsync(loan)).Payments.Single(payment => payment.Guarantee == 1);
+        await lender.DoAsync(new ReversePayment(paid.PaymentKey, "Bounced"));
+        await lender.DoAsync(new ReversePayment(paid.PaymentKey, "Bounced"), lender.SecondAdmin);
+        await ReadAsync(amina, "so you owe us the refund of KES 2,060.00");
+        await DialAsync(amina, "so you owe us the refund of KES 2,060.00", "2");
+        Assert.Equal(Kes("2060"), (await lender.FiguresAsync(loan)).OwedBack);
+        await PassAsync(30);
+        await DeclinedAsync(amina, "you owe money as a guarantor");
+
+        house.Inbox.Unread(halima.Phone);
+        await lender.DoAsync(new AddRepayment(loan, Kes("2060"), PaymentRail.Bank, "BACK01", Guarantee: 1));
+        await ReadAsync(amina, "received KES 2,060.00 from you. You now owe KES 0.00");
+        Assert.Empty(house.Inbox.Unread(halima.Phone));
+    }
+
+    private async Task DeclinedAsync(Member member, string reason)
+    {
+        await Assert.ThrowsAsync<RefusedError>(() => house.Lender.DraftAsync(member));
+        await ReadAsync(member, $"Reason: {reason}.");
     }
 
     private async Task<string> DialAsync(Member member, string expected, params string[] answers)

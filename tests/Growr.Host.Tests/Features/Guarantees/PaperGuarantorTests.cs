@@ -94,6 +94,18 @@ public sealed class PaperGuarantorTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_preview_shows_how_guarantors_were_read_and_takes_them_for_a_loan_that_is_here()
+    {
+        var loan = (await ImportAsync("")).LoanKey!.Value;
+        var browser = await (await new Scene(new(), _house.Portal, Office).OpenAsync()).BrowserAsync();
+        var page = $"office/projects/{Office.Project}/import";
+        var preview = await browser.UploadAsync(page, "import", ListOf($"\"{_amina.Phone}: 3,000\""), $"on={_on:O}");
+        preview.Says("Amina Yusuf guarantees up to KES 3,000.00");
+        await browser.PostAsync(page, preview.Form("take"));
+        Assert.Equal(Kes("3000"), (await Office.FiguresAsync(loan)).Amount);
+    }
+
+    [Fact]
     public async Task A_row_with_a_wrong_guarantor_is_left_out()
     {
         (string Cell, string Fault)[] cases =
@@ -106,10 +118,12 @@ public sealed class PaperGuarantorTests : IAsyncLifetime
         Assert.Empty((await Office.AskAsync(new ListLoans())).Edges);
     }
 
+    private string ListOf(string guarantors) =>
+        "Phone,Loan amount,Paid out on,Instalments,Principal owed,Next due date,Guarantors on paper\n"
+        + $"{_halima.Phone},6000,{_on.AddMonths(-3):O},6,6000,{_on.AddMonths(-2):O},{guarantors}";
+
     private async Task<LoanImportRow> ImportAsync(string guarantors)
     {
-        var list = "Phone,Loan amount,Paid out on,Instalments,Principal owed,Next due date,Guarantors on paper\n"
-            + $"{_halima.Phone},6000,{_on.AddMonths(-3):O},6,6000,{_on.AddMonths(-2):O},{guarantors}";
         var form = ImportForm.Of(new Dictionary<string, string>
         {
             ["dryRun"] = "false",
@@ -117,7 +131,7 @@ public sealed class PaperGuarantorTests : IAsyncLifetime
             ["on"] = $"{_on:O}",
         }.GetValueOrDefault);
         var answer = await Office.Gate.Get<FileTurns>().WorkAsync(
-            Office.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(list)),
+            Office.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(ListOf(guarantors))),
             file => Office.Gate.Get<LoanImport>().RunAsync(Office.Admin, file, form), CancellationToken.None);
         return Assert.IsType<LoanImportRow>(Assert.Single(answer.Rows));
     }

@@ -46,6 +46,7 @@ public sealed class PledgeStoryTests
         var dora = await Lender.JoinAsync(await Lender.DoAsync(Cards.Of("Dora Wanjiku")));
         var group = $"office/groups/{(await Lender.GroupAsync("", halima, amina, beth, chebet, dora)).Id}";
         await _scene.SendAsync(_scene.Admin, group, "askForPledges", "total=6000");
+        await TextAsync(amina, "asks you to pledge for its loans. You would pay at most KES 6,000.00");
         await DialAsync(amina, "You pledge at most KES 6,000.00", "7", "1", "1", Pin);
         await TextAsync(amina, "you have pledged at most KES 6,000.00");
         await SeeAsync("my", "Your group asks you to pledge up to KES 6,000.00", beth);
@@ -63,7 +64,8 @@ public sealed class PledgeStoryTests
         await _scene.SendAsync(_scene.Admin, page, "takePledges");
         await TextAsync(amina, "you guarantee at most KES 1,500.00 of Halima N");
         await SeeAsync(page, "Their pledge covers this loan");
-        await DialAsync(amina, "1 Withdraw", "7", "1");
+        await DialAsync(amina, $"until {house.Portal.Clock.Today.AddMonths(3):dd.MM.yy}.\n1 Withdraw", "7", "1");
+        await SeeAsync(Mine, "Last payment of the loan", amina);
         await _scene.SendAsync(_scene.Admin, page, "told");
         await Lender.PayOutAsync(loan, halima);
         await TextAsync(amina, "is paid out");
@@ -94,6 +96,7 @@ public sealed class PledgeStoryTests
         await SeeAsync(Mine, "The office holds KES 1,030.00 for you", amina);
         await RefundAsync(loan);
         await RefundAsync(loan);
+        await SeeAsync(Mine, "Paid back to the guarantor", amina);
         Assert.Null((await Lender.LoanAsync(loan)).GuarantorClaims);
         Assert.Equal(Kes("0"), await Lender.BalanceAsync(LedgerAccount.Credit));
 
