@@ -13,6 +13,20 @@ public static class Demanding
     public static Refusal NotDemanded =>
         Refuse(Codes.IllegalState, "This guarantor has not been asked to pay.") with { Field = "guarantee" };
 
+    /// <summary>Why an amount cannot be a guarantor's payment; null if it can.</summary>
+    /// <param name="amount">The payment.</param>
+    /// <param name="room">As in <see cref="GuaranteeView.Room"/>.</param>
+    public static Refusal? AmountFault(Money amount, Money? room)
+    {
+        if (room is not { } most)
+            return NotDemanded;
+        if (amount.Currency != most.Currency || amount <= most)
+            return null;
+        var refusal = Refuse(Codes.LimitExceeded, $"Only {most} is left of what this guarantor has signed for. Give "
+            + $"the rest back, or enter it as the borrower's payment if the guarantor agrees.");
+        return refusal with { Field = "amount" };
+    }
+
     internal static Refusal? Fault(Loan loan, DateOnly? on)
     {
         loan = GuaranteeViews.On(loan, on);
@@ -48,12 +62,11 @@ public static class Demanding
         (numbers ?? []).Distinct()
             .Select(number => new GuaranteeEnded(meta, loan.Key, number, GuaranteeStatus.Released));
 
-    /// <summary>Money that has arrived is taken whatever is due by now. What is too much goes back to her.</summary>
-    internal static Refusal? PaymentFault(Loan loan, int? number) =>
+    /// <summary>Money that has arrived is taken whatever is due by now, up to what she has signed.</summary>
+    internal static Refusal? PaymentFault(Loan loan, int? number, Money amount) =>
         number is null ? null
         : Guaranteeing.Find(loan, number) is not { } guarantee ? Guaranteeing.NotFound
-        : guarantee.Demands.IsEmpty ? NotDemanded
-        : null;
+        : AmountFault(amount, guarantee.RoomIn(loan));
 
     /// <summary>Credit goes to guarantors first, and only the rest to the borrower.</summary>
     internal static Refusal? RefundFault(Loan loan, int? number, Money amount)

@@ -61,6 +61,11 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     /// <summary>Her payments without those that only gave back a refund.</summary>
     public Money StakeIn(Loan loan) => PaidIn(loan) - UnearnedRefunds.Of(loan.Account!, Number).Restored;
 
+    /// <inheritdoc cref="GuaranteeView.Room"/>
+    public Money? RoomIn(Loan loan) => Demands.IsEmpty || loan.Account is not { } account
+        ? null
+        : Money.Max(account.Zero, AmountIn(loan) - StakeIn(loan)) + UnearnedRefunds.Of(account, Number).Owed;
+
     public IEnumerable<LoanPayment> PaymentsIn(Loan loan) => loan.Receipts.Values.Select(receipt => receipt.Payment)
         .Where(payment => payment.Guarantee == Number && !payment.IsReversed);
 
@@ -121,6 +126,7 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
         },
         GuaranteeDemanded e =>
             Telling(GuarantorNews.Demanded, e) with { Demands = Demands.Add((e.On, StakeIn(loan) + e.Amount)) },
+        DemandLapsed e => Telling(GuarantorNews.Lapsed, e),
         GuaranteeEnded e => this with
         {
             Status = e.Status,

@@ -17,7 +17,8 @@ internal static class GuaranteeConsequences
             || decision is not Decision<ILoanEvent>.Accepted { Events: [_, ..] events })
             return decision;
         var after = events.Aggregate(loan, (state, @event) => state.Apply(@event));
-        var added = new List<ILoanEvent>();
+        var added = DemandNews(loan, after, meta).ToList<ILoanEvent>();
+        after = added.Aggregate(after, (state, @event) => state.Apply(@event));
         foreach (var index in Enumerable.Range(0, after.Guarantees.Count))
             while (Next(after, after.Guarantees[index], events, meta) is { } next)
             {
@@ -49,6 +50,28 @@ internal static class GuaranteeConsequences
            where warning.On <= day
            select new GuarantorWarned(meta, loan.Key, warning.Number, day),
     ];
+
+    /// <summary>She learns when the acts of others end her demand, or bring it back.</summary>
+    private static IEnumerable<IGuaranteeEvent> DemandNews(Loan before, Loan after, EventMeta meta)
+    {
+        var asked = before.Guarantees.FindAll(old => old is { Status: GuaranteeStatus.Running, Demands: [_, ..] });
+        if (asked.IsEmpty || after.Account is not { } account || !account.Sum(row => row.Outstanding).IsPositive)
+            yield break;
+        var then = GuaranteeViews.FiguresOf(GuaranteeViews.On(before, account.AsOf));
+        var now = GuaranteeViews.FiguresOf(after);
+        foreach (var old in asked)
+        {
+            var at = old.Number - 1;
+            var guarantee = after.Guarantees[at];
+            if (guarantee is not { Status: GuaranteeStatus.Running, Untold: not { News: GuarantorNews.NewPlan } }
+                || guarantee.Demands.Count != old.Demands.Count || now[at].Paid != then[at].Paid)
+                continue;
+            if (then[at].Due.IsPositive && now[at].Due.IsZero)
+                yield return new DemandLapsed(meta, after.Key, old.Number);
+            else if (then[at].Due.IsZero && now[at].Due.IsPositive)
+                yield return new GuarantorWarned(meta, after.Key, old.Number, account.AsOf);
+        }
+    }
 
     private static IGuaranteeEvent? Next(
         Loan loan, Guarantee guarantee, ImmutableArray<ILoanEvent> events, EventMeta meta)

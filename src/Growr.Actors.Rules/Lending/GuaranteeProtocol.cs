@@ -61,6 +61,9 @@ public enum GuarantorNews
     /// <summary>The loan has taken this guarantee from the guarantor's pledge. Its payout waits until that is told.
     /// </summary>
     Pledged,
+
+    /// <summary>The guarantor is no longer asked to pay. The guarantee runs on.</summary>
+    Lapsed,
 }
 
 /// <summary>News that has not reached its guarantor.</summary>
@@ -201,6 +204,10 @@ public static class GuaranteeEvents
         EventMeta Meta, LoanKey LoanKey, int Number, ActorId ProposedBy, DateOnly On, Money Amount, string Reason)
         : IGuaranteeEvent;
 
+    /// <summary>She owes nothing now, without having paid it. The demand is back if its arrears are.</summary>
+    [Since(Releases.Sixth)]
+    public sealed record DemandLapsed(EventMeta Meta, LoanKey LoanKey, int Number) : IGuaranteeEvent;
+
     [Since(Releases.Sixth)]
     public sealed record GuaranteeEnded(EventMeta Meta, LoanKey LoanKey, int Number, GuaranteeStatus Status)
         : IGuaranteeEvent;
@@ -254,6 +261,9 @@ public sealed record GuaranteeView(
     public DateTimeOffset? RevivesUntil { get; init; }
 
     public bool WasDemanded { get; init; }
+
+    /// <summary>The most that she can still pay by her signature; null before a demand.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? Room { get; init; }
 
     /// <inheritdoc cref="GuaranteeCommands.NoteGuarantorLate"/>
     public bool IsLate { get; init; }

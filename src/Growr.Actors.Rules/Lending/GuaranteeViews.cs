@@ -23,6 +23,7 @@ public static class GuaranteeViews
             PlannedEnd = guarantee.IsBeforePayout ? plan!.EndsOn : null,
             EndedAt = guarantee.EndedAt,
             WasDemanded = !guarantee.Demands.IsEmpty,
+            Room = guarantee.RoomIn(loan),
             IsPledged = guarantee.Named.IsPledged,
             Replaces = guarantee.Named.Replaces,
             CanBeReplaced = Replacing.Fault(loan, guarantee) is null,
@@ -79,6 +80,9 @@ public static class GuaranteeViews
             guarantee.StakeIn(loan), Replacing.PaidBefore(loan, guarantee)));
         var claims = loan.Guarantees.ConvertAll(guarantee => RecourseOf(loan, guarantee));
         var overdue = Liability.PartsOf(debt.Overdue, stakes);
+        // A meeting gives the borrower time. It holds a new demand back, and takes nothing from one that stands.
+        var unexcused = account.Meetings.IsEmpty ? debt : GuaranteedDebt.Of(account with { Meetings = [] });
+        var standing = Liability.PartsOf(unexcused.Overdue, stakes);
         var exposures = Liability.PartsOf(GuaranteedDebt.PayoffOf(account), stakes);
         var refunds = Liability.RefundsOf(account.CreditBalance, claims);
         return [.. loan.Guarantees.Select(Figures)];
@@ -87,13 +91,14 @@ public static class GuaranteeViews
         {
             var paid = stakes[at].Paid;
             // A demand ends with the arrears that it was made for, and is back if the money for them bounces.
-            var unpaid = guarantee.Demands.FindAll(demand => debt.LateSince < demand.On && demand.Total > paid);
-            var due = Money.Min(overdue[at], unpaid.Select(demand => demand.Total - paid).Aggregate(none, Money.Max));
+            var unpaid = guarantee.Demands.FindAll(demand => unexcused.LateSince < demand.On && demand.Total > paid);
+            var due = Money.Min(standing[at], unpaid.Select(demand => demand.Total - paid).Aggregate(none, Money.Max));
+            var late = Money.Max(overdue[at], due);
             var unearned = UnearnedRefunds.Of(account, guarantee.Number).Owed;
             DateOnly? since = due.IsPositive ? unpaid[0].On : unearned.IsPositive ? guarantee.Demands[^1].On : null;
             var amount = guarantee.AmountIn(loan);
-            var exposure = guarantee.WaitsToReplace ? amount : Money.Max(exposures[at], overdue[at]) + unearned;
-            return new(amount, exposure, overdue[at], due + unearned, since, guarantee.PaidIn(loan), claims[at].Open,
+            var exposure = guarantee.WaitsToReplace ? amount : Money.Max(exposures[at], late) + unearned;
+            return new(amount, exposure, late, due + unearned, since, guarantee.PaidIn(loan), claims[at].Open,
                 refunds[at])
             {
                 Demandable = overdue[at] > due && Demanding.MayAsk(guarantee, debt, account.AsOf) ? overdue[at] : none,

@@ -110,6 +110,7 @@ public static class LoanWire
         new("loans.guarantee-confirmed", typeof(GuaranteeEvents.GuaranteeConfirmed)),
         new("loans.guarantee-begun", typeof(GuaranteeEvents.GuaranteeBegun)),
         new("loans.guarantor-warned", typeof(GuaranteeEvents.GuarantorWarned)),
+        new("loans.demand-lapsed", typeof(GuaranteeEvents.DemandLapsed)),
         new("loans.guarantor-told", typeof(GuaranteeEvents.GuarantorTold)),
         new("loans.guarantee-demanded", typeof(GuaranteeEvents.GuaranteeDemanded)),
         new("loans.guarantee-ended", typeof(GuaranteeEvents.GuaranteeEnded)),

@@ -31,7 +31,8 @@ public enum SheetHold
     /// <summary>It came more than 7 days after its day.</summary>
     CameLate,
 
-    /// <summary>A line is more than 10 % above what settled its loan on that day.</summary>
+    /// <summary>A line is more than 10 % above what settled its loan on that day, or above what its guarantor owes.
+    /// </summary>
     AbovePayoff,
 
     /// <summary>Its total exceeds what was due by more than `agentCashMax`.</summary>
@@ -77,7 +78,7 @@ public sealed record SheetFacts(
 /// <summary>What the loans said when a sheet came.</summary>
 /// <param name="Today">The business date.</param>
 /// <param name="CashMax">The organization's limit for an agent's cash.</param>
-/// <param name="Payoffs">What settled each loan with a payment on the sheet's day.</param>
+/// <param name="Payoffs">What settled each loan with a payment on the sheet's day, or what a guarantor owes.</param>
 /// <param name="Doubles">The loans that have another cash payment of the same amount on that day.</param>
 public sealed record SheetChecks(
     DateOnly Today, Money CashMax, ImmutableArray<SheetAmount> Payoffs, ImmutableArray<LoanKey> Doubles);

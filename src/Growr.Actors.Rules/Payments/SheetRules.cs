@@ -86,11 +86,23 @@ public static class SheetRules
     {
         if (IsLate(sheet.On, submit.Checks.Today))
             yield return SheetHold.CameLate;
-        if (submit.Lines.Join(submit.Checks.Payoffs, one => one.Key(), one => one.Key(),
-            (paid, payoff) => PaymentProcess.IsTooMuch(paid.Amount, payoff.Amount)).Contains(true))
+        if (submit.Lines.Join(submit.Checks.Payoffs, one => one.Key(), one => one.Key(), IsTooMuch).Contains(true)
+            || sheet.Lines.Any(line => line.Loan.Guarantee is null && IsPaidTwice(line, submit)))
             yield return SheetHold.AbovePayoff;
         if (submit.Total - sheet.Sum(line => line.Loan.Due) > submit.Checks.CashMax)
             yield return SheetHold.AboveLimit;
+    }
+
+    // A guarantor gets back what is too much only after the whole loan.
+    private static bool IsTooMuch(SheetAmount paid, SheetAmount owed) =>
+        paid.Guarantee is null ? PaymentProcess.IsTooMuch(paid.Amount, owed.Amount) : paid.Amount > owed.Amount;
+
+    /// <summary>Whether guarantors pay what the borrower pays at the same meeting.</summary>
+    private static bool IsPaidTwice(SheetLine borrowers, SubmitSheet submit)
+    {
+        var paid = submit.Lines.Where(one => one.LoanKey == borrowers.LoanKey && one.Amount.IsPositive).ToList();
+        return paid.Count > 1 && paid.Exists(one => one.Guarantee is null)
+            && paid.Sum(one => one.Amount.MinorUnits) > borrowers.Loan.Due.MinorUnits;
     }
 
     private static Decision<ISheetEvent> Correct(SheetView sheet, CorrectSheet correct, EventMeta meta)

@@ -95,6 +95,7 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
                 ("sms.guarantee.late", figures.Overdue, null),
             (GuarantorNews.NewPlan, _) when guarantee.ToSign is { } plan => ("sms.guarantee.plan", null, plan.EndsOn),
             (GuarantorNews.Imported, _) => ("sms.guarantee.paper", null, null),
+            (GuarantorNews.Lapsed, _) => ("sms.guarantee.lapsed", null, null),
             (GuarantorNews.Revived, _) => ("sms.guarantee.revived", null, null),
             (GuarantorNews.Ended, { Claim: { IsPositive: true } claim }) => ("sms.guarantee.owed", claim, null),
             (GuarantorNews.Ended, _) => ("sms.guarantee.ended", null, null),

@@ -25,7 +25,8 @@ namespace Growr.Features.Payments;
 /// parts share one proof, rail and day, and together cannot exceed this.</param>
 /// <param name="ReusesReference">True if other money by bank rightly has this reference, as with a standing order or a
 /// cheque that is presented again. It needs `valueDate`. The same amount on the same day is still refused.</param>
-/// <param name="Guarantee">Number of the guarantee whose guarantor has paid this after a demand.</param>
+/// <param name="Guarantee">Number of the guarantee whose guarantor has paid this after a demand. LIMIT_EXCEEDED beyond
+/// the amount that the guarantor has signed for.</param>
 [Needs(Act.MoveLoans), ForKeys(ApiRight.RecordRepayments), Essential, Undated, WithoutReceipt]
 internal sealed record AddRepayment(
     LoanKey LoanKey, Money Amount, PaymentRail Rail, string Proof, DateOnly? ValueDate = null, bool IsSeparate = false,
@@ -35,8 +36,11 @@ internal sealed record AddRepayment(
     {
         var loan = await call.LoanAsync(LoanKey);
         var key = call.NewPayment();
-        if (Guarantee is { } number && !(await call.Get<Guarantors>().OfAsync(loan, number)).WasDemanded)
-            throw new RefusedError(Demanding.NotDemanded);
+        // The loan would refuse it only after its proof is used. A repeat has lowered her room itself.
+        if (Guarantee is { } number
+            && Demanding.AmountFault(Amount, (await call.Get<Guarantors>().OfAsync(loan, number)).Room) is { } fault
+            && await call.Node.Payments.Find(call.Tenant, key) is null)
+            throw new RefusedError(fault);
         var entries = call.Get<HandEntries>();
         using var entryDay = await call.Get<UndatedRepayments>().BeginAsync(call, key, ValueDate);
         var reported = TransferTotal is null ? null : await entries.ReportedAsync(call, Proof, loan);

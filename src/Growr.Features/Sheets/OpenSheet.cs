@@ -64,7 +64,6 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
         var loans = await Task.WhenAll((await call.LoansOfAsync(group)).Where(loan => loan.IsPaidOut)
             .Select(loan => call.Node.Lending.Find(call.Tenant, loan.Key, today)));
         var owing = loans.OfType<LoanView>().Where(HasRun).ToArray();
-        // A guarantor's line has what she was told, before the meeting excuses an instalment for its day.
         var demanded = await GuarantorsAsync(call, group, owing);
         // A loan that the meeting's excuse repays keeps its line, so that cancelling the sheet reaches it.
         var running = await MeetingDays.OpenAsync(call, group.Id, On, owing);

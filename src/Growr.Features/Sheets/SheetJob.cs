@@ -69,7 +69,7 @@ internal sealed partial class SheetJob(
 
     private async Task TellAsync(TenantId tenant, SheetView sheet, SheetNews news)
     {
-        if (await PayerAsync(tenant, news.Line) is not var (loan, to))
+        if (await PayerAsync(tenant, news.Line) is not var (loan, to) || await HasLapsedAsync(loan, sheet.On, news))
             return;
         if (news.Kind == SheetNewsKind.Short)
         {
@@ -93,6 +93,13 @@ internal sealed partial class SheetJob(
             [("inst", news.Line.Paid), ("due", sheet.On), ("office", office), .. ofGuarantee]);
         await texts.AddAsync(to, $"{sheet.Id}:{news.Id}", MessageKind.News, text, isAwaited: false);
     }
+
+    /// <summary>Whether a guarantor has left nothing unpaid at the meeting, whatever her line was opened with.
+    /// </summary>
+    private async Task<bool> HasLapsedAsync(LoanView loan, DateOnly meetingOn, SheetNews news) =>
+        news is { Kind: not SheetNewsKind.Noted, Line.Loan.Guarantee: { } number } && news.Line.Paid >= news.Line.Sent
+        && !loan.Payments.Any(paid => !paid.IsReversed && paid.On > meetingOn)
+        && (await guarantors.OfAsync(loan, number)).Figures.Due.IsZero;
 
     // A payment after the meeting must not hide one that the agent has kept. A deposit is due beside the schedule.
     private static bool HasPaidOtherwise(LoanView loan, DateOnly meetingOn, DateOnly today) =>

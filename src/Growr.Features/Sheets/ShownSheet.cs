@@ -64,11 +64,10 @@ internal sealed record ShownSheet(
             });
         foreach (var (at, line) in sheet.Lines.Index())
             if (line.Loan.Guarantee is { } guarantee)
-                lines[at] = await OfGuarantorAsync(call, lines[at], guarantee);
+                lines[at] = await OfGuarantorAsync(call, lines[at], guarantee, isOpen);
         var owing = sheet.Lines.Where(line => line.Loan.Guarantee is null).Select(line => line.LoanKey).ToHashSet();
-        var due = sheet.Sum(line => line.Loan.Guarantee is not null && owing.Contains(line.LoanKey)
-            ? Money.Zero(sheet.Currency)
-            : line.Loan.Due);
+        var due = lines.Where(line => line.Guarantee is null || !owing.Contains(line.LoanKey))
+            .Aggregate(Money.Zero(sheet.Currency), (sum, line) => sum + line.Due);
         return new(sheet.Id, sheet.GroupId, await call.Get<Groups>().NameAsync(call.Tenant, sheet.GroupId),
             sheet.AgentId, sheet.On, sheet.Status, due, isOpen ? null : sheet.Sum(line => line.Paid),
             [.. lines.OrderBy(line => SearchText.Folded(line.Name ?? ""), StringComparer.Ordinal)])
@@ -88,12 +87,13 @@ internal sealed record ShownSheet(
         static string RowOf(SheetLine line) => BookKeys.Loan(line.Loan.ProjectKey, line.LoanKey.Value);
     }
 
-    private static async Task<ShownLine> OfGuarantorAsync(Call call, ShownLine line, int guarantee)
+    private static async Task<ShownLine> OfGuarantorAsync(Call call, ShownLine line, int guarantee, bool isOpen)
     {
         var loan = (await call.Node.Lending.Find(call.Tenant, line.LoanKey))!;
         var person = await call.Get<Guarantors>().PersonAsync(loan, guarantee);
         return line with
         {
+            Due = isOpen ? (await call.Get<Guarantors>().OfAsync(loan, guarantee)).Figures.Due : line.Due,
             Guarantee = guarantee,
             BorrowerName = line.Name,
             Name = person?.Name,
@@ -110,7 +110,8 @@ internal sealed record ShownSheet(
 /// <summary>One loan on a collection sheet.</summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Name">Name of the borrower, or of the guarantor; null once their record has been erased.</param>
-/// <param name="Due">What was due by the sheet's day, when the sheet was opened.</param>
+/// <param name="Due">What was due by the sheet's day, when the sheet was opened. An open sheet has what a guarantor
+/// owes now.</param>
 /// <param name="LastPaid">The last payment before the sheet's day; null if there was none.</param>
 /// <param name="Sent">The amount that was submitted; null if the sheet never was.</param>
 /// <param name="Paid">The same after corrections; null while the sheet is open.</param>

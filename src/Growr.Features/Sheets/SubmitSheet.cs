@@ -37,7 +37,7 @@ internal sealed record SubmitSheet(string Id, ImmutableArray<SheetAmount> Lines,
         if (line.Loan.Guarantee is { } number)
         {
             var security = await call.Get<Guarantors>().OfAsync(call.Tenant, line.LoanKey);
-            return line.With(Money.Max(due, security!.Guarantees[number - 1].Figures.Exposure));
+            return line.With(security!.Guarantees[number - 1].Figures.Due);
         }
         var owed = await lending.PayoffOn(call.Tenant, line.LoanKey, on);
         var payoff = (owed?.Payoff + owed?.OwedToGuarantors) ?? owed?.Payoff ?? due;

@@ -169,7 +169,7 @@ public sealed class LoanSamples : IJournalSamples
         loan.Do(loan.Sign(GuaranteedLoan.Beth, isByCard: true));
         loan.Do(new GuaranteeCommands.ConfirmGuarantee(Id, loan.NextId, Admin, GuaranteedLoan.Beth));
         loan.Do(loan.EndClaim(GuaranteedLoan.Amina, "8251") with { IsByCard = true });
-        loan.Do(loan.EndClaim(GuaranteedLoan.Amina, "8251"));
+        loan.Do(loan.EndClaim(GuaranteedLoan.Amina, "8251")).Pay("8252");
         return loan.Story.Events;
     }
 

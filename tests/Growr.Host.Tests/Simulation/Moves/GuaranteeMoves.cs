@@ -166,9 +166,14 @@ internal static class GuaranteeMoves
             guarantor.Transfers.Push((slip, await play.EnterAsync(slip, EnterAsync, RepaymentMoves.ReverseAsync)));
 
         // A slip that is mixed up counts as the borrower's own payment.
-        async Task<PaymentKey> EnterAsync(Office office, Slip typed) => (await office.DoAsync(new AddRepayment(
-            borrower.Loan[office], typed.Amount.Kes(), PaymentRail.Bank, typed.Reference, typed.On, IsSeparate: true,
-            Guarantee: typed.IsMisplaced ? null : guarantor.Number))).Key;
+        async Task<PaymentKey> EnterAsync(Office office, Slip typed)
+        {
+            var entry = new AddRepayment(borrower.Loan[office], typed.Amount.Kes(), PaymentRail.Bank, typed.Reference,
+                typed.On, IsSeparate: true, Guarantee: typed.IsMisplaced ? null : guarantor.Number);
+            // A clerk who is refused more than the guarantor has signed reads the slip again.
+            var tooMuch = typed.Amount > amount ? await office.TryAsync(entry) : null;
+            return (tooMuch ?? await office.DoAsync(entry with { Amount = Math.Min(typed.Amount, amount).Kes() })).Key;
+        }
 
         async Task CollectAsync(Office office)
         {

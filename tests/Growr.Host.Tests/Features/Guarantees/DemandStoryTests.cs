@@ -1,0 +1,96 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Actors.Rails;
+using Growr.Features.Core;
+using Growr.Features.Guarantees;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Features.Sheets;
+using Growr.Host.Tests.Features.Payments;
+using Growr.Host.Tests.Support;
+using static Growr.Host.Tests.Support.Lender;
+
+namespace Growr.Host.Tests.Features.Guarantees;
+
+/// <summary>Amina and Beth guarantee 3,000 each, are asked for 2,060 each, and meet on that day.</summary>
+public sealed class DemandStoryTests
+{
+    private Lender _lender = null!;
+    private Member _amina = null!;
+    private Member _beth = null!;
+    private LoanKey _loan;
+    private string _sheet = "";
+
+    [Fact]
+    public async Task A_lapsed_demand_is_told_leaves_the_open_sheet_and_holds_money_that_comes_anyway()
+    {
+        await using var house = await PhoneHouse.StartAsync(new CashPhoneHouse());
+        await DemandAsync(house);
+        await _lender.DoAsync(new AddRepayment(_loan, Kes("4120"), PaymentRail.Bank, "HALIMA1"));
+        var open = (await _lender.AskAsync(new GetSheet(_sheet)))!;
+        Assert.Equal([Kes("0"), Kes("0")], open.Lines.Where(one => one.Guarantee is not null).Select(one => one.Due));
+
+        var sheet = await SubmitAsync(new SheetAmount(_loan, Kes("2060")) { Guarantee = 1 });
+        await house.IdleAsync();
+
+        Assert.Equal(SheetHold.AbovePayoff, Assert.Single(sheet.Holds));
+        Assert.Equal(Kes("0"), (await _lender.FiguresAsync(_loan)).Paid);
+        Assert.Contains("we are checking KES 2,060.00", string.Concat(house.Inbox.Unread(_amina.Phone)));
+        Assert.Contains("no longer asked to pay", Assert.Single(house.Inbox.Unread(_beth.Phone)));
+    }
+
+    [Theory]
+    [InlineData("2060", false)]
+    [InlineData("2061", true)]
+    public async Task A_sheet_waits_if_borrower_and_guarantor_pay_the_same_arrears(string borrowers, bool waits)
+    {
+        await using var house = await PhoneHouse.StartAsync(new CashPhoneHouse());
+        await DemandAsync(house);
+        var sheet = await SubmitAsync(new(_loan, Kes(borrowers)), new(_loan, Kes("2060")) { Guarantee = 1 });
+        Assert.Equal(waits, sheet.Status == SheetStatus.Waiting);
+    }
+
+    [Fact, Requires(Need.Node)]
+    public async Task Beyond_her_amount_an_entry_is_refused_and_mobile_money_stays_unmatched()
+    {
+        await using var house = await PhoneHouse.StartAsync();
+        await DemandAsync(house);
+        var code = await _lender.DoAsync(new AnnouncePayment(_loan, Kes("2060"), Guarantee: 1));
+        var entry = new AddRepayment(_loan, Kes("3001"), PaymentRail.Bank, "AMINA1", Guarantee: 1);
+        Assert.Contains("Only 3000.00 KES is left", (await _lender.RefusalAsync(entry)).Message);
+        await _lender.DoAsync(entry with { Amount = Kes("1000") });
+
+        var proof = await house.PayAsync(new { @ref = code.Code, amount = "2060", msisdn = _amina.Phone });
+
+        Assert.Equal(ArrivalDoubt.RefusedByLoan, (await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Doubt);
+        Assert.Equal(Kes("1000"), (await _lender.FiguresAsync(_loan)).Paid);
+    }
+
+    private Task<ShownSheet> SubmitAsync(params SheetAmount[] lines) => _lender.DoAsync(
+        new SubmitSheet(_sheet, [.. lines], lines.Aggregate(Kes("0"), (sum, line) => sum + line.Amount)),
+        _lender.Agent.Caller);
+
+    private async Task DemandAsync(PhoneHouse house)
+    {
+        _lender = await house.Lender.WithGuaranteesAsync();
+        var halima = await _lender.BorrowerAsync();
+        _amina = await _lender.BorrowerAsync("Amina Yusuf");
+        _beth = await _lender.BorrowerAsync("Beth Akinyi");
+        var group = await _lender.GroupAsync("", halima, _amina, _beth);
+        _loan = await _lender.DraftAsync(halima);
+        await _lender.GuaranteeAsync(_loan, _amina);
+        await _lender.GuaranteeAsync(_loan, _beth);
+        await _lender.PayOutAsync(_loan, halima);
+        foreach (var days in (int[])[40, 25])
+        {
+            await house.IdleAsync();
+            await house.Portal.PassAsync(days);
+            await house.PassAsync(TimeSpan.FromMinutes(1));
+        }
+        await _lender.AgreeAsync(new DemandGuarantees(_loan, "Does not answer"));
+        var today = await house.Portal.Node.TodayAsync(_lender.Tenant);
+        _sheet = (await _lender.DoAsync(new OpenSheet(group.Id, today))).Id;
+        await house.IdleAsync();
+        house.Inbox.Unread(_beth.Phone);
+    }
+}
