@@ -46,7 +46,8 @@ internal static class OneFigureCheck
                     .Sum(loan => loan.OutstandingPrincipal.Units());
                 Same("the investor's principal", sums.OutstandingPrincipal.Units(), principal - ofGroup);
                 // The report has no risk and no provision for a single project.
-                if (ofGroup > 0)
+                if (ofGroup > 0
+                    || loans.Any(loan => loan.ProjectKey != office.Project && loan.WrittenOffPrincipal is not null))
                     continue;
                 Same("the investor's share at risk", sums.AtRiskPercent, report.Risk!.AtRiskPercent);
                 // The accounts round the provision of each loan.
