@@ -68,8 +68,10 @@ internal sealed partial class Inspector(string typed)
         {
             await page.SetViewportSizeAsync(width, 740);
             await PictureAsync(page, $"{name[1..]}-{state}-{_seen.Count}-{words.Language.Code}-{width}");
+            // At a desk an open menu covers other links on purpose, so it is inspected on the phone.
             await page.EvaluateAsync(
-                "document.querySelectorAll('details:not([open])').forEach(one => { one.open = one.shut = true })");
+                "folds => document.querySelectorAll(folds).forEach(one => { one.open = one.shut = true })",
+                width == 360 ? "details:not([open])" : "details:not([open], .hovers)");
             // Axe takes most of the browser's time, so outside a deep run the widths take turns.
             var isTurn = (_seen.Count % 2 == 0) == (width == 360);
             var found = Depth.Pick(isTurn, isTurn, true) ? await page.EvaluateAsync<string[]>(Findings) : [];
