@@ -4,6 +4,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
+using Growr.Features.Guarantees;
 using Growr.Features.Payments;
 using Growr.Features.Tenancy;
 using Growr.Host.Run;
@@ -33,10 +34,21 @@ public sealed class KeyLimitTests(LendingHouse house) : IAsyncLifetime
         Assert.NotEmpty(open);
         Assert.All(open, info =>
         {
-            Assert.False(info.Type.IsAssignableTo(typeof(IApproving)), info.Name);
+            // The next test holds that a key cannot reach the part of this command that needs an approval.
+            var isOpenInPart = info.Type == typeof(SetGuaranteeLimit);
+            Assert.False(info.Type.IsAssignableTo(typeof(IApproving)) && !isOpenInPart, info.Name);
             Assert.DoesNotContain(info.Access.Act, closed);
             Assert.Equal(Gate.ScopeOf(_lender.Admin, info.Access), Gate.ScopeOf(Key, info.Access));
         });
+    }
+
+    [Fact]
+    public async Task A_key_sets_a_members_limit_on_guarantees_but_not_the_default()
+    {
+        var member = await _lender.BorrowerAsync();
+        var limit = await _lender.DoAsync(new SetGuaranteeLimit(Lender.Kes("500"), member.Id), Key);
+        Assert.Equal(Lender.Kes("500"), limit.Amount);
+        await ForbidsAsync(new SetGuaranteeLimit(Lender.Kes("500")));
     }
 
     [Theory, InlineData(false), InlineData(true)]
