@@ -58,7 +58,7 @@ internal sealed class TenantBench(Bench bench, StandIns standIns) : IAsyncDispos
     /// <summary>Returns as soon as the node is ready, before any request to its API.</summary>
     public async Task<NodeProcess> StartAsync(string folder, params string[] options)
     {
-        var node = bench.Site.Launch(folder, [.. options, .. standIns.Options], bench.Ours);
+        var node = bench.Site.Launch(folder, [.. options, .. standIns.Options], bench.Ours, FreePort.Find());
         _nodes.Add(node);
         await node.HealthyAsync(bench.Stop);
         return node;

@@ -17,10 +17,12 @@ internal sealed class NodeProcess : IDisposable
     private bool _isKilled;
 
     /// <summary>Starts it. With a folder for that, the runtime lists each method that it compiles.</summary>
-    public NodeProcess(string program, string folder, string[] options, string? methodsFolder)
+    public NodeProcess(string program, string folder, string[] options, string? methodsFolder, int httpPort)
     {
+        Endpoint = new($"http://127.0.0.1:{httpPort}/graphql");
+        string[] arguments = ["run", "--data", folder, "--http", Endpoint.Authority, .. Always, .. options];
         (Program, Folder, Options, _methodsFolder) = (program, folder, options, methodsFolder);
-        _process = Process.Start(new ProcessStartInfo(program, ["run", "--data", folder, .. Always, .. options])
+        _process = Process.Start(new ProcessStartInfo(program, arguments)
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
@@ -45,7 +47,7 @@ internal sealed class NodeProcess : IDisposable
 
     public string[] Options { get; }
 
-    public Uri Endpoint { get; private set; } = null!;
+    public Uri Endpoint { get; private set; }
 
     public string SetupCode => _ready.GetProperty("setupCode").GetString()!;
 
@@ -83,16 +85,22 @@ internal sealed class NodeProcess : IDisposable
 
     /// <summary>In place of <see cref="ReadyAsync"/>: waits as a load balancer does, and asks the API nothing.
     /// </summary>
+    /// <remarks>It needs a fixed port, because a large node names its address only when it has listed all books.
+    /// </remarks>
     public async Task HealthyAsync(CancellationToken stop)
     {
-        await ListeningAsync(stop);
+        _process.BeginOutputReadLine();
         using var http = new HttpClient();
         for (var began = Stopwatch.StartNew(); began.Elapsed < TimeSpan.FromMinutes(15); await Task.Delay(50, stop))
         {
-            using var answer = await http.GetAsync(new Uri(Endpoint, "/health/ready"), stop);
-            if (answer.IsSuccessStatusCode) return;
+            try
+            {
+                using var answer = await http.GetAsync(new Uri(Endpoint, "/health/ready"), stop);
+                if (answer.IsSuccessStatusCode) return;
+            }
+            catch (HttpRequestException) when (!_process.HasExited) { }     // it does not listen yet
         }
-        throw new TimeoutException("The node listens, but does not become ready.");
+        throw new TimeoutException("The node does not become ready.");
     }
 
     /// <summary>Ends it as an operator does.</summary>
@@ -135,6 +143,5 @@ internal sealed class NodeProcess : IDisposable
         return _process;
     }
 
-    private static readonly string[] Always =
-        ["--listen", "127.0.0.1:0", "--http", "127.0.0.1:0", "--http-user-rate", "0", "--json"];
+    private static readonly string[] Always = ["--listen", "127.0.0.1:0", "--http-user-rate", "0", "--json"];
 }

@@ -60,10 +60,10 @@ internal sealed class Site : IAsyncDisposable
     }
 
     /// <summary>The same without waiting for it.</summary>
-    public NodeProcess Launch(string folder, string[] options, string? program)
+    public NodeProcess Launch(string folder, string[] options, string? program, int httpPort = 0)
     {
         program ??= Path.Combine(AppContext.BaseDirectory, "growr");
-        var node = new NodeProcess(program, folder, options, CountsMethods ? NewFolder() : null);
+        var node = new NodeProcess(program, folder, options, CountsMethods ? NewFolder() : null, httpPort);
         lock (_processes) _processes.Add(node);
         return node;
     }
