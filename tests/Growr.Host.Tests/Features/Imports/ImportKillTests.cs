@@ -81,11 +81,14 @@ public sealed class ImportKillTests
         Func<int, bool> isMore
     )
     {
+        // The first answer to a query takes longer than a whole import, because its code is compiled then.
+        var query = $"{{ {counted} {{ totalCount }} }}";
+        await admin.DataAsync(query);
         var sending = SendAsync(admin, to, list);
         await Wait.UntilAsync(async () =>
         {
             Assert.False(sending.IsCompleted, "It was over before it could be interrupted.");
-            var page = (await admin.DataAsync($"{{ {counted} {{ totalCount }} }}")).EnumerateObject().Single().Value;
+            var page = (await admin.DataAsync(query)).EnumerateObject().Single().Value;
             return isMore(page.GetProperty("totalCount").GetInt32());
         }, growr.Log);
         await growr.SignalAsync("KILL");
