@@ -123,7 +123,8 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
         Assert.Equal(Enumerable.Repeat("2026-12-01", 4),
             await ListAsync(anybody, """publicFigures(from: "2026-12-20", until: "2026-12-21")""", "months { month }"));
         var newcomer = anybody.With((await demo.SignInAsync(demo.People[4])).AccessToken);
-        Assert.Equal(["", "True True"], (await ListAsync(newcomer, "offersForMe", "missing { isIssuedHere }")).Order());
+        Assert.Equal(["", "True", "True True"],
+            (await ListAsync(newcomer, "offersForMe", "missing { isIssuedHere }")).Order());
         Assert.Equal(
             31, (await ListAsync(anybody, $"publicLoans(projectKey: \"{project}\", first: 100)", "loanRef")).Count);
         Assert.Equal(
