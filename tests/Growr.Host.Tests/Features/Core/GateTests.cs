@@ -17,7 +17,8 @@ public sealed class GateTests(ApiNode node)
         ["bookProof", "publicContact", "publicFigures", "publicLoans", "registerInvited",
         "networkCoverage", "networkOrganizations", "networkProjects", "reputation",
         "askToInvest", "askToJoin", "investmentOffers", "loanOfferSearch", "loanOffers", "marketSummary",
-        "getFeed", "getZaps", "nostrProfile", "payLink", "quotePayLink", "seniorTerms",
+        "getFeed", "getZaps", "nostrProfile", "payLink", "quotePayLink", "seniorTerms", "lenderPictures",
+        "publicLender",
         "_service", "beginSocialLogin", "findPublic", "getOTP", "getStatusList", "loginByEmail", "loginByPhone",
             "loginBySocial", "project", "refreshToken", "registerBorrower", "registerInvestor", "registerOperator",
             "registerOriginator", "setPassword", "setPIN", "setUpNode", "verifyReceipt"];
