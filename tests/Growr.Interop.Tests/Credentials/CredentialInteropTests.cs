@@ -21,7 +21,8 @@ public sealed class CredentialInteropTests(JsCredentials peer) : IClassFixture<J
     private static readonly IssuerKeys Weierstrass = IssuerKeys.P256();
 
     public static IEnumerable<TheoryDataRow<string, bool>> Categories() =>
-        CredentialCategory.Offered.SelectMany(category => new TheoryDataRow<string, bool>[] { new(category.Name, true), new(category.Name, false) });
+        CredentialCategory.Offered.SelectMany(category =>
+            new TheoryDataRow<string, bool>[] { new(category.Name, true), new(category.Name, false) });
 
     [Theory]
     [MemberData(nameof(Categories))]

@@ -92,7 +92,8 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         IssuerQueries.ListIssued list => PageOf(list),
         IssuerQueries.GetIssuedAt find => new IssuedPage(Credentials.At(find.StatusIndex) is { } found
             ? [find.IsNewest ? Credentials.UnderEachKey(found)[^1] : found] : [], false),
-        IssuerQueries.GetOffers => new CategoryOffers([.. CredentialCategory.Offered.Select(category => OfferOf(category.Name))]),
+        IssuerQueries.GetOffers =>
+            new CategoryOffers([.. CredentialCategory.Offered.Select(category => OfferOf(category.Name))]),
         IssuerQueries.GetWishes => new CredentialWishes([.. Wishes]),
         IssuerQueries.GetKeys => new IssuerKeys(KeysRetiredAt),
         IssuerQueries.GetStatusEntries entries => Marks.EntriesOf(entries.List),

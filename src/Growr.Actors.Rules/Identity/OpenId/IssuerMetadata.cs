@@ -17,7 +17,8 @@ public sealed record IssuerMetadata(string Issuer, string Name)
         ["credential_endpoint"] = $"{Issuer}/credential",
         ["nonce_endpoint"] = $"{Issuer}/nonce",
         ["display"] = new JsonArray(new JsonObject { ["name"] = Name }),
-        ["credential_configurations_supported"] = new JsonObject(CredentialCategory.Offered.Select(category => KeyValuePair.Create<string, JsonNode?>(category.Name, Configuration(category)))),
+        ["credential_configurations_supported"] = new JsonObject(CredentialCategory.Offered.Select(category =>
+            KeyValuePair.Create<string, JsonNode?>(category.Name, Configuration(category)))),
     };
 
     public JsonObject AsAuthorizationServer() => new()
