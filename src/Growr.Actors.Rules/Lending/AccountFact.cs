@@ -16,6 +16,9 @@ public abstract record AccountFact(DateOnly On)
         public int? Guarantee { get; init; }
 
         public bool IsByGuarantor => Guarantee is not null;
+
+        /// <summary>The <see cref="LoanAccount.OverdrawnDueOn"/> when it was entered.</summary>
+        internal DateOnly? OverdrawnDueOn { get; init; }
     }
 
     /// <summary>Credit, or deposit, that went back to the borrower.</summary>

@@ -15,8 +15,20 @@ public static class Curing
     private static DateOnly? PlanDueOn(Loan loan) =>
         loan is { CuresWhenDue: true, Account: { IsRepaid: false, IsStopped: false } account }
         && (account.ScheduleVersion > 1 || account.Contract.Refinanced is not null)
-            ? account.PlanKeptOn
+            ? PlanKeptOn(account)
             : null;
+
+    /// <summary>The due date of the third instalment in a row that was paid on time; null without one.</summary>
+    internal static DateOnly? PlanKeptOn(LoanAccount account)
+    {
+        var inRow = 0;
+        foreach (var one in account.Instalments[account.NumberOffset..].Where(one => one.Total.IsPositive))
+        {
+            inRow = one.PaidOn is not null && account.DaysPastDue(one, account.AsOf) == 0 ? inRow + 1 : 0;
+            if (inRow == LoanAccount.InstalmentsToCure) return one.DueOn;
+        }
+        return null;
+    }
 
     internal static bool HasKeptPlan(Loan loan, LoanAccount account) =>
         account.IsPlanKept && !(PlanDueOn(loan with { Account = account }) > account.AsOf);

@@ -162,6 +162,9 @@ public sealed record LoanAccount
     /// <summary>The first day at whose end nothing else was owed, which is when it is due: payments reach it last.</summary>
     public DateOnly? OverdrawnDueOn { get; private init; }
 
+    /// <summary>The due day that a reversed payment had ended. The end of the next day restores it.</summary>
+    internal DateOnly? WasOverdrawnDueOn { get; private init; }
+
     public DateOnly EndsOn => Instalments[^1].PayBy;
 
     /// <summary>Instalments follow the balance and are computed again when money comes early.</summary>
@@ -189,7 +192,10 @@ public sealed record LoanAccount
     public LoanAccount AdvanceTo(DateOnly day) => day <= AsOf ? this : (IsStopped ? this : LateCharges.Post(this, day)) with { AsOf = day };
 
     /// <summary>Adds a fact; one dated before <see cref="AsOf"/> replays the loan from that day.</summary>
-    public LoanAccount Add(AccountFact fact) =>
+    public LoanAccount Add(AccountFact fact) => Insert(
+        fact is AccountFact.Repaid paid && OverdrawnDueOn is { } day ? paid with { OverdrawnDueOn = day } : fact);
+
+    private LoanAccount Insert(AccountFact fact) =>
         fact.IsInDayOrder && DayOrder.PlaceOf(this, fact) is { } place ? Replay(Facts.Insert(place, fact), Pauses)
         : fact.On < AsOf ? Replay(Facts.Add(fact), Pauses)
         : AdvanceTo(fact.On).Apply(fact).WithOverdrawnDue(OverdrawnDueOn) with { Facts = Facts.Add(fact) };
@@ -215,8 +221,12 @@ public sealed record LoanAccount
     public LoanAccount Resumed() => Replay(Facts.RemoveAll(fact => fact is AccountFact.WrittenOff), Pauses);
 
     /// <summary>Takes a payment back as if it had never come, and replays the loan.</summary>
-    public LoanAccount Reverse(PaymentKey payment) =>
-        Replay(Facts.RemoveAll(fact => fact is AccountFact.Repaid { Payment: var repaid } && repaid == payment), Pauses);
+    public LoanAccount Reverse(PaymentKey payment)
+    {
+        var reversed = Facts.OfType<AccountFact.Repaid>().Where(fact => fact.Payment == payment).ToList();
+        var dueOn = reversed.Select(fact => fact.OverdrawnDueOn).Append(WasOverdrawnDueOn).Min();
+        return (this with { WasOverdrawnDueOn = dueOn }).Replay(Facts.RemoveRange(reversed), Pauses);
+    }
 
     /// <summary>Takes back that money went back to the borrower.</summary>
     public LoanAccount ReverseReturn(PaymentKey payment) =>
@@ -255,7 +265,9 @@ public sealed record LoanAccount
         Replay(Facts.RemoveAt(Facts.FindLastIndex(fact => fact is AccountFact.Rescheduled)), Pauses);
 
     /// <summary>What went back to the borrower and is owed again is due on a day, as long as nothing else is owed and it is more than the tolerance.</summary>
-    internal LoanAccount WithOverdrawnDue(DateOnly? on) => this with { OverdrawnDueOn = !IsWithinTolerance(Overdrawn) && Overdrawn == Outstanding ? on : null };
+    internal LoanAccount WithOverdrawnDue(DateOnly? on) => !IsWithinTolerance(Overdrawn) && Overdrawn == Outstanding
+        ? this with { OverdrawnDueOn = on }
+        : this with { OverdrawnDueOn = null, WasOverdrawnDueOn = null };
 
     public Arrears ArrearsOn(DateOnly asOf) => Arrears.Of(AdvanceTo(asOf), asOf);
 
@@ -296,22 +308,7 @@ public sealed record LoanAccount
         ScheduleVersion == 1 ? null : Facts.OfType<AccountFact.Rescheduled>().Last();
 
     /// <summary>Three instalments in a row of the plan in force were paid on time, or the loan is repaid.</summary>
-    public bool IsPlanKept => PlanKeptOn is not null || IsRepaid;
-
-    /// <summary>The due date of the third of these instalments; null without one.</summary>
-    internal DateOnly? PlanKeptOn
-    {
-        get
-        {
-            var inRow = 0;
-            foreach (var one in Instalments[NumberOffset..].Where(one => one.Total.IsPositive))
-            {
-                inRow = one.PaidOn is not null && DaysPastDue(one, AsOf) == 0 ? inRow + 1 : 0;
-                if (inRow == InstalmentsToCure) return one.DueOn;
-            }
-            return null;
-        }
-    }
+    public bool IsPlanKept => Curing.PlanKeptOn(this) is not null || IsRepaid;
 
     /// <summary>What the borrower gets back for having paid everything on time; nothing before the loan is repaid.</summary>
     public Money CashBack => IsRepaid ? CashBackEarned : Zero;
@@ -359,7 +356,8 @@ public sealed record LoanAccount
         };
         // OrderBy is stable: facts of one day keep their order of arrival.
         foreach (var fact in facts.OrderBy(fact => fact.On)) account = account.AdvanceTo(fact.On).Apply(fact);
-        return account.AdvanceTo(AsOf).WithOverdrawnDue(OverdrawnDueOn) with { Facts = facts };
+        account = account.AdvanceTo(AsOf) with { Facts = facts, WasOverdrawnDueOn = WasOverdrawnDueOn };
+        return account.WithOverdrawnDue(OverdrawnDueOn);
     }
 
     private LoanAccount Apply(AccountFact fact) => fact switch

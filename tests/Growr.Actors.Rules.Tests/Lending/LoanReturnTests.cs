@@ -102,12 +102,23 @@ public sealed class LoanReturnTests
         loan = _stories.Do(loan, _stories.End(new DateOnly(2026, 6, 10)));
         Assert.Equal((LoanStatus.Disbursed, 0), Standing(loan));
         _stories.Unchanged(loan, _stories.End(new DateOnly(2026, 6, 10)));
-        // Part of it changes nothing, and who owes it anew another time has the time anew.
+        // Part of it changes nothing.
         loan = _stories.Do(_stories.Do(loan, _stories.Repay("part", "1.00", new DateOnly(2026, 6, 12))), _stories.End(new DateOnly(2026, 6, 15)));
         Assert.Equal((LoanStatus.Disbursed, 5), Standing(loan));
+    }
+
+    [Theory]
+    [InlineData("part")]
+    [InlineData("rest")]
+    public void A_payment_that_is_reversed_does_not_restart_the_days_for_what_is_owed_again(string bounced)
+    {
+        var loan = _stories.Do(Overdrawn(_stories.Repaid, "more"), _stories.End(new DateOnly(2026, 6, 10)));
+        loan = _stories.Do(loan, _stories.Repay("part", "1.00", new DateOnly(2026, 6, 12)));
         loan = _stories.Do(loan, _stories.Repay("rest", "2.00", new DateOnly(2026, 6, 16)));
-        loan = _stories.Do(loan, new ReverseRepayment(Id, _stories.NextId, Admin, PaymentKey.From("rest"), "bounced"));
-        Assert.Equal((LoanStatus.Disbursed, 0), Standing(_stories.Do(loan, _stories.End(new DateOnly(2026, 12, 1)))));
+        loan = _stories.Do(loan, new ReverseRepayment(Id, _stories.NextId, Admin, PaymentKey.From(bounced), "bounced"));
+        Assert.Equal(0, loan.DaysPastDue);
+        loan = _stories.Do(loan, _stories.End(new DateOnly(2026, 6, 20)));
+        Assert.Equal((LoanStatus.Disbursed, 10), Standing(loan));
     }
 
     [Fact]
