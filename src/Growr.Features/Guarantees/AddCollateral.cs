@@ -6,8 +6,8 @@ using Growr.Features.Loans;
 namespace Growr.Features.Guarantees;
 
 /// <summary>
-/// Adds an item that the borrower pledges to a loan that is not approved yet. DUPLICATE if it secures another loan of
-/// this borrower, unless this loan settles that one.
+/// Adds an item that the borrower pledges to a loan that is not approved yet. DUPLICATE if it secures another loan that
+/// this one does not settle, or has not been handed back to another borrower.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Kind">What it is.</param>
@@ -28,15 +28,30 @@ internal sealed record AddCollateral(
             throw RefusedError.Invalid("valuedOn", ValueDate.ToCome(ValuedOn, today).Message);
         var identifier = Input.Words(Identifier);
         var borrower = await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) ?? throw Borrowers.Erased;
-        // Under her lock, two loans cannot both get the item.
-        return await call.Get<ApplicantLocks>().RunAsync([borrower.Id.Value], async () =>
+        var register = call.Get<CollateralRegister>();
+        var hash = register.HashOf(call.Tenant, Kind, identifier);
+        // Under this lock, two loans cannot both get the item.
+        return await call.Get<ApplicantLocks>().RunAsync([borrower.Id.Value, hash], async () =>
         {
-            if (!await call.Node.Entities.HasDone(call.IdOf(LoanKey), call.Command)
-                && (await CollateralShown.LoansSecuredAsync(call, borrower.Id, Kind, identifier))
-                    .Exists(other => other != loan.Settles?.LoanKey))
-                throw new RefusedError(Codes.Duplicate, "This item already secures a loan.", "identifier");
-            return await call.ChangeAsync(new CollateralCommands.AddCollateral(call.IdOf(LoanKey), call.Command,
-                call.User, Kind, await call.ReasonAsync(LoanKey, identifier), Value, ValuedOn, Cover));
+            if (!await call.Node.Entities.HasDone(call.IdOf(LoanKey), call.Command) && await IsTakenAsync())
+                throw new RefusedError(Codes.Duplicate,
+                    "This item already secures a loan. If it is another one, give a number that tells them apart.",
+                    "identifier");
+            var box = await call.ReasonAsync(LoanKey, identifier);
+            await register.NoteAsync(new(hash, borrower.Id.Value, call.Tenant.Value, Kind, box));
+            return await call.ChangeAsync(new CollateralCommands.AddCollateral(
+                call.IdOf(LoanKey), call.Command, call.User, Kind, box, Value, ValuedOn, Cover));
         });
+
+        // Until it is handed back, a payment that bounces can pledge it again for the other borrower.
+        async Task<bool> IsTakenAsync()
+        {
+            foreach (var pledger in (await register.PledgersAsync(hash)).Union([borrower.Id]))
+                foreach (var (other, status) in await CollateralShown.UsesAsync(call, pledger, Kind, identifier))
+                    if ((status == CollateralStatus.Pledged && other != loan.Settles?.LoanKey)
+                        || (status == CollateralStatus.ToHandBack && pledger != borrower.Id))
+                        return true;
+            return false;
+        }
     }
 }

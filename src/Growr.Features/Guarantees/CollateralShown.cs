@@ -19,20 +19,21 @@ internal sealed record CollateralShown(LoanKey LoanKey, CollateralItem Item, str
             shown.Add(new(loan.Key, item, identifier, item.Status == CollateralStatus.ToHandBack
                 && identifier is not null
                 && await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is { } borrower
-                && await LoansSecuredAsync(call, borrower.Id, item.Kind, identifier) is not []));
+                && (await UsesAsync(call, borrower.Id, item.Kind, identifier))
+                    .Exists(use => use.Status == CollateralStatus.Pledged)));
         return shown;
     }
 
-    /// <remarks>LIMIT: identifiers are sealed for each borrower, so two borrowers can pledge the same item.</remarks>
-    public static async Task<List<LoanKey>> LoansSecuredAsync(
+    /// <summary>The loans of a borrower that have an item, and where it stands in each.</summary>
+    public static async Task<List<(LoanKey Loan, CollateralStatus Status)>> UsesAsync(
         Call call, ActorId borrower, CollateralKind kind, string identifier)
     {
-        var secured = new List<LoanKey>();
+        var uses = new List<(LoanKey, CollateralStatus)>();
         foreach (var loan in await call.Get<LoanLookup>().LoansOfAsync(call.Tenant, borrower))
             foreach (var (item, other) in await OpenAsync(call, loan))
-                if (item.Status == CollateralStatus.Pledged && item.Kind == kind && Bare(other) == Bare(identifier))
-                    secured.Add(loan.Key);
-        return secured;
+                if (item.Kind == kind && CollateralRegister.Bare(other) == CollateralRegister.Bare(identifier))
+                    uses.Add((loan.Key, item.Status));
+        return uses;
     }
 
     private static async Task<(CollateralItem, string?)[]> OpenAsync(Call call, LoanView loan)
@@ -43,7 +44,4 @@ internal sealed record CollateralShown(LoanKey LoanKey, CollateralItem Item, str
         return await Task.WhenAll(items.Select(async item =>
             (item, await call.Get<BorrowerTexts>().OpenedAsync(call.Tenant, boxes[item.Number - 1]))));
     }
-
-    private static string Bare(string? text) =>
-        string.Concat((text ?? "").Where(char.IsLetterOrDigit)).ToUpperInvariant();
 }

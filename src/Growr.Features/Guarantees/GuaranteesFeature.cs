@@ -14,7 +14,11 @@ internal sealed class GuaranteesFeature : IFeature
         .Service<IErasureGuard, GuaranteeGuard>().Add(GuaranteeLimitProposal.Kind)
         .DeletedWithAccount((db, user) => db.Set<GuaranteeLoanRow>().Where(row => row.UserId == user))
         .DeletedWithAccount((db, user) => db.Set<GuaranteeLimitRow>().Where(row => row.UserId == user))
-        .Travels("guarantee_loans", "guarantee_limits")
+        .DeletedWithAccount((db, user) => db.Set<CollateralRow>().Where(row => row.UserId == user))
+        .Service<CollateralRegister>().Carried(CollateralRegister.Carry)
+        .Travels("guarantee_loans", "guarantee_limits", CollateralRow.Table)
+        .Table<CollateralRow>(
+            CollateralRow.Table, TableOwner.Organization, table => table.HasKey(row => new { row.Hash, row.UserId }))
         .Table<GuaranteeLoanRow>(
             "guarantee_loans", TableOwner.Organization, table => table.HasKey(row => new { row.UserId, row.Loan }))
         .Table<GuaranteeLimitRow>(

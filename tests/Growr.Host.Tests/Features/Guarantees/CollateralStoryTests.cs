@@ -5,6 +5,7 @@ using Growr.Features.Erasures;
 using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
+using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Backup.Moving;
 using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Features.Loans;
@@ -46,6 +47,21 @@ public sealed class CollateralStoryTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task Two_borrowers_cannot_pledge_one_item_until_the_first_has_it_back()
+    {
+        var lender = await SecuredAsync(await FoundAsync(house.Gate, number: NextNumber(), hasProject: false));
+        var first = await PledgedAsync(lender, await lender.BorrowerAsync());
+        var second = await lender.DraftAsync(await lender.BorrowerAsync());
+        var again = await MotorbikeAsync(lender, second) with { Identifier = "kmfx-417q" };
+        Assert.Equal(Codes.Duplicate, (await lender.RefusalAsync(again)).Code);
+        await lender.DoAsync(again with { Identifier = "KMFX 418Q" });
+        await lender.PayOffAsync(first);
+        Assert.Equal(Codes.Duplicate, (await lender.RefusalAsync(again)).Code);
+        await lender.DoAsync(new HandBackCollateral(first, 1));
+        Assert.Equal(2, (await lender.DoAsync(again)).Collateral!.Value.Length);
+    }
+
+    [Fact]
     public async Task The_export_has_the_identifier_and_no_book_has_even_the_kind()
     {
         await using var own = new LendingHouse();
@@ -60,8 +76,8 @@ public sealed class CollateralStoryTests(LendingHouse house)
             name => !name.StartsWith("events", StringComparison.Ordinal));
     }
 
-    [Fact, Slow]
-    public async Task An_item_moves_with_its_organization_and_its_owner_is_erased_once_it_is_handed_back()
+    [Theory, Slow, InlineData(true), InlineData(false)]
+    public async Task An_item_survives_a_move_or_a_restore_and_its_owner_is_erased_once_it_is_handed_back(bool isMove)
     {
         using var folder = new TestFolder();
         using var next = new TestFolder();
@@ -73,12 +89,17 @@ public sealed class CollateralStoryTests(LendingHouse house)
         await node.PassAsync(40);
         await lender.PayOffAsync(loan);
         await node.PassAsync(31);
-        TestMove.Run(new(folder.Path), lender.Tenant, new(next.Path), node.Clock);
+        var other = await lender.DraftAsync(await lender.BorrowerAsync());
+        if (isMove)
+            TestMove.Run(new(folder.Path), lender.Tenant, new(next.Path), node.Clock);
+        else
+            TestBackup.Of(folder.Path).Restore(next.Path);
 
         await using var moved = await PortalNode.StartAsync(
             usual => usual with { DataFolder = next.Path }, clock: node.Clock);
         lender = new Lender(moved.Api.Gate, lender.Tenant);
         Assert.Equal(Plate, Assert.Single(await lender.AskAsync(new ListCollateral())).Identifier);
+        Assert.Equal(Codes.Duplicate, (await lender.RefusalAsync(await MotorbikeAsync(lender, other))).Code);
         Assert.Contains("is handed back", (await lender.RefusalAsync(new EraseRecord(), halima.Caller)).Message);
         Assert.Contains("is handed back", (await lender.RefusalAsync(new EraseUser(halima.Id))).Message);
         await lender.DoAsync(new HandBackCollateral(loan, 1));

@@ -1,0 +1,68 @@
+using Growr.Actors.Lending;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+using Growr.Features.Loans;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Migrations;
+
+namespace Growr.Features.Guarantees;
+
+/// <summary>
+/// Who has ever pledged an item. Each borrower's loans seal its identifier under another key, so only this keyed hash
+/// finds it among all members.
+/// </summary>
+internal sealed class CollateralRegister(AccountsStore store, AccountKeys keys)
+{
+    public static string Bare(string? identifier) =>
+        string.Concat((identifier ?? "").Where(char.IsLetterOrDigit)).ToUpperInvariant();
+
+    public string HashOf(TenantId tenant, CollateralKind kind, string identifier) =>
+        HashOf(keys.Of(tenant), tenant, kind, identifier);
+
+    public async Task<IEnumerable<ActorId>> PledgersAsync(string hash) =>
+        await store.ReadAsync(new(Select, hash), row => new ActorId(row.GetString(0)));
+
+    /// <summary>Runs before the loan hears of the item, so that no crash leaves a pledge that is not found.</summary>
+    public Task NoteAsync(CollateralRow row) =>
+        store.WriteAsync(new Sql(Insert, row.Hash, row.UserId, row.TenantId, (int)row.Kind, row.Identifier));
+
+    public static void Carry(Carrying carrying) => carrying.Rehash(
+        CollateralRow.Table, nameof(CollateralRow.Hash),
+        carrying.Rows<CollateralRow>().ToList()
+            .Select(row => (row.Kind, Identifier: BorrowerTexts.Opened(carrying, row.Identifier)))
+            .Where(item => item.Identifier is not null),
+        (own, item) => HashOf(own, carrying.Tenant, item.Kind, item.Identifier!));
+
+    private static string HashOf(OrganizationKeys keys, TenantId tenant, CollateralKind kind, string identifier) =>
+        keys.Lookup("collateral", $"{tenant}\0{kind}\0{Bare(identifier)}");
+
+    private const string Select = """SELECT "UserId" FROM collateral WHERE "Hash" = @p1""";
+
+    private const string Insert = """
+        INSERT INTO collateral ("Hash", "UserId", "TenantId", "Kind", "Identifier") VALUES (@p1, @p2, @p3, @p4, @p5)
+        ON CONFLICT DO NOTHING
+        """;
+}
+
+/// <summary>The identifier is sealed under the borrower's key. A move to another host hashes it again.</summary>
+internal sealed record CollateralRow(
+    string Hash, string UserId, string TenantId, CollateralKind Kind, string Identifier)
+{
+    public const string Table = "collateral";
+}
+
+[DbContext(typeof(AccountsDb))]
+[Migration("0261_Collateral")]
+internal sealed class CollateralMigration : Migration
+{
+    protected override void Up(MigrationBuilder migrationBuilder) =>
+        migrationBuilder.CreateTable("collateral", columns: table => new
+        {
+            Hash = table.Column<string>(),
+            UserId = table.Column<string>(),
+            TenantId = table.Column<string>(),
+            Kind = table.Column<int>(),
+            Identifier = table.Column<string>(),
+        }, constraints: table => table.PrimaryKey("PK_collateral", row => new { row.Hash, row.UserId }));
+}
