@@ -54,6 +54,7 @@ public sealed record BookedEvent(DateOnly On, ILoanEvent Event)
         ChargeWaived e => e.On,
         WaiverUndone e => e.On,
         BounceFeeCharged e => e.On,
+        GuaranteeEvents.RefundWrittenOff e => e.On,
         LoanRecounted e => e.On,
         LoanRescheduled e => e.On,
         LoanWrittenOff e => e.On,

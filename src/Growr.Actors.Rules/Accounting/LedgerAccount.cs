@@ -52,6 +52,7 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount Retained = Added(3200, "Retained earnings", nearest: Opening);
     public static readonly LedgerAccount CashDifferences = Added(5070, "Cash differences", nearest: NetworkFees);
     public static readonly LedgerAccount Expenses = Added(5080, "Running costs", nearest: NetworkFees);
+    public static readonly LedgerAccount RefundsLost = Added(5090, "Refunds written off", nearest: NetworkFees);
 
     public static readonly LedgerAccount
         CostDebt = Added(2005, "Owed to investors for costs", nearest: Capital, accrues: Capital),

@@ -50,7 +50,9 @@ internal static class LoanBalances
             new(LedgerAccount.Penalties, unpaidPenalties), new(LedgerAccount.Interest, -unpaidPenalties),
             new(LedgerAccount.Recoveries, -recovered),
             new(LedgerAccount.Deposits, account.DepositReturned - account.Deposited),
-            new(LedgerAccount.Credit, -account.SignedCredit), new(LedgerAccount.Unearned, account.Unearned),
+            new(LedgerAccount.Credit, -account.SignedCredit),
+            new(LedgerAccount.Unearned, UnearnedRefunds.Sum(account, refunds => refunds.Asked)),
+            new(LedgerAccount.RefundsLost, UnearnedRefunds.Sum(account, refunds => refunds.Lost)),
             new(LedgerAccount.CashBack, loan.Returns.Values
                 .Where(one => one is { Direction: PaymentDirection.CashBack, IsReversed: false })
                 .Aggregate(-account.CashBackOwed, (sum, one) => sum + one.Amount)),

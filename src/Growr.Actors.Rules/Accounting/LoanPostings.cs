@@ -115,6 +115,7 @@ public sealed class LoanPostings(
         WaiverUndone => Back + Waived,
         LoanWrittenOff => WrittenOff,
         WriteOffUndone => Back + WrittenOff,
+        GuaranteeEvents.RefundWrittenOff => "Refund to a guarantor written off",
         LoanRescheduled => "New plan",
         PlanUndone => Back + "New plan",
         _ => "Loan counted again",

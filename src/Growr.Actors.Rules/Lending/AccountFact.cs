@@ -66,6 +66,9 @@ public abstract record AccountFact(DateOnly On)
     /// <summary>The fee for a payment that has bounced, as far as the caps allow it.</summary>
     public sealed record Charged(DateOnly On, PaymentKey Payment, Money Amount) : AccountFact(On);
 
+    /// <summary>A guarantor is no longer asked for this much of a refund that they owe back.</summary>
+    public sealed record RefundWrittenOff(DateOnly On, int Guarantee, Money Amount) : AccountFact(On);
+
     /// <summary>The day became a day off after the plan was made: what was to be paid by it has more time.</summary>
     public sealed record DayOff(DateOnly On, DateOnly NextOn) : AccountFact(On);
 }

@@ -29,6 +29,8 @@ internal static class Correcting
         { Kind: CorrectionKind.ReleaseCollateral, Collateral: { } item } =>
             Collateral.ReleaseFault(loan, item, correction.Payment),
         { Kind: CorrectionKind.DemandGuarantees } => Demanding.Fault(loan, on),
+        { Kind: CorrectionKind.ReleaseGuarantor, Guarantee: { } number, Amount: { } lost } =>
+            Demanding.WriteOffFault(loan, number, lost),
         { Kind: CorrectionKind.ReleaseGuarantor, Guarantee: { } number } => Demanding.ReleaseFault(loan, [number]),
         _ => Refuse(Codes.Validation, "A waiver needs a charge and an amount, and a pause needs its two days."),
     };
@@ -64,7 +66,7 @@ internal static class Correcting
             case CorrectionKind.DemandGuarantees:
                 return Demanding.Events(loan, proposal, on, meta);
             case CorrectionKind.ReleaseGuarantor:
-                return [.. Demanding.Released(loan, [correction.Guarantee!.Value], meta)];
+                return [.. Demanding.Released(loan, proposal, on, meta)];
             case CorrectionKind.Pause:
                 var pause = new DelinquencyPause(correction.FromOn!.Value, correction.UntilOn!.Value);
                 var paused = account.Pause(pause);

@@ -62,6 +62,26 @@ public static class Demanding
         (numbers ?? []).Distinct()
             .Select(number => new GuaranteeEnded(meta, loan.Key, number, GuaranteeStatus.Released));
 
+    internal static Refusal? WriteOffFault(Loan loan, int number, Money amount)
+    {
+        if (Guaranteeing.Find(loan, number) is null)
+            return Guaranteeing.NotFound;
+        var most = GuaranteeViews.FiguresOf(loan, number).OwedBack;
+        return amount.Currency == most.Currency && amount.IsPositive && amount <= most
+            ? null
+            : Refusal.Invalid("writeOff", $"This guarantor owes back {most} of a refund. Write off at most that.");
+    }
+
+    /// <summary>One who was released earlier can still have a refund written off.</summary>
+    internal static IEnumerable<ILoanEvent> Released(Loan loan, LoanProposal proposal, DateOnly on, EventMeta meta)
+    {
+        var number = proposal.Correction!.Guarantee!.Value;
+        if (proposal.Correction.Amount is { } lost)
+            yield return new RefundWrittenOff(meta, loan.Key, number, proposal.By, on, lost, proposal.Reason);
+        if (ReleaseFault(loan, [number]) is null)
+            yield return new GuaranteeEnded(meta, loan.Key, number, GuaranteeStatus.Released);
+    }
+
     /// <summary>Money that has arrived is taken whatever is due by now, up to what she has signed.</summary>
     internal static Refusal? PaymentFault(Loan loan, int? number, Money amount) =>
         number is null ? null

@@ -229,6 +229,12 @@ public static class GuaranteeEvents
 
     [Since(Releases.Sixth)]
     public sealed record ClaimEnded(EventMeta Meta, LoanKey LoanKey, int Number, Money Amount) : IGuaranteeEvent;
+
+    /// <summary>Two admins have given up a refund that the guarantor owes back.</summary>
+    [Since(Releases.Sixth)]
+    public sealed record RefundWrittenOff(
+        EventMeta Meta, LoanKey LoanKey, int Number, ActorId ProposedBy, DateOnly On, Money Amount, string Reason)
+        : IGuaranteeEvent;
 }
 
 /// <summary>Answered with <see cref="SecurityView"/>, or absent while there is only an application.</summary>

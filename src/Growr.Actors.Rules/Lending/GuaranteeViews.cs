@@ -44,7 +44,7 @@ public static class GuaranteeViews
         loan.Guarantees.Exists(guarantee =>
             guarantee.Untold is not null || Guaranteeing.AwaitsConfirmation(loan, guarantee)
             || (guarantee.GivenUp is not null && ClaimsOf(loan) is not null))
-        || loan.Account?.Unearned.IsPositive == true
+        || loan.Account?.Guarantors.Values.Any(refunds => refunds.Asked.IsPositive) == true
         || (ClaimsOf(loan) is not null && loan.Account!.CreditBalance.IsPositive);
 
     /// <summary>What guarantors have paid and not got back; null for nothing.</summary>
@@ -94,7 +94,7 @@ public static class GuaranteeViews
             var unpaid = guarantee.Demands.FindAll(demand => unexcused.LateSince < demand.On && demand.Total > paid);
             var due = Money.Min(standing[at], unpaid.Select(demand => demand.Total - paid).Aggregate(none, Money.Max));
             var late = Money.Max(overdue[at], due);
-            var unearned = UnearnedRefunds.Of(account, guarantee.Number).Owed;
+            var unearned = UnearnedRefunds.Of(account, guarantee.Number).Asked;
             DateOnly? since = due.IsPositive ? unpaid[0].On : unearned.IsPositive ? guarantee.Demands[^1].On : null;
             var amount = guarantee.AmountIn(loan);
             var exposure = guarantee.WaitsToReplace ? amount : Money.Max(exposures[at], late) + unearned;

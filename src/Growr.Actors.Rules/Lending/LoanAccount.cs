@@ -116,8 +116,7 @@ public sealed record LoanAccount
     internal DateOnly? BackedOn { get; init; }
 
     internal ImmutableDictionary<int, UnearnedRefunds> Guarantors { get; init; } = [];
-    internal Money Unearned =>
-        Guarantors.IsEmpty ? Zero : Guarantors.Values.Aggregate(Zero, (sum, refunds) => sum + refunds.Owed);
+    internal Money Unearned => UnearnedRefunds.Sum(this, refunds => refunds.Owed);
 
     public Currency Currency => Contract.Amount.Currency;
     public Money Zero => Money.Zero(Currency);
@@ -381,6 +380,7 @@ public sealed record LoanAccount
         AccountFact.WrittenOff when Contract.HasEarlierRules => this with { IsStopped = true },
         AccountFact.WrittenOff => Payoff.Freeze(this, fact.On) with { IsStopped = true },
         AccountFact.Waived waived => Pyramiding.Prevent(Waiver.Apply(this, waived), fact.On),
+        AccountFact.RefundWrittenOff lost => UnearnedRefunds.WriteOff(this, lost),
         AccountFact.Charged fee => BounceFees.Apply(this, fee),
         AccountFact.DayOff off => this with
         {

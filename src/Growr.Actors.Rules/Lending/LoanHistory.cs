@@ -93,6 +93,11 @@ internal static class LoanHistory
         LoanDefaulted e => (loan with { Status = LoanStatus.Defaulted, DefaultedOn = e.On }).Tell(NoticeKind.Defaulted),
         LoanCured e => (loan with { Status = LoanStatus.Disbursed, DefaultedOn = e.IsDefaultUndone ? null : loan.DefaultedOn }).Tell(NoticeKind.Disbursed),
         ServiceRequested or ServiceCodeRejected or ServiceExpired or ServiceLocked or ServiceProvided => Servicing.Apply(loan, @event),
+        GuaranteeEvents.RefundWrittenOff e => loan with
+        {
+            Account = loan.Account?.Add(new AccountFact.RefundWrittenOff(e.On, e.Number, e.Amount)),
+            Proposal = null,
+        },
         IGuaranteeEvent e => PaperGuarantors.Apply(Guarantee.Apply(loan, e), e),
         ICollateralEvent e => Collateral.Apply(loan, e),
         MeetingNoted e => loan with { Account = loan.Account!.WithMeeting(e.Meeting) },

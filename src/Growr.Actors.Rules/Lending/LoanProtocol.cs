@@ -145,7 +145,7 @@ public sealed record LoanCorrection(CorrectionKind Kind)
     /// <summary>What is waived; null unless `kind` is WAIVE.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public WaivedCharge? Charge { get; init; }
 
-    /// <summary>How much is waived; null unless `kind` is WAIVE.</summary>
+    /// <summary>How much is waived, or written off with RELEASE_GUARANTOR; else null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? Amount { get; init; }
 
     /// <summary>First day of the pause; null unless `kind` is PAUSE or UNDO_PAUSE.</summary>

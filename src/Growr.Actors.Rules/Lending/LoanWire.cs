@@ -116,6 +116,7 @@ public static class LoanWire
         new("loans.guarantee-ended", typeof(GuaranteeEvents.GuaranteeEnded)),
         new("loans.guarantee-revived", typeof(GuaranteeEvents.GuaranteeRevived)),
         new("loans.claim-ended", typeof(GuaranteeEvents.ClaimEnded)),
+        new("loans.refund-written-off", typeof(GuaranteeEvents.RefundWrittenOff)),
         new("loans.list-paper-guarantors", typeof(GuaranteeCommands.ListPaperGuarantors)),
         new("loans.guarantor-listed", typeof(GuaranteeEvents.GuarantorListed)),
         new("loans.note-guarantor-late", typeof(GuaranteeCommands.NoteGuarantorLate)),

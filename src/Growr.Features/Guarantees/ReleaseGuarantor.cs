@@ -11,9 +11,11 @@ namespace Growr.Features.Guarantees;
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Number">Number of the guarantee.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
+/// <param name="WriteOff">How much of a refund that the guarantor owes back (`owedBack`) is written off.</param>
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
-internal sealed record ReleaseGuarantor(LoanKey LoanKey, int Number, string Reason) : Command<LoanView>
+internal sealed record ReleaseGuarantor(LoanKey LoanKey, int Number, string Reason, Money? WriteOff = null)
+    : Command<LoanView>
 {
-    protected override Task<LoanView> RunAsync(Call call) =>
-        call.ProposeAsync(LoanKey, new(CorrectionKind.ReleaseGuarantor) { Guarantee = Number }, Reason);
+    protected override Task<LoanView> RunAsync(Call call) => call.ProposeAsync(
+        LoanKey, new(CorrectionKind.ReleaseGuarantor) { Guarantee = Number, Amount = WriteOff }, Reason);
 }

@@ -28,7 +28,9 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
         "told" => DoAsync(new NoteGuarantorTold(loan.Key, Number, form.Choice<GuarantorNews>("news")),
             T["It is noted that the guarantor was told today."]),
         "demand" => DoAsync(new DemandGuarantees(loan.Key, form.Text("reason")), visit.Proposed),
-        "release" => DoAsync(new ReleaseGuarantor(loan.Key, Number, form.Text("reason")), visit.Proposed),
+        "release" => DoAsync(
+            new ReleaseGuarantor(loan.Key, Number, form.Text("reason"), form["writesOff"] == "yes" ? Amount : null),
+            visit.Proposed),
         "guarantorCash" => DoAsync(
             new RequestPaymentCode(loan.Key, Amount, IsOfficeCash: visit.DecidesAlone, Guarantee: Number),
             T["Now ask the guarantor for the code."]),

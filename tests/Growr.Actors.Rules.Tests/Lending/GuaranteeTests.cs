@@ -1,3 +1,5 @@
+using Growr.Actors.Accounting;
+using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using static Growr.Actors.Lending.GuaranteeCommands;
 using static Growr.Actors.Lending.LoanCommands;
@@ -233,6 +235,39 @@ public sealed class GuaranteeTests
         AssertDue(loan, "0", "0");
         Assert.Equal((null, Kesh("0")), (loan.View.GuarantorClaims, loan.View.CreditBalance));
         Assert.Equal(Kesh("0"), loan.Loan.Account!.OverdrawnOfFunds);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Two_admins_write_off_a_refund_that_she_owes_back_and_a_later_payment_undoes_the_loss(bool isReleased)
+    {
+        var loan = Demanded();
+        var cheque = loan.Pay("8251", Amina);
+        loan.Pay(loan.Payoff + Kesh("8251"));
+        loan.Do(loan.Refund(Kesh("8251"), Amina)).Bounce(cheque).After(100).Tell();
+        if (isReleased)
+            AssertDue(loan.Agree(loan.Release(Amina)), "8251", "0");
+        Assert.Contains("owes back 8251.00", loan.Refusal(loan.Release(Amina, Kesh("8252"))));
+        Assert.Contains("owes back 0.00", loan.Refusal(loan.Release(Beth, Kesh("1"))));
+
+        AssertDue(loan.Agree(loan.Release(Amina, Kesh("8251"))), "0", "0");
+        Assert.Equal((GuaranteeStatus.Released, null), (loan[Amina].Status, loan.View.Proposal));
+        Assert.Equal((LoanStatus.Repaid, false), (loan.View.Status, GuaranteeViews.NeedsOffice(loan.Loan)));
+        Assert.Equal((Kesh("0"), Kesh("8251"), Kesh("8251")), Booked());
+
+        var late = loan.After(5).Pay("251", Amina);
+        Assert.Equal((Kesh("0"), Kesh("8000"), Kesh("8000")), Booked());
+        Assert.Equal((null, Kesh("0")), (loan.View.GuarantorClaims, loan.View.CreditBalance));
+        AssertDue(loan.Bounce(late), "0", "0");
+
+        (Money Owed, Money Lost, Money Lacking) Booked()
+        {
+            var lines = LoanBalances.Of(loan.Loan, loan.Today);
+            return (lines.Single(line => line.Account == LedgerAccount.Unearned).Amount,
+                lines.Single(line => line.Account == LedgerAccount.RefundsLost).Amount,
+                loan.Loan.Account!.OverdrawnOfFunds);
+        }
     }
 
     [Fact]

@@ -113,8 +113,8 @@ internal sealed class GuaranteedLoan
     public EndClaim EndClaim(int number, string amount) =>
         new(Id, NextId, Guaranteeing.Guarantor, number, Kesh(amount));
 
-    public ProposeCorrection Release(int number) =>
-        Story.Correct(new(CorrectionKind.ReleaseGuarantor) { Guarantee = number }, Today);
+    public ProposeCorrection Release(int number, Money? writeOff = null) =>
+        Story.Correct(new(CorrectionKind.ReleaseGuarantor) { Guarantee = number, Amount = writeOff }, Today);
 
     public RegisterRepayment Payment(Money amount, int? guarantee = null) =>
         new(Id, NextId, Admin, new($"p{++_payments}"), amount, Today) { Guarantee = guarantee };

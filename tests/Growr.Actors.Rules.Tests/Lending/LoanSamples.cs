@@ -17,7 +17,7 @@ public sealed class LoanSamples : IJournalSamples
         [WrittenOff(), Repaid(), Returned(), Rescheduled(), Refinanced(), Declined(), NotFunded(), Cancelled(),
             Served(), NotMet(), Waived(), Imported(), Corrected(), Renewed(), TakenBack(), Recounted(), Unwaived(),
             Undone(), Charged(), Voted(), Guaranteed(), CollateralTests.EveryEvent(),
-            PaperGuaranteeTests.EveryEvent()];
+            PaperGuaranteeTests.EveryEvent(), WronglyRefunded()];
 
     private static List<ILoanEvent> WrittenOff()
     {
@@ -171,6 +171,15 @@ public sealed class LoanSamples : IJournalSamples
         loan.Do(loan.EndClaim(GuaranteedLoan.Amina, "8251") with { IsByCard = true });
         loan.Do(loan.EndClaim(GuaranteedLoan.Amina, "8251")).Pay("8252");
         return loan.Story.Events;
+    }
+
+    private static List<ILoanEvent> WronglyRefunded()
+    {
+        var loan = GuaranteedLoan.Demanded();
+        var cheque = loan.Pay("8251", GuaranteedLoan.Amina);
+        loan.Pay(loan.Payoff + Kesh("8251"));
+        loan.Do(loan.Refund(Kesh("8251"), GuaranteedLoan.Amina)).Bounce(cheque);
+        return loan.Agree(loan.Release(GuaranteedLoan.Amina, Kesh("8251"))).Story.Events;
     }
 
     private static List<ILoanEvent> Renewed()

@@ -11,7 +11,7 @@ public sealed class GuaranteeStoriesTests
     private static readonly string[] Happenings =
     [
         "ask the guarantors", "pledge for", " pays ", "At a meeting", "tops up", "bounce.", "comes back",
-        "after her refund", " back.", "write off", "release guarantor", "forgives",
+        "after her refund", " back.", "write off", "release guarantor", "forgives", "owes back",
     ];
 
     [Fact, Slow]

@@ -73,6 +73,7 @@ internal sealed record Guarantor(int Number, decimal Signed, Dictionary<Office, 
 
     /// <summary>Refunds of payments that have bounced. She gives them back beyond what she has signed.</summary>
     public decimal WronglyRefunded { get; set; }
+    public decimal WrittenOff { get; set; }
 
     /// <summary>Her group in each office; null unless she has pledged.</summary>
     public Dictionary<Office, string>? Group { get; init; }

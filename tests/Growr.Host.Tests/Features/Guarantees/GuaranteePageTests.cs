@@ -1,7 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
+using Growr.Features.Funding;
 using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
@@ -57,6 +59,32 @@ public sealed class GuaranteePageTests
             Assert.Contains(described, proposal.Description);
             await lender.DoAsync(new ConfirmProposal(proposal.Id), lender.SecondAdmin);
         }
+    }
+
+    [Fact]
+    public async Task A_release_writes_off_the_refund_of_a_payment_that_has_bounced()
+    {
+        await using var node = await PortalNode.StartAsync(clock: new TestClock());
+        var lender = await (await FoundAsync(node.Api.Gate, hasProject: false)).WithGuaranteesAsync();
+        var amina = await lender.BorrowerAsync("Amina Yusuf");
+        var loan = await lender.GuaranteedAsync(await lender.BorrowerAsync(), amina);
+        await lender.DemandAsync(loan, node);
+        var paid = await lender.DoAsync(new AddRepayment(loan, Kes("700"), PaymentRail.Bank, "AMINA1", Guarantee: 1));
+        await lender.PayOffAsync(loan, more: "1400");
+        var refund = await lender.DoAsync(
+            new AddReturn(loan, PaymentDirection.Refund, Kes("700"), Guarantee: 1, IsTransfer: true));
+        await lender.DoAsync(new ConfirmReturn(refund.Key, Proof: "BACK000700"), lender.SecondAdmin);
+        await lender.DoAsync(new ReversePayment(paid.Key, "Bounced"));
+        await lender.DoAsync(new ReversePayment(paid.Key, "Bounced"), lender.SecondAdmin);
+
+        var scene = await new Scene(new(), node, lender).OpenAsync();
+        var page = $"office/loans/{loan}";
+        await scene.SendAsync(scene.Admin, page, "release", "reason=Died", "writesOff=yes");
+        (await (await scene.BrowserAsync()).GetAsync(page)).Says("to write off KES 700.00 that they owe back");
+        await lender.DoAsync(new ConfirmLoanChange(loan, 2), lender.SecondAdmin);
+        var given = Assert.Single(await lender.AskAsync(new ListGuarantees(amina.Id)));
+        Assert.Equal((GuaranteeStatus.Released, Kes("0")), (given.Status, given.Figures.Due));
+        Assert.Empty(await lender.AskAsync(new ListGuaranteeTasks()));
     }
 
     /// <summary>Beth has no phone, so the office must confirm her signature and tell her everything.</summary>

@@ -22,7 +22,8 @@ internal static class GuaranteeCheck
         var overdue = loan.Schedule.Where(line => line.Due < play.Today || loan.Status == LoanStatus.WrittenOff)
             .Sum(line => line.Unpaid().Units());
         var unearned = guarantors.Sum(one => Math.Max(0, one.Refunded - one.Paid));
-        var asked = guarantees.Sum(one => one.Figures.Due.Units()) - unearned;
+        var asked = guarantees.Sum(one => one.Figures.Due.Units()) - unearned
+            + guarantors.Sum(one => one.WrittenOff);
         Require(asked >= 0 && asked <= overdue, $"they are asked for {asked:N2} of {overdue:N2} that are overdue");
         var held = borrower.Transfers.Sum(one => one.Slip.Amount) + borrower.Settled
             + guarantors.Sum(one => one.Paid - one.Refunded);

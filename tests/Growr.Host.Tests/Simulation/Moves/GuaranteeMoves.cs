@@ -120,6 +120,8 @@ internal static class GuaranteeMoves
             var guarantee = (await SecurityAsync(play.Careful, borrower)).Guarantees[guarantor.Number - 1];
             if (guarantee.Figures.Refund.IsPositive)
                 await RefundAsync(play, borrower, guarantor, guarantee.Figures.Refund);
+            else if (guarantee.Figures.OwedBack.IsPositive && play.Dice.Next(3) == 0)
+                await WriteOffRefundAsync(play, borrower, guarantor, guarantee.Figures.OwedBack);
             else if (guarantee.Figures.Due.IsPositive && play.Dice.Next(4) > 0)
                 await PayAsync(play, borrower, guarantor, guarantee.Figures.Due.Units());
             else if (guarantee.WasDemanded)
@@ -196,6 +198,13 @@ internal static class GuaranteeMoves
                 borrower.Loan[office], PaymentDirection.Refund, amount, Guarantee: guarantor.Number, IsTransfer: true));
             await office.DoAsync(new ConfirmReturn(refund.Key, Proof: slip.Reference), office.Second);
         });
+    }
+
+    private static Task WriteOffRefundAsync(Play play, Borrower borrower, Guarantor guarantor, Money amount)
+    {
+        play.Tell($"Two admins give up the {amount.Units():N2} that guarantor {guarantor.Number} owes back.");
+        guarantor.WrittenOff += amount.Units();
+        return DecideAsync(play, borrower, key => new ReleaseGuarantor(key, guarantor.Number, "Died", amount));
     }
 
     private static async Task TurnAsync(Play play, Borrower borrower, Guarantor guarantor, GuaranteeShown guarantee)

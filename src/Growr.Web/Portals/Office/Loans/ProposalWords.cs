@@ -13,6 +13,8 @@ internal static class ProposalWords
         { Kind: CorrectionKind.UndoPlan } => T["It is proposed to undo the rescheduling:"],
         { Kind: CorrectionKind.AddPaperGuarantors } => T["It is proposed to add guarantors who have signed on paper."],
         { Kind: CorrectionKind.DemandGuarantees } => T["It is proposed to ask the guarantors to pay:"],
+        { Kind: CorrectionKind.ReleaseGuarantor, Amount: { } lost } =>
+            T["It is proposed to release a guarantor, and to write off {0} that they owe back:", lost],
         { Kind: CorrectionKind.ReleaseGuarantor } => T["It is proposed to release a guarantor:"],
         { Collateral: { } number } change when loan.Collateral!.Value.First(one => one.Number == number) is var item =>
             loan.Payments.FirstOrDefault(payment => payment.PaymentKey == change.Payment) is { } proceeds
