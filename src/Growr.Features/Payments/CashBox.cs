@@ -27,11 +27,15 @@ internal sealed record CashBox(Money Balance, IReadOnlyList<IEnumerable<CashBoxL
                 .Concat(moved.People.Select(one => -moved.NetOf(one, currency)));
         var directions = sums.Select(sum => sum.Direction).Distinct()
             .Where(direction => holder is null || direction != PaymentDirection.Disbursement);
+        var keptBack = new Lazy<Dictionary<PaymentKey, Money>>(() => lists
+            .Payments(cash with { CollectedBy = ActorId.System }, PaymentOrder.On)
+            .Where(payment => payment.Method == ConfirmationMethod.TopUp)
+            .ToDictionary(payment => payment.Key, payment => payment.Amount));
         return new(
             paid.Concat(entries.Select(line => line.Amount)).Aggregate(Money.Zero(currency), (sum, one) => sum + one),
             [entries, .. directions.SelectMany(CollectorsOf, PaymentsOf)]);
 
-        // The repayments of the office include those that the node keeps back from top-ups.
+        // The repayments of the office include those that the node has posted.
         IEnumerable<ActorId?> CollectorsOf(PaymentDirection direction) =>
             direction != PaymentDirection.Repayment ? [null]
             : holder is null ? [ActorId.System, CashFloat.Office]
@@ -43,13 +47,20 @@ internal sealed record CashBox(Money Balance, IReadOnlyList<IEnumerable<CashBoxL
             return
                 from payment in lists.All(Tables.Payments, query with { IsDown = true })
                 where payment.CashHolder == holder && payment.Amount.Currency == currency
-                select new CashBoxLine(payment.Key.Value, payment.On, direction.Signed(payment.Amount))
+                    && payment.Method != ConfirmationMethod.TopUp
+                select new CashBoxLine(payment.Key.Value, payment.On, direction.Signed(CashOf(payment)))
                 {
                     Direction = direction,
                     LoanKey = payment.LoanKey,
                     ProjectKey = payment.ProjectKey,
                 };
         }
+
+        // What a top-up keeps back has never left the box.
+        Money CashOf(PaymentEntry payment) => payment.Direction == PaymentDirection.Disbursement
+            && keptBack.Value.TryGetValue(Settlement.KeyOf(payment.Key), out var kept)
+                ? payment.Amount - kept
+                : payment.Amount;
     }
 
     /// <summary>What it held at the end of a day.</summary>

@@ -157,7 +157,7 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
 
     /// <summary>A signed loan, by default of a new borrower, with no payout under way.</summary>
     public async Task<(LoanKey Key, Member Borrower)> SignedAsync(
-        long amount = 600_000, PayoutTo? to = null, Member? borrower = null)
+        long amount = 600_000, PayoutTo? to = null, Member? borrower = null, bool isTopUp = false)
     {
         var member = borrower ?? await Lender.BorrowerAsync();
         var request = await DoAsync(new CreatePresentationRequest(Project), member.Caller);
@@ -169,6 +169,7 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
             RequestId = new(request.Id),
             Presentations = (await DoAsync(new CreateVCPresentation(request.Id), member.Caller)).Presentations,
             PayoutTo = to ?? new(PaymentRail.MobileMoney, member.Phone),
+            IsTopUp = isTopUp,
         }), member.Caller);
         var agreement = await AskAsync(new GetLoanAgreement(loan.Key), member.Caller);
         await DoAsync(new SignLoan(loan.Key, agreement!.Hash, Lender.Pin), member.Caller);
