@@ -201,7 +201,12 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
             Method = e.Method,
             Proof = e.Proof,
             Began = e.Meta.CommandId,
-            Facts = Facts! with { On = e.On ?? Facts.On, TransferTotal = e.TransferTotal ?? Facts.TransferTotal },
+            Facts = Facts! with
+            {
+                On = e.On ?? Facts.On,
+                TransferTotal = e.TransferTotal ?? Facts.TransferTotal,
+                IsFromOffice = e.IsFromOffice,
+            },
             Stage = Facts.Settles is not null ? PaymentStage.SettlementCheck
                 : Facts is { Move: not null, Direction: PaymentDirection.Repayment } ? PaymentStage.SourceEntry
                 : e.Proof is null && Facts.Reentry is null ? PaymentStage.LoanEntry

@@ -29,7 +29,11 @@ internal static class PaymentConfirmation
             return Accept<IPaymentEvent>(new PaymentExpired(meta, payment.Key, new Refusal(Codes.CodeExpired,
                 "This code has expired. Ask for a new one.")));
         if (OneTimeCodes.IsSame(code.Hash, confirm.CodeHash))
-            return Accept<IPaymentEvent>(Begun(facts, ValueDates.Of(payment, facts, confirm.On), new(meta, payment.Key, confirm.By, confirm.Method, Proof: null)));
+            return Accept<IPaymentEvent>(Begun(facts, ValueDates.Of(payment, facts, confirm.On),
+                new(meta, payment.Key, confirm.By, confirm.Method, Proof: null)
+                {
+                    IsFromOffice = confirm.IsFromOffice,
+                }));
         var left = Payment.WrongCodesMax - payment.WrongCodes - 1;
         var refusal = new Refusal(Codes.CodeInvalid, left > 0 ? OneTimeCodes.WrongCode(left) : "Too many wrong codes "
             + "were entered, so this payment does not count. Ask for a new code.");

@@ -138,6 +138,10 @@ public static class PaymentEvents
         [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? TransferTotal { get; init; }
 
+        /// <inheritdoc cref="PaymentFacts.IsFromOffice"/>
+        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsFromOffice { get; init; }
+
         /// <summary>The value date. Null where it is the day of the order.</summary>
         [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }

@@ -107,6 +107,11 @@ public sealed record PaymentFacts(PaymentDirection Direction, LoanKey LoanKey, P
     [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfficeCash { get; init; }
 
+    /// <summary>For cash that went back: true if it came from the cash box of the office, whoever handed it over.
+    /// </summary>
+    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFromOffice { get; init; }
+
     /// <summary>For a payout: true if `by` states that the borrower never got the wrongly entered one.</summary>
     [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WasNeverPaid { get; init; }
@@ -321,7 +326,10 @@ public static class PaymentCommands
         /// <summary>The tenant's business date. Null from previous nodes: then the payment keeps the day of its order.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { On = null, IsAlone = false };
+        /// <inheritdoc cref="PaymentFacts.IsFromOffice"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsFromOffice { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { On = null, IsAlone = false, IsFromOffice = false };
     }
 
     /// <summary>A disbursement without code is confirmed by what proves it. DUPLICATE when the proof was used before, VALIDATION for a value date

@@ -45,8 +45,13 @@ public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, TimeS
             });
 
     public Task<CommandReply> Confirm(EntityId payment, CommandId command, ActorId by, string code, ConfirmationMethod method,
-        DateOnly? on = null, bool isAlone = false) =>
-        Send(new ConfirmByCode(payment, command, by, _codes.Hash(payment, code), method) { On = on, IsAlone = isAlone });
+        DateOnly? on = null, bool isAlone = false, bool isFromOffice = false) =>
+        Send(new ConfirmByCode(payment, command, by, _codes.Hash(payment, code), method)
+        {
+            On = on,
+            IsAlone = isAlone,
+            IsFromOffice = isFromOffice,
+        });
 
     /// <summary>Voids the payment that a loan waits for if nobody entered its code in time.</summary>
     public async Task Lapse(LoanView loan)

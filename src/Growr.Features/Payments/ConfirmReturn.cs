@@ -15,12 +15,14 @@ namespace Growr.Features.Payments;
 /// parts share one proof, rail and day, and together cannot exceed this.</param>
 /// <param name="ReusesReference">True if other money by bank rightly has this reference, such as a cheque number. The
 /// same amount on the same day is still refused.</param>
+/// <param name="MayUseOfficeCash">For cash: true takes it from the cash box of the office if you hold less than that.
+/// Otherwise it is taken from your own.</param>
 [Needs(Act.CollectCash), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmReturn(
     PaymentKey Key, string? Code = null, string? Proof = null, DateOnly? ValueDate = null, Money? TransferTotal = null,
-    bool ReusesReference = false) : ApprovingCommand<PaymentView>
+    bool ReusesReference = false, bool MayUseOfficeCash = false) : ApprovingCommand<PaymentView>
 {
     protected override Task<PaymentView> RunAsync(Call call) =>
-        new Confirmation(Key, Code, Proof, ValueDate, TransferTotal, ReusesReference)
+        new Confirmation(Key, Code, Proof, ValueDate, TransferTotal, ReusesReference, MayUseOfficeCash)
             .SendAsync(call, way => way is not (PaymentDirection.Disbursement or PaymentDirection.Repayment));
 }

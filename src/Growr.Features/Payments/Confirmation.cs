@@ -10,7 +10,7 @@ namespace Growr.Features.Payments;
 /// <summary>What makes a payment count: the borrower's code for cash, for the rest a proof from an admin.</summary>
 internal sealed record Confirmation(
     PaymentKey Key, string? Code, string? Proof, DateOnly? ValueDate, Money? TransferTotal = null,
-    bool ReusesReference = false)
+    bool ReusesReference = false, bool MayUseOfficeCash = false)
 {
     /// <param name="call">Of who confirms.</param>
     /// <param name="isMeant">Payments of other directions are not found.</param>
@@ -50,7 +50,7 @@ internal sealed record Confirmation(
         };
         (await call.Get<HandEntries>().EnterAsync(call, entry, () => Code is null
             ? ByProofAsync(call, today, isAlone, isCashReceipt)
-            : ByCodeAsync(call, loan, today, isAlone))).OrThrow();
+            : ByCodeAsync(call, payment.Facts, loan, today, isAlone))).OrThrow();
         call.Get<PendingCodes>().Forget(Key.Value);
         // Once: a repeat confirms nothing, and must not give another five codes.
         if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending })
@@ -90,11 +90,18 @@ internal sealed record Confirmation(
             : null;
     }
 
-    private Task<CommandReply> ByCodeAsync(Call call, LoanView loan, DateOnly today, bool isAlone) =>
-        call.Node.Payments.Confirm(
+    private async Task<CommandReply> ByCodeAsync(
+        Call call, PaymentFacts facts, LoanView loan, DateOnly today, bool isAlone) =>
+        await call.Node.Payments.Confirm(
             call.IdOf(Key), call.Command, call.ActorAs(loan.UserDid), Input.Code(Code!, Codes.CodeInvalid),
             call.Scope == Scope.Confirming ? ConfirmationMethod.BorrowerCode : ConfirmationMethod.AgentCode, today,
-            isAlone);
+            isAlone, await TakesOfficeCashAsync(call, facts.Amount));
+
+    private async Task<bool> TakesOfficeCashAsync(Call call, Money amount) =>
+        MayUseOfficeCash && call.Scope != Scope.Confirming
+        && !(await (await CashMovements.ReadAsync(call)).OfAsync(call.User))
+            .Any(cash => cash.Held.Currency == amount.Currency && cash.Held >= amount)
+        && call.Node.Release.TryRequire(Releases.Sixth);
 
     private async Task<CommandReply> ByProofAsync(Call call, DateOnly today, bool isAlone, bool isCashReceipt)
     {

@@ -55,7 +55,7 @@ public sealed record PaymentEntry(
     // Another person who hands out a return takes it from their own cash.
     private static ActorId CollectorOf(PaymentView payment) => payment.Facts switch
     {
-        { Move: not null, Rail: PaymentRail.Cash } => CashFloat.Office,
+        { Move: not null, Rail: PaymentRail.Cash } or { IsFromOffice: true } => CashFloat.Office,
         { IsOfficeCash: true } facts
             when facts.Direction == PaymentDirection.Repayment || payment.ConfirmedBy == facts.By => CashFloat.Office,
         var facts => facts.By,

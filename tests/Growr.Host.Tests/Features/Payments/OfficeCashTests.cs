@@ -1,7 +1,9 @@
 using Growr.Actors.Common;
+using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
+using Growr.Features.Funding;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Rails.Watching;
@@ -84,6 +86,57 @@ public sealed class OfficeCashTests : IAsyncLifetime
         await HoldsAsync("300");
         await Lender.DoAsync(new DepositOfficeCash(Kes("300"), "SLIP-1"));
         await HoldsAsync("0");
+    }
+
+    [Fact]
+    public async Task A_refund_comes_from_the_office_unless_whoever_hands_it_over_holds_enough()
+    {
+        await Lender.DoAsync(new WithdrawCash(Kes("7000"), "CASH-0"));
+        await _admin.DoAsync(Page, "payout");
+        await _borrower.DoAsync("my", "confirm:");
+        await Lender.DoAsync(new AddRepayment(_loan, Kes("7000"), PaymentRail.Bank, "PAYOFF1"));
+        var agent = Lender.Agent.Caller;
+        var browser = await _scene.BrowserAsync(agent);
+        (await RefundAsync("100")).Says("KES 100.00 was paid back from the cash box of the office.");
+        await HoldsAsync("900");
+
+        var other = await Lender.BorrowerAsync();
+        var loan = await Lender.LendAsync(other, _office.Project);
+        var cash = await Lender.DoAsync(new RequestPaymentCode(loan, Kes("50")), agent);
+        await Lender.DoAsync(new ConfirmRepayment(cash.Key, await Lender.WaitingCodeAsync(other)), agent);
+        (await RefundAsync("30")).Omits("cash box of the office");
+        Assert.Equal(Kes("20"), Assert.Single((await Lender.AskAsync(new ListCashFloats())).Edges).Node.Held);
+
+        // A program that was written before can still overdraw its own box, and Money then says so.
+        var refund = await Lender.DoAsync(new AddReturn(_loan, PaymentDirection.Refund, Kes("25")), _scene.Admin);
+        await Lender.DoAsync(new ConfirmReturn(refund.Key, await Lender.WaitingCodeAsync(_member)), agent);
+        (await _admin.GetAsync("office/money")).Says("has handed out KES 5.00 more than they held.");
+
+        async Task<PageClient.Shown> RefundAsync(string amount)
+        {
+            (await _admin.DoAsync(Page, "refund", $"amount={amount}")).Omits("confirms it on their phone");
+            return await browser.DoAsync(Page, "confirm:", $"code={await Lender.WaitingCodeAsync(_member)}");
+        }
+    }
+
+    [Fact]
+    public async Task A_top_up_is_one_line_with_the_cash_that_left()
+    {
+        await Lender.DoAsync(new WithdrawCash(Kes("20000"), "CASH-0"));
+        await _admin.DoAsync(Page, "payout");
+        await _borrower.DoAsync("my", "confirm:");
+        await Lender.DoAsync(new AddRepayment(_loan, Kes("2000"), PaymentRail.Bank, "PART01"));
+        var (next, _) = await _office.SignedAsync(9_000, new(PaymentRail.Cash, null), _member, isTopUp: true);
+        var payout = await Lender.DoAsync(new AddDisbursement(next, Settles: _loan), _scene.Admin);
+        await _borrower.DoAsync("my", "confirm:");
+        var left = (await Lender.AskAsync(new GetPayment(payout.Key)))!.Facts.Net();
+        Assert.InRange(left.MinorUnits, 400_000, 500_000);
+        var lines = (await Lender.AskAsync(new ListCashBoxLines())).Edges.Select(edge => edge.Node).ToList();
+        Assert.Equal([Kes("-6000"), -left, Kes("20000")], lines.Select(line => line.Amount).Order());
+        Assert.Equal(Kes("14000") - left, lines[0].Balance);
+        var money = await _admin.GetAsync("office/money");
+        money.Says("Kept back from a top-up");
+        money.Says($"Top-up, of which KES {left.MinorUnits / 100m:N2} was paid out");
     }
 
     [Fact]

@@ -146,10 +146,14 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
                 T["The payment is stored, and will be posted once today's date is confirmed."],
             PaymentStatus.Pending when row.BorrowerId is null && facts.Rail == PaymentRail.Cash => Visit.Proposed,
             PaymentStatus.Pending when facts.NeedsChecker && Visit.DecidesAlone => facts.Rail == PaymentRail.Cash
-                ? T["The borrower confirms it on their phone, or tells you the code."]
+                ? facts.Direction is PaymentDirection.Disbursement or PaymentDirection.Repayment
+                    ? T["The borrower confirms it on their phone, or tells you the code."]
+                    : T["Now ask the borrower for the code."]
                 : Visit.Proposed,
             PaymentStatus.Pending when facts.NeedsChecker => T["{0} now waits for a second person.", facts.Net()],
             PaymentStatus.Pending => T["Now ask the borrower for the code."],
+            PaymentStatus.Confirmed when facts.IsFromOffice =>
+                T["{0} was paid back from the cash box of the office.", facts.Amount],
             PaymentStatus.Confirmed when facts.Guarantee is not null => facts.Direction == PaymentDirection.Repayment
                 ? T["The guarantor's payment of {0} is posted.", facts.Amount]
                 : T["{0} was paid back to the guarantor.", facts.Amount],
