@@ -27,10 +27,10 @@ internal sealed record CashBox(Money Balance, IReadOnlyList<IEnumerable<CashBoxL
                 .Concat(moved.People.Select(one => -moved.NetOf(one, currency)));
         var directions = sums.Select(sum => sum.Direction).Distinct()
             .Where(direction => holder is null || direction != PaymentDirection.Disbursement);
-        var keptBack = new Lazy<Dictionary<PaymentKey, Money>>(() => lists
-            .Payments(cash with { CollectedBy = ActorId.System }, PaymentOrder.On)
-            .Where(payment => payment.Method == ConfirmationMethod.TopUp)
-            .ToDictionary(payment => payment.Key, payment => payment.Amount));
+        var keptBack = new Lazy<Dictionary<PaymentKey, Money>>(() =>
+            NewestFirst(lists, cash with { CollectedBy = ActorId.System })
+                .Where(payment => payment.Method == ConfirmationMethod.TopUp)
+                .ToDictionary(payment => payment.Key, payment => payment.Amount));
         return new(
             paid.Concat(entries.Select(line => line.Amount)).Aggregate(Money.Zero(currency), (sum, one) => sum + one),
             [entries, .. directions.SelectMany(CollectorsOf, PaymentsOf)]);
@@ -41,20 +41,16 @@ internal sealed record CashBox(Money Balance, IReadOnlyList<IEnumerable<CashBoxL
             : holder is null ? [ActorId.System, CashFloat.Office]
             : [holder];
 
-        IEnumerable<CashBoxLine> PaymentsOf(PaymentDirection direction, ActorId? collector)
-        {
-            var query = (cash with { Direction = direction, CollectedBy = collector }).Query(PaymentOrder.On);
-            return
-                from payment in lists.All(Tables.Payments, query with { IsDown = true })
-                where payment.CashHolder == holder && payment.Amount.Currency == currency
-                    && payment.Method != ConfirmationMethod.TopUp
-                select new CashBoxLine(payment.Key.Value, payment.On, direction.Signed(CashOf(payment)))
-                {
-                    Direction = direction,
-                    LoanKey = payment.LoanKey,
-                    ProjectKey = payment.ProjectKey,
-                };
-        }
+        IEnumerable<CashBoxLine> PaymentsOf(PaymentDirection direction, ActorId? collector) =>
+            from payment in NewestFirst(lists, cash with { Direction = direction, CollectedBy = collector })
+            where payment.CashHolder == holder && payment.Amount.Currency == currency
+                && payment.Method != ConfirmationMethod.TopUp
+            select new CashBoxLine(payment.Key.Value, payment.On, direction.Signed(CashOf(payment)))
+            {
+                Direction = direction,
+                LoanKey = payment.LoanKey,
+                ProjectKey = payment.ProjectKey,
+            };
 
         // What a top-up keeps back has never left the box.
         Money CashOf(PaymentEntry payment) => payment.Direction == PaymentDirection.Disbursement
@@ -75,6 +71,14 @@ internal sealed record CashBox(Money Balance, IReadOnlyList<IEnumerable<CashBoxL
             .GroupBy(line => line.On).OrderByDescending(lines => lines.Key).TakeWhile(_ => balance.IsPositive))
             balance = lines.Aggregate(balance, (before, line) => before - line.Amount);
         return !balance.IsPositive;
+    }
+
+    /// <summary>Without their number, a collector's few payments would be looked for among all others.</summary>
+    private static IEnumerable<PaymentEntry> NewestFirst(ListReader lists, PaymentFilter filter)
+    {
+        var count = filter.SumsIn(lists).Sum(sum => sum.Count);
+        var query = filter.Query(PaymentOrder.On) with { IsDown = true, Count = count };
+        return count == 0 ? [] : lists.All(Tables.Payments, query);
     }
 
     /// <summary>Of a person's entries, only a handover reaches the office.</summary>
