@@ -15,8 +15,10 @@ internal sealed record GetPublicContact(ProjectKey ProjectKey) : Query<string?>
     protected override async Task<string?> RunAsync(Call call)
     {
         if (await call.FindAnyProjectAsync(ProjectKey) is not { } project) return null;
-        var row = await call.Get<AccountsStore>()
-            .DoAsync(db => db.Set<PublicContactRow>().FindAsync(project.OrganizationId.Value).AsTask());
-        return row?.Open(call.Get<AccountKeys>());
+        var tenant = project.OrganizationId.Value;
+        var rows = await call.Get<AccountsStore>().ReadAsync(
+            new("""SELECT "Text" FROM public_contacts WHERE "TenantId" = @p1""", tenant),
+            row => new PublicContactRow { TenantId = tenant, Text = row.GetString(0) });
+        return rows.SingleOrDefault()?.Open(call.Get<AccountKeys>());
     }
 }

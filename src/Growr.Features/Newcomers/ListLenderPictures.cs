@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Growr.Features.Core.Store;
-using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Newcomers;
 
@@ -14,10 +13,19 @@ internal sealed record ListLenderPictures(ImmutableArray<TenantId> OrganizationI
     {
         if (OrganizationIds.Length > LendersMax)
             throw RefusedError.Invalid("organizationIds", $"Give at most {LendersMax}.");
-        var ids = OrganizationIds.Select(id => id.Value).ToList();
-        var rows = await call.Get<AccountsStore>().DoAsync(db => db.Set<LenderPictureRow>()
-            .Where(row => ids.Contains(row.TenantId)).OrderBy(row => row.TenantId).ThenBy(row => row.Kind)
-            .Select(row => new { row.TenantId, row.Kind, row.Hash }).ToListAsync());
+        if (OrganizationIds.IsEmpty)
+            return [];
+        var places = string.Join(", ", OrganizationIds.Select((_, index) => $"@p{index + 1}"));
+        var query = new Sql($"""
+            SELECT "TenantId", "Kind", "Hash" FROM {LenderPictureRow.Table}
+            WHERE "TenantId" IN ({places}) ORDER BY "TenantId", "Kind"
+            """, [.. OrganizationIds.Select(id => id.Value)]);
+        var rows = await call.Get<AccountsStore>().ReadAsync(query, row => new
+        {
+            TenantId = row.GetString(0),
+            Kind = (LenderPictureKind)row.GetInt32(1),
+            Hash = row.GetString(2),
+        });
         return rows.FindAll(row => Ids.IsValid(row.Hash) && Enum.IsDefined(row.Kind))
             .ConvertAll(row => LenderPicture.Of(row.TenantId, row.Kind, row.Hash));
     }

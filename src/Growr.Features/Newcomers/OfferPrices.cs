@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Growr.Actors.Lending;
 using Growr.Actors.Marketplace.Watching;
 using Growr.Features.Loans;
@@ -14,6 +15,9 @@ internal static class OfferPrices
     /// for all other nodes together.
     /// </summary>
     public const int TermsMax = 500;
+
+    // A rate follows from its key alone, so none can become stale.
+    private static readonly ConcurrentDictionary<(LoanContract Loan, DateOnly On), RateE4?> YearlyRates = [];
 
     public static LoanOfferSearch Cheapest(
         IEnumerable<MarketLender> lenders, Money amount, int months, CancellationToken stop)
@@ -58,9 +62,16 @@ internal static class OfferPrices
     }
 
     /// <summary>The effective yearly rate of a project's largest and longest loan; null if it has none.</summary>
-    public static RateE4? YearlyRate(ListedLoans? loans, DateOnly today) => loans is null
-        ? null
-        : Quote(new(loans.Terms, loans.Max, loans.DurationMax), today, default)?.YearlyRateWithoutCashBack;
+    public static RateE4? YearlyRate(ListedLoans? loans, DateOnly today)
+    {
+        if (loans is null)
+            return null;
+        if (YearlyRates.Count >= TermsMax)
+            YearlyRates.Clear();
+        var largest = new LoanContract(loans.Terms, loans.Max, loans.DurationMax);
+        return YearlyRates.GetOrAdd(
+            (largest, today), key => Quote(key.Loan, key.On, default)?.YearlyRateWithoutCashBack);
+    }
 
     /// <summary>
     /// Each node, or lender of this node, gives its lowest nominal rate in turn, so that none can crowd out the others.

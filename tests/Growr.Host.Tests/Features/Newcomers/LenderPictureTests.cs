@@ -1,6 +1,7 @@
 using System.Net;
 using Growr.Actors.Pictures;
 using Growr.Features.Core;
+using Growr.Features.Investing;
 using Growr.Features.Newcomers;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Backup;
@@ -14,7 +15,7 @@ using static Growr.Features.Newcomers.LenderPictureKind;
 
 namespace Growr.Host.Tests.Features.Newcomers;
 
-public sealed class LenderPictureTests
+public sealed class LenderPictureTests(PostgresServer server)
 {
     private const string Settings = "office/settings/pictures";
 
@@ -74,6 +75,26 @@ public sealed class LenderPictureTests
         var second = await SetAsync(lender, Logo, Photos.PlainJpeg);
         Assert.Equal([second], await lender.AskAsync(new ListLenderPictures([lender.Tenant])));
         Assert.NotEqual(first, second);
+    }
+
+    [Theory, Requires(Need.PostgreSql)]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Each_lender_is_shown_with_its_own_pictures_and_contact(bool isServer)
+    {
+        await using var host = new TestHost(isServer ? await server.NewDatabaseAsync() : null);
+        var gate = await host.StartAsync();
+        var lender = await Lender.FoundAsync(gate);
+        var other = await Lender.FoundAsync(gate, number: 1);
+        var photo = await SetAsync(lender, Photo, Photos.PlainJpeg);
+        var logo = await SetAsync(lender, Logo, Photos.PlainPng);
+        await lender.DoAsync(new SetPublicContact("invest@hill.example"));
+
+        Assert.Equal([logo, photo], await other.AskAsync(new ListLenderPictures([other.Tenant, lender.Tenant])));
+        Assert.Empty(await other.AskAsync(new ListLenderPictures([other.Tenant])));
+        Assert.Empty(await other.AskAsync(new ListLenderPictures([])));
+        Assert.Equal("invest@hill.example", await lender.AskAsync(new GetPublicContact(lender.Project)));
+        Assert.Null(await other.AskAsync(new GetPublicContact(other.Project)));
     }
 
     [Fact]

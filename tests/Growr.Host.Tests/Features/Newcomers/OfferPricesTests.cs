@@ -23,6 +23,26 @@ public sealed class OfferPricesTests
     }
 
     [Fact]
+    public void A_projects_yearly_rate_follows_its_terms_its_largest_loan_and_the_day()
+    {
+        var usual = ListedProject.Read(Row())!.Loans!;
+        var terms = usual.Terms with { DisbursementFeeFixed = Kes("500"), DayCount = DayCount.Actual365 };
+        var loans = usual with { Terms = terms };
+        var rate = OfferPrices.YearlyRate(loans, Today);
+
+        Assert.NotNull(rate);
+        Assert.Equal(rate, OfferPrices.YearlyRate(loans, Today));
+        Assert.NotEqual(rate, OfferPrices.YearlyRate(loans, Today.AddMonths(1)));
+        Assert.All(
+            [
+                loans with { Terms = terms with { InterestRate = RateE4.FromPercent(7) } },
+                loans with { Max = loans.Max + loans.Max },
+                loans with { DurationMax = loans.DurationMax + 1 },
+            ],
+            other => Assert.NotEqual(rate, OfferPrices.YearlyRate(other, Today)));
+    }
+
+    [Fact]
     public void The_example_of_a_form_is_within_the_lenders_cap()
     {
         var lender = LenderOf([Row("loanTerms.type='FLAT'", "loanTerms.interestRate='18'")]) with
