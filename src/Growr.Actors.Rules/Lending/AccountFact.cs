@@ -17,7 +17,7 @@ public abstract record AccountFact(DateOnly On)
 
         public bool IsByGuarantor => Guarantee is not null;
 
-        /// <summary>The <see cref="LoanAccount.OverdrawnDueOn"/> when it was entered.</summary>
+        /// <summary>The <see cref="LoanAccount.OverdrawnSince"/> when it was entered.</summary>
         internal DateOnly? OverdrawnDueOn { get; init; }
     }
 

@@ -56,7 +56,7 @@ internal static class Ageing
     {
         if (day.On < account.AsOf) return AlreadyDone<ILoanEvent>();
         if (account.Corrected() is { IsRepaid: true } corrected && !account.IsRepaid) return Correct(loan, account, corrected, meta);
-        var aged = account.AdvanceTo(day.On).WithOverdrawnDue(account.OverdrawnDueOn ?? account.WasOverdrawnDueOn ?? day.On);
+        var aged = account.AdvanceTo(day.On).WithOverdrawnDue(account.OverdrawnSince ?? day.On);
         if (Recounting.IsNeeded(aged)) return Recounting.Before(loan, day, day.On, meta);
         if (aged.StrandedRest(day.On).IsPositive) return Waive(loan, account, meta);
         var arrears = aged.ArrearsOn(day.On);

@@ -162,7 +162,9 @@ public sealed record LoanAccount
     public DateOnly? OverdrawnDueOn { get; private init; }
 
     /// <summary>The due day that a reversed payment had ended. The end of the next day restores it.</summary>
-    internal DateOnly? WasOverdrawnDueOn { get; private init; }
+    private DateOnly? WasOverdrawnDueOn { get; init; }
+
+    internal DateOnly? OverdrawnSince => OverdrawnDueOn ?? WasOverdrawnDueOn;
 
     public DateOnly EndsOn => Instalments[^1].PayBy;
 
@@ -191,8 +193,8 @@ public sealed record LoanAccount
     public LoanAccount AdvanceTo(DateOnly day) => day <= AsOf ? this : (IsStopped ? this : LateCharges.Post(this, day)) with { AsOf = day };
 
     /// <summary>Adds a fact; one dated before <see cref="AsOf"/> replays the loan from that day.</summary>
-    public LoanAccount Add(AccountFact fact) => Insert(
-        fact is AccountFact.Repaid paid && OverdrawnDueOn is { } day ? paid with { OverdrawnDueOn = day } : fact);
+    public LoanAccount Add(AccountFact fact) =>
+        Insert(fact is AccountFact.Repaid paid ? paid with { OverdrawnDueOn = OverdrawnSince } : fact);
 
     private LoanAccount Insert(AccountFact fact) =>
         fact.IsInDayOrder && DayOrder.PlaceOf(this, fact) is { } place ? Replay(Facts.Insert(place, fact), Pauses)

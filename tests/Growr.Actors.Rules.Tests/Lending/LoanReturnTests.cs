@@ -117,6 +117,8 @@ public sealed class LoanReturnTests
         loan = _stories.Do(loan, _stories.Repay("rest", "2.00", new DateOnly(2026, 6, 16)));
         loan = _stories.Do(loan, new ReverseRepayment(Id, _stories.NextId, Admin, PaymentKey.From(bounced), "bounced"));
         Assert.Equal(0, loan.DaysPastDue);
+        loan = _stories.Do(loan, _stories.Repay("typo", "30.00", new DateOnly(2026, 6, 16)));
+        loan = _stories.Do(loan, new ReverseRepayment(Id, _stories.NextId, Admin, PaymentKey.From("typo"), "typed"));
         loan = _stories.Do(loan, _stories.End(new DateOnly(2026, 6, 20)));
         Assert.Equal((LoanStatus.Disbursed, 10), Standing(loan));
     }
