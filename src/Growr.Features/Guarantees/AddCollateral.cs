@@ -11,7 +11,7 @@ namespace Growr.Features.Guarantees;
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Kind">What it is.</param>
-/// <param name="Identifier">Its title, plate, serial or account number, or a short description.</param>
+/// <param name="Identifier">Only its title, plate, serial or account number; without one, a short description.</param>
 /// <param name="Value">What it is worth.</param>
 /// <param name="ValuedOn">Day of that valuation.</param>
 /// <param name="Cover">The percentage of its value that counts as cover, 0 to 100.</param>
@@ -29,7 +29,7 @@ internal sealed record AddCollateral(
         var identifier = Input.Words(Identifier);
         var borrower = await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) ?? throw Borrowers.Erased;
         var register = call.Get<CollateralRegister>();
-        var hash = register.HashOf(call.Tenant, Kind, identifier);
+        var hash = register.HashOf(call.Tenant, identifier);
         // Under this lock, two loans cannot both get the item.
         return await call.Get<ApplicantLocks>().RunAsync([borrower.Id.Value, hash], async () =>
         {
@@ -38,7 +38,7 @@ internal sealed record AddCollateral(
                     "This item already secures a loan. If it is another one, give a number that tells them apart.",
                     "identifier");
             var box = await call.ReasonAsync(LoanKey, identifier);
-            await register.NoteAsync(new(hash, borrower.Id.Value, call.Tenant.Value, Kind, box));
+            await register.NoteAsync(new(hash, borrower.Id.Value, call.Tenant.Value, box));
             return await call.ChangeAsync(new CollateralCommands.AddCollateral(
                 call.IdOf(LoanKey), call.Command, call.User, Kind, box, Value, ValuedOn, Cover));
         });
@@ -47,7 +47,7 @@ internal sealed record AddCollateral(
         async Task<bool> IsTakenAsync()
         {
             foreach (var pledger in (await register.PledgersAsync(hash)).Union([borrower.Id]))
-                foreach (var (other, status) in await CollateralShown.UsesAsync(call, pledger, Kind, identifier))
+                foreach (var (other, status) in await CollateralShown.UsesAsync(call, pledger, identifier))
                     if ((status == CollateralStatus.Pledged && other != loan.Settles?.LoanKey)
                         || (status == CollateralStatus.ToHandBack && pledger != borrower.Id))
                         return true;

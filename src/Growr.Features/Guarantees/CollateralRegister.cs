@@ -1,4 +1,3 @@
-using Growr.Actors.Lending;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Loans;
@@ -17,37 +16,34 @@ internal sealed class CollateralRegister(AccountsStore store, AccountKeys keys)
     public static string Bare(string? identifier) =>
         string.Concat((identifier ?? "").Where(char.IsLetterOrDigit)).ToUpperInvariant();
 
-    public string HashOf(TenantId tenant, CollateralKind kind, string identifier) =>
-        HashOf(keys.Of(tenant), tenant, kind, identifier);
+    public string HashOf(TenantId tenant, string identifier) => HashOf(keys.Of(tenant), tenant, identifier);
 
     public async Task<IEnumerable<ActorId>> PledgersAsync(string hash) =>
         await store.ReadAsync(new(Select, hash), row => new ActorId(row.GetString(0)));
 
     /// <summary>Runs before the loan hears of the item, so that no crash leaves a pledge that is not found.</summary>
     public Task NoteAsync(CollateralRow row) =>
-        store.WriteAsync(new Sql(Insert, row.Hash, row.UserId, row.TenantId, (int)row.Kind, row.Identifier));
+        store.WriteAsync(new Sql(Insert, row.Hash, row.UserId, row.TenantId, row.Identifier));
 
     public static void Carry(Carrying carrying) => carrying.Rehash(
         CollateralRow.Table, nameof(CollateralRow.Hash),
         carrying.Rows<CollateralRow>().ToList()
-            .Select(row => (row.Kind, Identifier: BorrowerTexts.Opened(carrying, row.Identifier)))
-            .Where(item => item.Identifier is not null),
-        (own, item) => HashOf(own, carrying.Tenant, item.Kind, item.Identifier!));
+            .Select(row => BorrowerTexts.Opened(carrying, row.Identifier)).OfType<string>(),
+        (own, identifier) => HashOf(own, carrying.Tenant, identifier));
 
-    private static string HashOf(OrganizationKeys keys, TenantId tenant, CollateralKind kind, string identifier) =>
-        keys.Lookup("collateral", $"{tenant}\0{kind}\0{Bare(identifier)}");
+    private static string HashOf(OrganizationKeys keys, TenantId tenant, string identifier) =>
+        keys.Lookup("collateral", $"{tenant}\0{Bare(identifier)}");
 
     private const string Select = """SELECT "UserId" FROM collateral WHERE "Hash" = @p1""";
 
     private const string Insert = """
-        INSERT INTO collateral ("Hash", "UserId", "TenantId", "Kind", "Identifier") VALUES (@p1, @p2, @p3, @p4, @p5)
+        INSERT INTO collateral ("Hash", "UserId", "TenantId", "Identifier") VALUES (@p1, @p2, @p3, @p4)
         ON CONFLICT DO NOTHING
         """;
 }
 
 /// <summary>The identifier is sealed under the borrower's key. A move to another host hashes it again.</summary>
-internal sealed record CollateralRow(
-    string Hash, string UserId, string TenantId, CollateralKind Kind, string Identifier)
+internal sealed record CollateralRow(string Hash, string UserId, string TenantId, string Identifier)
 {
     public const string Table = "collateral";
 }
@@ -62,7 +58,6 @@ internal sealed class CollateralMigration : Migration
             Hash = table.Column<string>(),
             UserId = table.Column<string>(),
             TenantId = table.Column<string>(),
-            Kind = table.Column<int>(),
             Identifier = table.Column<string>(),
         }, constraints: table => table.PrimaryKey("PK_collateral", row => new { row.Hash, row.UserId }));
 }

@@ -19,19 +19,19 @@ internal sealed record CollateralShown(LoanKey LoanKey, CollateralItem Item, str
             shown.Add(new(loan.Key, item, identifier, item.Status == CollateralStatus.ToHandBack
                 && identifier is not null
                 && await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is { } borrower
-                && (await UsesAsync(call, borrower.Id, item.Kind, identifier))
+                && (await UsesAsync(call, borrower.Id, identifier))
                     .Exists(use => use.Status == CollateralStatus.Pledged)));
         return shown;
     }
 
     /// <summary>The loans of a borrower that have an item, and where it stands in each.</summary>
     public static async Task<List<(LoanKey Loan, CollateralStatus Status)>> UsesAsync(
-        Call call, ActorId borrower, CollateralKind kind, string identifier)
+        Call call, ActorId borrower, string identifier)
     {
         var uses = new List<(LoanKey, CollateralStatus)>();
         foreach (var loan in await call.Get<LoanLookup>().LoansOfAsync(call.Tenant, borrower))
             foreach (var (item, other) in await OpenAsync(call, loan))
-                if (item.Kind == kind && CollateralRegister.Bare(other) == CollateralRegister.Bare(identifier))
+                if (CollateralRegister.Bare(other) == CollateralRegister.Bare(identifier))
                     uses.Add((loan.Key, item.Status));
         return uses;
     }

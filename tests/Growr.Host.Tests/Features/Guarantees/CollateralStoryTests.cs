@@ -54,6 +54,7 @@ public sealed class CollateralStoryTests(LendingHouse house)
         var second = await lender.DraftAsync(await lender.BorrowerAsync());
         var again = await MotorbikeAsync(lender, second) with { Identifier = "kmfx-417q" };
         Assert.Equal(Codes.Duplicate, (await lender.RefusalAsync(again)).Code);
+        Assert.Equal(Codes.Duplicate, (await lender.RefusalAsync(again with { Kind = CollateralKind.Goods })).Code);
         await lender.DoAsync(again with { Identifier = "KMFX 418Q" });
         await lender.PayOffAsync(first);
         Assert.Equal(Codes.Duplicate, (await lender.RefusalAsync(again)).Code);
