@@ -289,6 +289,8 @@ public sealed record GuaranteeView(
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool CanBeReplaced { get; init; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool CanBeWithdrawn { get; init; }
+
     /// <summary>Her card has given up the claim, and that waits for an admin.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsGivingUp { get; init; }
 }

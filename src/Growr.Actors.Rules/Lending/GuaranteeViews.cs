@@ -26,6 +26,7 @@ public static class GuaranteeViews
             Room = guarantee.RoomIn(loan),
             IsPledged = guarantee.Named.IsPledged,
             Replaces = guarantee.Named.Replaces,
+            CanBeWithdrawn = Guaranteeing.CanBeWithdrawn(loan, guarantee),
             CanBeReplaced = Replacing.Fault(loan, guarantee) is null,
             IsGivingUp = guarantee.GivenUp == figures.Claim && figures.Refund.IsZero,
         });

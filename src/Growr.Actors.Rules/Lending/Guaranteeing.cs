@@ -101,6 +101,9 @@ public static class Guaranteeing
     internal static bool AwaitsConfirmation(Loan loan, Guarantee guarantee) => guarantee.AwaitsConfirmation
         && guarantee.Signature!.Plan.Proposal == (guarantee.IsBeforePayout ? null : loan.Offer?.Plan.Number);
 
+    internal static bool CanBeWithdrawn(Loan loan, Guarantee guarantee) =>
+        guarantee.IsBeforePayout && (guarantee.Status != GuaranteeStatus.Signed || IsOpen(loan, guarantee));
+
     private static Refusal? NamingFault(Loan loan) =>
         loan.Application!.Security is null
             ? Refuse(Codes.IllegalState, "This loan's project does not ask for guarantors.")
@@ -141,8 +144,7 @@ public static class Guaranteeing
     private static Decision<ILoanEvent> Withdraw(Loan loan, Guarantee guarantee, EventMeta meta) =>
         guarantee.Status == GuaranteeStatus.Withdrawn ? AlreadyDone<ILoanEvent>()
         : guarantee.GivenUp is not null ? Accept<ILoanEvent>(new ClaimEndSigned(meta, loan.Key, guarantee.Number, null))
-        : !guarantee.IsBeforePayout || (guarantee.Status == GuaranteeStatus.Signed && !IsOpen(loan, guarantee))
-            ? TooLate
+        : !CanBeWithdrawn(loan, guarantee) ? TooLate
         : Accept<ILoanEvent>(new GuaranteeEnded(meta, loan.Key, guarantee.Number, GuaranteeStatus.Withdrawn));
 
     private static Decision<ILoanEvent> Forgive(

@@ -49,6 +49,9 @@ internal sealed record GuaranteeShown(
     /// <summary>Number of the guarantee whose place it takes; null if it was named before the payout.</summary>
     public int? Replaces { get; init; }
 
+    /// <summary>True if `withdrawGuarantee` is still possible.</summary>
+    public bool CanBeWithdrawn { get; init; }
+
     /// <summary>True if `nameGuarantor` can name somebody in its place.</summary>
     public bool CanBeReplaced { get; init; }
 
@@ -83,6 +86,7 @@ internal sealed record GuaranteeShown(
             WasDemanded = guarantee.WasDemanded,
             IsPledged = guarantee.IsPledged,
             Replaces = guarantee.Replaces,
+            CanBeWithdrawn = guarantee.CanBeWithdrawn,
             CanBeReplaced = guarantee.CanBeReplaced,
             IsGivingUp = guarantee.IsGivingUp,
             Untold = guarantee.Untold,

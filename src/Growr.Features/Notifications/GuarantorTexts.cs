@@ -18,7 +18,7 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
     public static bool IsTold(IDomainEvent happened) =>
         IsAwaited(happened)
         || happened is (IGuaranteeEvent and not (GuarantorTold or GuarantorLateNoted or GuaranteeSigned))
-            or RepaymentReversed { Guarantee: not null }
+            or RepaymentReversed { Guarantee: not null } or MoneyReturned { Guarantee: not null }
             or RepaymentRegistered { Allocation.Credited.IsPositive: true }
             or RecoveryReceived { Allocation.Credited.IsPositive: true };
 
@@ -111,6 +111,8 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
                 ("sms.guarantee.asked", loan.ContractAmount, null),
             RepaymentRegistered paid when paid.Guarantee == guarantee.Number => Receipt(paid.Amount, paid.Allocation),
             RecoveryReceived paid when paid.Guarantee == guarantee.Number => Receipt(paid.Amount, paid.Allocation),
+            MoneyReturned refund when refund.Guarantee == guarantee.Number =>
+                ("sms.guarantee.refunded", refund.Amount, null),
             RepaymentReversed back when back.Guarantee == guarantee.Number =>
                 (guarantee.Figures.OwedBack.IsPositive ? OwedBack : "sms.guarantee.reversed", back.Amount, null),
             RepaymentRegistered { Guarantee: null } or RecoveryReceived { Guarantee: null }

@@ -28,13 +28,14 @@ internal sealed record CheckRepayment(LoanKey LoanKey, Money Amount, string? Pro
         if (on < today && on >= owed.DisbursedOn
             && await call.Node.Lending.PayoffOn(call.Tenant, LoanKey, on) is { } then)
             (payoff, loan) = (Money.Min(payoff, then.Payoff), await call.LoanAsync(LoanKey));
+        var expected = Amount == payoff ? null : ExpectedOf(loan);
         payoff += loan.OwedToGuarantors();
         var alike = loan.Payments.Where(paid => !paid.IsReversed && paid.Amount == Amount).ToList();
         foreach (var paid in Proof is null ? [] : alike)
             if (await call.Node.Payments.Find(call.Tenant, paid.PaymentKey) is { Proof: { } known }
                 && Reference.IsSame(known, Proof!))
                 return null;
-        return UnusualAmount.Of(Amount, payoff, ExpectedOf(loan), alike.Exists(paid => paid.On == on));
+        return UnusualAmount.Of(Amount, payoff, expected, alike.Exists(paid => paid.On == on));
     }
 
     /// <summary>A whole instalment is usual also when only a rest of one is due.</summary>

@@ -14,7 +14,7 @@ internal sealed class MeetingProposal() : InboxProposalKind<LateMeeting>(Approva
 
     public override Task<ProposalText> DescribeAsync(Call call, Words T, LateMeeting change) =>
         Task.FromResult(new ProposalText(
-            T["A meeting of {0} was entered late: {1}", change.GroupName, T.Of(change.Meeting.On)],
+            T["Payments at a meeting of {0} are to count as on time: {1}", change.GroupName, T.Of(change.Meeting.On)],
             T["Members who paid by that day are on time, and their late fees are counted again."]));
 
     // Opening a sheet is never refused for want of a second person, so only the inbox confirms.

@@ -64,7 +64,8 @@ internal sealed record ShownSheet(
             });
         foreach (var (at, line) in sheet.Lines.Index())
             if (line.Loan.Guarantee is { } guarantee)
-                lines[at] = await OfGuarantorAsync(call, lines[at], guarantee, isOpen);
+                lines[at] = await OfGuarantorAsync(call, lines[at], guarantee,
+                    isOpen || (sheet.Status == SheetStatus.Waiting && line.PaymentKey is null));
         var owing = sheet.Lines.Where(line => line.Loan.Guarantee is null).Select(line => line.LoanKey).ToHashSet();
         var due = lines.Where(line => line.Guarantee is null || !owing.Contains(line.LoanKey))
             .Aggregate(Money.Zero(sheet.Currency), (sum, line) => sum + line.Due);
@@ -87,13 +88,13 @@ internal sealed record ShownSheet(
         static string RowOf(SheetLine line) => BookKeys.Loan(line.Loan.ProjectKey, line.LoanKey.Value);
     }
 
-    private static async Task<ShownLine> OfGuarantorAsync(Call call, ShownLine line, int guarantee, bool isOpen)
+    private static async Task<ShownLine> OfGuarantorAsync(Call call, ShownLine line, int guarantee, bool isUnpaid)
     {
         var loan = (await call.Node.Lending.Find(call.Tenant, line.LoanKey))!;
         var person = await call.Get<Guarantors>().PersonAsync(loan, guarantee);
         return line with
         {
-            Due = isOpen ? (await call.Get<Guarantors>().OfAsync(loan, guarantee)).Figures.Due : line.Due,
+            Due = isUnpaid ? (await call.Get<Guarantors>().OfAsync(loan, guarantee)).Figures.Due : line.Due,
             Guarantee = guarantee,
             BorrowerName = line.Name,
             Name = person?.Name,
@@ -110,8 +111,8 @@ internal sealed record ShownSheet(
 /// <summary>One loan on a collection sheet.</summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Name">Name of the borrower, or of the guarantor; null once their record has been erased.</param>
-/// <param name="Due">What was due by the sheet's day, when the sheet was opened. An open sheet has what a guarantor
-/// owes now.</param>
+/// <param name="Due">What was due by the sheet's day, when the sheet was opened. An open or waiting sheet has what
+/// a guarantor owes now.</param>
 /// <param name="LastPaid">The last payment before the sheet's day; null if there was none.</param>
 /// <param name="Sent">The amount that was submitted; null if the sheet never was.</param>
 /// <param name="Paid">The same after corrections; null while the sheet is open.</param>

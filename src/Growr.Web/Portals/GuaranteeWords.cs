@@ -10,11 +10,9 @@ internal static class GuaranteeWords
 {
     extension(GuaranteeShown given)
     {
-        public bool IsOpen() => given.CanBeWithdrawn() || given.Status == GuaranteeStatus.Running
+        public bool IsOpen() => given.CanBeWithdrawn
+            || given.Status is GuaranteeStatus.Signed or GuaranteeStatus.Running
             || given.Figures.Claim.IsPositive || given.Figures.Due.IsPositive;
-
-        public bool CanBeWithdrawn() =>
-            given.Status is GuaranteeStatus.Asked or GuaranteeStatus.Unconfirmed or GuaranteeStatus.Signed;
 
         public bool CanBeForgiven() =>
             given is { Figures: { Claim.IsPositive: true, Refund.IsZero: true }, IsGivingUp: false };

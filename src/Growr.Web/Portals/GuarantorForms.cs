@@ -18,7 +18,7 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
             T["If this number is a member's, that member can sign now. Tell them."]),
         "replaceGuarantor" => DoAsync(new NameGuarantor(loan.Key, form.Text("phone"), Amount, Replaces: Number),
             T["If this number is a member's, that member can sign now. Tell them."]),
-        "takePledges" => DoAsync(new TakePledges(loan.Key), T["The pledges cover this loan."]),
+        "takePledges" => DoAsync(new TakePledges(loan.Key), T["The loan is spread over the pledges."]),
         "confirmClaimEnd" when form.Text("asked") is not null =>
             DoAsync(new ConfirmGuarantee(loan.Key, Number, Amount), T["The guarantor has given up the claim."]),
         "keepClaim" => DoAsync(new WithdrawGuarantee(loan.Key, Number), T["The guarantor keeps the claim."]),
@@ -60,7 +60,8 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
         var guarantees = (await visit.AskAsync(new GetLoanSecurity(loan.Key)))?.Guarantees ?? [];
         var due = (guarantees.FirstOrDefault(given => given.Number == Number) ?? throw form.Unknown).Figures.Due;
         // A mistyped amount would settle the loan. A tick counts only for the amount that was asked about.
-        if (Amount > due + due && (form["unusual"] != "yes" || form["asked"] != form["amount"]))
+        if (Amount > due + due && (form["unusual"] != "yes" || form["asked"] != form["amount"])
+            && !await IsPostedAsync())
             throw RefusedError.Invalid("amount",
                 T["{0} is much more than the {1} that we expect. Correct the amount, or tick the box.", Amount, due]);
         var payment = await visit.DoAsync(new AddRepayment(
@@ -69,6 +70,16 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
         visit.Done(said: payment.Status == PaymentStatus.Confirmed
             ? T["The guarantor's payment of {0} is posted.", Amount]
             : visit.Proposed);
+    }
+
+    // A form that is sent again finds the demand paid by itself.
+    private async Task<bool> IsPostedAsync()
+    {
+        foreach (var paid in loan.Payments.Where(paid => paid.Guarantee == Number && paid.Amount == Amount))
+            if (await visit.AskAsync(new GetPayment(paid.PaymentKey)) is { Proof: { } proof }
+                && Reference.IsSame(proof, form.Text("proof")))
+                return true;
+        return false;
     }
 
     private async Task DoAsync<TAnswer>(Command<TAnswer> command, string said)

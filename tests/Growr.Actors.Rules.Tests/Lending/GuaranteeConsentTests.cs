@@ -67,7 +67,8 @@ public sealed class GuaranteeConsentTests
     public void Nobody_withdraws_once_the_payout_is_ordered_unless_it_fails()
     {
         var loan = Signed().Agreed();
-        loan.Do(loan.Order);
+        Assert.True(loan[Beth].CanBeWithdrawn);
+        Assert.False(loan.Do(loan.Order)[Beth].CanBeWithdrawn);
         Assert.Contains("only until the payout", loan.Refusal(loan.Withdraw(Beth)));
         Assert.Contains("only until the payout", loan.Refusal(loan.Name("100")));
         loan.Do(loan.Story.GiveUp("out")).Do(loan.Withdraw(Beth));

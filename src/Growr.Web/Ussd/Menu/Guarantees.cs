@@ -54,7 +54,7 @@ internal static class Guarantees
         return d.Ask(screen, values, choice => choice switch
         {
             "1" => d.Pin("guarantee.pin", values, SignAsync, d.MainAsync),
-            "2" when given.CanBeWithdrawn() => d.WithdrawAsync(given),
+            "2" when given.CanBeWithdrawn => d.WithdrawAsync(given),
             "0" => d.MainAsync(),
             _ => Step.NotUnderstood,
         });
@@ -135,9 +135,9 @@ internal static class Guarantees
             .. ValuesOf(given), ("bal", figures.Exposure), ("amt", figures.Claim), ("total", given.LoanAmount),
             ("due", given.EndsOn),
         ];
-        return d.Ask(given.CanBeWithdrawn() ? "guarantee.waits" : "guarantee", values, choice => choice switch
+        return d.Ask(given.CanBeWithdrawn ? "guarantee.waits" : "guarantee", values, choice => choice switch
         {
-            "1" when given.CanBeWithdrawn() => d.Pin("guarantee.withdraw", values, async pin =>
+            "1" when given.CanBeWithdrawn => d.Pin("guarantee.withdraw", values, async pin =>
             {
                 await d.AskAsync(new ProvePin(pin));
                 return await d.WithdrawAsync(given);

@@ -8,6 +8,7 @@ using Growr.Features.Rails;
 using Growr.Features.Sheets;
 using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals.Forms;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Guarantees;
@@ -35,6 +36,8 @@ public sealed class DemandStoryTests
 
         Assert.Equal(SheetHold.AbovePayoff, Assert.Single(sheet.Holds));
         Assert.Equal(Kes("0"), (await _lender.FiguresAsync(_loan)).Paid);
+        var browser = await (await new Scene(new(), house.Portal, _lender).OpenAsync()).BrowserAsync();
+        (await browser.GetAsync($"office/sheets/{_sheet}")).Says("This is more than the guarantor owes.");
         Assert.Contains("we are checking KES 2,060.00", string.Concat(house.Inbox.Unread(_amina.Phone)));
         Assert.Contains("no longer asked to pay", Assert.Single(house.Inbox.Unread(_beth.Phone)));
     }

@@ -87,6 +87,28 @@ public sealed class GuaranteePageTests
         Assert.Empty(await lender.AskAsync(new ListGuaranteeTasks()));
     }
 
+    [Fact]
+    public async Task Neither_a_guarantors_form_that_is_sent_again_nor_the_payoff_after_it_is_called_unusual()
+    {
+        await using var node = await PortalNode.StartAsync(clock: new TestClock());
+        var lender = await (await FoundAsync(node.Api.Gate, hasProject: false)).WithGuaranteesAsync();
+        var amina = await lender.BorrowerAsync("Amina Yusuf");
+        var halima = await lender.BorrowerAsync();
+        var loan = (await lender.ApplyAsync(halima, lender.Project, duration: 12)).Key;
+        await lender.GuaranteeAsync(loan, amina);
+        await lender.PayOutAsync(loan, halima);
+        await lender.DemandAsync(loan, node);
+        var admin = await (await new Scene(new(), node, lender).OpenAsync()).BrowserAsync();
+        var place = $"office/loans/{loan}";
+        var form = NewOffice.Whole(await admin.GetAsync(place), "guarantorTransfer:1", "proof=AMINA00001");
+        Assert.Equal(303, (await admin.PostAsync(place, form)).Status);
+        Assert.Equal(303, (await admin.PostAsync(place, form)).Status);
+
+        Assert.Single((await lender.LoanAsync(loan)).Payments);
+        var owed = await node.Node.Lending.PayoffOn(lender.Tenant, loan, node.Clock.Today);
+        Assert.Null(await lender.AskAsync(new CheckRepayment(loan, owed!.Payoff)));
+    }
+
     /// <summary>Beth has no phone, so the office must confirm her signature and tell her everything.</summary>
     internal static async Task PlayAsync(FormWalk walk)
     {

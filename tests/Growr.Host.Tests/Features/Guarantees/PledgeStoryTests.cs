@@ -64,7 +64,7 @@ public sealed class PledgeStoryTests
         await _scene.SendAsync(_scene.Admin, page, "takePledges");
         await TextAsync(amina, "you guarantee at most KES 1,500.00 of Halima N");
         await SeeAsync(page, "Their pledge covers this loan");
-        await DialAsync(amina, $"until {house.Portal.Clock.Today.AddMonths(3):dd.MM.yy}.\n1 Withdraw", "7", "1");
+        await DialAsync(amina, $"last due {house.Portal.Clock.Today.AddMonths(3):dd.MM.yy}.\n1 Withdraw", "7", "1");
         await SeeAsync(Mine, "Last payment of the loan", amina);
         await _scene.SendAsync(_scene.Admin, page, "told");
         await Lender.PayOutAsync(loan, halima);
@@ -96,6 +96,8 @@ public sealed class PledgeStoryTests
         await SeeAsync(Mine, "The office holds KES 1,030.00 for you", amina);
         await RefundAsync(loan);
         await RefundAsync(loan);
+        await TextAsync(amina, "we have paid you back KES 1,030.00 for Halima N");
+        await SeeAsync("office/money", "Refund (Guarantor), Cash");
         await SeeAsync(Mine, "Paid back to the guarantor", amina);
         Assert.Null((await Lender.LoanAsync(loan)).GuarantorClaims);
         Assert.Equal(Kes("0"), await Lender.BalanceAsync(LedgerAccount.Credit));
