@@ -56,7 +56,8 @@ internal static class WritingOff
         var lost = decided with { Meta = meta, DecidedOn = decided.DecidedOn ?? decided.On };
         var after = reopened.Aggregate(loan, (before, @event) => before.Apply(@event)).Apply(lost);
         lost = WithPrincipal(lost, after);
-        return lost.Principal.IsPositive && !Recounting.IsNeeded(after.Account!) ? [.. reopened, lost] : null;
+        var wasOwed = lost.Principal.IsPositive || !account.IsRepaid;
+        return wasOwed && !Recounting.IsNeeded(after.Account!) ? [.. reopened, lost] : null;
     }
 
     /// <summary>After a backdated write-off, the day of a payment decides whether it is a recovery.</summary>

@@ -221,6 +221,23 @@ public sealed class GuaranteeTests
     }
 
     [Fact]
+    public void A_write_off_is_back_after_a_mistyped_date_also_if_only_a_refund_is_owed_again()
+    {
+        var loan = Demanded();
+        loan.Pay("8251", Amina);
+        var cheque = loan.Pay(loan.Payoff + Kesh("8251"));
+        loan.Do(loan.Refund(Kesh("8251"), Amina)).Bounce(cheque).After(5);
+        var day = loan.Today;
+        loan.Agree(new ProposeWriteOff(Id, loan.NextId, Admin, day, "gone") { IsEarly = true });
+        loan.Pay(loan.Payoff - Kesh("1000"));
+        var typo = loan.After(3).Payment(Kesh("1000")) with { On = day.AddDays(-1) };
+        Assert.Equal(LoanStatus.Repaid, loan.Do(typo).View.Status);
+
+        loan.Bounce(typo.PaymentKey);
+        Assert.Equal((LoanStatus.WrittenOff, day), (loan.View.Status, loan.Loan.WrittenOffOn));
+    }
+
+    [Fact]
     public void A_refund_of_her_own_bounced_payment_is_asked_back_from_her()
     {
         var loan = Demanded();
