@@ -35,7 +35,7 @@ internal sealed record GetPublicLender(TenantId OrganizationId) : Query<PublicLe
         var record = DueRecord.None;
         foreach (var key in keys.Where(key => dueDates.Known(lender.Id, key) is not null))
             if (await node.Funding.Find(lender.Id, key) is { } account)
-                record = record.Plus(DueRecord.Of(account, today));
+                record = record.Plus(DueRecord.Of(account, dueDates.History(lender.Id, key), today));
         return new(lender.Id, lender.Name, lender.Country, lender.PublicProfile, record)
         {
             Projects = rows.Where(row => row.Text("status") == "ACTIVATED")
@@ -51,7 +51,7 @@ internal sealed record GetPublicLender(TenantId OrganizationId) : Query<PublicLe
 /// <param name="Name">The name that it has chosen.</param>
 /// <param name="Country">Country in which it lends: two letters of ISO 3166-1, such as KE.</param>
 /// <param name="PublicProfile">What it publishes about itself, which nobody has checked; null for nothing.</param>
-/// <param name="PaidInvestors">By its own entries, in all its public projects under their present senior terms. No
+/// <param name="PaidInvestors">By its own entries, in all projects that are or were public, under all their terms. No
 /// investor or witness has confirmed it.</param>
 internal sealed record PublicLender(
     TenantId Id, string Name, string Country, PublicProfile? PublicProfile, DueRecord PaidInvestors)

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using Growr.Actors.Funding;
 using Growr.Actors.Marketplace;
 using static Growr.Actors.Funding.SeniorEvents;
@@ -11,7 +12,7 @@ namespace Growr.Features.Newcomers;
 /// </summary>
 internal sealed class ProjectDueDates(GrowrNode node)
 {
-    private readonly ConcurrentDictionary<EntityId, (long Seq, SeniorTerms? Terms)> _read = [];
+    private readonly ConcurrentDictionary<EntityId, (long Seq, ImmutableList<SeniorTermsSet>? Sets)> _read = [];
 
     public void Forget(TenantId lender)
     {
@@ -30,7 +31,11 @@ internal sealed class ProjectDueDates(GrowrNode node)
 
     /// <summary>The dates as they were last read.</summary>
     public ListedDueDates? Known(TenantId lender, ProjectKey project) =>
-        ListedDueDates.Of(project, _read.GetValueOrDefault(FundingGateway.IdOf(lender, project)).Terms);
+        ListedDueDates.Of(project, _read.GetValueOrDefault(FundingGateway.IdOf(lender, project)).Sets?[^1].Terms);
+
+    /// <summary>Each setting of terms that was read, oldest first.</summary>
+    public IReadOnlyList<SeniorTermsSet> History(TenantId lender, ProjectKey project) =>
+        _read.GetValueOrDefault(FundingGateway.IdOf(lender, project)).Sets ?? [];
 
     public ListedDueDates? Of(TenantId lender, ProjectKey project) =>
         ListedDueDates.Of(project, ReadOn(FundingGateway.IdOf(lender, project)));
@@ -39,8 +44,8 @@ internal sealed class ProjectDueDates(GrowrNode node)
     {
         var known = _read.GetValueOrDefault(account);
         foreach (var stored in node.Journal.ReadAfter<SeniorTermsSet>(account, known.Seq))
-            known = (stored.Seq, (stored.Event as SeniorTermsSet)?.Terms ?? known.Terms);
+            known = (stored.Seq, stored.Event is SeniorTermsSet set ? (known.Sets ?? []).Add(set) : known.Sets);
         // A slower request must not replace what a later one has read.
-        return _read.AddOrUpdate(account, known, (_, other) => other.Seq > known.Seq ? other : known).Terms;
+        return _read.AddOrUpdate(account, known, (_, other) => other.Seq > known.Seq ? other : known).Sets?[^1].Terms;
     }
 }

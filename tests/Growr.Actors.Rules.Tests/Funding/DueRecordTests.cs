@@ -1,5 +1,7 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Marketplace.Ledgers;
+using Growr.Actors.Projects;
+using Growr.Actors.Tests.Support;
 using static Growr.Actors.Tests.Funding.TermsProject;
 using static Growr.Actors.Tests.Projects.ProjectExamples;
 
@@ -48,7 +50,27 @@ public sealed class DueRecordTests
         Assert.Equal(DueRecord.None, RecordOf(project));
     }
 
-    private static DueRecord RecordOf(TermsProject project) => DueRecord.Of(project.View, On(project.Day));
+    [Fact]
+    public void New_terms_keep_the_record_of_the_earlier_ones()
+    {
+        var project = Example();
+        var first = new SeniorEvents.SeniorTermsSet(
+            Decisions.Meta(project.DayEnd()), project.View.ProjectKey, project.Standing.Terms, On(0), []);
+        project.GoTo(360);
+        foreach (var line in project.Account.Plan(On(360)).Lines.Where(line => line.Tranche == Tranche.Senior))
+        {
+            project.Do(project.Refund(line.IntentId, line.Yield, FundingKind.Yield));
+            project.Do(project.Refund(line.IntentId, line.Principal));
+        }
+        var set = project.Set(Terms((390, 100)));
+        var meta = Decisions.Meta(set, Decisions.Now.AddDays(360));
+        var second = (SeniorEvents.SeniorTermsSet)Decisions.EventsOf(project.Account.Decide(set, meta))[0];
+        var account = project.Account.Apply(second).View();
+
+        Assert.Equal(new(Due: 2, OnTime: 1, IsOverdue: false), DueRecord.Of(account, [first, second], On(400)));
+    }
+
+    private static DueRecord RecordOf(TermsProject project) => DueRecord.Of(project.View, [], On(project.Day));
 
     private static void Pay(TermsProject project, string intent, int times)
     {
