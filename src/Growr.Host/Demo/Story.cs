@@ -56,7 +56,7 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
     {
         var key = (await stage.DoAsync(stage.Admin, new CreateProject(offer))).Key;
         await stage.DoAsync(stage.Admin, new AddProjectFunding(key, OwnSource.For(offer)));
-        await stage.DoAsync(stage.Admin, new AddProjectFunding(key, ForInvestors(yieldPercent)));
+        await stage.DoAsync(stage.Admin, new AddProjectFunding(key, ForInvestors(stage, yieldPercent)));
         await stage.DoAsync(stage.Admin, new ActivateProject(key));
         return key;
     }
@@ -133,12 +133,13 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         Impact = new ProjectImpact { Sdg = [1, 2], Sector = "Dairy", Region = "Kisumu" },
     };
 
-    private static FundingSource ForInvestors(int yieldPercent) => new()
+    private static FundingSource ForInvestors(Stage stage, int yieldPercent) => new()
     {
         Id = "investor",
         Type = FundingType.Bank,
         NetworkName = FundingNetwork.Bank,
         TokenName = "KES",
+        Bank = new(stage.Node.FindOrganization(stage.Tenant)!.LegalName, "0000 1122 3344"),
         Tranche = Tranche.Senior,
         InterestRate = RateE4.FromPercent(yieldPercent),
         LeverageFactor = FactorE4.Parse("3"),

@@ -57,9 +57,16 @@ internal sealed class NetworkStory(
     public IReadOnlyList<DemoLender> Lenders => [_lender, _cheat];
 
     /// <summary>The first yield is due after a month, and the rest a month after the last instalment.</summary>
-    private static SeniorTerms Terms => new(
-        [new(DueDays().First().AddDays(1), RateE4.Zero), new(DueDays().Last().AddMonths(1), RateE4.OneHundredPercent)],
+    private SeniorTerms Terms => new(
+        [
+            new(DueDays().First().AddDays(1), RateE4.Zero),
+            .. KeptDays.Select(day => new SeniorDay(day, RateE4.Zero)),
+            new(DueDays().Last().AddMonths(1), RateE4.OneHundredPercent),
+        ],
         CureDays: 10, AtRiskMax: RateE4.FromPercent(10), CoverMin: RateE4.FromPercent(110));
+
+    /// <summary>Further days on which yield is due, and paid. Only visitors see the lender's record of them.</summary>
+    private IEnumerable<DateOnly> KeptDays => HasVisitors ? DueDays().Skip(1).SkipLast(1) : [];
 
     private DemoNode[] Nodes => [fund, honest, cheating, mirror];
 
@@ -196,6 +203,7 @@ internal sealed class NetworkStory(
                 loans => loans.Edges.Sum(loan => loan.Node.Repaid.MinorUnits) == _lender.Collected.MinorUnits, honest);
             Say($"Instalment {month + 1}. The fund sees each loan, without names: {_lender.Collected} is repaid.");
             if (month == 0) await MissAsync(Terms.Days[0].On);
+            else if (KeptDays.Contains(day)) await PayYieldAsync();
         }
         await _lender.PayBackAsync(Investment.IntentId!.Value, FundingKind.Principal, FundingKind.Yield);
         await ReachAsync(IntentStatus.Settled);
@@ -227,6 +235,13 @@ internal sealed class NetworkStory(
                 now => now.Kept!.Health!.State == state && now.Health!.State == state, honest);
             await WarnAsync();
         }
+    }
+
+    private async Task PayYieldAsync()
+    {
+        await _lender.PayBackAsync(Investment.IntentId!.Value, FundingKind.Yield);
+        Investment = await UntilAsync(new FindRemoteIntent(Investment.Id), now => now.Ledger.Stated.IsPositive, honest);
+        await ConfirmAsync();
     }
 
     /// <summary>Looks for warnings, as the fund's node would within an hour.</summary>
