@@ -149,8 +149,9 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         // A script that keeps a page fresh must not take the news from the page that the person is about to see.
         else if (http.Request.Headers["Sec-Fetch-Mode"] != "cors" && (Said = Notes.Read(DoneMark, Path)) is not null)
             Notes.Drop(DoneMark);
-        Me = caller.IsSignedIn ? await AskAsync(new GetMe()) : null;
-        if (IsAlsoOperator && (PortalRoute.IsForOperators(Path) || gate.Node.MoveOf(caller.Tenant) is not null))
+        var hasMoved = caller.IsSignedIn && gate.Node.MoveOf(caller.Tenant) is not null;
+        Me = caller.IsSignedIn && !(hasMoved && Path == "sign-out") ? await AskAsync(new GetMe()) : null;
+        if (IsAlsoOperator && (PortalRoute.IsForOperators(Path) || hasMoved))
             await BecomeOperatorAsync();
         else if (Me?.OrganizationId is { } id && !caller.IsLimited)
             Organization = await AskAsync(new GetOrganization(id));
@@ -375,8 +376,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             ? approving with { Approval = new(Form["password"], Form.Text("approval.reason")) }
             : command;
 
-    private Task<T> InTimeAsync<T>(Task<T> answer) =>
-        answer.WaitAsync(gate.Get<HttpSettings>().AnswerWithin, Stop);
+    private Task<T> InTimeAsync<T>(Task<T> answer) => answer.WaitAsync(gate.Get<HttpSettings>().AnswerWithin, Stop);
 
     private async Task<IFormCollection> ReadFormAsync(bool takesFile)
     {

@@ -101,6 +101,10 @@ public sealed class LeavingPageTests
             Assert.Contains($"href=\"{NewHost}/sign-in\"", page.Html);
             Assert.DoesNotContain("notice problem", page.Html);
         });
+
+        Assert.All([ofAdmin, ofBorrower[0]], page => page.Says("Sign out"));
+        Assert.Equal("/sign-in", (await member.PostAsync("sign-out", "leave")).Location);
+        Assert.StartsWith("/session", (await member.GetAsync("my")).Location, StringComparison.Ordinal);
     }
 
     private static async Task OnlyTheMoveIsLeftAsync(Lender lender, PageClient browser)
