@@ -36,7 +36,7 @@ internal sealed class MemberVisits(AccountsStore store, AccountKeys keys, TimePr
             && (!sent.IsTaken || reports.Any(report => report.Id == sent.ReportId && report.Problem != null)));
         return db.Visits.AsNoTracking().Where(row => row.TenantId == tenant.Value
             && (row.TextedFrom == null || failed.Any(sent => sent.UserId == row.UserId && sent.At >= row.TextedFrom))
-            && !notes.Any(note => note.UserId == row.UserId && note.At > row.At && note.AuthorId != row.AgentId))
+            && !notes.Any(note => note.UserId == row.UserId && note.At >= row.At && note.AuthorId != row.AgentId))
             .ToListAsync();
     });
 

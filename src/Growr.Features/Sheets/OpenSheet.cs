@@ -120,12 +120,15 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
         _ => false,
     };
 
-    private SheetLoan LineOf(LoanView loan, DateOnly today) => new(loan.Key, loan.ProjectKey,
+    /// <summary>What a borrower has to pay at the meeting of a day, as the loan stands today.</summary>
+    internal static Money DueAt(LoanView loan, DateOnly on, DateOnly today) =>
         loan.Status == LoanStatus.Repaid && loan.OwedToGuarantors() is { IsPositive: true } owed ? owed
-        : On >= today
-            ? RoundStop.DueBy(loan, today, On)
-            : loan.Schedule.Where(line => line.Due <= On)
-                .Aggregate(Money.Zero(loan.ContractAmount.Currency), (sum, line) => sum + line.Unpaid()),
+        : on >= today
+            ? RoundStop.DueBy(loan, today, on)
+            : loan.Schedule.Where(line => line.Due <= on)
+                .Aggregate(Money.Zero(loan.ContractAmount.Currency), (sum, line) => sum + line.Unpaid());
+
+    private SheetLoan LineOf(LoanView loan, DateOnly today) => new(loan.Key, loan.ProjectKey, DueAt(loan, On, today),
         loan.Payments.Where(paid => paid is { IsReversed: false, Guarantee: null } && paid.On < On)
             .OrderBy(paid => paid.On).LastOrDefault()?.Amount);
 

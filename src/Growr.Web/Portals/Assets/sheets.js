@@ -195,7 +195,10 @@ async function send ({ id, amounts }) {
   if (!named) return
   if (one('#problem', sent.page)) {
     await change(id, (now) => isCurrent(now) && { state: 'refused' })
-    if (id === here) showRefusal(sent.page)
+    if (!named.hasAttribute('data-moved')) return void (id === here && showRefusal(sent.page))
+    // Sending again can never work. The page names the new day, and shows the amounts that this phone has.
+    await drop(addressOf(id))
+    if (id === here) reload()
   } else if (named.dataset.status !== 'Open') {
     await drop(addressOf(id))
     // What was typed while the sheet was on its way stays unsent.

@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Features.Sheets;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals.Forms;
 
 namespace Growr.Host.Tests.Features.Sheets;
 
@@ -23,6 +24,31 @@ public sealed class MovedMeetingTests(CashPhoneHouse house) : SheetStory(house),
         Assert.Empty((await Lender.AskAsync(new ListMembersToVisit())).Edges);
         await Meeting.SendAsync(moved, 550, 550);
         Assert.Equal(Amounts(0, 0), await EachAsync(loan => loan.Penalties));
+    }
+
+    [Fact]
+    public async Task The_agent_is_led_to_the_new_sheet_and_visits_nobody_before_it()
+    {
+        await GatherAsync(members: 2);
+        var first = await Meeting.OpenAsync();
+        var moved = await Meeting.DoAsync(new MoveMeeting(first.Id, first.On.AddDays(3)));
+        var agent = await new Scene(new(), House.Portal, Lender).BrowserAsync(Meeting.Agent);
+
+        (await agent.GetAsync("office")).Says("No visit is due today.");
+        Assert.Contains($"href=\"office/sheets/{moved.Id}\"", (await agent.GetAsync($"office/sheets/{first.Id}")).Html);
+    }
+
+    [Fact]
+    public async Task An_open_sheet_does_not_ask_for_what_was_paid_in_another_way()
+    {
+        await GatherAsync(members: 2);
+        var sheet = await Meeting.OpenAsync();
+        await PayByCodeAsync(0, "400");
+        await House.IdleAsync();
+        var agent = await new Scene(new(), House.Portal, Lender).BrowserAsync(Meeting.Agent);
+
+        var page = await agent.GetAsync($"office/sheets/{sheet.Id}");
+        Assert.Matches(@"(?s)150\.00\W*was 550\.00.*Cash counted\s*700\.00", page.Text);
     }
 
     [Fact]

@@ -154,7 +154,6 @@ public sealed class SheetPageTests(ITestOutputHelper output)
 
         await SaysAsync("office", "Visit Halima Njeri C0, whose line was short");
         await SaysAsync("office", "Visit Halima Njeri A0, who was picked by chance");
-        node.Clock.Advance(TimeSpan.FromSeconds(1));
         foreach (var (member, by) in meeting.Members.Zip([admin, agent, admin]))
             await meeting.Lender.DoAsync(new Growr.Features.Timelines.AddNote(member.Id, "I was there."), by);
         Assert.Equal(meeting.Members[1].Id,
