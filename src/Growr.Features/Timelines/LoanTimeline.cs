@@ -142,6 +142,7 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
             PaymentKey = key,
             Amount = facts?.Amount,
             Settled = facts?.Settles?.Amount,
+            IsKeptBack = Last<PaymentEvents.ConfirmationBegun>(key)?.Method == ConfirmationMethod.TopUp,
             Rail = facts?.Rail,
             First = facts?.By,
             Second = Last<PaymentEvents.HandedToRail>(key)?.Meta.By

@@ -47,6 +47,9 @@ internal sealed record TimelineEntry(TimelineKind Kind, DateOnly On, DateTimeOff
     /// <summary>True if agents do not see this entry.</summary>
     public bool IsForAdmins { get; init; }
 
+    /// <summary>True for a repayment out of a top-up, by which no money came in.</summary>
+    internal bool IsKeptBack { get; init; }
+
     internal ActorId? First { get; init; }
     internal ActorId? Second { get; init; }
     internal string? SealedReason { get; init; }

@@ -9,6 +9,8 @@ internal sealed record PaymentLine(
 {
     public bool IsOfGuarantor { get; private init; }
 
+    public bool IsRefinanced { get; private init; }
+
     // The keys in the links do not compress, and a daily loan has hundreds.
     public const int ShownMax = 15;
 
@@ -25,6 +27,7 @@ internal sealed record PaymentLine(
             lines.Add(new(paid.PaymentKey, PaymentDirection.Repayment, paid.Amount, paid.On, paid.IsReversed)
             {
                 IsOfGuarantor = paid.Guarantee is not null,
+                IsRefinanced = paid.IsRefinanced,
             });
         if (loan is { Opening: null, Disbursement: { } payout })
             lines.Add(new(payout.PaymentKey, PaymentDirection.Disbursement, payout.Amount, payout.On, false));

@@ -34,7 +34,7 @@ public sealed class Quoting
     /// <summary>Null in the first step.</summary>
     internal LoanQuote? Quote { get; private set; }
 
-    /// <summary>The loans that a top-up could settle, the smallest first; empty in the first step.</summary>
+    /// <summary>The loans that a top-up could settle, the smallest first. The first step has them if it must.</summary>
     internal List<RunningLoan> Running { get; private set; } = [];
 
     internal ProjectOffer Offer => Project.Offer;
@@ -46,7 +46,11 @@ public sealed class Quoting
             new ListLoans(BorrowerId: borrower, OrderBy: LoanOrder.AppliedOn, Descending: true) { First = 100 });
         var made = new Quoting(visit, project, NextLoan.After(loans.Items(), project.Offer));
         if (made.WishInAddress() is not { } wish)
+        {
+            if (made.Next.NeedsTopUp)
+                made.Running = await made.RunningAsync(loans.Items());
             return made;
+        }
         // An old address may name a day that is over; its form then asks for another one.
         var isOpen = visit.Asked("change") is not null || wish.FirstDueOn <= visit.Today;
         var quote = isOpen ? null : await made.QuoteAsync(wish);
@@ -93,7 +97,9 @@ public sealed class Quoting
     {
         var (least, most) = (Offer.LoanMinAmount, Offer.LoanMaxAmount);
         var middle = new Money(Math.Max(1, most.MinorUnits / least.MinorUnits / 2) * least.MinorUnits, least.Currency);
-        return new[] { least, middle, most }.Distinct().Select(amount => new LoanWish
+        var payoff = Running.FirstOrDefault()?.Payoff;
+        var amounts = new[] { least, middle, most }.Distinct().Where(amount => payoff is null || amount > payoff);
+        return amounts.Select(amount => new LoanWish
         {
             Amount = amount,
             Duration = amount == least && least != most ? Offer.LoanMinDuration : Offer.LoanMaxDuration,

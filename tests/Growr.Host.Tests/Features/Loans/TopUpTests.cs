@@ -7,10 +7,13 @@ using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Registers;
 using Growr.Features.Reports;
+using Growr.Features.Timelines;
 using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Web.Portals.Office;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Loans;
@@ -116,6 +119,34 @@ public sealed class TopUpTests(CashPhoneHouse house) : IClassFixture<CashPhoneHo
 
         Assert.Equal("settles", (await Lender.RefusalAsync(new AddDisbursement(key, Settles: small))).Field);
         Assert.Equal(Kes("19000"), (await Lender.DoAsync(new AddDisbursement(key))).Facts.Net());
+    }
+
+    [Fact]
+    public async Task The_earlier_loan_stays_in_sight_until_the_top_up_has_settled_it()
+    {
+        var member = await Lender.BorrowerAsync();
+        var project = Lender.Project;
+        var earlier = await Owing1766Async(member);
+        await Lender.LendAsync(member);
+        var browser = await new Scene(new(), house.Portal, Lender).BrowserAsync(member.Caller);
+
+        var suggested = Regex.Matches((await browser.GetAsync($"my/offers/{project}")).Html, @"\?amount=(\d+)");
+        Assert.NotEmpty(suggested);
+        Assert.All(suggested, one => Assert.True(Kes(one.Groups[1].Value) > Kes("1766"), one.Value));
+
+        var key = (await Lender.ApplyAsync(member, project, "25000", isTopUp: true)).Key;
+        var waiting = await browser.GetAsync($"my/loans/{key}");
+        waiting.Says("Next payment on your loan of KES 6,000.00");
+        Assert.Contains($"my/pay/{earlier}", waiting.Html);
+
+        var agreement = await Lender.AskAsync(new GetLoanAgreement(key));
+        await Lender.DoAsync(new SignLoan(key, agreement!.Hash, Pin), member.Caller);
+        var payout = await Lender.DoAsync(new AddDisbursement(key));
+        await Lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: $"T{NextNumber()}"), Lender.SecondAdmin);
+        await house.IdleAsync();
+        (await browser.GetAsync($"my/loans/{earlier}")).Says("kept back from the payout of a new loan");
+        Assert.Contains((await Lender.AskAsync(new GetTimeline(earlier))).Edges, edge =>
+            TimelineWords.Of(WordsTests.In("en"), edge.Node).Contains("1,766.00 kept back from a new loan"));
     }
 
     private async Task<LoanKey> Owing1766Async(Member member)

@@ -66,6 +66,11 @@ public sealed class OfficeCashTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_withdrawal_must_cover_what_the_box_lacks_for_a_payout() =>
+        (await _admin.PostAsync(Page, "payout", "cashFrom=bank", "amount=600", "reference=SLIP-600"))
+        .Says("This does not cover the KES 6,000.00 that the cash box lacks.");
+
+    [Fact]
     public async Task A_sole_admin_takes_returns_and_banks_cash_in_the_box_of_the_office()
     {
         await _admin.DoAsync(Page, "payout", "cashFrom=later");

@@ -29,6 +29,7 @@ internal static class TimelineWords
             T["Of {0}, {1} settle an earlier loan, and {2} are paid out.", entry.Amount, kept, entry.Amount - kept],
         PaidOut => T["{0} paid out", entry.Amount],
         Delivered => T["Delivery confirmed"],
+        Repayment when entry.IsKeptBack => T["{0} kept back from a new loan", entry.Amount],
         Repayment => T["{0} received", entry.Amount],
         Recovery => T["{0} recovered after the write-off", entry.Amount],
         Refund => T["Overpayment of {0} given back", entry.Amount],
@@ -73,7 +74,7 @@ internal static class TimelineWords
     {
         string?[] parts =
         [
-            T.Of(entry.On), entry.Rail is { } rail ? T.Name(rail) : null, entry.By,
+            T.Of(entry.On), entry is { Rail: { } rail, IsKeptBack: false } ? T.Name(rail) : null, entry.By,
             entry.ConfirmedBy is { } second ? T["confirmed by {0}", second] : null,
         ];
         return string.Join(" · ", parts.OfType<string>());
