@@ -1,7 +1,6 @@
 using Growr.Actors.Books;
 using Growr.Actors.Marketplace.Watching;
 using Growr.Features.Core.Wording;
-using Growr.Features.Impact;
 using Growr.Features.Network.Watching;
 using Growr.Web.Portals.Impact;
 
@@ -28,9 +27,18 @@ internal static class FigureWords
         _ => T["No score yet"],
     };
 
-    /// <summary>Anybody can choose any name, so one from another node is always shown with this.</summary>
-    public static string Source(this Words words, string? domain, string did) =>
-        domain ?? words["no checked domain, …{0}", did[^8..]];
+    /// <summary>
+    /// A lender in a list of choices, which has no room for a badge. Anybody can choose any name, so the end of a key
+    /// tells namesakes apart.
+    /// </summary>
+    public static string Among(this Words words, NetworkOrganization lender, IEnumerable<NetworkOrganization> all)
+    {
+        var hasNamesake = all.Any(other => other.Did != lender.Did && LooksLike(other.Name, lender.Name));
+        var origin = lender.Domain ?? words["Identity unchecked"];
+        return hasNamesake && lender.Domain is null
+            ? $"{lender.Name} · {origin} · {words["node's key ends in {0}", $"…{lender.NodeDid[^8..]}"]}"
+            : $"{lender.Name} · {origin}";
+    }
 
     public static string Age(this Words words, DateTimeOffset? seenAt, DateTimeOffset now) => (now - seenAt) switch
     {
@@ -44,9 +52,10 @@ internal static class FigureWords
     public static string Whereabouts(this Words words, NetworkOrganization lender) =>
         $"{words.Country(lender.Country)} · {words.Age(lender.SeenAt, lender.At)}";
 
-    public static string Lender(this Words words, PublishedProject project) => project.NodeDid is { } node
-        ? $"{project.Organization} ({words.Source(project.Domain, node)})"
-        : project.Organization;
+    private static bool LooksLike(string name, string other) => LettersOf(name).SequenceEqual(LettersOf(other));
+
+    private static IEnumerable<char> LettersOf(string name) =>
+        name.Where(char.IsLetterOrDigit).Select(char.ToUpperInvariant);
 
     private const int MonthsOfYoungLender = 12;
 }

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Core;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Lending;
@@ -140,11 +141,30 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     }
 
     [Fact]
+    public async Task An_investor_sees_a_project_as_guests_do_with_the_due_dates_of_their_own_ledger()
+    {
+        var investor = await AsAsync("Lakeside");
+        var page = await investor.GetAsync(ShownTable.LinkOf(await investor.GetAsync("invest"), "Sewing machines")!);
+        page.Reads("8 % a year", "4 of 4", "by your own ledger", "monthly, and the capital on 3 Nov",
+            "Your investment", "Published loans up to each month", "All terms", "What the borrowers owe");
+    }
+
+    [Fact]
     public async Task Without_a_witness_the_marketplace_has_no_scores_and_the_highest_yield_comes_first()
     {
         var market = (await (await AsAsync(null)).GetAsync("projects")).Text;
         Assert.Matches("(?s)Nets and.*Dairy goats.*Sewing", market);
         Assert.DoesNotContain("core", market);
+    }
+
+    [Theory]
+    [InlineData("projects")]
+    [InlineData("impact")]
+    public async Task Only_the_card_of_a_lender_that_is_behind_says_so(string place)
+    {
+        await AsAsync("Juma");
+        var cards = (await (await AsAsync(null)).GetAsync(place)).Html.Split("<section");
+        Assert.Contains("Nets and cool boxes", Assert.Single(cards, card => card.Contains("A payment is overdue")));
     }
 
     [Fact]
@@ -297,6 +317,25 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
             fund.Id, Totp.Code(Totp.Secret(app.Secret), Totp.StepAt(TimeProvider.System.GetUtcNow())))).OrThrow();
         Assert.True(await factors.HasAsync(fund.Id));
     }
+
+    [Fact]
+    public async Task Only_the_demos_own_people_are_told_its_secret()
+    {
+        const string Hint = "Your PIN or password in this demo";
+        (await (await AsAsync("Halima")).GetAsync("my")).Says(Hint);
+
+        var listed = Person().Match((await (await AsAsync("Grace")).GetAsync("office/people")).Html);
+        var session = (await demo.Node.Api.Gate.Get<Logins>()
+            .BeginAsync(new(listed.Value.Split('/', '"')[3]), Proof.Registration, Attempt.New())).Shown();
+        var pages = PageClient.Of(new(demo.Node.Api.Endpoint, session.AccessToken, session.RefreshToken));
+        var page = await pages.GetAsync("my");
+        page.Says("Try another role");
+        page.Omits(Hint);
+    }
+
+    [Fact]
+    public async Task Counts_have_no_currency() =>
+        Assert.DoesNotContain("Borrowers, KES", (await (await AsAsync(null)).GetAsync("impact/how")).Text);
 
     [Fact]
     public async Task The_regular_borrower_has_guaranteed_a_loan() => Assert.All(

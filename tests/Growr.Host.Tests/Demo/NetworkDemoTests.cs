@@ -112,8 +112,10 @@ public sealed class NetworkDemoTests
         foreach (var page in new[] { portfolio, investment, lender, await fund.GetAsync("invest") })
             Assert.All(["Paid 11 days late", "Had to stop lending"], page.Says);
         Assert.All(["Overdue for 9 days", "No due date missed", "Investments"], portfolio.Says);
+        Assert.Matches("(?s)Dairy goats in Nyando((?!Nets|Sewing).)*Repaid", portfolio.Text);
+        Assert.All([portfolio, await fund.GetAsync("invest/statements/2026")], page => page.Says("60,780.00"));
         Assert.DoesNotMatch("no checked domain|Books", portfolio.Text);
-        Assert.Matches("(?s)Paid investors on time.*0 of 1.*by your own ledger", lender.Text);
+        Assert.Matches("(?s)Paid investors on time.*2 of 3.*by your own ledger", lender.Text);
         foreach (var list in (string[])["invest", "invest/lenders"])
             Assert.Matches("(?s)Ahero Growers.*Bondo Traders(?!.*Kibuye)", (await fund.GetAsync(list)).Text);
     }
@@ -122,6 +124,8 @@ public sealed class NetworkDemoTests
     {
         Assert.Matches("(?s)Kibuye Tailors.*Kisumu, Kenya.*Cheapest.*555-0130.*is unchecked.*Mbita Fishers",
             (await guest.GetAsync("borrow")).Text);
+        foreach (var place in (string[])["impact?network=1", "impact/how?network=1"])
+            Assert.Matches("Kibuye Tailors[^…]*Identity unchecked", (await guest.GetAsync(place)).Text);
         Assert.Matches("(?s)Dairy goats.*due by 12 Jun 2026.*3 Jan 2027.*3 Mar 2027.*No date stated",
             (await guest.GetAsync("projects?sort=Term")).Text);
     }

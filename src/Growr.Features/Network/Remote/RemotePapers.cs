@@ -40,7 +40,7 @@ internal sealed class RemotePapers(AccountsStore store, RemoteIntents intents, T
             foreach (var digest in moment)
                 some.Add(Statement.ReadStored((await TextAsync(deal, digest))!));
             foreach (var one in some.Where(one => one.Currency.Code == deal.Row.Currency)
-                .OrderByDescending(one => (one.IssuedAtSeconds, one.Version)))
+                .OrderByDescending(one => (one.IssuedAtSeconds, one.Version, one.Returns?.On)))
                 yield return one;
         }
     }

@@ -111,7 +111,12 @@ public sealed class SeniorTermsTests
         Assert.Equal((Kes("18400"), 155), ((await HealthAsync()).Room!.Value, (await HealthAsync()).CoverPercent));
         Assert.Null(await WalletObstacleAsync(intent, "own"));
 
-        await node.PassAsync(159);
+        await node.PassAsync(149);
+        var inbox = await (await _scene.BrowserAsync()).GetAsync("office/inbox");
+        inbox.Says("is due to senior investors");
+        Assert.DoesNotMatch(@"class=""fault"">\s*<a[^>]*>[^<]*is due to senior", inbox.Html);
+
+        await node.PassAsync(10);
         Assert.Equal(Codes.IllegalState, (await WalletObstacleAsync(intent, "own"))?.Code);
         Assert.Null(await WalletObstacleAsync(intent, "senior"));
         var health = await HealthAsync();
@@ -156,6 +161,10 @@ public sealed class SeniorTermsTests
         await new EndOfDay(node.Node, Lender.Tenant).CloseAsync(_scene.Today.AddDays(-1));
         var after = (await node.Api.Gate.AskAsync(Lender.Admin, new GetProjectHealth(_key)))!;
         Assert.Equal((health.State, health.Since, health.Room), (after.State, after.Since, after.Room));
+
+        var next = health.Terms! with { Days = [new(_scene.Today.AddDays(90), RateE4.OneHundredPercent)] };
+        await node.Api.Gate.DoAsync(Lender.Admin, Ids.NewRandom(), new SetSeniorTerms(_key, next));
+        (await new PageClient(node.Pages).GetAsync($"lenders/{Lender.Tenant}")).Says("0 of 1");
     }
 
     private async Task<IntentId> InvestAsync(

@@ -42,6 +42,14 @@ public sealed class ProjectPageTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task An_office_without_loans_has_no_share_at_risk_and_no_empty_chart()
+    {
+        var page = await (await NewOffice.OpenAsync(house, "Unused")).Pages.GetAsync("office/reports");
+        Assert.Matches(@"Share at risk\s*(Share:\s*)?–", page.Text);
+        Assert.DoesNotContain("class=\"chart", page.Html);
+    }
+
+    [Fact]
     public async Task One_form_opens_a_project_with_its_capital_once()
     {
         var office = await OpenAsync(house, "Oneform");

@@ -8,17 +8,23 @@ namespace Growr.Web.Portals.Office;
 /// <summary>What senior terms ask of admins: a breach, and a due day that is near or past.</summary>
 internal static class DueTasks
 {
-    public static async Task<List<(string Path, string Text)>> FindAsync(Visit visit)
+    public static async Task<List<WorkItem>> FindAsync(Visit visit)
     {
-        var (T, tasks) = (visit.Words, new List<(string, string)>());
+        var (T, tasks) = (visit.Words, new List<WorkItem>());
         foreach (var (key, state, due) in await visit.AllAsync(new ListNextDues()))
         {
             var name = (await visit.AskAsync(new GetProject(key)))?.Offer.Name;
             if (state != HealthState.Good)
-                tasks.Add(($"office/projects/{key}/capital", $"{name}: {Health.Said(T, state)}"));
+                Add(Health.Said(T, state), "capital", isWarning: true);
             if (due.On <= visit.Today.AddDays(Rooms.MarginDays))
-                tasks.Add(($"office/projects/{key}/investors",
-                    $"{name}: {T["{0} is due to senior investors on {1}", due.Unpaid, due.On]}"));
+                Add(T["{0} is due to senior investors on {1}", due.Unpaid, due.On], "investors", due.On <= visit.Today);
+
+            void Add(string text, string tab, bool isWarning) => tasks.Add(
+                new($"{name}: {text}", $"office/projects/{key}/{tab}")
+                {
+                    IsWarning = isWarning,
+                    Kind = WorkKind.Capital,
+                });
         }
         return tasks;
     }

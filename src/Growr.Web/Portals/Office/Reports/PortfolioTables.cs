@@ -50,7 +50,7 @@ internal static class PortfolioTables
             [T["Portfolio at risk (PAR 30)"], late.Ratio, late.Amount],
             [T["Portfolio at risk (PAR 90)"], later.Ratio, later.Amount],
             .. risk is null ? [] : (object?[][])
-                [[T["Share at risk"], RateE4.FromPercent(risk.AtRiskPercent), risk.AtRisk]],
+                [[T["Share at risk"], owed.IsZero ? null : RateE4.FromPercent(risk.AtRiskPercent), risk.AtRisk]],
         ]);
 
     private static IEnumerable<ReportTable> Vintages(Words T, IEnumerable<Vintage> all) =>

@@ -24,7 +24,7 @@ internal sealed class DailyTasks : IFeature
 
     private static async Task FindFaultsAsync(InboxItems inbox)
     {
-        Warn(WorkKind.Capital, await DueTasks.FindAsync(inbox.Visit));
+        inbox.Tasks.AddRange(await DueTasks.FindAsync(inbox.Visit));
         Warn(WorkKind.Money, await ProviderTasks.FindAsync(inbox.Visit));
         Warn(WorkKind.Organization, await NostrWords.TasksAsync(inbox.Visit));
 

@@ -104,7 +104,7 @@ public sealed class TrustTests(GossipNode node) : IClassFixture<GossipNode>
         await pages.PostAsync("node/network", "trust", $"did= {other.Did} ");
         var shown = await pages.GetAsync("node/network?trust=Trusted");
         shown.Says("<script>Bank</script>");
-        shown.Says("no checked domain");
+        shown.Says("Identity unchecked");
         Assert.DoesNotContain("<script>Bank", shown.Html, StringComparison.Ordinal);
 
         await pages.PostAsync("node/network?trust=Trusted", $"block:{other.Did}");

@@ -34,6 +34,9 @@ public sealed class FundTests : IClassFixture<TwoNodes>
 
         foreach (var command in (string[])["sign", "sign", "again"])
             Assert.Equal(fund.Admin.Id, ProposerIn(await SignAsync(fund.Admin, command)));
+        var page = await PageClient.Of(await fund.Admin.ClientAsync()).GetAsync($"invest/remote/{deal.Id}");
+        page.Says("You have signed. Another admin must now sign too.");
+        Assert.DoesNotContain("Sign the contract", page.Text);
         Assert.Equal(Codes.Forbidden, await own.RefusalAsync("signRemoteContract", deal.Signing()));
         Assert.Equal(Codes.Conflict,
             await second.RefusalAsync("signRemoteContract", $"{deal.Signing()}, investorAddress: \"{NewAccount}\""));

@@ -64,6 +64,8 @@ public sealed class RemotePagesTests(Chromium chromium, ITestOutputHelper output
         await deal.ArrivesAsync(Move.Request);
         await deal.TakeAsync(Move.Approve);
         await AppearsAsync(visitor, "Make the contract");
+        await visitor.SendAsync("accept", "amount=1", $"investorAddress={Investment.Address}");
+        await visitor.IsRefusedAsync();
         await visitor.SendAsync("accept", "amount=5000", $"investorAddress={Investment.Address}");
         await AppearsAsync(visitor, "Sign the contract");
         await visitor.SendAsync("sign", "read=yes", "password=not the right one");
@@ -83,6 +85,7 @@ public sealed class RemotePagesTests(Chromium chromium, ITestOutputHelper output
         await visitor.GoAsync("invest/portfolio");
         await visitor.FollowAsync("Check the receipt");
         await visitor.SeesAsync("The signature is right. It was made by {0}.", "Kisumu");
+        Assert.DoesNotContain("eyJ", await visitor.TextAsync());
         var (pages, place) = (PageClient.Of(await deal.Investor.ClientAsync()), $"invest/remote/{deal.Id}");
         (await pages.GetAsync($"{place}/contracts/{deal.Seen.Text("contractHash")}")).Says("%PDF");
         (await pages.GetAsync($"{place}/statements")).Says(",eyJ");
