@@ -81,7 +81,7 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         inspector.Report("guest ");
 
         async Task<string[]> NamesAsync() =>
-            [.. await guest.Page.Locator(".offers :is(h2, h2 span)[translate]").AllInnerTextsAsync()];
+            [.. await guest.Page.Locator(".offers :is(h2, h2 a, h2 span)[translate]").AllInnerTextsAsync()];
     }
 
     [Fact]
