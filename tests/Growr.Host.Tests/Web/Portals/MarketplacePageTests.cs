@@ -26,7 +26,7 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         await SeesAsync("75 to 100 % late in one project", "Two versions of its books", "<img src=x>");
         Assert.Equal("75 to 100\u00a0%", await investor.ReadAsync(".card:has-text('Fishing nets') dd.high"));
         await investor.FollowAsync("Fishing nets");
-        await investor.Page.GetByText("Identity unchecked").PressAsync("Enter");
+        await investor.Page.GetByText("Identity unchecked").First.PressAsync("Enter");
         await investor.Page.GetByText("More figures").ClickAsync();
         await SeesAsync($"key ends in …{market.Peer.Did[^8..]}", "Not known on this node.");
         await SeesAsync("7 loans, as of Jul 2025; newer sums are withheld", "As of Dec 2025", "75 to 100 %");
