@@ -75,6 +75,7 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
             MoneyReturned { Guarantee: not null } e => Paid(Of(GuarantorRefunded, e.On), e.PaymentKey),
             GuaranteeEvents.GuaranteeDemanded e => Of(GuarantorAsked, e.On, e.Amount, e.Reason, e.ProposedBy),
             GuaranteeEvents.GuaranteeEnded { Status: GuaranteeStatus.Released } => Of(GuarantorFreed),
+            GuaranteeEvents.RefundWrittenOff e => Of(RefundWrittenOff, e.On, e.Amount, e.Reason, e.ProposedBy),
             CollateralEvents.CollateralAdded e => Of(CollateralTaken, null, e.Value),
             CollateralEvents.CollateralReleased e =>
                 Of(e.Proceeds is null ? CollateralFreed : CollateralSold, null, null, e.Reason, e.ProposedBy),
@@ -104,6 +105,7 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
             ServiceProvided e => Of(Delivered, first: e.Agent) with { Text = $"{e.Quantity} × {e.Service}" },
             WriteOffProposed e => Of(Proposed, reason: e.Reason),
             RescheduleProposed e => Of(Proposed, reason: e.Reason),
+            CorrectionProposed { Correction.Kind: CorrectionKind.ReleaseGuarantor } e => Of(Proposed, reason: e.Reason),
             CorrectionProposed e => Of(Proposed, null, e.Correction.Amount, e.Reason),
             ProposalRejected => Of(NotConfirmed),
             PlanOffered => Of(Offered),

@@ -150,6 +150,9 @@ internal enum TimelineKind
     /// <summary>A guarantor was released.</summary>
     GuarantorFreed,
 
+    /// <summary>A refund that a guarantor owed back was written off.</summary>
+    RefundWrittenOff,
+
     /// <summary>An item of this value was pledged.</summary>
     CollateralTaken,
 

@@ -85,6 +85,9 @@ public sealed class GuaranteePageTests
         var given = Assert.Single(await lender.AskAsync(new ListGuarantees(amina.Id)));
         Assert.Equal((GuaranteeStatus.Released, Kes("0")), (given.Status, given.Figures.Due));
         Assert.Empty(await lender.AskAsync(new ListGuaranteeTasks()));
+        var history = await (await scene.BrowserAsync()).GetAsync(page);
+        history.Says("KES 700.00 that a guarantor owed back written off");
+        Assert.DoesNotContain("Waiver", history.Text);
     }
 
     [Fact]

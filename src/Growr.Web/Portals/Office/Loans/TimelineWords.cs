@@ -47,6 +47,7 @@ internal static class TimelineWords
         GuarantorPaid => T["{0} received from a guarantor", entry.Amount],
         GuarantorRefunded => T["{0} paid back to a guarantor", entry.Amount],
         GuarantorFreed => T["A guarantor was released"],
+        RefundWrittenOff => T["{0} that a guarantor owed back written off", entry.Amount],
         CollateralTaken => T["Collateral worth {0} pledged", entry.Amount],
         CollateralFreed => T["Collateral released"],
         CollateralSold => T["Collateral sold"],
