@@ -17,7 +17,7 @@ internal enum WebhookTopic
     /// <summary>An application has passed its checks, or was declined by them.</summary>
     Applications,
 
-    /// <summary>Anything that changes a loan, from its approval to its end.</summary>
+    /// <summary>What changes a loan, from its approval to its end, except votes, guarantees and collateral.</summary>
     Loans,
 
     /// <summary>A payment to or from a borrower was entered, confirmed, ended or taken back.</summary>

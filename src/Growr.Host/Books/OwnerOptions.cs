@@ -13,7 +13,7 @@ internal sealed class OwnerOptions
 
     /// <summary>Adds the options of a cluster to a command that has one for the data folder.</summary>
     public OwnerOptions(
-        Command command, Option<string> data, string database = "In a cluster: the PostgreSQL of its members")
+        Command command, Option<string> data, string database = "The PostgreSQL database, if the node uses one")
     {
         (_data, _database) = (data, new DatabaseOption(database));
         _keyFile.AddTo(command);

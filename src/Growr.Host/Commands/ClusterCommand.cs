@@ -115,7 +115,7 @@ internal static class ClusterCommand
         var json = Json();
         var command = new Command(
             "certificates",
-            "Make an authority and a certificate for each member, to try TLS between members."
+            "Make an authority and a certificate for each member, for TLS between members."
         )
         {
             names, to, json,

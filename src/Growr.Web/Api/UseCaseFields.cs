@@ -65,7 +65,8 @@ internal sealed class UseCaseFields(RecordTypes types)
         info.IsSubscription ? "FollowAsync" : "RunAsync", BindingFlags.Instance | BindingFlags.NonPublic)!;
 
     private const string OfCommand = "An ID that you choose for this change. Send it again with the same request if "
-        + "the answer was lost: the change happens once, and you get its first outcome. Remembered for 30 days.";
+        + "the answer was lost: the change happens once, and you get its first outcome. Remembered for 30 days. "
+        + "The API reference lists the exceptions.";
 
     private const string OfWayIn = "An ID that you choose for this request. Sent again with the same ID within two "
         + "minutes, it gets the same answer, as long as the session has not been renewed.";
