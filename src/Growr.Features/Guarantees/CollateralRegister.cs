@@ -1,4 +1,3 @@
-using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Loans;
 using Microsoft.EntityFrameworkCore;
