@@ -5,6 +5,9 @@ namespace Growr.Web.Portals;
 /// <param name="Path">The page on which it is done.</param>
 public record WorkItem(string Title, string Path)
 {
+    /// <summary>The path of a task that no page helps with, because somebody else must be asked.</summary>
+    public const string Nowhere = "";
+
     /// <summary>True for a fault, which comes before everyday work.</summary>
     public bool IsWarning { get; init; }
 

@@ -21,7 +21,7 @@ internal sealed class LimitTasks : IFeature
             T["The calendar has {0} of the holidays that it can have. Remove past ones.", used],
             "office/settings/days"),
         LimitKind.StoredBytes => new(
-            T["Your organization has used {0} of its storage. Ask the operator for more.", used], "office/settings"),
+            T["Your organization has used {0} of its storage. Ask the operator for more.", used], WorkItem.Nowhere),
         LimitKind.Texts => new(
             T["You have used {0} of this month's text messages. At the limit, reminders stop.", used],
             "office/settings/usage"),

@@ -16,6 +16,6 @@ internal sealed class NetworkTasks : IFeature
             return;
         var fault = T["Other nodes hold two versions of your public books, so your score is 0."];
         var remedy = T["Their investors cannot invest with you. Ask the operator of this node to begin new books."];
-        inbox.Tasks.Add(new($"{fault} {remedy}", "office/settings") { IsWarning = true });
+        inbox.Tasks.Add(new($"{fault} {remedy}", WorkItem.Nowhere) { IsWarning = true });
     }
 }

@@ -80,6 +80,7 @@ public sealed class OldCopyTests : IAsyncDisposable
         Assert.Equal(Codes.IllegalState, await AcceptAsync());
         Assert.Contains("ask the lender to begin new books", await PageAsync());
         await Wait.UntilPassesAsync(async () => Assert.Contains(Alarm, await TodayAsync()));
+        Assert.Matches($@"<a>\s*{Alarm}", await TodayAsync());
         await Wait.UntilAsync(() => WitnessedNetwork.Gauge(_lender.Gate, "conflicts.own") == 1);
 
         await RecoverAsync();
