@@ -21,12 +21,12 @@ async function start () {
   await withGrowr(`${run} --bitcoin-network regtest`, async printed => {
     await admin.page.goto(await printed(ADDRESS))
     await admin.press('Money', 'Wallets', 'Connect a wallet')
-    save('wallets', await admin.top(720))
+    save('wallets', await admin.downTo('main'))
   })
 }
 
 async function setUp (admin, code) {
-  save('start-setup', await admin.top(570, 640))
+  save('start-setup', await admin.downTo('main', 640))
   await admin.page.setViewportSize({ width: admin.width, height: 700 })
   await admin.press(/We lend/)
   await admin.fill({
@@ -36,7 +36,7 @@ async function setUp (admin, code) {
   })
   await admin.press('Create my account')
   await admin.setUpAuthenticator()
-  save('start-checklist', await admin.top(700))
+  save('start-checklist', await admin.downTo('main'))
 }
 
 async function join (visitor, contact, secret) {
@@ -55,7 +55,7 @@ async function addMember (admin) {
     'Date of birth': '1990-04-02', 'How thoroughly it was checked': 'Standard', 'Not on a sanctions': 'Yes, on no list',
     'Member since': '2024-03-11', Standing: 'Good'
   })
-  save('credentials', await admin.top(860))
+  save('credentials', await admin.downTo('main'))
   await admin.press('Issue both')
   return member
 }
@@ -67,32 +67,32 @@ async function openProject (admin) {
     'Reference of the transfer': 'CAPITAL-1'
   })
   await admin.page.locator('#preview table').waitFor()
-  save('new-project', await admin.top(900))
+  save('new-project', await admin.downTo('main'))
   await admin.press('Save the project')
 }
 
 async function lend (admin, member) {
   await member.press('Apply', 'See what it costs', /12,000, 3 months/)
-  const cost = await member.top(640)
+  const cost = await member.downTo('text=Apply for KES')
   await member.fill({ 'The lender may check': true })
   await member.press(/Apply for/, 'Read and sign')
-  const agreement = await member.top(640)
+  const agreement = await member.downTo('main')
   await member.fill({ 'I have read the agreement': true, PIN })
   await member.press('Sign the agreement')
   await admin.press('Today', /loan to pay out/, /Halima Njeri/)
   await admin.fill({ 'Reference of the bank': 'CASH-1' })
   await admin.press(/Pay out/)
   await member.press('Loan', 'Or confirm it here')
-  await saveRow('start-borrower', cost, agreement, await member.top(640))
+  await saveRow('start-borrower', cost, agreement, await member.downTo('main table'))
   await member.press(/in my hand/)
 
   await admin.page.reload()
   await admin.press('Take cash')
   await member.press('Loan')
   await admin.fill({ 'Code that the borrower says': await member.read('[data-code]') })
-  await saveRow('cash-code', await admin.top(700), await member.top(640))
+  await saveRow('cash-code', await admin.downTo('.card.waits'), await member.downTo('text=Next payment'))
   await admin.press('Confirm', 'Print the receipt')
-  save('receipt', await admin.top(900))
+  save('receipt', await admin.downTo('main'))
 }
 
 async function signIn (address, name, width) {
@@ -105,64 +105,72 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
   const address = await printed(ADDRESS)
   const admin = await signIn(address, /Grace/)
   const borrower = await signIn(address, /Halima/, PHONE)
-  await saveRow('overview', marketplace, await admin.top(700), await borrower.top(700))
-  for (const [name, height, ...labels] of [
-    ['inbox', 640, /Inbox/],
-    ['late-loan', 785, 'Check and decide'],
-    ['people', 620, 'People'],
-    ['application', 735, 'Today', /Tabitha Oloo asks/],
-    ['collection-sheet', 640, 'Collection sheet'],
-    ['group', 800, 'Groups', 'Tumaini'],
-    ['reverse', 620, 'People', 'Halima Njeri', 'Halima Njeri', 'Reverse'],
-    ['capital', 750, 'Projects', /Dairy goats/, 'Capital'],
-    ['investors', 670, 'Investors'],
-    ['providers', 720, 'Money', 'Mobile money', 'Connect a provider', 'Enter what the provider gave you']
+  await saveRow('overview', marketplace, await admin.downTo('text=Show the numbers'),
+    await borrower.downTo('main table'))
+  await borrower.press('Your guarantees')
+  await saveRow('guarantee', await borrower.downTo('main'))
+  for (const [name, last, ...labels] of [
+    ['inbox', 'main', /Inbox/],
+    ['late-loan', 'text=Note a call or a visit', 'Check and decide'],
+    ['people', 'tbody tr >> nth=9', 'People'],
+    ['application', 'text=Decline this loan', 'Today', /Tabitha Oloo asks/],
+    ['collection-sheet', 'main', 'Collection sheet'],
+    ['group', 'main', 'Groups', 'Tumaini'],
+    ['reverse', 'main', 'People', 'Halima Njeri', 'Halima Njeri', 'Reverse'],
+    ['capital', 'main table', 'Projects', /Dairy goats/, 'Capital'],
+    ['investors', 'main', 'Investors'],
+    ['providers', '.card', 'Money', 'Mobile money', 'Connect a provider', 'Enter what the provider gave you']
   ]) {
     await admin.press(...labels)
-    save(name, await admin.top(height))
+    save(name, await admin.downTo(last))
   }
   await admin.page.goto(`${address}/office/month?month=2027-01`)
-  save('month-end', await admin.top(860))
+  save('month-end', await admin.downTo('text=Loans by days late'))
   await sendFiles(admin)
   await lookAround(address)
   await holdMeeting(await signIn(address, /Wanjiru/, PHONE))
 
+  // The committee's page would also list these two, which need no votes.
+  for (const small of [/Tabitha Oloo asks/, /Pendo Wekesa asks/]) await admin.press('Today', small, 'Approve')
+  const voter = await signIn(address, /Miriam/)
+  await voter.press('Credit committee')
+  save('committee', await voter.downTo('text=Vote for KES'))
+
   const investor = await signIn(address, /Lakeside/)
   await investor.press('Portfolio')
-  save('portfolio', await investor.top(890))
+  save('portfolio', await investor.downTo('text=Show the numbers'))
   await investor.press('Discover')
-  save('discover', await investor.top(860))
+  save('discover', await investor.downTo('.cards .card'))
 })
 
 async function holdMeeting (agent) {
   await agent.press('Collection sheet')
   await agent.page.getByText('These sheets now open on this phone').waitFor()
   await agent.press('Tumaini')
-  const empty = await agent.top(760)
+  const empty = await agent.downTo('main')
   await agent.page.emulateMedia({ media: 'print' })
   const pad = padding => agent.page.evaluate(value => { document.body.style.padding = value }, padding)
   await pad('24px')
-  await saveRow('sheet', empty, await agent.top(760, 680))
+  await saveRow('sheet', empty, await agent.downTo('main', 680))
   await agent.page.emulateMedia({ media: null })
   await pad('')
   await agent.page.setViewportSize({ width: PHONE, height: 760 })
   for (const line of [0, 1, 3]) await agent.page.locator('[data-fill]').nth(line).click()
   await agent.page.getByText('Saved only on this phone. Send the sheet').waitFor()
-  const typed = await agent.top(760)
+  const typed = await agent.downTo('main')
   await agent.page.goto(new URL('/office/sheets/', agent.page.url()).href)
   await agent.page.locator('[data-state=typed]:visible').waitFor()
-  await saveRow('offline', await agent.top(760), typed)
+  await saveRow('offline', await agent.downTo('main'), typed)
 }
 
 async function lookAround (address) {
   const guest = await Visitor.at(address, PHONE)
-  await guest.page.locator('.notice').evaluate(aboutTheDemo => aboutTheDemo.remove())
-  const front = await guest.top(760)
+  const front = await guest.downTo('.roles .card')
   await guest.press('Invest')
-  const projects = await guest.top(760)
+  const projects = await guest.downTo('.cards .card')
   await guest.press('Borrow')
-  await saveRow('front', front, await guest.top(760), projects)
-  save('borrow', await guest.top(960, 1120))
+  await saveRow('front', front, await guest.downTo('.cards .card'), projects)
+  save('borrow', await guest.downTo('main', 1120))
 }
 
 async function sendFiles (admin) {
@@ -172,24 +180,23 @@ async function sendFiles (admin) {
       'M-102,John Barasa,0712 345602,22/07/2022', 'M-103,Ruth Chebet,0712 34,30/01/2023']
   })
   await admin.press('Check the file')
-  save('import', await admin.top(950))
+  save('import', await admin.downTo('main'))
   await admin.press('Money', 'Reconcile a statement')
   await admin.fill({
-    Statement: ['Date,Reference,Details,Amount', '2027-02-04,FT27035K81,Transfer from Halima Njeri,1755.00']
+    Statement: ['Date,Reference,Details,Amount', '2027-02-04,FT27035K81,Transfer from Halima Njeri,1765.00']
   })
   await admin.press('Send the file')
-  save('reconcile', await admin.top(730))
+  save('reconcile', await admin.downTo('text=Settle these'))
 }
 
 const network = () => withGrowr('demo --network --serve', async printed => {
   const investor = await signIn(await printed(/Heron Fund\W+fund\W+(http:\/\/[\d.:]+)/), /Ines/)
-  // The caption names the lender with two sets of books, whose cards come last.
-  await investor.page.setViewportSize({ width: 1280, height: 2000 })
-  save('marketplace', await investor.page.locator('.cards').last().screenshot())
-  await investor.page.setViewportSize({ width: 460, height: 800 })
-  const marketplace = await investor.page.locator('.card', { hasText: 'Sewing machines' }).screenshot()
+  const card = project => investor.page.locator('.card', { hasText: project }).screenshot()
+  await investor.page.setViewportSize({ width: 420, height: 800 })
+  const marketplace = await card('Sewing machines')
+  await saveRow('marketplace', marketplace, await card('Nets and cool boxes'), await card('Stock for market stalls'))
   await investor.press('Investments', /Dairy goats/)
-  save('remote-investment', await investor.top(760))
+  save('remote-investment', await investor.downTo('text=Unpaid, KES'))
   return marketplace
 })
 

@@ -8,6 +8,8 @@ const { chromium } = await import(`${process.env.BUILT}/.playwright/package/inde
 
 export const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM,
+  // Date fields follow this variable, and not the locale of a page.
+  env: { ...process.env, LANGUAGE: 'en_GB' },
   args: ['--disable-gpu', '--disable-lcd-text', '--font-render-hinting=none', '--no-proxy-server',
     '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1']
 })
@@ -43,7 +45,7 @@ export function save (name, png) {
 export async function saveRow (name, ...pngs) {
   const page = await browser.newPage()
   await page.setContent(`<style>
-      div { display: inline-flex; align-items: center; gap: 24px; padding: 24px; background: #dfeae2; }
+      div { display: inline-flex; align-items: start; gap: 24px; padding: 24px; background: #dfeae2; }
       img { border: 1px solid #aebbb3; border-radius: 14px; }
     </style><div>${pngs.map(png => `<img src="data:image/png;base64,${png.toString('base64')}">`).join('')}</div>`)
   save(name, await page.locator('div').screenshot())
@@ -92,17 +94,42 @@ export class Visitor {
     await this.press('Confirm', 'Continue')
   }
 
-  /** Returns a screenshot of the top of the page, without the footer, in which the demo shows its password. */
-  async top (height, width = this.width) {
-    await this.page.setViewportSize({ width, height })
+  /**
+   * Returns a screenshot from the top of the page to the first gap below the element that `last` selects. It leaves out
+   * the footer, in which the demo shows its password.
+   */
+  async downTo (last, width = this.width) {
+    await this.page.setViewportSize({ width, height: 100 })
     await this.page.mouse.move(0, 0)
     await this.page.evaluate(() => {
       document.querySelector('footer')?.remove()
       document.activeElement.blur()
       scrollTo(0, 0)
     })
+    const height = await this.page.locator(last).locator('visible=true').first().evaluate(gapBelow)
+    await this.page.setViewportSize({ width, height })
     return this.page.screenshot()
   }
+}
+
+// Runs in the page. Returns the first height below `last`, and below the menu, that cuts no text, row or frame.
+// A long table can end early, if `last` is one of its rows.
+function gapBelow (last) {
+  const MARGIN = 24
+  const isWhole = element => element.matches('tr, img, svg, input') ||
+    [...element.childNodes].some(node => node.nodeType === Node.TEXT_NODE && node.data.trim()) ||
+    getComputedStyle(element).borderLeftWidth !== '0px'
+  const boxes = [...document.querySelectorAll('main *')]
+    .filter(element => element.checkVisibility() && isWhole(element))
+    .filter(element => !(last.matches('tr') && element.contains(last)))
+    .map(element => element.getBoundingClientRect())
+    .sort((one, other) => one.top - other.top)
+  let edge = Math.max(last.getBoundingClientRect().bottom, document.querySelector('header').scrollHeight)
+  for (const box of boxes) {
+    if (box.top > edge - 1) return Math.round(Math.min(box.top, edge + MARGIN))
+    edge = Math.max(edge, box.bottom)
+  }
+  return Math.round(edge + MARGIN)
 }
 
 const csv = lines => ({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) })
