@@ -70,7 +70,7 @@ internal sealed record DemoApi(Uri Url, string Key, int WebhookPort, string Webh
         };
     }
 
-    private static int FreePort()
+    internal static int FreePort()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();

@@ -8,6 +8,9 @@ namespace Growr.Host.Demo;
 /// <summary>The senior capital that the demo's investor has in a project.</summary>
 internal sealed class Investment(Stage stage, ProjectKey project, IntentId intent, IDemoInvestor investor)
 {
+    /// <summary>The ID of the senior source, which pages show as its name.</summary>
+    public const string Source = "Investors";
+
     public const string Message = "We invest in small businesses around Lake Victoria.";
 
     public static CommitmentForm CommitmentOf(Money amount) =>
@@ -46,6 +49,4 @@ internal sealed class Investment(Stage stage, ProjectKey project, IntentId inten
         }));
         await investor.ConfirmAsync(intent, paid.Row);
     }
-
-    private const string Source = "investor";
 }

@@ -3,12 +3,15 @@ using Growr.Actors.Funding;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
+using Growr.Node.Running;
 
 namespace Growr.Host.Demo;
 
 /// <summary>A small lender that shares the node of a served demo. It does all its business once a month.</summary>
-internal sealed class Neighbour(NeighbourPlan plan, Stage stage, ProjectKey project, IDemoInvestor investor)
+internal sealed class Neighbour(NeighbourPlan plan, Stage stage, ProjectKey project, List<Caller> members)
 {
+    public const int LoanMonths = 12;
+
     // A project's figures are published only with five borrowers behind them.
     private static readonly int[] Amounts = [18_000, 24_000, 30_000, 21_000, 27_000];
 
@@ -21,43 +24,39 @@ internal sealed class Neighbour(NeighbourPlan plan, Stage stage, ProjectKey proj
 
     public Stage Stage => stage;
 
-    /// <summary>Founds it, takes the investor's capital, and pays out its first loans.</summary>
-    public static async Task<Neighbour> OpenAsync(NeighbourPlan plan, Stage host, IDemoInvestor investor)
+    /// <summary>Founds it, with capital of its own and its members.</summary>
+    public static async Task<Neighbour> OpenAsync(NeighbourPlan plan, GrowrNode node, DemoClock clock)
     {
-        var namesakes = host.Node.Organizations.Count(other => other.LegalName == plan.LegalName);
+        var namesakes = node.Organizations.Count(other => other.LegalName == plan.LegalName);
         var organization = DemoCommand.Cooperative(new(Ids.NewOrdered()), 0) with
         {
             Name = namesakes == 0 ? plan.Name : $"{plan.Name} {namesakes + 1}",
             LegalName = plan.LegalName,
         };
-        var stage = await host.OpenBesideAsync(organization, Names.Of(plan.NamesFrom));
+        await node.AddOrganizationAsync(organization);
+        var stage = await Stage.OpenAsync(node, clock, organization.Id, Names.Of(plan.NamesFrom));
         await stage.ChangeAsync(new() { PublicProfile = plan.Profile });
         await DemoProfiles.PublishLogoAsync(stage);
-        var neighbour = new Neighbour(plan, stage, await OpenProjectAsync(plan, stage), investor);
-        await neighbour.TakeCapitalAsync();
         var members = new List<Caller>();
         while (members.Count < Amounts.Length)
             members.Add(await stage.RegisterAsync(Names.Of(plan.NamesFrom + 1 + members.Count)));
-        await neighbour.LendAsync(members);
-        return neighbour;
+        return new Neighbour(plan, stage, await OpenProjectAsync(plan, stage), members);
     }
 
-    /// <summary>Collects today's instalments. Members who have repaid borrow again.</summary>
+    /// <summary>Collects today's instalments.</summary>
     public async Task CollectAsync()
     {
         foreach (var loan in _loans) await _visits.RepayAsync(loan);
         await _visits.BankCashAsync();
-        if (await _visits.IsRepaidAsync(_loans[0]))
-            await LendAsync(_loans.ConvertAll(loan => loan.Borrower));
     }
 
     /// <summary>Pays what is due today. Capital that has come back is invested again.</summary>
-    public async Task PayInvestorAsync()
+    public async Task PayInvestorAsync(IDemoInvestor investor)
     {
         await _investment.PayAsync(FundingKind.Yield);
         if (stage.Today < _capitalDueOn) return;
         await _investment.PayAsync(FundingKind.Principal);
-        await TakeCapitalAsync();
+        await TakeCapitalAsync(investor);
     }
 
     private static async Task<ProjectKey> OpenProjectAsync(NeighbourPlan plan, Stage stage)
@@ -76,7 +75,7 @@ internal sealed class Neighbour(NeighbourPlan plan, Stage stage, ProjectKey proj
         return project;
     }
 
-    private async Task TakeCapitalAsync()
+    public async Task TakeCapitalAsync(IDemoInvestor investor)
     {
         _capitalDueOn = stage.Today.AddMonths(plan.TermMonths);
         var days = Enumerable.Range(1, plan.TermMonths).Select(stage.Today.AddMonths)
@@ -85,13 +84,15 @@ internal sealed class Neighbour(NeighbourPlan plan, Stage stage, ProjectKey proj
         _investment = await Investment.MakeAsync(stage, project, investor, plan.Capital);
     }
 
-    private async Task LendAsync(List<Caller> members)
+    /// <summary>Lends to all members, unless their loans are still running.</summary>
+    public async Task LendAsync()
     {
+        if (_loans is [var first, ..] && !await _visits.IsRepaidAsync(first)) return;
         var office = new SeedProject(stage, _visits);
         _loans.Clear();
         foreach (var (member, amount) in members.Zip(Amounts))
         {
-            _loans.Add(await office.LendAsync(member, Shillings.Of(amount), duration: 12));
+            _loans.Add(await office.LendAsync(member, Shillings.Of(amount), LoanMonths));
             await _visits.PayOutAsync(_loans[^1]);
         }
         await _visits.DrawCashAsync();

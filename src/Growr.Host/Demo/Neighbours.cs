@@ -6,8 +6,9 @@ namespace Growr.Host.Demo;
 /// <summary>The two lenders that make a served demo a marketplace. They meet on the third of each month.</summary>
 /// <param name="host">The lender whose node and calendar they share.</param>
 /// <param name="investor">Has capital at both.</param>
-/// <param name="firstMeeting">The day on which they are founded.</param>
-internal sealed class Neighbours(Stage host, IDemoInvestor investor, DateOnly firstMeeting)
+/// <param name="firstMeeting">The day on which they take its capital.</param>
+/// <param name="older">One that was founded before that day.</param>
+internal sealed class Neighbours(Stage host, IDemoInvestor investor, DateOnly firstMeeting, Neighbour? older = null)
 {
     private readonly List<Neighbour> _lenders = [];
     private DateOnly _nextMeeting = firstMeeting;
@@ -42,7 +43,13 @@ internal sealed class Neighbours(Stage host, IDemoInvestor investor, DateOnly fi
     {
         await host.TurnToAsync(_nextMeeting);
         foreach (var plan in NeighbourPlan.All)
-            _lenders.Add(await Neighbour.OpenAsync(plan, host, investor));
+        {
+            var lender = older?.Plan == plan ? older : await Neighbour.OpenAsync(plan, host.Node, host.Clock);
+            if (lender == older) await older.Stage.TurnToAsync(_nextMeeting);
+            await lender.TakeCapitalAsync(investor);
+            await lender.LendAsync();
+            _lenders.Add(lender);
+        }
     }
 
     private async Task MeetAsync(bool isLast)
@@ -51,7 +58,8 @@ internal sealed class Neighbours(Stage host, IDemoInvestor investor, DateOnly fi
         {
             await lender.Stage.TurnToAsync(_nextMeeting);
             await lender.CollectAsync();
-            if (!isLast || lender.Plan != NeighbourPlan.Fishers) await lender.PayInvestorAsync();
+            await lender.LendAsync();
+            if (!isLast || lender.Plan != NeighbourPlan.Fishers) await lender.PayInvestorAsync(investor);
         }
     }
 }

@@ -52,6 +52,7 @@ internal sealed class Stage
     public Gate Gate => _gate;
     public GrowrNode Node => _gate.Node;
     public TenantId Tenant { get; }
+    public DemoClock Clock => _clock;
     public DateOnly Today => _clock.Today;
     public DateTimeOffset Now => _clock.GetUtcNow();
     public TenantBooks Books => Node.BooksOf(Tenant);
@@ -60,12 +61,11 @@ internal sealed class Stage
     /// <param name="clock">The calendar.</param>
     /// <param name="tenant">An organization of the node. Its first business day is opened, unless it has one.</param>
     /// <param name="agentName">The name of its agent.</param>
-    /// <param name="phonesTaken">How many of the demo's phone numbers are known to be in use.</param>
     public static async Task<Stage> OpenAsync(
-        GrowrNode node, DemoClock clock, TenantId tenant, string agentName = "Wanjiru Kamau", int phonesTaken = 0)
+        GrowrNode node, DemoClock clock, TenantId tenant, string agentName = "Wanjiru Kamau")
     {
         await node.ServeAsync();
-        var stage = new Stage(node.Get<Gate>(), clock, tenant) { _phones = phonesTaken };
+        var stage = new Stage(node.Get<Gate>(), clock, tenant);
         if (await node.Dates.OfAsync(tenant) is null)
             (await node.Dates.OpenAsync(node.FindOrganization(tenant)!, new("first-day"), ActorId.System))
                 .OrThrow();
@@ -73,13 +73,6 @@ internal sealed class Stage
         var agent = await stage.DoAsync(Caller.Public, new RegisterOriginator(code, Phone: phone, Pin: stage.Pin));
         stage.Agent = new Caller(Role.OriginatorAgent, agent.User.Id, tenant, Session);
         return stage;
-    }
-
-    /// <summary>Founds another organization on the same node and calendar.</summary>
-    public async Task<Stage> OpenBesideAsync(Organization organization, string agentName)
-    {
-        await Node.AddOrganizationAsync(organization);
-        return await OpenAsync(Node, _clock, organization.Id, agentName, _phones);
     }
 
     /// <summary>The admin changes the organization's settings.</summary>

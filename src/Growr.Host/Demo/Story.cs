@@ -34,7 +34,7 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         Project = await OpenProjectAsync(stage, Offer(stage.Today));
         print.Progress($"{stage.Today:yyyy-MM-dd}  Money arrives by bank: the cooperative's own, and an investor's.");
         await FundAsync("own", 560_000, "RF18 AHERO 1");
-        await FundAsync("investor", 40_000, "RF18 INVEST 7");
+        await FundAsync(Investment.Source, 40_000, "RF18 INVEST 7");
         _visits = new Visits(stage, Project);
         await ApplyAllAsync();
         foreach (var loan in _loans) await _visits.PayOutAsync(loan);
@@ -64,7 +64,7 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
     private async Task FundAsync(string source, int amount, string proof) =>
         await stage.DoAsync(stage.Admin, new Fund(Project, new IncomingFunding
         {
-            SourceId = source, Amount = Shillings.Of(amount), Proof = $"{proof} {Project}", ValueDate = stage.Today,
+            SourceId = source, Amount = Shillings.Of(amount), Proof = proof, ValueDate = stage.Today,
         }));
 
     private async Task ApplyAllAsync()
@@ -135,7 +135,7 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
 
     private static FundingSource ForInvestors(Stage stage, int yieldPercent) => new()
     {
-        Id = "investor",
+        Id = Investment.Source,
         Type = FundingType.Bank,
         NetworkName = FundingNetwork.Bank,
         TokenName = "KES",

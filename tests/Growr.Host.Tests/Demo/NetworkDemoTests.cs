@@ -96,8 +96,7 @@ public sealed class NetworkDemoTests
     {
         var admin = new PageClient(host);
         var market = (await admin.GetAsync("projects")).Text;
-        Assert.Matches("(?s)Best score.*Ahero Growers.*New, [45] months of record.*Mbita Fishers", market);
-        Assert.DoesNotContain("of 100", market);
+        Assert.Matches(@"(?s)Best score.*Kibuye Tailors.*Score 5\d of 100.*Ahero.*New, [45] months.*Mbita", market);
         await admin.PostAsync("sign-in", "as:");
         Assert.Matches(@"[34]\d loans", (await admin.GetAsync("office")).Text);
         (await admin.GetAsync("office/groups")).Says("Tumaini");
@@ -116,6 +115,9 @@ public sealed class NetworkDemoTests
         Assert.All([portfolio, await fund.GetAsync("invest/statements/2026")], page => page.Says("60,780.00"));
         Assert.DoesNotMatch("no checked domain|Books", portfolio.Text);
         Assert.Matches("(?s)Paid investors on time.*2 of 3.*by your own ledger", lender.Text);
+        Assert.Matches(@"(?s)Kibuye Tailors((?!See the).)*localhost:\d+((?!See the).)*Score 5\d of 100",
+            (await fund.GetAsync("invest")).Text);
+        Assert.Matches("(?s)Bondo Traders.*Identity unchecked", (await fund.GetAsync("invest")).Text);
         foreach (var list in (string[])["invest", "invest/lenders"])
             Assert.Matches("(?s)Ahero Growers.*Bondo Traders(?!.*Kibuye)", (await fund.GetAsync(list)).Text);
     }
@@ -125,7 +127,7 @@ public sealed class NetworkDemoTests
         Assert.Matches("(?s)Kibuye Tailors.*Kisumu, Kenya.*Cheapest.*555-0130.*is unchecked.*Mbita Fishers",
             (await guest.GetAsync("borrow")).Text);
         foreach (var place in (string[])["impact?network=1", "impact/how?network=1"])
-            Assert.Matches("Kibuye Tailors[^…]*Identity unchecked", (await guest.GetAsync(place)).Text);
+            Assert.Matches(@"Kibuye Tailors[^…]*localhost:\d+", (await guest.GetAsync(place)).Text);
         Assert.Matches("(?s)Dairy goats.*due by 12 Jun 2026.*3 Jan 2027.*3 Mar 2027.*No date stated",
             (await guest.GetAsync("projects?sort=Term")).Text);
     }

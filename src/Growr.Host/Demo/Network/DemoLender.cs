@@ -12,7 +12,7 @@ namespace Growr.Host.Demo.Network;
 /// <summary>A cooperative with one project, on a node of its own.</summary>
 internal sealed class DemoLender(DemoNode node, Stage stage, ProjectKey project)
 {
-    public const string SeniorSource = "investor";
+    public const string SeniorSource = Investment.Source;
     public const int Months = 4;
 
     private readonly Visits _visits = new(stage, project);

@@ -5,10 +5,12 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Network;
+using Growr.Features.Network.Gossip;
 using Growr.Features.Network.Partners;
 using Growr.Features.Network.Witnessing;
 using Growr.Host.Commands;
 using Growr.Host.Run;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Growr.Web.Http;
 using Growr.Web.Portals;
@@ -37,6 +39,9 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
     /// <summary>Turns the log off, for a node that goes wrong on purpose.</summary>
     public bool IsSilent { get; set; }
 
+    /// <summary>From its next start, it publishes its key at localhost, the only domain that a demo has.</summary>
+    public bool HasDomain { get; set; }
+
     public Gate Gate => _node!.Get<Gate>();
 
     private List<User> People => [.. _people, _operator!];
@@ -59,6 +64,11 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
             Http = hasPages && network is not null ? new IPEndPoint(IPAddress.Loopback, 0) : null,
         }.With(new PartnerSettings(TimeSpan.FromMinutes(1)));
         if (IsSilent) settings = settings with { Log = NullLogger.Instance };
+        if (HasDomain)
+        {
+            var port = DemoApi.FreePort();
+            settings = settings with { Http = new(IPAddress.Loopback, port), PublicUrl = $"http://localhost:{port}" };
+        }
         _node = await GrowrNode.StartAsync(
             network is null ? settings : settings.With(network with { NodeName = name }), Composition.Features);
         if (settings.Http is { } at) _api = await ApiServer.StartAsync(_node, at);
@@ -70,6 +80,13 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
 
     /// <summary>Renews the node's manifest, which expires as the story's months pass.</summary>
     public Task RenewManifestAsync() => Gate.Get<RoundJob>().RunNowAsync(new RoundKey.Plan());
+
+    /// <summary>Visits another node, and checks whether the domain that it claims publishes its key.</summary>
+    public async Task CheckDomainAsync(DemoNode other)
+    {
+        await VisitAsync(other);
+        await Gate.Get<DomainChecks>().RunNowAsync(new WholeNode());
+    }
 
     /// <summary>Learns which nodes another node knows.</summary>
     public Task ReadDirectoryAsync(DemoNode other) =>

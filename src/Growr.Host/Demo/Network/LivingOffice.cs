@@ -17,15 +17,18 @@ internal sealed class LivingOffice(
 
     /// <param name="lender">The honest one.</param>
     /// <param name="investor">Invests in the neighbours.</param>
+    /// <param name="older">The neighbour that has lent before the story. The node has restarted since.</param>
     /// <param name="lastDay">The day on which the story ends.</param>
-    public static async Task<LivingOffice> OpenAsync(DemoLender lender, IDemoInvestor investor, DateOnly lastDay)
+    public static async Task<LivingOffice> OpenAsync(
+        DemoLender lender, IDemoInvestor investor, Neighbour older, DateOnly lastDay)
     {
         var stage = lender.Stage;
         var staff = new Staff(stage, lender.Node.Password);
         var members = await Members.JoinAsync(stage, staff, regular: "Rukia Njeri");
         await DemoProfiles.PublishLogoAsync(stage);
         var seeds = await SeedProject.OpenAsync(stage, like: lender.Project, capital: 500_000);
-        var neighbours = new Neighbours(stage, investor, firstMeeting: new(stage.Today.Year, 3, 3));
+        older.Stage.MoveTo(stage.Gate, stage.Clock);
+        var neighbours = new Neighbours(stage, investor, firstMeeting: new(stage.Today.Year, 3, 3), older);
         return new(stage, staff, members, seeds, neighbours, lastDay);
     }
 

@@ -34,7 +34,10 @@ internal sealed class NetworkStory(
     // The story makes every visit that it needs. Rounds in real time would give a slower machine more work.
     private static readonly NetworkSettings Usual = new("demo") { VisitEvery = TimeSpan.FromDays(1) };
 
-    private readonly DemoClock _clock = new(DemoCommand.FirstMorning);
+    // Visitors also meet a lender that began a year before the story.
+    private static readonly DateTimeOffset YearBefore = new(2025, 1, 3, 9, 0, 0, TimeSpan.Zero);
+
+    private readonly DemoClock _clock = new(YearBefore);
     private NetworkSettings _ofLenders = Usual;
     private NetworkSettings _ofFund = Usual;
     private DemoLender _lender = null!, _cheat = null!;
@@ -68,15 +71,22 @@ internal sealed class NetworkStory(
     /// <summary>Further days on which yield is due, and paid. Only visitors see the lender's record of them.</summary>
     private IEnumerable<DateOnly> KeptDays => HasVisitors ? DueDays().Skip(1).SkipLast(1) : [];
 
+    private static DateOnly FirstDay => DateOnly.FromDateTime(DemoCommand.FirstMorning.UtcDateTime);
+
     private DemoNode[] Nodes => [fund, honest, cheating, mirror];
 
     private string SecretCopy => cheating.Folder + "-copy";
 
     public async Task TellAsync()
     {
+        if (!HasVisitors) _clock.GoTo(FirstDay);
+        await StartMirrorAsync(Usual);
+        stop.ThrowIfCancellationRequested();
+        await honest.StartAsync(_clock, _ofLenders);
+        var older = HasVisitors ? await PlayYearBeforeAsync() : null;
         await MeetAsync();
         await InvestAsync();
-        if (HasVisitors) Office = await LivingOffice.OpenAsync(_lender, _remote, lastDay: DueDays().Last());
+        if (older is not null) Office = await LivingOffice.OpenAsync(_lender, _remote, older, DueDays().Last());
         await RepayAsync();
         // The lenders are strangers so far, and a node forgets a stranger whose manifest has expired.
         foreach (var lender in Lenders) await lender.Node.ReadDirectoryAsync(mirror);
@@ -84,7 +94,7 @@ internal sealed class NetworkStory(
         await _borrower.MoveAsync([.. offers.Where(IsOfStory)]);
         await CatchAsync();
 
-        bool IsOfStory(LoanOffer offer) => Lenders.Any(lender => lender.Did == offer.OrganizationDid);
+        bool IsOfStory(LoanOffer offer) => IsLender(offer.OrganizationDid);
     }
 
     /// <summary>Starts the nodes again with short rounds, so that a visitor's changes soon reach the others.</summary>
@@ -96,9 +106,14 @@ internal sealed class NetworkStory(
         await honest.DoAsync(await honest.OperatorAsync(), new SetNodeTrust(mirror.Did, NodeTrust.Trusted));
         foreach (var node in Nodes) await node.StopAsync();
         await StartMirrorAsync(Usual with { VisitEvery = TimeSpan.FromSeconds(1) });
+        honest.HasDomain = HasVisitors;
         foreach (var lender in Lenders) await lender.StartAgainAsync(_clock, _ofLenders);
         await fund.StartAsync(_clock, _ofFund);
+        await WitnessAsync();
+        foreach (var reader in (DemoNode[])[mirror, fund]) await reader.CheckDomainAsync(honest);
     }
+
+    private bool IsLender(string? did) => Lenders.Any(lender => lender.Did == did);
 
     private async Task StartMirrorAsync(NetworkSettings network)
     {
@@ -108,11 +123,31 @@ internal sealed class NetworkStory(
         _ofFund = joined with { Trusted = [mirror.Did] };
     }
 
+    /// <summary>A lender on the honest node collects one round of loans, and the mirror witnesses each month.</summary>
+    private async Task<Neighbour> PlayYearBeforeAsync()
+    {
+        var older = await Neighbour.OpenAsync(NeighbourPlan.Tailors, honest.Gate.Node, _clock);
+        await older.LendAsync();
+        Say($"{older.Plan.Name} lends for a year, and a mirror witnesses its books each month.");
+        for (var month = 0; month < Neighbour.LoanMonths; month++)
+        {
+            stop.ThrowIfCancellationRequested();
+            await older.Stage.TurnToAsync(_clock.Today.AddMonths(1));
+            await older.CollectAsync();
+            await older.Stage.Books.CaughtUpAsync();
+            foreach (var node in (DemoNode[])[honest, mirror]) await node.RenewManifestAsync();
+            await honest.Gate.Node.IdleAsync().WaitAsync(stop);
+            // This first visit tells the mirror of the lender, and the second fetches what it has signed.
+            await CollectCosignaturesAsync();
+            await mirror.VisitAsync(honest);
+            await CollectCosignaturesAsync();
+        }
+        await older.Stage.TurnToAsync(FirstDay);
+        return older;
+    }
+
     private async Task MeetAsync()
     {
-        await StartMirrorAsync(Usual);
-        stop.ThrowIfCancellationRequested();
-        await honest.StartAsync(_clock, _ofLenders);
         var goats = Story.Offer(_clock.Today) with { IsOpenToNewcomers = false };
         _lender = await DemoLender.OpenAsync(honest, _clock, DemoProfiles.Ahero, goats, capital: 50_000);
         await _lender.Stage.DoAsync(_lender.Stage.Admin, new SetSeniorTerms(_lender.Project, Terms));
@@ -150,7 +185,8 @@ internal sealed class NetworkStory(
         _investor = await fund.InviteAsync("Ines Weber", founded.Id);
         _colleague = await fund.InviteAsync("Tom de Vries", founded.Id);
         _remote = new(this, fund, honest, [_investor, _colleague]);
-        await UntilAsync(new ListNetworkProjects(), found => found.Edges.Length == 4, mirror, honest, cheating);
+        await UntilAsync(new ListNetworkProjects(),
+            found => found.Edges.Count(edge => IsLender(edge.Node.OrganizationDid)) == 4, mirror, honest, cheating);
         Say($"{fund.Name} starts a node, names only the mirror, and finds their projects.");
     }
 
@@ -315,8 +351,7 @@ internal sealed class NetworkStory(
         foreach (var node in Nodes) await node.Gate.Node.IdleAsync().WaitAsync(stop);
     }
 
-    private static IEnumerable<DateOnly> DueDays() => Enumerable.Range(1, DemoLender.Months)
-        .Select(DateOnly.FromDateTime(DemoCommand.FirstMorning.UtcDateTime).AddMonths);
+    private static IEnumerable<DateOnly> DueDays() => Enumerable.Range(1, DemoLender.Months).Select(FirstDay.AddMonths);
 
     private static void Copy(DirectoryInfo from, string to)
     {
