@@ -90,7 +90,7 @@ async function lend (admin, member) {
   await admin.press('Take cash')
   await member.press('Loan')
   await admin.fill({ 'Code that the borrower says': await member.read('[data-code]') })
-  await saveRow('cash-code', await admin.downTo('.card.waits'), await member.downTo('text=Next payment'))
+  await saveRow('cash-code', await admin.downTo('text=Another amount'), await member.downTo('text=Next payment'))
   await admin.press('Confirm', 'Print the receipt')
   save('receipt', await admin.downTo('main'))
 }
@@ -101,12 +101,11 @@ async function signIn (address, name, width) {
   return visitor
 }
 
-const office = marketplace => withGrowr('demo --serve', async printed => {
+const office = lender => withGrowr('demo --serve', async printed => {
   const address = await printed(ADDRESS)
   const admin = await signIn(address, /Grace/)
   const borrower = await signIn(address, /Halima/, PHONE)
-  await saveRow('overview', marketplace, await admin.downTo('text=Show the numbers'),
-    await borrower.downTo('main table'))
+  await saveRow('overview', lender, await admin.downTo('main'), await borrower.downTo('main table'))
   await borrower.press('Your guarantees')
   await saveRow('guarantee', await borrower.downTo('main'))
   for (const [name, last, ...labels] of [
@@ -186,6 +185,7 @@ async function sendFiles (admin) {
     Statement: ['Date,Reference,Details,Amount', '2027-02-04,FT27035K81,Transfer from Halima Njeri,1765.00']
   })
   await admin.press('Send the file')
+  await admin.fill({ 'Whose repayment': 'Halima Njeri' })
   save('reconcile', await admin.downTo('text=Settle these'))
 }
 
@@ -193,11 +193,14 @@ const network = () => withGrowr('demo --network --serve', async printed => {
   const investor = await signIn(await printed(/Heron Fund\W+fund\W+(http:\/\/[\d.:]+)/), /Ines/)
   const card = project => investor.page.locator('.card', { hasText: project }).screenshot()
   await investor.page.setViewportSize({ width: 420, height: 800 })
-  const marketplace = await card('Sewing machines')
-  await saveRow('marketplace', marketplace, await card('Nets and cool boxes'), await card('Stock for market stalls'))
+  await saveRow('marketplace',
+    await card('Sewing machines'), await card('Nets and cool boxes'), await card('Stock for market stalls'))
+  await investor.press('Sewing machines')
+  const lender = await investor.downTo('text=No due date missed', 420)
+  await investor.page.setViewportSize({ width: investor.width, height: 700 })
   await investor.press('Investments', /Dairy goats/)
-  save('remote-investment', await investor.downTo('text=Unpaid, KES'))
-  return marketplace
+  save('remote-investment', await investor.downTo('text=Enter a value of your own'))
+  return lender
 })
 
 const sets = { start, demo: async () => office(await network()) }

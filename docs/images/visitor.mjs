@@ -16,7 +16,7 @@ export const browser = await chromium.launch({
 
 /** Runs `growr` during `use`, which gets a function that waits for a pattern in the program's output. */
 export async function withGrowr (command, use) {
-  const growr = spawn(`${process.env.BUILT}/growr`, command.split(' '), { timeout: 300_000 })
+  const growr = spawn(`${process.env.BUILT}/growr`, command.split(' '), { timeout: 600_000 })
   const exited = once(growr, 'close')
   let output = ''
   for (const stream of [growr.stdout, growr.stderr]) {
