@@ -152,6 +152,7 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
         Assert.Single((await Lender.AskAsync(new ListMembersToVisit())).Edges);
         await PassAsync(1);
         await Lender.DoAsync(new AddNote(card.Id, "Her schedule is signed."));
+        await PassAsync(1);
 
         var lines = sheet.Lines.Select(line => new SheetAmount(line.LoanKey, line.Due));
         await Meeting.DoAsync(new SubmitSheet(sheet.Id, [.. lines], sheet.Due), Meeting.Agent);

@@ -31,8 +31,8 @@ public sealed class KeyBackupTests
         await job.EncryptToAsync(RecoveryKey.New().Recipient);
         await job.RunNowAsync(default);
         Assert.Equal(Codes.IllegalState, await fund.Admin.RefusalAsync("signRemoteContract", waiting));
-        (await pages.DoAsync(place, "sign", "read=yes", "withoutBackup=yes", $"password={ApiClient.Password}"))
-            .Says("Sign without waiting for a backup");
+        await pages.DoAsync(place, "sign", "read=yes", "withoutBackup=yes", $"password={ApiClient.Password}");
+        (await PageClient.Of(await second.ClientAsync()).GetAsync(place)).Says("Sign without waiting for a backup");
         Assert.Equal(Codes.IllegalState, await second.RefusalAsync("signRemoteContract", waiting));
 
         nodes.Clock.Advance(TimeSpan.FromSeconds(2));
