@@ -41,8 +41,10 @@ public sealed class RemoteLedgerTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         (await OfficeAsync("office")).Says("Heron Fund disputes an entry of");
         await RevertAsync(refund);
 
-        await UntilAsync(ledger => ledger.Warnings.IsEmpty);
-        Assert.Equal((IntentStatus.Funded, Kes("2000")), ((await ViewAsync()).Status, (await LedgerAsync()).Confirmed));
+        // The lender's investment hears of the reverted entry in a step of its own, so a statement can come between.
+        await _deal.UntilAsync(async () =>
+            await ViewAsync() is { Status: IntentStatus.Funded, Ledger.Warnings.IsEmpty: true });
+        Assert.Equal(Kes("2000"), (await LedgerAsync()).Confirmed);
         Assert.DoesNotContain("disputes an entry", (await OfficeAsync("office")).Text, StringComparison.Ordinal);
     }
 
