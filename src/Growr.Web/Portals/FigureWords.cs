@@ -57,5 +57,5 @@ internal static class FigureWords
     private static IEnumerable<char> LettersOf(string name) =>
         name.Where(char.IsLetterOrDigit).Select(char.ToUpperInvariant);
 
-    private const int MonthsOfYoungLender = 12;
+    public const int MonthsOfYoungLender = 12;
 }

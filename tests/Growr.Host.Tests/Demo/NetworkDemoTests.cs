@@ -115,7 +115,7 @@ public sealed class NetworkDemoTests
         Assert.All([portfolio, await fund.GetAsync("invest/statements/2026")], page => page.Says("60,780.00"));
         Assert.DoesNotMatch("no checked domain|Books", portfolio.Text);
         Assert.Matches("(?s)Paid investors on time.*2 of 3.*by your own ledger", lender.Text);
-        Assert.Matches(@"(?s)Kibuye Tailors((?!See the).)*localhost:\d+((?!See the).)*Score 5\d of 100",
+        Assert.Matches(@"(?s)Kibuye Tailors((?!See the).)*checked: localhost:\d+((?!See the).)*100\s*1\d months",
             (await fund.GetAsync("invest")).Text);
         Assert.Matches("(?s)Bondo Traders.*Identity unchecked", (await fund.GetAsync("invest")).Text);
         foreach (var list in (string[])["invest", "invest/lenders"])
