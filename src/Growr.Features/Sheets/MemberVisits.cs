@@ -55,7 +55,7 @@ internal sealed class MemberVisits(AccountsStore store, AccountKeys keys, TimePr
             Day = sheet.On.DayNumber,
             IsShort = isShort,
             TextedFrom = textedFrom,
-            At = clock.GetUtcNow(),
+            At = await NoteRow.AfterAllAsync(db, member.Id.Value, clock.GetUtcNow()),
         });
         return true;
     }

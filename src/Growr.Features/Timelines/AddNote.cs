@@ -43,7 +43,7 @@ internal sealed record AddNote(ActorId BorrowerId, string Text, bool IsForAdmins
             TenantId = user.TenantId,
             UserId = user.Id,
             AuthorId = call.User.Value,
-            At = call.Now,
+            At = await NoteRow.AfterAllAsync(db, user.Id, call.Now),
             IsForAdmins = IsForAdmins,
         };
         note.Seal(call.Get<AccountKeys>(), text);

@@ -1,4 +1,5 @@
 using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Timelines;
 
@@ -24,4 +25,9 @@ internal sealed class NoteRow : ISealedRow
     public string Open(AccountKeys keys) => keys.Open(this, "note", Text);
 
     public void Seal(AccountKeys keys, string text) => Text = keys.Seal(this, "note", text);
+
+    /// <summary>Now, or just after a member's newest note, so that a clock that stands keeps the order.</summary>
+    public static async Task<DateTimeOffset> AfterAllAsync(AccountsDb db, string user, DateTimeOffset now) =>
+        await db.Notes.Where(note => note.UserId == user && note.At >= now).OrderByDescending(note => note.At)
+            .FirstOrDefaultAsync() is { } newest ? newest.At.AddMilliseconds(1) : now;
 }

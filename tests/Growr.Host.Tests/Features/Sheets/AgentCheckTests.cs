@@ -152,7 +152,6 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
         Assert.Single((await Lender.AskAsync(new ListMembersToVisit())).Edges);
         await PassAsync(1);
         await Lender.DoAsync(new AddNote(card.Id, "Her schedule is signed."));
-        await PassAsync(1);
 
         var lines = sheet.Lines.Select(line => new SheetAmount(line.LoanKey, line.Due));
         await Meeting.DoAsync(new SubmitSheet(sheet.Id, [.. lines], sheet.Due), Meeting.Agent);
@@ -166,6 +165,8 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
         Assert.Equal(Kes("0"), (await Meeting.CashAsync()).Total);
         Assert.Contains("No payment was recorded", Assert.Single(await ToldAsync(member)));
         Assert.Equal(card.Id, Assert.Single((await Lender.AskAsync(new ListMembersToVisit())).Edges).Node.MemberId);
+        await Lender.DoAsync(new AddNote(card.Id, "I was there again."));
+        Assert.Empty((await Lender.AskAsync(new ListMembersToVisit())).Edges);
     }
 
     [Fact]
