@@ -10,7 +10,8 @@ internal static class DueTasks
 {
     public static async Task<List<WorkItem>> FindAsync(Visit visit)
     {
-        var (T, tasks) = (visit.Words, new List<WorkItem>());
+        var T = visit.Words;
+        var tasks = new List<WorkItem>();
         foreach (var (key, state, due) in await visit.AllAsync(new ListNextDues()))
         {
             var name = (await visit.AskAsync(new GetProject(key)))?.Offer.Name;
