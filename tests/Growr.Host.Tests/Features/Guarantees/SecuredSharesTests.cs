@@ -99,7 +99,8 @@ public sealed class SecuredSharesTests(OpenHouse open) : IClassFixture<OpenHouse
         var loan = await lender.DraftAsync(borrower);
         await lender.GuaranteeAsync(loan, guarantor);
         if (hasItem)
-            await lender.DoAsync(await CollateralStoryTests.MotorbikeAsync(lender, loan));
+            await lender.DoAsync(
+                await CollateralStoryTests.MotorbikeAsync(lender, loan) with { Identifier = $"KM {NextNumber()}" });
         await lender.PayOutAsync(loan, borrower);
     }
 }
