@@ -103,7 +103,8 @@ public sealed class BookingDayTests
     public void A_write_off_that_an_earlier_release_has_undone_keeps_its_postings()
     {
         var loan = ThreeMonths().On(Day(9, 15));
-        loan.Loan = loan.Story.WriteOff(loan.Loan, loan.Today).ForPreviousRelease();
+        loan.Loan = loan.Story.WriteOff(loan.Loan, loan.Today);
+        loan.Story.Storing<LoanEvents.WriteOffUndone>(undone => undone with { KeepsRecoveries = false });
         Assert.True(loan.On(Day(11, 2)).Try(loan.Story.Correct(new(CorrectionKind.UndoWriteOff), loan.Today)));
         loan.Pay("found", "4400", Day(10, 25));
         Assert.Equal(0, loan.Of(Recoveries, Day(10, 31)));

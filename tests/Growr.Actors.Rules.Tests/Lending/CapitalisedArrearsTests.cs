@@ -115,11 +115,13 @@ public sealed class CapitalisedArrearsTests
     }
 
     [Fact]
-    public void A_settlement_of_the_previous_release_tells_nothing()
+    public void A_settlement_of_an_earlier_release_tells_nothing()
     {
         var settlement = _earlier.Story.Repay("kept", "10500", LateOn) with { TopUp = new(new("next"), Payout, null) };
+        _earlier.Story.Storing<LoanEvents.RepaymentRegistered>(
+            paid => paid with { TopUp = paid.TopUp! with { TellsArrears = false } });
 
-        var loan = _earlier.Story.Do(_earlier.Loan.ForPreviousRelease(), settlement);
+        var loan = _earlier.Story.Do(_earlier.Loan, settlement);
 
         Assert.DoesNotContain(loan.Notices, notice => notice.Kind == NoticeKind.Arrears);
         Assert.False(LoanViews.Of(loan).Payments.Single().IsRefinanced);

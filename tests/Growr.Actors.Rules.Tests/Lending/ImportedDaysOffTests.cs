@@ -64,7 +64,7 @@ public sealed class ImportedDaysOffTests
     }
 
     [Fact]
-    public void Other_loans_and_those_that_an_earlier_release_must_read_keep_their_dates()
+    public void Other_loans_keep_their_dates()
     {
         var daily = Daily(LoanType.Flat, DueOnDayOff.Next, nextDueIn: 1);
         Import[] others =
@@ -73,8 +73,7 @@ public sealed class ImportedDaysOffTests
             daily with { Application = daily.Application with { DueDates = null } },
         ];
 
-        var loans = others.Select(import => _stories.Do(Loan.Empty(Id), import))
-            .Append(_stories.Do(Loan.Empty(Id).ForPreviousRelease(), daily));
+        var loans = others.Select(import => _stories.Do(Loan.Empty(Id), import));
 
         Assert.All(loans, loan => Assert.False(loan.Contract!.Opening!.MovesPeriods));
     }

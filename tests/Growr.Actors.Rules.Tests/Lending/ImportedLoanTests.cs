@@ -184,20 +184,21 @@ public sealed class ImportedLoanTests
     }
 
     [Theory]
-    [InlineData(false, "15400.00", Releases.Sixth)]
-    [InlineData(true, "15440.00", Releases.Second)]
-    public void Interest_that_was_paid_before_leaves_less_for_late_fees_unless_an_earlier_release_imports(
-        bool isEarlier, string payoff, string release)
+    [InlineData(false, "15400.00")]
+    [InlineData(true, "15440.00")]
+    public void Interest_that_was_paid_before_leaves_less_for_late_fees_unless_an_earlier_release_imported(
+        bool isEarlier, string payoff)
     {
         // The flat interest of 3,600.00 is the whole cap, and 1,200.00 of it are paid.
         var (stories, import) = (new LoanStories(), Declining(left: 8));
-        var loan = stories.Do(isEarlier ? Loan.Empty(Id).ForPreviousRelease() : Loan.Empty(Id), import with
+        if (isEarlier)
+            stories.Storing<LoanEvents.LoanImported>(imported => imported with { CostBefore = null });
+        var loan = stories.Do(Loan.Empty(Id), import with
         {
             Terms = import.Terms with { Type = LoanType.Flat, TotalCostCap = RateE4.FromPercent(18) },
             Opening = import.Opening with { Principal = Kesh("13000"), Interest = Kesh("2400"), Penalty = Kesh("0") },
         });
         Assert.Equal(Kesh(payoff), loan.Account!.PayoffOn(On.AddYears(2)));
-        Assert.Equal(Version.Parse(release), SinceAttribute.Of(stories.Events[0]));
     }
 
     [Theory]

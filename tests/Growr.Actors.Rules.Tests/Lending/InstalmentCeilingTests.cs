@@ -68,9 +68,12 @@ public sealed class InstalmentCeilingTests
     public void An_instalment_that_an_earlier_release_has_raised_is_put_right_and_its_late_fee_goes()
     {
         Import("4400");
-        AsReleased(_books.Story.Repay("early", "4400", DueOn.AddDays(-3)));
-        AsReleased(_books.Story.Repay("agreed", "4400", DueOn.AddMonths(1)));
-        AsReleased(_books.Story.End(DueOn.AddMonths(1).AddDays(20)));
+        PayAsReleased("early", "4400", DueOn.AddDays(-3));
+        PayAsReleased("agreed", "4400", DueOn.AddMonths(1));
+        var agedOn = DueOn.AddMonths(1).AddDays(20);
+        var late = _books.Loan.Account!.AdvanceTo(agedOn).ArrearsOn(agedOn);
+        _books.Loan = _books.Story.Stored(_books.Loan, meta => new LoanEvents.LoanAged(
+            meta, _books.Loan.Key, agedOn, late.DaysPastDue, late.Bucket, late.Total, Kesh("100")));
         var closedUntil = new DateOnly(2026, 3, 31);
         _books.Begin(closedUntil.AddDays(5)).Close(closedUntil);
         var closed = _books.Journal(closedUntil);
@@ -88,7 +91,7 @@ public sealed class InstalmentCeilingTests
     public void Instalments_that_an_earlier_release_has_lowered_stay_that_low()
     {
         Import("5200");
-        AsReleased(_books.Story.Repay("early", "15000", DueOn));
+        PayAsReleased("early", "15000", DueOn);
         var told = Unpaid();
 
         _books.Pay("next", told[0].ToDecimalString(), DueOn.AddMonths(1));
@@ -159,11 +162,8 @@ public sealed class InstalmentCeilingTests
             });
     }
 
-    private void AsReleased(ILoanCommand command)
-    {
-        _ = _books.Story.Do(_books.Loan.ForPreviousRelease(), command);
-        _books.Loan = _books.Story.Events.Aggregate(Loan.Empty(Id), (loan, stored) => loan.Apply(stored));
-    }
+    private void PayAsReleased(string payment, string amount, DateOnly on) =>
+        _books.Loan = _books.Story.StoredRepayment(_books.Loan, payment, Kesh(amount), on);
 
     private Money[] Unpaid() =>
         [.. _books.Loan.Account!.Instalments.Select(row => row.Outstanding).Where(left => left.IsPositive)];

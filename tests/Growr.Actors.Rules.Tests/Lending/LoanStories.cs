@@ -24,6 +24,7 @@ internal sealed class LoanStories
     };
 
     private int _commands;
+    private Func<ILoanEvent, ILoanEvent> _asStored = @event => @event;
 
     public CommandId NextId => new($"c{++_commands}");
 
@@ -48,8 +49,7 @@ internal sealed class LoanStories
     public Loan Do(Loan loan, ILoanCommand command, DateTimeOffset? at = null)
     {
         var events = Assert.IsType<Decision<ILoanEvent>.Accepted>(Decide(loan, command, at)).Events;
-        Events.AddRange(events);
-        return events.Aggregate(loan, (one, @event) => one.Apply(@event));
+        return Store(loan, events);
     }
 
     /// <summary>The loan after the answer to its open step.</summary>
@@ -58,8 +58,22 @@ internal sealed class LoanStories
         var meta = new EventMeta(Id.Tenant, answer.CommandId, "digest", ActorId.System, at ?? Now);
         var events = Assert.IsType<Decision<ILoanEvent>.Accepted>(loan.Settle(answer, meta)).Events;
         Assert.NotEmpty(events);
-        Events.AddRange(events);
-        return events.Aggregate(loan, (one, @event) => one.Apply(@event));
+        return Store(loan, events);
+    }
+
+    /// <summary>From now on, events of this type are stored in the form that an earlier release gave them.</summary>
+    public LoanStories Storing<TEvent>(Func<TEvent, TEvent> earlierForm) where TEvent : ILoanEvent
+    {
+        var before = _asStored;
+        _asStored = @event => before(@event) is TEvent found ? earlierForm(found) : before(@event);
+        return this;
+    }
+
+    private Loan Store(Loan loan, IEnumerable<ILoanEvent> events)
+    {
+        var stored = events.Select(_asStored).ToList();
+        Events.AddRange(stored);
+        return stored.Aggregate(loan, (before, @event) => before.Apply(@event));
     }
 
     public Refusal Refused(Loan loan, ILoanCommand command, DateTimeOffset? at = null) =>
@@ -134,7 +148,16 @@ internal sealed class LoanStories
 
     /// <summary>The loan after an event that an earlier release has stored.</summary>
     public Loan Stored(Loan loan, Func<EventMeta, ILoanEvent> happened) =>
-        loan.Apply(happened(new EventMeta(Id.Tenant, NextId, "digest", Admin, Now)));
+        Store(loan, [happened(new EventMeta(Id.Tenant, NextId, "digest", Admin, Now))]);
+
+    /// <summary>The loan after a repayment that an earlier release has stored without recounting the loan.</summary>
+    public Loan StoredRepayment(Loan loan, string payment, Money amount, DateOnly on)
+    {
+        var key = new PaymentKey(payment);
+        var after = loan.Account!.Add(new AccountFact.Repaid(on, key, amount));
+        return Stored(loan, meta => new LoanEvents.RepaymentRegistered(
+            meta, loan.Key, key, amount, on, after.Allocations[key], after.Outstanding, []));
+    }
 
     /// <summary>0.40 is unpaid, which is within the tolerance; the last instalment is due on 15 July.</summary>
     public Loan ShortOfARest => Do(DisbursedUnder(Terms with { ToleranceMinorUnits = 50 }), Repay("short", "653.60", new DateOnly(2026, 2, 1)));

@@ -93,8 +93,8 @@ public sealed class NewPlanTests
         var terms =
             Dear with { InterestRate = RateE4.FromPercent(24), EarlySettlementRebate = EarlySettlementRebate.ProRata };
         // The earlier release gave this payment no rebate.
-        var lent = _stories.Lent(terms, "12000.00", 12, On).ForPreviousRelease();
-        var loan = _stories.Do(lent, _stories.Repay("p", "11160.00", On));
+        var lent = _stories.Lent(terms, "12000.00", 12, On);
+        var loan = _stories.StoredRepayment(lent, "p", Kesh("11160.00"), On);
         Assert.Equal(Kesh("840.00"), loan.Account!.PayoffOn(On));
         var account = _stories.Replanned(loan, terms, 3, On).Account!;
         Assert.Equal((Kesh("840.00"), Kesh("890.40")), (account.PayoffOn(On), account.Outstanding));
@@ -102,7 +102,10 @@ public sealed class NewPlanTests
         var earlier = _stories.Stored(loan, meta =>
             new LoanRescheduled(meta, loan.Key, Other, On, terms, 3, "flood", On.AddMonths(3)) { IsCostCapped = true });
         Assert.Equal(Kesh("3000.00"), earlier.Account!.Outstanding);
-        Assert.Equal(Kesh("1020.00"), _stories.Do(earlier, _stories.End(On)).Account!.Outstanding);
+        var recounted =
+            _stories.Stored(earlier, meta => new LoanRecounted(meta, loan.Key, On, Kesh("1980.00"), Kesh("1020.00")));
+        Assert.Equal(Kesh("1020.00"), recounted.Account!.Outstanding);
+        Assert.Equal(Kesh("890.40"), _stories.Do(earlier, _stories.End(On)).Account!.Outstanding);
     }
 
     [Theory]

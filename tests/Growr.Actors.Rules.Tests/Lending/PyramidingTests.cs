@@ -68,7 +68,6 @@ public sealed class PyramidingTests
         loan = AsReleased(Payments(loan, 0).Aggregate(loan, AsReleased), new(today, new("fees"), Kesh("2000")));
         loan = _stories.Stored(loan, meta => new LoanRepaid(meta, new(Id.Key), today, Kesh("0")));
         Assert.Equal((Kesh("0"), DateOnly.MinValue), (loan.Account!.CreditBalance, LoanDays.NextChangeOn(loan)));
-        _stories.Unchanged(loan.ForPreviousRelease(), _stories.End(today));
 
         loan = _stories.Do(loan, _stories.End(today.AddYears(1)));
         Assert.Equal((LoanStatus.Repaid, Kesh("1750"), Kesh("1750")),
@@ -76,12 +75,8 @@ public sealed class PyramidingTests
         Assert.Null(LoanDays.NextChangeOn(loan));
     }
 
-    private Loan AsReleased(Loan loan, AccountFact.Repaid paid)
-    {
-        var after = loan.Account!.Add(paid);
-        return _stories.Stored(loan, meta => new RepaymentRegistered(meta, new(Id.Key), paid.Payment, paid.Amount,
-            paid.On, after.Allocations[paid.Payment], after.Outstanding, []));
-    }
+    private Loan AsReleased(Loan loan, AccountFact.Repaid paid) =>
+        _stories.StoredRepayment(loan, paid.Payment.Value, paid.Amount, paid.On);
 
     private Loan Lent(LoanType type = LoanType.Flat, string amount = "48000") => _stories.Lent(
         new()

@@ -80,8 +80,7 @@ public sealed class ShortPayoffTests
     public void A_running_loan_gets_its_missed_rebate_without_becoming_late_or_changing_a_closed_month()
     {
         var books = BookedLoan.Lent(ProRata, "24000", 12, PaidOutOn).On(FirstDueOn);
-        books.Story.Do(books.Loan.ForPreviousRelease(), books.Story.Repay("short", "24380", FirstDueOn));
-        books.Loan = books.Loan.Apply(books.Story.Events[^1]);
+        books.Loan = books.Story.StoredRepayment(books.Loan, "short", Kesh("24380"), FirstDueOn);
         Assert.Equal(Kesh("5380"), books.Loan.Account!.Outstanding);
         Assert.Equal(DateOnly.MinValue, LoanDays.NextChangeOn(books.Loan));
         var february = new DateOnly(2026, 2, 28);

@@ -14,9 +14,9 @@ internal static class History
     public static Coop Example() => Of([.. Enumerable.Range(0, 80).Select(i => (i * 7 % 18, i * 31 % 1000, i * 17 % 1000))]);
 
     /// <summary>Seven loans are running when the steps begin.</summary>
-    public static Coop Of(IEnumerable<(int Kind, int A, int B)> steps, bool awaitsUpgrade = false)
+    public static Coop Of(IEnumerable<(int Kind, int A, int B)> steps)
     {
-        var coop = new Coop { Ledger = { AwaitsUpgrade = awaitsUpgrade } };
+        var coop = new Coop();
         coop.Open(Private, isPublic: false);
         for (var person = 0; person < 7; person++) coop.Lend(person, Shillings(10_123_00 + person * 1_111_00));
         coop.Lend(90, Shillings(9_871_00), Private);
@@ -57,18 +57,9 @@ internal static class History
                 break;
             case 15: coop.Deliver(loan, isConfirmed: b % 3 != 0); break;
             case 16: coop.GiveBack(loan); break;
-            case 17: coop.ImportAsReleased(7 + a % 9, Shillings(5_017_00 + b * 37_01)); break;
+            case 17: coop.Import(7 + a % 9, Shillings(5_017_00 + b * 37_01)); break;
             default: coop.Publish(isPublic: a % 3 != 0); break;
         }
-    }
-
-    // The pinned books need the events of release 1.4.0, whose imports do not count earlier interest towards the cap.
-    private static void ImportAsReleased(this Coop coop, int person, Money amount)
-    {
-        var awaitsUpgrade = coop.Ledger.AwaitsUpgrade;
-        coop.Ledger.AwaitsUpgrade = true;
-        coop.Import(person, amount);
-        coop.Ledger.AwaitsUpgrade = awaitsUpgrade;
     }
 
     private static void Lend2(this Coop coop, int person, Money amount)

@@ -55,9 +55,6 @@ internal sealed class Ledger
 
     public bool OmitsEnded { get; set; }
 
-    /// <summary>True decides as a cluster does that still has members on release 1.2.0.</summary>
-    public bool AwaitsUpgrade { get; set; }
-
     /// <summary>Ages every loan, closes the day and goes on in the next morning.</summary>
     public void EndDay()
     {
@@ -140,15 +137,13 @@ internal sealed class Ledger
         private long _version;
         private bool _isStepping;
 
-        private TState Rules => (ledger.AwaitsUpgrade ? _state.ForPreviousRelease() : null) ?? _state;
-
         public IWire Answer(IEntityQuery query) => _state.Answer(query);
 
         public CommandReply Handle(IEntityCommand message)
         {
             var command = (TCommand)message;
             ledger.Commands.Add(command);
-            switch (Rules.Decide(command, new EventMeta(Tenant, command.CommandId, "digest", command.By, ledger.Now)))
+            switch (_state.Decide(command, new EventMeta(Tenant, command.CommandId, "digest", command.By, ledger.Now)))
             {
                 case Decision<TEvent>.Refused no:
                     return new Replies.Refused(command.CommandId, no.Refusal);
@@ -177,7 +172,7 @@ internal sealed class Ledger
             {
                 Assert.True(steps < 50, $"The process does not end: {step.Name}");
                 var meta = EventMeta.OfStep(id, _version, ledger.Now);
-                var events = Decisions.EventsOf(Rules.Settle(ledger.Route(step.Message), meta));
+                var events = Decisions.EventsOf(_state.Settle(ledger.Route(step.Message), meta));
                 Assert.NotEmpty(events);
                 foreach (var @event in events) Learn(@event);
             }

@@ -34,8 +34,6 @@ internal sealed class PureEntities(WireSerializer wire) : IEntityRouter
 
     private void Keep(EntityId id, IDomainEvent happened, bool leavesStepOpen)
     {
-        if (SinceAttribute.Of(happened) > Fill.Release)
-            throw new InvalidOperationException($"Release {Fill.Release} cannot read {happened}.");
         var type = wire.Types.Of(happened.GetType());
         Events.Add(new(id, Now.UtcTicks, type, type.Write(happened), leavesStepOpen));
     }
@@ -66,17 +64,14 @@ internal sealed class PureEntities(WireSerializer wire) : IEntityRouter
 
         private long Version { get; init; }
 
-        // Earlier releases must read a fill, to be compared with this one.
-        private TState Rules => State.ForPreviousRelease() ?? State;
-
         public override object Take(IEntityMessage message, PureEntities all)
         {
             if (message is not TCommand command) return State.Answer((IEntityQuery)message);
-            var now = After(Rules.Decide(command, all.MetaOf(command)), all);
+            var now = After(State.Decide(command, all.MetaOf(command)), all);
             var done = new Replies.Done(command.CommandId, now.Version);
             while (now.State.PendingStep is { } step)
                 now = now.After(
-                    now.Rules.Settle(all.Send(step.Message), EventMeta.OfStep(Id, now.Version, all.Now)), all);
+                    now.State.Settle(all.Send(step.Message), EventMeta.OfStep(Id, now.Version, all.Now)), all);
             return now.State.Reply(command, done);
         }
 
