@@ -1,7 +1,7 @@
-// Runs an office on a released program, 1.2.0 or later, and writes its files into the folder of that release's format.
-//   node record.mjs PROGRAM
+// Runs an office on a released program, and writes its files into the folder of that release's format.
+//   node record.mjs PROGRAM [postgres | cluster]     with either word, the office keeps its data in PostgreSQL
 import { execFileSync, spawn } from 'node:child_process';
-import { createHmac, randomUUID } from 'node:crypto';
+import { createHmac, randomBytes, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import http from 'node:http';
@@ -10,16 +10,19 @@ import net from 'node:net';
 import { tmpdir } from 'node:os';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
+import { gzipSync } from 'node:zlib';
 
-const tests = `${import.meta.dirname}/../..`, program = process.argv[2];
+const tests = `${import.meta.dirname}/../..`, program = process.argv[2], storage = process.argv[3];
 const [release, minor] = `${execFileSync(program, ['--version'])}`.match(/^1\.(\d+)\.\d+/);
 const format = Number(minor) + 1, here = `${import.meta.dirname}/format-${format}`;
 fs.mkdirSync(here, { recursive: true });
 const graphql = createRequire(`${tests}/peers/`)('graphql');
-const schema = graphql.buildSchema(
-  fs.readFileSync(`${tests}/Growr.Interop.Tests/Golden/schema-${release}.graphql`, 'utf8'), { assumeValid: true });
 const work = fs.mkdtempSync(`${tmpdir()}/growr-office-`), data = `${work}/office`, children = [];
-process.on('exit', () => { children.forEach(child => child.kill('SIGKILL')); fs.rmSync(work, { recursive: true }); });
+process.on('exit', () => {
+  children.forEach(child => child.kill('SIGKILL'));
+  stopDatabase();
+  fs.rmSync(work, { recursive: true });
+});
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 
 const password = 'password: "nine goats under the tree"', pin = 'pin: "4829"';
@@ -32,7 +35,7 @@ const away = `http://127.0.0.1:${await listen(http.createServer((_, response) =>
 const smtp = `smtp://127.0.0.1:${await listen(net.createServer(socket => socket.end('421 away\r\n')))}`;
 const messaging = ['--sms', away, '--smtp', smtp, '--smtp-from', 'node@growr.example'];
 const network = format >= 4 ? ['--network', 'test', '--visit-every', '1'] : [];
-const backups = format >= 4 ? ['--backup-to', fs.mkdtempSync(`${work}/backups-`)] : [];
+const backups = format >= 4 && !storage ? ['--backup-to', fs.mkdtempSync(`${work}/backups-`)] : [];
 async function simulate(script) {
   children.push(spawn('node', [`${tests}/peers/${script}`]));
   return new URL((await firstLine(children.at(-1))).split(' ').pop()).href;
@@ -44,6 +47,9 @@ async function freeHost() {
 }
 const provider = await simulate('momo-sim.mjs'), wallets = await simulate('rails/nwc-wallet.mjs');
 const url = `http://${await freeHost()}`, fundUrl = `http://${await freeHost()}`, peerHost = await freeHost();
+const databasePort = (await freeHost()).split(':')[1], memberHost = await freeHost();
+const database = `Host=127.0.0.1;Port=${databasePort};Username=growr;Database=growr`;
+const sharedKey = storage === 'cluster' ? ['--key-file', `${work}/shared.key`] : [];
 
 const nodes = [];
 let shift;
@@ -53,7 +59,8 @@ const environment = () => ({
 });
 async function run(folder, address, options) {
   const node = spawn(program, ['run', '--data', folder, '--http', new URL(address).host, '--public-url', address,
-    '--ask-loopback', '--http-user-rate', '0', '--json', '--bitcoin-network', 'regtest', ...options],
+    '--ask-loopback', '--http-user-rate', '0', '--json', ...format >= 3 ? ['--bitcoin-network', 'regtest'] : [],
+    ...options],
   { env: environment(), stdio: ['ignore', 'pipe', 'inherit'] });
   nodes.push(node);
   children.push(node);
@@ -61,7 +68,7 @@ async function run(folder, address, options) {
 }
 function start(time, ...options) {
   shift = Math.round((Date.parse(time) - Date.now()) / 1000);
-  return run(data, url, ['--listen', peerHost, ...options]);
+  return run(data, url, ['--listen', peerHost, ...storage ? startDatabase() : [], ...options]);
 }
 const startFund = (...options) => run(`${work}/fund`, fundUrl, ['--listen', '127.0.0.1:0', ...network, ...options]);
 const stop = () => Promise.all(nodes.splice(0).map(node => (node.kill(), once(node, 'exit'))));
@@ -75,10 +82,10 @@ const headers = by => tokens[by] ? { authorization: `Bearer ${tokens[by]}` } : {
 const post = async (address, body, more) => (await fetch(address,
   { method: 'POST', body: JSON.stringify(body), headers: { 'content-type': 'application/json', ...more } })).json();
 const send = (by, query) => post(`${fundStaff.includes(by) ? fundUrl : url}/graphql`, { query }, headers(by));
-async function upload(by, { path, form }) {
+async function upload(by, { path, form }, fileName = 'list.csv') {
   const body = new FormData();
   for (const [name, value] of Object.entries(form))
-    body.append(name, name === 'file' ? new File([value], 'list.csv') : value);
+    body.append(name, name === 'file' ? new File([value], fileName) : value);
   return (await fetch(url + path, { method: 'POST', body, headers: headers(by) })).json();
 }
 const mutation = (field, values, part) =>
@@ -136,20 +143,24 @@ const organization = await change('olive', 'createOrganization', `organization: 
 for (const [by, name] of [['olive', 'amina'], ['amina', 'baraka']])
   await register(name, 'registerOriginator',
     `otp: "${await invite(by, name, `type: ORIGINATOR_ADMIN, organizationId: "${organization}", ${email(name)}`)}"`);
-await change('olive', 'confirmAdmin', `userId: "${await idOf('baraka')}"`, 'id');
+if (format >= 3) await change('olive', 'confirmAdmin', `userId: "${await idOf('baraka')}"`, 'id');
 const criteria = JSON.stringify(JSON.stringify(
   { version: 1, credentials: [{ id: 'mem', categories: ['community-membership'] }], rule: { '==': [1, 1] } }));
-const project = await change('amina', 'createProject', `offer: { name: "Dairy goats", isPublic: true,
-  startDate: "2020-01-01", endDate: "2099-12-31", amount: ${kes(900000)}, eligibilityCriteria: ${criteria},
-  loanMinDuration: 1, loanMaxDuration: 36, loanMinAmount: ${kes(1000)}, loanMaxAmount: ${kes(100000)},
-  approvalMode: MANUAL,
-  loanTerms: { type: DECLINING, interestRate: "24", penalty: { lateFee: ${kes(100)}, afterDays: 3 } } }`);
+async function openProject(name, terms) {
+  const key = await change('amina', 'createProject', `offer: { name: "${name}", isPublic: true,
+    startDate: "2020-01-01", endDate: "2099-12-31", amount: ${kes(900000)}, eligibilityCriteria: ${criteria},
+    loanMinDuration: 1, loanMaxDuration: 36, loanMinAmount: ${kes(1000)}, loanMaxAmount: ${kes(100000)},
+    approvalMode: MANUAL, ${terms} }`);
+  for (const source of ['"own", tranche: JUNIOR', '"senior", tranche: SENIOR, interestRate: "10", leverageFactor: "4"'])
+    await change('amina', 'addProjectFunding', `key: "${key}", source: { id: ${source}, type: BANK,
+      networkName: BANK, bank: { name: "Ahero", account: "0110 4422" },
+      tokenName: "KES", fundingMinAmount: ${kes(100)}, fundingMaxAmount: ${kes(900000)} }`);
+  await change('amina', 'activateProject', `key: "${key}"`);
+  return key;
+}
+const project = await openProject('Dairy goats',
+  `loanTerms: { type: DECLINING, interestRate: "24", penalty: { lateFee: ${kes(100)}, afterDays: 3 } }`);
 const ofProject = `projectKey: "${project}"`;
-for (const source of ['"own", tranche: JUNIOR', '"senior", tranche: SENIOR, interestRate: "10", leverageFactor: "4"'])
-  await change('amina', 'addProjectFunding', `key: "${project}", source: { id: ${source}, type: BANK,
-    networkName: BANK, bank: { name: "Ahero", account: "0110 4422" },
-    tokenName: "KES", fundingMinAmount: ${kes(100)}, fundingMaxAmount: ${kes(900000)} }`);
-await change('amina', 'activateProject', `key: "${project}"`);
 if (format >= 4)
   await change('amina', 'setSeniorTerms',
     `${ofProject}, terms: { cureDays: 30, days: [{ on: "2027-06-30", principalPercent: "100" }] }`, '__typename');
@@ -165,38 +176,60 @@ for (const source of ['"own"', `"senior", ${ofIntent}`])
     proof: "${randomUUID()}", valueDate: "2026-01-26" }`, 'status');
 
 const phoneOf = number => `+25471100000${number}`;
-async function sign(number) {
+async function apply(number, offer = ofProject, amount = 6000) {
   const name = `Member ${number}`, phone = `phone: "${phoneOf(number)}"`;
   tokens[name] = await change(null, 'registerBorrower',
     `${phone}, otp: "${await invite('amina', name, `type: BORROWER, ${phone}`)}", ${pin}`, 'accessToken');
   await change('amina', 'issueVC', `credential: { category: "community-membership", borrowerId: "${await idOf(name)}",
     claims: { organization_did: "did:web:ahero.example", role: "MEMBER", member_since: "2021-05-20",
     standing: "GOOD" } }`, 'id');
-  const request = `requestId: "${await change(name, 'createPresentationRequest', ofProject, 'id')}"`;
+  const request = `requestId: "${await change(name, 'createPresentationRequest', offer, 'id')}"`;
   const [{ text }] = await change(name, 'createVCPresentation', request, 'presentations { text }');
-  const loan = await change(name, 'applyForLoan', `application: { ${ofProject}, amount: ${kes(6000)}, duration: 3,
+  return change(name, 'applyForLoan', `application: { ${offer}, amount: ${kes(amount)}, duration: 3,
     ${request}, payoutTo: { rail: MOBILE_MONEY, target: "${phoneOf(number)}" },
     presentations: [{ credentialId: "mem", text: "${text}" }] }`);
+}
+async function sign(number, loan) {
+  const name = `Member ${number}`;
   await change('amina', 'approveLoan', `key: "${loan}"`);
   const { hash } = await ask(name, `{ loanAgreement(key: "${loan}") { hash } }`);
   await change(name, 'signLoan', `key: "${loan}", contractHash: "${hash}", ${pin}`);
-  return { loan, payout: await change('amina', 'addDisbursement', `loanKey: "${loan}"`) };
+  return change('amina', 'addDisbursement', `loanKey: "${loan}"`);
 }
 const loans = [];
 for (const number of [1, 2, 3, 4, 5]) {
-  const { loan, payout } = await sign(number);
+  const loan = await apply(number);
+  const payout = await sign(number, loan);
   await change('baraka', 'confirmDisbursement', `key: "${payout}", proof: "SLIP${number}"`);
   loans.push(loan);
 }
 const repay = (loan, amount) =>
   change('amina', 'addRepayment', `loanKey: "${loan}", rail: BANK, amount: ${kes(amount)}, proof: "${randomUUID()}"`);
 await repay(loans[0], 2500);
+const secured = format >= 6 ? await lendAgainstSecurity() : undefined;
 await stop();
+
+const write = (name, value) => fs.writeFileSync(`${here}/${name}`, `${value}\n`);
+const at = '2026-03-05T08:15:00Z';
+const facts = { at, url, away, provider, wallets, organization, secrets, project, loans, secured };
+const exportPaths = ['loans', 'payments', 'funding', 'journal']
+  .map(name => `/export/${name}.csv?from=2026-01-01&until=2026-01-31`);
+const download = async path =>
+  ({ by: 'amina', path, answer: await (await fetch(url + path, { headers: headers('amina') })).text() });
 
 // In March it closes January, and makes proposals that nobody decides.
 const { nodeDid } = await start('2026-03-05T08:00:00Z', ...network, ...format >= 4 ? ['--today', '2026-03-05'] : []);
 await signIn();
 await until(async () => (await ask('amina', '{ myOrganizations { businessDate } }'))[0].businessDate === '2026-03-05');
+// Releases before 1.2.0 cannot close months, so their story ends with a late repayment.
+if (format < 3) {
+  await repay(loans[3], 1234);
+  await pause(8000);
+  await stop();
+  writeData(facts);
+  if (format === 2 && !storage) backUpByHand('office.backup');
+  process.exit();
+}
 const january = await change('amina', 'proposeMonthClosing', 'month: "2026-01-01"', 'id');
 await change('baraka', 'confirmMonthClosing', `id: "${january}"`, 'id');
 const february = await change('amina', 'proposeMonthClosing', 'month: "2026-02-01"', 'id');
@@ -222,7 +255,7 @@ const control = (path, body) =>
   fetch(`${provider}sim/${path}`, { method: 'POST', body: JSON.stringify(body), headers: { connection: 'close' } });
 await control('pay', { ref: 'unknown', amount: 700, msisdn: '254722000000', at: '20260305110000' });
 await until(async () => (await ask('amina', '{ unmatchedRepayments { edges { cursor } } }')).edges.length);
-const { payout } = await sign(6);
+const payout = await sign(6, await apply(6));
 if (format >= 4) {
   await collectAtMeetings();
   await proposeWithWallets();
@@ -236,7 +269,7 @@ await control('mode', { down: true });
 await start('2026-03-05T08:10:00Z', ...messaging, ...backups);
 await signIn();
 // The last backup is then a differential one, which alone has the work below.
-const earlyKey = format >= 5 ? await backUp() : undefined;
+const earlyKey = format >= 5 && !storage ? await backUp() : undefined;
 const webhookSecret = await change('amina', 'createWebhook', `url: "${away}", topics: [PAYMENTS]`, 'secret');
 const repayment = await repay(loans[3], 1234);
 await invite('amina', 'Chege', `type: ORIGINATOR_ADMIN, ${email('chege')}`);
@@ -244,19 +277,24 @@ await change('baraka', 'sendPayout', `key: "${payout}"`);
 if (format >= 4) await proposeUnderStrict();
 if (format >= 5) await proposeCopies();
 await pause(8000);
-if (format >= 5) await backUpAgain();
-const recoveryKey = format === 4 ? await backUp() : earlyKey;
+if (earlyKey) await backUpAgain();
+const recoveryKey = format === 4 && !storage ? await backUp() : earlyKey;
 await stop();
 
-const write = (name, value) => fs.writeFileSync(`${here}/${name}`, `${value}\n`);
-const at = '2026-03-05T08:15:00Z';
-write('office.json', JSON.stringify(
-  { at, url, away, provider, wallets, organization, secrets, recoveryKey, webhookSecret, repayment, payout }, null, 1));
-write('office-books.json', JSON.stringify(
-  JSON.parse(execFileSync(program, ['book', 'audit', '--data', data, '--json'])).books,
-  ['name', 'public', 'keyHex', 'length', 'treeHash'], 1));
-for (const name of format >= 4 ? ['office', 'fund'] : ['office'])
-  execFileSync('tar', ['-czf', `${here}/${name}.tar.gz`, '-C', `${work}/${name}`, '--exclude=./cores', '.']);
+writeData({ ...facts, recoveryKey, webhookSecret, repayment, payout });
+if (storage) {
+  await start(at, ...messaging);
+  await signIn(['amina']);
+  const exports = [];
+  for (const path of exportPaths) exports.push(JSON.stringify(await download(path)));
+  write('postgres-answers.jsonl', exports.join('\n'));
+  await stop();
+  // The fund's data is in files, and is not kept.
+  delete proposals.fund;
+  if (format >= 4) await recordApprovals();
+  process.exit();
+}
+if (format >= 4) pack('fund', `${work}/fund`);
 for (const file of fs.globSync(`${here}/office.{backup,copy}*`)) fs.rmSync(file, { recursive: true });
 if (format >= 5) backUpByHand('office.copy', '--organization', organization);
 if (format >= 4) {
@@ -265,6 +303,8 @@ if (format >= 4) {
 } else
   backUpByHand('office.backup');
 
+const schema = graphql.buildSchema(
+  fs.readFileSync(`${tests}/Growr.Interop.Tests/Golden/schema-${release}.graphql`, 'utf8'), { assumeValid: true });
 // Selects every field that needs no argument, down to a depth at which only amounts are left.
 function selection(type, depth = 0) {
   const named = graphql.getNamedType(type);
@@ -300,10 +340,13 @@ if (format >= 4) {
   await read('ida', 'me', 'monthClosings', 'importProposals');
 }
 if (format >= 5) await record('baraka', '{ proposals { edges { node { id decision subject by at endsAt } } } }');
-for (const name of ['loans', 'payments', 'funding', 'journal']) {
-  const path = `/export/${name}.csv?from=2026-01-01&until=2026-01-31`;
-  answers.push({ by: 'amina', path, answer: await (await fetch(url + path, { headers: headers('amina') })).text() });
-}
+if (format >= 6)
+  await read('amina',
+    ...['getSchedule', 'getStatement', 'loanAgreement'].map(field => `${field}(key: "${secured.loan}")`),
+    ...['loanSecurity', 'collateral', 'timeline'].map(field => `${field}(loanKey: "${secured.loan}")`),
+    `guaranteePaper(loanKey: "${secured.loan}", number: 1)`, 'creditCommittee', `minutes(${period})`, 'chargesOwed',
+    `fileStatus(userId: "${secured.member}")`);
+for (const path of exportPaths) answers.push(await download(path));
 // A client that lost its answer before the upgrade sends the same command again.
 for (const field of ['confirmMonthClosing', 'proposeMonthClosing', 'waiveCharges', 'reversePayment', 'proposeRefund',
   'setExchangeRate', 'addRepayment', 'sendPayout', 'createOrganization',
@@ -323,6 +366,91 @@ await read('amina', 'lendingFigures', 'periodReport(from: "2026-02-01", until: "
 await stop();
 write('office-answers.jsonl', answers.map(one => JSON.stringify(one)).join('\n'));
 process.exit();
+
+// Returns the options with which the office uses it. A member's clock must agree with that of its database.
+function startDatabase() {
+  const isNew = !fs.existsSync(`${work}/postgres`);
+  if (isNew) {
+    fs.chmodSync(work, 0o711);
+    execFileSync('install', ['-d', '-o', 'postgres', `${work}/postgres`]);
+    postgres('initdb', '-U', 'growr', '-A', 'trust', '--no-sync', '-E', 'UTF8', '--locale=C');
+    fs.writeFileSync(`${work}/shared.key`, randomBytes(32), { mode: 0o600 });
+  }
+  stopDatabase();
+  postgres('pg_ctl', '-l', 'log', '-o', `-h 127.0.0.1 -p ${databasePort} -k '' -c fsync=off`, 'start');
+  if (isNew) postgres('createdb', 'growr');
+  const member = storage === 'cluster' ? ['--member', 'one', '--cluster', memberHost] : [];
+  return ['--database', database, ...member, ...sharedKey];
+}
+
+function stopDatabase() {
+  if (fs.existsSync(`${work}/postgres/data/postmaster.pid`)) postgres('pg_ctl', '-m', 'fast', 'stop');
+}
+
+function postgres(tool, ...options) {
+  const path = fs.globSync(`/usr/lib/postgresql/*/bin/${tool}`).sort()[0];
+  const server = { PGDATA: 'data', PGHOST: '127.0.0.1', PGPORT: databasePort, PGUSER: 'growr', HOME: '.' };
+  // pg_ctl compares the server's time of start with its own, so both have the shifted clock.
+  const clock = Object.entries(environment()).filter(([name]) => /^(LD_PRELOAD|FAKETIME)/.test(name));
+  return execFileSync('setpriv', ['--reuid=postgres', '--regid=postgres', '--clear-groups',
+    'env', ...clock.map(variable => variable.join('=')), path, ...options],
+  { cwd: `${work}/postgres`, env: { PATH: process.env.PATH, ...server }, encoding: 'utf8', maxBuffer: Infinity });
+}
+
+function pack(name, folder, entry = '.') {
+  execFileSync('tar', ['-czf', `${here}/${name}.tar.gz`, '-C', folder, '--exclude=./cores', entry]);
+}
+
+function writeData(values) {
+  const name = storage ? 'postgres' : 'office';
+  const isCluster = storage === 'cluster' || undefined;
+  write(`${name}.json`, JSON.stringify({ ...values, isCluster }, null, 1));
+  const audit = execFileSync(program, ['book', 'audit', '--data', data, '--json', ...sharedKey],
+    { env: { ...process.env, GROWR_DATABASE: storage && database } });
+  write(`${name}-books.json`,
+    JSON.stringify(JSON.parse(audit).books, ['name', 'public', 'keyHex', 'length', 'treeHash'], 1));
+  if (isCluster) pack(name, work, './shared.key');
+  else pack(name, data);
+  if (!storage) return;
+  // Older programs of psql do not know the commands \restrict and \unrestrict.
+  const dump = postgres('pg_dump', '--no-owner', '--no-privileges', 'growr').replace(/^\\(un)?restrict .*\n/gm, '');
+  fs.writeFileSync(`${here}/postgres.sql.gz`, gzipSync(dump, { level: 9 }));
+}
+
+// A committee grants a loan with charges, a guarantor and collateral. Its first repayment bounces, which costs a fee.
+async function lendAgainstSecurity() {
+  const offer = `projectKey: "${await openProject('Boats', `security: { guarantors: 1, cover: "100" },
+    loanTerms: { type: FLAT, interestRate: "12", penalty: { bounceFee: ${kes(200)} },
+      charges: [{ kind: INSURANCE, rate: "1" }, { kind: TAX, fixed: ${kes(50)} }] }`)}"`;
+  await change('amina', 'fund', `${offer}, funding: { sourceId: "own", amount: ${kes(50000)},
+    proof: "${randomUUID()}", valueDate: "2026-01-26" }`, 'status');
+  await change('amina', 'setCreditCommittee', `committee: { tiers: [{ from: ${kes(20000)}, votes: 2 }],
+    voters: [{ userId: "${await idOf('amina')}" }, { userId: "${await idOf('baraka')}" }] }`, '');
+  const loan = await apply(7, offer, 20000), ofLoan = `loanKey: "${loan}"`, member = await idOf('Member 7');
+
+  await change('amina', 'setFileRules', 'rules: { areKept: true, retentionYears: 5 }', 'areKept');
+  await change('amina', 'updateMemberFile',
+    `userId: "${member}", expectedVersion: 0, details: { idNumber: "12345678", address: "Ahero" }`, '');
+  const file = fs.readFileSync(`${tests}/../src/Growr.Host/Demo/Logos/kibuye.png`);
+  const photo = await upload('amina', { path: `/files/${member}`, form: { file, kind: 'PORTRAIT' } }, 'photo.png');
+  if (!photo.id) throw new Error(JSON.stringify(photo));
+
+  await change('Member 7', 'nameGuarantor', `${ofLoan}, phone: "${phoneOf(1)}", amount: ${kes(10000)}`, 'hasPledges');
+  const { hash } = await ask('Member 1', `{ guaranteePaper(${ofLoan}, number: 1) { hash } }`);
+  await change('Member 1', 'signGuarantee', `${ofLoan}, number: 1, contractHash: "${hash}", ${pin}`, 'status');
+  await change('amina', 'addCollateral',
+    `${ofLoan}, kind: VEHICLE, identifier: "KMEA 123B", value: ${kes(30000)}, cover: "50", valuedOn: "2026-01-26"`);
+  await change('baraka', 'approveLoan', `key: "${loan}", reason: "The boat pays for itself"`);
+  await change('baraka', 'confirmDisbursement', `key: "${await sign(7, loan)}", proof: "SLIP7"`);
+
+  const payment = await repay(loan, 3000);
+  for (const by of ['amina', 'baraka'])
+    await change(by, 'reversePayment', `key: "${payment}", reason: "Bounced"`, 'waitsForSecondPerson');
+  const fee = await change('amina', 'chargeBounceFee',
+    `key: "${loan}", payment: "${payment}", reason: "No funds"`, 'proposal { number }');
+  await change('baraka', 'confirmLoanChange', `key: "${loan}", proposal: ${fee.number}`);
+  return { loan, member, photo: photo.id };
+}
 
 // One sheet is booked. The next is above the agent's limit of cash and waits, as does a manual entry.
 async function collectAtMeetings() {
@@ -407,6 +535,7 @@ async function proposeInFund() {
 
 // Under BASIC, one admin would decide these alone.
 async function proposeUnderStrict() {
+  if (format >= 6) await updateOrganization('hasSafeguards: true');
   await updateOrganization('approvalPolicy: STRICT');
   const table = 'table: { suspendFromDays: 45, classes: [{ class: PERFORMING, fromDays: 0, rate: "2" }] }';
   await change('amina', 'setProvisionTable', table, 'suspendFromDays');
@@ -452,7 +581,7 @@ function backUpByHand(name, ...options) {
     { env: { ...environment(), GROWR_BACKUP_PASSPHRASE: 'four random words here' } });
 }
 
-// Approves each proposal, and puts the office's data back. The office is off the network, so the fund's step waits.
+// Approves each proposal, and puts the office's folder back. The office is off the network, so the fund's step waits.
 async function recordApprovals() {
   fs.cpSync(data, `${work}/kept`, { recursive: true });
   await control('mode', { down: false });
@@ -467,5 +596,5 @@ async function recordApprovals() {
   await control('mode', { down: true });
   fs.rmSync(data, { recursive: true });
   fs.renameSync(`${work}/kept`, data);
-  write('proposals.json', JSON.stringify(proposals, null, 1));
+  write(storage ? 'postgres-proposals.json' : 'proposals.json', JSON.stringify(proposals, null, 1));
 }
