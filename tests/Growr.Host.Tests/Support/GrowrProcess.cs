@@ -72,10 +72,16 @@ public sealed class GrowrProcess : IAsyncDisposable
     }
 
     /// <summary>Starts another build of the program.</summary>
-    public static GrowrProcess StartOf(string program, params string[] arguments)
+    public static GrowrProcess StartOf(string program, params string[] arguments) =>
+        StartOf(program, new Dictionary<string, string>(), arguments);
+
+    /// <summary>Starts another build of the program, with more variables in its environment.</summary>
+    public static GrowrProcess StartOf(
+        string program, IReadOnlyDictionary<string, string> variables, params string[] arguments)
     {
         var growr = new GrowrProcess(tempFolder: null, arguments);
         growr._process.StartInfo.FileName = program;
+        foreach (var (name, value) in variables) growr._process.StartInfo.Environment[name] = value;
         return growr.Begin();
     }
 

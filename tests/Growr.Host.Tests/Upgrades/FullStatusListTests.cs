@@ -26,28 +26,30 @@ public sealed class FullStatusListTests : IAsyncDisposable
 {
     private const int Earlier = 98_000, Later = 1_000;
 
-    private static readonly TimeProvider Clock = TimeProvider.System;
-
+    private readonly RecordedStory _story = new("issuer");
     private readonly TestFolder _folder = new();
     private readonly Person _holder = new("Amina");
-    private readonly TestNode _issuer, _verifier = new(Clock);
-    private string _program = "";
-    private TenantId _tenant;
+    private readonly LeapingClock _clock;
+    private readonly TestNode _issuer;
+    private readonly TestNode _verifier;
+    private readonly TenantId _tenant;
 
     public FullStatusListTests()
     {
         var port = FreePort.Find();
-        _issuer = new(Clock)
+        _clock = new(Path.Combine(_folder.Path, "clock"), _story.At.AddMinutes(5));
+        _issuer = new(_clock)
         {
             Changed = on => on with { Http = new(IPAddress.Loopback, port), PublicUrl = $"http://localhost:{port}" },
         };
+        _verifier = new(_clock);
+        _tenant = new(_story.Fact("organization"));
     }
 
     [Fact]
     public async Task An_issuer_with_98000_credentials_issues_1000_more_and_a_revocation_in_each_list_is_seen()
     {
-        _program = await ReleasedProgram.FindAsync(ReleasedProgram.NewestCommit);
-        await FillAsReleasedAsync();
+        FillFirstList();
         await _issuer.StartAsync();
         await _issuer.Node.BooksOf(_tenant).CaughtUpAsync();
         var issued = new List<IssueOutcome.Issued>();
@@ -65,7 +67,9 @@ public sealed class FullStatusListTests : IAsyncDisposable
         string?[] expected = [Codes.VcRevoked, null, null, Codes.VcRevoked];
         await _verifier.StartAsync();
         Assert.Equal(expected, await VerifyAsync(await _verifier.OperatorAsync(), () => _verifier.Public, shown));
-        await using var released = Released(Path.Combine(_folder.Path, "verifier"));
+        var program = await ReleasedProgram.FindAsync("4b9414611");
+        await using var released = new NodeProcess(Path.Combine(_folder.Path, "verifier"),
+            arguments => GrowrProcess.StartOf(program, _clock.Variables, arguments));
         await released.StartAsync();
         Assert.Equal(expected, await VerifyAsync(await released.OperatorAsync(), () => released.Public, shown));
         Assert.Equal([1, 0, 0, 1], await shown.ToAsyncEnumerable().Select(ReadInJavaScriptAsync).ToListAsync());
@@ -80,40 +84,24 @@ public sealed class FullStatusListTests : IAsyncDisposable
         _folder.Dispose();
     }
 
-    /// <summary>The released program issues the first and the last, and the others are copies of its event.</summary>
-    private async Task FillAsReleasedAsync()
+    /// <summary>The first credential is the recorded one, and the others are copies of its event.</summary>
+    private void FillFirstList()
     {
-        await using var released = Released(_issuer.DataFolder);
-        await released.StartAsync();
-        var office = await Office.OpenAsync(await released.OperatorAsync(), () => released.Public, Clock);
-        _tenant = new(office.Id);
-        await IssueThereAsync("+254733000001");
-        await released.KillAsync();
-        await using (var journal =
-            new SqliteConnection($"Data Source={_issuer.DataFolder}/{NodeFolder.JournalName};Pooling=false"))
-        {
-            await journal.OpenAsync();
-            journal.Run($"""
-                WITH RECURSIVE copies (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM copies WHERE n < {Earlier - 2}),
-                    first AS (SELECT *, CAST(message AS TEXT) AS text FROM journal WHERE persistence_id = @p1)
-                INSERT INTO journal (persistence_id, sequence_number, created, deleted, manifest, tags, identifier,
-                    writer_uuid, message)
-                SELECT persistence_id, sequence_number + n, created, deleted, manifest, tags, identifier, writer_uuid,
-                    CAST(json_set(text, '$.credentialId', 'c' || n, '$.meta.commandId', 'c' || n,
-                        '$.subjectTag', 's' || n,
-                        '$.statusIndex', (json_extract(text, '$.statusIndex') + 7919 * n) % 131072) AS BLOB)
-                FROM first, copies ORDER BY n
-                """, $"{IssuingGateway.IdOf(_tenant)}");
-        }
-        await released.StartAsync();
-        await IssueThereAsync("+254733000002");
-
-        async Task IssueThereAsync(string phone) => await office.Admin.DoAsync("issueVC", $$"""
-            credential: { category: "community-membership",
-              borrowerId: "{{await BorrowerAsync(office, () => released.Public, phone)}}",
-              claims: { organization_did: "did:web:coop.example", role: "MEMBER", member_since: "2021-05-20",
-                standing: "GOOD" } }
-            """, "{ id }");
+        _story.UnpackInto(_issuer.DataFolder);
+        using var journal =
+            new SqliteConnection($"Data Source={_issuer.DataFolder}/{NodeFolder.JournalName};Pooling=false");
+        journal.Open();
+        journal.Run($"""
+            WITH RECURSIVE copies (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM copies WHERE n < {Earlier - 1}),
+                first AS (SELECT *, CAST(message AS TEXT) AS text FROM journal WHERE persistence_id = @p1)
+            INSERT INTO journal (persistence_id, sequence_number, created, deleted, manifest, tags, identifier,
+                writer_uuid, message)
+            SELECT persistence_id, sequence_number + n, created, deleted, manifest, tags, identifier, writer_uuid,
+                CAST(json_set(text, '$.credentialId', 'c' || n, '$.meta.commandId', 'c' || n,
+                    '$.subjectTag', 's' || n,
+                    '$.statusIndex', (json_extract(text, '$.statusIndex') + 7919 * n) % 131072) AS BLOB)
+            FROM first, copies ORDER BY n
+            """, $"{IssuingGateway.IdOf(_tenant)}");
     }
 
     /// <summary>The issuer finds its own credentials of the second list by their addresses.</summary>
@@ -153,7 +141,7 @@ public sealed class FullStatusListTests : IAsyncDisposable
     /// <returns>For each credential the code of check 9, or null if it passes.</returns>
     private async Task<List<string?>> VerifyAsync(ApiClient @operator, Func<ApiClient> node, string[] credentials)
     {
-        var office = await Office.OpenAsync(@operator, node, Clock);
+        var office = await Office.OpenAsync(@operator, node, _clock);
         var project = await office.ProjectAsync();
         var borrower = await BorrowerAsync(office, node, "+254733000003");
         await office.Admin.DoAsync("setTrustedIssuer", $$"""
@@ -165,7 +153,7 @@ public sealed class FullStatusListTests : IAsyncDisposable
         {
             var request = await office.Admin.DoAsync("createPresentationRequest",
                 $"projectKey: \"{project}\", borrowerId: \"{borrower}\"", "{ id nonce audience }");
-            var terms = new PresentationTerms(request.Text("audience")!, request.Text("nonce")!, Clock.GetUtcNow());
+            var terms = new PresentationTerms(request.Text("audience")!, request.Text("nonce")!, _clock.GetUtcNow());
             Assert.True(SdJwtPresenter.TryPresent(credential, [ClaimPath.Whole], terms, _holder.Signer, out var text));
             var result = await office.Admin.DoAsync("validateVC", $$"""
                 shown: { requestId: "{{request.Text("id")}}", borrowerId: "{{borrower}}",
@@ -186,11 +174,11 @@ public sealed class FullStatusListTests : IAsyncDisposable
         var command = new
         {
             @do = "readList",
-            key = _issuer.Node.Verifiers.IssuerOf(_tenant, Clock.GetUtcNow()).Key.ToJwk(),
+            key = _issuer.Node.Verifiers.IssuerOf(_tenant, _clock.GetUtcNow()).Key.ToJwk(),
             uri = status.Uri,
             text = await http.GetStringAsync(new UriBuilder(status.Uri) { Host = "127.0.0.1" }.Uri, stop),
             indexes = new[] { status.Index },
-            now = Clock.GetUtcNow().ToUnixTimeSeconds(),
+            now = _clock.GetUtcNow().ToUnixTimeSeconds(),
         };
         using var peer = Process.Start(
             new ProcessStartInfo("node", [Path.Combine(Sources.Root, "tests/peers/wallet.mjs")])
@@ -215,6 +203,4 @@ public sealed class FullStatusListTests : IAsyncDisposable
 
     private static StatusReference StatusOf(string credential) =>
         ParsedCredential.Of(credential)!.Content!.Status!;
-
-    private NodeProcess Released(string data) => new(data, arguments => GrowrProcess.StartOf(_program, arguments));
 }

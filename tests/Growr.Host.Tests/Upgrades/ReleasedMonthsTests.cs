@@ -5,7 +5,6 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
 using Growr.Features.Reports;
 using Growr.Features.Tenancy;
-using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Node.Running;
 using Growr.Host.Tests.Support;
@@ -21,7 +20,7 @@ public sealed class ReleasedMonthsTests
     [Fact]
     public async Task Closed_months_keep_their_exports_after_the_upgrade_and_after_the_next_closing()
     {
-        var recorded = Recording.Read();
+        var recorded = Recording.Read("format-3/months");
         using var folder = ReleasedDataTests.Unpacked("format-3/months");
         var clock = new TestClock(recorded.At.AddMinutes(5));
         var settings = KilledTests.SettingsIn(folder) with { Clock = clock };
@@ -56,37 +55,18 @@ public sealed class ReleasedMonthsTests
             (await lender.AskAsync(new GetPeriodReport(month, month.AddMonths(1).AddDays(-1)))).Currencies[0].Accounts;
     }
 
-    [Fact, Requires(Need.Build)]
+    [Fact]
     public async Task A_month_of_a_second_year_keeps_the_exports_with_which_release_1_3_0_has_fixed_it()
     {
-        var recorded = Recording.Read() with { Exported = [] };
-        using var folder = ReleasedDataTests.Unpacked("format-3/months");
-        var settings = KilledTests.SettingsIn(folder);
-        var program = await ReleasedProgram.FindAsync(ReleasedProgram.FourthCommit);
-        await using (var released = new NodeProcess(settings.DataFolder, words => GrowrProcess.StartOf(program, words)))
-        {
-            await released.StartAsync();
-            var admin = await SignInAsync(released.Public, recorded, TimeProvider.System.GetUtcNow());
-            await FixMarchAsync(admin, recorded);
-        }
-        var clock = new TestClock(TimeProvider.System.GetUtcNow().AddMinutes(5));
-        await using var node = await OwnNode.StartAsync(settings with { Clock = clock });
+        var recorded = Recording.Read("stories/march");
+        using var folder = ReleasedDataTests.Unpacked("stories/march");
+        var clock = new TestClock(recorded.At.AddMinutes(5));
+        var settings = KilledTests.SettingsIn(folder) with { Clock = clock };
+        await using var node = await OwnNode.StartAsync(settings);
         await using var api = await ApiServer.StartAsync(node, settings.Http!);
         await node.BooksOf(node.Organizations.Single().Id).WholeAsync();
 
         await CompareAsync(await SignInAsync(new(api.Endpoint), recorded, clock.GetUtcNow()), recorded);
-    }
-
-    private static async Task FixMarchAsync(ApiClient admin, Recording recorded)
-    {
-        await admin.DataAsync("""mutation { moveBusinessDate(commandId: "april", to: "2028-04-02") { id } }""");
-        await admin.DataAsync("""mutation { proposeMonthClosing(commandId: "march", month: "2028-03-01") { id } }""");
-        foreach (var query in (string[])["from=2028-03-01&until=2028-03-31&chart=full", "from=2028-03-01", ""])
-            foreach (var path in (string[])[$"/export/balances.csv?{query}", $"/export/journal.csv?{query}"])
-            {
-                using var file = await admin.SendAsync(null, method: HttpMethod.Get, to: new Uri(admin.Endpoint, path));
-                recorded.Exported[path] = await file.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
-            }
     }
 
     private static Task<ApiClient> SignInAsync(ApiClient client, Recording recorded, DateTimeOffset now) =>
@@ -111,9 +91,9 @@ public sealed class ReleasedMonthsTests
     private sealed record Recording(
         DateTimeOffset At, DateOnly Today, string Secret, Dictionary<string, string> Exported)
     {
-        public static Recording Read()
+        public static Recording Read(string name)
         {
-            var path = Path.Combine(Sources.Root, "tests/Growr.Host.Tests/Golden/format-3/months.json.gz");
+            var path = Path.Combine(Sources.Root, $"tests/Growr.Host.Tests/Golden/{name}.json.gz");
             using var file = new GZipStream(File.OpenRead(path), CompressionMode.Decompress);
             return JsonSerializer.Deserialize<Recording>(file, JsonSerializerOptions.Web)!;
         }

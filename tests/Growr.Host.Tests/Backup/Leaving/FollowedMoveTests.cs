@@ -18,10 +18,10 @@ namespace Growr.Host.Tests.Backup.Leaving;
 public sealed class FollowedMoveTests
 {
     [Fact, Requires(Need.Build)]
-    public async Task A_fund_and_a_mirror_of_1_3_0_follow_and_a_waiting_step_reaches_the_new_host()
+    public async Task A_fund_and_a_mirror_of_1_5_0_follow_and_a_waiting_step_reaches_the_new_host()
     {
         var clock = TimeProvider.System;
-        var program = await ReleasedProgram.FindAsync(ReleasedProgram.FourthCommit);
+        var program = await ReleasedProgram.FindAsync("4b9414611");
         using var folder = new TestFolder();
         await using var bucket = await TestBucket.OpenAsync();
         await using TestNode former = new(clock), next = new(clock);

@@ -21,20 +21,25 @@ using Growr.Host.Tests.Features.Network.Watching;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Upgrades;
 using Growr.Host.Tests.Web.Api;
+using Npgsql;
 
 namespace Growr.Host.Tests.Backup.Leaving;
 
 /// <summary>The steps of the manual, with a real bucket and the real command for restoring.</summary>
-[Slow, Requires(Need.Build, Need.Tools, Need.PostgreSql, Need.Node)]
+[Slow, Requires(Need.Tools, Need.PostgreSql, Need.Node)]
 public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
     : IClassFixture<SeaweedServer>, IAsyncLifetime
 {
-    private static readonly TimeProvider Clock = TimeProvider.System;
-    private static readonly DateOnly Month = NoonZone.Today.AddDays(1 - NoonZone.Today.Day).AddMonths(-1);
+    private static readonly RecordedStory Story = new("cluster");
+    private static readonly DateOnly Today = DateOnly.FromDateTime(Story.At.UtcDateTime);
+    private static readonly DateOnly Month = Today.AddDays(1 - Today.Day).AddMonths(-1);
 
-    private readonly TestNode _fund = new(Clock);
     private readonly RecoveryKey _key = RecoveryKey.New();
+    private readonly TestFolder _clockFolder = new();
+    private LeapingClock _clock = null!;
+    private TestNode _fund = null!;
     private MemberGroup _cluster = null!;
     private MomoSim _provider = null!;
     private ApiClient _host = null!;
@@ -47,14 +52,13 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
     [Fact]
     public async Task An_office_of_1_3_0_leaves_a_cluster_for_its_own_machine_and_outlives_that_at_a_shared_node()
     {
-        var closedMonth = await WorkWithReleasedProgramAsync();
-        await using TestNode member = UpgradedMember(), own = new(Clock), shared = new(Clock);
-        var lender = await GoOnAtAsync(member);
+        await using TestNode member = UpgradedMember(), own = new(_clock), shared = new(_clock);
+        var lender = await ConnectSilentProviderAsync(member);
         await Lender.FoundAsync(member.Gate, number: 1, hasProject: false);
         await lender.SendCopiesAsync(CopiesIn("cluster"));
         var payout = await OrderPayoutAsync(lender);
         // The admin signs in for these, and so keeps the password. The second admin does not.
-        var exports = await ExportsAsync(NoonZone.Today);
+        var exports = await ExportsAsync(Today);
         Assert.Equal(1, (await lender.AskAsync(new CountSecretsToReset())).Passwords);
 
         await lender.MoveAsync();
@@ -64,7 +68,7 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
         lender = await GoOnAtAsync(own);
         await Wait.UntilAsync(async () => await FollowedHostAsync() == own.Did);
         await member.StopAsync();
-        Assert.Equal(exports, await ExportsAsync(NoonZone.Today));
+        Assert.Equal(exports, await ExportsAsync(Today));
 
         // The payout leaves after the machine's only copy.
         await lender.SendCopiesAsync(CopiesIn("own"));
@@ -77,7 +81,7 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
         await shared.StopAsync();
         await RestoreAsync("own", shared, "--add");
         lender = await GoOnAtAsync(shared);
-        Assert.Equal(exports, await ExportsAsync(NoonZone.Today));
+        Assert.Equal(exports, await ExportsAsync(Today));
         await FinishChecklistAsync(lender, payout);
         await _fund.Gate.VisitAsync(shared.Did);
         Assert.Equal(own.Did, await FollowedHostAsync());
@@ -86,22 +90,26 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
         // The dead machine returns, and goes on writing its own books.
         await own.StartAsync();
         await new Lender(own.Gate, lender.Tenant).ProjectAsync("Ghost", isPublic: true);
-        await (_deal with { ValueDate = NoonZone.Today }).GoAsync(Move.RepayPart, Move.RepayRest);
+        await (_deal with { ValueDate = Today }).GoAsync(Move.RepayPart, Move.RepayRest);
         await _fund.Gate.VisitAsync(own.Did);
         await _fund.Gate.VisitAsync(shared.Did);
 
         Assert.Equal(shared.Did, await FollowedHostAsync());
         Assert.Empty((await _fund.Gate.AskAsync(lender.Operator, new GetWitnessing())).Conflicts);
         Assert.Equal(["-5000.00", "2000.00", "3000.00"], await _deal.FlowsAsync());
-        Assert.Equal(closedMonth, await ExportsAsync(Month.AddMonths(1).AddDays(-1)));
+        Assert.Equal(Story.Fact("closedMonth"), await ExportsAsync(Month.AddMonths(1).AddDays(-1)));
         Assert.Single(await PaidAsync());
     }
 
     public async ValueTask InitializeAsync()
     {
+        _clock = new(Path.Combine(_clockFolder.Path, "clock"), Story.At.AddMinutes(5));
+        _fund = new(_clock);
         _cluster = new(await server.NewDatabaseAsync());
         _provider = await MomoSim.StartAsync();
+        await LoadRecordingAsync();
         await _fund.StartAsync(TestNetwork.Usual with { IsMirror = true });
+        await _deal.LookAsync();
     }
 
     public async ValueTask DisposeAsync()
@@ -109,43 +117,34 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
         await _fund.DisposeAsync();
         await _provider.DisposeAsync();
         await _cluster.DisposeAsync();
+        _clockFolder.Dispose();
     }
 
-    /// <returns>The exports of the month that it has closed.</returns>
-    private async Task<string> WorkWithReleasedProgramAsync()
+    private async Task LoadRecordingAsync()
     {
-        var program = await ReleasedProgram.FindAsync(ReleasedProgram.FourthCommit);
-        GrowrProcess? process = null;
-        await using var released =
-            new NodeProcess(_cluster.In("kisumu"), arguments => process = GrowrProcess.StartOf(program, arguments));
-        await released.StartAsync("--database", _cluster.Database, "--key-file", _cluster.KeyFile, "--member", "kisumu",
-            "--cluster", $"127.0.0.1:{FreePort.Find()}", "--join", $"127.0.0.1:{_fund.Address.Port}");
-        _host = released.Public;
-        await TrustAsync(released.Did);
-        var @operator = await released.OperatorAsync();
-        var office = await Office.OpenAsync(@operator, () => _host, Clock);
-        var investor = await Office.InvestorAsync(await _fund.OperatorAsync(), () => _fund.Public, Clock);
-        _deal = await ((await office.OfferAsync(investor)) with { ValueDate = Month }).GoAsync(Move.Request, Move.Fund);
+        Story.UnpackInto(_fund.DataFolder, "cluster-fund");
+        Story.UnpackInto(_cluster.In(""));
+        _cluster.KeyFile = _cluster.In("shared.key");
+        await using var database = new NpgsqlConnection($"{_cluster.Database};Pooling=false");
+        await database.OpenAsync();
+        await using var dump = new NpgsqlCommand(await File.ReadAllTextAsync(_cluster.In("postgres.sql")), database);
+        await dump.ExecuteNonQueryAsync();
 
-        var second = new Account(() => _host, "baraka@lakeside.example", Clock);
-        var invited = await @operator.DataAsync(Account.Mutation("addMember", $$"""
-            member: { type: ORIGINATOR_ADMIN, organizationId: "{{office.Id}}", name: "B", email: "{{second.Email}}" }
-            """, "{ otp }"));
-        await second.RegisterAsync("registerOriginator", invited.GetProperty("addMember").Text("otp")!);
-        var closing = await Admin.DoAsync("proposeMonthClosing", $"month: \"{Month:O}\"", "{ id }");
-        await second.DoAsync("confirmMonthClosing", $"id: \"{closing.Text("id")}\"");
-        var closedMonth = await ExportsAsync(Month.AddMonths(1).AddDays(-1));
-        var settings = MomoSim.MpesaSettings.Select(pair => $$"""{ name: "{{pair.Key}}", value: "{{pair.Value}}" }""");
-        await Admin.DoAsync("connectRail",
-            $"""provider: "MPESA", url: "{_provider.Url}", settings: [{string.Join(' ', settings)}]""");
-        // The upgraded member gets no token, so its order does not leave.
-        await _provider.ModeAsync(new { down = true });
-        await process!.SignalAsync("TERM");
-        await process.EndAsync();
-        return closedMonth;
+        var admin = new Account(() => _host, "amina@lakeside.example", _clock).WithAuthenticator(Story.Fact("secret"));
+        var investor = new Account(() => _fund.Public, "desk@heron.example", _clock);
+        _deal = new(new(admin, Story.Fact("organization")), investor, Story.Fact("lender"), Story.Fact("project"));
     }
 
-    private TestNode UpgradedMember() => new(Clock)
+    /// <summary>After its restart the member gets no token, so its orders do not leave.</summary>
+    private async Task<Lender> ConnectSilentProviderAsync(TestNode member)
+    {
+        await (await GoOnAtAsync(member)).ConnectAsync(Daraja.Kind, _provider.Url, MomoSim.MpesaSettings);
+        await member.StopAsync();
+        await _provider.ModeAsync(new { down = true });
+        return await GoOnAtAsync(member);
+    }
+
+    private TestNode UpgradedMember() => new(_clock)
     {
         Changed = usual => usual with
         {
@@ -159,8 +158,9 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
     {
         await host.StartAsync(Network);
         _host = host.Public;
-        await TrustAsync(host.Node.Did());
         var lender = new Lender(host.Gate, new(_deal.Office.Id));
+        await _fund.Gate.DoAsync(
+            lender.Operator, Ids.NewRandom(), new SetNodeTrust(host.Node.Did(), NodeTrust.Trusted));
         if (host.Node.Homes is { } homes)
         {
             homes.TakeRequestsAt(_host.Endpoint);
@@ -198,12 +198,12 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
     private async Task RestoreAsync(string folder, TestNode host, params string[] options)
     {
         using var paper = new TestFolder();
-        var keys = new Dictionary<string, string>
+        var variables = new Dictionary<string, string>(_clock.Variables)
         {
             ["GROWR_BACKUP_ACCESS_KEY"] = SeaweedServer.AccessKey,
             ["GROWR_BACKUP_SECRET_KEY"] = SeaweedServer.SecretKey,
         };
-        await using var restore = GrowrProcess.StartWith(keys,
+        await using var restore = GrowrProcess.StartWith(variables,
         [
             "restore", CopiesIn(folder).Bucket, "--data", host.DataFolder,
             "--recovery-key-file", paper.Write("key", _key.Reveal()), .. options,
@@ -227,9 +227,6 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
 
     private SetOrganizationBackup CopiesIn(string folder) =>
         new($"{_key.Recipient}", $"{bucket.Url}/{folder}", SeaweedServer.AccessKey, SeaweedServer.SecretKey);
-
-    private async Task TrustAsync(string did) => await (await _fund.OperatorAsync())
-        .DataAsync(Account.Mutation("setNodeTrust", $"did: \"{did}\", trust: TRUSTED", "{ did }"));
 
     private async Task<string> FollowedHostAsync() =>
         (await _fund.Gate.Get<KnownOrganizations>().FindAnyAsync(_deal.Lender))!.Node.Did;

@@ -1,5 +1,8 @@
 using Growr.Actors.Common;
+using Growr.Chaos.Tests.Cluster;
+using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Upgrades;
 using Growr.Host.Tests.Web.Api;
 using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 
@@ -7,20 +10,22 @@ namespace Growr.Host.Tests.Features.Tenancy;
 
 public sealed class KilledDeletionTests : IDisposable
 {
+    private readonly RecordedStory _story = new("deletion");
     private readonly TestFolder _folder = new();
+    private readonly TestFolder _clockFolder = new();
+    private readonly LeapingClock _clock;
 
-    [Fact, Requires(Need.Build)]
+    public KilledDeletionTests() => _clock = new(Path.Combine(_clockFolder.Path, "clock"), _story.At.AddMinutes(5));
+
+    [Fact, Requires(Need.Tools)]
     public async Task A_deletion_goes_on_after_a_kill_and_one_that_was_only_prepared_does_not()
     {
-        await using var released = GrowrProcess.StartOf(await ReleasedProgram.FindAsync(), Arguments);
-        var ready = await released.JsonAsync();
-        var chief = await OperatorAsync(new Uri($"{ready.GetProperty("http")}"), $"{ready.GetProperty("setupCode")}");
-        var (stays, admin) = await chief.OrganizationAsync("Stays");
-        var (leaves, _) = await chief.OrganizationAsync("Leaves"); // it has the newest events of the journal
-        await KillAsync(released);
+        _story.UnpackInto(_folder.Path);
+        var stays = _story.Fact("stays");
+        var leaves = _story.Fact("leaves"); // it has the newest events of the journal
 
         await using var first = Run();
-        chief = await InAsync(first, chief);
+        var chief = await InAsync(first, _story.Fact("operatorToken"));
         var remains = new Remains(_folder.Path, null);
         using var journal = remains.Open();
         var newest = journal.Rows("SELECT MAX(ordering) FROM journal", row => row.GetInt64(0))[0];
@@ -35,30 +40,39 @@ public sealed class KilledDeletionTests : IDisposable
         journal.Run("INSERT INTO growr_deletion VALUES (@p1, 0, NULL)", stays);
 
         await using var second = Run();
-        chief = await InAsync(second, chief);
+        chief = await InAsync(second, chief.Refresh);
         await Wait.UntilAsync(() => chief.IsPurgedAsync(leaves));
         Assert.Empty(remains.Tables("Leaves", $"{leaves}/"));
         await KillAsync(second);
 
         // The node starts with what is left, and gives no number of a deleted event to a new one.
         await using var third = Run();
-        await (await InAsync(third, admin)).ProjectAsync("Camels");
+        await (await InAsync(third, _story.Fact("adminToken"))).ProjectAsync("Camels");
         Assert.NotEmpty(journal.Rows("SELECT 1 FROM journal WHERE ordering > @p1", _ => true, newest));
         Assert.Equal(["journal"], remains.Tables("Stays goats"));
+        await KillAsync(third);
     }
 
-    public void Dispose() => _folder.Dispose();
+    public void Dispose()
+    {
+        _folder.Dispose();
+        _clockFolder.Dispose();
+    }
 
     private static async Task KillAsync(GrowrProcess node)
     {
         await node.SignalAsync("KILL");
         await node.EndAsync();
+        MovableClock.CleanUpAfter(node.Id);
     }
 
-    private static async Task<ApiClient> InAsync(GrowrProcess node, ApiClient before) =>
-        await before.RefreshedAsync(new Uri($"{(await node.JsonAsync()).GetProperty("http")}"));
+    private static async Task<ApiClient> InAsync(GrowrProcess node, string refreshToken)
+    {
+        var visitor = new ApiClient(new Uri($"{(await node.JsonAsync()).GetProperty("http")}"));
+        return await visitor.SignedInAsync("refreshToken", $"refreshToken: \"{refreshToken}\"");
+    }
 
-    private GrowrProcess Run() => GrowrProcess.Start(Arguments);
+    private GrowrProcess Run() => GrowrProcess.StartWith(_clock.Variables, Arguments);
 
     private string[] Arguments =>
         ["run", "--data", _folder.Path, "--listen", "127.0.0.1:0", "--http", "127.0.0.1:0", "--json"];

@@ -23,6 +23,13 @@ internal sealed class Account(Func<ApiClient> node, string email, TimeProvider c
         return way == "registerOriginator" ? await SecureAsync(_client) : this;
     }
 
+    /// <summary>Takes the authenticator of a recorded person.</summary>
+    public Account WithAuthenticator(string secret)
+    {
+        _secret = Totp.Secret(secret);
+        return this;
+    }
+
     /// <summary>Sets up an authenticator in the person's first session.</summary>
     public async Task<Account> SecureAsync(ApiClient first)
     {

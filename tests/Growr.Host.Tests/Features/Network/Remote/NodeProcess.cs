@@ -61,6 +61,14 @@ internal sealed class LeapingClock(string file) : TimeProvider
     private readonly MovableClock _clock = new(file);
     private TimeSpan _ahead;
 
+    /// <summary>Begins at the time of a recording.</summary>
+    public LeapingClock(string file, DateTimeOffset start) : this(file)
+    {
+        var seconds = (int)(start - base.GetUtcNow()).TotalSeconds;
+        _ahead = TimeSpan.FromSeconds(seconds);
+        _clock.Move(seconds);
+    }
+
     public Dictionary<string, string> Variables =>
         _clock.Variables.Select(one => one.Split('=', 2)).ToDictionary(one => one[0], one => one[1]);
 
