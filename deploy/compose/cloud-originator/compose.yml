@@ -8,7 +8,7 @@ x-logging: &logging
   options: {max-size: 20m, max-file: "5"}
 
 x-member: &member
-  image: growr:1.5.0
+  image: growr:2.0.0
   # The service "keys" builds it.
   pull_policy: never
   restart: unless-stopped
@@ -62,7 +62,7 @@ services:
       - certificates:/data
 
   keys:
-    image: growr:1.5.0
+    image: growr:2.0.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile

@@ -25,7 +25,7 @@ services:
       - certificates:/data
 
   node:
-    image: growr:1.5.0
+    image: growr:2.0.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile

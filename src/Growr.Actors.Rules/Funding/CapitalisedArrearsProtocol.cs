@@ -7,6 +7,5 @@ public sealed record NoteCapitalised(EntityId EntityId, CommandId CommandId, Act
     : IFundingCommand;
 
 /// <summary>The amount replaces an earlier one of this loan.</summary>
-[Since(Releases.Sixth)]
 public sealed record CapitalisedNoted(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount)
     : IFundingEvent;

@@ -20,24 +20,19 @@ public static class FundingEvents
     public sealed record FundingAnnounced(EventMeta Meta, ProjectKey ProjectKey, FundingRow Row) : IFundingEvent
     {
         /// <summary>Why it will wait as unmatched, where its contract or lost loans are the reason.</summary>
-        [Since(Releases.Third)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Refusal? Misfit { get; init; }
     }
 
-    [Since(Releases.Third)]
     public sealed record RefundProposed(EventMeta Meta, ProjectKey ProjectKey, FundingRow Row, string Reason)
         : IFundingEvent;
 
     /// <summary>The event that enters its row follows.</summary>
-    [Since(Releases.Third)]
     public sealed record RefundConfirmed(EventMeta Meta, ProjectKey ProjectKey, FundingKey FundingKey,
         ImmutableArray<InvestorLoss> Losses) : IFundingEvent;
 
-    [Since(Releases.Third)]
     public sealed record RefundRejected(EventMeta Meta, ProjectKey ProjectKey, FundingKey FundingKey) : IFundingEvent;
 
     /// <summary>The sum of the deposits that cover losses has changed.</summary>
-    [Since(Releases.Third)]
     public sealed record DepositsUsed(EventMeta Meta, ProjectKey ProjectKey, Money From, Money Amount, DateOnly On)
         : IFundingEvent;
 
@@ -62,14 +57,13 @@ public static class FundingEvents
         : IFundingEvent
     {
         /// <summary>As in <see cref="FundingCommands.Revert.HasBounced"/>.</summary>
-        [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool HasBounced { get; init; }
     }
 
     public sealed record ReceiptAttached(EventMeta Meta, ProjectKey ProjectKey, FundingKey FundingKey, string Receipt) : IFundingEvent;
 
     /// <summary>An imported loan had this principal when it was taken over.</summary>
-    [Since(Releases.Second)]
     public sealed record LentNoted(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount)
         : IFundingEvent;
 
@@ -77,7 +71,7 @@ public static class FundingEvents
         : IFundingEvent
     {
         /// <summary>For each due day of the senior terms, the part that is not planned to be back in time.</summary>
-        [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<Money>? StaysOut { get; init; }
     }
 
@@ -101,7 +95,6 @@ public static class FundingEvents
         EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money From, Money Amount) : IFundingEvent
     {
         /// <summary>Cash-back that was paid and is no longer earned, whether it has come back or not.</summary>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? CashBack { get; init; }
     }
 

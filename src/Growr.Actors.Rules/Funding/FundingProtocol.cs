@@ -63,19 +63,19 @@ public sealed record CollectedParts(Money Principal, Money Interest, Money Fee, 
 public sealed record LoanSums(DateOnly On, Money Lent, Money Lost, Money CashBack, Money DepositsUsed)
 {
     /// <summary>Running principal that is not at risk; null unless senior terms limit the cover.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? Sound { get; init; }
 
     /// <summary>What is set aside for losses; null unless all contracts let the organization take income.</summary>
-    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? Provision { get; init; }
 
     /// <summary>True for an entry of junior capital in a project that shares profit and loss by time.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool SharesByTime { get; init; }
 
     /// <summary>In such a project, the days on which junior capital came or went, oldest first.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<PastSums>? Past { get; init; }
 }
 

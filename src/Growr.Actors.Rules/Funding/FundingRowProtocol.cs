@@ -59,26 +59,23 @@ public sealed record FundingRow
     /// The day from which capital earns, if it waited as unmatched or is dated before its contract was signed.
     /// Null for other entries.
     /// </summary>
-    [Since(Releases.Third)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? AssignedOn { get; init; }
 
     /// <summary>True if the organization took it out of the principal of imported loans, or of its yield.</summary>
-    [Since(Releases.Third)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool OfImportedLoans { get; init; }
 
     /// <summary>True if two admins entered it although the repayment plan has another order.</summary>
-    [Since(Releases.Third)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsOutOfOrder { get; init; }
 
     /// <summary>What the node saw arrive on a chain or by Lightning; null for other money.</summary>
-    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TokenValue? Token { get; init; }
 
     /// <summary>True for junior capital that shares only the profit and loss of its time in the project.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool SharesByTime { get; init; }
 
     /// <summary>The part of `amount` that was kept back for the tax authority; null if none was.</summary>
-    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? WithheldTax { get; init; }
 }

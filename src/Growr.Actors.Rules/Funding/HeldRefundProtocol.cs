@@ -20,9 +20,7 @@ public static class HeldRefundCommands
 
 public static class HeldRefundEvents
 {
-    [Since(Releases.Third)]
     public sealed record RefundHeld(EventMeta Meta, ProjectKey ProjectKey, FundingRow Row) : IFundingEvent;
 
-    [Since(Releases.Third)]
     public sealed record RefundReleased(EventMeta Meta, ProjectKey ProjectKey, FundingKey FundingKey) : IFundingEvent;
 }

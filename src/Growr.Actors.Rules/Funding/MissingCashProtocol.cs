@@ -16,14 +16,14 @@ public sealed record MissingCash(ImmutableArray<DatedAmount> Changes, Money Used
     /// From this day on, what investors' cash has covered is a <see cref="CostDebt"/>. Months that release 1.4.0 has
     /// closed show it as their loss. Null until cash is missing, and any project has had investors.
     /// </summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateOnly? OwedFrom { get; init; }
 
     /// <summary>
     /// The days on which other projects have used its cash for their missing cash, and below zero have brought it
     /// back. Null for none, and for a project that has had no investors.
     /// </summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<DatedAmount>? Uses { get; init; }
 
     public static MissingCash None(Currency currency) => new([], Money.Zero(currency));
@@ -95,13 +95,11 @@ public static class MissingCashCommands
 public static class MissingCashEvents
 {
     /// <summary>Changes and uses are added to the earlier ones; the other fields replace theirs.</summary>
-    [Since(Releases.Fifth)]
     public sealed record MissingCashNoted(EventMeta Meta, ProjectKey ProjectKey, MissingCash Difference)
         : IFundingEvent;
 
     /// <summary><c>LostCash</c> is all that is written off from now on, and <c>Debt</c> what investors lose by it.
     /// </summary>
-    [Since(Releases.Sixth)]
     public sealed record LostCashWrittenOff(
         EventMeta Meta, ProjectKey ProjectKey, DateOnly On, Money LostCash, Money Debt, string Reason) : IFundingEvent;
 }

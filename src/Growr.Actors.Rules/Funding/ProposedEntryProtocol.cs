@@ -26,10 +26,8 @@ public static class ProposedEntryCommands
 
 public static class ProposedEntryEvents
 {
-    [Since(Releases.Fourth)]
     public sealed record EntryProposed(EventMeta Meta, ProjectKey ProjectKey, FundingRow Row, EntryNote Note)
         : IFundingEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record EntryRejected(EventMeta Meta, ProjectKey ProjectKey, FundingKey FundingKey) : IFundingEvent;
 }

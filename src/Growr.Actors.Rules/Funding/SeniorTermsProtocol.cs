@@ -174,16 +174,13 @@ public static class SeniorCommands
 
 public static class SeniorEvents
 {
-    [Since(Releases.Fourth)]
     public sealed record SeniorTermsSet(
         EventMeta Meta, ProjectKey ProjectKey, SeniorTerms Terms, DateOnly On, ImmutableArray<Money> Means)
         : IFundingEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record DayJudged(
         EventMeta Meta, ProjectKey ProjectKey, DateOnly On, Breach Breach, ImmutableArray<Money> Means) : IFundingEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record BreachWaived(EventMeta Meta, ProjectKey ProjectKey, string IntentId, DateOnly Until)
         : IFundingEvent;
 }

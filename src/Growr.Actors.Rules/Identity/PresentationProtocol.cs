@@ -150,7 +150,7 @@ public static class PresentationEvents
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public ImmutableArray<ReliedOnCredential>? ReliesOn { get; init; }
 
         /// <inheritdoc cref="PresentationView.CredentialsExpireAt"/>
-        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public DateTimeOffset? CredentialsExpireAt { get; init; }
     }
 }

@@ -51,7 +51,6 @@ public enum IntentStatus
 public sealed record Commitment(Money Amount, string SourceId, string InvestorDid, string Address, string? TaxData, string Hash)
 {
     /// <summary>Which version of its text the contract has; null for contracts from before version 3.</summary>
-    [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? TextVersion { get; init; }
 
     /// <summary>The first text whose senior terms let income leave, and limit what a bounce excuses.</summary>
@@ -60,11 +59,11 @@ public sealed record Commitment(Money Amount, string SourceId, string InvestorDi
     public bool HasRevisedTerms() => Terms is not null && TextVersion >= RevisedTermsVersion;
 
     /// <summary>The address from a connected wallet that the contract names; null if it names none.</summary>
-    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? FundingAddress { get; init; }
 
     /// <summary>The senior terms that the contract names; null if it names none.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SeniorTerms? Terms { get; init; }
 }
 
@@ -199,23 +198,18 @@ public static class IntentEvents
 
     public sealed record IntentExpired(EventMeta Meta, IntentId IntentId) : IIntentEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record AccountAsked(EventMeta Meta, IntentId IntentId, string Address) : IIntentEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record AccountChecked(EventMeta Meta, IntentId IntentId, bool IsApproved) : IIntentEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record AccountDeclined(EventMeta Meta, IntentId IntentId) : IIntentEvent;
 
     public sealed record CapitalNoted(EventMeta Meta, IntentId IntentId, IntentCapital Capital) : IIntentEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record LineNoted(EventMeta Meta, IntentId IntentId, SealedLine Line) : IIntentEvent
     {
         /// <summary>The project, if the line is about capital without a contract. The ID then names no intent.
         /// </summary>
-        [Since(Releases.Sixth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ProjectKey? WithoutContractIn { get; init; }
     }

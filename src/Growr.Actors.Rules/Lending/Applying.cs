@@ -20,12 +20,9 @@ internal static class Applying
     public static Decision<ILoanEvent> Receive(Loan loan, Apply apply, EventMeta meta)
     {
         var faults = Faults(loan.Key, apply.Application).ToArray();
-        var application = loan.AwaitsUpgrade && apply.Application.DueDates is { } dates
-            ? apply.Application with { DueDates = dates with { MovesPeriods = false } }
-            : apply.Application;
         return faults.Length > 0
             ? Refusal.Invalid(faults)
-            : Accept<ILoanEvent>(new ApplicationReceived(meta, loan.Key, application));
+            : Accept<ILoanEvent>(new ApplicationReceived(meta, loan.Key, apply.Application));
     }
 
     public static ProcessStep AskProject(Loan loan)
@@ -72,7 +69,7 @@ internal static class Applying
         {
             IsByBalance = true,
             CapsCapitalised = terms.GraceMode == GraceMode.Capitalise,
-            LimitsCashBack = !terms.CashBackRate.IsZero && !loan.AwaitsUpgrade,
+            LimitsCashBack = !terms.CashBackRate.IsZero,
         };
         return granted.ApprovalMode == ApprovalMode.Auto
             ? Accept<ILoanEvent>(granted)

@@ -33,7 +33,6 @@ public static class BehalfEvents
 {
     public sealed record BorrowerAsked(EventMeta Meta, ActorId Borrower, ProjectKey ProjectKey, Money Amount, int Duration, string CodeHash, DateTimeOffset ExpiresAt) : IBehalfEvent
     {
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
     }
 

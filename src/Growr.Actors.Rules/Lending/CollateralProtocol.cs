@@ -95,17 +95,14 @@ public interface ICollateralEvent : ILoanEvent
 
 public static class CollateralEvents
 {
-    [Since(Releases.Sixth)]
     public sealed record CollateralAdded(
         EventMeta Meta, LoanKey LoanKey, int Number, CollateralKind Kind, string Identifier, Money Value,
         DateOnly ValuedOn, RateE4 Cover) : ICollateralEvent;
 
     /// <summary>Two admins have freed it, or with a payment have noted its sale.</summary>
-    [Since(Releases.Sixth)]
     public sealed record CollateralReleased(
         EventMeta Meta, LoanKey LoanKey, int Number, ActorId ProposedBy, string Reason, PaymentKey? Proceeds)
         : ICollateralEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record CollateralHandedBack(EventMeta Meta, LoanKey LoanKey, int Number) : ICollateralEvent;
 }

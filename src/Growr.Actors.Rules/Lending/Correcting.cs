@@ -85,10 +85,7 @@ internal static class Correcting
     public static ILoanEvent[] UndoWriteOff(Loan loan, ActorId by, string? reason, DateOnly on, EventMeta meta)
     {
         var after = loan.Account!.Resumed().AdvanceTo(on);
-        var undone = new WriteOffUndone(meta, loan.Key, by, on, reason, after.Outstanding)
-        {
-            KeepsRecoveries = !loan.AwaitsUpgrade,
-        };
+        var undone = new WriteOffUndone(meta, loan.Key, by, on, reason, after.Outstanding) { KeepsRecoveries = true };
         var paidOn = after.Facts.OfType<AccountFact.Repaid>().Select(one => one.On).DefaultIfEmpty(on).Max();
         return [undone, .. Repaying.Consequences(loan.Apply(undone), after, paidOn, meta)];
     }
@@ -98,7 +95,7 @@ internal static class Correcting
         var (charge, amount) = (proposal.Correction!.Charge!.Value, proposal.Correction.Amount!.Value);
         var fact = new AccountFact.Waived(on, charge, amount, proposal.Number);
         // Interest that only the write-off has made due is waived after it.
-        var isInDayOrder = !loan.AwaitsUpgrade && DayOrder.PlaceOf(loan.Account!, fact) is not null
+        var isInDayOrder = DayOrder.PlaceOf(loan.Account!, fact) is not null
             && amount <= Waiver.Most(loan.Account!, charge, on, isInDayOrder: true);
         var after = loan.Account!.Add(fact with { IsInDayOrder = isInDayOrder });
         var waived =
@@ -150,7 +147,7 @@ internal static class Correcting
             return Repaying.TooEarly(on, account.BeganOn, account.IsImported);
         var most = Money.Max(
             Waiver.Most(account, charge, on, isInDayOrder: false),
-            Waiver.Most(account, charge, on, isInDayOrder: !loan.AwaitsUpgrade));
+            Waiver.Most(account, charge, on, isInDayOrder: true));
         if (amount.Currency == most.Currency && amount.IsPositive && amount <= most)
             return null;
         var message = $"{amount} cannot be waived. Give an amount above zero, up to {most}.";

@@ -20,12 +20,10 @@ public sealed record Ballot(ActorId By, DateTimeOffset At, bool IsFor);
 public static partial class LoanEvents
 {
     /// <summary>A draft has another amount or duration, and earlier votes are void.</summary>
-    [Since(Releases.Sixth)]
     public sealed record OfferChanged(EventMeta Meta, LoanKey LoanKey, DateOnly On, Money Amount, int Duration)
         : ILoanEvent;
 
     /// <summary>It replaces an earlier vote of the same account.</summary>
-    [Since(Releases.Sixth)]
     public sealed record VoteCast(EventMeta Meta, LoanKey LoanKey, DateOnly On, bool IsFor, LoanSize Offer) : ILoanEvent
     {
         /// <summary>Sealed; null if none was given.</summary>

@@ -28,7 +28,6 @@ public sealed record DueDates
     /// <summary>
     /// True if interest periods move with their due dates, for the same interest, and no two instalments share a day.
     /// </summary>
-    [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool MovesPeriods { get; init; }
 

@@ -84,7 +84,7 @@ public sealed record GroupMeeting(DateOnly On, DateOnly? PreviousOn)
     // A meeting moves no due date, so that a sheet cannot lower the arrears of a member who misses it.
 
     /// <summary>The holidays since the previous meeting, in order; null if there were none.</summary>
-    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableList<DateOnly>? Holidays { get; init; }
 
     /// <summary>A group has no fixed day, so any holiday may have been the day that it had agreed on.</summary>

@@ -167,7 +167,6 @@ public interface IGuaranteeEvent : ILoanEvent
 public static class GuaranteeEvents
 {
     /// <summary>With a known number, a pledge is taken again for another amount.</summary>
-    [Since(Releases.Sixth)]
     public sealed record GuarantorNamed(
         EventMeta Meta, LoanKey LoanKey, int Number, string? Guarantor, string Hint, Money Amount) : IGuaranteeEvent
     {
@@ -177,61 +176,46 @@ public static class GuaranteeEvents
     }
 
     /// <summary>Her signature does not cover the offer, or the new plan of this proposal.</summary>
-    [Since(Releases.Sixth)]
     public sealed record GuarantorAskedAgain(EventMeta Meta, LoanKey LoanKey, int Number, int? Proposal)
         : IGuaranteeEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record GuaranteeSigned(
         EventMeta Meta, LoanKey LoanKey, int Number, string ContractHash, GuaranteedPlan Plan, bool IsByCard)
         : IGuaranteeEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record GuaranteeConfirmed(EventMeta Meta, LoanKey LoanKey, int Number) : IGuaranteeEvent;
 
     /// <summary>The payout fixes her share, as her amount divided by the base.</summary>
-    [Since(Releases.Sixth)]
     public sealed record GuaranteeBegun(EventMeta Meta, LoanKey LoanKey, int Number, Money Base) : IGuaranteeEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record GuarantorWarned(EventMeta Meta, LoanKey LoanKey, int Number, DateOnly On) : IGuaranteeEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record GuarantorTold(EventMeta Meta, LoanKey LoanKey, int Number, DateOnly On) : IGuaranteeEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record GuaranteeDemanded(
         EventMeta Meta, LoanKey LoanKey, int Number, ActorId ProposedBy, DateOnly On, Money Amount, string Reason)
         : IGuaranteeEvent;
 
     /// <summary>She owes nothing now, without having paid it. The demand is back if its arrears are.</summary>
-    [Since(Releases.Sixth)]
     public sealed record DemandLapsed(EventMeta Meta, LoanKey LoanKey, int Number) : IGuaranteeEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record GuaranteeEnded(EventMeta Meta, LoanKey LoanKey, int Number, GuaranteeStatus Status)
         : IGuaranteeEvent;
 
     /// <summary>The guarantor who was just named has signed on paper.</summary>
-    [Since(Releases.Sixth)]
     public sealed record GuarantorListed(EventMeta Meta, LoanKey LoanKey, int Number) : IGuaranteeEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record GuarantorLateNoted(EventMeta Meta, LoanKey LoanKey, int Number, bool IsLate) : IGuaranteeEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record GuaranteeRevived(EventMeta Meta, LoanKey LoanKey, int Number) : IGuaranteeEvent;
 
     /// <summary>A card has given up this claim, which waits for an admin. Without an amount, that is taken back.
     /// </summary>
-    [Since(Releases.Sixth)]
     public sealed record ClaimEndSigned(EventMeta Meta, LoanKey LoanKey, int Number, Money? Amount) : IGuaranteeEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record ClaimEnded(EventMeta Meta, LoanKey LoanKey, int Number, Money Amount) : IGuaranteeEvent;
 
     /// <summary>Two admins have given up a refund that the guarantor owes back.</summary>
-    [Since(Releases.Sixth)]
     public sealed record RefundWrittenOff(
         EventMeta Meta, LoanKey LoanKey, int Number, ActorId ProposedBy, DateOnly On, Money Amount, string Reason)
         : IGuaranteeEvent;

@@ -6,7 +6,7 @@ using static Growr.Actors.Lending.LoanEvents;
 namespace Growr.Actors.Lending;
 
 /// <summary>Loans that ran before their organization came here. What is owed is taken from its list.</summary>
-internal static class Importing
+public static class Importing
 {
     /// <summary>
     /// Fees for paying out were settled before. LIMIT: cash-back and deposits depend on payments that nobody knows
@@ -31,7 +31,8 @@ internal static class Importing
             ShortPayoffs = ShortPayoffRule.NoRebate,
         };
 
-    public static Decision<ILoanEvent> Decide(Loan loan, Import import, EventMeta meta)
+    /// <summary>Without <paramref name="isCapped"/>, what was paid before the import does not lower the caps.</summary>
+    public static Decision<ILoanEvent> Decide(Loan loan, Import import, EventMeta meta, bool isCapped = true)
     {
         if (loan.Application is { } known)
             return known.Reference == import.Application.Reference && loan.Contract?.Opening is { } stored
@@ -43,11 +44,11 @@ internal static class Importing
         var opening = StatedInstalment.Fits(import.Terms, import.Application.Duration, import.Opening)
             ? import.Opening
             : import.Opening with { Instalment = null };
-        if (loan.AwaitsUpgrade || import.Application.DueDates?.For(import.Terms) is not { MovesPeriods: true })
+        if (import.Application.DueDates?.For(import.Terms) is not { MovesPeriods: true })
             opening = opening with { MovesPeriods = false };
         var contract = ContractOf(import.Application, import.Terms, opening);
         var isPartlyPaid = ImportedAccount.IsOldestPartlyPaid(contract, import.DisbursedOn, opening);
-        if (!loan.AwaitsUpgrade)
+        if (isCapped)
             contract = ImportedAccount.WithCapsUsed(contract, import);
         var account = LoanAccount.Open(contract with { KeepsInstalments = isPartlyPaid }, import.DisbursedOn);
         var imported = new LoanImported(

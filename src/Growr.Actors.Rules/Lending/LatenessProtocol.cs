@@ -21,11 +21,11 @@ public readonly partial record struct Lateness(DateOnly DueOn, int Unpaid, int P
 public sealed record TopUpLink(LoanKey LoanKey, PaymentKey Payout, Lateness? Refinanced)
 {
     /// <summary>The day from which the settlement counts for the debt; null for the day of the payout.</summary>
-    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateOnly? QuotedOn { get; init; }
 
     /// <summary>The top-up is told its <see cref="CapitalisedArrears"/>. Release 1.4.0 took them as income.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool TellsArrears { get; init; }
 }
 

@@ -106,18 +106,14 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     /// <summary>For reports: its events come in another order than they were stored, so their sums differ.</summary>
     internal bool IsReordered { get; init; }
 
-    /// <summary>True only while it decides for a cluster that has members on an earlier release.</summary>
-    internal bool AwaitsUpgrade { get; private init; }
-
     public LoanKey Key => new(Id.Key);
 
     /// <summary>On the day the account stands at.</summary>
     public int DaysPastDue => Account is { } account ? account.ArrearsOn(account.AsOf).DaysPastDue : 0;
 
-    internal bool IsPyramiding => !AwaitsUpgrade && Status != LoanStatus.Repaid && Account is { IsPyramiding: true };
+    internal bool IsPyramiding => Status != LoanStatus.Repaid && Account is { IsPyramiding: true };
 
-    internal bool HasMissedRebate =>
-        !AwaitsUpgrade && Status != LoanStatus.Repaid && Account is { HasMissedRebate: true };
+    internal bool HasMissedRebate => Status != LoanStatus.Repaid && Account is { HasMissedRebate: true };
 
     internal EntityId ProjectId => new(Id.Tenant, EntityKinds.Projects, Application!.ProjectKey.Value);
     internal EntityId FundsId => ProjectId with { Kind = EntityKinds.Funding };
@@ -173,8 +169,6 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         DeclinePlan decline => Replanning.Decline(this, decline.Proposal, meta),
         _ => throw new UnreachableException(command.GetType().Name),
     };
-
-    public Loan ForPreviousRelease() => this with { AwaitsUpgrade = true };
 
     public Loan Apply(ILoanEvent @event) => LoanHistory.Apply(this, @event) with { Version = Version + 1 };
 

@@ -25,23 +25,18 @@ public static partial class LoanEvents
     /// <param name="Opening">What was owed.</param>
     /// <param name="EndsOn">Day of the last instalment.</param>
     /// <param name="Outstanding">Everything to pay until then, as planned.</param>
-    [Since(Releases.Second)]
     public sealed record LoanImported(EventMeta Meta, LoanKey LoanKey, LoanApplication Application, LoanTerms Terms,
         DateOnly DisbursedOn, LoanOpening Opening, DateOnly EndsOn, Money Outstanding) : ILoanEvent
     {
         /// <inheritdoc cref="LoanContract.KeepsInstalments"/>
-        [Since(Releases.Third)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool KeepsInstalments { get; init; }
 
         /// <summary>What the loan had used up of its two caps before the import; null for none.</summary>
-        [Since(Releases.Sixth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? CostBefore { get; init; }
-        [Since(Releases.Sixth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? PenaltiesBefore { get; init; }
     }
 
     /// <summary>The import was wrong: the loan is cancelled, and its number is free again.</summary>
-    [Since(Releases.Third)]
     public sealed record ImportTakenBack(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On,
         string Reason) : ILoanEvent;
 
@@ -50,15 +45,12 @@ public static partial class LoanEvents
         : ILoanEvent
     {
         /// <summary>Whether the loan is counted by today's rules from its start; false in events of before.</summary>
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsByBalance { get; init; }
 
         /// <summary>The terms add interest to the balance, and the cap limits that from the start.</summary>
-        [Since(Releases.Third)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool CapsCapitalised { get; init; }
 
         /// <summary>The terms have a cash-back, which is at most the cost, and owed again after a bounce.</summary>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool LimitsCashBack { get; init; }
     }
 
@@ -76,7 +68,6 @@ public static partial class LoanEvents
         int CriteriaVersion, DateOnly On) : ILoanEvent
     {
         /// <summary>As in <see cref="LoanView.AgreementVersion"/>.</summary>
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? AgreementVersion { get; init; }
     }
 
@@ -84,7 +75,7 @@ public static partial class LoanEvents
     public sealed record ApprovalBegun(EventMeta Meta, LoanKey LoanKey, DateOnly On) : ILoanEvent
     {
         /// <summary>What has become uncertain since the application, and is accepted; null for nothing.</summary>
-        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<FailedCheck>? Doubts { get; init; }
     }
 
@@ -104,7 +95,6 @@ public static partial class LoanEvents
     public sealed record LoanSigned(EventMeta Meta, LoanKey LoanKey, string ContractHash, SignatureMethod Method) : ILoanEvent;
 
     /// <summary>The agreement has a new table, for a payout on this day, and the borrower must sign it.</summary>
-    [Since(Releases.Third)]
     public sealed record AgreementRenewed(EventMeta Meta, LoanKey LoanKey, DateOnly PlannedOn) : ILoanEvent;
 
     public sealed record LoanCancelled(EventMeta Meta, LoanKey LoanKey, CancelCause Cause, string Reason) : ILoanEvent;
@@ -119,11 +109,10 @@ public static partial class LoanEvents
         Money InterestAmount, Money CommitmentAmount) : ILoanEvent
     {
         /// <inheritdoc cref="LoanContract.Refinanced"/>
-        [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Lateness? Refinanced { get; init; }
 
         /// <summary>The interest of the signed table, where a payout on this day would have cost much more.</summary>
-        [Since(Releases.Third)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? InterestLimit { get; init; }
     }
 
@@ -131,29 +120,26 @@ public static partial class LoanEvents
         EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, string Reason) : ILoanEvent
     {
         /// <summary>True if the money did move, and will be entered again.</summary>
-        [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool EnteredWrongly { get; init; }
 
         /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
     }
 
     public sealed record RepaymentRegistered(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount, DateOnly On,
         RepaymentAllocation Allocation, Money OutstandingAfter, ImmutableArray<Reallocation> Reallocated) : ILoanEvent
     {
-        [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public TopUpLink? TopUp { get; init; }
 
-        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public int? Guarantee { get; init; }
 
         /// <summary>From here on a loan that the first release began is counted by today's rules, its earlier payments too.</summary>
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCorrected { get; init; }
 
         /// <summary>It counts before the write-off of its day.</summary>
-        [Since(Releases.Fifth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsInDayOrder { get; init; }
     }
 
@@ -161,18 +147,17 @@ public static partial class LoanEvents
     public sealed record RecoveryReceived(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount, DateOnly On,
         RepaymentAllocation Allocation, Money OutstandingAfter) : ILoanEvent
     {
-        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public int? Guarantee { get; init; }
     }
 
     public sealed record RepaymentReversed(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount, string Reason,
         Money OutstandingAfter, ImmutableArray<Reallocation> Reallocated) : ILoanEvent
     {
-        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public int? Guarantee { get; init; }
 
         /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
     }
 
@@ -182,27 +167,22 @@ public static partial class LoanEvents
     /// <summary>
     /// A payment of a repaid loan was entered late or taken back, which changes whether it was on time.
     /// </summary>
-    [Since(Releases.Third)]
     public sealed record CashBackRecounted(EventMeta Meta, LoanKey LoanKey, Money CashBack) : ILoanEvent;
 
     /// <summary>
     /// From here on the loan asks for no more than its agreement allows; see <see cref="Recounting"/>.
     /// </summary>
-    [Since(Releases.Third)]
     public sealed record LoanRecounted(EventMeta Meta, LoanKey LoanKey, DateOnly On, Money Lowered,
         Money OutstandingAfter)
         : ILoanEvent
     {
         /// <summary>The rule that ends is <see cref="LoanContract.AllowsPyramiding"/>.</summary>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool EndsPyramiding { get; init; }
 
         /// <summary>The rule that ends is <see cref="ShortPayoffRule.NoRebate"/>.</summary>
-        [Since(Releases.Fifth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool GivesRebate { get; init; }
 
         /// <summary>The rule that ends, from this day on, is that a prepayment can raise an instalment.</summary>
-        [Since(Releases.Sixth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? RaisesUntil { get; init; }
     }
 
@@ -214,10 +194,10 @@ public static partial class LoanEvents
         DateOnly On, Money OutstandingAfter) : ILoanEvent
     {
         /// <summary>The part that is a refund of insurance, and so was never the project's; null for none.</summary>
-        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? Premium { get; init; }
 
-        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public int? Guarantee { get; init; }
     }
 
@@ -225,7 +205,6 @@ public static partial class LoanEvents
         string Reason, Money OutstandingAfter) : ILoanEvent
     {
         /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
     }
 
@@ -241,7 +220,6 @@ public static partial class LoanEvents
     public sealed record RestWaived(EventMeta Meta, LoanKey LoanKey, DateOnly On, Money Amount, Money OutstandingAfter) : ILoanEvent
     {
         /// <summary>Whether nothing is owed by today's rules, and something was by those of the first release.</summary>
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCorrected { get; init; }
     }
 
@@ -250,30 +228,24 @@ public static partial class LoanEvents
     public sealed record LoanCured(EventMeta Meta, LoanKey LoanKey, DateOnly On) : ILoanEvent
     {
         /// <summary>The money had come before the default, which counts as if it had never been.</summary>
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsDefaultUndone { get; init; }
     }
 
     /// <summary>
     /// A day became a day off after the plan was made; what was to be paid by it is due on the next one.
     /// </summary>
-    [Since(Releases.Third)]
     public sealed record DueDateMoved(EventMeta Meta, LoanKey LoanKey, DateOnly On, DateOnly NextOn) : ILoanEvent;
 
-    [Since(Releases.Fifth)]
     public sealed record MeetingNoted(EventMeta Meta, LoanKey LoanKey, GroupMeeting Meeting) : ILoanEvent;
 
-    [Since(Releases.Fifth)]
     public sealed record MeetingStatusSet(EventMeta Meta, LoanKey LoanKey, DateOnly On, bool IsCancelled) : ILoanEvent
     {
-        [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsInserted { get; init; }
     }
 
-    [Since(Releases.Fifth)]
     public sealed record RefinancingCorrected(EventMeta Meta, LoanKey LoanKey, Lateness? Refinanced) : ILoanEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record ArrearsCapitalised(
         EventMeta Meta, LoanKey LoanKey, PaymentKey Payout, CapitalisedArrears? Arrears) : ILoanEvent;
 
@@ -308,53 +280,43 @@ public static partial class LoanEvents
     public sealed record WriteOffProposed(EventMeta Meta, LoanKey LoanKey, string Reason) : ILoanEvent
     {
         /// <summary>As in <see cref="LoanProposal"/>.</summary>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsEarly { get; init; }
 
         /// <summary>As in <see cref="LoanProposal"/>.</summary>
-        [Since(Releases.Fifth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
     }
 
     public sealed record RescheduleProposed(EventMeta Meta, LoanKey LoanKey, LoanTerms Terms, int Duration, string Reason) : ILoanEvent
     {
-        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<int>? Released { get; init; }
 
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
     }
 
-    [Since(Releases.Third)]
     public sealed record CorrectionProposed(EventMeta Meta, LoanKey LoanKey, LoanCorrection Correction, string Reason)
         : ILoanEvent;
 
     public sealed record ProposalRejected(EventMeta Meta, LoanKey LoanKey) : ILoanEvent;
 
-    [Since(Releases.Third)]
     public sealed record ChargeWaived(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On,
         WaivedCharge Charge, Money Amount, string Reason, Money OutstandingAfter) : ILoanEvent
     {
         /// <summary>The number of its proposal. Waivers of release 1.2.0 have none, and are counted from 1.</summary>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Number { get; init; }
 
         /// <summary>It counts before payments or a write-off of its day that were entered first.</summary>
-        [Since(Releases.Fifth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsInDayOrder { get; init; }
     }
 
     /// <summary>A waiver was a mistake. The day and the amount are those of the waiver.</summary>
-    [Since(Releases.Fourth)]
     public sealed record WaiverUndone(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On, int Number,
         Money Amount, string Reason, Money OutstandingAfter) : ILoanEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record BounceFeeCharged(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On,
         PaymentKey Bounced, Money Amount, string Reason, Money OutstandingAfter) : ILoanEvent;
 
     /// <summary>The payment has not bounced after all. The day and the amount are those of the fee.</summary>
-    [Since(Releases.Sixth)]
     public sealed record BounceFeeRemoved(
         EventMeta Meta, LoanKey LoanKey, DateOnly On, PaymentKey Bounced, Money Amount, Money OutstandingAfter)
         : ILoanEvent;
@@ -363,27 +325,22 @@ public static partial class LoanEvents
         string Reason, DateOnly EndsOn) : ILoanEvent
     {
         /// <summary>As in <see cref="RepaymentRegistered"/>.</summary>
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCorrected { get; init; }
 
         /// <summary>Whether all plans together keep to the cost that the agreement allows; false in events of before, whose money stays as it was.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCostCapped { get; init; }
 
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
 
         /// <summary>Instalments that are paid ahead keep this plan only once they have fallen due.</summary>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool CuresWhenDue { get; init; }
     }
 
     /// <summary>The newest plan, which began on this day, was a mistake.</summary>
-    [Since(Releases.Fifth)]
     public sealed record PlanUndone(
         EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On, string Reason, Money OutstandingAfter)
         : ILoanEvent;
 
-    [Since(Releases.Fifth)]
     public sealed record PauseUndone(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly FromOn,
         DateOnly UntilOn, string Reason, Money OutstandingAfter) : ILoanEvent;
 

@@ -91,28 +91,28 @@ public enum CorrectionKind
     Pause,
 
     /// <summary>The loan goes on as if a waiver had not been made.</summary>
-    [Since(Releases.Fourth)] UndoWaiver,
+    UndoWaiver,
 
     /// <summary>The loan goes on with the schedule that it had before its newest plan.</summary>
-    [Since(Releases.Fifth)] UndoPlan,
+    UndoPlan,
 
     /// <summary>The days of a pause count as late again.</summary>
-    [Since(Releases.Fifth)] UndoPause,
+    UndoPause,
 
     /// <summary>The fee for a bounced payment is charged.</summary>
-    [Since(Releases.Sixth)] ChargeBounceFee,
+    ChargeBounceFee,
 
     /// <summary>The LISTED guarantees of an imported loan begin.</summary>
-    [Since(Releases.Sixth)] AddPaperGuarantors,
+    AddPaperGuarantors,
 
     /// <summary>An item of collateral is freed, or with `payment` noted as sold.</summary>
-    [Since(Releases.Sixth)] ReleaseCollateral,
+    ReleaseCollateral,
 
     /// <summary>The guarantors are asked to pay their parts of what is late.</summary>
-    [Since(Releases.Sixth)] DemandGuarantees,
+    DemandGuarantees,
 
     /// <summary>A guarantor is freed.</summary>
-    [Since(Releases.Sixth)] ReleaseGuarantor,
+    ReleaseGuarantor,
 }
 
 /// <summary>What can be waived.</summary>
@@ -126,7 +126,7 @@ public enum WaivedCharge
     Interest,
 
     /// <summary>Unpaid principal. It counts as written off.</summary>
-    [Since(Releases.Fourth)] Principal,
+    Principal,
 }
 
 /// <summary>A part of a debt that admins have waived.</summary>
@@ -155,23 +155,20 @@ public sealed record LoanCorrection(CorrectionKind Kind)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? UntilOn { get; init; }
 
     /// <summary>The day from which a waiver counts; null for the day of its confirmation.</summary>
-    [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
 
     /// <summary>Number of the waiver; null unless `kind` is UNDO_WAIVER.</summary>
-    [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Waiver { get; init; }
 
     /// <summary>Number of the item; null unless `kind` is RELEASE_COLLATERAL.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Collateral { get; init; }
 
     /// <summary>Key of the payment that has bounced, or that a sale of collateral has brought; else null.</summary>
-    [Since(Releases.Sixth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public PaymentKey? Payment { get; init; }
 
     /// <summary>Number of the guarantee; null unless `kind` is RELEASE_GUARANTOR.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Guarantee { get; init; }
 }
 
@@ -285,47 +282,42 @@ public sealed record LoanApplication(string LoanRef, ProjectKey ProjectKey, Mone
     VerificationOutcome Verification, PayoutTo PayoutTo, DateOnly On)
 {
     /// <summary>When instalments are to be due; null for a period after the payout each.</summary>
-    [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
 
     /// <summary>The number the loan had before the organization imported it; null for loans that began here.</summary>
-    [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Reference { get; init; }
 
     /// <summary>The language of the papers that the borrower signs; null for English.</summary>
-    [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Language { get; init; }
 
     /// <summary>Null for an agreement before version 7.</summary>
-    [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public AgreementClauses? Clauses { get; init; }
 
     /// <summary>Whether the project had senior terms, so that its funds must be told the loan's plan.</summary>
-    [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool HasSeniorTerms { get; init; }
 
     /// <inheritdoc cref="LoanView.DecideUntil"/>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateOnly? DecideUntil { get; init; }
 
     /// <summary>True if it reaches a tier of the committee, so that it is not approved automatically.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool NeedsVotes { get; init; }
 
     /// <inheritdoc cref="LoanView.IsTopUp"/>
-    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsTopUp { get; init; }
 
     /// <inheritdoc cref="LoanView.Settles"/>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public EarlierLoan? Settles { get; init; }
 
     /// <summary>The version of the project's terms with which it was checked.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int TermsVersion { get; init; }
 
     /// <inheritdoc cref="LoanView.Security"/>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RequiredSecurity? Security { get; init; }
 }
 
@@ -341,12 +333,10 @@ public sealed record EarlierLoan(LoanKey LoanKey, Money Payoff);
 public sealed record AgreementClauses(bool NamesAuditor, bool HasSheets)
 {
     /// <summary>It says what a payment does that nearly settles the loan, or is below one instalment.</summary>
-    [Since(Releases.Fifth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool ExplainsPrepayment { get; init; }
 
     /// <summary>For how many years after the last loan an erased borrower's identity is retained; null for none.
     /// </summary>
-    [Since(Releases.Sixth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? RetentionYears { get; init; }
 }
 
@@ -363,11 +353,9 @@ public sealed record LoanOpening(DateOnly On, Money Principal, Money Interest, M
     DateOnly NextDueOn, int Instalments)
 {
     /// <summary>The instalment that the list has stated; null if it follows from the balance.</summary>
-    [Since(Releases.Fifth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? Instalment { get; init; }
 
     /// <summary>True if the interest periods to come move with days off, so a daily loan ends later.</summary>
-    [Since(Releases.Sixth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool MovesPeriods { get; init; }
 
     [JsonIgnore] public Money Total => Principal + Interest + Fee + Penalty;

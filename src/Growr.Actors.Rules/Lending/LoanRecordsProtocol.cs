@@ -81,19 +81,15 @@ public sealed record LoanProposal(int Number, ActorId By, string Reason, LoanTer
     /// <summary>
     /// How the due dates of the new plan were chosen; null if they simply follow one period after another.
     /// </summary>
-    [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
 
     /// <summary>What is to be put right; null for a new plan or a write-off.</summary>
-    [Since(Releases.Third)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanCorrection? Correction { get; init; }
 
     /// <summary>True for the write-off of a known loss, which does not wait for `writeOffAfterDays`.</summary>
-    [Since(Releases.Fourth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsEarly { get; init; }
 
     /// <summary>The day from which a write-off counts; null for the day of its confirmation.</summary>
-    [Since(Releases.Fifth)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
 
     /// <summary>Numbers of the guarantees that end when the new plan begins; null for none.</summary>

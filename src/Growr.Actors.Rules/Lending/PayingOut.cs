@@ -49,7 +49,7 @@ internal static class PayingOut
     {
         if (loan.VoidPayouts.Contains(reverse.PaymentKey)) return AlreadyDone<ILoanEvent>();
         // After a wrong entry the borrower does have the money, so that default is real.
-        var undoesDefault = loan.Status == LoanStatus.Defaulted && !reverse.EnteredWrongly && !loan.AwaitsUpgrade;
+        var undoesDefault = loan.Status == LoanStatus.Defaulted && !reverse.EnteredWrongly;
         if (loan.Status != LoanStatus.Disbursed && !undoesDefault) return loan.IllegalIn("have its payout reversed");
         if (loan.Account!.IsImported)
             return Refuse(Codes.IllegalState, "This loan was paid out before it was imported.");

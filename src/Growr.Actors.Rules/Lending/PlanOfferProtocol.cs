@@ -32,14 +32,11 @@ public static partial class LoanEvents
     /// <summary>
     /// The proposed plan was confirmed, and waits for the borrower's signature because it may cost more.
     /// </summary>
-    [Since(Releases.Third)]
     public sealed record PlanOffered(EventMeta Meta, LoanKey LoanKey, DateOnly UntilOn) : ILoanEvent;
 
     /// <summary>The offer was declined or withdrawn, or its time is over.</summary>
-    [Since(Releases.Third)]
     public sealed record PlanOfferEnded(EventMeta Meta, LoanKey LoanKey) : ILoanEvent;
 
-    [Since(Releases.Third)]
     public sealed record PlanSigned(EventMeta Meta, LoanKey LoanKey, string ContractHash, SignatureMethod Method)
         : ILoanEvent;
 }

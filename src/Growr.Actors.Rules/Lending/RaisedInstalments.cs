@@ -9,7 +9,7 @@ namespace Growr.Actors.Lending;
 internal static class RaisedInstalments
 {
     public static bool ArePossible(Loan loan) =>
-        loan is { AwaitsUpgrade: false, Status: LoanStatus.Disbursed or LoanStatus.Defaulted, Account: { } account }
+        loan is { Status: LoanStatus.Disbursed or LoanStatus.Defaulted, Account: { } account }
         && account is { IsRecalculating: true, Terms.PrepaymentMode: not PrepaymentMode.NextInstalment }
         && account.Contract.RaisesUntil == DateOnly.MaxValue;
 

@@ -17,7 +17,7 @@ internal static class Recounting
         && !(recounted.Instalments.SequenceEqual(account.Instalments) && recounted.Credited == account.Credited);
 
     /// <summary>Whether a repaid loan has paid more than today's rules ask for. That becomes credit.</summary>
-    public static bool WasOvercharged(Loan loan) => loan is { AwaitsUpgrade: false, Account: { } account }
+    public static bool WasOvercharged(Loan loan) => loan.Account is { } account
         && (account.IsPyramiding ? account.WithoutPyramiding() : IsNeeded(account) ? account.Recounted() : null)
             is { IsRepaid: true } after
         && after.CreditBalance > account.CreditBalance;

@@ -54,12 +54,10 @@ internal static class Repaying
                 + $"in {account.Currency}.") with { Field = "amount" };
         if (register.On < account.BeganOn) return TooEarly(register.On, account.BeganOn, account.IsImported);
         if (Demanding.PaymentFault(loan, register.Guarantee, register.Amount) is { } fault) return fault;
-        var topUp = Refinancing.LinkOf(account, register) is { } link
-            ? link with { TellsArrears = !loan.AwaitsUpgrade }
-            : null;
+        var topUp = Refinancing.LinkOf(account, register) is { } link ? link with { TellsArrears = true } : null;
         var paid = new AccountFact.Repaid(topUp?.QuotedOn ?? register.On, register.PaymentKey, register.Amount)
         {
-            IsInDayOrder = register.On == loan.WrittenOffOn && !loan.AwaitsUpgrade,
+            IsInDayOrder = register.On == loan.WrittenOffOn,
             Guarantee = register.Guarantee,
         };
         var isRecovery = register.On >= loan.WrittenOffOn && !paid.IsInDayOrder;
@@ -67,9 +65,9 @@ internal static class Repaying
         // The payoff that the borrower was told has counted without the earlier rules, too.
         if (Recounting.IsNeeded(after) || Recounting.IsNeeded(account.AdvanceTo(register.On)))
             return Recounting.Before(loan, register, after.AsOf, meta);
-        if ((account.IsPyramiding || after.IsPyramiding) && !loan.AwaitsUpgrade)
+        if (account.IsPyramiding || after.IsPyramiding)
             return Recounting.Before(loan, register, register.On, meta, endsPyramiding: true);
-        if (after.HasMissedRebate && !loan.AwaitsUpgrade)
+        if (after.HasMissedRebate)
             return Recounting.Before(loan, register, register.On, meta, givesRebate: true);
         var allocation = after.Allocations[register.PaymentKey];
         if (!register.AllowCredit && allocation.Credited.IsPositive)
@@ -101,9 +99,9 @@ internal static class Repaying
             return Refuse(Codes.NotFound, $"This loan has no repayment {reverse.PaymentKey}.");
         if (known.Payment.IsReversed) return AlreadyDone<ILoanEvent>();
         var after = account.Reverse(reverse.PaymentKey);
-        if (after.IsPyramiding && !loan.AwaitsUpgrade)
+        if (after.IsPyramiding)
             return Recounting.Before(loan, reverse, known.Payment.On, meta, endsPyramiding: true);
-        if (after.HasMissedRebate && !loan.AwaitsUpgrade)
+        if (after.HasMissedRebate)
             return Recounting.Before(loan, reverse, known.Payment.On, meta, givesRebate: true);
         var reversed = new RepaymentReversed(meta, loan.Key, reverse.PaymentKey, known.Payment.Amount, reverse.Reason, after.Outstanding,
             Reallocated(account, after)) { On = reverse.On, Guarantee = known.Payment.Guarantee };

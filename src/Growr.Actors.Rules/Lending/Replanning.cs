@@ -57,7 +57,7 @@ internal static class Replanning
         new LoanRescheduled(meta, loan.Key, plan.By, on, plan.Terms!, plan.Duration, plan.Reason, after.EndsOn)
         {
             IsCostCapped = true,
-            CuresWhenDue = !loan.AwaitsUpgrade,
+            CuresWhenDue = true,
             DueDates = plan.DueDates,
         },
         .. Demanding.Released(loan, plan.Released, meta),

@@ -48,8 +48,7 @@ internal static class WritingOff
     /// <returns>Null if there is no such write-off, or the loan was settled by its day all the same.</returns>
     public static ILoanEvent[]? Again(Loan loan, RepaymentReversed reversed, EventMeta meta)
     {
-        if (loan is not { DecidedWriteOff: { } decided, AwaitsUpgrade: false }
-            || loan.Receipts[reversed.PaymentKey].Payment.On > decided.On)
+        if (loan.DecidedWriteOff is not { } decided || loan.Receipts[reversed.PaymentKey].Payment.On > decided.On)
             return null;
         var account = loan.Account!.Reverse(reversed.PaymentKey);
         ILoanEvent[] reopened = [reversed, .. Curing.Reopen(loan, account, meta)];

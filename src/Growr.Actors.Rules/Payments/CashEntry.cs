@@ -41,15 +41,15 @@ public sealed record CashFacts(
     CashEntryKind Kind, PaymentRail Account, PaymentRail? To, Money Amount, string Reference, DateOnly On)
 {
     /// <summary>Why the money of a HELD entry is held; null for other entries.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public HeldFor? HeldFor { get; init; }
 
     /// <summary>True for held money that came in one transfer with repayments, and lowers its rest.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfTransfer { get; init; }
 
     /// <summary>For HELD_PAYOUT and HELD_REPAYMENT: key of the HELD entry whose money it is.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? HeldKey { get; init; }
 
     /// <summary>What each account gains, or below zero loses.</summary>
@@ -115,39 +115,30 @@ public enum CashEntryKind
     Handover,
 
     /// <summary>Money was stolen or lost, or is missing at a count.</summary>
-    [Since(Releases.Fifth)]
     Shortage,
 
     /// <summary>A count has found more money, or a shortage was made good.</summary>
-    [Since(Releases.Fifth)]
     Surplus,
 
     /// <summary>Running costs were paid, such as rent or fares.</summary>
-    [Since(Releases.Fifth)]
     Expense,
 
     /// <summary>Tax that was withheld from yield was paid to the tax authority.</summary>
-    [Since(Releases.Fifth)]
     TaxPayment,
 
     /// <summary>Money came that belongs to somebody else.</summary>
-    [Since(Releases.Sixth)]
     Held,
 
     /// <summary>Held money was sent back or passed on.</summary>
-    [Since(Releases.Sixth)]
     HeldPayout,
 
     /// <summary>Held money has repaid a loan. The entry has the key of that payment, and follows it.</summary>
-    [Since(Releases.Sixth)]
     HeldRepayment,
 
     /// <summary>Tax that was deducted from payouts was paid to the tax authority.</summary>
-    [Since(Releases.Sixth)]
     LoanTaxPayment,
 
     /// <summary>Premiums that were deducted from payouts were paid to the insurer.</summary>
-    [Since(Releases.Sixth)]
     PremiumPayment,
 }
 

@@ -123,23 +123,17 @@ public static class CashFloatEvents
 {
     public sealed record CashDeposited(EventMeta Meta, CashDeposit Deposit) : ICashFloatEvent;
 
-    [Since(Releases.Third)]
     public sealed record CashWithdrawn(EventMeta Meta, CashDeposit Withdrawal) : ICashFloatEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record EntryProposed(EventMeta Meta, string Key, CashFacts Facts) : ICashFloatEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record ReversalProposed(EventMeta Meta, string Key, string ProposalId, string Reason)
         : ICashFloatEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record ProposalDecided(EventMeta Meta, string Key, bool IsConfirmed) : ICashFloatEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record CashHandedOver(EventMeta Meta, string Key, Money Amount, DateOnly On) : ICashFloatEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record DepositConfirmed(EventMeta Meta, string Key) : ICashFloatEvent;
 
     /// <summary>The key of the entry that an event posts or reverses; null if it does neither.</summary>

@@ -45,22 +45,22 @@ public enum PaymentStage
     LoanRelease,
 
     /// <summary>It asks the loan that a top-up settles how late it is.</summary>
-    [Since(Releases.Fifth)] SettlementCheck,
+    SettlementCheck,
 
     /// <summary>It repays that loan.</summary>
-    [Since(Releases.Fifth)] SettlementEntry,
+    SettlementEntry,
 
     /// <summary>It takes that repayment back.</summary>
-    [Since(Releases.Fifth)] SettlementReversal,
+    SettlementReversal,
 
     /// <summary>It takes the held money or the overpayment that it moves.</summary>
-    [Since(Releases.Sixth)] SourceEntry,
+    SourceEntry,
 
     /// <summary>It puts that money back, because the payment was reversed.</summary>
-    [Since(Releases.Sixth)] SourceReversal,
+    SourceReversal,
 
     /// <summary>It puts that money back, because the loan has refused the payment.</summary>
-    [Since(Releases.Sixth)] SourceRelease,
+    SourceRelease,
 }
 
 public interface IPaymentEvent : IDomainEvent
@@ -75,20 +75,17 @@ public static class PaymentEvents
         EventMeta Meta, PaymentKey PaymentKey, PaymentFacts Facts, string? CodeHash, DateTimeOffset? CodeExpiresAt)
         : IPaymentEvent
     {
-        [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public TopUpLink? TopUp { get; init; }
 
         /// <summary>Whether the value date was named with the order; otherwise the confirmation sets it.</summary>
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsDated { get; init; }
 
         /// <inheritdoc cref="Payment.AwaitsDate"/>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool AwaitsDate { get; init; }
     }
 
     /// <summary>The node's date is no longer in doubt, and the repayment has its value date.</summary>
-    [Since(Releases.Fourth)]
     public sealed record PaymentDated(EventMeta Meta, PaymentKey PaymentKey, DateOnly On) : IPaymentEvent;
 
     /// <summary>A step was taken; the next one follows from the stage.</summary>
@@ -97,11 +94,10 @@ public static class PaymentEvents
         Money? OutstandingAfter) : IPaymentEvent
     {
         /// <inheritdoc cref="LoanContract.Refinanced"/>
-        [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Lateness? Refinanced { get; init; }
 
         /// <summary>The first value date that the loan takes.</summary>
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? EarliestOn { get; init; }
     }
 
@@ -127,7 +123,6 @@ public static class PaymentEvents
 
     public sealed record PaymentFailed(EventMeta Meta, PaymentKey PaymentKey, string Reason) : IPaymentEvent;
 
-    [Since(Releases.Second)]
     public sealed record HandedToRail(EventMeta Meta, PaymentKey PaymentKey) : IPaymentEvent;
 
     public sealed record ConfirmationBegun(
@@ -135,15 +130,14 @@ public static class PaymentEvents
         : IPaymentEvent
     {
         /// <inheritdoc cref="PaymentFacts.TransferTotal"/>
-        [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? TransferTotal { get; init; }
 
         /// <inheritdoc cref="PaymentFacts.IsFromOffice"/>
-        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsFromOffice { get; init; }
 
         /// <summary>The value date. Null where it is the day of the order.</summary>
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
     }
 
@@ -169,11 +163,10 @@ public static class PaymentEvents
         EventMeta Meta, PaymentKey PaymentKey, ActorId? ApprovedBy, string Reason) : IPaymentEvent
     {
         /// <inheritdoc cref="Payment.WasEnteredWrongly"/>
-        [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool EnteredWrongly { get; init; }
 
         /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
     }
 

@@ -61,13 +61,13 @@ public enum ConfirmationMethod
     Provider,
 
     /// <summary>By a line of an agent's collection sheet, without a code.</summary>
-    [Since(Releases.Fourth)] Sheet,
+    Sheet,
 
     /// <summary>By the payout of a new loan, from which it was kept back. No money has moved.</summary>
-    [Since(Releases.Fifth)] TopUp,
+    TopUp,
 
     /// <summary>It moves money that the organization had already; see `move`. No account of money changes.</summary>
-    [Since(Releases.Sixth)] Moved,
+    Moved,
 }
 
 /// <summary>What is known about a payment from the start.</summary>
@@ -88,44 +88,44 @@ public sealed record PaymentFacts(PaymentDirection Direction, LoanKey LoanKey, P
     DateOnly On, ActorId By, string? Target, string? Proof, bool NeedsChecker)
 {
     /// <summary>What the node saw arrive on a chain or by Lightning; null for other money.</summary>
-    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TokenValue? Token { get; init; }
 
     /// <summary>Set for cash that is entered again after a reversal; `by` is then who collected it.</summary>
-    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public CashReentry? Reentry { get; init; }
 
     /// <summary>The total that was given for the transfer of which it is a part; null if it is not a part.</summary>
-    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? TransferTotal { get; init; }
 
     /// <summary>For the payout of a top-up: what is kept back of `amount` for an earlier loan.</summary>
-    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Settlement? Settles { get; init; }
 
     /// <summary>True if `by` uses the cash box of the office for it, and not a personal one.</summary>
-    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfficeCash { get; init; }
 
     /// <summary>For cash that went back: true if it came from the cash box of the office, whoever handed it over.
     /// </summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsFromOffice { get; init; }
 
     /// <summary>For a payout: true if `by` states that the borrower never got the wrongly entered one.</summary>
-    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WasNeverPaid { get; init; }
 
     /// <summary>For a payment that moves money within the organization: its other side.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public MoneyMove? Move { get; init; }
 
     /// <summary>For a payout: the tax and insurance that its project pays beside `amount`; null for none.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? Charges { get; init; }
 
     /// <summary>Number of the guarantee whose guarantor pays or gets it; null for the borrower.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Guarantee { get; init; }
 
     /// <summary>The money that changes hands.</summary>
@@ -142,7 +142,7 @@ public sealed record PaymentFacts(PaymentDirection Direction, LoanKey LoanKey, P
 public sealed record Settlement(LoanKey LoanKey, ProjectKey ProjectKey, Money Amount)
 {
     /// <summary>The day of that payoff. A later payout adds no interest or late charges to the earlier loan.</summary>
-    [Since(Releases.Fifth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateOnly? QuotedOn { get; init; }
 
     /// <summary>Cash and mobile money move in whole coins. What that adds is the borrower's credit.</summary>

@@ -60,29 +60,26 @@ public static class ProofEvents
     public sealed record ProofClaimed(EventMeta Meta, string Holder) : IProofEvent;
 
     /// <summary>See <see cref="ProofCommands.ClaimProof.IsApart"/>.</summary>
-    [Since(Releases.Third)]
     public sealed record ProofShared(EventMeta Meta, string Holder) : IProofEvent;
 
     /// <summary>See <see cref="ProofCommands.ClaimProof.Transfer"/>.</summary>
-    [Since(Releases.Fifth)]
     public sealed record PartClaimed(EventMeta Meta, string Holder, JointTransfer Transfer) : IProofEvent;
 
-    [Since(Releases.Fifth)]
     public sealed record TotalSet(EventMeta Meta, Money Total) : IProofEvent
     {
         /// <inheritdoc cref="ProofCommands.SetTotal.On"/>
-        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public DateOnly? On { get; init; }
 
         /// <inheritdoc cref="ProofCommands.SetTotal.BouncedOn"/>
-        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public DateOnly? BouncedOn { get; init; }
     }
 
     public sealed record ProofReleased(EventMeta Meta) : IProofEvent
     {
         /// <summary>Null for the first one.</summary>
-        [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? Holder { get; init; }
     }
 }

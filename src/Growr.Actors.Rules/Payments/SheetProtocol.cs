@@ -48,7 +48,7 @@ public enum SheetHold
 public sealed record SheetAmount(LoanKey LoanKey, Money Amount)
 {
     /// <summary>Number of the guarantee whose guarantor has paid it; null for the borrower.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Guarantee { get; init; }
 
     /// <summary>The key by which commands and events name a line. A borrower's line has that of its loan.</summary>
@@ -67,7 +67,7 @@ public sealed record SheetConflict(ActorId By, ImmutableArray<SheetAmount> Lines
 public sealed record SheetLoan(LoanKey LoanKey, ProjectKey ProjectKey, Money Due, Money? LastPaid)
 {
     /// <summary>For the line of a guarantor: the number of her guarantee.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Guarantee { get; init; }
 }
 
@@ -148,56 +148,44 @@ public interface ISheetEvent : IDomainEvent;
 
 public static class SheetEvents
 {
-    [Since(Releases.Fourth)]
     public sealed record SheetOpened(EventMeta Meta, SheetFacts Facts) : ISheetEvent;
 
-    [Since(Releases.Fifth)]
     public sealed record SheetReopened(EventMeta Meta, SheetFacts Facts) : ISheetEvent;
 
     /// <summary>It names the former agent if that one may have held the meeting already.</summary>
-    [Since(Releases.Fifth)]
     public sealed record SheetReassigned(EventMeta Meta, ActorId AgentId, ActorId? FormerAgentId) : ISheetEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record SheetSubmitted(
         EventMeta Meta, ImmutableArray<SheetAmount> Lines, ImmutableArray<SheetHold> Holds,
         ImmutableArray<LoanKey> Doubles) : ISheetEvent;
 
     /// <summary>Other amounts came. They are kept for an admin, and their sender is refused.</summary>
-    [Since(Releases.Fourth)]
     public sealed record SheetContested(EventMeta Meta, ImmutableArray<SheetAmount> Lines, Refusal Refusal)
         : ISheetEvent
     {
         [JsonIgnore] public CommandVerdict? Verdict => new(Meta.CommandId, Refusal);
     }
 
-    [Since(Releases.Fourth)]
     public sealed record SheetCorrected(EventMeta Meta, LoanKey LoanKey, Money Amount, string Reason) : ISheetEvent;
 
     /// <summary>The lines that are <paramref name="Retried"/> lose their problems.</summary>
-    [Since(Releases.Fourth)]
     public sealed record SheetApproved(
         EventMeta Meta, ImmutableArray<ActorId> Admins, ImmutableArray<LoanKey> Doubles,
         ImmutableArray<LoanKey> Retried) : ISheetEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record CancellationProposed(EventMeta Meta, string Reason) : ISheetEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record SheetCancelled(EventMeta Meta, string Reason) : ISheetEvent
     {
-        [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public DateOnly? MovedTo { get; init; }
     }
 
-    [Since(Releases.Fourth)]
     public sealed record LineBooked(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey) : ISheetEvent;
 
     /// <summary>The payment of a corrected line is taken back; its new one follows.</summary>
-    [Since(Releases.Fourth)]
     public sealed record LineReversed(EventMeta Meta, LoanKey LoanKey) : ISheetEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record LineRefused(EventMeta Meta, LoanKey LoanKey, Refusal Refusal) : ISheetEvent;
 }
 

@@ -182,7 +182,7 @@ public sealed record FundingSource
     /// The xpub of a third party, with which investors can pay through an escrow; null without one. Name that party in
     /// `terms`. It needs a connected Bitcoin wallet, and cannot be changed.
     /// </summary>
-    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ArbiterKey { get; init; }
 
     /// <summary>Whether its addresses or invoices come from a connected wallet.</summary>
@@ -207,7 +207,7 @@ public sealed record ProjectOffer
     public bool IsPublic { get; init; }
 
     /// <summary>True if anybody can ask to join the organization for a loan, while the project is public.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOpenToNewcomers { get; init; }
 
     /// <summary>Address of a small picture, with https; null if there is none.</summary>
@@ -254,7 +254,7 @@ public sealed record ProjectOffer
 
     /// <summary>The guarantees that each loan needs; null for none. Such loans are never approved automatically.
     /// </summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RequiredSecurity? Security { get; init; }
 
     /// <summary>Who is liable for a loan.</summary>
@@ -267,7 +267,7 @@ public sealed record ProjectOffer
     /// For how many days after its own an application can be approved, 1 to 30; null for 24 hours. An approval after
     /// 24 hours repeats the checks.
     /// </summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? DecisionDays { get; init; }
 
     /// <summary>Who can get the money of a loan; by default only the borrower.</summary>
@@ -311,7 +311,7 @@ public sealed record ProjectParams
     public string? EligibilityCriteria { get; init; }
 
     /// <summary>Days to decide on future applications, up to 30; 0 for 24 hours. It can change at any time.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? DecisionDays { get; init; }
 
     /// <summary>Shortest loan in instalment periods.</summary>
@@ -330,6 +330,6 @@ public sealed record ProjectParams
     public LoanTerms? LoanTerms { get; init; }
 
     /// <summary>The guarantees that future loans need. No guarantors and no cover end the requirement.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RequiredSecurity? Security { get; init; }
 }

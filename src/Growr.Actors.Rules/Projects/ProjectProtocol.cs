@@ -148,7 +148,7 @@ public static class ProjectEvents
     public sealed record ProjectUpdated(EventMeta Meta, ProjectKey ProjectKey, string Name, string Description, string? ProfileUrl,
         string? BannerUrl, bool IsPublic) : IProjectEvent
     {
-        [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsOpenToNewcomers { get; init; }
     }
 
@@ -172,7 +172,6 @@ public static class ProjectEvents
     public sealed record ClosingBegun(EventMeta Meta, ProjectKey ProjectKey, string Reason, bool AcceptLoss) : IProjectEvent
     {
         /// <summary>The business date; null in events of before.</summary>
-        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
     }
 
@@ -186,7 +185,6 @@ public static class ProjectEvents
     public sealed record LoanReserved(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount, int Duration, string SubjectDid,
         LoanTerms Terms, int CriteriaVersion) : IProjectEvent;
 
-    [Since(Releases.Sixth)]
     public sealed record LoanLowered(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount, int Duration)
         : IProjectEvent;
 

@@ -33,11 +33,9 @@ public enum ArrivalStatus
     Dismissed,
 
     /// <summary>It is on a chain, and does not count until it has its confirmations.</summary>
-    [Since(Releases.Third)]
     Confirming,
 
     /// <summary>It was replaced or dropped on its chain, and does not count.</summary>
-    [Since(Releases.Third)]
     Gone,
 }
 
@@ -79,51 +77,39 @@ public enum ArrivalDoubt
     CameAgain,
 
     /// <summary>What was typed as the account may mean something else than the likely loan, such as shares.</summary>
-    [Since(Releases.Third)]
     UnclearAccount,
 
     /// <summary>There is no exchange rate. It is booked by itself when there is one.</summary>
-    [Since(Releases.Third)]
     NoRate,
 
     /// <summary>It went to an address or invoice that no payer had been given, as far as the node knows.</summary>
-    [Since(Releases.Third)]
     UnknownPlace,
 
     /// <summary>It went to an address that investors share, and its amount does not say whose it is.</summary>
-    [Since(Releases.Third)]
     UnknownInvestor,
 
     /// <summary>It is not the token that was asked for. It may be gas that the office has sent.</summary>
-    [Since(Releases.Third)]
     OtherToken,
 
     /// <summary>It came from one of the organization's own addresses.</summary>
-    [Since(Releases.Third)]
     OwnTransfer,
 
     /// <summary>The wallet or chain does not show for sure that it is a payment.</summary>
-    [Since(Releases.Third)]
     UnsurePayment,
 
     /// <summary>Somebody has entered about this amount by hand at about this time.</summary>
-    [Since(Releases.Third)]
     EnteredAlike,
 
     /// <summary>An admin has taken its entry of capital back.</summary>
-    [Since(Releases.Third)]
     CapitalReverted,
 
     /// <summary>It is divided among loans, and a rest is left.</summary>
-    [Since(Releases.Fifth)]
     PartlyDivided,
 
     /// <summary>The parts that were entered for it add up to more than its amount.</summary>
-    [Since(Releases.Fifth)]
     PartsTooLarge,
 
     /// <summary>Its token was worth clearly less than a dollar. Two admins can still post it as dollars.</summary>
-    [Since(Releases.Sixth)]
     LostPeg,
 }
 
@@ -138,15 +124,15 @@ public sealed record ArrivalFacts(
     string Provider, string Proof, Money Amount, DateTimeOffset At, string? Code, string? Ticket)
 {
     /// <summary>Null for mobile money.</summary>
-    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PaymentRail? Rail { get; init; }
 
     /// <summary>On a watched rail: the address, or the hash of the invoice.</summary>
-    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Place { get; init; }
 
     /// <summary>On a watched rail: what came. The amount is then its worth in satoshis or dollars.</summary>
-    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TokenAmount? Token { get; init; }
 }
 
@@ -171,7 +157,7 @@ public enum ReportTrust
 /// <param name="ValueDate">From which day it counts.</param>
 public sealed record ArrivalUse(LoanKey LoanKey, ProjectKey ProjectKey, DateOnly On, DateOnly ValueDate)
 {
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Guarantee { get; init; }
 }
 
@@ -232,38 +218,27 @@ public interface IArrivalEvent : IDomainEvent;
 
 public static class ArrivalEvents
 {
-    [Since(Releases.Second)]
     public sealed record ArrivalSeen(EventMeta Meta, ArrivalFacts Facts, ReportTrust Trust) : IArrivalEvent;
 
     /// <summary>The amount is the provider's answer, whatever was reported.</summary>
-    [Since(Releases.Second)]
     public sealed record ArrivalChecked(EventMeta Meta, Money Amount) : IArrivalEvent;
 
-    [Since(Releases.Second)]
     public sealed record ArrivalAskedAgain(EventMeta Meta) : IArrivalEvent;
 
-    [Since(Releases.Second)]
     public sealed record ArrivalAssigned(EventMeta Meta, ArrivalUse Use) : IArrivalEvent;
 
-    [Since(Releases.Second)]
     public sealed record ArrivalBooked(EventMeta Meta, ArrivalDoubt? Doubt) : IArrivalEvent;
 
-    [Since(Releases.Second)]
     public sealed record ArrivalUnmatched(EventMeta Meta, ArrivalDoubt Doubt, LoanKey? Likely) : IArrivalEvent;
 
-    [Since(Releases.Second)]
     public sealed record ArrivalCleaned(EventMeta Meta, ArrivalCleanUp Next) : IArrivalEvent;
 
-    [Since(Releases.Second)]
     public sealed record ReturnOrdered(EventMeta Meta) : IArrivalEvent;
 
-    [Since(Releases.Second)]
     public sealed record ArrivalTakenBack(EventMeta Meta) : IArrivalEvent;
 
-    [Since(Releases.Second)]
     public sealed record ArrivalDismissed(EventMeta Meta, string Reason) : IArrivalEvent;
 
-    [Since(Releases.Fifth)]
     public sealed record ArrivalDivided(EventMeta Meta, Money? Sum) : IArrivalEvent;
 }
 

@@ -31,7 +31,7 @@ public enum PromptStatus
 public sealed record ExpectedFacts(string Provider, LoanKey LoanKey, Money Amount, bool WantsPrompt)
 {
     /// <summary>Number of the guarantee whose guarantor pays; null for the borrower.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Guarantee { get; init; }
 }
 
@@ -59,10 +59,8 @@ public interface IExpectedEvent : IDomainEvent;
 
 public static class ExpectedEvents
 {
-    [Since(Releases.Second)]
     public sealed record Announced(EventMeta Meta, ExpectedFacts Facts, DateTimeOffset Until) : IExpectedEvent;
 
-    [Since(Releases.Second)]
     public sealed record PromptMoved(EventMeta Meta, PromptStatus Status, string? Ticket) : IExpectedEvent;
 }
 

@@ -27,11 +27,9 @@ public enum PayoutStatus
     Failed,
 
     /// <summary>The office must sign it, or make the transfer, in its own wallet. There is no deadline.</summary>
-    [Since(Releases.Third)]
     ToSign,
 
     /// <summary>A refund to an investor is held, and waits for `sendPayout` by a second admin.</summary>
-    [Since(Releases.Third)]
     ToApprove,
 }
 
@@ -58,27 +56,21 @@ public enum PayoutDoubt
     ReferenceUsed,
 
     /// <summary>Money has left a wallet, and no payout explains it.</summary>
-    [Since(Releases.Third)]
     UnknownSpend,
 
     /// <summary>Money has gone to its target, but with another amount or from other coins.</summary>
-    [Since(Releases.Third)]
     OtherTransfer,
 
     /// <summary>It counts as paid, and the chain has taken its confirmations back. It may be mined again.</summary>
-    [Since(Releases.Third)]
     Reorganized,
 
     /// <summary>It is paid, with a routing fee above the limit. The wallet pays no more until it is dismissed.</summary>
-    [Since(Releases.Third)]
     FeeTooHigh,
 
     /// <summary>It is paid, but the office sent it after its exchange rate had run out.</summary>
-    [Since(Releases.Third)]
     OldRate,
 
     /// <summary>The wallet says that it has paid, but shows no proof. It is not sent again.</summary>
-    [Since(Releases.Fourth)]
     PaidWithoutProof,
 }
 
@@ -90,12 +82,12 @@ public enum PayoutDoubt
 public sealed record PayoutOrder(string Provider, string Account, Money Amount, DateOnly On)
 {
     /// <summary>True if the approval policy let the admin who entered the payment send it too.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsAlone { get; init; }
 
     /// <summary>From it follows the provider's ID of the order. Null where that follows from the payment's key.
     /// </summary>
-    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PayoutAttempt? Attempt { get; init; }
 }
 
@@ -168,43 +160,34 @@ public interface IPayoutEvent : IDomainEvent;
 
 public static class PayoutEvents
 {
-    [Since(Releases.Second)]
     public sealed record PayoutOrdered(EventMeta Meta, PayoutOrder Order) : IPayoutEvent;
 
-    [Since(Releases.Second)]
     public sealed record PayoutRefused(EventMeta Meta, CommandId Began, Refusal Refusal) : IPayoutEvent
     {
         [JsonIgnore] public CommandVerdict? Verdict => new(Began, Refusal);
     }
 
     /// <summary>It may be sent. <paramref name="WasSent"/>: an earlier request may still turn up.</summary>
-    [Since(Releases.Second)]
     public sealed record PayoutPrepared(EventMeta Meta, bool WasSent) : IPayoutEvent;
 
     /// <summary>Stored before the request leaves.</summary>
-    [Since(Releases.Second)]
     public sealed record PayoutSent(EventMeta Meta) : IPayoutEvent;
 
-    [Since(Releases.Second)]
     public sealed record PayoutAccepted(EventMeta Meta) : IPayoutEvent;
 
-    [Since(Releases.Second)]
     public sealed record PayoutSettled(EventMeta Meta, PayoutReceipt Receipt) : IPayoutEvent;
 
-    [Since(Releases.Second)]
     public sealed record PayoutFailed(EventMeta Meta, string? Why) : IPayoutEvent
     {
         /// <summary>The provider has never taken the order, so the next one gets the same ID.</summary>
-        [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsUnsent { get; init; }
     }
 
     /// <summary>Its payment is confirmed or ended.</summary>
-    [Since(Releases.Second)]
     public sealed record PayoutBooked(EventMeta Meta) : IPayoutEvent;
 
     /// <summary>Without a doubt: an admin has seen to the one there was.</summary>
-    [Since(Releases.Second)]
     public sealed record PayoutDoubted(EventMeta Meta, PayoutDoubt? Doubt, string? Proof) : IPayoutEvent;
 }
 

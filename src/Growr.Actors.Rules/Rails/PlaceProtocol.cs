@@ -54,7 +54,6 @@ public sealed record GivenPlace(
 /// <summary>To an <see cref="Expected"/>, which keeps the first place that it is given.</summary>
 public sealed record GivePlace(EntityId EntityId, CommandId CommandId, ActorId By, GivenPlace Place) : IExpectedCommand;
 
-[Since(Releases.Third)]
 public sealed record PlaceGiven(EventMeta Meta, GivenPlace Place) : IExpectedEvent;
 
 /// <summary>Answered with <see cref="GivenPlace"/> or <see cref="Replies.Absent"/>.</summary>
@@ -63,7 +62,6 @@ public sealed record GetPlace(EntityId EntityId) : IEntityQuery;
 /// <summary>Entity: <c>tenant/addresses/hash</c>. DUPLICATE unless the number is above all that were taken.</summary>
 public sealed record TakeAddress(EntityId EntityId, CommandId CommandId, ActorId By, int Number) : IEntityCommand;
 
-[Since(Releases.Third)]
 public sealed record AddressTaken(EventMeta Meta, int Number) : IDomainEvent;
 
 /// <summary>Answered with <see cref="NextAddress"/>.</summary>

@@ -57,12 +57,9 @@ public static class SightCommands
 
 public static class SightEvents
 {
-    [Since(Releases.Third)]
     public sealed record ArrivalSighted(EventMeta Meta, ArrivalFacts Facts, SightState State) : IArrivalEvent;
 
-    [Since(Releases.Third)]
     public sealed record BookingWished(EventMeta Meta, PlacePurpose For) : IArrivalEvent;
 
-    [Since(Releases.Third)]
     public sealed record BookingBegun(EventMeta Meta, ArrivalBooking Booking) : IArrivalEvent;
 }

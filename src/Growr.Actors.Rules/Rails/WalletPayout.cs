@@ -19,9 +19,9 @@ namespace Growr.Actors.Rails;
 /// </remarks>
 public sealed record WalletPayout(EntityId Id) : IAggregate<WalletPayout, IWalletPayoutCommand, IWalletPayoutEvent>
 {
-    // This is separate from Payout, which relies on deadlines and on a provider that refuses duplicates. Wallets also
-    // have their own table, because older releases fail on an unknown provider. The answer to a broadcast is kept in
-    // the payout's row and not in an event: a refused transaction stays valid, so only the chain can end its payout.
+    // This is separate from Payout, which relies on deadlines and on a provider that refuses duplicates. The answer
+    // to a broadcast is kept in the payout's row and not in an event: a refused transaction stays valid, so only the
+    // chain can end its payout.
 
     public const string Kind = "spending";
 

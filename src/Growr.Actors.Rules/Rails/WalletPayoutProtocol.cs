@@ -30,7 +30,7 @@ public sealed record WalletOrder(
     string Provider, ProjectKey ProjectKey, Money Amount, DateOnly On, LoanKey? LoanKey, RefundOrder? Refund)
 {
     /// <summary>True if the approval policy let the admin who entered the payment send it too.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsAlone { get; init; }
 }
 
@@ -38,7 +38,7 @@ public sealed record WalletOrder(
 public sealed record RefundOrder(IntentId IntentId, string SourceId, FundingKind Kind, LoanSums? Loans)
 {
     /// <summary>How often the investor's account had been changed then. A later change does not redirect it.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int AccountChanges { get; init; }
 }
 
@@ -65,7 +65,7 @@ public sealed record PayoutDraft(PayoutManner Manner, int Wallet, TokenAmount To
     public DateTimeOffset? Until { get; init; }
 
     /// <summary>All payouts that its PSBT pays; null if that is only this one.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<PaymentKey>? Batch { get; init; }
 }
 
@@ -156,61 +156,46 @@ public interface IWalletPayoutEvent : IDomainEvent;
 
 public static class WalletPayoutEvents
 {
-    [Since(Releases.Third)]
     public sealed record Ordered(EventMeta Meta, WalletOrder Order) : IWalletPayoutEvent;
 
-    [Since(Releases.Third)]
     public sealed record OrderRefused(EventMeta Meta, CommandId Began, Refusal Refusal) : IWalletPayoutEvent
     {
         [JsonIgnore] public CommandVerdict? Verdict => new(Began, Refusal);
     }
 
     /// <summary>Its payment is handed over, or its refund is held.</summary>
-    [Since(Releases.Third)]
     public sealed record Held(EventMeta Meta) : IWalletPayoutEvent;
 
-    [Since(Releases.Third)]
     public sealed record PayoutPrepared(EventMeta Meta, PayoutDraft Draft) : IWalletPayoutEvent;
 
-    [Since(Releases.Third)]
     public sealed record Released(EventMeta Meta, string? Box) : IWalletPayoutEvent;
 
     /// <summary>A signed request may leave. The same box a second time means that it is being repeated.</summary>
-    [Since(Releases.Fourth)]
     public sealed record Requested(EventMeta Meta, string Box) : IWalletPayoutEvent;
 
     /// <summary>The outcome of the last request, with the wallet's code for an error.</summary>
-    [Since(Releases.Fourth)]
     public sealed record Answered(EventMeta Meta, InvoiceState Answer, string? Why) : IWalletPayoutEvent;
 
     /// <summary>Without a proof: what was seen is gone.</summary>
-    [Since(Releases.Third)]
     public sealed record Seen(EventMeta Meta, string? Proof) : IWalletPayoutEvent;
 
     /// <summary>Without tokens: only two admins say so.</summary>
-    [Since(Releases.Third)]
     public sealed record Settled(EventMeta Meta, PayoutReceipt Receipt, TokenAmount? Tokens, long FeeSat)
         : IWalletPayoutEvent;
 
     /// <summary>It has not paid. If it was booked, that is reversed on this day.</summary>
-    [Since(Releases.Third)]
     public sealed record Ended(EventMeta Meta, DateOnly? On) : IWalletPayoutEvent;
 
     /// <summary>The payment or the funding account has followed.</summary>
-    [Since(Releases.Third)]
     public sealed record Booked(EventMeta Meta) : IWalletPayoutEvent;
 
     /// <summary>Its proof is in use, or its reversal is not possible.</summary>
-    [Since(Releases.Third)]
     public sealed record BookingRefused(EventMeta Meta) : IWalletPayoutEvent;
 
-    [Since(Releases.Third)]
     public sealed record Doubted(EventMeta Meta, PayoutDoubt? Doubt) : IWalletPayoutEvent;
 
-    [Since(Releases.Third)]
     public sealed record Proposed(EventMeta Meta, string? Proof) : IWalletPayoutEvent;
 
-    [Since(Releases.Third)]
     public sealed record Acknowledged(EventMeta Meta) : IWalletPayoutEvent;
 }
 

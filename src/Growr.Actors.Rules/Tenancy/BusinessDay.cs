@@ -41,7 +41,7 @@ public sealed record BusinessDay(EntityId Id, DateOnly? On) : IAggregate<Busines
             Refuse(Codes.Validation, $"{close.On:yyyy-MM-dd} is too far from the business date, {On:yyyy-MM-dd}. "
                 + $"Close at most {CatchUpDaysMax} days at once."),
         CloseDay close => Accept<IBusinessDayEvent>(
-            [.. Days(On.Value, close.On).Select(day => Closed(day, close, meta))]),
+            [.. Days(On.Value, close.On).Select(day => Closed(day, meta))]),
         _ => throw new UnreachableException(command.GetType().Name),
     };
 
@@ -80,13 +80,8 @@ public sealed record BusinessDay(EntityId Id, DateOnly? On) : IAggregate<Busines
         static Refusal Wrong(Phrase message) => Refusal.Invalid("to", message);
     }
 
-    private static DayClosed Closed(DateOnly day, CloseDay close, EventMeta meta) => new(meta, day)
-    {
-        WithBands = close.WithBands,
-        WithRisk = close.WithRisk,
-        OmitsEnded = close.OmitsEnded,
-        OmitsCredit = close.OmitsCredit,
-    };
+    private static DayClosed Closed(DateOnly day, EventMeta meta) =>
+        new(meta, day) { WithBands = true, WithRisk = true, OmitsEnded = true, OmitsCredit = true };
 
     private static IEnumerable<DateOnly> Days(DateOnly first, DateOnly last)
     {

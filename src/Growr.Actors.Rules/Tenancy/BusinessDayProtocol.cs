@@ -16,23 +16,7 @@ public static class BusinessDayCommands
     /// Ends the given day and all open days before it, in order. A day that is closed already changes nothing.
     /// VALIDATION for more than <see cref="BusinessDay.CatchUpDaysMax"/> days at once.
     /// </summary>
-    public sealed record CloseDay(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On) : IBusinessDayCommand
-    {
-        /// <inheritdoc cref="BusinessDayEvents.DayClosed.WithBands"/>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WithBands { get; init; }
-
-        /// <inheritdoc cref="BusinessDayEvents.DayClosed.WithRisk"/>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WithRisk { get; init; }
-
-        /// <inheritdoc cref="BusinessDayEvents.DayClosed.OmitsEnded"/>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool OmitsEnded { get; init; }
-
-        /// <inheritdoc cref="BusinessDayEvents.DayClosed.OmitsCredit"/>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool OmitsCredit { get; init; }
-
-        IEntityCommand IEntityCommand.AsMeant =>
-            this with { OmitsCredit = false, WithBands = false, WithRisk = false, OmitsEnded = false };
-    }
+    public sealed record CloseDay(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On) : IBusinessDayCommand;
 
     /// <summary>
     /// Says up to where the days of a sandbox are to be closed. VALIDATION for a day that is over, or is more than
@@ -56,31 +40,25 @@ public static class BusinessDayEvents
     public sealed record DayClosed(EventMeta Meta, DateOnly On) : IBusinessDayEvent
     {
         /// <summary>Whether the figures of a month that ends have bands for the shares that are kept back.</summary>
-        [Since(Releases.Third)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WithBands { get; init; }
 
         /// <summary>
         /// Whether public months have the share at risk and measure their rates against each loan's first plan, and
         /// whether they and the investors' books leave out interest that is still to be capitalised.
         /// </summary>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WithRisk { get; init; }
 
         /// <summary>Whether a project that has ended and is owed nothing publishes only months that differ.</summary>
-        [Since(Releases.Sixth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool OmitsEnded { get; init; }
 
         /// <summary>Whether the public sums of repayments leave out what was paid too much.</summary>
-        [Since(Releases.Sixth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool OmitsCredit { get; init; }
     }
 
     /// <summary>The days before this one are to be closed, whatever the calendar says.</summary>
-    [Since(Releases.Second)]
     public sealed record DaysMoved(EventMeta Meta, DateOnly To) : IBusinessDayEvent;
 
     /// <summary>The admins have closed the month that begins on this day, with figures that have this hash.</summary>
-    [Since(Releases.Fourth)]
     public sealed record MonthRecorded(EventMeta Meta, DateOnly Month, string Hash) : IBusinessDayEvent;
 }
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
 
 namespace Growr.Actors.Tenancy;
 
@@ -11,7 +10,6 @@ public sealed record ClosedBook(string Name, long LengthBlocks, string? Edition 
 {
     /// <summary>Null if this node has written the book, and so has its key.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Fifth)]
     public FormerSigner? Signer { get; init; }
 }
 

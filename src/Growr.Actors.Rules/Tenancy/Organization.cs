@@ -51,7 +51,6 @@ public enum OrganizationStatus
     Suspended,
 
     /// <summary>It goes on at another node, and this one refuses its requests.</summary>
-    [Since(Releases.Fifth)]
     Moved,
 }
 
@@ -79,17 +78,14 @@ public sealed record Organization
 
     /// <summary>Null unless its status is <see cref="OrganizationStatus.Moved"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Fifth)]
     public OrganizationMove? Move { get; init; }
 
     /// <summary>Null if no operator has ever asked for it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Sixth)]
     public GoingBack? GoingBack { get; init; }
 
     /// <summary>When it came to this node from a copy; null if it was founded here.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Fifth)]
     public DateTimeOffset? ArrivedAt { get; init; }
 
     /// <summary>
@@ -97,7 +93,6 @@ public sealed record Organization
     /// It stays what it was made as.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    [Since(Releases.Second)]
     public bool IsSandbox { get; init; }
 
     /// <summary>
@@ -105,17 +100,14 @@ public sealed record Organization
     /// tell, because earlier releases let an organization of any kind lend.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    [Since(Releases.Fourth)]
     public bool IsFund { get; init; }
 
     /// <summary>False if it shares the node's keys, as one from before release 1.4.0 does until it moves.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    [Since(Releases.Fifth)]
     public bool HasOwnKeys { get; init; }
 
     /// <summary>Its number in a register of companies; null if none was given.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Fourth)]
     public string? RegistrationNumber { get; init; }
 
     /// <summary>What it asks its borrowers about themselves; null for nothing.</summary>
@@ -123,37 +115,30 @@ public sealed record Organization
 
     /// <summary>Null until an admin has set them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Sixth)]
     public FileRules? FileRules { get; init; }
 
     /// <summary>When its borrowers can pay; null for every day.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Second)]
     public WorkingDays? WorkingDays { get; init; }
 
     /// <summary>Where borrowers and investors ask questions and complain; null where nothing was given.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Second)]
     public string? HelpContact { get; init; }
 
     /// <summary>What it publishes about itself; null until an admin has entered something.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Fifth)]
     public PublicProfile? PublicProfile { get; init; }
 
     /// <summary>The highest effective yearly rate of a new loan; null for no cap.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Fourth)]
     public RateE4? YearlyRateMax { get; init; }
 
     /// <summary>The cash above which an agent gets no new collection sheet; null while sheets are off.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Fourth)]
     public Money? AgentCashMax { get; init; }
 
     /// <summary>The languages in which borrowers get their agreements; null for English only.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Fourth)]
     public ImmutableArray<string>? AgreementLanguages { get; init; }
 
     /// <summary>Until when whoever runs the node may look at its people, to help them; null for never.</summary>
@@ -161,12 +146,10 @@ public sealed record Organization
 
     /// <summary>How its banks and providers write their statements, as far as it had to say so; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Second)]
     public ImmutableArray<StatementLayout>? StatementLayouts { get; init; }
 
-    /// <summary>How much of the node it may use; null for no limits, which earlier releases can read.</summary>
+    /// <summary>How much of the node it may use; null for no limits.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Second)]
     public Quota? Quota { get; init; }
 
     /// <summary>
@@ -174,31 +157,25 @@ public sealed record Organization
     /// its first books.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Third)]
     public ImmutableArray<string>? BookEditions { get; init; }
 
     /// <summary>The public books of its earlier editions, oldest first.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Third)]
     public ImmutableArray<ClosedBook>? ClosedBooks { get; init; }
 
     /// <summary>Why its books were last closed, as its operator has told the network.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Fourth)]
     public string? RestartReason { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    [Since(Releases.Fourth)]
     public ApprovalPolicy ApprovalPolicy { get; init; }
 
     /// <summary>The setting that gives BASIC the extra safeguards, which the other policies always have.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    [Since(Releases.Sixth)]
     public bool HasSafeguards { get; init; }
 
     /// <summary>Null while one admin decides on every loan.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Sixth)]
     public CreditCommittee? Committee { get; init; }
 
     /// <summary>Whether a reset account waits a day, and an agent above the limit of cash gets no code.</summary>
@@ -207,12 +184,10 @@ public sealed record Organization
 
     /// <summary>When the approval policy was last relaxed; null if it never was.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Fourth)]
     public DateTimeOffset? PolicyRelaxedAt { get; init; }
 
     /// <summary>At most one about the policy, and one about each admin; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Fourth)]
     public ImmutableArray<PolicyRequest>? PolicyRequests { get; init; }
 
     /// <summary>The edition that is written; null for the first one.</summary>

@@ -23,7 +23,6 @@ public sealed record Quota
     /// are, such as codes and receipts.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Since(Releases.Sixth)]
     public int? TextsPerMonth { get; init; }
 
     /// <summary>VALIDATION for a limit that allows nothing; null if all are possible.</summary>

@@ -23,7 +23,6 @@ public enum UserType
     Borrower,
 
     /// <summary>An accountant or auditor, who reads an organization's books and changes nothing in them.</summary>
-    [Since(Releases.Fourth)]
     Auditor,
 }
 

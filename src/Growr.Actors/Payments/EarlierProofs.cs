@@ -60,12 +60,6 @@ public static class EarlierProofs
         }
     }
 
-    /// <summary>Whether an event contains a proof that was not typed in its canonical form.</summary>
-    public static bool HasOtherSpelling(IDomainEvent stored) =>
-        ProofsIn(stored).Any(proof =>
-            ProofIds.AsTyped(stored.Meta.TenantId, proof.Rail, proof.Text)
-            != ProofIds.Of(stored.Meta.TenantId, proof.Rail, proof.Text));
-
     private static IEnumerable<(string Rail, string Text)> ProofsIn(IDomainEvent stored) =>
         stored switch
         {

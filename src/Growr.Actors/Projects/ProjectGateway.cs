@@ -27,7 +27,7 @@ public sealed class ProjectGateway(IEntityRouter router, Func<EligibilityCriteri
     public async Task<IReadOnlyList<LoanKey>> LoansOf(TenantId tenant, ProjectKey key, string subjectDid) =>
         await _gateway.Query<SubjectLoansView>(new ProjectQueries.GetLoansOf(IdOf(tenant, key), subjectDid)) is { } view ? view.Loans : [];
 
-    /// <summary>Who added a source of capital; null if there is no such source. Only release 1.3.0 answers it.</summary>
+    /// <summary>Who added a source of capital; null if there is no such source.</summary>
     public async Task<ActorId?> AuthorOf(TenantId tenant, ProjectKey key, string fundingId) =>
         (await _gateway.Query<SourceAuthor>(new ProjectQueries.GetSourceAuthor(IdOf(tenant, key), fundingId)))?.By;
 

@@ -32,10 +32,7 @@ internal sealed class MonthHashes(GrowrNode node, AccountsStore store) : Job<Ten
         var last = (await node.Dates.FindAsync(tenant))?.RecordedMonth?.DayNumber ?? 0;
         var months = await store.DoAsync(db => Months.Of(db, tenant)
             .Where(row => row.ClosedBy != null && row.Month > last)
-            .Select(row => new { row.Id, row.Month, row.Report, row.Rules }).ToListAsync());
-        // Months of release 1.2.0 alone must neither end the way back to it, nor wait for its members.
-        if (!node.Release.Needs(Releases.Fourth) && months.TrueForAll(month => month.Rules is null))
-            return;
+            .Select(row => new { row.Id, row.Month, row.Report }).ToListAsync());
         var calendar = BusinessDay.IdOf(tenant);
         foreach (var month in months)
         {

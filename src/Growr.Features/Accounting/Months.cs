@@ -31,7 +31,7 @@ internal sealed class Months(AccountsStore store)
                row.FundingBlocks, Read<ProvisionTable>(row.Provisions))
            {
                HasEarlierRules = row.Rules is null,
-               RetainsEarnings = row.Rules is not (null or Releases.Fourth),
+               RetainsEarnings = row.Rules is not (null or MonthRow.RulesWithoutEarnings),
            },
     ];
 

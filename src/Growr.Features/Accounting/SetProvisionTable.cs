@@ -16,8 +16,6 @@ internal sealed record SetProvisionTable(ProvisionTable Table) : ApprovingComman
     {
         if (Table.Fault() is { } fault)
             throw new RefusedError(fault);
-        call.Node.Release.Require(
-            Table.Classes.Any(one => one.FromInstalments is not null) ? Releases.Fourth : Releases.Third);
         var months = call.Get<Months>();
         var json = Months.Write(Table);
         var kind = new ProvisionTableProposal(json);

@@ -11,10 +11,7 @@ internal sealed class AccountsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Settings(new HashCost()).Service<SecretHasher>().Service<AttemptLimits>().Service<DoneCommands>()
-        .Service<UserAccounts>(on =>
-        [
-            CodesOf(on, Invitation), (TenantId id) => on.IsSuspended(id), () => on.Release.TryRequire(Releases.Fourth),
-        ])
+        .Service<UserAccounts>(on => [CodesOf(on, Invitation), (TenantId id) => on.IsSuspended(id)])
         .Service<Members>().Service<AdminAccounts>().Service<Profiles>()
         .Service<Invitations>(on => [CodesOf(on, Invitation)])
         .Service<MemberImports>(on => [CodesOf(on, Invitation)])
@@ -29,7 +26,6 @@ internal sealed class AccountsFeature : IFeature
         .Service<Logins>(on =>
             [(TenantId id) => on.Gossip?.IsSuspendedNow(id) ?? on.IsSuspended(id), (TenantId id) => on.MoveOf(id)])
         .Service<Borrowers>().Service<PeopleChanges>()
-        .BeforeServing(on => on.Release.AllowsFirst ? on.Get<Subjects>().ClearAsync() : Task.CompletedTask)
         .StoredByName<UserType>().StoredByName<UserStatus>().StoredByName<SessionEnd>()
         .OnArrival(data => new ArrivingAccounts(data).Run()).OnGoingBack(PresentAccounts.CarryOver)
         .OnLeaving(SharedSecrets.Drop).Carried(CarriedAccounts.Carry).Made(CarriedAccounts.FormerNamesAt)

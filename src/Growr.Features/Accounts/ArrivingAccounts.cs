@@ -73,7 +73,7 @@ internal sealed class ArrivingAccounts(MovingData data)
         var mayWait = row is { Status: UserStatus.Invited, Type: not UserType.Investor };
         var isTaken = HostHas(""" ("ContactHash" = @p2 OR "SharedHash" = @p2) """, hash)
             || (mayWait && InvestorContacts.Contains(text));
-        if (!UserAccounts.BindWith(data.Keys, row, contact, isTaken, maySharePhones: () => true) && !mayWait)
+        if (!UserAccounts.BindWith(data.Keys, row, contact, isTaken) && !mayWait)
             data.Clash($"{text} already has an account here. Change the address of one of the two accounts.");
     }
 

@@ -87,9 +87,6 @@ internal sealed class Subjects(AccountsStore store, AccountKeys keys)
                     .SetProperty(row => row.LastApplication, (string?)null))
         );
 
-    /// <summary>The first release erases people without this table. Names are noted again when needed.</summary>
-    public Task ClearAsync() => store.ChangeAsync(db => db.Subjects.ExecuteDeleteAsync());
-
     private async Task<Dictionary<string, ActorId?>> FindOneAsync(TenantId tenant, string name) =>
         (await store.ReadAsync(new($"""SELECT "UserId" {OfNotedName}""", HashOf(tenant, name)),
             row => row.TextOrNull(0) is { } person ? new ActorId(person) : (ActorId?)null)).ToDictionary(_ => name);

@@ -14,8 +14,7 @@ namespace Growr.Features.Accounts;
 /// </summary>
 internal sealed class UserAccounts(
     AccountsStore store, AccountKeys keys, SecretHasher hasher, AttemptLimits doors, OneTimeCodes codes,
-    DoneCommands commands, Func<TenantId, bool> isSuspended, TimeProvider clock, NodeFeatures features,
-    Func<bool> maySharePhones)
+    DoneCommands commands, Func<TenantId, bool> isSuspended, TimeProvider clock, NodeFeatures features)
 {
     /// <summary>Where users stand who belong to no organization.</summary>
     public static readonly TenantId NodeTenant = MembershipRules.Node;
@@ -175,18 +174,16 @@ internal sealed class UserAccounts(
 
     /// <summary>
     /// Lets a contact find an account. If it is taken in another organization, a phone number is shared. An e-mail
-    /// address waits until it is free, and so does a number while a cluster has members of an older release.
+    /// address waits until it is free.
     /// </summary>
     /// <returns>False if the account waits.</returns>
-    internal bool Bind(UserRow row, Contact contact, bool isTaken) =>
-        BindWith(keys, row, contact, isTaken, maySharePhones);
+    internal bool Bind(UserRow row, Contact contact, bool isTaken) => BindWith(keys, row, contact, isTaken);
 
-    internal static bool BindWith(
-        AccountKeys keys, UserRow row, Contact contact, bool isTaken, Func<bool> maySharePhones)
+    internal static bool BindWith(AccountKeys keys, UserRow row, Contact contact, bool isTaken)
     {
         var hash = ContactHash(keys, contact);
         row.ContactHash = isTaken ? WaitingHash(keys, new TenantId(row.TenantId), contact) : hash;
-        row.SharedHash = isTaken && contact.IsPhone && maySharePhones() ? hash : null;
+        row.SharedHash = isTaken && contact.IsPhone ? hash : null;
         return (row.SharedHash ?? row.ContactHash) == hash;
     }
 

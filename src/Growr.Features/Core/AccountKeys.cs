@@ -39,12 +39,6 @@ internal sealed class AccountKeys(KeyStore keys, KeyRing ring, KeyOwners? owners
     /// <summary>The keys of the organization with the ID in a row.</summary>
     public OrganizationKeys Of(string tenant) => Of(new TenantId(tenant));
 
-    /// <summary>Whose pepper new PINs and passwords get, also in an older organization; null for the node's.</summary>
-    public TenantId? PepperOwner(TenantId tenant) =>
-        tenant != MembershipRules.Node && (_owners.AllowsOwnKeys() || _owners.Find(tenant) is { HasOwnKeys: true })
-            ? tenant
-            : null;
-
     /// <summary>How often an organization's keys for texts and PINs were replaced.</summary>
     public int RenewalsOf(TenantId tenant) => ring.RenewalsOf(tenant).Count;
 

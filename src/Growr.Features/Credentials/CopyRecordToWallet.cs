@@ -25,7 +25,6 @@ internal sealed record CopyRecordToWallet(string Proof, string Pin, bool GivesUp
 
     protected override async Task<CopiedRecord> RunAsync(Call call)
     {
-        call.Node.Release.Require(Releases.Fourth);
         (await call.Get<Logins>().ProveAsync(call.User, Input.Pin(Pin))).OrThrow();
         await call.Get<CreditHistories>().UpdateAsync(call.OwnRecordId());
         var (id, record) = await call.Get<Borrowers>().OwnAsync(call);

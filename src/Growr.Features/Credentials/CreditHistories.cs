@@ -147,7 +147,7 @@ internal sealed class CreditHistories(
     private async Task<JsonObject?> GuaranteesAsync(EntityId record, bool isAsked)
     {
         var given = (await guarantors.GivenAsync(record.Tenant, new(record.Key))).FindAll(one => one.IsOnRecord);
-        if ((given is [] && !isAsked) || !node.Release.TryRequire(Releases.Sixth))
+        if (given is [] && !isAsked)
             return null;
         var today = await node.TodayAsync(record.Tenant);
         return new()

@@ -23,9 +23,6 @@ internal sealed class EarlierIdentities(
 
     public override async Task<Next> RunAsync(TenantId tenant, CancellationToken stop)
     {
-        // Earlier releases would misread these notes, and a start alone must not end the way back to them.
-        if (!node.Release.Needs(Releases.Sixth))
-            return Next.Done;
         foreach (var person in await identities.NamelessAsync(tenant))
         {
             // An erasure takes the same turn, so nothing is noted after it.

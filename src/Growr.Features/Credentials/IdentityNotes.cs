@@ -21,15 +21,11 @@ internal sealed class IdentityNotes(GrowrNode node, Identities identities)
     /// <param name="kept">What the node keeps of the person.</param>
     public async Task NoteAsync(TenantId tenant, ActorId person, ProjectKey project, ShownCredentials answer,
         IEnumerable<HeldCredential> kept) =>
-        await identities.NoteAsync(person, Storable(await HashesAsync(tenant, project, answer, kept)));
-
-    /// <summary>Earlier releases take every mark for a document, and would decline people who share a name.</summary>
-    public IReadOnlyList<string> Storable(IReadOnlyList<string> marks) =>
-        marks.Count == 0 || node.Release.TryRequire(Releases.Sixth) ? marks : new IdentityMarks(marks).InEarlierForm;
+        await identities.NoteAsync(person, await HashesAsync(tenant, project, answer, kept));
 
     /// <summary>Notes whom the organization has vouched for. A mistyped number must not decline anybody.</summary>
     public Task NoteIssuedAsync(TenantId tenant, ActorId person, string category, JsonObject claims) =>
-        category != "kyc" || !node.Release.TryRequire(Releases.Sixth)
+        category != "kyc"
             ? Task.CompletedTask
             : identities.NoteAsync(person, KycIdentity.Of(JsonSerializer.SerializeToElement(claims))
                 .Where(identity => identity.Kind != IdentityKind.Document)

@@ -17,7 +17,6 @@ internal sealed record ResetWallet(ActorId BorrowerId) : Command<bool>
     protected override async Task<bool> RunAsync(Call call)
     {
         call.NeedsIssuer();
-        call.Node.Release.Require(Releases.Fourth);
         var (id, record) = await call.Get<Borrowers>().OfAsync(call, BorrowerId);
         // A repeat that comes late must not reset the next wallet.
         if (record.Moves.Contains(call.Command))

@@ -45,17 +45,6 @@ internal static class PlainInvestorContract
         ? isWatched ? WatchedCostsByTimeVersion : CostsByTimeVersion
         : isWatched ? WatchedCostsVersion : CostsVersion;
 
-    public static int RevisedVersionFor(bool isWatched) => isWatched ? WatchedRevisedVersion : RevisedVersion;
-
-    public static int VersionFor(bool isWatched, bool sharesByTime, bool hasTermsOrName) =>
-        (sharesByTime, hasTermsOrName) switch
-        {
-            (true, true) => isWatched ? WatchedNamedByTimeVersion : NamedByTimeVersion,
-            (true, false) => isWatched ? WatchedByTimeVersion : ByTimeVersion,
-            (false, true) => isWatched ? WatchedTermsVersion : TermsVersion,
-            (false, false) => isWatched ? WatchedVersion : Version,
-        };
-
     public static bool Exists(int version) => version is >= Version and <= WatchedCostsByTimeVersion;
 
     public static bool SharesByTime(int? version) =>

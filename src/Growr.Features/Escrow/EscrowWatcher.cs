@@ -91,7 +91,7 @@ internal sealed class EscrowWatcher(
         var follower = reader.Follower;
         follower.Pruned ??= new(rail.Chain, follower.Records,
             async height => [.. (await escrows.AllAsync(tenant)).SelectMany(escrow => escrow.HeldAt(height))],
-            () => reader.Addresses, node.Release);
+            () => reader.Addresses);
         // Only a follower with a position passes over blocks that the Bitcoin node has deleted.
         if (line.Cursor is null && await follower.Records.PositionAsync() is null)
             await follower.PollAsync(null, node.Now, watched.Contains, stop);

@@ -35,7 +35,6 @@ internal sealed record OpenEscrow(IntentId IntentId, string InvestorKey, string?
                 .FirstOrDefault(one => Address is null || one.Address == rail.AddressOf(Address))
             ?? throw RefusedError.Invalid("address", "This key does not lead to this address.");
         var since = backup is not { } from ? call.Now : Address is not null && from < signedAt ? from : signedAt;
-        call.Node.Release.Require(Releases.Third);
         await call.Get<Escrows>().AddAsync(tenant, IntentId, escrow, since);
         call.Get<EscrowWatcher>().Wake(tenant);
         return await desk.ShownAsync(call, tenant, intent);

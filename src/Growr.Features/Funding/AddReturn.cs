@@ -45,8 +45,9 @@ internal sealed record AddReturn(
         var to = await payments.Find(call.Tenant, key) is { Facts: var known }
             ? new PayoutTo(known.Rail, known.Target)
             : await (Guarantee is null ? TargetAsync(call, loan) : GuarantorTargetAsync(call, loan));
-        var isOfficeCash = IsOfficeCash && to.Rail == PaymentRail.Cash
-            && await payments.Find(call.Tenant, key) is null && OfficeCash.Admits(call);
+        var isOfficeCash = IsOfficeCash && to.Rail == PaymentRail.Cash && await payments.Find(call.Tenant, key) is null;
+        if (isOfficeCash)
+            OfficeCash.RequireAccess(call);
         await payments.Lapse(loan);
         if (to.Rail == PaymentRail.Cash)
             return await call.WaitingAsync(loan, key, await payments.AddCashReturn(

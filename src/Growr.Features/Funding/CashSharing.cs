@@ -68,16 +68,13 @@ internal sealed class CashSharing(GrowrNode node, Months months, FundedLoans loa
                 });
             var shares = MissingCashShares.Of(projects, shortfall, firstOpenOn);
             foreach (var (account, missing) in alike.Zip(shares))
-                if (missing.Since(account.MissingOrNone()) is not null && node.Release.TryRequire(Releases.Fifth))
+                if (missing.Since(account.MissingOrNone()) is not null)
                     await NoteAsync(FundingGateway.IdOf(tenant, account.ProjectKey), missing);
         }
     }
 
-    // Until all members of a cluster are upgraded, they share alike: as if no project had investors.
     private async Task<InvestorStakes?> StakesAsync(TenantId tenant, FundingView account) =>
-        InvestorStakes.AreIn(account) && node.Release.TryRequire(Releases.Sixth)
-            ? InvestorStakes.Of(account, await loans.SumsAsync(tenant, account))
-            : null;
+        InvestorStakes.AreIn(account) ? InvestorStakes.Of(account, await loans.SumsAsync(tenant, account)) : null;
 
     private async Task NoteAsync(EntityId funds, MissingCash missing)
     {

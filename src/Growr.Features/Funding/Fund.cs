@@ -62,7 +62,6 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
         var from = DateOnly.FromDayNumber(Math.Min(signedOn.DayNumber, (await call.TodayAsync()).DayNumber));
         if (from <= Funding.ValueDate)
             return null;
-        call.Node.Release.Require(Releases.Fourth);
         return from;
     }
 }

@@ -27,8 +27,7 @@ internal sealed class HealthLetters(Outbox outbox) : IHealthLetters
     /// </summary>
     public static async Task TellOfRefundAsync(Call call, FundingView account, FundingRow refund)
     {
-        if (account.Senior is not { State: not HealthState.Good } || account.IsSenior(refund.FundingId)
-            || !call.Node.Release.TryRequire(Releases.Sixth))
+        if (account.Senior is not { State: not HealthState.Good } || account.IsSenior(refund.FundingId))
             return;
         foreach (var investor in InvestorsOf(account, line => line.Tranche == Tranche.Senior))
             await call.Get<Outbox>().TellAsync(Notice.JuniorPaid, investor, call.Tenant, call.Command);

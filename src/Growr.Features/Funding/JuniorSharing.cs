@@ -24,7 +24,7 @@ internal sealed class JuniorSharing(GrowrNode node, FundedLoans funded)
                 && await node.Intents.Find(tenant, id) is { Contract.Commitment: var contract }
                 && !account.IsSenior(contract.SourceId) && !PlainInvestorContract.SharesByTime(contract.TextVersion))
                 return false;
-        return node.Release.TryRequire(Releases.Fourth);
+        return true;
     }
 
     /// <summary>The loans for a new entry that shares by time; null for any other entry.</summary>

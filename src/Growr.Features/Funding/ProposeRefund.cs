@@ -23,8 +23,6 @@ internal sealed record ProposeRefund(ProjectKey ProjectKey, OutgoingFunding Fund
         await call.CheckValueDateAsync(Funding.ValueDate);
         if ((account.OutOfOrder ?? []).All(refund => refund.Row.Key != key))
             await call.RequireNoCostDebtAsync(account, Funding.AsRow(key));
-        if (Funding.WithheldTax is not null)
-            call.Node.Release.Require(Releases.Fifth);
         var entry = Funding.AsEntry(call.FundsOf(ProjectKey), key);
         return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, key));
     }

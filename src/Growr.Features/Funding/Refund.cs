@@ -24,8 +24,6 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
         if (account.Rows.All(entry => entry.Row.Key != row.Key))
             await call.RequireNoCostDebtAsync(account, row);
         var rule = approved is null ? await RuleAsync(call, account, row) : null;
-        if (Funding.WithheldTax is not null)
-            call.Node.Release.Require(Releases.Fifth);
         var entry = Funding.AsEntry(call.FundsOf(ProjectKey), row.Key);
         var shown = await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, row, rule));
         if (rule is not null)

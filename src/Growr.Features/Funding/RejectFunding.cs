@@ -11,10 +11,7 @@ internal sealed record RejectFunding(ProjectKey ProjectKey, FundingKey FundingKe
 {
     protected override async Task<CapitalView> RunAsync(Call call)
     {
-        var account = await call.AccountAsync(ProjectKey);
-        // Nothing can have been proposed while older members, which do not know this command, may be running.
-        if (account.Proposed is null && !call.Node.Release.Needs(Releases.Fourth))
-            throw new RefusedError(ProposedEntries.NothingWaits);
+        await call.AccountAsync(ProjectKey);
         (await call.Node.Funding.Send(new ProposedEntryCommands.RejectEntry(
             call.FundsOf(ProjectKey), call.Command, call.User, FundingKey))).OrThrow();
         return await CapitalView.OfAsync(call, await call.AccountAsync(ProjectKey));

@@ -21,7 +21,6 @@ internal sealed record SetGuaranteeLimit(Money? Amount = null, ActorId? UserId =
             await call.MemberAsync(id);
         else if (call.Caller.Key is not null)
             throw new RefusedError(Codes.Forbidden, "Your kind of account may not do this.");
-        call.Node.Release.Require(Releases.Sixth);
         await call.Get<Proposals>().SubmitAsync(
             call, GuaranteeLimitProposal.Kind, UserId?.Value ?? call.Tenant.Value, new LimitChange(Amount, UserId));
         return await RepeatAsync(call);

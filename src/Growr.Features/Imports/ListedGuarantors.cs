@@ -39,7 +39,6 @@ internal sealed class ListedGuarantors(GrowrNode node, UserAccounts users, Membe
     {
         foreach (var (row, listed) in read.Where(one => IsTaken(one.Row)))
         {
-            node.Release.Require(Releases.Sixth);
             var loan = row.Loan!;
             await guarantors.NoteAsync(caller.Tenant, loan.Borrower!.Id, loan.Key);
             var named = ImmutableArray.CreateBuilder<PaperGuarantor>();

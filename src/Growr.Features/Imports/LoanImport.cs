@@ -147,10 +147,6 @@ internal sealed class LoanImport(
         if (Preview(run, import) is not { } view)
             return Ended(LoanOutcomeOfImport.Refused, FaultOf(row, import));
         var note = ListedInstalment.NoteOn(loan, view);
-        // Older releases cannot read a stated instalment, so it is stored only where it makes a difference.
-        var spread = import with { Opening = import.Opening with { Instalment = null } };
-        if (loan.Opening.Instalment is not null && Preview(run, spread)!.Schedule.SequenceEqual(view.Schedule))
-            import = spread;
         return new ReadRow(import, new ImportedLoan(key, borrower, run.Project, loan.Amount, loan.PaidOutOn))
         {
             Shown = Shown(row, view, loan, BorrowerName.Of(borrower), run.Today) with { InstalmentNote = note },
@@ -180,8 +176,9 @@ internal sealed class LoanImport(
         Money? OwedBeside(Money tried)
         {
             var trial = ImportOf(run, key, With(tried), NobodysDid);
-            // The report knows no cap. If paid interest lowered what is to come, future interest could pass as owed.
-            return Loan.Empty(trial.EntityId).ForPreviousRelease().Decide(trial, Meta(trial))
+            trial = trial with { Opening = trial.Opening with { MovesPeriods = false } };
+            // The report knows neither caps nor days off. If these lowered what is to come, it could pass as owed.
+            return Importing.Decide(Loan.Empty(trial.EntityId), trial, Meta(trial), isCapped: false)
                 is Decision<ILoanEvent>.Accepted { Events: [LoanEvents.LoanImported imported, ..] }
                 ? earned.In(loan.Opening.Interest, imported.Outstanding - trial.Opening.Total)
                 : loan.Opening.Interest;
@@ -287,8 +284,6 @@ internal sealed class LoanImport(
         await subjects.NoteAsync(tenant, applicant.Subject, borrower.Id);
         foreach (var row in loans)
         {
-            if (row.Import!.Opening.Instalment is not null)
-                node.Release.Require(Releases.Fifth);
             var number = row.Import!.Application.Reference is { } typed
                 ? borrowerTexts.Seal(tenant, row.Loan!.Key, borrower.Id, names, typed)
                 : null;
@@ -296,11 +291,6 @@ internal sealed class LoanImport(
             {
                 Application = row.Import.Application with { SubjectDid = applicant.Subject, Reference = number },
             };
-            // A member with an earlier release cannot read these.
-            if ((import.InterestPaid ?? import.PenaltiesPaid) is not null && !node.Release.TryRequire(Releases.Sixth))
-                import = import with { InterestPaid = null, PenaltiesPaid = null };
-            if (import.Opening.MovesPeriods && !node.Release.TryRequire(Releases.Sixth))
-                import = import with { Opening = import.Opening with { MovesPeriods = false } };
             var done = (Replies.Done)(await node.Lending.Send(import)).OrThrow();
             node.BooksOf(tenant).Promise(import.EntityId, done.Version);
         }

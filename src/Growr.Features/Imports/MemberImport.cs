@@ -93,8 +93,6 @@ internal sealed class MemberImport(
         }
         if (isDone)
         {
-            // The first release neither erases a membership nor encrypts it again under a new key.
-            node.Release.Require(form.WithoutPhone ? Releases.Fourth : Releases.Second);
             // What has begun to be stored is finished, also when its sender has gone.
             await TakeAsync(caller.Tenant, rows, form, isDryRun: false, CancellationToken.None);
             await JoinGroupsAsync(caller.Tenant, rows);
@@ -227,11 +225,8 @@ internal sealed class MemberImport(
         foreach (var some in rows.Where(row => row.Shown!.Group is not null)
             .ToLookup(row => Groups.NameKey(row.Shown!.Group!)))
         {
-            // Older members of a cluster would not erase a member from a group, so the column waits for the upgrade.
-            var joined = node.Release.TryRequire(Releases.Fourth)
-                ? await groups.JoinAsync(
-                    tenant, some.First().Shown!.Group!, [.. some.Select(row => row.Shown!.UserId!.Value)])
-                : [];
+            var joined = await groups.JoinAsync(
+                tenant, some.First().Shown!.Group!, [.. some.Select(row => row.Shown!.UserId!.Value)]);
             foreach (var row in some.Where(row => !joined.Contains(row.Shown!.UserId!.Value)))
                 row.Shown = row.Shown! with { Group = null };
         }

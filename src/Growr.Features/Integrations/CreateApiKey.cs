@@ -46,8 +46,6 @@ internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights
         await call.RequireNoResetAsync(call.Organization);
         if (Rights.IsEmpty)
             throw RefusedError.Invalid("rights", "Give the key at least one right, such as READ_LOANS.");
-        if (Rights.Contains(ApiRight.ReadInvestments))
-            call.Node.Release.Require(Releases.Fourth);
         if (ExpiresAt <= call.Now || ExpiresAt > call.Now.AddYears(2))
             throw RefusedError.Invalid("expiresAt", "Give a time in the future, at most two years from now.");
         // Another admin could make the key in this account, keep it until the account is confirmed, and then be the
@@ -56,9 +54,6 @@ internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights
             && await call.Get<UserAccounts>().FindAsync(call.User) is { SetUpBy.IsEmpty: false })
             throw RefusedError.Invalid("rights", "A key that orders payouts needs a confirmed account. Ask a third "
                 + "admin or an operator to confirm yours.");
-        // Earlier releases ignore these rights, so the key would work only on some members of a cluster.
-        if (Rights.Any(right => right >= ApiRight.ManageMembers))
-            call.Node.Release.Require(Releases.Fifth);
         if (!await call.Get<ApiKeys>().AddAsync(key))
             throw new RefusedError(
                 Codes.LimitExceeded, $"An organization can have at most {ApiKeys.LiveMax} API keys. Revoke one first.");

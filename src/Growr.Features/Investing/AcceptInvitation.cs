@@ -53,15 +53,13 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
         if (!isRepeat && senior?.OfferFault(today) is { } closed)
             throw new RefusedError(closed);
         var days = isRepeat ? intent.Contract?.Commitment.Terms : senior?.Terms;
-        var creditor = await desk.CompanyOfAsync(call.User) is { } company && node.Release.TryRequire(Releases.Fourth)
+        var creditor = await desk.CompanyOfAsync(call.User) is { } company
             ? new Creditor(company.LegalName, company.RegistrationNumber, company.Country, form.InvestorAddress.Trim())
             : null;
         // A repeat gives the text that was offered, also after an update.
         var text = isRepeat
             ? intent.Contract?.Commitment.TextVersion
-            : await NewTextAsync(call, id.Tenant, project.Key, source, days is not null, creditor is not null);
-        if (text == PlainInvestorContract.WatchedVersion)
-            node.Release.Require(Releases.Fourth);
+            : await NewTextAsync(call, id.Tenant, project.Key, source);
         var contract = new InvestorContract(IntentId.Value, did, form.Amount, today)
         { TextVersion = text, Terms = days, Creditor = creditor }
             .Write(node.FindOrganization(id.Tenant)!, node.Verifiers.SignerOf(id.Tenant).Did(), project, printed);
@@ -82,18 +80,12 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
         return call.Shown(id.Tenant, counts);
     }
 
-    /// <summary>The newest version of the text that all members of a cluster know.</summary>
-    private async Task<int> NewTextAsync(
-        Call call, TenantId lender, ProjectKey project, FundingSource source, bool hasTerms, bool hasName)
+    private async Task<int> NewTextAsync(Call call, TenantId lender, ProjectKey project, FundingSource source)
     {
         var isWatched = call.Get<IWatchedSources>().IsWatched(source);
         var sharesByTime = source.Tranche == Tranche.Junior && await call.Get<JuniorSharing>()
             .AreByTimeAsync(lender, (await call.Node.Funding.Find(lender, project))!, IntentId);
-        if (call.Node.Release.TryRequire(Releases.Sixth))
-            return PlainInvestorContract.CostsVersionFor(isWatched, sharesByTime);
-        return hasTerms && call.Node.Release.TryRequire(Releases.Fifth)
-            ? PlainInvestorContract.RevisedVersionFor(isWatched)
-            : PlainInvestorContract.VersionFor(isWatched, sharesByTime, hasTerms || hasName);
+        return PlainInvestorContract.CostsVersionFor(isWatched, sharesByTime);
     }
 
     private static bool IsPossible(IntentCommands.AcceptInvitation accept, Intent intent, DateTimeOffset now) =>

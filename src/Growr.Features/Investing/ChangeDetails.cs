@@ -34,7 +34,6 @@ internal sealed record ChangeDetails(IntentId IntentId, string InvestorAddress, 
         if (!call.Caller.IsGuest)
             (await call.Get<Logins>().ProveAsync(call.User, Input.Required(Password, "password"))).OrThrow();
         await call.RequireNoResetAsync(call.Node.FindOrganization(id.Tenant));
-        call.Node.Release.Require(Releases.Fourth);
         return await desk.DoAsync(call, new IntentCommands.AskForAccount(
             id, call.Command, call.User, IntentId, desk.Sealed(id, account, "address")));
     }

@@ -9,7 +9,7 @@ namespace Growr.Features.Investing;
 /// The accounts of investors on other nodes. They are kept apart from those of people, so nothing that signs in,
 /// invites, resets or sends mail can find one.
 /// </summary>
-internal sealed class GuestAccounts(GrowrNode node, AccountsStore store, AccountKeys keys)
+internal sealed class GuestAccounts(AccountsStore store, AccountKeys keys)
 {
     public ActorId IdOf(TenantId tenant, string did) => IdOf(keys.Of(tenant), tenant, did);
 
@@ -39,13 +39,8 @@ internal sealed class GuestAccounts(GrowrNode node, AccountsStore store, Account
     /// </summary>
     public async Task<ActorId> KeepAsync(TenantId tenant, Guest guest)
     {
-        // Earlier releases would not delete guests with their organization.
-        node.Release.Require(Releases.Third);
         var id = IdOf(tenant, guest.Did);
-        // Release 1.2.0 would not erase the company with the name.
-        var company = guest.Company is not null && node.Release.TryRequire(Releases.Fourth)
-            ? JsonSerializer.Serialize(guest.Company)
-            : null;
+        var company = guest.Company is null ? null : JsonSerializer.Serialize(guest.Company);
         return await store.DoAsync(async db =>
         {
             var row = await db.Set<GuestRow>().FindAsync(id.Value)

@@ -6,12 +6,10 @@ namespace Growr.Features.Investing;
 /// The names that organizations have typed when they invited investors. The name of an account is not shown until its
 /// investor has answered, because anybody's address can be invited.
 /// </summary>
-internal sealed class Invitees(GrowrNode node, AccountsStore store, AccountKeys keys)
+internal sealed class Invitees(AccountsStore store, AccountKeys keys)
 {
     public async Task KeepAsync(TenantId tenant, ActorId investor, string name)
     {
-        // Earlier releases would not erase it with its person, and a label is no reason to lock them out.
-        if (!node.Release.Needs(Releases.Third)) return;
         await store.DoAsync(async db =>
         {
             var row = await db.Set<InviteeRow>().FindAsync(investor.Value, tenant.Value)

@@ -17,8 +17,6 @@ internal sealed record SetPublicContact(string? Text = null) : Command<string?>
     {
         Input.Plain(Text);
         var (tenant, text, keys) = (call.OwnTenant, Text is null ? "" : Input.Words(Text), call.Get<AccountKeys>());
-        // Earlier releases would not delete it with its organization.
-        call.Node.Release.Require(Releases.Third);
         return await call.Get<AccountsStore>().DoAsync(async db =>
         {
             var row = await db.Set<PublicContactRow>().FindAsync(tenant.Value)

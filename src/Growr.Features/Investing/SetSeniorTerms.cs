@@ -22,7 +22,6 @@ internal sealed record SetSeniorTerms(ProjectKey ProjectKey, SeniorTerms Terms) 
         if (!await call.Node.Entities.HasDone(funds, call.Command)
             && (Terms.Fault(today) ?? (await HasContractAsync(call, account) ? SeniorRules.Fixed : null)) is { } fault)
             throw new RefusedError(fault);
-        call.Node.Release.Require(Releases.Fourth);
         var loans = (await ProjectCapital.OfAsync(call.Node, call.Tenant, ProjectKey))
             .OutlookOn(call.Node.Journal, account.Currency, today);
         (await call.Node.Funding.Send(new SeniorCommands.SetSeniorTerms(funds, call.Command, call.User, Terms, loans)))

@@ -49,7 +49,6 @@ internal sealed class LocalLedgers(
         var facts = await FactsAsync(place.Tenant, call.User, project);
         if (!hasIntent)
         {
-            node.Release.Require(Releases.Sixth);
             facts = facts with { SignedOn = facts.SignedOn ?? facts.Entries.Min(entry => (DateOnly?)entry.ValueDate) };
         }
         // A guest's node allows its tomorrow, and its clock can be ahead of ours.

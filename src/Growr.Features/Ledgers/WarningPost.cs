@@ -17,9 +17,6 @@ internal sealed class WarningPost(GrowrNode node, EntityGateway entities)
         var command = new CommandId(Ids.NewRandom());
         var holding = warnings.GroupBy(one => one.Code).SelectMany(same => same.TakeLast(OfOneCodeMax))
             .ToImmutableArray();
-        // Members of the previous release do not know the entity.
-        if (!(EndsRollback(holding) ? node.Release.TryRequire(Releases.Fourth) : node.Release.Needs(Releases.Fourth)))
-            return;
         var told = (await entities.Query<ToldWarnings>(new GetToldWarnings(id)))!;
         var news = told.NewOf(holding).ToList();
         // The letter comes first, so that a crash repeats it and does not lose it.
@@ -32,10 +29,6 @@ internal sealed class WarningPost(GrowrNode node, EntityGateway entities)
     /// <summary>What the investor was warned of, also if it is over.</summary>
     public ImmutableArray<WarningPeriod> HistoryOf(string investment) => WarningPeriod.Of(
         node.Journal.ReadSome(IdOf(investment), WarningWire.Types).Select(stored => (IWarningEvent)stored.Event));
-
-    /// <summary>After an upgrade all earlier refunds are unconfirmed, which must not end the way back.</summary>
-    public static bool EndsRollback(IEnumerable<LedgerWarning> holding) =>
-        holding.Any(one => one.Code != LedgerWarnings.Unconfirmed);
 
     private static EntityId IdOf(string investment) => EntityId.Of(MembershipRules.Node, ToldWarnings.Kind, investment);
 

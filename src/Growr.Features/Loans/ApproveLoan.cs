@@ -55,8 +55,6 @@ internal sealed record ApproveLoan(
         if ((OfferVersion ?? hearing.OfferVersion) != hearing.OfferVersion && (Amount is null || offer != present))
             throw new RefusedError(Codes.Conflict,
                 $"Somebody has changed the offer to {present.Amount} meanwhile. Look at it again.");
-        if ((Amount, Duration) is not (null, null))
-            call.Node.Release.Require(Releases.Sixth);
         return offer != present && await hearing.FaultOfAsync(offer) is { } fault
             ? throw new RefusedError(fault)
             : offer;

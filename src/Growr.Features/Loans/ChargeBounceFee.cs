@@ -28,7 +28,6 @@ internal sealed record ChargeBounceFee(LoanKey Key, PaymentKey Payment, string R
         await call.LoanAsync(Key);
         if (!HasBounced(await call.Node.Payments.Find(call.Tenant, Payment)))
             throw new RefusedError(BounceFees.NotBounced);
-        call.Node.Release.Require(Releases.Sixth);
         return await call.ProposeAsync(Key, new(CorrectionKind.ChargeBounceFee) { Payment = Payment }, Reason);
     }
 }

@@ -11,7 +11,6 @@ internal sealed record ListPauses(LoanKey Key) : Query<IReadOnlyList<Delinquency
     protected override async Task<IReadOnlyList<DelinquencyPause>> RunAsync(Call call)
     {
         await call.LoanAsync(Key);
-        // They are not in the loan's view, which cluster members on release 1.3.0 must be able to read.
         return LoanReplay.At(call.Node.Journal, [call.IdOf(Key)], long.MaxValue).Single().Account?.Pauses ?? [];
     }
 }

@@ -59,8 +59,7 @@ internal sealed class LoanLookup(
     {
         using var names = criteria.Affordability is null ? null : await borrower.NamesNowAsync();
         var loans = await UnrepaidAsync(tenant, names);
-        // Only since this release does the agreement bind the payout to settle that loan.
-        if (topUp?.LightestOf(loans) is { } settled && node.Release.TryRequire(Releases.Sixth))
+        if (topUp?.LightestOf(loans) is { } settled)
             loans = [.. loans.Where(loan => loan.Key != settled.Key)];
         return [.. loans.Select(MonthlyBurden.Of)];
     }

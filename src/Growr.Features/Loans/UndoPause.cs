@@ -14,9 +14,6 @@ namespace Growr.Features.Loans;
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record UndoPause(LoanKey Key, DateOnly FromOn, DateOnly UntilOn, string Reason) : Command<LoanView>
 {
-    protected override Task<LoanView> RunAsync(Call call)
-    {
-        call.Node.Release.Require(Releases.Fifth);
-        return call.ProposeAsync(Key, new(CorrectionKind.UndoPause) { FromOn = FromOn, UntilOn = UntilOn }, Reason);
-    }
+    protected override Task<LoanView> RunAsync(Call call) =>
+        call.ProposeAsync(Key, new(CorrectionKind.UndoPause) { FromOn = FromOn, UntilOn = UntilOn }, Reason);
 }

@@ -12,9 +12,6 @@ namespace Growr.Features.Loans;
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record UndoPlan(LoanKey Key, string Reason) : Command<LoanView>
 {
-    protected override Task<LoanView> RunAsync(Call call)
-    {
-        call.Node.Release.Require(Releases.Fifth);
-        return call.ProposeAsync(Key, new(CorrectionKind.UndoPlan), Reason);
-    }
+    protected override Task<LoanView> RunAsync(Call call) =>
+        call.ProposeAsync(Key, new(CorrectionKind.UndoPlan), Reason);
 }

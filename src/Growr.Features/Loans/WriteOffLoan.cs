@@ -18,8 +18,6 @@ internal sealed record WriteOffLoan(LoanKey Key, string Reason, bool IsEarly = f
 
     protected override async Task<LoanView> RunAsync(Call call)
     {
-        if (ValueDate is not null)
-            call.Node.Release.Require(Releases.Fifth);
         var reason = await call.ReasonAsync(Key, Reason);
         return await call.DecideAsync(Key, (id, today) =>
             new LoanCommands.ProposeWriteOff(id, call.Command, call.User, today, reason)

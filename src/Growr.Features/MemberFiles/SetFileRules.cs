@@ -16,8 +16,6 @@ internal sealed record SetFileRules(FileRules Rules) : ApprovingCommand<FileRule
         call.NeedsLender();
         if (Rules.RetentionYears is < 0 or > FileRules.RetentionYearsMax)
             throw RefusedError.Invalid("rules.retentionYears", $"Give 0 to {FileRules.RetentionYearsMax} years.");
-        // Older releases would not erase a file.
-        call.Node.Release.Require(Releases.Sixth);
         await call.Get<Proposals>().SubmitAsync(call, RetentionProposal.Kind, "file rules", Rules);
         return call.Organization.FileRules!;
     }

@@ -30,7 +30,6 @@ internal sealed class PeerCalls(
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         if (!network.IsOn) return;
-        RequireRelease();
         _methods = gate.Node.Features.Types.Where(type => type.IsDefined(typeof(ForPeersAttribute), inherit: true))
             .Select(UseCaseInfo.Of).ToDictionary(method => method.Name);
         await manifest.BeginAsync();
@@ -73,16 +72,6 @@ internal sealed class PeerCalls(
     public void Dropped(IPeerLine line) => metrics.Refused("connection");
 
     public void Dispose() => _hosts.Dispose();
-
-    // An older release would not visit others as the home, and would not publish the bands of late loans.
-    private void RequireRelease()
-    {
-        try { gate.Node.Release.Require(Releases.Third); }
-        catch (RefusedError)
-        {
-            throw new UserError($"--network needs release {Releases.Third} on all members. Finish the upgrade first.");
-        }
-    }
 
     private async Task<CallAnswer> RunAsync(IPeerLine from, string name, ReadOnlyMemory<byte> json)
     {

@@ -17,8 +17,6 @@ internal sealed record AskToInvest(ProjectKey ProjectKey, string Name, string Em
     {
         var lender = call.Get<Market>().LenderOf(ProjectKey, one => one.ForInvestors().Where(it => !it.IsInviteOnly));
         var person = new Newcomer(NewMember.Checked(Name), null, Input.Email(Email).Value, call.Caller.Language.Code);
-        // Earlier releases would not delete the request, and a stranger must not end the operator's way back to them.
-        if (!call.Node.Release.Needs(Releases.Fourth)) throw new RefusedError(JoinRequests.Closed);
         return call.Get<JoinRequests>().AddAsync(call.Attempt, lender.Id, ProjectKey, person);
     }
 }

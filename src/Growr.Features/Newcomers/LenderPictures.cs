@@ -24,8 +24,6 @@ internal sealed class LenderPictures(GrowrNode node, AccountsStore store)
         if (call.Organization.IsSandbox)
             throw new RefusedError(Codes.IllegalState, "A sandbox has no public page, so it needs no pictures.");
         var content = Cleaned(sent, kind);
-        // Earlier releases would not delete it with its organization.
-        node.Release.Require(Releases.Sixth);
         var row = new LenderPictureRow
         {
             TenantId = call.Tenant.Value,

@@ -16,7 +16,6 @@ internal sealed record HideReplies(ProjectKey ProjectKey, bool IsHidden = true) 
     // All or none: a stranger gets a new key for nothing, and hiding one reply would confirm the name in it.
     protected override Task<bool> RunAsync(Call call) => call.SignAsync(ProjectKey, async _ =>
     {
-        call.Node.Release.Require(Releases.Sixth);
         return await call.Get<AccountsStore>().DoAsync(async db =>
         {
             var profile = await db.NostrProfiles.FindAsync(call.Tenant.Value, ProjectKey.Value)

@@ -49,8 +49,6 @@ internal sealed class Profiles(
 
     private async Task<ProfileRow> StoreAsync(ProjectShown project, bool isHeld, bool isForced)
     {
-        // Older releases would not delete these rows with their organization.
-        node.Release.Require(Releases.Third);
         var (tenant, key, isShown) = (project.OrganizationId, project.Key, identities.IsOnNostr(project));
         var takesGifts = gifts.SourceOf(project) is not null && await gifts.HasFitWalletAsync(tenant);
         var stored = await store.DoAsync(async db =>

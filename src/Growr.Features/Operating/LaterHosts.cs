@@ -29,12 +29,10 @@ internal sealed class LaterHosts(GrowrNode node, AccountsStore store, Outbox out
         if (await mark.ReadAsync(store, tenant) is not null
             || await Dismissed.Below(host).ReadAsync(store, tenant) is not null)
             return;
-        // Older members of a cluster could not read the letters.
-        var canMail = node.Release.TryRequire(Releases.Sixth);
         await store.DoAsync(async db =>
         {
             var isNew = await mark.MoveAsync(db, tenant, from: null, node.Now);
-            if (isNew && canMail)
+            if (isNew)
                 await AddLettersAsync(db, tenant);
             return isNew;
         });

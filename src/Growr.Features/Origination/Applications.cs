@@ -32,8 +32,6 @@ internal sealed class Applications(
     {
         var tenant = call.OwnTenant;
         var id = call.IdOf(key);
-        if (application.IsTopUp)
-            node.Release.Require(Releases.Fifth);
         var senior = (await node.Funding.Find(tenant, project.Key))?.Senior;
         application = application with
         {
@@ -42,15 +40,11 @@ internal sealed class Applications(
             DecideUntil = project.Offer.DecisionDays is { } days ? application.On.AddDays(days) : null,
             TermsVersion = project.TermsVersion,
             Security = project.Offer.AskedSecurity(),
-            Clauses = node.Release.TryRequire(Releases.Fourth)
-                ? new(NamesAuditor: senior is not null, HasSheets: call.Organization.AgentCashMax is not null)
-                {
-                    RetentionYears =
-                        call.Organization.FileRules is { RetentionYears: > 0 and var years } ? years : null,
-                    ExplainsPrepayment = LoanInWords.NeedsPrepaymentClause(project.Offer.LoanTerms)
-                        && node.Release.TryRequire(Releases.Fifth),
-                }
-                : null,
+            Clauses = new(NamesAuditor: senior is not null, HasSheets: call.Organization.AgentCashMax is not null)
+            {
+                RetentionYears = call.Organization.FileRules is { RetentionYears: > 0 and var years } ? years : null,
+                ExplainsPrepayment = LoanInWords.NeedsPrepaymentClause(project.Offer.LoanTerms),
+            },
         };
         await borrower.NoteProjectAsync();
         // Hashes of who she is, as credentials say that the node keeps for her or that she shows.
@@ -70,7 +64,7 @@ internal sealed class Applications(
             // Before the loan, so that no crash leaves one that the next application would not find.
             var mayBegin = failures.TrueForAll(failure => failure.Code == Codes.StatusUnavailable);
             await store.WriteAsync([subjects.Noting(tenant, borrower.Subject, borrower.Id, mayBegin ? key : null),
-                .. Identities.Noting(borrower.Id, notes.Storable(proven).Except(known))]);
+                .. Identities.Noting(borrower.Id, proven.Except(known))]);
             var verification = application.Verification.With([.. failures]);
             answer = await ApplyAsync(call, id, application with { Verification = verification });
         }

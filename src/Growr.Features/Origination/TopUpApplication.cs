@@ -25,7 +25,6 @@ internal sealed class TopUpApplication(Call call, Applicant borrower, LoanKey ke
                 : throw RefusedError.Invalid(
                     "settles", "Name the running loan of this borrower that is to be settled.");
 
-        call.Node.Release.Require(Releases.Sixth);
         var failures = await Task.WhenAll(settlements.Select(settlement => FailureAsync(application, settlement)));
         var place = Math.Max(0, Array.IndexOf(failures, null));
         return application with

@@ -97,7 +97,6 @@ internal sealed record AddDisbursement(
     {
         if (ValueDates.Fault(on, await call.TodayAsync()) is { } fault)
             throw new RefusedError(fault);
-        call.Node.Release.Require(Releases.Fifth);
         var topUps = call.Get<LateTopUps>();
         // The difference has left already, so it stays the same on another day.
         if (!WasNeverPaid && await topUps.KeptBeforeAsync(loan, earlier.Key) is { } kept)

@@ -64,8 +64,6 @@ internal sealed record AddRepayment(
         {
             var isDoubted = await entries.IsDoubtedAsync(call, money)
                 || (reported is null && await call.Get<UndividedTransfers>().NeedsApprovalAsync(call, money));
-            if (isDoubted)
-                call.Node.Release.Require(Releases.Fifth);
             var dated = entry with { ValueDate = ValueDate, AwaitsDate = entryDay.IsInDoubt };
             (await call.Node.Payments.Send(dated with { IsDoubted = isDoubted })).OrThrow();
             await call.ShownAsync(LoanKey);

@@ -31,8 +31,6 @@ internal sealed record Confirmation(
             && await call.Get<Guarantors>().PersonAsync(loan, payment.Facts.Guarantee) is null;
         if ((Code is not null || isCashReceipt) && TransferTotal is not null)
             throw RefusedError.Invalid("transferTotal", "Leave this out: cash is not a part of a transfer.");
-        if (isCashReceipt)
-            call.Node.Release.Require(Releases.Fifth);
         var approved = payment.Facts.NeedsChecker || isCashReceipt ? await ApproveAsync(call, payment, loan) : null;
         var isAlone = approved == Approved.Alone;
         // Saying that money arrived, without its borrower, is for those who may move loans.
@@ -100,8 +98,7 @@ internal sealed record Confirmation(
     private async Task<bool> TakesOfficeCashAsync(Call call, Money amount) =>
         MayUseOfficeCash && call.Scope != Scope.Confirming
         && !(await (await CashMovements.ReadAsync(call)).OfAsync(call.User))
-            .Any(cash => cash.Held.Currency == amount.Currency && cash.Held >= amount)
-        && call.Node.Release.TryRequire(Releases.Sixth);
+            .Any(cash => cash.Held.Currency == amount.Currency && cash.Held >= amount);
 
     private async Task<CommandReply> ByProofAsync(Call call, DateOnly today, bool isAlone, bool isCashReceipt)
     {

@@ -24,7 +24,7 @@ internal static class LatePayouts
     {
         var daysOff = loan.Schedule.Select(line => line.Due).Distinct()
             .Where(due => due < today && calendar.NextAfterDayOff(due) is not null).ToList();
-        if (daysOff is [] || !call.Node.Release.TryRequire(Releases.Fifth))
+        if (daysOff is [])
             return;
         var backdated = await CalendarChange.LastBackdatedAsync(call);
         var doubted = new PastHolidays(calendar, [.. daysOff.Where(day => day <= backdated)], call.May(Act.MoveLoans));

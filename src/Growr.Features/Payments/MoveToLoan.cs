@@ -25,7 +25,6 @@ internal sealed record MoveToLoan(
     {
         var loan = await call.LoanAsync(LoanKey);
         var key = call.NewPayment();
-        call.Node.Release.Require(Releases.Sixth);
         // A repeat is not checked again, because the first command may have taken the money.
         var facts = (await call.Node.Payments.Find(call.Tenant, key))?.Facts ?? await FactsAsync(call, loan);
         (await call.Node.Payments.Send(new PaymentCommands.AddMove(call.IdOf(key), call.Command, call.User, facts)))

@@ -14,13 +14,14 @@ internal sealed record OfficeCash(Money Withdrawn, Money Deposited)
     /// </summary>
     public string? ProposalId { get; init; }
 
-    /// <summary>Whether a payment that asks for the office's cash box gets it; false during an upgrade.</summary>
+    /// <summary>Call it for a payment that asks for the office's cash box.</summary>
     /// <exception cref="RefusedError">FORBIDDEN where a second person must count what reaches the office.</exception>
-    public static bool Admits(Call call) =>
-        call.May(Act.MoveLoans) && call.Organization.ApprovalPolicy == ApprovalPolicy.Sole
-            ? call.Node.Release.TryRequire(Releases.Fifth)
-            : throw new RefusedError(
+    public static void RequireAccess(Call call)
+    {
+        if (!call.May(Act.MoveLoans) || call.Organization.ApprovalPolicy != ApprovalPolicy.Sole)
+            throw new RefusedError(
                 Codes.Forbidden, "Only an admin who works alone can use the cash box of the office directly.");
+    }
 
     public static async Task<OfficeCash> ReadAsync(Call call, Currency currency)
     {

@@ -35,10 +35,6 @@ internal sealed record ProposeManualEntry(
         };
         if (ReusesReference && Kind is not (CashEntryKind.Transfer or CashEntryKind.Held))
             throw RefusedError.Invalid("reusesReference", "Leave this out: it is only for transfers and held money.");
-        if (Kind >= CashEntryKind.Held || HeldFor is not null || HeldKey is not null)
-            call.Node.Release.Require(Releases.Sixth);
-        if (facts.CanHaveHolder() || HolderId is not null)
-            call.Node.Release.Require(Releases.Fifth);
         var propose = new CashFloatCommands.ProposeEntry(
             call.FloatOf(HolderId), call.Command, call.User, call.NewId("manual entry"), facts, await call.TodayAsync())
         {

@@ -26,7 +26,7 @@ internal sealed record ReceiveCash(ActorId AgentId, Money Amount) : ApprovingCom
             await call.TodayAsync(), moved.NetOf(AgentId, Amount.Currency))
         {
             NeedsApproval = ApprovalRule.ReceivingCash.Under(call.Organization) == Approvers.TwoPersons
-                && await HasTypedItAsync(call) && call.Node.Release.TryRequire(Releases.Fifth),
+                && await HasTypedItAsync(call),
         };
         (await call.Node.Entities.Send(handover)).OrThrow();
         var entry = await CashBook.EntryAsync(call, id, handover.Key);

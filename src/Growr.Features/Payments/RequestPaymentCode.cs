@@ -38,7 +38,7 @@ internal sealed record RequestPaymentCode(
         var (loan, key) = (await call.LoanAsync(LoanKey), call.NewPayment());
         var (codes, made) = (call.Get<CashCodes>(), await call.Node.Payments.Find(call.Tenant, key));
         // The payment cannot compare this, because the node chooses the box for cash that is entered again.
-        if (made?.Facts is { Reentry: null } facts && facts.IsOfficeCash != (IsOfficeCash && OfficeCash.Admits(call)))
+        if (made?.Facts is { Reentry: null } facts && facts.IsOfficeCash != IsOfficeCash)
             throw RefusedError.CommandReused;
         if (made is null && Guarantee is { } number
             && (await call.Get<Guarantors>().OfAsync(loan, number)).RefusalOf(Amount) is { } notDue)
@@ -64,11 +64,12 @@ internal sealed record RequestPaymentCode(
     // Cash that is entered again stays in the box that has it.
     private async Task<bool> GoesToOfficeAsync(Call call, ReversedCash? replaces)
     {
-        var isAdmitted = IsOfficeCash && OfficeCash.Admits(call);
+        if (IsOfficeCash)
+            OfficeCash.RequireAccess(call);
         return replaces is null
-            ? isAdmitted
+            ? IsOfficeCash
             : await call.Node.Payments.Find(call.Tenant, replaces.Key) is { Facts: { IsOfficeCash: true } first }
-                && (isAdmitted || Amount.MinorUnits <= first.Amount.MinorUnits);
+                && (IsOfficeCash || Amount.MinorUnits <= first.Amount.MinorUnits);
     }
 
     private async Task<ReversedCash?> FindReversedAsync(Call call, LoanView loan)
@@ -93,9 +94,7 @@ internal sealed record RequestPaymentCode(
                 && ValueDates.IsSameCash(cash, dayOf(cash.AddedAt), ValueDate, today)
                 && await call.Node.Entities.Query<ProofView>(new GetProof(ProofIds.OfReversedCash(call.Tenant, key)))
                     is null)
-                return call.Node.Release.TryRequire(Releases.Fifth)
-                    ? new(key, await KeepsCollectorAsync(call, cash) ? cash.Facts.By : call.User)
-                    : null;
+                return new(key, await KeepsCollectorAsync(call, cash) ? cash.Facts.By : call.User);
         return null;
     }
 

@@ -28,7 +28,6 @@ internal sealed class ReusedReferences(GrowrNode node)
         // A float has other entries, and any other holder is this entry itself.
         var own = reuse.Rail == ProofIds.CashDeposit ? null : reuse.Holder;
         await CompareAsync(call.Tenant, reuse.Use, own);
-        node.Release.Require(Releases.Sixth);
         var share = new ProofCommands.ClaimProof(proof, new(Ids.NewRandom()), call.User, reuse.Holder);
         (await node.Entities.Send(share with { IsApart = true })).OrThrow();
         // Until now, money that states no reuse could take the reference. A slip has no later claim that would notice.

@@ -38,19 +38,13 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
     {
         var id = call.IdOf(payment.Key);
         var day = await DayAsync(call, agreed.Change);
-        var counts = payment.Status == PaymentStatus.Confirmed;
         var wasWrong = agreed.Change.EnteredWrongly == true;
-        if (counts && day != await call.TodayAsync())
-            call.Node.Release.Require(Releases.Fourth);
-        if (counts && wasWrong && payment.Facts.Direction == PaymentDirection.Disbursement)
-            call.Node.Release.Require(Releases.Fifth);
         ActorId? other = agreed.ProposedBy == call.User ? null : agreed.ProposedBy;
         var reverse = new PaymentCommands.ReversePayment(id, call.Command, call.User, other, agreed.Change.Reason)
         {
             IsAlone = agreed.IsAlone,
-            EnteredWrongly = wasWrong && call.Node.Release.TryRequire(Releases.Fifth),
-            // A reversal for today can do without its day, so that it does not wait for an upgrade.
-            On = call.Node.Release.Needs(Releases.Fourth) ? day : null,
+            EnteredWrongly = wasWrong,
+            On = day,
         };
         if (payment.Status != PaymentStatus.Reversed)
             (await call.Node.Payments.Send(reverse)).OrThrow();
@@ -99,10 +93,7 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
             is not { IsReported: false, Rest.IsPositive: true } transfer)
             return;
         var set = new ProofCommands.SetTotal(id, call.Command, call.User, transfer.Total - transfer.Rest);
-        // During an upgrade the rest only disappears, as in the previous release.
-        if (call.Node.Release.TryRequire(Releases.Sixth))
-            set = set with { On = transfer.On, BouncedOn = day };
-        (await call.Node.Entities.Send(set)).OrThrow();
+        (await call.Node.Entities.Send(set with { On = transfer.On, BouncedOn = day })).OrThrow();
     }
 
     private async Task<DateOnly> DayAsync(Call call, AskedReversal reversal)

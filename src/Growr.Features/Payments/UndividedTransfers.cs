@@ -14,7 +14,6 @@ internal sealed class UndividedTransfers(GrowrNode node, AccountsStore store)
 
     public Task<T> ChangeAsync<T>(EntityId proof, Func<Task<T>> change) => _turns.RunAsync([proof.Key], async () =>
     {
-        node.Release.Require(Releases.Fifth);
         await store.WriteAsync(new Sql(Insert, $"{proof}", proof.Tenant.Value));
         try
         {

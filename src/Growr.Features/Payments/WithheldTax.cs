@@ -11,7 +11,6 @@ internal static class WithheldTax
     /// <exception cref="RefusedError">VALIDATION.</exception>
     public static async Task RequireOwedAsync(Call call, Money amount)
     {
-        call.Node.Release.Require(Releases.Fifth);
         await call.Books.WholeAsync();
         var withheld =
             from row in call.Books.Read("funding").Rows(BookKeys.AllFunding).Select(stored => stored.Value)

@@ -28,9 +28,6 @@ internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) :
         await call.Get<IWatchedSources>().CheckAsync(call.Tenant, Key, Source);
         foreach (var guard in call.All<ISourceGuard>())
             await guard.CheckAsync(call.Tenant, Source);
-        // Older releases would publish all sources, and so write another book.
-        if ((await call.Node.Projects.Find(call.Tenant, Key))?.Funding.Length >= ProjectValidation.FundingSourcesMax)
-            call.Node.Release.Require(Releases.Sixth);
         var project = await call.Get<FundingAddresses>().AddAsync(ProjectGateway.IdOf(call.Tenant, Key), Source, () =>
             call.ChangeAsync(Key, id => new ProjectCommands.AddProjectFunding(id, call.Command, call.User, Source)));
         await call.Get<IWatchedSources>().WatchAsync(call, Key);

@@ -13,7 +13,6 @@ internal sealed record CreateProject(ProjectOffer Offer) : Command<ProjectShown>
         Input.Plain(Offer.Name, "offer.name");
         Input.Plain(Offer.Impact?.Sector, "offer.impact.sector");
         Input.Plain(Offer.Impact?.Region, "offer.impact.region");
-        call.RequireReleaseFor(Offer.EligibilityCriteria);
         return call.ChangeAsync(
             new ProjectKey(call.NewId("project")),
             id => new ProjectCommands.CreateProject(id, call.Command, call.User, Offer));

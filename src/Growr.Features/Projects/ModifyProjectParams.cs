@@ -17,7 +17,6 @@ internal sealed record ModifyProjectParams(ProjectKey Key, ProjectParams Changes
 {
     protected override Task<ProjectShown> RunAsync(Call call)
     {
-        call.RequireReleaseFor(Changes.EligibilityCriteria);
         return call.ChangeAsync(Key, id => new ProjectCommands.ModifyProjectParams(id, call.Command, call.User, Changes)
         {
             ExpectedVersion = ExpectedVersion,

@@ -39,11 +39,4 @@ internal static class ProjectAccess
         await call.Books.ShowAsync(id, project.Version);
         return ProjectShown.Of(call.Node, call.Tenant, project);
     }
-
-    /// <summary>Older releases cannot read criteria that mention partners.</summary>
-    public static void RequireReleaseFor(this Call call, string? criteria)
-    {
-        if (StrictJson.TryParse(criteria, int.MaxValue, out var root) && root.Member("debtsElsewhere") is not null)
-            call.Node.Release.Require(Releases.Fourth);
-    }
 }

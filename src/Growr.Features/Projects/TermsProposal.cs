@@ -24,7 +24,6 @@ internal sealed class TermsProposal() : InboxProposalKind<TermsChange>(ApprovalR
     public override async Task CheckAsync(Call call, TermsChange change)
     {
         var project = await call.ProjectAsync(change.Project);
-        call.Node.Release.Require(Releases.Sixth);
         if (change.Terms.FaultIn(project.Status, project.Offer) is { } fault)
             throw new RefusedError(fault);
         if (change.Terms.LoanMaxDuration is { } longest && longest != project.Offer.LoanMaxDuration)

@@ -49,8 +49,6 @@ internal sealed record AssignArrival(
                 Guarantee = Guarantee ?? await GuaranteeOfCodeAsync(call, id),
             };
             var isAlike = !IsSeparate && await call.IsEnteredAlikeAsync(money, use.LoanKey);
-            if (isAlike)
-                call.Node.Release.Require(Releases.Fifth);
             money = await call.ChangeAsync(
                 new ArrivalCommands.Assign(id, call.Command, call.User, use) { IsEnteredAlike = isAlike });
         }

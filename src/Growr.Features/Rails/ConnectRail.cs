@@ -56,9 +56,6 @@ internal sealed record ConnectRail(
         if (call.Get<RailAccounts>().NodeUrl is null)
             throw new RefusedError(Codes.IllegalState,
                 "Providers cannot reach this node yet. Ask its operator to start it with --public-url.");
-        call.Node.Release.Require(PayoutsOnly ? Releases.Third : Releases.Second);
-        foreach (var setting in kind.Settings.Where(one => setup.Settings.ContainsKey(one.Name)))
-            call.Node.Release.Require(setting.Since);
         return await call.Get<ProviderConnections>().RequestAsync(call, kind, setup, RenewAddress);
     }
 

@@ -13,9 +13,7 @@ internal sealed class PayoutAttempts(GrowrNode node)
     {
         var order = new PayoutOrder(rail.Kind.Name, rail.Account, payment.Facts.Net(), today);
         var number = PayoutAttempt.NumberOf(order, await BeforeAsync(rail.Tenant, payment));
-        var numbered = order with { Attempt = new(payment.Facts.LoanKey, payment.Facts.Direction, number) };
-        // Payouts do not wait for the upgrade of a cluster, and its older members must make the same ID.
-        return node.Release.Admit(numbered) is null ? numbered : order;
+        return order with { Attempt = new(payment.Facts.LoanKey, payment.Facts.Direction, number) };
     }
 
     /// <summary>The payouts that came before a payment that waits.</summary>

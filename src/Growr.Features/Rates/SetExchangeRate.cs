@@ -20,7 +20,6 @@ internal sealed record SetExchangeRate(string Token, Currency Currency, string V
     {
         var tenant = call.OwnTenant;
         var typed = Checked(call);
-        call.Node.Release.Require(Releases.Third);
         await call.Get<Proposals>().SubmitAsync(
             call, new ExchangeRateProposal(typed, IsUnusual), $"{typed.Token}/{Currency.Code}", typed.Value);
         return await call.Get<ExchangeRates>().StandingAsync(tenant, typed.Token, Currency);

@@ -6,7 +6,7 @@ namespace Growr.Features.Registers;
 
 /// <summary>
 /// Keeps the index by which people are searched and sorted. Whoever needs it first brings it up to date, so no command
-/// pays for it, and changes by older releases are found as well.
+/// pays for it.
 /// </summary>
 internal sealed class PeopleIndex(
     GrowrNode node, People people, PeopleChanges changes, NameSearch names, Subjects subjects)
@@ -99,7 +99,7 @@ internal sealed class PeopleIndex(
         if (rows is [])
             return;
         var borrowers = await subjects.FindAsync(tenant, rows.Select(row => row.UserDid).ToHashSet());
-        // A start that allows the first release has cleared what was noted.
+        // The upgrade from release 1.0.0 clears what was noted.
         foreach (var row in rows.Where(row => !borrowers.ContainsKey(row.UserDid)))
             borrowers[row.UserDid] = index.Owners.Open(row);
         tables.Link(rows, borrowers);

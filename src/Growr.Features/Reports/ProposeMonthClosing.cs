@@ -25,12 +25,8 @@ internal sealed record ProposeMonthClosing(DateOnly Month) : Command<MonthClosin
         if (!Calendar.IsBusinessDate(first) || last >= await call.TodayAsync())
             throw RefusedError.Invalid("month", "Only a month that is over can be closed.");
         RequireNext(before, first);
-        call.Node.Release.Require(Releases.Fourth);
         await call.Get<ICashSharing>().ShareAsync(call.Tenant);
         var count = await call.Get<PeriodCounts>().CountAsync(call, first, last, isToClose: true);
-        // Older releases would export this account in the basic chart too.
-        if (count.Postings.Any(placed => placed.Posting.Lines.Any(line => line.Account == LedgerAccount.Held)))
-            call.Node.Release.Require(Releases.Sixth);
         var proposal = await call.Get<AccountsStore>().DoAsync(async db =>
         {
             var isRepeat =
@@ -68,7 +64,7 @@ internal sealed record ProposeMonthClosing(DateOnly Month) : Command<MonthClosin
         Month = count.Report.From.DayNumber,
         Offset = count.Period.Offset,
         FundingBlocks = count.Period.FundingBlocks,
-        Rules = Releases.Fifth,
+        Rules = MonthRow.PresentRules,
         Provisions = Months.Write(count.Period.Table),
         Report = Months.Write(count.Report),
         Postings = Months.WritePostings(count.Postings),

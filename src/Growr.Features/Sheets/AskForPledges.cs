@@ -24,7 +24,6 @@ internal sealed record AskForPledges(string GroupId, Money? Total = null) : Comm
         var currency = call.Organization.Currency;
         if (Total is { } total && (!total.IsPositive || total.Currency != currency))
             throw RefusedError.Invalid("total", $"Give an amount above zero in {currency}.");
-        call.Node.Release.Require(Releases.Sixth);
         (await call.Get<AccountsStore>().DoAsync(async db =>
         {
             var taken = await call.Get<DoneCommands>().TakeAsync(db, call.Command, GroupId, Pledges.Write(Total));

@@ -38,8 +38,7 @@ internal sealed class GroupTransfers(AccountsStore store, Groups groups, SheetIn
         var today = await call.TodayAsync();
         foreach (var row in await index.RowsFromAsync(call.Tenant, today))
             if (agents.TryGetValue(row.GroupId, out var agent) && agent != row.AgentId
-                && await index.FindAsync(call.Tenant, row.Id) is { IsBlank: true }
-                && call.Node.Release.TryRequire(Releases.Fifth))
+                && await index.FindAsync(call.Tenant, row.Id) is { IsBlank: true })
                 await call.ChangeAsync(new SheetCommands.ReassignSheet(
                     call.SheetIdOf(row.Id), new(Ids.NewRandom()), ActorId.System, new(agent), today));
     }

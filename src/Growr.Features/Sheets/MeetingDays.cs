@@ -59,7 +59,7 @@ internal sealed class MeetingDays : IMeetingCalendar
     public static async Task<LoanView[]> OpenAsync(Call call, string groupId, DateOnly on, LoanView[] loans)
     {
         var meeting = await MeetingAsync(call, groupId, on);
-        var excused = Array.FindAll(loans, loan => Excuses(call, loan, meeting));
+        var excused = Array.FindAll(loans, loan => Excuses(loan, meeting));
         await Task.WhenAll(excused.Select(loan => SetStatusAsync(call.Node, call.Tenant, loan, on)));
         await TellOrProposeAsync(call, groupId, meeting, await call.TodayAsync(), excused, cause: "opened");
         return await Task.WhenAll(
@@ -68,7 +68,7 @@ internal sealed class MeetingDays : IMeetingCalendar
 
     public static async Task TellAsync(Call call, LoanView loan, GroupMeeting meeting)
     {
-        if (!Excuses(call, loan, meeting))
+        if (!Excuses(loan, meeting))
             return;
         // A loan forgets its meetings when its payout is reversed, but not its commands.
         var command = new CommandId(Ids.NewRandom());
@@ -87,7 +87,7 @@ internal sealed class MeetingDays : IMeetingCalendar
         var isInserted = (mayBeRestored || sheet.Status == SheetStatus.Booked)
             && (await node.Get<SheetIndex>().RowsAfterAsync(tenant, sheet))
                 .Exists(later => mayBeRestored || later.OpenedAt < sheet.OpenedAt);
-        if (!(isCancelled || mayBeRestored || isInserted) || !node.Release.TryRequire(Releases.Fifth))
+        if (!(isCancelled || mayBeRestored || isInserted))
             return;
         // A loan that was entered late, or is in another currency, knows the meeting and has no line.
         var keys = sheet.Lines.Where(line => line.Loan.Guarantee is null).Select(line => line.LoanKey).ToHashSet();
@@ -116,7 +116,7 @@ internal sealed class MeetingDays : IMeetingCalendar
     {
         var dayOf = await call.Node.Dates.DaysOfAsync(call.Organization);
         var meeting = await MeetingAsync(call, sheet.GroupId, sheet.On);
-        var excused = loans.Where(loan => Excuses(call, loan, meeting)).ToArray();
+        var excused = loans.Where(loan => Excuses(loan, meeting)).ToArray();
         await TellOrProposeAsync(call, sheet.GroupId, meeting, dayOf(sheet.OpenedAt), excused, cause);
     }
 
@@ -149,8 +149,8 @@ internal sealed class MeetingDays : IMeetingCalendar
     private static IEnumerable<ScheduleLine> ExcusedBy(GroupMeeting meeting, LoanView loan) => loan.Schedule.Where(
         line => meeting.IsFirstAfter(line.Due) && meeting.IsWithinPeriodOf(line.Due, loan.PlanTerms ?? loan.Terms));
 
-    private static bool Excuses(Call call, LoanView loan, GroupMeeting meeting) =>
-        loan.Schedule.Any(line => meeting.IsFirstAfter(line.Due)) && call.Node.Release.TryRequire(Releases.Fifth);
+    private static bool Excuses(LoanView loan, GroupMeeting meeting) =>
+        loan.Schedule.Any(line => meeting.IsFirstAfter(line.Due));
 
     private static async Task<GroupMeeting> MeetingAsync(Call call, string groupId, DateOnly on)
     {

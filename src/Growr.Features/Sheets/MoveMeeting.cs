@@ -30,7 +30,6 @@ internal sealed record MoveMeeting(string Id, DateOnly On) : Command<ShownSheet>
         {
             await RequireMovableAsync(call, sheet);
             await opening.RequirePossibleInsteadOfAsync(call, sheet);
-            call.Node.Release.Require(Releases.Sixth);
             var cancel = new SheetCommands.CancelSheet(call.SheetIdOf(Id), call.Command, call.User, Reason: "");
             await call.ChangeAsync(cancel with { MovedTo = On });
         }

@@ -77,8 +77,7 @@ internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownShe
     }
 
     private async Task<bool> ReopensAsync(Call call, SheetView known) => known.CanReopen
-        && On >= await call.TodayAsync() && !await call.Node.Entities.HasDone(call.SheetIdOf(known.Id), call.Command)
-        && call.Node.Release.TryRequire(Releases.Fifth);
+        && On >= await call.TodayAsync() && !await call.Node.Entities.HasDone(call.SheetIdOf(known.Id), call.Command);
 
     /// <returns>The agent whose cash it will be.</returns>
     private async Task<ActorId> RequirePossibleAsync(Call call, GroupView group, DateOnly today, string? except = null)

@@ -23,7 +23,6 @@ internal sealed record ReassignSheet(string Id, ActorId AgentId) : Command<Shown
             && !await call.Node.Entities.HasDone(call.SheetIdOf(Id), call.Command))
             throw new RefusedError(Codes.IllegalState, "A sheet can get another agent only from its day on, and "
                 + "before its amounts are entered.");
-        call.Node.Release.Require(Releases.Fifth);
         return await call.ChangeAsync(
             new SheetCommands.ReassignSheet(call.SheetIdOf(Id), call.Command, call.User, AgentId, sheet.On));
     }

@@ -19,8 +19,6 @@ internal sealed record SaveGroup(GroupFields Group) : Command<GroupView>
             throw RefusedError.Invalid("group.name", $"A group has a name of 1 to {Groups.NameLengthMax} characters.");
         if (Group.MemberIds.Distinct().Count() > Groups.MembersMax)
             throw RefusedError.Invalid("group.memberIds", $"A group has at most {Groups.MembersMax} members.");
-        // Older releases would not erase a member from a group.
-        call.Node.Release.Require(Releases.Fourth);
         var groups = call.Get<Groups>();
         (await groups.Turns.RunAsync([call.Tenant.Value],
             () => call.Get<AccountsStore>().DoAsync(db => StoreAsync(call, db, id, name)))).OrThrow();

@@ -84,9 +84,7 @@ internal sealed class StatementDesk(GrowrNode node)
         {
             var seen = new CashFloatCommands.ConfirmDeposit(
                 CashFloat.IdOf(caller.Tenant, entry.By), new(Ids.NewRandom()), caller.User, entry.Facts.Reference);
-            // Older members of a cluster know no key, and no two deposits with one reference.
-            (await node.Entities.Send(node.Release.Needs(Releases.Sixth) ? seen with { Key = entry.Key } : seen))
-                .OrThrow();
+            (await node.Entities.Send(seen with { Key = entry.Key })).OrThrow();
         }
     }
 

@@ -19,7 +19,6 @@ internal sealed class CommitteeProposal() : InboxProposalKind<CreditCommittee>(A
     {
         if (change.FaultIn(call.Organization.Currency) is { } fault)
             throw new RefusedError(fault);
-        call.Node.Release.Require(Releases.Sixth);
         foreach (var voter in change.Voters)
         {
             if (await FindAsync(call, voter.UserId)

@@ -15,8 +15,6 @@ internal sealed record CreateOrganization(NewOrganization Organization, NewAdmin
         var (wanted, admin) = (Organization.With(new TenantId(call.NewId("organization"))), Admin?.Checked());
         if (admin is not null && await call.Get<Invitations>().IsTakenAsync(admin.Contact, call.User, call.Command))
             throw new RefusedError(Codes.Duplicate, "Another account already uses this e-mail address.", "admin.email");
-        if (admin is { IsOperator: true })
-            call.Node.Release.Require(Releases.Fourth);
         await call.Get<FoundingTurn>().WaitAsync();
         try { await MakeAsync(call, wanted, call.Command); }
         finally { call.Get<FoundingTurn>().Release(); }

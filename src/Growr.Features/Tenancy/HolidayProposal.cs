@@ -24,8 +24,7 @@ internal sealed class HolidayProposal() : InboxProposalKind<PastHolidays>(Approv
         var change = new PastHolidays(calendar.After, await UnmovedAsync(call, calendar, open?.Change.Days ?? []));
         if (change.Days.IsEmpty && open is not null)
             await proposals.RejectAsync(call, Kind, Subject);
-        else if (!change.Days.IsEmpty && !await MustLeaveAsync(call, open, change)
-            && call.Node.Release.TryRequire(Releases.Fifth))
+        else if (!change.Days.IsEmpty && !await MustLeaveAsync(call, open, change))
             await (await call.ResetHoldAsync(call.Organization) is null
                 ? proposals.SubmitAsync(call, Kind, Subject, change)
                 : proposals.RequestAsync(call, Kind, Subject, change));

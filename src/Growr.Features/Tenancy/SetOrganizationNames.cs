@@ -32,8 +32,6 @@ internal sealed record SetOrganizationNames(
         }
         if (SharedWithNode(call, names) is { } ofNode)
             throw Taken(ofNode);
-        // Earlier releases would let everybody sign in under the host name, and keep the names after a deletion.
-        call.Node.Release.Require(Releases.Sixth);
         return await store.DoAsync(db => StoreAsync(db, names)) is { } ofOther ? throw Taken(ofOther) : names;
     }
 

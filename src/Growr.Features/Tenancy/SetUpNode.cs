@@ -46,7 +46,6 @@ internal sealed record SetUpNode(
     {
         if (await call.Get<Invitations>().IsTakenAsync(email, ActorId.System, First))
             throw new RefusedError(Codes.Duplicate, "Another account already uses this e-mail address.", "email");
-        call.Node.Release.Require(Releases.Fourth);
         await CreateOrganization.MakeAsync(call, wanted, First);
     }
 

@@ -21,8 +21,6 @@ internal sealed record AddNote(ActorId BorrowerId, string Text, bool IsForAdmins
         var text = Input.Words(Text);
         if (IsForAdmins)
             call.Needs(Scope.OwnOrganization);
-        // Older releases would neither erase a note nor encrypt it again for a new data key.
-        call.Node.Release.Require(Releases.Third);
         return (await call.Get<AccountsStore>().DoAsync(db => StoreAsync(call, db, text))).OrThrow();
     }
 

@@ -47,7 +47,7 @@ internal sealed class NewEditions(BookOwner owner, StoredBooks books, string? da
             .ToList();
         var closed = replaced.ConvertAll(book => new ClosedBook(book.Name, book.ClosedAt, before.BookEdition));
         var change = new OrganizationChange.AcceptLoss(edition, closed) { Command = new(edition), Reason = Reason };
-        Organizations.Admit = new DataRelease(books.Cores, database, member: null).Admit;
+        new DataRelease(books.Cores, database).Stamp();
         Organizations.Change(before.Id, change, TimeProvider.System.GetUtcNow());
         return Organizations.Find(before.Id)?.BookEdition == edition
             ? replaced

@@ -76,7 +76,7 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
                 throw JoiningRules.NameTaken(settings.Name);
             MemberRows.MakeTable(connection);
             List<MemberRow> Others() => MemberRows.Read(connection).FindAll(member => member.Name != settings.Name);
-            JoiningRules.RequireRelease(settings, Others());
+            JoiningRules.RequireRelease(settings.Release, Others());
             var found = await new MemberSearch(system, settings).FindAsync(Others, stop);
             await JoinAsync(cluster, found, Others, stop);
             system.ActorOf(Props.Create<MemberWatch>(), MemberWatch.Name);
@@ -191,7 +191,6 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
             Address = Place(cluster.SelfAddress),
             Process = cluster.SelfUniqueAddress.Uid,
             Release = settings.Release,
-            Oldest = settings.OldestBeside,
             Roles = [.. cluster.SelfRoles.Order(StringComparer.Ordinal)],
         };
 

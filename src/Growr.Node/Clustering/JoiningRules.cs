@@ -20,21 +20,18 @@ internal static class JoiningRules
             );
     }
 
-    /// <summary>Members work together when each reads what the other writes.</summary>
-    /// <exception cref="UserError">The releases are too far apart.</exception>
-    public static void RequireRelease(MemberSettings own, IEnumerable<MemberRow> others)
+    /// <summary>Members work together only if their releases store the same data.</summary>
+    /// <exception cref="UserError">A running member has another release.</exception>
+    public static void RequireRelease(Version own, IEnumerable<MemberRow> others)
     {
-        foreach (var other in others)
-            if (own.Release < other.Oldest)
-                throw new UserError(
-                    $"This is release {own.Release}, and the member {other.Name} has {other.Release}, which works with "
-                        + $"{other.Oldest} and newer ones. Install {other.Release} here, then start this member again."
-                );
-            else if (other.IsRunning && other.Release < own.OldestBeside)
-                throw new UserError(
-                    $"This is release {own.Release}, which works with {own.OldestBeside} and newer ones, and the member "
-                        + $"{other.Name} still has {other.Release}. Install {own.OldestBeside} on all members first."
-                );
+        var format = Releases.FormatOf(own);
+        var other = others.FirstOrDefault(member => member.IsRunning && Releases.FormatOf(member.Release) != format);
+        if (other is null)
+            return;
+        throw new UserError($"This is release {own}, and the member {other.Name} runs {other.Release}. "
+            + (other.Release > own
+                ? $"Install {other.Release} here, then start this member again."
+                : $"Stop all members, then start them with {own}."));
     }
 
     public static UserError NameTaken(string name) =>

@@ -50,12 +50,11 @@ internal sealed class KeptBooks(GrowrNode node, MemberHomes homes, MemberDisk di
     {
         if (KeepsAll || homes.HasSlot(slot)) return true;
         if (!node.Settings.Has(MemberRoles.Tenants)) return false;
-        var members = _cluster.State.Members;
-        var others = from member in members
+        var others = from member in _cluster.State.Members
                      where member.Status == MemberStatus.Up && member.HasRole(MemberRoles.Tenants)
                      where isReady(member.Address)
                      select member.Address;
-        return !SlotKeepers.AreRanked(members) || SlotKeepers.IsAmongFirstTwo(slot, _cluster.SelfAddress, others);
+        return SlotKeepers.IsAmongFirstTwo(slot, _cluster.SelfAddress, others);
     }
 
     private async Task TryAsync(TenantId tenant, Func<Task> work)

@@ -14,9 +14,6 @@ internal sealed record MemberRow
 
     public required Version Release { get; init; }
 
-    /// <summary>The oldest release that it works together with.</summary>
-    public required Version Oldest { get; init; }
-
     public IReadOnlyList<string> Roles { get; init; } = [];
 
     /// <summary>Tells its process from earlier ones of the same name.</summary>
@@ -67,7 +64,7 @@ internal static class MemberRows
     public static List<MemberRow> Read(DbConnection connection) =>
         connection.Rows(
             $"""
-            SELECT name, address, release, oldest, roles, since, seen, unreachable, EXISTS (
+            SELECT name, address, release, roles, since, seen, unreachable, EXISTS (
                 SELECT FROM pg_locks
                 WHERE locktype = 'advisory' AND granted AND classid::bigint = {Locks.MemberNames} AND objsubid = 2
                 AND objid::bigint = hashtext(name)::bigint & 4294967295
@@ -79,12 +76,11 @@ internal static class MemberRows
                 Name = row.GetString(0),
                 Address = row.GetString(1),
                 Release = Version.Parse(row.GetString(2)),
-                Oldest = Version.Parse(row.GetString(3)),
-                Roles = (string[])row.GetValue(4),
-                Since = Time(row, 5),
-                Seen = Time(row, 6),
-                Unreachable = (string[])row.GetValue(7),
-                IsRunning = row.GetBoolean(8),
+                Roles = (string[])row.GetValue(3),
+                Since = Time(row, 4),
+                Seen = Time(row, 5),
+                Unreachable = (string[])row.GetValue(6),
+                IsRunning = row.GetBoolean(7),
             }
         );
 
@@ -100,7 +96,7 @@ internal static class MemberRows
             member.Name,
             member.Address,
             member.Release.ToString(),
-            member.Oldest.ToString(),
+            Releases.FormatOf(member.Release).ToString(),
             member.Roles.ToArray(),
             member.Process
         );

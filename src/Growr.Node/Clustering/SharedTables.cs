@@ -24,10 +24,9 @@ internal static class SharedTables
     /// <param name="database">Has organizations, documents and accounts.</param>
     /// <param name="keys">Has the wrapped keys. It may be the same.</param>
     /// <param name="folder">The data folder of this member.</param>
-    /// <param name="moving">Called before the files are brought.</param>
     /// <exception cref="UserError">Something of a former node is missing or damaged, or the keys belong to another
     /// database.</exception>
-    public static void Make(Database database, Database keys, string folder, Action? moving = null)
+    public static void Make(Database database, Database keys, string folder)
     {
         var id = database.Change(
             Locks.Tables,
@@ -38,7 +37,6 @@ internal static class SharedTables
                 if (IdIn(connection) is { } known)
                     return known;
                 RequireFormerFiles(connection, folder);
-                moving?.Invoke();
                 var made = Ids.NewRandom();
                 BringKeys(keys, folder, made);
                 // They are there after a restore, which has put the keys into the folder.

@@ -27,7 +27,7 @@ internal sealed class StartCheck(string database, TimeProvider clock, Action<str
             JoiningRules.RequireClock(clock.GetUtcNow(), new DateTimeOffset(there, TimeSpan.Zero));
             RequireKey(connection, member);
             await RequireNameAsync(connection, member, stop);
-            JoiningRules.RequireRelease(member, MembersOf(connection).Where(other => other.Name != member.Name));
+            JoiningRules.RequireRelease(member.Release, MembersOf(connection));
             await RequireSeedsAsync(connection, member, stop);
             // No refusal: an option is changed on one member after the other.
             foreach (var (option, value) in member.Common)

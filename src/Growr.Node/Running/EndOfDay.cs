@@ -51,14 +51,7 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
             // Senior terms are judged by what the day has made of the loans.
             await EndAsync(open.Where(one => one.Id.Kind == EntityKinds.Projects)
                 .Select(one => one.Id with { Kind = EntityKinds.Funding }), on, stop);
-            var close = new BusinessDayCommands.CloseDay(calendar, CommandOf(on), ActorId.System, on)
-            {
-                // The end of a day must neither wait for an upgrade nor end the way back.
-                WithBands = node.Release.Needs(Releases.Third),
-                WithRisk = node.Release.Needs(Releases.Fourth),
-                OmitsCredit = node.Release.Needs(Releases.Sixth),
-                OmitsEnded = node.Release.Needs(Releases.Sixth),
-            };
+            var close = new BusinessDayCommands.CloseDay(calendar, CommandOf(on), ActorId.System, on);
             version = await node.Entities.Send(close) switch
             {
                 Replies.Done done => done.Version,

@@ -28,8 +28,8 @@ using Growr.Node.Hosting;
 using Growr.Node.Jobs;
 using Growr.Node.Outbound;
 using Growr.Node.Tenancy;
-using Growr.Node.Upgrades;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Node.Running;
 
@@ -179,7 +179,6 @@ public sealed class GrowrNode : IAsyncDisposable
     internal JournalHoles Holes => field ??= new(this);
     internal KeyStore Keys => _folder.Keys;
     internal UnlockedKeys UnlockedKeys => _folder.UnlockedKeys;
-    internal DataRelease Release => _folder.Release;
 
     /// <summary>By what the node's PostgreSQL knows this process; null with files.</summary>
     internal string? DatabaseHolder => _folder.Journal.Holder;
@@ -212,7 +211,8 @@ public sealed class GrowrNode : IAsyncDisposable
     public static async Task<GrowrNode> StartAsync(NodeSettings settings, NodeFeatures features)
     {
         var folder = new NodeFolder(settings.DataFolder, settings.Database, settings.Member, settings.KeysDatabase);
-        folder.Release.Log = settings.Log;
+        if (folder.Release.IsOutdated)
+            settings.Log.LogInformation("From now on the data needs release {Release} or newer.", Releases.Format);
         foreach (var database in folder.Databases) database.LogTo(settings.Log);
         UnfinishedArrival.Clear(folder, features);
         var newest = folder.Journal.NewestOffset();
@@ -235,7 +235,8 @@ public sealed class GrowrNode : IAsyncDisposable
             if (homes is not null)
             {
                 await homes.JoinAsync(node);
-                folder.Release.BeginMember();
+                // A member of a newer release may have stamped the data just before this one joined.
+                folder.Release.Stamp();
                 system.ActorOf(BookFollowerActor.Props((MemberCoreStorage)folder.Cores, feeds), "book-follower");
             }
             // A backup knows the database of a node by the journal's table, which is made when the journal starts.
@@ -300,7 +301,7 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <exception cref="UserError">The name is taken.</exception>
     public async Task AddOrganizationAsync(Organization organization)
     {
-        _folder.Organizations.Add(organization with { HasOwnKeys = Release.Needs(Releases.Fifth) });
+        _folder.Organizations.Add(organization with { HasOwnKeys = true });
         await OpenBooksAsync(organization.Id);
     }
 

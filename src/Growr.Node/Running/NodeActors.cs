@@ -29,7 +29,6 @@ internal static class NodeActors
             .Add(node.Features.All<ServiceDescriptor>());
         var entities = new EntityActors
         {
-            Admit = folder.Release.Admit,
             Steps = node.ProofGuard.Around,
             Unreadable = node.Guard.HearUnreadable,
             SleepAfter = settings.SleepAfter,

@@ -53,11 +53,12 @@ public sealed class NodeFolder : IDisposable
     /// <param name="member">What the process is in a cluster; null for a node of one process.</param>
     /// <param name="keysDatabase">Connection string of the PostgreSQL with the keys of a cluster; null where they are in the same.</param>
     /// <param name="keyFile">The secret, for a command that opens the folder of a stopped member.</param>
+    /// <param name="mayUpgrade">False to refuse the data of an earlier release, instead of stamping it.</param>
     /// <exception cref="UserError">The folder or the database cannot be made or used.</exception>
     /// <exception cref="IOException">Another process uses the folder, or a file in it cannot be read or written.</exception>
     public NodeFolder(
         string path, string? database = null, MemberSettings? member = null, string? keysDatabase = null,
-        string? keyFile = null)
+        string? keyFile = null, bool mayUpgrade = true)
     {
         Path = System.IO.Path.GetFullPath(path);
         try { Directory.CreateDirectory(Path); }
@@ -83,8 +84,9 @@ public sealed class NodeFolder : IDisposable
         try
         {
             ServerMark.Recall(Path, database, keysDatabase);
-            Release = new DataRelease((RocksCoreStorage)Cores, database, member);
-            Release.CompleteMarks();
+            Release = new DataRelease((RocksCoreStorage)Cores, database, member?.Release);
+            if (Release.IsOutdated && !mayUpgrade)
+                throw new UserError($"{Path} has the data of an earlier release. Start it with this release first.");
             if (database is not null)
             {
                 _claim = DatabaseClaim.Take(database, Keys.Writer("identity").KeyPair.PublicKey.ToHex(), isMember: member is not null);
@@ -92,6 +94,7 @@ public sealed class NodeFolder : IDisposable
                 _databases.Add(DatabaseWatch.Begin(database, File(ServerMark.OfData)));
                 if (member is null) Journal = Journal.With(new() { Holder = _claim.Holder });
             }
+            Release.Stamp();
             if (member is not null)
             {
                 // Here every organization is fenced by itself.
@@ -106,12 +109,11 @@ public sealed class NodeFolder : IDisposable
                 Organizations = new OrganizationFile(Path);
                 PersonKeys = new PersonKeyFiles(Keys, File(CustodyName));
                 Documents = new DocumentStore(File(DocumentsName));
-                if (Cores.Keys.Count == 0 && Journal.NewestOffset() == 0) Release.BeginEmpty();
             }
             else
             {
                 var keys = keysDatabase is null ? shared : new PostgresDatabase(keysDatabase);
-                SharedTables.Make(shared, keys, Path, Release.BeginMember);
+                SharedTables.Make(shared, keys, Path);
                 if (keysDatabase is not null && keysDatabase != database)
                     _databases.Add(DatabaseWatch.Begin(keysDatabase, File(ServerMark.OfKeys)));
                 System.IO.File.WriteAllBytes(File(ClusterMark), []);
@@ -123,7 +125,6 @@ public sealed class NodeFolder : IDisposable
                 organizations.BeforeNew = PersonKeys.Ring.Refresh;
                 Documents = new DocumentRows(shared);
             }
-            Organizations.Admit = Release.Admit;
             UnlockedKeys = new UnlockedKeys(PersonKeys);
         }
         catch

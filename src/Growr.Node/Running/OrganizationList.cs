@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Node.Upgrades;
 
 namespace Growr.Node.Running;
 
@@ -36,7 +35,7 @@ public abstract class OrganizationList
 
     /// <summary>Adds one.</summary>
     /// <exception cref="UserError">The id or the name is taken.</exception>
-    public void Add(Organization organization) => StoreAdmitted(known => RequireNew(known, organization));
+    public void Add(Organization organization) => Store(known => RequireNew(known, organization));
 
     /// <exception cref="UserError">The id or the name is taken.</exception>
     protected Organization RequireNew(IReadOnlyList<Organization> known, Organization organization) =>
@@ -60,7 +59,7 @@ public abstract class OrganizationList
     public Answer<Organization> Change(TenantId id, OrganizationChange change, DateTimeOffset now)
     {
         Answer<Organization>? answer = null;
-        StoreAdmitted(known =>
+        Store(known =>
         {
             answer = Changed(known, id, change, now);
             return answer is Answer<Organization>.Granted { Value: var next } && !known.Contains(next) ? next : null;
@@ -77,16 +76,6 @@ public abstract class OrganizationList
         known.Any(other => other.Id == next.Id)
             ? [.. known.Select(other => other.Id == next.Id ? next : other)]
             : [.. known, next];
-
-    /// <inheritdoc cref="DataRelease.Admit"/>
-    internal Func<Organization, Refusal?> Admit { get; set; } = _ => null;
-
-    private void StoreAdmitted(Func<IReadOnlyList<Organization>, Organization?> rule) =>
-        Store(known =>
-            rule(known) is not { } next ? null
-            : Admit(next) is { } notYet ? throw new RefusedError(notYet)
-            : next
-        );
 
     private protected static Answer<Organization> Changed(
         IReadOnlyList<Organization> known,

@@ -29,8 +29,7 @@ internal static class ProofForms
             foreach (var claim in claims)
                 areAllClaimed &= await ClaimAsync(claim, node.Entities);
         }
-        // The first release may yet add more.
-        if (areAllClaimed && !folder.Release.AllowsFirst) await File.WriteAllBytesAsync(mark, []);
+        if (areAllClaimed) await File.WriteAllBytesAsync(mark, []);
     }
 
     /// <returns>False for a stopped organization, which takes no payments before a later start.</returns>

@@ -105,8 +105,6 @@ internal sealed class Deletions : Job<TenantId>
 
     private void Record(TenantId tenant)
     {
-        // The first release would neither finish a deletion nor keep the ID from being used again.
-        _folder.Release.Require(Releases.Second);
         var editions = _folder.Organizations.Find(tenant)?.BookEditions ?? [];
         _rows.Begin(tenant, [.. editions, .. InvestorsBooksOf(tenant)], Now);
     }

@@ -17,7 +17,7 @@ internal static class JournalRelease
     /// <inheritdoc cref="Read"/>
     public static Version? Of(int mark) => mark <= 0 ? null : new(mark / 1_000_000, mark / 1_000 % 1_000, mark % 1_000);
 
-    /// <returns>The release that it needs afterwards.</returns>
+    /// <returns>The stamp that it has afterwards.</returns>
     public static Version Raise(DbConnection journal, Version to)
     {
         if (Read(journal) is { } oldest && oldest >= to)

@@ -12,14 +12,15 @@ namespace Growr.Node.Upgrades;
 /// </summary>
 internal static class ReleaseRow
 {
-    /// <summary>The release that a database needs, and its members. It may be empty.</summary>
-    /// <exception cref="UserError">It cannot be used.</exception>
-    public static (Version Oldest, List<MemberRow> Members) Look(string database)
+    /// <summary>The stamp of a database, which may be empty.</summary>
+    /// <exception cref="UserError">It cannot be used, or not by this release beside its running members.</exception>
+    public static Version Look(string database, Version own)
     {
         try
         {
             using var connection = new PostgresDatabase(database, DatabaseOptions.Unpooled).Open();
-            return (Read(connection), Members(connection));
+            JoiningRules.RequireRelease(own, Members(connection));
+            return Read(connection);
         }
         catch (NpgsqlException fault)
         {
@@ -27,21 +28,22 @@ internal static class ReleaseRow
         }
     }
 
-    /// <summary>Members that are not running count, too: they may only be restarting.</summary>
-    /// <returns>The release that it needs afterwards, and a member that prevented the change.</returns>
-    public static (Version Oldest, MemberRow? Behind) Raise(DbConnection connection, Version to, bool waitsForMembers)
+    /// <returns>The stamp that it has afterwards.</returns>
+    /// <exception cref="UserError">An older member has just joined.</exception>
+    public static Version Raise(DbConnection connection, Version own)
     {
+        var to = Releases.FormatOf(own);
         var oldest = Read(connection);
         if (oldest >= to)
-            return (oldest, null);
-        if (waitsForMembers && Members(connection).Find(member => member.Release < to) is { } behind)
-            return (oldest, behind);
+            return oldest;
+        // A member reads the stamp again under the same lock once it has joined, so one of the two sees the other.
+        JoiningRules.RequireRelease(own, Members(connection));
         connection.Run(oldest > Releases.First ? $"UPDATE growr_node SET release = '{to}'" : $"""
             SET LOCAL lock_timeout = '1s';
             ALTER TABLE growr_node ADD COLUMN release text NOT NULL DEFAULT '{to}';
             ALTER TABLE growr_node ALTER COLUMN release DROP DEFAULT
             """);
-        return (to, null);
+        return to;
     }
 
     private static Version Read(DbConnection connection) => connection.Rows(Column, _ => true) is []

@@ -173,9 +173,6 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <summary>Whether the node still waits for its first operator.</summary>
     public async Task<bool> NeedsSetupAsync() => Demo is null && !await gate.Get<Operators>().AnyAsync();
 
-    /// <summary>False until a rolling upgrade has reached the last member.</summary>
-    public bool TryRequire(string release) => gate.Node.Release.TryRequire(release);
-
     public bool IsSendingHeld => gate.Get<SendingHold>().IsOn;
 
     /// <summary>Only for setup, before which nobody can sign in to ask for them.</summary>

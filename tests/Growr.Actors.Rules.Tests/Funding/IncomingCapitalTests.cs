@@ -36,14 +36,6 @@ public sealed class IncomingCapitalTests
         Last(Of().After(PayIn("j", 5_000) with { Agreed = new(null, Kes(0)) }).Run()));
 
     [Fact]
-    public void Money_that_fits_is_stored_as_earlier_releases_read_it()
-    {
-        var fund = PayIn("s", 30_000) with { Agreed = Signed, Loans = Loans(lent: 5_000) };
-        var announced = Assert.Single(Decisions.EventsOf(FundingAccountTests.Decide(Of(("j", 20_000)), fund)));
-        Assert.Equal(Releases.First, SinceAttribute.Of(announced));
-    }
-
-    [Fact]
     public void Junior_capital_that_is_lost_covers_no_senior_capital()
     {
         var all = Of(("j", 20_000), ("s", 80_000)).Lend(100_000).After(PayIn("j2", 1_000)).Run();

@@ -71,16 +71,6 @@ public sealed class CostCapTests
         Assert.Equal(Kesh("2500.00"), _stories.Do(loan, _stories.End(On.AddYears(3))).Account!.Penalties);
     }
 
-    [Fact]
-    public void Ordinary_loans_store_nothing_that_the_previous_release_cannot_read()
-    {
-        var loan = _stories.Do(_stories.Lent(Capped with { Penalty = Terms.Penalty }, "10000.00", 6, On),
-            _stories.End(On.AddMonths(5)));
-        loan = _stories.Do(loan, _stories.Repay("p", "3000.00", On.AddMonths(5)));
-        _stories.Do(loan, _stories.Repay("q", "9000.00", On.AddMonths(6)));
-        Assert.All(_stories.Events, one => Assert.True(SinceAttribute.Of(one) < Version.Parse(Releases.Third)));
-    }
-
     /// <summary>With a new plan as release 1.1.0 stored it.</summary>
     private Loan Above()
     {

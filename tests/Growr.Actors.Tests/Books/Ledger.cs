@@ -59,13 +59,7 @@ internal sealed class Ledger
     public void EndDay()
     {
         foreach (var id in _entities.Keys.Where(id => id.Kind == EntityKinds.Loans).ToList()) Try(new LoanCommands.EndDay(id, Next(), ActorId.System, Today));
-        Do(new BusinessDayCommands.CloseDay(BusinessDay.IdOf(Tenant), Next(), ActorId.System, Today)
-        {
-            WithBands = WithBands,
-            WithRisk = WithRisk,
-            OmitsCredit = OmitsCredit,
-            OmitsEnded = OmitsEnded,
-        });
+        Do(new BusinessDayCommands.CloseDay(BusinessDay.IdOf(Tenant), Next(), ActorId.System, Today));
         Now = Now.AddDays(1);
     }
 
@@ -95,6 +89,14 @@ internal sealed class Ledger
     }
 
     public static BookKind KindOf(string name, bool isPublic) => AllBooks.Kinds.Single(kind => kind.Name == name && kind.IsPublic == isPublic);
+
+    private BusinessDayEvents.DayClosed AsStored(BusinessDayEvents.DayClosed closed) => closed with
+    {
+        WithBands = WithBands,
+        WithRisk = WithRisk,
+        OmitsCredit = OmitsCredit,
+        OmitsEnded = OmitsEnded,
+    };
 
     private void Record(EntityId id, IDomainEvent @event)
     {
@@ -159,6 +161,7 @@ internal sealed class Ledger
 
         private void Learn(TEvent @event)
         {
+            if (@event is BusinessDayEvents.DayClosed closed) @event = (TEvent)(object)ledger.AsStored(closed);
             _state = _state.Apply(@event);
             _version++;
             if (@event.Verdict is { } verdict) _verdicts[verdict.CommandId] = verdict.Refusal;

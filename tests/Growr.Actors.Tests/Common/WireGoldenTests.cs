@@ -5,8 +5,8 @@ using Growr.Actors.Tests.Support;
 namespace Growr.Actors.Tests.Common;
 
 /// <summary>
-/// Members of two releases exchange commands, queries and answers, and a repeated command is known by the digest of its
-/// bytes. So Golden/wire/KIND.txt has every message without and with its optional fields, one a line. GROWR_APPROVE=1
+/// Members of patch releases exchange commands, queries and answers, and a repeated command is known by the digest of
+/// its bytes. So Golden/wire/KIND.txt has every message without and with its optional fields, one a line. GROWR_APPROVE=1
 /// adds lines; a line that was released is never changed.
 /// </summary>
 public sealed class WireGoldenTests

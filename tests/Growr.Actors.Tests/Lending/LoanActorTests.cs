@@ -17,7 +17,6 @@ public sealed class LoanActorTests : IAsyncDisposable
     private readonly List<IEntityMessage> _asked = [];
     private readonly WireTypes _types = WireTypes.Of(CommonWire.Types, LoanWire.Types);
     private Func<IEntityMessage, object>? _answer;
-    private Version _oldestMember = Version.Parse(Releases.Third);
 
     public LoanActorTests()
     {
@@ -174,51 +173,9 @@ public sealed class LoanActorTests : IAsyncDisposable
         Assert.Equal(Codes.OtpLocked, (await _entities.Ask<Replies.Refused>(_stories.Confirm(WrongCode))).Refusal.Code);
     }
 
-    [Fact]
-    public async Task An_application_during_an_upgrade_gets_the_previous_agreement()
-    {
-        BeginUpgrade();
-        var application = Application with { DueDates = new() { DayOfMonth = 15, MovesPeriods = true } };
-        await _entities.Ask<Replies.Done>(Application1 with { Application = application });
-        var loan = await View();
-        Assert.Equal((4, new DueDates { DayOfMonth = 15 }), (loan.AgreementVersion, loan.DueDates));
-    }
-
-    [Fact]
-    public async Task Repayments_and_days_go_on_during_an_upgrade_and_late_fees_are_recounted_after_it()
-    {
-        BeginUpgrade();
-        await Disburse();
-        await _entities.Ask<LoanReplies.RepaymentTaken>(_stories.Repay("late", "109.00", new(2026, 2, 25)));
-        await _entities.Ask<LoanReplies.RepaymentTaken>(_stories.Repay("on-time", "109.00", new(2026, 3, 15)));
-        await _entities.Ask<LoanReplies.RepaymentTaken>(_stories.Repay("wrong", "1.00", new(2026, 3, 16)));
-        await _entities.Ask<Replies.Done>(new ReverseRepayment(Id, _stories.NextId, Admin, new("wrong"), "a typo"));
-        await _entities.Ask<Replies.Done>(_stories.End(new(2026, 3, 25)));
-        Assert.Equal(Kesh("446.00"), (await View()).OutstandingAmount);
-
-        _oldestMember = Releases.Present;
-        await _entities.Ask<Replies.Done>(_stories.End(new(2026, 3, 26)));
-        var loan = await View();
-        Assert.Equal((Kesh("441.00"), Kesh("5.00")), (loan.OutstandingAmount, loan.Lowered));
-    }
-
-    [Fact]
-    public async Task What_the_previous_release_cannot_do_waits_for_the_upgrade()
-    {
-        BeginUpgrade();
-        await Disburse();
-        var early = new ProposeWriteOff(Id, _stories.NextId, Admin, PaidOutOn, "has died") { IsEarly = true };
-        Assert.Equal(Codes.Timeout, (await _entities.Ask<Replies.Refused>(early)).Refusal.Code);
-    }
-
     public async ValueTask DisposeAsync() => await _entities.DisposeAsync();
 
     private Apply Application1 => new(Id, new CommandId("apply"), Borrower, Application);
-
-    private void BeginUpgrade() => _entities.Settings = _entities.Settings with
-    {
-        Admit = stored => SinceAttribute.Of(stored) > _oldestMember ? new(Codes.Timeout, "Not yet.") : null,
-    };
 
     private async Task Disburse()
     {

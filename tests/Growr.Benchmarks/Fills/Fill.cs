@@ -19,7 +19,7 @@ internal sealed record Fill(int Loans, ApprovalMode Mode = ApprovalMode.Auto)
     public static readonly Currency Kes = Currency.Parse("KES");
 
     /// <summary>The oldest release that reads a fill.</summary>
-    public static readonly Version Release = Version.Parse(Releases.Second);
+    public static readonly Version Release = new(1, 5, 0);
 
     /// <summary>How many years the lender has worked before the last two months.</summary>
     public int Years { get; init; }

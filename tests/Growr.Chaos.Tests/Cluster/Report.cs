@@ -32,7 +32,7 @@ internal sealed class Report(ITestOutputHelper output, LogFile log)
     }
 
     public void PrintUpgrade(string? before, string? after, TimeSpan silence) =>
-        Print($"Rolling upgrade from {before} to {after}: silence {Time(silence)}");
+        Print($"Upgrade from {before} to {after}: silence {Time(silence)}");
 
     public void PrintSilences()
     {

@@ -91,7 +91,8 @@ public sealed class ArchiveTests(PostgresServer server)
         var tables = Sql(direct, "accounts.db",
             "SELECT 'SELECT * FROM ' || name FROM sqlite_master WHERE type = 'table'");
         Assert.All(tables, all => Assert.Equal(Sql(direct, "accounts.db", all), Sql(back, "accounts.db", all)));
-        Assert.Equal(new Version(1, 2, 0), TestBackup.Of(back.Path).Note.OldestRelease);
+        Assert.Equal(new Version(1, 2, 0), TestBackup.Of(office.Path).Note.OldestRelease);
+        Assert.Equal(Releases.Format, TestBackup.Of(back.Path).Note.OldestRelease);
     }
 
     [Fact, Requires(Need.PostgreSql)]
@@ -149,7 +150,7 @@ public sealed class ArchiveTests(PostgresServer server)
     {
         var folder = ReleasedDataTests.Unpacked(data);
         using var cores = RocksCoreStorage.Open(Path.Combine(folder.Path, NodeFolder.CoresName));
-        cores.RequireRelease(Version.Parse(Releases.Third));
+        cores.RequireRelease(new(1, 2, 0));
         return folder;
     }
 

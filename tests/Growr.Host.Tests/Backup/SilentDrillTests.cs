@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using Growr.Actors.Common;
 using Growr.Features.Core;
 using Growr.Features.Integrations;
 using Growr.Host.Tests.Backup.Scheduled;
@@ -48,7 +47,7 @@ public sealed class SilentDrillTests
         Assert.False(outside.Pending());
         Assert.Equal(0, dht.Available);
         Assert.Equal(backups, Directory.GetFiles(office.Place).Order());
-        Assert.True(node.Release.Needs(Releases.Fifth));
+        Assert.False(node.Folder.Release.IsOutdated);
     }
 
     [Fact]

@@ -165,7 +165,6 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
             settings = settings.With(FundNode.Network);
         var bitcoin = new BitcoinSettings(new(Bitcoin.Url), BitcoinNetwork.Regtest);
         _node = await OwnNode.StartAsync(settings.With(new MemoryRails(Chain, Lightning)).With(bitcoin), WithRails);
-        _node.Release.Require(Releases.Fourth);
         await _node.ServeAsync();
     }
 

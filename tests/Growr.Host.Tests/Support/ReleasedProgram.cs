@@ -5,7 +5,8 @@ namespace Growr.Host.Tests.Support;
 /// <summary>The program of a release, built from the history when it is first needed.</summary>
 internal static class ReleasedProgram
 {
-    public const string Commit = "7ac249b";
+    /// <summary>Release 1.5.0.</summary>
+    public const string Commit = "4b9414611";
 
     /// <summary>Release 1.2.0, the first that invests across nodes.</summary>
     public const string NetworkCommit = "75d4fdbc";

@@ -5,7 +5,7 @@ using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Upgrades;
 
-/// <summary>An admin, an agent and borrowers at work in one project, with the API of the first release.</summary>
+/// <summary>An admin, an agent and borrowers at work in one project.</summary>
 internal sealed class Branch
 {
     private readonly Dictionary<string, ApiClient> _borrowers = [];
@@ -35,23 +35,6 @@ internal sealed class Branch
 
     public async Task RefusesProofAsync(string proof) =>
         Assert.Equal(Codes.Duplicate, await _admin.CodeAsync(Funding(proof)));
-
-    public async Task ImportMemberAsync()
-    {
-        using var list = new MultipartFormDataContent
-        {
-            { new StringContent("name,phone,member number\nDalmas,+254711000003,17\n"), "file", "members.csv" },
-            { new StringContent("false"), "dryRun" },
-        };
-        using var answer = await _admin.SendAsync(list, to: new Uri(_admin.Endpoint, "/imports/members"));
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
-    }
-
-    public Task InviteAuditorAsync() => _admin.DataAsync(
-        Mutation("addMember", """member: { type: AUDITOR, name: "Ida", email: "ida@audit.example" }""", "otp"));
-
-    public Task<JsonElement> AskForKeyAsync(string right) => _admin.AskAsync(Mutation("createApiKey",
-        $"name: \"App\", rights: [{right}], expiresAt: \"{TimeProvider.System.GetUtcNow().AddDays(1):O}\"", "token"));
 
     /// <summary>A new borrower applies.</summary>
     /// <returns>The key of the loan.</returns>

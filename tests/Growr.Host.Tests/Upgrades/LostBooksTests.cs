@@ -15,25 +15,18 @@ using Growr.Web.Http;
 
 namespace Growr.Host.Tests.Upgrades;
 
-/// <summary>Earlier releases kept the mark of the data's release only with the books.</summary>
+/// <summary>Books can be lost and written again, and the stamp of the data is stored with them.</summary>
 public sealed class LostBooksTests
 {
-    [Theory, InlineData("format-1/story", Releases.Second), InlineData("format-3/office", null)]
-    public void Older_releases_stay_out_when_the_books_are_lost(string data, string? marked)
+    [Fact]
+    public void Older_releases_stay_out_when_the_books_are_lost()
     {
-        using var folder = ReleasedDataTests.Unpacked(data);
-        var cores = Path.Combine(folder.Path, NodeFolder.CoresName);
-        if (marked is not null)
-        {
-            using (var before = RocksCoreStorage.Open(cores)) before.RequireRelease(new(marked));
-            new NodeFolder(folder.Path).Dispose();
-            Directory.Delete(cores, recursive: true);
-        }
-
+        using var folder = ReleasedDataTests.Unpacked("format-1/story");
         new NodeFolder(folder.Path).Dispose();
 
-        using var rebuilt = RocksCoreStorage.Open(cores);
-        Assert.Equal(new Version(marked ?? Releases.Fourth), rebuilt.OldestRelease);
+        Directory.Delete(Path.Combine(folder.Path, NodeFolder.CoresName), recursive: true);
+
+        Assert.Equal(["2000000"], ArchiveTests.Sql(folder, NodeFolder.JournalName, JournalRelease.Query));
     }
 
     [Fact]
@@ -42,9 +35,9 @@ public sealed class LostBooksTests
         using var folder = new TestFolder();
         using var cores = RocksCoreStorage.Open(Path.Combine(folder.Path, NodeFolder.CoresName));
 
-        new DataRelease(cores, database: null, member: null).Require(Releases.Third);
+        new DataRelease(cores, database: null).Stamp();
 
-        Assert.Equal(new Version(Releases.Third), cores.OldestRelease);
+        Assert.Equal(Releases.Format, cores.OldestRelease);
         Assert.Empty(Directory.GetFiles(folder.Path));
     }
 

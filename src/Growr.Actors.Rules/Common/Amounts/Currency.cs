@@ -33,12 +33,6 @@ public sealed record Currency
             : throw new FormatException($"Unknown currency \"{code}\". Use a code of ISO 4217, such as "
                 + "KES.");
 
-    /// <summary>The first release that knows it.</summary>
-    internal Version Since => Code is "USD" or "EUR" or "KES" or "TZS" or "GHS" or "NGN" or "INR" or "UGX" or "RWF"
-        or "XOF" or "XAF" or "XTS" or "BTC" or "SAT" or "MSAT" or "RBTC" or "DOC"
-        ? Releases.First
-        : Version.Parse(Releases.Second);
-
     public override string ToString() => Code;
 
     private static readonly long[] PowersOfTen =

@@ -10,7 +10,6 @@ namespace Growr.Actors.Common;
 /// <param name="Sources">Who named it, separated by commas; "admins" if two admins set it, and "fixed" if token and
 /// currency are the same money.</param>
 /// <param name="At">When it was read or set.</param>
-[Since(Releases.Third)]
 public sealed record ExchangeRate(string Token, Currency Currency, string Value, string Sources, DateTimeOffset At)
 {
     public const string ByAdmins = "admins", Dollar = "USD";

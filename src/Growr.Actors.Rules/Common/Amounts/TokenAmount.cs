@@ -7,7 +7,6 @@ namespace Growr.Actors.Common;
 /// <param name="Token">BTC, RBTC, or the name of a dollar token.</param>
 /// <param name="Units">How many of the token's smallest units, in decimal digits. It can exceed 64 bits.</param>
 /// <param name="Digits">A whole token has 10 to this power of units: 8 for BTC, whose units are satoshis.</param>
-[Since(Releases.Third)]
 public sealed record TokenAmount(string Token, string Units, int Digits)
 {
     public const string Bitcoin = "BTC", RootstockBitcoin = "RBTC";

@@ -4,5 +4,4 @@ namespace Growr.Actors.Common;
 /// <param name="Amount">The tokens.</param>
 /// <param name="Rate">Their price in the project's currency.</param>
 /// <param name="Address">The address that got them, or the hash of the invoice.</param>
-[Since(Releases.Third)]
 public sealed record TokenValue(TokenAmount Amount, ExchangeRate Rate, string Address);

@@ -11,7 +11,6 @@ public sealed record FailedCheck(int Check, string Code, string Reason)
     /// <summary>
     /// The credential that failed, by its `id` in the criteria; null if the check is about none, and in older loans.
     /// </summary>
-    [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? CredentialId { get; init; }
 

@@ -24,12 +24,6 @@ public interface IAggregate<TSelf, TCommand, TEvent>
     /// </summary>
     Decision<TEvent> Decide(TCommand command, EventMeta meta);
 
-    /// <summary>
-    /// The same state, deciding as the previous release does. It is asked when a decision cannot be stored until a
-    /// cluster is upgraded. Null if such work has to wait.
-    /// </summary>
-    TSelf? ForPreviousRelease() => null;
-
     /// <summary>The state after an event.</summary>
     TSelf Apply(TEvent @event);
 

@@ -22,7 +22,6 @@ public sealed record Refusal(string Code, string Message)
     public bool Retryable { get; init; }
 
     /// <summary>The checks that an application failed, in their order; null for other refusals.</summary>
-    [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<FailedCheck>? FailedChecks { get; init; }
 

@@ -52,7 +52,6 @@ public enum DayCount
     /// ACT/364: the actual days, in years of 364 days, so that a week is exactly 1/52 of a year. Not for loans that are
     /// repaid by months.
     /// </summary>
-    [Since(Releases.Second)]
     [JsonStringEnumMemberName("ACT/364")] Actual364,
 }
 

@@ -59,7 +59,7 @@ public sealed record LoanTerms
     /// Up to four taxes and premiums that are deducted at the payout; null for none. A change of a project that leaves
     /// this out keeps them, and an empty list removes them.
     /// </summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<LoanCharge>? Charges { get => _charges.Items; init => _charges = new(value); }
 
     /// <summary>
@@ -213,7 +213,7 @@ public sealed record PenaltyTerms
     public RateE4 InterestRate { get; init; }
 
     /// <summary>Fee that two admins can charge for a repayment that bounces; null for none. It is a penalty.</summary>
-    [Since(Releases.Sixth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? BounceFee { get; init; }
 
     /// <summary>Limit for all penalties together, in percent of the amount.</summary>

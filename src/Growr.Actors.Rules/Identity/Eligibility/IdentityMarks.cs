@@ -41,11 +41,6 @@ public sealed class IdentityMarks(IReadOnlyCollection<string> marks)
         .. marks.Where(mark => mark[0] == ProvenName).Select(mark => AccountName + mark[1..]),
     ];
 
-    /// <summary>What releases up to 1.4.0 can read: the documents, or else the names with a birth date.</summary>
-    public IReadOnlyList<string> InEarlierForm => OfSamePerson.Count > 0
-        ? OfSamePerson
-        : [.. marks.Where(mark => mark[0] == Likeness).Select(mark => mark[1..])];
-
     public static string Of(IdentityKind kind, string hash) => kind switch
     {
         IdentityKind.Likeness => Likeness + hash,

@@ -154,7 +154,6 @@ public static class IssuerEvents
         : IIssuerEvent
     {
         /// <summary>It was replaced by a copy that is suspended, which other nodes can only learn here.</summary>
-        [Since(Releases.Fourth)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCopySuspended { get; init; }
 
         /// <summary>Its entry in the status list.</summary>
@@ -162,7 +161,6 @@ public static class IssuerEvents
     }
 
     /// <summary>The last status list is full, and the next one is published from now on.</summary>
-    [Since(Releases.Sixth)]
     public sealed record StatusListOpened(EventMeta Meta) : IIssuerEvent;
 
     public sealed record KeyRotated(EventMeta Meta) : IIssuerEvent;

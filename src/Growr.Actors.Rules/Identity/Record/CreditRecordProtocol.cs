@@ -184,10 +184,8 @@ public static class CreditRecordEvents
 
     public sealed record WalletBound(EventMeta Meta, string Did) : ICreditRecordEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record RecordCopied(EventMeta Meta, string Did) : ICreditRecordEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record WalletReleased(EventMeta Meta) : ICreditRecordEvent;
 
     public sealed record ProjectNoted(EventMeta Meta, SealedBox Project) : ICreditRecordEvent;

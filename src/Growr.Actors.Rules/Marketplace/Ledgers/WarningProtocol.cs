@@ -9,10 +9,8 @@ public sealed record ReviewWarnings(
 
 public interface IWarningEvent : IDomainEvent;
 
-[Since(Releases.Fourth)]
 public sealed record WarningRaised(EventMeta Meta, LedgerWarning Warning) : IWarningEvent;
 
-[Since(Releases.Fourth)]
 public sealed record WarningEnded(EventMeta Meta, LedgerWarning Warning) : IWarningEvent;
 
 /// <summary>Is answered with the <see cref="ToldWarnings"/> themselves.</summary>

@@ -26,11 +26,9 @@ public enum RemoteAction
     WithdrawIntent,
 
     /// <summary>A new contact, or a new account for repayments.</summary>
-    [Since(Releases.Fourth)]
     ChangeDetails,
 
     /// <summary>A waiver, which lets the project lend although it breaks its senior terms.</summary>
-    [Since(Releases.Fourth)]
     WaiveBreach,
 }
 
@@ -54,7 +52,7 @@ public sealed record RemoteStep(
     public const int RepeatedDays = 25;
 
     /// <summary>The last day of a waiver; null for other steps.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateOnly? Until { get; init; }
 
     /// <summary>Whether the step leads towards a payment.</summary>
@@ -78,7 +76,7 @@ public sealed record IntentFacts(
     IntentId Id, IntentStatus Status, RemoteTerms? Terms, string? ContractHash, string? PayTo)
 {
     /// <summary>Null unless a senior contract is offered or in force, in a project with senior terms.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SeniorPromise? Promise { get; init; }
 }
 
@@ -149,21 +147,16 @@ public interface IRemoteIntentEvent : IDomainEvent;
 
 public static class RemoteIntentEvents
 {
-    [Since(Releases.Third)]
     public sealed record StepOpened(EventMeta Meta, RemoteStep Step) : IRemoteIntentEvent;
 
-    [Since(Releases.Third)]
     public sealed record StepEnded(EventMeta Meta, string? Refusal) : IRemoteIntentEvent;
 
     /// <summary>With <paramref name="IsBehind"/>, the lender knows less than it has signed before.</summary>
-    [Since(Releases.Third)]
     public sealed record StatementHeard(EventMeta Meta, StatementFacts? Facts, bool IsBehind) : IRemoteIntentEvent;
 
-    [Since(Releases.Fourth)]
     public sealed record LineWritten(EventMeta Meta, SealedLine Line) : IRemoteIntentEvent;
 
     /// <summary>The lender has stated entries for the first time, or differently. They are encrypted.</summary>
-    [Since(Releases.Fourth)]
     public sealed record EntriesStated(EventMeta Meta, string Entries) : IRemoteIntentEvent;
 }
 

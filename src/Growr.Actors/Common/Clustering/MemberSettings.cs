@@ -20,9 +20,6 @@ public sealed record MemberSettings
     /// <summary>The release of the program.</summary>
     public Version Release { get; init; } = Releases.Present;
 
-    /// <summary>The oldest release whose members read what this one writes, and the other way round.</summary>
-    public Version OldestBeside { get; init; } = Releases.OldestMember;
-
     /// <summary>What it does; see <see cref="MemberRoles"/>.</summary>
     public IReadOnlyList<string> Roles { get; init; } = MemberRoles.All;
 

@@ -51,8 +51,7 @@ internal sealed class ReadyMembersFirst(Func<Address, bool> isReady) : IActorSys
     }
 
     private bool KeepAll(Regions regions) =>
-        regions.Count < 2 || regions.Keys.Select(AddressOf).All(HasRoleSwarm)
-        || !SlotKeepers.AreRanked(_cluster.State.Members);
+        regions.Count < 2 || regions.Keys.Select(AddressOf).All(HasRoleSwarm);
 
     private bool HasRoleSwarm(Address address) =>
         _cluster.State.Members.Any(member => member.Address == address && member.HasRole(MemberRoles.Swarm));

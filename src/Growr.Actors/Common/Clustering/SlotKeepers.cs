@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Akka.Actor;
-using Akka.Cluster;
 
 namespace Growr.Actors.Common;
 
@@ -12,10 +11,6 @@ namespace Growr.Actors.Common;
 /// </summary>
 public static class SlotKeepers
 {
-    /// <summary>Earlier releases may give a slot to any member, so during an upgrade all keep everything.</summary>
-    public static bool AreRanked(IEnumerable<Member> members) =>
-        members.All(member => member.AppVersion.CompareTo(FirstRanking) >= 0);
-
     /// <param name="slot">The slot.</param>
     /// <param name="member">Has the role tenants.</param>
     /// <param name="others">The members that can take slots.</param>
@@ -50,6 +45,4 @@ public static class SlotKeepers
     private static IEnumerable<Address> Ranked(int slot, IEnumerable<Address> members) => members.OrderBy(
         member => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{slot} {member.Host}:{member.Port}"))),
         StringComparer.Ordinal);
-
-    private static readonly Akka.Util.AppVersion FirstRanking = Akka.Util.AppVersion.Create(Releases.Sixth);
 }

@@ -52,7 +52,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     public AggregateActor(EntityId id, AggregateSettings settings)
     {
         (_id, _settings, _window, PersistenceId) = (id, settings, new(settings.Clock), id.ToString());
-        (_wire, _decider) = (WireSerializer.In(Context.System), new(id, settings, Log));
+        (_wire, _decider) = (WireSerializer.In(Context.System), new(id, Log));
         _entity = new(TState.Empty(id), new CommandMemory(), 0);
         _checkpoint = TState.IsLong ? CheckpointStore.In(Context.System)?.Begin(id) : null;
         if (_checkpoint is not null) SnapshotPluginId = CheckpointSnapshots.PluginId;

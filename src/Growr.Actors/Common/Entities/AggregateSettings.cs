@@ -3,9 +3,6 @@ namespace Growr.Actors.Common;
 /// <summary>What every aggregate shell is given by the node.</summary>
 public sealed record AggregateSettings(TimeProvider Clock, IEntityRouter Router)
 {
-    /// <summary>Asked before an event is stored: why it must wait for an upgrade; null if it need not.</summary>
-    public Func<IDomainEvent, Refusal?> Admit { get; init; } = _ => null;
-
     /// <summary>Hears why an entity could not be loaded from its events.</summary>
     public Action<EntityId, Exception> Unreadable { get; init; } = (_, _) => { };
 

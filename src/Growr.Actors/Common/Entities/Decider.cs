@@ -5,7 +5,7 @@ using Growr.Actors.Common.Checkpoints;
 namespace Growr.Actors.Common;
 
 /// <summary>Runs the rules of one entity, and turns their faults into refusals.</summary>
-internal sealed class Decider<TState, TCommand, TEvent>(EntityId id, AggregateSettings settings, ILoggingAdapter log)
+internal sealed class Decider<TState, TCommand, TEvent>(EntityId id, ILoggingAdapter log)
     where TState : class, IAggregate<TState, TCommand, TEvent>
     where TCommand : class, IEntityCommand
     where TEvent : class, IDomainEvent
@@ -14,21 +14,16 @@ internal sealed class Decider<TState, TCommand, TEvent>(EntityId id, AggregateSe
 
     /// <summary>What cannot be applied must never be stored: it would stop the entity for ever.</summary>
     public Decision<TEvent> Decide(EntityState<TState, TCommand, TEvent> entity, object about,
-        Func<TState, Decision<TEvent>> decide, out ImmutableArray<Applied> applied, TState? previous = null)
+        Func<TState, Decision<TEvent>> decide, out ImmutableArray<Applied> applied)
     {
         applied = [];
         try
         {
-            var decision = decide(previous ?? entity.State);
+            var decision = decide(entity.State);
             if (decision is not Decision<TEvent>.Accepted { Events: var events }) return decision;
             var after = entity;
             applied = [.. events.Select(@event => new Applied(@event, after = after.After(@event)))];
             _ = after.Step;
-            foreach (var @event in events)
-                if (settings.Admit(@event) is { } notYet)
-                    return previous is null && entity.State.ForPreviousRelease() is { } state
-                        ? Decide(entity, about, decide, out applied, state)
-                        : notYet;
             return decision;
         }
         catch (OverflowException)

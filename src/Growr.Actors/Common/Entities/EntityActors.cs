@@ -7,9 +7,6 @@ public sealed class EntityActors
 {
     private readonly Dictionary<string, Func<EntityId, IEntityRouter, Props>> _kinds = [];
 
-    /// <inheritdoc cref="AggregateSettings.Admit"/>
-    public Func<IDomainEvent, Refusal?> Admit { get; init; } = _ => null;
-
     /// <inheritdoc cref="AggregateSettings.Unreadable"/>
     public Action<EntityId, Exception> Unreadable { get; init; } = (_, _) => { };
 
@@ -26,7 +23,6 @@ public sealed class EntityActors
         where TEvent : class, IDomainEvent =>
         Add(kind, (id, router) => AggregateProps<TState, TCommand, TEvent>(id, new(clock, Steps(router))
         {
-            Admit = Admit,
             Unreadable = Unreadable,
             IdleUntilPassivated = 2 * SleepAfter,
         }));

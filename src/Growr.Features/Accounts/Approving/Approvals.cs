@@ -63,7 +63,7 @@ internal sealed class Approvals(
             || await decisions.IsDoneAsync(call))
             return;
         await decisions.KeepAsync(call, rule, reason: null, loan);
-        if (!CanMail(call))
+        if (!outbox.Has(Channel.Email))
             return;
         await outbox.TellAsync(Notice.DecidedAlone, null, call.Tenant, call.Command);
         await MailAsync(call, investors);
@@ -75,7 +75,7 @@ internal sealed class Approvals(
     /// </summary>
     public async Task TellInvestorsAsync(Call call, ApprovalRule rule, Approved? approved, ProjectKey project)
     {
-        if (approved != Approved.ByOnePerson || !CanMail(call))
+        if (approved != Approved.ByOnePerson || !outbox.Has(Channel.Email))
             return;
         foreach (var loan in (await decisions.LoansOfTodayAsync(call, rule)).OfType<string>())
             if ((await call.Node.Lending.Find(call.Tenant, new LoanKey(loan), null))?.ProjectKey == project)
@@ -109,7 +109,7 @@ internal sealed class Approvals(
     {
         var isFirst = await decisions.LoansOfTodayAsync(call, rule) is [];
         await decisions.KeepAsync(call, rule, reason: null, loan);
-        if (isFirst && CanMail(call))
+        if (isFirst && outbox.Has(Channel.Email))
             await outbox.TellAsync(Notice.DecidedAlone, null, call.Tenant, call.Command);
     }
 
@@ -119,9 +119,6 @@ internal sealed class Approvals(
         foreach (var investor in investors.FindIn(call.Books.Read("funding")).Distinct().ToList())
             await outbox.TellAsync(Notice.InvestmentChanged, investor, call.Tenant, call.Command);
     }
-
-    // Older members of a cluster could not read these letters.
-    private bool CanMail(Call call) => outbox.Has(Channel.Email) && call.Node.Release.TryRequire(Releases.Fourth);
 
     private async Task ProveAsync(Call call, ApprovalRule rule, LoanKey? loan)
     {

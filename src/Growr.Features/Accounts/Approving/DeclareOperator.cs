@@ -18,7 +18,6 @@ internal sealed record DeclareOperator(ActorId UserId) : Command<User>
             throw MemberAccess.NoSuchUser;
         if (UserId != call.User)
             call.Needs(Scope.AdminsOfAnyOrganization);
-        call.Node.Release.Require(Releases.Fourth);
         return await call.Get<AdminAccounts>()
             .DeclareOperatorAsync(UserId, call.Node.FindOrganization(admin.Tenant)?.ArrivedAt);
     }

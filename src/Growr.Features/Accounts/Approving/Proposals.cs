@@ -1,7 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
-using Growr.Node.Upgrades;
 
 namespace Growr.Features.Accounts.Approving;
 
@@ -53,9 +52,6 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
             var approved = await approvals.AgreeAsync(call, kind.Rule, first, kind.LoanOf(change));
             if (approved != Approved.NotYet)
                 return db => AgreeAsync(db, call, kind, new(common ?? change, first?.By ?? call.User, approved, open));
-            // Older members of a cluster could neither show nor confirm it.
-            if (kind is IInboxProposalKind)
-                call.Node.Release.Require(Releases.Fifth);
             return db => ProposeAsync(db, call, kind, new(subject, change, call.User, call.Now));
         });
 
@@ -64,7 +60,6 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
         DecideOnceAsync(call, kind, subject, async open =>
         {
             await kind.CheckAsync(call, change);
-            call.Node.Release.Require(Releases.Fifth);
             var request = new Proposal<T>(subject, change, call.User, call.Now);
             return db => open is null ? ProposeAsync(db, call, kind, request) : Task.CompletedTask;
         });
@@ -180,8 +175,7 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
     }
 
     // After any other refusal the change may have been made, so a second confirmation could make it twice.
-    private static bool Reopens(Refusal refusal) =>
-        !refusal.Retryable || refusal.Code == Codes.RailUnavailable || refusal == DataRelease.NotYet;
+    private static bool Reopens(Refusal refusal) => !refusal.Retryable || refusal.Code == Codes.RailUnavailable;
 
     /// <summary>Leaves everything as it was before the command, so that a repeat is decided again.</summary>
     private Task<bool> ReopenAsync<T>(Call call, ProposalKind<T> kind, string subject, Proposal<T>? ended)

@@ -26,7 +26,6 @@ internal sealed record AddMember(NewMember Member) : Command<Invited>
         var contact = Member.HasNoPhone ? await CardAsync(call) : Member.ContactIn(call.Node.CountryOf(tenant));
         if (contact.IsPhone)
             contact = (await call.Get<UserAccounts>().KnownAsync(contact.Value))!;
-        call.RequireReleaseFor(Member.Type);
         await call.RequireMayInviteAsync(Member.Type, tenant);
         var invited = (await call.Get<Invitations>().InviteAsync(
             Member.Type, tenant, Member.CheckedName, contact, NewMember.CheckedLocale(Member.Locale), call.User,
@@ -43,8 +42,6 @@ internal sealed record AddMember(NewMember Member) : Command<Invited>
         call.RequireCardMaker();
         if (Member.Phone is not null)
             throw RefusedError.Invalid("member.phone", "Leave the number empty for a member without a phone.");
-        // Earlier releases would send text messages to a card number.
-        call.Node.Release.Require(Releases.Fourth);
         return call.Get<Invitations>().CardAsync(call.User, call.Command);
     }
 }

@@ -15,7 +15,6 @@ internal sealed record ResendInvitation(ActorId UserId) : Command<Invited>
         await call.RequireKeysInvitationAsync(found);
         if (found.CardNumber is not null)
             call.RequireCardMaker();
-        call.RequireReleaseFor(found.Type);
         await call.RequireMayInviteAsync(found.Type, found.Tenant);
         return (await call.Get<Invitations>().ResendAsync(
             found, call.InviterTo(found.Tenant), call.Command, call.AsAdmin())).OrThrow();

@@ -9,16 +9,6 @@ internal static class AdminAccess
     /// <summary>The caller as an admin; null for operators and agents.</summary>
     public static ActorId? AsAdmin(this Call call) => call.Caller.Role == Role.OriginatorAdmin ? call.User : null;
 
-    /// <summary>Older releases neither keep who has set up an admin's account, nor know the letters about it.</summary>
-    public static void RequireReleaseFor(this Call call, UserType type)
-    {
-        if (type == UserType.OriginatorAdmin)
-            call.Node.Release.Require(Releases.Third);
-        // They cannot read the account of an auditor at all.
-        if (type == UserType.Auditor)
-            call.Node.Release.Require(Releases.Fourth);
-    }
-
     /// <summary>An admin who could move or reset an operator's account would get the whole node.</summary>
     /// <exception cref="RefusedError">FORBIDDEN.</exception>
     public static void RequireMayOpen(this Call call, User user)

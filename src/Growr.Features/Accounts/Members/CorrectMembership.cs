@@ -23,8 +23,6 @@ internal sealed record CorrectMembership(ActorId UserId, string? Number = null, 
                 "number", $"A member number has at most {NumberLengthMax} characters, such as M-0012.");
         if (await call.TodayAsync() is var today && Since > today)
             throw RefusedError.Invalid("since", ValueDate.ToCome(Since.Value, today).ToPhrase());
-        // The first release neither erases a membership nor encrypts it again under a new key.
-        call.Node.Release.Require(Releases.Second);
         return (await call.Get<AccountsStore>().DoAsync(db => CorrectAsync(call, db, hash))).OrThrow();
     }
 

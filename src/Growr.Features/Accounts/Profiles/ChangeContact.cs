@@ -18,7 +18,6 @@ internal sealed record ChangeContact(ActorId UserId, string Contact, string Otp)
     protected override async Task<User> RunAsync(Call call)
     {
         var (found, contact) = await call.NewContactAsync(UserId, Contact);
-        call.RequireReleaseFor(found.Type);
         var user = await call.EndingSessionsAsync(await call.Get<ContactChanges>().ChangeAsync(
             found, contact, Input.Code(Otp), call.Command, call.Caller));
         await call.TellAdminsAsync(Notice.AdminMoved, user);

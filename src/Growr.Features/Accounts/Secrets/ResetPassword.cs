@@ -21,8 +21,6 @@ internal sealed record ResetPassword(ActorId UserId) : Command<PasswordReset>
         await call.RequireMayTakeAsync(user);
         if (UserLifecycle.UsesPhone(user.Type))
             throw new RefusedError(Codes.IllegalState, "This person has a PIN. Make a code for a new PIN instead.");
-        // An older release would confirm the account, and leave the code valid.
-        call.Node.Release.Require(Releases.Fifth);
         var reset = (await call.Get<PasswordCodes>().MakeAsync(user, call.Command, call.Caller)).OrThrow();
         await call.TellAdminsAsync(Notice.AdminPasswordCode, user);
         return reset;

@@ -17,7 +17,6 @@ internal sealed record ResetSecondFactor(ActorId UserId) : Command<User>
         var found = await call.OtherAsync(UserId, "You cannot reset your own authenticator here. Replace it with "
             + "`beginSecondFactor` and one of your codes or recovery codes.");
         call.RequireMayOpen(found);
-        call.RequireReleaseFor(found.Type);
         var user = await call.EndingSessionsAsync(
             await call.Get<SecondFactors>().TakeAwayAsync(UserId, call.Command, call.Caller));
         await call.TellAdminsAsync(Notice.AdminReset, user);

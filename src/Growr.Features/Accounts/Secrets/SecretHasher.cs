@@ -67,7 +67,7 @@ internal sealed class SecretHasher(AccountKeys keys, HashCost cost) : IDisposabl
     public void Dispose() => _turns.Dispose();
 
     private Pepper PepperOf(TenantId tenant) =>
-        keys.PepperOwner(tenant) is { } owner ? new(owner, keys.RenewalsOf(owner)) : Pepper.OfNode;
+        tenant == UserAccounts.NodeTenant ? Pepper.OfNode : new(tenant, keys.RenewalsOf(tenant));
 
     private async Task<string> HashAsync(Pepper pepper, string user, string secret, byte[] salt)
     {

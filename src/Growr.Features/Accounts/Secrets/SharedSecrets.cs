@@ -5,8 +5,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Accounts;
 
 /// <summary>
-/// The secrets that were hashed with the node's keys, and so cannot move with their organization. Once the data needs
-/// release 1.4.0, each PIN or password is hashed again when its owner next types it.
+/// The secrets that were hashed with the node's keys, and so cannot move with their organization. Each PIN or password
+/// is hashed again when its owner next types it.
 /// </summary>
 internal sealed class SharedSecrets(GrowrNode node, AccountsStore store)
 {

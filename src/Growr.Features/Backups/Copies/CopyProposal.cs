@@ -21,12 +21,6 @@ internal sealed class CopyProposal() : InboxProposalKind<CopyDestination>(Approv
             T["The recovery key opens all members' records, and signs as your organization."] + " "
             + T["Check who keeps it, and that its paper shows this public half: {0}", change.Recipient]));
 
-    public override Task CheckAsync(Call call, CopyDestination change)
-    {
-        call.Node.Release.Require(Releases.Fifth);
-        return Task.CompletedTask;
-    }
-
     public override CopyDestination? Combine(CopyDestination proposed, CopyDestination sent) =>
         proposed with { KeyEnding = sent.KeyEnding } == sent
             ? sent with { KeyEnding = sent.KeyEnding ?? proposed.KeyEnding }

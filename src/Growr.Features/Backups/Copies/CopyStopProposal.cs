@@ -22,7 +22,6 @@ internal sealed class CopyStopProposal() : InboxProposalKind<CopyStop>(ApprovalR
     {
         if (await call.Get<CopyStore>().FindAsync(call.Tenant) is null)
             throw new RefusedError(Codes.IllegalState, "Your organization gets no copies.");
-        call.Node.Release.Require(Releases.Sixth);
     }
 
     public override Task StoreAsync(AccountsDb db, Call call, Agreed<CopyStop> agreed) =>

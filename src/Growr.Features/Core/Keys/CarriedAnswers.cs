@@ -9,8 +9,8 @@ namespace Growr.Features.Core;
 /// question finds and decrypts an answer, so a text is erased with its box, which is part of the question.
 /// <para>
 /// Answers are carried because events cannot be encrypted again. A copy has only texts that decrypt as its
-/// organization's, or an admin could paste in a neighbour's encrypted text and read it. Once a rollback is impossible,
-/// each sign-in hashes its PIN with the organization's own key, so that a move resets fewer PINs.
+/// organization's, or an admin could paste in a neighbour's encrypted text and read it. Each sign-in hashes its PIN
+/// with the organization's own key, so that a move resets fewer PINs.
 /// </para>
 /// </summary>
 internal sealed class CarriedAnswers(KeySet own, Func<List<CarriedRow>> read) : ICarriedAnswers

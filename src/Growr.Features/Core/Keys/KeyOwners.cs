@@ -6,16 +6,13 @@ namespace Growr.Features.Core;
 /// <summary>What <see cref="AccountKeys"/> must know to choose an organization's keys.</summary>
 /// <param name="Find">Gives null for an unknown organization.</param>
 /// <param name="CarriedBy">Reads the answers that it has brought along.</param>
-/// <param name="AllowsOwnKeys">Whether releases that know only the node's keys are kept out.</param>
-internal sealed record KeyOwners(
-    Func<TenantId, Organization?> Find, Func<TenantId, List<CarriedRow>> CarriedBy, Func<bool> AllowsOwnKeys)
+internal sealed record KeyOwners(Func<TenantId, Organization?> Find, Func<TenantId, List<CarriedRow>> CarriedBy)
 {
-    public static KeyOwners None { get; } = new(_ => null, _ => [], () => false);
+    public static KeyOwners None { get; } = new(_ => null, _ => []);
 
     public static KeyOwners Of(GrowrNode node) => new(
         tenant => node.FindOrganization(tenant) ?? FindNew(node, tenant),
-        tenant => node.Get<AccountsStore>().Read(tables => CarriedAnswers.Read(tables, tenant)),
-        () => node.Release.Needs(Releases.Fifth));
+        tenant => node.Get<AccountsStore>().Read(tables => CarriedAnswers.Read(tables, tenant)));
 
     // Another member of the cluster may just have made it, and the node's keys would be the wrong ones.
     private static Organization? FindNew(GrowrNode node, TenantId tenant)

@@ -64,7 +64,7 @@ internal sealed class MovingData(NodeFeatures features, KeyStore secret, PersonK
     public PersonKeyFiles Custody => custody;
 
     public AccountKeys Keys => field ??= new(secret, custody.Ring, new KeyOwners(
-        tenant => tenant == Tenant ? Organization : null, tenant => CarriedAnswers.Read(Tables, tenant), () => true));
+        tenant => tenant == Tenant ? Organization : null, tenant => CarriedAnswers.Read(Tables, tenant)));
 
     public IReadOnlyList<string> Clashes => _clashes;
 

@@ -25,7 +25,6 @@ internal sealed record SetPartner(string OrganizationDid, ImmutableArray<string>
         if (Categories?.FirstOrDefault(one => CredentialCategory.Named(one) is null) is { } unknown)
             throw RefusedError.Invalid("categories", CredentialCategory.Unknown(unknown));
         var (partners, (name, web)) = (call.Get<PartnerList>(), await LenderAsync(call));
-        call.Node.Release.Require(Releases.Fourth);
         await partners.SaveAsync(call, new()
         {
             TenantId = call.Tenant.Value,

@@ -36,7 +36,6 @@ internal sealed record ChangeRemoteDetails(
             throw new RefusedError(Codes.IllegalState,
                 "The lender's node is too old for this. Tell the lender your new details in another way.");
         (await call.Get<Logins>().ProveAsync(call.User, Password)).OrThrow();
-        call.Node.Release.Require(Releases.Fourth);
         var step = new RemoteIntentCommands.Change(deal.Entity, call.Command, call.User,
             call.Get<RemoteIntents>().Seal(Id, new { InvestorAddress = account, Contact = contact }));
         return await (account is null

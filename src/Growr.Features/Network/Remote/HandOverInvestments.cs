@@ -26,7 +26,6 @@ internal sealed record HandOverInvestments(TenantId OrganizationId, string Passw
         if (call.Node.FindOrganization(OrganizationId) is not { IsFund: true, Status: OrganizationStatus.Active })
             throw new RefusedError(Codes.NotFound, "No such organization.", "organizationId");
         (await call.Get<Logins>().ProveAsync(call.User, Password)).OrThrow();
-        call.Node.Release.Require(Releases.Fourth);
         var row = await call.Get<AccountsStore>().DoAsync(async db =>
             await call.HasActedAsync(db) ? null : await KeepAsync(db, call, account.Value, isFund));
         return row is null ? await RepeatAsync(call) : await HandOver.OfAsync(call, row);

@@ -75,7 +75,7 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
         ];
         if (LedgerLimits.ChangesOf(known.Concat(news), statement.Entries).IsExceeded)
             return false;
-        if ((news is not [] || !lost.IsEmpty) && node.Release.TryRequire(Releases.Fourth))
+        if (news is not [] || !lost.IsEmpty)
             await intents.SendAsync(new RemoteIntentCommands.Learn(deal.Entity, new(Ids.NewRandom()), ActorId.System,
                 news is [] ? null : intents.Seal(deal.Id, news), lost));
         return true;

@@ -14,7 +14,7 @@ namespace Growr.Features.Network.Remote;
 /// <summary>Checks the statements of a lender, keeps them, and tells the entities.</summary>
 internal sealed class StatementIntake(
     RemoteIntents intents, RemotePapers papers, ContractIntake contracts, LenderCalls calls, AccountsStore store,
-    NetworkMetrics metrics, TimeProvider clock, Holders holders, AttemptLimits limits, AccountKeys keys, GrowrNode node,
+    NetworkMetrics metrics, TimeProvider clock, Holders holders, AttemptLimits limits, AccountKeys keys,
     RemoteLines lines, FollowedBooks books, WarningJob warnings)
 {
     /// <param name="visit">The visit that brought them.</param>
@@ -47,9 +47,6 @@ internal sealed class StatementIntake(
         NodeVisit visit, RemoteDeal deal, Statement statement, string text, CommandId? step)
     {
         var facts = statement.Facts();
-        // Members of the previous release could not read the terms. They are kept when the upgrade is over.
-        if (facts.Intent.Promise is not null && !node.Release.TryRequire(Releases.Fourth))
-            facts = facts with { Intent = facts.Intent with { Promise = null } };
         // Kept each day, the statements of all settled investments would use up the room for those that are open.
         if (facts != deal.State.Latest && !facts.IsFunded
             && await papers.StatementAsync(deal, deal.State.Latest) is { } last && statement.RepeatsSettled(last))
@@ -77,9 +74,9 @@ internal sealed class StatementIntake(
         if (isNew && await papers.StatementAsync(deal, deal.State.Latest) is { } before)
         {
             if (statement.Approvals.IsWarningAfter(before.Approvals))
-                await TellAsync(Notice.LenderRelaxes, "lender relaxes", Releases.Fourth, deal, facts);
+                await TellAsync(Notice.LenderRelaxes, "lender relaxes", deal, facts);
             if (statement.HasNewLoanTermsAfter(before))
-                await TellAsync(Notice.RemoteLoanTermsChanged, "new loan terms", Releases.Sixth, deal, facts);
+                await TellAsync(Notice.RemoteLoanTermsChanged, "new loan terms", deal, facts);
         }
         await intents.SendAsync(Heard(deal, facts) with { Answers = step });
         if (isNew) warnings.Wake(MembershipRules.Node);
@@ -87,9 +84,8 @@ internal sealed class StatementIntake(
     }
 
     // The limit keeps a lender that changes its word again and again from filling the investor's mailbox.
-    private async Task TellAsync(Notice notice, string door, string since, RemoteDeal deal, StatementFacts facts)
+    private async Task TellAsync(Notice notice, string door, RemoteDeal deal, StatementFacts facts)
     {
-        node.Release.Require(since);
         await limits.CountAsync<bool>(keys.Lookup(door, deal.Id), LockPolicy.Resend, async () =>
         {
             await holders.TellAsync(notice, deal.Investor, new(facts.Digest));

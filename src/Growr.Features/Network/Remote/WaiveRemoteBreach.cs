@@ -24,7 +24,6 @@ internal sealed record WaiveRemoteBreach(string Id, DateOnly Until, string Passw
         if (!await intents.HasDoneAsync(deal.Id, call.Command))
             Check(await call.Get<RemotePapers>().StatementAsync(deal, deal.State.Latest), call.Now);
         (await call.Get<Logins>().ProveAsync(call.User, Password)).OrThrow();
-        call.Node.Release.Require(Releases.Fourth);
         var step = new RemoteIntentCommands.Waive(
             deal.Entity, call.Command, call.User, intents.Seal(Id, new { Until }), Until);
         return await call.Get<FundProposals>()

@@ -19,11 +19,11 @@ internal sealed class Daraja : IMoneyProvider
         new("initiatorName", IsRequired: false),
         new("securityCredential", IsSecret: true, IsRequired: false),
         new("pullNumber", IsRequired: false),
-        new("payoutConsumerKey", IsSecret: true, IsRequired: false, Releases.Third),
-        new("payoutConsumerSecret", IsSecret: true, IsRequired: false, Releases.Third),
-        new("payoutInitiatorName", IsRequired: false, Since: Releases.Third),
-        new("payoutSecurityCredential", IsSecret: true, IsRequired: false, Releases.Third),
-        new("readBalance", IsRequired: false, Since: Releases.Fourth),
+        new("payoutConsumerKey", IsSecret: true, IsRequired: false),
+        new("payoutConsumerSecret", IsSecret: true, IsRequired: false),
+        new("payoutInitiatorName", IsRequired: false),
+        new("payoutSecurityCredential", IsSecret: true, IsRequired: false),
+        new("readBalance", IsRequired: false),
     ], account => new Daraja(account));
 
     private readonly ProviderAccount _account;

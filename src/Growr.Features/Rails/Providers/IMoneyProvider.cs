@@ -180,9 +180,7 @@ internal sealed record ProviderKind(
 /// <param name="Name">Its name, such as consumerKey.</param>
 /// <param name="IsSecret">Whether it is never shown again.</param>
 /// <param name="IsRequired">False if only some orders need it.</param>
-/// <param name="Since">The first release that knows it.</param>
-internal sealed record ProviderSetting(
-    string Name, bool IsSecret = false, bool IsRequired = true, string Since = Releases.Second)
+internal sealed record ProviderSetting(string Name, bool IsSecret = false, bool IsRequired = true)
 {
     /// <summary>Takes the value out of a pasted file, or refuses it; null if the value is entered by itself.</summary>
     public Func<string, string>? Extract { get; init; }

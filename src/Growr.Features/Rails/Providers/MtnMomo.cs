@@ -16,7 +16,7 @@ internal sealed class MtnMomo : IMoneyProvider
         new("disbursementKey", IsSecret: true, IsRequired: false),
         new("disbursementUser", IsRequired: false),
         new("disbursementSecret", IsSecret: true, IsRequired: false),
-        new("callbacks", IsRequired: false, Since: Releases.Third),
+        new("callbacks", IsRequired: false),
     ], account => new MtnMomo(account));
 
     private readonly ProviderAccount _account;

@@ -62,7 +62,6 @@ internal sealed record SendPayouts(ImmutableArray<PaymentKey> Keys, int? FeeRate
         foreach (var one in waiting)
             await NamingAsync(new(one.Row.Key), one.RequireFreeAsync(call));
         var drafts = await call.Get<PayoutDrafts>().NextAsync(wallet, stored, waiting, raisesFee: false, FeeRate);
-        call.Node.Release.Require(Releases.Fourth);
         await new PayoutBatches(call).StoreAsync(stored.Zip(drafts));
         foreach (var (one, draft) in waiting.Zip(drafts.Skip(stored.Count)))
             await call.StoreAsync(one.Row, one.With(call, draft));

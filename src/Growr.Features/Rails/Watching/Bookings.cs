@@ -110,8 +110,7 @@ internal sealed class Bookings(
         : purpose.LoanKey is { } loan
             && !LoanFinder.IsBeingRepaid((await node.Lending.Find(new(row.TenantId), loan, null))!)
             ? ArrivalDoubt.NoOpenLoan
-        : await HasLostPegAsync(row, purpose)
-            ? node.Release.TryRequire(Releases.Sixth) ? ArrivalDoubt.LostPeg : ArrivalDoubt.UnsurePayment
+        : await HasLostPegAsync(row, purpose) ? ArrivalDoubt.LostPeg
         : null;
 
     private async Task<bool> HasLostPegAsync(SightingRow row, PlacePurpose to) =>

@@ -20,7 +20,6 @@ internal sealed class WalletConnections(Wallets wallets, AccountsStore store, Ac
         var found = await kind.TryAsync(tenant, settings, call.Node.Stopping);
         var setup = new WalletSetup(new([.. settings, .. found]), Hash(check.Account),
             check.Keys.ToDictionary(key => key.Key, key => Hash(key.Value)), check.Label);
-        call.Node.Release.Require(Releases.Third);
         if (usedBefore == false && await AsksUsedBeforeAsync(tenant, kind))
             await RequireUnusedAsync(tenant, kind, setup, call.Node.Stopping);
         await store.DoAsync(db => NewKeysAsync(db, tenant, kind, setup));

@@ -65,7 +65,6 @@ internal sealed class WatchedSources(
         if (source.HasPlaces() || wallets.On(source.NetworkName) is not { HasInvoices: false } kind)
             throw NotWatched;
         await CheckAsync(tenant, project, source);
-        node.Release.Require(Releases.Third);
         var order = new PlaceOrder(OrderIdOf(project, source.Id), PlacePurpose.OfSource(project, source.Id))
         {
             Token = source.TokenName,

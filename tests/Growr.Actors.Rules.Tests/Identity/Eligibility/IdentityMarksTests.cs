@@ -44,19 +44,6 @@ public sealed class IdentityMarksTests
         Assert.Equal("namesake", Compare([.. Amina, earlier], [earlier]));
     }
 
-    [Theory]
-    [InlineData(Born, null, null, true)]
-    [InlineData("1990-04-03", null, null, false)]
-    [InlineData(Born, "123", "123", true)]
-    [InlineData(Born, "123", "124", false)]
-    public void An_earlier_release_finds_no_more_people_than_with_its_own_notes(
-        string born, string? number, string? otherNumber, bool isFound)
-    {
-        var one = new IdentityMarks(Marks("Amina Wanjiru", "Otieno", Born, "NATIONAL_ID", number));
-        var other = new IdentityMarks(Marks("Amina Wanjiru", "Otieno", born, "NATIONAL_ID", otherNumber));
-        Assert.Equal(isFound, one.InEarlierForm.Intersect(other.InEarlierForm).Any());
-    }
-
     [Fact]
     public void A_borrower_without_a_credential_is_found_by_the_name_of_the_account()
     {

@@ -9,12 +9,14 @@ internal sealed class FaultRunner(
 {
     private bool _hasShownStatus;
 
-    /// <summary>Restarts one member after another with the present program.</summary>
+    /// <summary>Stops all members, and starts them with the present program.</summary>
     public async Task UpgradeAsync()
     {
         var before = await ReleasesAsync();
         cluster.Install(Shell.Growr);
-        await (await SceneAsync(new Random(schedule.Seed))).RollAsync();
+        await Task.WhenAll(cluster.Members.Select(member => member.EndAsync("TERM")));
+        await cluster.StartAsync();
+        await load.ServedAsync();
         var after = await ReleasesAsync();
         report.PrintUpgrade(before, after, load.TakeSilence());
         Assert.Equal($"{Releases.Present}", after);

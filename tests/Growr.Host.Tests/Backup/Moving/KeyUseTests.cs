@@ -17,7 +17,7 @@ public sealed class KeyUseTests
 
     // Data keys travel, and opening makes nothing.
     private static readonly string[] Harmless =
-        ["Of", "PepperOwner", "RenewalsOf", "Seal", "Open", "KeyOf", "OpenAlike", "ToString", "Forget"];
+        ["Of", "RenewalsOf", "Seal", "Open", "KeyOf", "OpenAlike", "ToString", "Forget"];
 
     [Fact]
     public void Every_use_of_the_keys_says_what_becomes_of_it_in_a_move()

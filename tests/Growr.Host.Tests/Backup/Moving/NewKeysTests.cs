@@ -61,25 +61,19 @@ public sealed class NewKeysTests(CopiedOffice office) : IClassFixture<CopiedOffi
         static string NonceOf(string box) => box.Split(':')[2][..16];
     }
 
-    [Theory, InlineData(true), InlineData(false)]
-    public void Adding_a_copy_keeps_older_releases_out_with_new_keys_and_without(bool renewsKeys)
+    [Fact]
+    public void A_copy_is_not_added_to_the_data_of_an_earlier_release()
     {
         using var folder = new TestFolder();
         TestMove.Run(office.Host.Place, office.Neighbour.Tenant, new(folder.Path), office.Host.Clock);
         // The books and the journal each have the mark, and neither can be lowered by the node.
         Directory.Delete(Path.Combine(folder.Path, NodeFolder.CoresName), recursive: true);
         ArchiveTests.Sql(folder, NodeFolder.JournalName, "PRAGMA user_version = 1004000");
-        Assert.False(NeedsSixth());
 
-        (renewsKeys ? office.Copy.WithKeys(CopyKeys.Renew) : office.Copy).ArriveAt(new(folder.Path));
+        var refused = Assert.Throws<UserError>(() => office.Copy.ArriveAt(new(folder.Path)));
 
-        Assert.True(NeedsSixth());
-
-        bool NeedsSixth()
-        {
-            using var host = new NodeFolder(folder.Path);
-            return host.Release.Needs(Releases.Sixth);
-        }
+        Assert.EndsWith("Start it with this release first.", refused.Message, StringComparison.Ordinal);
+        Assert.Equal(["1004000"], ArchiveTests.Sql(folder, NodeFolder.JournalName, "PRAGMA user_version"));
     }
 
     [Fact]

@@ -92,7 +92,7 @@ public sealed class ReleasedMoveTests(PostgresServer server)
     }
 
     [Fact]
-    public async Task An_upgrade_changes_no_keys_and_only_secrets_typed_after_the_rollback_has_ended_move()
+    public async Task An_upgrade_changes_no_keys_and_only_secrets_typed_since_then_move()
     {
         const string Early = "+254711000001", Late = "+254711000002", Dialled = "+254711000003";
         using TestFolder first = Office.Unpack(), second = new();
@@ -100,13 +100,10 @@ public sealed class ReleasedMoveTests(PostgresServer server)
         await RunAsync(first, Office.At, async lender =>
         {
             var node = lender.Gate.Node;
-            await SignInAsync(lender, Early);
-            Assert.False(await HasOwnKeysAsync(number: 2));
-            Assert.False(node.Release.Needs(Releases.Fifth));
+            Assert.False(node.FindOrganization(lender.Tenant)!.HasOwnKeys);
             Assert.Equal(new LostSecrets(Pins: 8, Passwords: 3, RecoveryCodes: 3), await LostAsync(lender));
 
-            node.Release.Require(Releases.Fifth);
-            Assert.True(await HasOwnKeysAsync(number: 3));
+            Assert.True(await HasOwnKeysAsync(number: 2));
             await SignInAsync(lender, Late);
             await ProvePasswordAsync(lender, "amina");
             var dialIns = node.Get<DialIns>();
@@ -121,7 +118,6 @@ public sealed class ReleasedMoveTests(PostgresServer server)
         });
         await RunAsync(second, Office.At, async lender =>
         {
-            Assert.True(lender.Gate.Node.Release.Needs(Releases.Fifth));
             Assert.Equal(new LostSecrets(0, 0, 0), await LostAsync(lender));
             await SignInAsync(lender, Late);
             await SignInAsync(lender, Dialled);

@@ -157,26 +157,6 @@ public sealed class ClusterGoingBackTests(PostgresServer server, ITestOutputHelp
         await next.Node.BackUpAsync();
     }
 
-    [Fact]
-    public async Task Nothing_begins_while_a_member_runs_the_previous_release()
-    {
-        var log = new TestLog();
-        await using var cluster = new TestCluster(await server.NewDatabaseAsync());
-        var old = cluster.Settings("old");
-        await cluster.StartAsync(old with { Member = old.Member! with { Release = new(Releases.Fifth) } });
-        var node = (await cluster.StartAsync(cluster.Settings("new") with { Log = log })).Node;
-        var organization = DemoCommand.Cooperative(new(Ids.NewOrdered()), 1);
-        await node.AddOrganizationAsync(organization);
-        var backup = await node.BackUpAsync();
-
-        node.Hand(organization.Id, backup.Source, backup.Keys);
-        await node.Get<GoingBackJob>().RunNowAsync(organization.Id);
-
-        Assert.Null(node.FindOrganization(organization.Id)!.GoingBack);
-        Assert.Contains("Upgrade all members", log.Faults);
-        Assert.Empty(GoingBackFolder.All(NodePlace.Of(node.Settings)));
-    }
-
     private sealed class YesterdaysClock : TimeProvider
     {
         public bool IsToday { get; set; }

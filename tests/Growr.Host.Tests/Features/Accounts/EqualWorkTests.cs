@@ -47,7 +47,7 @@ public sealed class EqualWorkTests : IAsyncLifetime
         var (doors, commands) = (new AttemptLimits(_store, clock), new DoneCommands(keys, clock));
         _hasher = new SecretHasher(keys, new());
         _users = new UserAccounts(
-            _store, keys, _hasher, doors, codes, commands, _ => false, clock, Composition.Features, () => true);
+            _store, keys, _hasher, doors, codes, commands, _ => false, clock, Composition.Features);
         var outbox = new Outbox(_store, _users, codes, new(Gauges.Unread),
             [], _ => "", clock, NullLogger<Outbox>.Instance);
         _logins = new Logins(_store, keys, _users, new SecondFactors(_store, keys, _users, doors, commands, clock), new PhoneCodes(_store, _users, doors, outbox, codes, clock), _hasher, doors, null!, _ => false, clock);

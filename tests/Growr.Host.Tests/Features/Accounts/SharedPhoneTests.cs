@@ -101,22 +101,16 @@ public sealed class SharedPhoneTests(LendingHouse house) : IAsyncLifetime
         Assert.Empty(await house.Gate.Get<UserAccounts>().AllAsync(Contact.Phone(_phone)!));
     }
 
-    [Theory]
-    [InlineData(true, "Register with this number")]
-    [InlineData(false, "has an account with somebody else")]
-    public async Task An_imported_member_waits_only_until_a_cluster_is_upgraded(bool isUpgraded, string text)
+    [Fact]
+    public async Task An_imported_member_shares_a_number_with_another_lender()
     {
         await using var world = await PostedWorld.OpenAsync();
         var (phone, other) = (Contact.Phone(_phone)!, new TenantId("other"));
         await world.InviteAsync("first", _phone);
         await world.Outbox.DeliverDueAsync(Channel.Sms, default);
-        world.IsUpgraded = isUpgraded;
         await world.Imports.TakeAsync(other, [new("Amina", phone, [phone], new("7", null, null))], "en", true, false);
         await world.Outbox.DeliverDueAsync(Channel.Sms, default);
-        Assert.Contains(text, world.Post.Sent[1].Text);
-
-        world.IsUpgraded = true;
-        await world.Invitations.ResendAsync((await world.Users.FindAsync(other, phone))!, other, new("again"));
+        Assert.Contains("Register with this number", world.Post.Sent[1].Text);
         Assert.Equal([PostedWorld.Coop, other], (await world.Users.AllAsync(phone)).Select(user => user.Tenant));
     }
 

@@ -270,14 +270,6 @@ public sealed class LocalLedgerTests(LendingHouse house)
             Assert.Single((await lender.AskAsync(new ListLedgerYears(year), investor)).Edges).Node.Figures;
     }
 
-    [Fact]
-    public void Refunds_that_nobody_could_confirm_before_an_upgrade_do_not_end_its_rollback()
-    {
-        LedgerWarning old = new(LedgerWarnings.Unconfirmed, "out1"), late = new(LedgerWarnings.NotBooked, "line1");
-        Assert.False(WarningPost.EndsRollback([old]));
-        Assert.True(WarningPost.EndsRollback([old, late]));
-    }
-
     private async Task<ApiClient> SignAsync(string name)
     {
         var investor = await house.MemberAsync("INVESTOR", $"{name}@ledgers.example", $"Fund {name}");

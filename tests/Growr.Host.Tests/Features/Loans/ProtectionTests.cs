@@ -103,7 +103,7 @@ public sealed class ProtectionTests(LendingHouse house)
         var (id, client) = await house.OrganizationAsync("Protection");
         var admin = PageClient.Of(client);
         (await admin.GetAsync("office/settings/lending")).Says("model-made");
-        Assert.Contains("Mkataba wa mkopo", (await admin.GetAsync("office/settings?sample=sw")).Html);
+        Assert.Contains("Mkataba wa mkopo", (await admin.GetAsync("office/settings/lending?sample=sw")).Html);
         await admin.DoAsync("office/settings/lending", "protection", "yearlyRateMax=24", "agreementLanguages-sw=yes");
         var saved = house.Node.FindOrganization(new(id))!;
         Assert.Equal((RateE4.FromPercent(24), "sw"), (saved.YearlyRateMax, saved.AgreementLanguages?.Single()));

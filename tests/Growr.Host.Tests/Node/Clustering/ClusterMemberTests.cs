@@ -114,17 +114,16 @@ public sealed class ClusterMemberTests(PostgresServer server)
     public async Task Whoever_may_not_join_is_told_what_to_do_and_changes_nothing()
     {
         var database = await server.NewDatabaseAsync();
-        var own = TestMember.Settings("kisumu") with { Release = new(0, 4, 0), OldestBeside = new(0, 3, 0) };
+        var own = TestMember.Settings("kisumu") with { Release = new(0, 4, 0) };
         await using var kisumu = await TestMember.StartAsync(database, own);
         await RefusedAsync("The member kisumu is running already.", TestMember.Settings("kisumu"));
         await RefusedAsync(
-            "This is release 0.2.9, and the member kisumu has 0.4.0, which works with 0.3.0 and newer ones. Install "
-                + "0.4.0 here",
+            "This is release 0.2.9, and the member kisumu runs 0.4.0. Install 0.4.0 here",
             TestMember.Settings("busia") with { Release = new(0, 2, 9) }
         );
         await RefusedAsync(
-            "This is release 0.6.0, which works with 0.5.0 and newer ones, and the member kisumu still has 0.4.0.",
-            TestMember.Settings("busia") with { Release = new(0, 6, 0), OldestBeside = new(0, 5, 0) }
+            "This is release 0.6.0, and the member kisumu runs 0.4.0. Stop all members, then start them with 0.6.0.",
+            TestMember.Settings("busia") with { Release = new(0, 6, 0) }
         );
         var late = new FakeTimeProvider(TimeProvider.System.GetUtcNow().AddMinutes(-3));
         await RefusedAsync(
@@ -157,7 +156,7 @@ public sealed class ClusterMemberTests(PostgresServer server)
             var address = $"127.0.0.1:{kisumu.Cluster.SelfAddress.Port}";
             MemberRows.Add(
                 connection,
-                new MemberRow { Name = "kisumu", Address = address, Release = new(1, 0), Oldest = new(0, 1) }
+                new MemberRow { Name = "kisumu", Address = address, Release = new(1, 0, 0) }
             );
         }
         await using var busia = await TestMember.StartAsync(copy, "busia");

@@ -30,16 +30,13 @@ internal sealed class MemberGroup : IAsyncDisposable
 
     public bool HasSessions { get; init; }
 
-    /// <summary>The oldest release that its members work with.</summary>
-    public Version Oldest { get; init; } = Releases.OldestMember;
-
     public GrowrNode this[string name] => _nodes[name];
 
     public string In(string name) => Path.Combine(_folder.Path, name);
 
     public async Task<GrowrNode> StartAsync(string name, Version? release = null)
     {
-        var member = TestMember.Settings(name) with { KeyFile = KeyFile, OldestBeside = Oldest };
+        var member = TestMember.Settings(name) with { KeyFile = KeyFile };
         var node = await OwnNode.StartAsync(new NodeSettings
         {
             DataFolder = In(name),

@@ -108,14 +108,10 @@ public abstract class BatchTests : IAsyncDisposable
     public async Task Readers_without_a_message_are_shown_only_what_is_stored()
     {
         var shown = new ConcurrentQueue<string?>();
-        await StartAsync(usual => usual with
-        {
-            Admit = _ =>
-            {
-                shown.Enqueue(Shown());
-                return null;
-            },
-        });
+        var clock = new ReadClock();
+        await StartAsync(usual => usual with { Clock = clock });
+        // The entity reads the clock as it decides on a command.
+        clock.OnRead = () => shown.Enqueue(Shown());
         await BehindAWriteAsync(Add("c2", 1), Add("c3", 1), Add("c4", 1));
 
         Assert.Equal(["count 0", "count 1", "count 1", "count 1"], shown);
@@ -225,6 +221,17 @@ public abstract class BatchTests : IAsyncDisposable
         string[] answers = [.. (await Task.WhenAll(asked)).Select(TextOf)];
         Assert.Equal("done 1", answers[0]);
         return answers[1..];
+    }
+
+    private sealed class ReadClock : TimeProvider
+    {
+        public Action OnRead { get; set; } = () => { };
+
+        public override DateTimeOffset GetUtcNow()
+        {
+            OnRead();
+            return base.GetUtcNow();
+        }
     }
 
     private DbTransaction Stall(DbConnection other)

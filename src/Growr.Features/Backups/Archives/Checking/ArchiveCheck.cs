@@ -23,7 +23,7 @@ internal sealed class ArchiveCheck(
     public static BackupNote Open(BackupSource backup, NodeKeys? keys, Progress progress, bool acceptsDamage)
     {
         var note = BackupFile.Verify(backup, progress);
-        if (note.OldestRelease > Releases.Present)
+        if (note.OldestRelease > Releases.Format)
             throw new UserError($"{backup.Name} has data of a newer growr ({note.OldestRelease}). Use that one.");
         if (note.IsDamaged && !acceptsDamage) throw Damaged(backup, note);
         DifferentialArchive.RequireFull(backup, note, progress);

@@ -43,8 +43,9 @@ internal sealed class NodeLoader(NodeFeatures features, NodePlace node, BackupNo
     public void Finish()
     {
         JournalTable.Finish(Events.Connection, note.OffsetsUsed);
+        FirstRelease.ForgetSubjects(Tables, note.OldestRelease);
         using var cores = RocksCoreStorage.Open(node.In(NodeFolder.CoresName));
-        if (note.OldestRelease is { } oldest) cores.RequireRelease(oldest);
+        cores.RequireRelease(Releases.Format);
     }
 
     public void Commit()
@@ -60,7 +61,7 @@ internal sealed class NodeLoader(NodeFeatures features, NodePlace node, BackupNo
     private void Claim()
     {
         DatabaseClaim.MakeTable(Tables, note.Node);
-        ReleaseRow.Raise(Tables, note.OldestRelease ?? Releases.First, waitsForMembers: false);
+        ReleaseRow.Raise(Tables, Releases.Present);
         PrivateFile.Write(node, new(NodeFolder.DatabaseMark, []));
         if (!IsCluster) return;
         MemberRows.MakeTable(Tables);

@@ -85,9 +85,6 @@ internal sealed class NodeRestore(
 
     private void Load(IEnumerable<ArchivePart> parts, NodePlace into, BackupNote note)
     {
-        // Older releases do not know the mark of a drill, and would send. Nor do they know renewed keys.
-        if (keys.IsOfDrill || CopyKeys.AreRenewed(keys))
-            note = note with { OldestRelease = Releases.Present };
         using var loader = new NodeLoader(features, into, note);
         loader.Begin();
         foreach (var part in progress.Over(Checked(parts, note), "Restoring")) loader.Add(part);
@@ -100,7 +97,7 @@ internal sealed class NodeRestore(
     private void LoadTables(BackupFile file, NodePlace into)
     {
         using var loader = new TableLoader(new PostgresDatabase(into.Database ?? throw new UserError(
-            $"{backup.Name} was made from PostgreSQL before release {Releases.Fourth}. Name an empty database with "
+            $"{backup.Name} was made from PostgreSQL before release 1.3.0. Name an empty database with "
             + $"--database or {NodeSettings.DatabaseVariable}. A backup of the restored node can then go "
             + "into files.")));
         FirstFormat.Extract(progress.Over(file.Parts(), "Unpacking"), into);
@@ -123,7 +120,6 @@ internal sealed class NodeRestore(
             Node = secret.Writer("identity").KeyPair.PublicKey.ToHex(),
             IsCluster = false,
             OffsetsUsed = 0,
-            OldestRelease = Releases.NewestForms,
         });
         loader.Begin();
         CopyClashes.RequireNone(copy, copy.Arrive(own, loader.Tables, now));

@@ -55,14 +55,6 @@ internal static class CopyKeys
         ring.Adopt(ring, tenant, [.. ring.SeedsOf(tenant), name]);
     }
 
-    /// <summary>Whether any organization in these keys has got new ones by <see cref="Renew"/>.</summary>
-    public static bool AreRenewed(NodeKeys keys)
-    {
-        using var secret = keys.OpenSecret();
-        var ring = new KeyRing(secret, keys);
-        return ring.Owners.Any(owner => ring.RenewalsOf(owner) is not []);
-    }
-
     /// <summary>Whether two secrets, with the seeds of their rings, have the same key under a name.</summary>
     public static bool Share(KeyStore copy, KeyStore host, string name) =>
         copy.Writer(name).CoreKey == host.Writer(name).CoreKey;

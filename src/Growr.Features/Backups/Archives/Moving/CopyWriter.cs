@@ -65,7 +65,7 @@ internal sealed class CopyWriter(
             Filter = new Dictionary<string, string> { [BackupNote.OrganizationFilter] = tenant.Value },
             Node = identity.PublicKey.ToHex(),
             Events = taken.Events,
-            OldestRelease = Releases.NewestForms,
+            OldestRelease = Releases.Format,
         };
         var rotations = data.Events(EntityKinds.Issuers).Count(stored => stored.Event is IssuerEvents.KeyRotated);
         var keys = CopyKeys.Extract(hostKeys, note, tenant, rotations + 1);

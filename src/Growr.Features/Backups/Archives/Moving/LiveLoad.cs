@@ -39,10 +39,6 @@ internal sealed class LiveLoad(GrowrNode node, StagedCopy copy, string nodeKey, 
     /// <exception cref="UserError">The node cannot take it now.</exception>
     public void Run()
     {
-        // Nothing has admitted its events, rows and keys, and they may have any form that this release can store.
-        // Members of older releases would not learn its keys either.
-        if (!node.Release.TryRequire($"{Releases.NewestForms}"))
-            throw new UserError($"Upgrade all members to release {Releases.NewestForms}, and repeat the command.");
         if (Host.Journal.IsFile) StoreInFiles();
         else if (!UnfinishedArrival.TryInTurn(Host.Journal, StoreInServer)) throw Overtaken;
         if (Shared is { } listed)

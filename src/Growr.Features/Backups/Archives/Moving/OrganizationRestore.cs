@@ -95,7 +95,7 @@ internal sealed class OrganizationRestore(
     private static NodeFolder OpenStopped(NodePlace node)
     {
         var keyFile = NodeFolder.KeyFileOf(node.Folder, node.KeyFile);
-        try { return new NodeFolder(node.Folder, node.Database, member: null, node.KeysDatabase, keyFile); }
+        try { return new NodeFolder(node.Folder, node.Database, null, node.KeysDatabase, keyFile, mayUpgrade: false); }
         catch (StorageLockedException)
         {
             throw new UserError($"Another growr process is using {node.Folder}. Add --live to hand the copy to the "
@@ -162,8 +162,6 @@ internal sealed class OrganizationRestore(
         host.Organizations.Remove(copy.Tenant, _ => true);
         Departures.Unlist(host.PersonKeys.Custody, copy.Tenant);
         foreach (var loader in loaders.Values) loader.Commit();
-        // Nothing has admitted its events, rows and keys, and they may have any form that this release can store.
-        host.Release.Require($"{Releases.NewestForms}");
         progress.Tell("Storing its keys.");
         arrival.RemoveFiles(host);
         copy.GiveKeysTo(host.PersonKeys);

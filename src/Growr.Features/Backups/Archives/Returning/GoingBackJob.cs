@@ -114,10 +114,7 @@ internal sealed class GoingBackJob : Job<TenantId>
     {
         var handed = HandedCopy.In(folder.Waiting) ?? throw new IOException($"{folder.Waiting} is incomplete.");
         var ask = new GoingBackStep.Ask(handed.Id, handed.At) { Command = new(handed.Id) };
-        // Members of older releases would go on serving it.
-        var refusal = !_node.Release.TryRequire(Releases.Sixth)
-            ? $"Upgrade all members to release {Releases.Sixth}, and repeat the command."
-            : (_node.ChangeOrganization(organization.Id, ask) as Answer<Organization>.Refused)?.Refusal.Message;
+        var refusal = (_node.ChangeOrganization(organization.Id, ask) as Answer<Organization>.Refused)?.Refusal.Message;
         if (refusal is not null)
         {
             _log.LogWarning("{Organization} cannot go back. {Reason}", organization.Label, refusal);

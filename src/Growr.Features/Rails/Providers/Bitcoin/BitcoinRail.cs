@@ -28,7 +28,7 @@ internal sealed class BitcoinRail(
     public IReadOnlyList<ProviderSetting> Settings { get; } =
     [
         .. from name in (string[])[WalletAccounts.CapitalSetting, WalletAccounts.LoansSetting]
-           select new ProviderSetting(name, IsSecret: true, Since: Releases.Third)
+           select new ProviderSetting(name, IsSecret: true)
            {
                Extract = pasted => WalletExport.DescriptorIn(pasted, options.Network, name),
            },
@@ -64,8 +64,6 @@ internal sealed class BitcoinRail(
     public async Task<WalletCheck> CheckAsync(IReadOnlyDictionary<string, string> settings, CancellationToken stop)
     {
         var accounts = WalletAccounts.Read(settings, options.Network);
-        if (accounts.Capital.IsMultisig || accounts.Loans.IsMultisig)
-            node.Release.Require(Releases.Fourth);
         try
         {
             await Chain.TipAsync(stop);
@@ -94,7 +92,7 @@ internal sealed class BitcoinRail(
     }
 
     public IWatched Open(Wallet wallet) => wallet.Number == 0
-        ? new BitcoinWatcher(Chain, store, wallet.Tenant, () => Wallets.OfAsync(wallet.Tenant, this), node.Release)
+        ? new BitcoinWatcher(Chain, store, wallet.Tenant, () => Wallets.OfAsync(wallet.Tenant, this))
         : new BitcoinWallet(Chain, store, wallet, address => Wallets.FindPlaceAsync(wallet.Tenant, this, address));
 
     public void Dispose()

@@ -4,7 +4,6 @@ using Growr.Features.Core.Store;
 using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
-using Growr.Node.Upgrades;
 
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
@@ -13,8 +12,7 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// and the number of the last wallet whose older coins were searched for.
 /// </summary>
 internal sealed class BitcoinWatcher(
-    BitcoinChain chain, AccountsStore store, TenantId tenant, Func<Task<List<Wallet>>> wallets,
-    DataRelease? release = null) : IWatched, IHasBalance
+    BitcoinChain chain, AccountsStore store, TenantId tenant, Func<Task<List<Wallet>>> wallets) : IWatched, IHasBalance
 {
     public const string Follower = "wallets";
 
@@ -36,7 +34,7 @@ internal sealed class BitcoinWatcher(
         var cursor = watch.Cursor?.Split('/');
         _addresses = watch.Places.Keys;
         _follower.Pruned ??=
-            new(chain, _follower.Records, _coins.HeldAtAsync, () => _addresses.Concat(_scanned.Keys), release);
+            new(chain, _follower.Records, _coins.HeldAtAsync, () => _addresses.Concat(_scanned.Keys));
         try
         {
             var searched = await SearchAsync(int.Parse(cursor?[1] ?? "0", provider: null), watch.Places.Count, stop);

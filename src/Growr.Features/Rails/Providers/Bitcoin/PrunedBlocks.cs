@@ -1,5 +1,3 @@
-using Growr.Node.Upgrades;
-
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
 /// <summary>
@@ -8,7 +6,7 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// </summary>
 internal sealed class PrunedBlocks(
     BitcoinChain chain, ChainRecords records, Func<int, Task<List<ChainInput>>> heldAt,
-    Func<IEnumerable<string>> addresses, DataRelease? release)
+    Func<IEnumerable<string>> addresses)
 {
     private Search? _search;
 
@@ -19,8 +17,6 @@ internal sealed class PrunedBlocks(
     /// <exception cref="ChainException">The search has not ended, or has failed.</exception>
     public async Task PassAsync(ChainChanges changes, BlockMark last, CancellationToken stop)
     {
-        // An older release would take a payout whose coins have left there for a failed one.
-        release?.Require(Releases.Fourth);
         var read = changes.Trail.Last;
         var (unspent, sought) = await SearchAsync(read, stop);
         foreach (var made in unspent.Where(coin => coin.Height > read.Height && coin.Height <= last.Height)

@@ -25,9 +25,9 @@ internal sealed class LightningRail(GrowrNode node, LightningSettings options) :
 
     public IReadOnlyList<ProviderSetting> Settings { get; } =
     [
-        new(Connection, IsSecret: true, Since: Releases.Third),
-        new(PayoutsUpTo, IsRequired: false, Since: Releases.Third),
-        new(PayoutsPerDay, IsRequired: false, Since: Releases.Third),
+        new(Connection, IsSecret: true),
+        new(PayoutsUpTo, IsRequired: false),
+        new(PayoutsPerDay, IsRequired: false),
     ];
 
     public IReadOnlyList<RailToken> Tokens { get; } = [new(TokenAmount.Bitcoin, TokenAmount.BitcoinDigits)];
@@ -58,7 +58,6 @@ internal sealed class LightningRail(GrowrNode node, LightningSettings options) :
         using var client = ClientOf(settings);
         var traits = await new WalletTrial(client, options.Network!, InvoiceChecks.MarkOf(tenant), node.Settings.Clock)
             .RunAsync(Pays(settings), stop);
-        if (traits.NeedsNip04) node.Release.Require(Releases.Fourth);
         return traits.AsSettings();
     }
 

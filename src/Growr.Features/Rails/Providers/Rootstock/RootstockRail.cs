@@ -26,7 +26,7 @@ internal sealed class RootstockRail(RootstockSettings options, TimeProvider cloc
     public bool HasInvoices => false;
     public int FirstNumber => 1;
 
-    public IReadOnlyList<ProviderSetting> Settings { get; } = [new(RootstockKey.Setting, Since: Releases.Third)];
+    public IReadOnlyList<ProviderSetting> Settings { get; } = [new(RootstockKey.Setting)];
 
     public IReadOnlyList<RailToken> Tokens { get; } =
     [

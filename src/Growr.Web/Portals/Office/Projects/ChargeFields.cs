@@ -15,7 +15,7 @@ internal sealed class ChargeFields(Words words, LoanTerms terms, Currency curren
     public TermField[] All =>
         [.. Enumerable.Range(0, Math.Min(Charges.Length + 2, LoanCharge.CountMax)).SelectMany(FieldsOf)];
 
-    /// <summary>A project that never had charges gets no list, which older releases could not store.</summary>
+    /// <summary>A project that never had charges gets no list, because even an empty one changes its terms.</summary>
     public LoanTerms After(SentForm form)
     {
         if (!form.Has(SortName(0)))

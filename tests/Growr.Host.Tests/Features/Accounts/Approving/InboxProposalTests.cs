@@ -5,7 +5,6 @@ using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals.Forms;
 using Growr.Node.Running;
-using Growr.Node.Upgrades;
 
 namespace Growr.Host.Tests.Features.Accounts.Approving;
 
@@ -41,14 +40,12 @@ public sealed class InboxProposalTests(WalletHouse house) : IClassFixture<Wallet
         Assert.Equal([newer], await WaitingAsync());
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_refused_change_leaves_its_proposal_open(bool awaitsUpgrade)
+    [Fact]
+    public async Task A_refused_change_leaves_its_proposal_open()
     {
         var id = await ProposeAsync();
         var confirming = new SentCommand(_lender.SecondAdmin, Small);
-        Gifts.Faults.Enqueue(awaitsUpgrade ? new RefusedError(DataRelease.NotYet) : RefusedError.NotFound("No box."));
+        Gifts.Faults.Enqueue(RefusedError.NotFound("No box."));
         await Assert.ThrowsAsync<RefusedError>(() => confirming.SendAsync(_lender.Gate));
         Assert.Equal([id], await WaitingAsync());
 

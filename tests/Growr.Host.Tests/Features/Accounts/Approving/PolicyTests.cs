@@ -47,11 +47,10 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
     }
 
     [Fact]
-    public async Task Without_the_field_an_organization_is_BASIC_and_is_stored_as_before()
+    public async Task Without_the_field_an_organization_is_BASIC()
     {
         await FoundAsync(null);
-        var withSharedKeys = _lender.Stored() with { HasOwnKeys = false };
-        Assert.Equal((Basic, Releases.First), (Policy, SinceAttribute.Of(withSharedKeys)));
+        Assert.Equal(Basic, Policy);
     }
 
     [Fact]

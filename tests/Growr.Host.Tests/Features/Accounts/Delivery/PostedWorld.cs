@@ -34,7 +34,7 @@ internal sealed class PostedWorld : IAsyncDisposable
         var doors = new AttemptLimits(store, Clock);
         var commands = new DoneCommands(keys, Clock);
         Users = new UserAccounts(
-            store, keys, _hasher, doors, _codes, commands, _ => false, Clock, Composition.Features, () => IsUpgraded);
+            store, keys, _hasher, doors, _codes, commands, _ => false, Clock, Composition.Features);
         Outbox = new Outbox(store, Users, _codes, new(Gauges.Unread),
             sendsMail ? [Post, Mail] : [Post],
             _ => "Ahero", Clock, Log.For<Outbox>());
@@ -48,8 +48,6 @@ internal sealed class PostedWorld : IAsyncDisposable
         Logins = new Logins(store, keys, Users, Factors, Phones, _hasher, doors, null!, _ => false, Clock);
     }
 
-    /// <summary>False for a cluster that still has a member of the previous release.</summary>
-    public bool IsUpgraded { get; set; } = true;
     public AccountsStore Store { get; }
     public string CustodyFolder => Path.Combine(_folder.Path, "custody");
     public PersonKeyFiles Persons { get; }

@@ -5,7 +5,6 @@ using Growr.Features.Reports;
 using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Support;
-using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Features.Network.Recovery;
 
@@ -38,25 +37,6 @@ public sealed class MonthHashTests
 
         await Wait.UntilAsync(() => $"{node.Log}".Contains("A witness holds entries", StringComparison.Ordinal));
         Assert.True(node.Node.IsRestored);
-    }
-
-    [Fact, Requires(Need.Deep, Need.Build)]
-    public async Task Release_1_2_0_finds_a_project_behind_that_row()
-    {
-        var program = (await Bash.RunAsync("tests/build-release 75d4fdbc", Sources.Root)).Trim();
-        using var data = new TestFolder();
-        await using var node = await new TestNode(Clock).StartAsync();
-        var office = await OpenAsync(node);
-        await CloseAsync(node, new(office.Id));
-        var project = await office.ProjectAsync();
-
-        await using var fund = GrowrProcess.StartOf(program, "run", "--json", "--data", data.Path, "--ask-loopback",
-            "--listen", "127.0.0.1:0", "--http", "127.0.0.1:0", "--network", "test", "--visit-every", "1",
-            "--join", $"127.0.0.1:{node.Address.Port}", "--trust", node.Did);
-
-        var reader = new ApiClient(new((await fund.JsonAsync()).Text("http")!));
-        await Wait.UntilPassesAsync(async () => Assert.Contains(
-            project, $"{await reader.DataAsync("{ networkProjects { edges { node { projectKey } } } }")}"));
     }
 
     private static async Task<Office> OpenAsync(TestNode node)
