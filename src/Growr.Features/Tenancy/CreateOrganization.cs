@@ -1,5 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Upgrades;
 
 namespace Growr.Features.Tenancy;
 
@@ -44,6 +45,7 @@ internal sealed record CreateOrganization(NewOrganization Organization, NewAdmin
                 throw new RefusedError(Codes.Duplicate,
                     $"This node already has an organization {wanted.Name}. Choose another name.", "organization.name");
             }
+            await call.Get<UpgradeRunner>().SkipAsync(wanted.Id);
         }
         if (await call.Node.Dates.OfAsync(wanted.Id) is null)
             (await call.Node.Dates.OpenAsync(wanted, command, call.User)).OrThrow();

@@ -105,6 +105,19 @@ internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILog
         }
     }
 
+    /// <inheritdoc cref="Require"/>
+    /// <returns>False if the work has stopped it.</returns>
+    public async Task<bool> RequireAsync(TenantId tenant, Func<Task> work)
+    {
+        try { await work(); }
+        catch (Exception fault) when (!IsOfNode(fault))
+        {
+            Stop(tenant, ReasonOf(DamageIn(fault) ?? fault));
+            return false;
+        }
+        return true;
+    }
+
     /// <summary>One organization's part of an answer or a search about all; empty if that part fails.</summary>
     /// <remarks>Only damage stops it, so that no request can stop an organization by what it asks.</remarks>
     public IReadOnlyList<T> Read<T>(TenantId tenant, Func<IEnumerable<T>> read)

@@ -1,8 +1,8 @@
 namespace Growr.Actors.Common;
 
 /// <summary>
-/// The numbers of all advisory locks in PostgreSQL. They never change, because two releases share a database during
-/// an upgrade.
+/// The numbers of all advisory locks in PostgreSQL. They never change, because a release finds by them that another
+/// one is running.
 /// </summary>
 public static class Locks
 {
@@ -15,7 +15,8 @@ public static class Locks
 
     /// <summary>Something that only one member at a time may change.</summary>
     public static readonly DatabaseLock Release = Turn(0), Organizations = Turn(1), Keys = Turn(2), Sealing = Turn(3),
-        Tables = Turn(4), Deletions = Turn(8), Members = Turn(9), FundingAddresses = Turn(10), Arrival = Turn(11);
+        Tables = Turn(4), Deletions = Turn(8), Members = Turn(9), FundingAddresses = Turn(10), Arrival = Turn(11),
+        Upgrade = Turn(12);
 
     private static DatabaseLock Turn(int number) => new(7404, number);
 }

@@ -32,6 +32,15 @@ internal sealed class Mark<T>(string name, Func<long, T> read, Func<T, long> wri
         .Where(row => row.Name.StartsWith(name, StringComparison.Ordinal))
         .ToDictionary(row => row.Name[name.Length..], row => read(row.Offset));
 
+    /// <summary>The organizations that have it.</summary>
+    public Task<List<TenantId>> OwnersAsync(AccountsStore store) => store.ReadAsync(
+        new("""SELECT "TenantId" FROM followers WHERE "Name" = @p1""", name), row => new TenantId(row.GetString(0)));
+
+    /// <summary>The statement that sets it, unless it is set.</summary>
+    public Sql Adding(TenantId tenant, T value) => new(
+        """INSERT INTO followers ("TenantId", "Name", "Offset") VALUES (@p1, @p2, @p3) ON CONFLICT DO NOTHING""",
+        tenant.Value, name, write(value));
+
     public Mark<T> Below(string rest) => new(name + rest, read, write);
 
     /// <returns>False if it no longer has the value that the caller has read.</returns>
