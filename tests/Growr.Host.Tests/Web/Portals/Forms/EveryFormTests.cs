@@ -1,5 +1,5 @@
+using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Backup.Leaving;
-using Growr.Host.Tests.Backup.Returning;
 using Growr.Host.Tests.Features.Guarantees;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;

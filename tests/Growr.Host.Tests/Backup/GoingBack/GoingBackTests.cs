@@ -23,7 +23,7 @@ using Growr.Node.Jobs;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Backup.Leaving.LeavingSteps;
 
-namespace Growr.Host.Tests.Backup.Returning;
+namespace Growr.Host.Tests.Backup;
 
 /// <summary>One organization goes back to a backup while its node runs.</summary>
 [Slow]

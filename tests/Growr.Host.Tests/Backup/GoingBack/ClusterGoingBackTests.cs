@@ -15,7 +15,7 @@ using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Backup.Returning;
+namespace Growr.Host.Tests.Backup;
 
 [Slow, Requires(Need.PostgreSql)]
 public sealed class ClusterGoingBackTests(PostgresServer server, ITestOutputHelper output)

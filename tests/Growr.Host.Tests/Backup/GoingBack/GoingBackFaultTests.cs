@@ -11,7 +11,7 @@ using Growr.Node.Custody;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Backup.Leaving.LeavingSteps;
 
-namespace Growr.Host.Tests.Backup.Returning;
+namespace Growr.Host.Tests.Backup;
 
 /// <summary>Damage, crashes and wrong backups, while one organization goes back.</summary>
 [Slow]

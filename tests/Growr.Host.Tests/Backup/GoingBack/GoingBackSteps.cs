@@ -7,7 +7,7 @@ using Growr.Host.Tests.Support;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Backup.Returning;
+namespace Growr.Host.Tests.Backup;
 
 internal static class GoingBackSteps
 {
