@@ -65,12 +65,7 @@ internal static class Applying
                     WasAsked = !IsDryRun(loan),
                 });
         var terms = held!.Terms.PricedAt(loan.Application!.Verification.PricedRate);
-        var granted = new ReservationGranted(meta, loan.Key, terms, held.CriteriaVersion, ModeOf(loan, held))
-        {
-            IsByBalance = true,
-            CapsCapitalised = terms.GraceMode == GraceMode.Capitalise,
-            LimitsCashBack = !terms.CashBackRate.IsZero,
-        };
+        var granted = Granted(loan, terms, held.CriteriaVersion, ModeOf(loan, held), meta);
         return granted.ApprovalMode == ApprovalMode.Auto
             ? Accept<ILoanEvent>(granted)
             : Accept<ILoanEvent>(granted, Applied(loan.Apply(granted), meta));
@@ -83,11 +78,20 @@ internal static class Applying
             return refusal is not null
                 ? Accept<ILoanEvent>(new ApprovalFailed(meta, loan.Key, loan.Began, refusal))
                 : Accept<ILoanEvent>(Approved(loan, loan.ApprovedOn!.Value, meta));
-        return refusal is not null
-            ? Accept<ILoanEvent>(new ApplicationDeclined(
-                meta, loan.Key, loan.Began, Decline(FailedIn(refusal, Checks.Funds)), IsHeld: true))
-            : Accept<ILoanEvent>(Applied(loan, meta), Approved(loan, loan.Application!.On, meta));
+        if (refusal is not null)
+            return Accept<ILoanEvent>(new ApplicationDeclined(
+                meta, loan.Key, loan.Began, Decline(FailedIn(refusal, Checks.Funds)), IsHeld: true));
+        ILoanEvent[] approved = [Applied(loan, meta), Approved(loan, loan.Application!.On, meta)];
+        if (!loan.Contract!.AllowsPyramiding)
+            return Accept(approved);
+        // An earlier release stopped between the two steps. The newest agreement is true only under today's rules.
+        var granted = Granted(loan, loan.Contract.Terms, loan.CriteriaVersion, ApprovalMode.Auto, meta);
+        return Accept<ILoanEvent>([granted, .. approved]);
     }
+
+    private static ReservationGranted Granted(
+        Loan loan, LoanTerms terms, int criteriaVersion, ApprovalMode mode, EventMeta meta) =>
+        new(meta, loan.Key, terms, criteriaVersion, mode) { HasPresentRules = true };
 
     private static LoanApproved Approved(Loan loan, DateOnly on, EventMeta meta) =>
         new(meta, loan.Key, on) { PlannedOn = loan.Application!.DecideUntil is null ? loan.Application.On : on };
@@ -98,7 +102,7 @@ internal static class Applying
         return new(meta, loan.Key, application.ProjectKey, contract.Terms, application.Amount, application.Duration,
             loan.CriteriaVersion, application.On)
         {
-            AgreementVersion = AgreementVersions.Of(application, contract),
+            AgreementVersion = AgreementVersions.Newest,
         };
     }
 

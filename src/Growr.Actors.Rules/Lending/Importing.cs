@@ -25,11 +25,19 @@ public static class Importing
         {
             DueDates = application.DueDates,
             Opening = opening,
-            HasEarlierRules = true,
-            AllowsPyramiding = true,
-            RaisesUntil = DateOnly.MaxValue,
-            ShortPayoffs = ShortPayoffRule.NoRebate,
+            ShortPayoffs = ShortPayoffRule.RestDueLast,
         };
+
+    internal static LoanContract ContractOf(LoanImported imported)
+    {
+        var contract = ContractOf(imported.Application, imported.Terms, imported.Opening) with
+        {
+            KeepsInstalments = imported.KeepsInstalments,
+            CostBefore = imported.CostBefore,
+            PenaltiesBefore = imported.PenaltiesBefore,
+        };
+        return imported.HasPresentRules ? contract : EarlierContracts.WithEarlierRules(contract);
+    }
 
     /// <summary>Without <paramref name="isCapped"/>, what was paid before the import does not lower the caps.</summary>
     public static Decision<ILoanEvent> Decide(Loan loan, Import import, EventMeta meta, bool isCapped = true)
@@ -48,8 +56,8 @@ public static class Importing
             opening = opening with { MovesPeriods = false };
         var contract = ContractOf(import.Application, import.Terms, opening);
         var isPartlyPaid = ImportedAccount.IsOldestPartlyPaid(contract, import.DisbursedOn, opening);
-        if (isCapped)
-            contract = ImportedAccount.WithCapsUsed(contract, import);
+        // Only the earlier rules leave interest that was added to the balance out of the cap.
+        contract = isCapped ? ImportedAccount.WithCapsUsed(contract, import) : contract with { HasEarlierRules = true };
         var account = LoanAccount.Open(contract with { KeepsInstalments = isPartlyPaid }, import.DisbursedOn);
         var imported = new LoanImported(
             meta,
@@ -65,6 +73,7 @@ public static class Importing
             KeepsInstalments = isPartlyPaid,
             CostBefore = contract.CostBefore,
             PenaltiesBefore = contract.PenaltiesBefore,
+            HasPresentRules = true,
         };
         var days = account.ArrearsOn(opening.On).DaysPastDue;
         return days > import.Terms.DefaultAfterDays

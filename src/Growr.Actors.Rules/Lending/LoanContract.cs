@@ -19,8 +19,8 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     public bool IsAsReleased { get; init; }
 
     /// <summary>
-    /// Counted as release 1.1.0 did, which in a few cases asks for more than the agreement allows. A loan keeps these
-    /// rules until they make a difference (<see cref="Recounting"/>), so that release can read its events.
+    /// Counted as release 1.1.0 did, which in a few cases asks for more than the agreement allows. A loan from before
+    /// release 2.0.0 keeps these rules until they make a difference (<see cref="Recounting"/>).
     /// </summary>
     public bool HasEarlierRules { get; init; }
 

@@ -34,6 +34,9 @@ public static partial class LoanEvents
         /// <summary>What the loan had used up of its two caps before the import; null for none.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? CostBefore { get; init; }
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? PenaltiesBefore { get; init; }
+
+        /// <inheritdoc cref="ReservationGranted.HasPresentRules"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool HasPresentRules { get; init; }
     }
 
     /// <summary>The import was wrong: the loan is cancelled, and its number is free again.</summary>
@@ -44,7 +47,10 @@ public static partial class LoanEvents
     public sealed record ReservationGranted(EventMeta Meta, LoanKey LoanKey, LoanTerms Terms, int CriteriaVersion, ApprovalMode ApprovalMode)
         : ILoanEvent
     {
-        /// <summary>Whether the loan is counted by today's rules from its start; false in events of before.</summary>
+        /// <summary>False before release 2.0.0, where <see cref="EarlierContracts"/> gives the rules.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool HasPresentRules { get; init; }
+
+        /// <summary>Releases 1.1.0 to 1.5.0 set it. The fields from here on only tell earlier rules apart.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsByBalance { get; init; }
 
         /// <summary>The terms add interest to the balance, and the cap limits that from the start.</summary>

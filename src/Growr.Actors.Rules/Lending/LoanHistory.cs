@@ -23,18 +23,7 @@ internal static class LoanHistory
         LoanImported e => Import(loan, e),
         ReservationGranted e => loan with
         {
-            Contract = new LoanContract(e.Terms, loan.Application!.Amount, loan.Application.Duration)
-            {
-                DueDates = loan.Application.DueDates,
-                IsAsReleased = !e.IsByBalance,
-                HasEarlierRules = !e.CapsCapitalised,
-                AllowsPyramiding = true,
-                RaisesUntil = DateOnly.MaxValue,
-                HasEarlierCashBack = !e.LimitsCashBack,
-                ShortPayoffs = loan.Application.Clauses is { ExplainsPrepayment: true } && e.Terms.GivesRebate()
-                    ? ShortPayoffRule.RestDueNext
-                    : ShortPayoffRule.NoRebate,
-            },
+            Contract = ContractOf(loan.Application!, e),
             CriteriaVersion = e.CriteriaVersion,
             Step = e.ApprovalMode == ApprovalMode.Auto ? LoanStep.AskingFunds : LoanStep.None, Steps = loan.Steps + 1,
         },
@@ -188,16 +177,22 @@ internal static class LoanHistory
     /// <summary>The payment is not under way any more; another one may be.</summary>
     private static Loan Without(Loan loan, PaymentKey payment) => loan.PayoutUnderWay == payment ? loan with { PayoutUnderWay = null } : loan;
 
+    private static LoanContract ContractOf(LoanApplication application, ReservationGranted granted)
+    {
+        var contract = new LoanContract(granted.Terms, application.Amount, application.Duration)
+        {
+            DueDates = application.DueDates,
+            // A new plan can bring a rebate later, but then no agreement says that the rest is due early.
+            ShortPayoffs = granted.Terms.GivesRebate() ? ShortPayoffRule.RestDueNext : ShortPayoffRule.RestDueLast,
+        };
+        return granted.HasPresentRules ? contract : EarlierContracts.Granted(contract, granted, application.Clauses);
+    }
+
     /// <summary>No payment of this node paid it out; its own key stands for that one.</summary>
     private static Loan Import(Loan loan, LoanImported e)
     {
         var application = e.Application;
-        var contract = Importing.ContractOf(application, e.Terms, e.Opening) with
-        {
-            KeepsInstalments = e.KeepsInstalments,
-            CostBefore = e.CostBefore,
-            PenaltiesBefore = e.PenaltiesBefore,
-        };
+        var contract = Importing.ContractOf(e);
         var account = LoanAccount.Open(contract, e.DisbursedOn);
         if (account.Outstanding != e.Outstanding)
             throw new InvalidOperationException("The arithmetic no longer gives what was stored for an imported loan.");

@@ -4,10 +4,15 @@ using static Growr.Actors.Lending.LoanEvents;
 namespace Growr.Actors.Lending;
 
 /// <summary>
+/// Only loans from before release 2.0.0 are counted again (<see cref="EarlierContracts"/>).
 /// A loan leaves the <see cref="LoanContract.HasEarlierRules">earlier rules</see> as soon as they ask for more than its
 /// agreement allows: above a cap, after a write-off or a new plan, or for a payoff on a day that a due date moved to.
 /// It leaves <see cref="LoanContract.AllowsPyramiding"/> and <see cref="ShortPayoffRule.NoRebate"/> in the same way.
 /// </summary>
+/// <remarks>
+/// LIMIT: after a correction, the amount due stays too high until the day's end. And an overcharge can go unnoticed
+/// for good if a backdated payment, a reversal or an undone write-off leaves it paid, or if the loan is written off.
+/// </remarks>
 internal static class Recounting
 {
     /// <summary>Whether the account asks for something else than today's rules would.</summary>

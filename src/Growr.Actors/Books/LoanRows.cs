@@ -13,6 +13,7 @@ internal static class LoanRows
         // The application of an imported loan names the borrower.
         if (form.Type.IsAssignableTo(typeof(ILoanEvent))) RowForm.Leave(form, "meta", "loanKey", "application");
         if (form.Type == typeof(LoanEvents.LoanRescheduled)) RowForm.Leave(form, "curesWhenDue");
+        if (form.Type == typeof(LoanEvents.LoanImported)) RowForm.Leave(form, "hasPresentRules");
     });
 
     private static readonly RowForm Records = new(form =>

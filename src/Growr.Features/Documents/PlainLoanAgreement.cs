@@ -62,7 +62,7 @@ internal static class PlainLoanAgreement
         };
         var contract = new LoanContract(terms, Money.Parse("20000", lender.Currency), 6);
         return Write(lender, "-", "-", language, new(
-            ClausedVersion, contract, today, today, new(PaymentRail.Cash, null), "-", "-", "-", "-",
+            AgreementVersions.Newest, contract, today, today, new(PaymentRail.Cash, null), "-", "-", "-", "-",
             new(NamesAuditor: true, HasSheets: true)));
     }
 

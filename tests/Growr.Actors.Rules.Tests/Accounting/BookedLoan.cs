@@ -8,7 +8,7 @@ namespace Growr.Actors.Tests.Accounting;
 /// <summary>One loan, the days on which things are entered for it, and its accounts.</summary>
 internal sealed class BookedLoan(DateOnly first)
 {
-    public LoanStories Story { get; } = new();
+    public LoanStories Story { get; init; } = new();
 
     public Loan Loan { get; set; } = Loan.Empty(LoanStories.Id);
 

@@ -26,9 +26,11 @@ public sealed class CashBackLimitTests
     public void Cash_back_is_at_most_what_the_loan_has_cost(int feePercent, bool isEarlier, string earned)
     {
         var stories = new LoanStories();
-        stories.Lent(Rewarding with { DisbursementFeeRate = RateE4.FromPercent(feePercent) }, "50000", 12, On);
-        var loan = stories.Events.Aggregate(Loan.Empty(Id), (one, happened) => one.Apply(
-            isEarlier && happened is LoanEvents.ReservationGranted e ? e with { LimitsCashBack = false } : happened));
+        if (isEarlier)
+            stories.WithEarlierBeginnings()
+                .Storing<LoanEvents.ReservationGranted>(granted => granted with { LimitsCashBack = false });
+        var terms = Rewarding with { DisbursementFeeRate = RateE4.FromPercent(feePercent) };
+        var loan = stories.Lent(terms, "50000", 12, On);
         Assert.Equal(Kesh(earned), stories.Do(loan, stories.Repay("p", "50000", On)).CashBack);
     }
 

@@ -15,6 +15,8 @@ public sealed class CorrectionPropertyTests
         var random = new Random(seed);
         var books = new BookedLoan(PaidOutOn);
         books.Story.Clauses = new(false, false) { ExplainsPrepayment = random.Next(2) == 0 };
+        if (random.Next(2) == 0)
+            books.Story.WithEarlierBeginnings();
         var terms = Terms with
         {
             Type = random.Next(2) == 0 ? LoanType.Flat : LoanType.Declining,

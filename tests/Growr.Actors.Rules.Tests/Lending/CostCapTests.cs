@@ -28,7 +28,6 @@ public sealed class CostCapTests
         var first = _stories.Lent(terms, "10000.00", 24, On);
         var replanned = _stories.Replanned(
             _stories.Lent(Capped, "10000.00", 6, On), terms with { TotalCostCap = RateE4.OneHundredPercent }, 24, On);
-        Assert.Equal((5, 4), (first.AgreementVersion, replanned.AgreementVersion));
         Assert.All([first, replanned], loan => Assert.Equal(
             (Kesh("12000.00"), Kesh("12000.00")), (loan.Account!.Outstanding, loan.Account.PayoffOn(On.AddYears(3)))));
     }
@@ -74,7 +73,7 @@ public sealed class CostCapTests
     /// <summary>With a new plan as release 1.1.0 stored it.</summary>
     private Loan Above()
     {
-        var loan = _stories.Lent(Capped, "10000.00", 6, On);
+        var loan = _stories.WithEarlierBeginnings().Lent(Capped, "10000.00", 6, On);
         return _stories.Stored(loan, meta =>
             new LoanRescheduled(meta, loan.Key, Other, On, Adding, 24, "flood", On.AddYears(2))
             {

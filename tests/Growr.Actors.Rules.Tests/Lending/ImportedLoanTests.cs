@@ -3,6 +3,7 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tests.Accounting;
+using Growr.Actors.Tests.Support;
 using static Growr.Actors.Lending.LoanCommands;
 using static Growr.Actors.Tests.Lending.LoanStories;
 
@@ -165,7 +166,11 @@ public sealed class ImportedLoanTests
         var stories = new LoanStories();
         var loan = stories.Do(Loan.Empty(Id), import);
         Assert.Equal(Kesh("21667.50"), loan.Account!.PayoffOn(On));
-        Assert.Equal(Kesh("22000.00"), stories.Do(loan, stories.End(On)).Account!.Outstanding);
+        Assert.Equal(Kesh("22000.00"), loan.Account.Outstanding);
+        var earlier = new LoanStories().WithEarlierBeginnings().Do(Loan.Empty(Id), import);
+        Assert.Equal(Kesh("22000.00"), stories.Do(earlier, stories.End(On)).Account!.Outstanding);
+        var trial = Decisions.EventsOf(Importing.Decide(Loan.Empty(Id), import, stories.Meta(import), isCapped: false));
+        Assert.True(Assert.IsType<LoanEvents.LoanImported>(trial[0]).Outstanding > Kesh("22000.00"));
         Assert.Equal(Codes.Validation, stories.Refused(Loan.Empty(Id),
             import with { Opening = import.Opening with { Principal = Kesh("22000.01") } }).Code);
     }
@@ -192,7 +197,7 @@ public sealed class ImportedLoanTests
         // The flat interest of 3,600.00 is the whole cap, and 1,200.00 of it are paid.
         var (stories, import) = (new LoanStories(), Declining(left: 8));
         if (isEarlier)
-            stories.Storing<LoanEvents.LoanImported>(imported => imported with { CostBefore = null });
+            stories.WithEarlierBeginnings().Storing<LoanEvents.LoanImported>(old => old with { CostBefore = null });
         var loan = stories.Do(Loan.Empty(Id), import with
         {
             Terms = import.Terms with { Type = LoanType.Flat, TotalCostCap = RateE4.FromPercent(18) },

@@ -67,6 +67,7 @@ public sealed class InstalmentCeilingTests
     [Fact]
     public void An_instalment_that_an_earlier_release_has_raised_is_put_right_and_its_late_fee_goes()
     {
+        _books.Story.WithEarlierBeginnings();
         Import("4400");
         PayAsReleased("early", "4400", DueOn.AddDays(-3));
         PayAsReleased("agreed", "4400", DueOn.AddMonths(1));
@@ -90,6 +91,7 @@ public sealed class InstalmentCeilingTests
     [Fact]
     public void Instalments_that_an_earlier_release_has_lowered_stay_that_low()
     {
+        _books.Story.WithEarlierBeginnings();
         Import("5200");
         PayAsReleased("early", "15000", DueOn);
         var told = Unpaid();

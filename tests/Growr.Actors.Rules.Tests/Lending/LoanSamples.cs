@@ -46,7 +46,7 @@ public sealed class LoanSamples : IJournalSamples
 
     private static List<ILoanEvent> Rescheduled()
     {
-        var stories = new LoanStories();
+        var stories = new LoanStories().WithEarlierBeginnings();
         var loan = stories.Do(stories.Disbursed,
             new PauseDelinquency(Id, stories.NextId, Admin, new DateOnly(2026, 2, 15), new DateOnly(2026, 2, 20), "flood"));
         loan = stories.Do(loan, new ProposeReschedule(Id, stories.NextId, Admin, Terms, 8, "flood"));

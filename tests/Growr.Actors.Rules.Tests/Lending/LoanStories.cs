@@ -69,6 +69,25 @@ internal sealed class LoanStories
         return this;
     }
 
+    /// <summary>From now on, loans begin with the events of release 1.5.0, and so under earlier rules.</summary>
+    public LoanStories WithEarlierBeginnings() =>
+        Storing<LoanEvents.ReservationGranted>(AsReleased).Storing<LoanEvents.LoanImported>(AsReleased);
+
+    private static LoanEvents.ReservationGranted AsReleased(LoanEvents.ReservationGranted granted) => granted with
+    {
+        HasPresentRules = false,
+        IsByBalance = true,
+        CapsCapitalised = granted.Terms.GraceMode == GraceMode.Capitalise,
+        LimitsCashBack = !granted.Terms.CashBackRate.IsZero,
+    };
+
+    private static LoanEvents.LoanImported AsReleased(LoanEvents.LoanImported imported)
+    {
+        var earlier = imported with { HasPresentRules = false };
+        var account = LoanAccount.Open(Importing.ContractOf(earlier), earlier.DisbursedOn);
+        return earlier with { EndsOn = account.EndsOn, Outstanding = account.Outstanding };
+    }
+
     private Loan Store(Loan loan, IEnumerable<ILoanEvent> events)
     {
         var stored = events.Select(_asStored).ToList();

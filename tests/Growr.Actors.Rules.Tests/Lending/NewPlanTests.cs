@@ -93,7 +93,7 @@ public sealed class NewPlanTests
         var terms =
             Dear with { InterestRate = RateE4.FromPercent(24), EarlySettlementRebate = EarlySettlementRebate.ProRata };
         // The earlier release gave this payment no rebate.
-        var lent = _stories.Lent(terms, "12000.00", 12, On);
+        var lent = _stories.WithEarlierBeginnings().Lent(terms, "12000.00", 12, On);
         var loan = _stories.StoredRepayment(lent, "p", Kesh("11160.00"), On);
         Assert.Equal(Kesh("840.00"), loan.Account!.PayoffOn(On));
         var account = _stories.Replanned(loan, terms, 3, On).Account!;

@@ -51,6 +51,7 @@ public sealed class PyramidingTests
     [Fact]
     public void A_running_loan_gets_back_what_an_earlier_release_overcharged()
     {
+        _stories.WithEarlierBeginnings();
         var (loan, today) = (Lent(LoanType.Declining), On.AddMonths(8).AddDays(1));
         loan = Payments(loan, 0).Aggregate(loan, AsReleased);
         loan = loan with { Account = loan.Account!.AdvanceTo(today) };
@@ -64,6 +65,7 @@ public sealed class PyramidingTests
     [Fact]
     public void A_repaid_loan_gets_it_back_as_credit()
     {
+        _stories.WithEarlierBeginnings();
         var (loan, today) = (Lent(LoanType.Declining), On.AddMonths(8).AddDays(1));
         loan = AsReleased(Payments(loan, 0).Aggregate(loan, AsReleased), new(today, new("fees"), Kesh("2000")));
         loan = _stories.Stored(loan, meta => new LoanRepaid(meta, new(Id.Key), today, Kesh("0")));

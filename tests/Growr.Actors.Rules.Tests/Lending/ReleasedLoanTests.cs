@@ -47,7 +47,7 @@ public sealed class ReleasedLoanTests
     /// <summary>A loan as the first release left it: what it computed is in its events.</summary>
     private static Loan Released(params (string Key, string Amount)[] payments)
     {
-        var stories = new LoanStories();
+        var stories = new LoanStories().WithEarlierBeginnings();
         _ = stories.Disbursed;
         var terms = new LoanTerms { Type = LoanType.Declining, InterestRate = RateE4.FromPercent(24) };
         var account = LoanAccount.Open(new LoanContract(terms, Kesh("600.00"), 6) { IsAsReleased = true }, On);

@@ -18,13 +18,13 @@ public sealed class ShortPayoffTests
         EarlySettlementRebate = EarlySettlementRebate.ProRata,
     };
 
-    private readonly LoanStories _stories = new() { Clauses = new(false, false) { ExplainsPrepayment = true } };
+    private readonly LoanStories _stories = new();
 
     [Fact]
     public void The_rest_is_due_on_the_next_due_date()
     {
         var loan = LoanViews.Of(Pay(Lent(ProRata), Kesh("24380"), FirstDueOn));
-        Assert.Equal((8, Kesh("100")), (loan.AgreementVersion, loan.OutstandingAmount));
+        Assert.Equal((9, Kesh("100")), (loan.AgreementVersion, loan.OutstandingAmount));
         Assert.Equal((FirstDueOn.AddMonths(1), Kesh("100")), (loan.NextDue!.On, loan.NextDue.Amount));
     }
 
@@ -35,7 +35,8 @@ public sealed class ShortPayoffTests
     [InlineData(EarlySettlementRebate.Actuarial, false)]
     public void A_shortfall_stays_what_it_is_on_any_day_and_under_any_grace(EarlySettlementRebate rebate, bool isNew)
     {
-        _stories.Clauses = isNew ? _stories.Clauses : null;
+        if (!isNew)
+            _stories.WithEarlierBeginnings();
         foreach (var grace in Enum.GetValues<GraceMode>())
             for (var on = PaidOutOn; on < PaidOutOn.AddYears(1); on = on.AddDays(23))
             {
@@ -79,7 +80,8 @@ public sealed class ShortPayoffTests
     [Fact]
     public void A_running_loan_gets_its_missed_rebate_without_becoming_late_or_changing_a_closed_month()
     {
-        var books = BookedLoan.Lent(ProRata, "24000", 12, PaidOutOn).On(FirstDueOn);
+        var books = new BookedLoan(PaidOutOn) { Story = _stories.WithEarlierBeginnings(), Loan = Lent(ProRata) };
+        books.On(FirstDueOn);
         books.Loan = books.Story.StoredRepayment(books.Loan, "short", Kesh("24380"), FirstDueOn);
         Assert.Equal(Kesh("5380"), books.Loan.Account!.Outstanding);
         Assert.Equal(DateOnly.MinValue, LoanDays.NextChangeOn(books.Loan));

@@ -32,6 +32,7 @@ public sealed class WriteOffTests
     [Fact]
     public void A_debt_that_an_earlier_write_off_raised_is_lowered_when_the_next_day_ends()
     {
+        _stories.WithEarlierBeginnings();
         var late = _stories.Do(_stories.Lent(Declining, "100000.00", 36, On), _stories.End(LostOn));
         var lost =
             _stories.Stored(late, meta => new LoanWrittenOff(meta, late.Key, Other, LostOn, Kesh("100000"), "x"));

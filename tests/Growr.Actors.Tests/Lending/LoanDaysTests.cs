@@ -97,7 +97,7 @@ public sealed class LoanDaysTests
             yield break;
         foreach (var isFirst in (bool[])[false, true])
         {
-            var contract = account.Contract with { HasEarlierRules = true, IsAsReleased = isFirst };
+            var contract = EarlierContracts.WithEarlierRules(account.Contract) with { IsAsReleased = isFirst };
             var opened = LoanAccount.Open(contract, account.DisbursedOn);
             yield return loan with { Account = account.Facts.Aggregate(opened, (one, fact) => one.Add(fact)) };
         }

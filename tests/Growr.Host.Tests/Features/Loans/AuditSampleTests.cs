@@ -60,7 +60,7 @@ public sealed class AuditSampleTests(LendingHouse house)
         await lender.DoAsync(new UpdateOrganization(
             new() { AgentCashMax = Kes("9000") }, (int)house.Node.FindOrganization(lender.Tenant)!.Version));
         var later = await lender.LoanAsync(await lender.LendAsync(member));
-        Assert.Equal((7, new AgreementClauses(false, false), new AgreementClauses(true, true)),
+        Assert.Equal((9, new AgreementClauses(false, false), new AgreementClauses(true, true)),
             (earlier.AgreementVersion, (await lender.LoanAsync(earlier.Key)).AgreementClauses, later.AgreementClauses));
 
         foreach (var other in (Caller[])[lender.Agent.Caller, member.Caller, lender.Admin with { Role = Role.Auditor }])

@@ -236,7 +236,7 @@ public sealed class LoanApiTests(LendingHouse house)
         using var folder = new TestFolder();
         var paper = Path.Combine(folder.Path, "agreement.pdf");
         await File.WriteAllBytesAsync(paper, agreement.GetProperty("content").GetBytesFromBase64(), TestContext.Current.CancellationToken);
-        Assert.Contains("growr-loan-agreement/7", await File.ReadAllTextAsync(paper, TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        Assert.Contains("growr-loan-agreement/9", await File.ReadAllTextAsync(paper, TestContext.Current.CancellationToken), StringComparison.Ordinal);
         var signatures = agreement.GetProperty("signatures").EnumerateArray().Select((one, i) => folder.Write($"{i}.jws", one.GetString()!)).ToArray();
         var verified = await InProcess.RunAsync("document", "verify", paper, "--signature", signatures[0], "--signature", signatures[1],
             "--key", LendingHouse.TextOf(data, "loan", "verifierDid"), "--key", LendingHouse.TextOf(data, "loan", "userDid"), "--json");

@@ -1,0 +1,114 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Tests.Accounting;
+using static Growr.Actors.Lending.LoanEvents;
+using static Growr.Actors.Tests.Lending.LoanStories;
+
+namespace Growr.Actors.Tests.Lending;
+
+/// <summary>
+/// Two loans have the same terms and the same story. One begins under today's rules, and the other begins as in
+/// release 1.5.0 and relies on <see cref="Recounting"/>. They ask for the same amounts, except where the recount is
+/// late or missing. There the new loan never costs more, and the old one would equal it without its earlier rules.
+/// </summary>
+public sealed class PresentRulesPropertyTests
+{
+    private const int DaysAfterEnd = 60;
+
+    private readonly HashSet<string> _endedRules = [];
+    private int _days;
+    private int _recounted;
+    private int _missed;
+
+    [Fact]
+    public void A_new_loan_asks_for_what_a_recounted_one_does_and_never_for_more()
+    {
+        var count = Depth.Pick(100, 500, 2_000);
+
+        Worlds.Play(count, Play, until: _ => _endedRules.Count == 4, summary: () =>
+            $"{_days} days compared, {_recounted} old loans recounted, {_missed} left with a missed recount");
+
+        Assert.True(_missed < count / 10, $"{_missed} old loans differed at the end of a day.");
+    }
+
+    private void Play(int seed)
+    {
+        var draw = new RandomLoan(new Random(seed));
+        var present = draw.Begun(new());
+        var earlier = draw.Begun(new LoanStories().WithEarlierBeginnings());
+        var days = present.Loan.Account!.EndsOn.DayNumber - present.Today.DayNumber + DaysAfterEnd;
+        for (var day = 0; day < days; day++, _days++)
+        {
+            AssertOnlyEarlierRulesDiffer(present, earlier);
+            foreach (var command in draw.Commands(present, daysBetween: days / 8))
+                if (Takes(present, command))
+                {
+                    Assert.True(Takes(earlier, command), $"The old loan refused {command}.");
+                    AssertOnlyEarlierRulesDiffer(present, earlier);
+                }
+            present.Try(present.Story.End(present.Today));
+            earlier.Try(earlier.Story.End(earlier.Today));
+            AssertOnlyEarlierRulesDiffer(present, earlier);
+            if (Asked(present.Loan.Account, present.Today) != Asked(earlier.Loan.Account!, earlier.Today))
+            {
+                // From here on the borrowers would be asked for different payments, so the stories part.
+                _missed++;
+                break;
+            }
+            present.Begin(present.Today.AddDays(1));
+            earlier.Begin(earlier.Today.AddDays(1));
+        }
+        Assert.Empty(present.Story.Events.OfType<LoanRecounted>());
+        var recounts = earlier.Story.Events.OfType<LoanRecounted>().ToList();
+        _endedRules.UnionWith(recounts.Select(EndedRule));
+        _recounted += Math.Min(1, recounts.Count);
+    }
+
+    private static void AssertOnlyEarlierRulesDiffer(BookedLoan present, BookedLoan earlier)
+    {
+        var today = present.Today;
+        var account = present.Loan.Account!;
+        var old = earlier.Loan.Account!;
+        var asked = Asked(account, today);
+        if (asked == Asked(old, today))
+            return;
+        Assert.Equal(asked, Asked(WithoutEarlierRules(old), today));
+        Assert.True(Debt(account, today) <= Debt(old, today), $"On {today:O} the new loan costs more.");
+    }
+
+    /// <summary>A proposal that cannot be confirmed is left out of the story, like a refused command.</summary>
+    private static bool Takes(BookedLoan books, ILoanCommand command)
+    {
+        var before = books.Loan;
+        if (books.Try(command))
+            return true;
+        books.Loan = before;
+        return false;
+    }
+
+    private static LoanAccount WithoutEarlierRules(LoanAccount account)
+    {
+        var recounted = RaisedInstalments.RaisingUntil(account.Recounted().WithoutPyramiding(), account.BeganOn);
+        return account.Contract.ShortPayoffs == ShortPayoffRule.NoRebate ? recounted.WithMissedRebate() : recounted;
+    }
+
+    private static string Asked(LoanAccount stored, DateOnly on)
+    {
+        var account = stored.AdvanceTo(on);
+        var unpaid = account.Instalments.Where(row => row.Outstanding.IsPositive)
+            .Select(row => $"{row.Outstanding} by {row.PayBy:O}");
+        return $"{on:O}: payoff {stored.PayoffOn(on)}, outstanding {account.Outstanding}, "
+            + $"deposit {account.DepositDueOn(on)}, credit {account.CreditBalance}, cash-back {account.CashBack}, "
+            + $"instalments {string.Join(", ", unpaid)}";
+    }
+
+    private static Money Debt(LoanAccount account, DateOnly on) => account.PayoffOn(on) - account.CreditBalance;
+
+    private static string EndedRule(LoanRecounted recount) => recount switch
+    {
+        { RaisesUntil: not null } => "raised instalments",
+        { GivesRebate: true } => "no rebate",
+        { EndsPyramiding: true } => "pyramiding",
+        _ => "caps",
+    };
+}
