@@ -42,6 +42,7 @@ public sealed class ArchiveTests(PostgresServer server)
     [InlineData("format-2/bad-ends"), InlineData("format-3/months"), InlineData("format-3/office")]
     [InlineData("format-4/office"), InlineData("format-4/fund")]
     [InlineData("format-5/office"), InlineData("format-5/fund")]
+    [InlineData("format-6/office"), InlineData("format-6/fund")]
     public void The_data_of_every_release_gives_a_good_backup(string data)
     {
         using var folder = Released(data);

@@ -35,6 +35,7 @@ public sealed class MoneyAuditTests : IDisposable
     [InlineData("format-3/months", 9)]
     [InlineData("format-4/office", 6)]
     [InlineData("format-5/office", 6)]
+    [InlineData("format-6/office", 7)]
     public void The_money_of_released_data_agrees(string name, int loans)
     {
         using var folder = ReleasedDataTests.Unpacked(name);

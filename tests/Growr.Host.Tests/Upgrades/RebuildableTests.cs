@@ -19,7 +19,7 @@ public sealed partial class RebuildableTests
     [InlineData("format-1/story", "2026-12-23T06:00:00Z")]
     [InlineData("format-2/bad-ends", "2026-12-27T14:03:00Z")]
     [InlineData("format-3/office", "2026-03-05T08:15:00Z")]
-    [InlineData("format-5/office", "2026-03-05T08:15:00Z")]
+    [InlineData("format-6/office", "2026-03-05T08:15:00Z")]
     public async Task Every_answer_stays_when_an_entry_of_the_data_folder_is_lost(string data, string now)
     {
         using var folder = ReleasedDataTests.Unpacked(data);
@@ -52,9 +52,9 @@ public sealed partial class RebuildableTests
         }
     }
 
-    [Fact, Requires(Need.Deep)]
-    public Task The_data_of_1_3_0_can_lose_the_same() =>
-        Every_answer_stays_when_an_entry_of_the_data_folder_is_lost("format-4/office", "2026-03-05T08:15:00Z");
+    [Theory, Requires(Need.Deep), InlineData("format-4/office"), InlineData("format-5/office")]
+    public Task The_data_of_the_other_releases_can_lose_the_same(string data) =>
+        Every_answer_stays_when_an_entry_of_the_data_folder_is_lost(data, "2026-03-05T08:15:00Z");
 
     // The recorded offices have no copies, and these come back only from a lender that runs.
     [Fact, Slow]

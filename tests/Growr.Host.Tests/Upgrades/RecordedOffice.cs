@@ -14,28 +14,39 @@ using Microsoft.Data.Sqlite;
 namespace Growr.Host.Tests.Upgrades;
 
 /// <summary>The files that <c>Golden/record.mjs</c> has made with one release.</summary>
-internal sealed class RecordedOffice(string format)
+/// <param name="format">The name of their folder.</param>
+/// <param name="recording">"office" for the office in files, or "postgres" for the one in a database.</param>
+internal sealed class RecordedOffice(string format, string recording = "office")
 {
-    public DateTimeOffset At => Json("office.json").GetProperty("at").GetDateTimeOffset();
+    public const string Passphrase = "four random words here";
+
+    public JsonElement Facts => Json($"{recording}.json");
+
+    public DateTimeOffset At => Facts.GetProperty("at").GetDateTimeOffset();
+
+    /// <summary>The keys and heads of the books that the release has signed.</summary>
+    public IEnumerable<JsonElement> Books => Json($"{recording}-books.json").EnumerateArray();
+
+    public JsonElement Proposals => Json(recording == "office" ? "proposals.json" : $"{recording}-proposals.json");
 
     /// <summary>The recorded requests, each with its answer.</summary>
     public IEnumerable<JsonElement> Calls =>
-        File.ReadLines(PathOf("office-answers.jsonl")).Select(line => JsonElement.Parse(line));
+        File.ReadLines(PathOf($"{recording}-answers.jsonl")).Select(line => JsonElement.Parse(line));
 
     public string PathOf(string file) => Path.Combine(Sources.Root, "tests/Growr.Host.Tests/Golden", format, file);
 
     public JsonElement Json(string file) => JsonElement.Parse(File.ReadAllText(PathOf(file)));
 
-    public string Fact(string name) => Json("office.json").GetProperty(name).GetString()!;
+    public string Fact(string name) => Facts.GetProperty(name).GetString()!;
 
-    public TestFolder Unpack(string node = "office") => ReleasedDataTests.Unpacked($"{format}/{node}");
+    public TestFolder Unpack(string? node = null) => ReleasedDataTests.Unpacked($"{format}/{node ?? recording}");
 
     public NodeSettings SettingsIn(TestFolder folder) =>
         (KilledTests.SettingsIn(folder) with { Clock = new TestClock(At) }).With(new LightningSettings("regtest"));
 
     public Task<ApiClient> SignInAsync(Uri endpoint, string name, DateTimeOffset now)
     {
-        var secret = Totp.Secret($"{Json("office.json").GetProperty("secrets").GetProperty(name)}");
+        var secret = Totp.Secret($"{Facts.GetProperty("secrets").GetProperty(name)}");
         return new ApiClient(endpoint).SignedInAsync("loginByEmail", $"""
             email: "{name}@ahero.example", password: "{ApiClient.Password}",
             secondFactor: "{Totp.Code(secret, Totp.StepAt(now))}"
@@ -55,7 +66,7 @@ internal sealed class RecordedOffice(string format)
             [Fact("away")] = $"{receiver ?? nobody}",
             [Fact("provider")] = $"{provider}",
         };
-        if (Json("office.json").TryGetProperty("wallets", out var wallets))
+        if (Facts.TryGetProperty("wallets", out var wallets))
             moves[Uri.EscapeDataString(new Uri($"{wallets}").Authority)] = Uri.EscapeDataString(nobody.Authority);
 
         using var secret = KeyStore.Open(folder.Path, mayCreate: false);

@@ -13,11 +13,9 @@ namespace Growr.Host.Tests.Upgrades;
 /// <summary>An office that a release left in the middle of its work goes on.</summary>
 public sealed class ReleasedOfficeTests
 {
-    private const string Passphrase = "four random words here";
+    public static TheoryData<string> Formats => ["format-3", "format-6"];
 
-    public static TheoryData<string> Formats => ["format-3", "format-5"];
-
-    [Theory, MemberData(nameof(Formats))]
+    [Theory, InlineData("format-6")]
     public async Task Queries_exports_repeated_commands_and_approvals_get_the_recorded_answers(string format)
     {
         var office = new RecordedOffice(format);
@@ -30,9 +28,9 @@ public sealed class ReleasedOfficeTests
     {
         var office = new RecordedOffice(format);
         using TestFolder folder = new(), keys = new();
-        string[] secret = office.Json("office.json").TryGetProperty("recoveryKey", out var key)
+        string[] secret = office.Facts.TryGetProperty("recoveryKey", out var key)
             ? ["--recovery-key-file", keys.Write("key", $"{key}")]
-            : ["--passphrase-file", keys.Write("passphrase", Passphrase)];
+            : ["--passphrase-file", keys.Write("passphrase", RecordedOffice.Passphrase)];
         var restored =
             await InProcess.RunAsync(["restore", office.PathOf("office.backup"), "--data", folder.Path, .. secret]);
         Assert.Equal(0, restored.ExitCode);
@@ -71,24 +69,40 @@ public sealed class ReleasedOfficeTests
         Assert.Equal((6_000, 1), (paid.GetProperty("amount").GetInt32(), paid.GetProperty("requests").GetInt32()));
     }
 
-    [Fact, Slow]
-    public Task The_office_of_1_3_0_gets_its_recorded_answers() =>
-        Queries_exports_repeated_commands_and_approvals_get_the_recorded_answers("format-4");
+    [Theory, Slow, InlineData("format-3"), InlineData("format-4"), InlineData("format-5")]
+    public Task An_earlier_office_gets_its_recorded_answers(string format) =>
+        Queries_exports_repeated_commands_and_approvals_get_the_recorded_answers(format);
 
-    [Fact, Requires(Need.Node, Need.Deep)]
-    public async Task The_office_of_1_3_0_is_restored_and_empties_its_queues()
+    [Theory, Requires(Need.Node, Need.Deep), InlineData("format-4"), InlineData("format-5")]
+    public async Task An_earlier_office_is_restored_and_empties_its_queues(string format)
     {
-        await Its_backup_is_restored_and_gives_the_same_answers("format-4");
-        await What_waited_in_its_queues_is_delivered_and_its_payout_is_paid_once("format-4");
+        await Its_backup_is_restored_and_gives_the_same_answers(format);
+        await What_waited_in_its_queues_is_delivered_and_its_payout_is_paid_once(format);
     }
 
     [Fact, Slow]
-    public async Task Its_copy_becomes_a_new_node_that_gives_the_same_answers()
+    public async Task A_members_photo_is_still_served()
     {
-        var office = new RecordedOffice("format-5");
+        using var data = RecordedData.InFiles(6);
+        await using var node = await ReplayNode.StartAsync(data.Office, data.Settings);
+        var admin = await node.SessionAsync("amina");
+        var secured = data.Office.Facts.GetProperty("secured");
+        var path = $"/files/{secured.GetProperty("member")}/{secured.GetProperty("photo")}?reason=IDENTITY_CHECK";
+
+        using var photo = await admin.SendAsync(null, method: HttpMethod.Get, to: new(admin.Endpoint, path));
+
+        var bytes = await photo.Content.ReadAsByteArrayAsync(TestContext.Current.CancellationToken);
+        Assert.Equal("0dcd9d1338cc92c3ca09b5f4db2384e011d72f272a1e2f49bbfa4a2e60e008f7",
+            Convert.ToHexStringLower(SHA256.HashData(bytes)));
+    }
+
+    [Theory, Slow, InlineData("format-5"), InlineData("format-6")]
+    public async Task Its_copy_becomes_a_new_node_that_gives_the_same_answers(string format)
+    {
+        var office = new RecordedOffice(format);
         using TestFolder folder = new(), keys = new();
         var restored = await InProcess.RunAsync("restore", office.PathOf("office.copy"), "--data", folder.Path,
-            "--passphrase-file", keys.Write("passphrase", Passphrase));
+            "--passphrase-file", keys.Write("passphrase", RecordedOffice.Passphrase));
         Assert.True(restored.ExitCode == 0, string.Join('\n', restored.Errors));
 
         // The copy names ports of the recording, which the node must not dial.

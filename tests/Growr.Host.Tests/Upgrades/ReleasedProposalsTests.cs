@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Growr.Actors.Marketplace;
 using Growr.Host.Tests.Features.Rails;
+using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Upgrades;
 
@@ -9,9 +10,9 @@ namespace Growr.Host.Tests.Upgrades;
 /// time. <c>proposals.json</c> has its answers while each was waiting, to the approval, and when it had ended.
 /// </summary>
 [Slow]
-public sealed class ReleasedProposalsTests
+public sealed class ReleasedProposalsTests(PostgresServer server)
 {
-    public static TheoryData<string> Formats => ["format-4", "format-5"];
+    public static TheoryData<string> Formats => ["format-4", "format-5", "format-6"];
 
     // A leap of over 31 days would make the node doubt its clock.
     private static readonly TimeSpan BeyondEveryLifetime = TimeSpan.FromDays(30);
@@ -31,6 +32,18 @@ public sealed class ReleasedProposalsTests
         await ApprovesAsync(node, "import");
         await node.AgeAsync(BeyondEveryLifetime);
         await ApprovesAsync(node, "spend", "wallet", "provisions", "provider");
+    }
+
+    [Theory, Requires(Need.PostgreSql), InlineData(4), InlineData(5), InlineData(6)]
+    public async Task The_proposals_in_a_database_can_be_approved_too(int format)
+    {
+        using var data = await RecordedData.InDatabaseAsync(format, server);
+        await using var node = await ReplayNode.StartAsync(data.Office, data.Settings);
+
+        await ApprovesAsync(node, "reversal", "rate", "import", "spend", "provisions");
+        // Their approvals would dial ports of the recording.
+        await AnswersAsRecordedAsync(node, "wallet", "waiting");
+        await AnswersAsRecordedAsync(node, "provider", "waiting");
     }
 
     [Theory, MemberData(nameof(Formats))]
@@ -83,5 +96,5 @@ public sealed class ReleasedProposalsTests
         difference => Assert.Fail($"{workflow}.{step} {difference}"));
 
     private static JsonElement Call(ReplayNode node, string workflow, string step) =>
-        node.Office.Json("proposals.json").GetProperty(workflow).GetProperty(step);
+        node.Office.Proposals.GetProperty(workflow).GetProperty(step);
 }

@@ -3,6 +3,7 @@ using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
 using Growr.Web.Http;
+using Growr.Web.Http.Forwarding;
 
 namespace Growr.Host.Tests.Upgrades;
 
@@ -13,16 +14,27 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
 
     public RecordedOffice Office => office;
 
+    public GrowrNode Node => node;
+
     public static async Task<ReplayNode> StartAsync(RecordedOffice office, NodeSettings settings)
     {
         var node = await OwnNode.StartAsync(settings);
+        ApiServer? api = null;
         try
         {
+            api = await ApiServer.StartAsync(node, settings.Http!, await MemberHttp.OfAsync(node));
+            if (node.Homes is { } homes)
+            {
+                homes.TakeRequestsAt(api.MemberAddress!);
+                await homes.FindAsync(node.Organizations.Single().Id);
+            }
             await Task.WhenAll(node.Books.Values.Select(books => books.WholeAsync()));
-            return new(office, node, await ApiServer.StartAsync(node, settings.Http!));
+            return new(office, node, api);
         }
         catch
         {
+            if (api is not null)
+                await api.DisposeAsync();
             await node.DisposeAsync();
             throw;
         }
@@ -34,6 +46,9 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
         _sessions.Clear();
         return node.AdvanceAsync(office.At + age - node.Now);
     }
+
+    public async Task<ApiClient> SessionAsync(string name) =>
+        _sessions[name] = _sessions.GetValueOrDefault(name) ?? await office.SignInAsync(api.Endpoint, name, node.Now);
 
     /// <returns>How the answer differs from the recorded one.</returns>
     public async Task<List<string>> DifferencesAsync(JsonElement call)
@@ -64,9 +79,6 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
         using var file = await client.SendAsync(null, method: HttpMethod.Get, to: address);
         return JsonSerializer.SerializeToElement(await file.Content.ReadAsStringAsync());
     }
-
-    private async Task<ApiClient> SessionAsync(string name) =>
-        _sessions[name] = _sessions.GetValueOrDefault(name) ?? await office.SignInAsync(api.Endpoint, name, node.Now);
 
     private static async Task<JsonElement> UploadAsync(ApiClient client, Uri address, JsonElement fields)
     {

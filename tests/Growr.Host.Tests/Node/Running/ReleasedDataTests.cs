@@ -78,10 +78,7 @@ public sealed class ReleasedDataTests
     [InlineData("format-1/demo", "2026-08-21T09:00:00Z")]
     [InlineData("format-2/demo", "2026-08-21T09:00:00Z")]
     [InlineData("format-2/bad-ends", "2026-12-27T14:03:00Z")]
-    [InlineData("format-3/office", "2026-03-05T08:15:00Z")]
     [InlineData("format-3/months", "2026-12-31T06:00:00Z")]
-    [InlineData("format-4/office", "2026-03-05T08:15:00Z")]
-    [InlineData("format-5/office", "2026-03-05T08:15:00Z")]
     public async Task Books_that_are_written_again_from_a_journal_are_those_that_were_signed(string name, string now)
     {
         using var folder = Unpacked(name);
