@@ -6,8 +6,11 @@ metadata:
 spec:
   serviceName: growr-members
   replicas: 3
-  # Otherwise one member that cannot start keeps the others from starting. Updates still go one by one.
+  # Otherwise one member that cannot start keeps the others from starting.
   podManagementPolicy: Parallel
+  # An upgrade stops all members first, so Kubernetes must never roll one: see docs/operating/deploy.md.
+  updateStrategy:
+    type: OnDelete
   minReadySeconds: 15
   template:
     spec:

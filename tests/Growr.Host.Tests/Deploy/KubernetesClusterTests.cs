@@ -56,6 +56,10 @@ public sealed class KubernetesClusterTests(PostgresServer server)
     }
 
     [Fact]
+    public void Kubernetes_never_rolls_an_upgrade_by_itself() =>
+        Assert.Equal("OnDelete", (string?)Set["updateStrategy"]?["type"]);
+
+    [Fact]
     public void Members_are_reached_at_the_pods_own_address_and_found_by_the_headless_service()
     {
         var (settings, service) = (Settings("growr-0"), DeployFile.Yaml("kubernetes-cluster/members-service.yaml"));

@@ -9,7 +9,8 @@ public sealed partial class LinkTests
     [Fact]
     public void Every_link_leads_to_a_file_and_its_heading()
     {
-        string[] others = ["ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md", "src/Growr.Hypercore/README.md"];
+        string[] others =
+            ["ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "src/Growr.Hypercore/README.md"];
         var links = ManualPage.Paths.Concat(others).SelectMany(LinksOf).ToList();
         Assert.NotEmpty(links);
         Assert.All(links, link => Assert.True(Exists(link.Target, link.Anchor)));
