@@ -28,6 +28,7 @@ using Growr.Node.Hosting;
 using Growr.Node.Jobs;
 using Growr.Node.Outbound;
 using Growr.Node.Tenancy;
+using Growr.Node.Upgrades;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 

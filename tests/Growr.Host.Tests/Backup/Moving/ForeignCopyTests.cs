@@ -9,6 +9,7 @@ using Growr.Host.Tests.Simulation;
 using Growr.Host.Tests.Support;
 using Growr.Node.Custody;
 using Growr.Node.Running;
+using Growr.Node.Upgrades;
 
 namespace Growr.Host.Tests.Backup.Moving;
 

@@ -11,6 +11,7 @@ using Growr.Host.Tests.Web.Portals.Forms;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Growr.Node.Tenancy;
+using Growr.Node.Upgrades;
 
 namespace Growr.Host.Tests.Backup.Moving;
 

@@ -16,6 +16,7 @@ using Growr.Host.Tests.Web.Portals;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Custody;
 using Growr.Node.Running;
+using Growr.Node.Upgrades;
 using Growr.Web.Http;
 
 namespace Growr.Host.Tests.Node.Running;

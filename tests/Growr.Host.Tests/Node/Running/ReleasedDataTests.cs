@@ -11,6 +11,7 @@ using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
+using Growr.Node.Upgrades;
 using Growr.Web.Http;
 using Microsoft.Data.Sqlite;
 

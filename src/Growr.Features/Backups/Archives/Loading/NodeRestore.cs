@@ -3,6 +3,7 @@ using System.Text;
 using Growr.Actors.Feeds;
 using Growr.Node.Hosting;
 using Growr.Node.Tenancy;
+using Growr.Node.Upgrades;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 

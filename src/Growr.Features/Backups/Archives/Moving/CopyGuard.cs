@@ -5,6 +5,7 @@ using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
+using Growr.Node.Upgrades;
 using Microsoft.EntityFrameworkCore.Metadata;
 
 namespace Growr.Features.Backups.Archives;

@@ -10,6 +10,7 @@ using Growr.Node.Clustering;
 using Growr.Node.Custody;
 using Growr.Node.Hosting;
 using Growr.Node.Tenancy;
+using Growr.Node.Upgrades;
 
 namespace Growr.Features.Backups.Archives;
 

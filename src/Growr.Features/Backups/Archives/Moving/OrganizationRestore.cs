@@ -4,6 +4,7 @@ using Growr.Features.Core.Store;
 using Growr.Node.Documents;
 using Growr.Node.Hosting;
 using Growr.Node.Tenancy;
+using Growr.Node.Upgrades;
 using Npgsql;
 
 namespace Growr.Features.Backups.Archives;

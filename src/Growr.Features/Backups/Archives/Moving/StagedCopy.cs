@@ -5,6 +5,7 @@ using Growr.Features.Operating;
 using Growr.Node.Custody;
 using Growr.Node.Hosting;
 using Growr.Node.Tenancy;
+using Growr.Node.Upgrades;
 using Microsoft.Data.Sqlite;
 
 namespace Growr.Features.Backups.Archives;

@@ -1,7 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
+using Growr.Node.Running;
 
-namespace Growr.Node.Running;
+namespace Growr.Node.Upgrades;
 
 /// <summary>
 /// Runs once on the data of earlier releases, before anybody can enter a payment: a proof that was used then is known by its canonical
