@@ -18,8 +18,8 @@ internal sealed record Fill(int Loans, ApprovalMode Mode = ApprovalMode.Auto)
 
     public static readonly Currency Kes = Currency.Parse("KES");
 
-    /// <summary>The oldest release that reads a fill.</summary>
-    public static readonly Version Release = new(1, 5, 0);
+    /// <summary>Whether its loans begin as those of the last release, which can then read it.</summary>
+    public bool IsOfLastRelease { get; init; }
 
     /// <summary>How many years the lender has worked before the last two months.</summary>
     public int Years { get; init; }
@@ -48,7 +48,7 @@ internal sealed record Fill(int Loans, ApprovalMode Mode = ApprovalMode.Auto)
 
     /// <summary>Journal, accounts and keys, without books or checkpoints. Run nodes on copies of it.</summary>
     public Task<string> RawAsync(string kept, CancellationToken stop) =>
-        KeepAsync(kept, "raw", folder => FillWriter.WriteAsync(this, folder, stop));
+        KeepAsync(kept, IsOfLastRelease ? "raw-released" : "raw", folder => FillWriter.WriteAsync(this, folder, stop));
 
     /// <summary>Makes a folder once a day: data of another day would begin with the end of that day.</summary>
     public async Task<string> KeepAsync(string kept, string state, Func<string, Task> make)

@@ -69,12 +69,11 @@ internal static class FillWriter
     {
         var (node, folder) = (gate.Node, gate.Node.Folder.Path);
         var named = Cooperative.Named(lender.IsNeighbour ? "Neighbour" : "Lender");
-        // Earlier releases cannot read an organization that has its own keys.
         await OlderOrganizations.AddAsync(node, named with { Id = lender.Tenant, TimeZone = Fill.Zone });
         var admin = await SignInAsync(gate, lender.Tenant, lender.IsNeighbour ? 1 : 0);
         await File.WriteAllTextAsync(Fill.TokenFile(folder, lender), admin.Refresh.Reveal(), stop);
         var keys = new PersonKeyFiles(node.Keys, new UnsyncedCustody(Path.Combine(folder, NodeFolder.CustodyName)));
-        var history = new History(node, lender, keys, admin.User.Id, fill.Mode);
+        var history = new History(node, lender, keys, admin.User.Id, fill);
         events.AddRange(history.Found());
         await AddPeopleAsync(gate, lender, Enumerable.Range(lender.Members, FilledLender.Agents));
         await Parallel.ForEachAsync(Enumerable.Range(0, lender.Members).Chunk(500), stop, async (members, _) =>
@@ -150,7 +149,7 @@ internal static class FillWriter
         Array.ForEach(Directory.GetFiles(folder, "checkpoints.db*"), File.Delete);
         Directory.Delete(Path.Combine(folder, NodeFolder.CoresName), recursive: true);
         using var cores = RocksCoreStorage.Open(Path.Combine(folder, NodeFolder.CoresName));
-        cores.RequireRelease(Fill.Release);
+        cores.RequireRelease(new(1, 5, 0));
     }
 
     /// <summary>The node would wait for the disk twice for each key.</summary>

@@ -17,9 +17,9 @@ namespace Growr.Benchmarks.Fills;
 /// The past of an organization, by the pure rules. Each member's story is played alone, from the newly
 /// funded projects: no event about one loan depends on another loan, as long as the capital lasts.
 /// </summary>
-internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys keys, ActorId admin, ApprovalMode mode)
+internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys keys, ActorId admin, Fill fill)
 {
-    private readonly PureEntities _founded = new(WireSerializer.In(node.Actors));
+    private readonly PureEntities _founded = new(WireSerializer.In(node.Actors), fill.IsOfLastRelease);
     private readonly DateOnly _today = node.Dates.DayAt(node.FindOrganization(lender.Tenant)!);
     private readonly string _verifier = node.Verifiers.SignerOf(lender.Tenant).Did();
 
@@ -78,7 +78,7 @@ internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys k
     {
         var (borrower, payout, code) = (new ActorId(form.SubjectDid), NewPayment(), NewHash());
         all.Send(new LoanCommands.Apply(loan, Next(), borrower, form));
-        if (mode == ApprovalMode.Manual) all.Send(new LoanCommands.Approve(loan, Next(), admin, form.On));
+        if (fill.Mode == ApprovalMode.Manual) all.Send(new LoanCommands.Approve(loan, Next(), admin, form.On));
         // A fill has no documents, and a backup expects one for each signature that came through the API.
         all.Send(new LoanCommands.Sign(loan, new($"sign:{loan.Key}"), borrower, NewHash(), SignatureMethod.Pin));
         all.Send(new PaymentCommands.AddDisbursement(
@@ -128,7 +128,7 @@ internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys k
             EndDate = _today.AddYears(9),
             Amount = capital,
             EligibilityCriteria = Applicants.Criteria,
-            ApprovalMode = mode,
+            ApprovalMode = fill.Mode,
             LoanMinDuration = 3,
             LoanMaxDuration = 12,
             LoanMinAmount = Kes(5_000),

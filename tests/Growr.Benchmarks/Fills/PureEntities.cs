@@ -10,7 +10,7 @@ using Growr.Actors.Tenancy;
 namespace Growr.Benchmarks.Fills;
 
 /// <summary>Runs the rules of entities and their steps without actors or a database, and collects the events.</summary>
-internal sealed class PureEntities(WireSerializer wire) : IEntityRouter
+internal sealed class PureEntities(WireSerializer wire, bool isOfLastRelease) : IEntityRouter
 {
     private Dictionary<EntityId, Entity> _entities = [];
 
@@ -19,7 +19,7 @@ internal sealed class PureEntities(WireSerializer wire) : IEntityRouter
     public List<MadeEvent> Events { get; } = [];
 
     /// <summary>Goes on from the same states, and changes nothing here.</summary>
-    public PureEntities Fork() => new(wire) { _entities = new(_entities), Now = Now };
+    public PureEntities Fork() => new(wire, isOfLastRelease) { _entities = new(_entities), Now = Now };
 
     /// <exception cref="InvalidOperationException">The rules refuse.</exception>
     public object Send(IEntityMessage message) =>
@@ -31,6 +31,14 @@ internal sealed class PureEntities(WireSerializer wire) : IEntityRouter
 
     private EventMeta MetaOf(IEntityCommand command) =>
         new(command.EntityId.Tenant, command.CommandId, wire.Digest(command.AsMeant), command.By, Now);
+
+    private IDomainEvent AsStored(IDomainEvent happened) => happened switch
+    {
+        LoanEvents.ReservationGranted granted when isOfLastRelease =>
+            granted with { HasPresentRules = false, IsByBalance = true },
+        LoanEvents.LoanImported imported when isOfLastRelease => imported with { HasPresentRules = false },
+        _ => happened,
+    };
 
     private void Keep(EntityId id, IDomainEvent happened, bool leavesStepOpen)
     {
@@ -80,6 +88,7 @@ internal sealed class PureEntities(WireSerializer wire) : IEntityRouter
             if (decision is Decision<TEvent>.AlreadyDone) return this;
             if (decision is not Decision<TEvent>.Accepted { Events: [.., { Verdict: null }] events })
                 throw new InvalidOperationException($"{Id} did not go on: {decision}");
+            events = [.. events.Select(happened => (TEvent)all.AsStored(happened))];
             var state = events.Aggregate(State, (before, happened) => before.Apply(happened));
             foreach (var (place, happened) in events.Index())
                 all.Keep(Id, happened, place == events.Length - 1 && state.PendingStep is not null);

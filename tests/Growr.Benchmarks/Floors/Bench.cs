@@ -13,8 +13,8 @@ namespace Growr.Benchmarks.Floors;
 /// <param name="Ours">The published program that is measured.</param>
 internal sealed record Bench(Site Site, string Ours)
 {
-    /// <summary>The commit of the release that a group's floors refer to; by default that of 1.2.0.</summary>
-    public string Baseline { get; init; } = "75d4fdbc";
+    /// <summary>The commit of the last release, 1.5.0.</summary>
+    private const string Baseline = "4b941461";
 
     /// <summary>The published program to compare with, in place of the baseline's.</summary>
     public string? Beside { get; init; }
@@ -62,14 +62,14 @@ internal sealed record Bench(Site Site, string Ours)
         return new(node, await Office.OpenAsync([node], Fill.LendersIn(folder)[0], Stop), Stop);
     }
 
-    public async Task<string> CopyOfRawAsync(Fill fill) => await CopyAsync(await fill.RawAsync(Site.Kept!, Stop));
+    public async Task<string> CopyOfRawAsync(Fill fill) => await CopyAsync(await RawAsync(fill));
 
     public async Task<string> CopyOfStartedAsync(Fill fill) => await CopyAsync(await StartedAsync(fill));
 
     /// <summary>The fill after its first start, with books and checkpoints.</summary>
     public Task<string> StartedAsync(Fill fill) => KeepAsync(fill, "started", async folder =>
     {
-        await CopyAsync(await fill.RawAsync(Site.Kept!, Stop), folder);
+        await CopyAsync(await RawAsync(fill), folder);
         var node = await Site.StartAsync(folder, [], Ours);
         await UseOnceAsync(node, $"the first start with {fill.Loans} loans");
         Site.Note(await Shell.RunAsync("cd \"$1\"; du -sh *.db cores custody | xargs", [folder], Stop));
@@ -111,6 +111,8 @@ internal sealed record Bench(Site Site, string Ours)
         await Shell.RunAsync(Copy, [folder, to ??= Site.NewFolder()], Stop);
         return to;
     }
+
+    private Task<string> RawAsync(Fill fill) => (fill with { IsOfLastRelease = IsReleased }).RawAsync(Site.Kept!, Stop);
 
     private Task<string> KeepAsync(Fill fill, string state, Func<string, Task> make) =>
         fill.KeepAsync(Site.Kept!, IsReleased ? $"{state}-{Released}" : state, make);

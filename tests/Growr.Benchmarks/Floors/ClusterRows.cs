@@ -83,13 +83,20 @@ internal static class ClusterRows
         }
     }
 
-    /// <summary>Three members on one fill, whose request is the complete list of its loans.</summary>
-    private static async Task<Cluster> StartLenderAsync(Bench bench, Fill fill, params string[] options)
+    /// <summary>Three members on one fill.</summary>
+    public static async Task<(NodeData Data, NodeProcess[] Nodes)> StartMembersAsync(
+        Bench bench, Fill fill, params string[] options)
     {
         var data = await bench.CopyOnPostgresAsync(fill, isCluster: true);
         string[] folders = [data.Folder, await bench.CopyAsync(data.Folder), await bench.CopyAsync(data.Folder)];
-        var nodes = await Task.WhenAll(folders.Select((folder, number) =>
-            bench.Site.StartAsync(folder, [.. Site.MemberOptions(data, number), .. options], bench.Ours)));
+        return (data, await Task.WhenAll(folders.Select((folder, number) =>
+            bench.Site.StartAsync(folder, [.. Site.MemberOptions(data, number), .. options], bench.Ours))));
+    }
+
+    /// <summary>The same, whose request is the complete list of its loans.</summary>
+    private static async Task<Cluster> StartLenderAsync(Bench bench, Fill fill, params string[] options)
+    {
+        var (data, nodes) = await StartMembersAsync(bench, fill, options);
         var office = await Office.OpenAsync(nodes, Fill.LendersIn(data.Folder)[0], bench.Stop);
         return new(data, nodes, office.Admin, () => office.ListedAsync(fill.Loans));
     }

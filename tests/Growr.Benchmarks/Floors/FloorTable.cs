@@ -7,8 +7,6 @@ namespace Growr.Benchmarks.Floors;
 /// <summary>Growth and speed of the published program, each as a ratio within one run.</summary>
 internal static class FloorTable
 {
-    private const string LatestRelease = "9c5c07b9";
-
     private static bool _hasFailed;
 
     public static string Help => $"""
@@ -16,8 +14,7 @@ internal static class FloorTable
           --small           a trial run with little data
           --keep DIR        where generated data stays; it is valid until 12:00 UTC, or until checkpoints change
           --program FILE    the program to measure, in place of the last commit
-          --beside FILE     the program to compare with; by default 1.4.0 for postgresql and pages, 1.3.0 for start
-                            and released, and otherwise 1.2.0
+          --beside FILE     the program to compare with; by default the last release
           --loans N         the number of running loans, in place of 100,000, or of 2,000 for old-lender and old-project
           --kills N         the number of kills, in place of 30 for silence, or of 5 for shared-take-over
 
@@ -77,7 +74,6 @@ internal static class FloorTable
     private static async Task PrepareAsync(Bench bench)
     {
         await bench.ReleasedAsync();
-        await (bench with { Baseline = LatestRelease }).ReleasedAsync();
         await bench.StartedAsync(bench.Small);
         await bench.StartedAsync(bench.TenthOfMedium);
         await bench.OnPostgresAsync(bench.Medium, isCluster: false);
@@ -88,10 +84,10 @@ internal static class FloorTable
     private static readonly OrderedDictionary<string, Func<Bench, Task>> Groups = new()
     {
         ["prepare"] = PrepareAsync,
-        ["start"] = bench => StartRows.BesideReleasedAsync(bench with { Baseline = LatestRelease }),
-        ["released"] = bench => RequestRows.BesideReleasedAsync(bench with { Baseline = LatestRelease }),
-        ["postgresql"] = bench => RequestRows.OnPostgresAsync(bench with { Baseline = "92d378b2" }),
-        ["pages"] = bench => RequestRows.PagesBesideReleasedAsync(bench with { Baseline = "92d378b2" }),
+        ["start"] = StartRows.BesideReleasedAsync,
+        ["released"] = RequestRows.BesideReleasedAsync,
+        ["postgresql"] = RequestRows.OnPostgresAsync,
+        ["pages"] = RequestRows.PagesBesideReleasedAsync,
         ["report"] = MonthRows.ReportAsync,
         ["waits"] = DiskRows.WaitsAsync,
         ["slow-disk"] = DiskRows.RatesAsync,
@@ -111,6 +107,7 @@ internal static class FloorTable
         ["shared-take-over"] = ClusterRows.SharedTakeOverAsync,
         ["members"] = ClusterRows.MembersAsync,
         ["silence"] = ClusterRows.SilenceAsync,
+        ["upgrade"] = UpgradeRows.UnderLoadAsync,
         ["tenants-prepare"] = TenantRows.PrepareAsync,
         ["tenants"] = TenantRows.OfOneProcessAsync,
         ["tenants-cluster"] = TenantRows.OfClusterAsync,

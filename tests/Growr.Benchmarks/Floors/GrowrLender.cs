@@ -77,13 +77,11 @@ internal sealed class GrowrLender(NodeProcess node, Office office, CancellationT
     }
 
     /// <summary>The admin enters a repayment with its proof, always for a loan of the large project.</summary>
-    public async Task EnterRepaymentAsync()
+    public Task EnterRepaymentAsync()
     {
-        var (member, amount) = (NextPayer(), new { amount = "100", currency = "KES" });
+        var member = NextPayer();
         while (_lender.ProjectOf(member) != _lender.Project(0)) member = NextPayer();
-        var payment = await office.Admin.AskAsync(
-            AddRepayment, new { id = Ids.NewRandom(), loan = _lender.LoanOf(member), amount, proof = Ids.NewRandom() });
-        if (StatusOf(payment) != "CONFIRMED") throw new InvalidOperationException($"A repayment is {payment}.");
+        return office.EnterRepaymentAsync(member);
     }
 
     public async Task ConnectAsync(MomoSim provider)
@@ -151,11 +149,6 @@ internal sealed class GrowrLender(NodeProcess node, Office office, CancellationT
     private const string Confirm = """
         mutation($id: ID!, $key: ID!, $code: String!) {
           confirmRepayment(commandId: $id, key: $key, code: $code) { status } }
-        """;
-
-    private const string AddRepayment = """
-        mutation($id: ID!, $loan: ID!, $amount: MoneyInput!, $proof: String!) {
-          addRepayment(commandId: $id, loanKey: $loan, amount: $amount, rail: BANK, proof: $proof) { status } }
         """;
 
     private const string Connect = """

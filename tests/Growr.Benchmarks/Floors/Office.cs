@@ -60,6 +60,16 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
         }
     }
 
+    /// <summary>The admin enters a repayment with its proof.</summary>
+    public async Task EnterRepaymentAsync(int member)
+    {
+        var amount = new { amount = "100", currency = "KES" };
+        var payment = await admin.AskAsync(
+            AddRepayment, new { id = Ids.NewRandom(), loan = lender.LoanOf(member), amount, proof = Ids.NewRandom() });
+        if (payment.GetProperty("status").GetString() != "CONFIRMED")
+            throw new InvalidOperationException($"A repayment is {payment}.");
+    }
+
     public Task TodayAsync() => admin.GetAsync("/office");
 
     /// <summary>The report of the open month, which must differ from the one before.</summary>
@@ -92,6 +102,11 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
     public int Scattered(int number) => (int)(number * 7_919L % lender.Loans);
 
     private static int Total(JsonElement page) => page.GetProperty("totalCount").GetInt32();
+
+    private const string AddRepayment = """
+        mutation($id: ID!, $loan: ID!, $amount: MoneyInput!, $proof: String!) {
+          addRepayment(commandId: $id, loanKey: $loan, amount: $amount, rail: BANK, proof: $proof) { status } }
+        """;
 
     private const string SeniorSource = """
         mutation($id: ID!, $key: ID!, $amount: MoneyInput!) { addProjectFunding(commandId: $id, key: $key, source: {

@@ -25,6 +25,9 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
     /// <summary>For how long a request is repeated.</summary>
     public TimeSpan Patience { get; set; } = TimeSpan.FromMinutes(3);
 
+    /// <summary>Whether a request is also repeated if its member is down, or ends before it answers.</summary>
+    public bool RepeatsLostRequests { get; set; }
+
     public string RefreshToken => _refresh!;
 
     public TenantId Tenant => new(_refresh!.Split('~')[0]);
@@ -50,7 +53,7 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
             using var request = new HttpRequestMessage(HttpMethod.Post, Nodes[_sent++ % Nodes.Count].Endpoint);
             request.Headers.Authorization = _access is null ? null : new("Bearer", _access);
             request.Content = JsonContent.Create(new { query, variables });
-            using var answer = await Http.SendAsync(request, stop);
+            using var answer = await SendAsync(request);
             var text = await answer.Content.ReadAsStringAsync(stop);
             if (answer.IsSuccessStatusCode
                 && JsonElement.Parse(text) is var all && !all.TryGetProperty("errors", out _))
@@ -76,6 +79,12 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
         var (buffer, length) = (new byte[1 << 16], 0L);
         while (await body.ReadAsync(buffer, stop) is > 0 and var read) length += read;
         return length;
+    }
+
+    private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request)
+    {
+        try { return await Http.SendAsync(request, stop); }
+        catch (HttpRequestException) when (RepeatsLostRequests) { return new(HttpStatusCode.ServiceUnavailable); }
     }
 
     private static bool MayRepeat(HttpStatusCode status, string text) =>
