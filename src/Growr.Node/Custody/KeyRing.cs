@@ -91,6 +91,9 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
         foreach (var key in rings.Tenants.GetValueOrDefault(tenant.Value, [])) With(rings, tenant, key.Id, _ => true);
     }
 
+    /// <summary>Whether the node's secret opens the master keys.</summary>
+    public bool MastersOpen() => MastersOpen(_known.Content);
+
     private bool MastersOpen(Rings rings) => rings.Masters.All(master => Using(Root(), secret =>
         Envelope.TryOpen(secret, Place(RootId, "node", master.Id), master.Box, out var opened)
         && Using(opened, _ => true)));

@@ -75,18 +75,19 @@ public sealed class NodeFolder : IDisposable
         var disk = member is null ? null : new MemberDisk(Path, Quarantine);
         Cores = disk?.Cores ?? RocksCoreStorage.Open(File(CoresName));
         if (disk is null) MemberDisk.Unmark(Path);
-        Keys = (member?.KeyFile ?? keyFile) is { } named
-            ? KeyStore.OpenFile(named)
-            : KeyStore.Open(Path, mayCreate: Cores.Keys.Count == 0);
         Pause = StoredPause(RestoredName);
-        Journal = database is null ? SqliteDatabase.Create(File(JournalName)) : new PostgresDatabase(database);
-        Checkpoints = new CheckpointTables(Journal);
         try
         {
+            Keys = (member?.KeyFile ?? keyFile) is { } named
+                ? KeyStore.OpenFile(named)
+                : KeyStore.Open(Path, mayCreate: Cores.Keys.Count == 0);
             ServerMark.Recall(Path, database, keysDatabase);
             Release = new DataRelease((RocksCoreStorage)Cores, database, member?.Release);
             if (Release.IsOutdated && !mayUpgrade)
                 throw new UserError($"{Path} has the data of an earlier release. Start it with this release first.");
+            if (Release.IsOutdated) UpgradeCheck.Require(Path, Keys, hasDatabase: database is not null);
+            Journal = database is null ? SqliteDatabase.Create(File(JournalName)) : new PostgresDatabase(database);
+            Checkpoints = new CheckpointTables(Journal);
             if (database is not null)
             {
                 _claim = DatabaseClaim.Take(database, Keys.Writer("identity").KeyPair.PublicKey.ToHex(), isMember: member is not null);
@@ -232,10 +233,10 @@ public sealed class NodeFolder : IDisposable
 
     public void Dispose()
     {
-        Checkpoints.Dispose();
+        Checkpoints?.Dispose();
         _claim?.Dispose();
         _databases.ForEach(watch => watch.Dispose());
-        Keys.Dispose();
+        Keys?.Dispose();
         Cores.Dispose();
     }
 

@@ -24,13 +24,16 @@ internal sealed class DataRelease
         _cores = cores;
         _folder = Path.GetDirectoryName(cores.Folder)!;
         _own = own ?? Releases.Present;
-        _journal = database is null ? FileOrEmpty(NodeFolder.JournalName) : new PostgresDatabase(database);
+        var file = Path.Combine(_folder, NodeFolder.JournalName);
+        // A command about the books may run without the database.
+        _journal = database is null ? UpgradeCheck.FileOrEmpty(file) : new PostgresDatabase(database);
         var ofBooks = cores.OldestRelease ?? Releases.First;
         RequireReadable(ofBooks);
-        var ofJournal = database is null ? _journal.UseNow(JournalRelease.Read) : ReleaseRow.Look(database, _own);
+        var ofJournal =
+            database is null ? UpgradeCheck.Read(file, JournalRelease.Read) : ReleaseRow.Look(database, _own);
         _stamp = ofJournal > ofBooks ? ofJournal : ofBooks;
         RequireReadable(_stamp);
-        IsOutdated = _stamp < Format && (cores.Keys.Count > 0 || _journal.NewestOffset() > 0);
+        IsOutdated = _stamp < Format && HasData();
     }
 
     /// <summary>Whether the data was that of an earlier release when it was read.</summary>
@@ -38,29 +41,23 @@ internal sealed class DataRelease
 
     private Version Format => Releases.FormatOf(_own);
 
+    private Database Accounts =>
+        _journal.IsFile ? UpgradeCheck.FileOrEmpty(Path.Combine(_folder, TenantTables.AccountsFile)) : _journal;
+
     /// <summary>Stamps the data for this release. A call that was cut short can be repeated.</summary>
-    /// <exception cref="UserError">The data is damaged, the disk is full, or an older member runs. The data is then as
-    /// it was.</exception>
+    /// <exception cref="UserError">A member of another release has just joined.</exception>
     public void Stamp()
     {
         if (IsOutdated && _cores.OldestRelease != Format)
-        {
-            var accounts = _journal.IsFile ? FileOrEmpty(TenantTables.AccountsFile) : _journal;
-            UpgradeCheck.Require(_folder, _journal, accounts);
-            accounts.Change(tables => FirstRelease.ForgetSubjects(tables, _stamp));
-        }
+            Accounts.Change(tables => FirstRelease.ForgetSubjects(tables, _stamp));
         RequireReadable(_journal.IsFile
             ? _journal.Use(connection => JournalRelease.Raise(connection, Format))
             : _journal.Change(Locks.Release, connection => ReleaseRow.Raise(connection, _own)));
         _cores.RequireRelease(Format);
     }
 
-    // A command about the books may run without the database, and must not leave an empty file.
-    private SqliteDatabase FileOrEmpty(string name)
-    {
-        var file = Path.Combine(_folder, name);
-        return new(File.Exists(file) ? file : ":memory:", DatabaseOptions.Unpooled);
-    }
+    private bool HasData() => _cores.Keys.Count > 0
+        || File.Exists(Path.Combine(_folder, OrganizationFile.FileName)) || _journal.NewestOffset() > 0;
 
     private void RequireReadable(Version stamp)
     {
