@@ -6,6 +6,8 @@ using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Reports;
+using Growr.Features.Upgrades;
+using Growr.Host.Run;
 using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Support;
 
@@ -18,21 +20,28 @@ public sealed class EveryReleaseTests(PostgresServer server)
 
     public static MatrixTheoryData<int, bool> Recordings => new(RecordedData.Formats, [false, true]);
 
+    /// <summary>The upgrade is killed right after the stamp, and as each step begins.</summary>
+    public static MatrixTheoryData<int, bool, string> Kills => new(
+        Depth.Pick<int[]>([6], [6], RecordedData.Formats), [false, true],
+        Composition.Features.All<UpgradeStep>().Select(step => step.Name).Prepend("From now on the data needs"));
+
     [Theory, Requires(Need.PostgreSql), MemberData(nameof(Recordings))]
     public async Task Its_books_and_closed_months_are_equal_and_it_goes_on_lending(int format, bool isInDatabase)
     {
         using var data =
             isInDatabase ? await RecordedData.InDatabaseAsync(format, server) : RecordedData.InFiles(format);
-        await using (var node = await ReplayNode.StartAsync(data.Office, data.Settings))
-        {
-            HasSignedBooks(node);
-            if (format >= FirstWithClosedMonths)
-                await HasRecordedExportsAsync(node);
-            await GoesOnLendingAsync(node);
-        }
+        await OpensWholeAsync(data, format);
+    }
 
-        // A backup checks that the events give the signed books, which a cluster has only copied from its database.
-        Assert.Empty(TestBackup.Write(NodePlace.Of(data.Settings), full: null)!.Note.Damage);
+    [Theory, Requires(Need.PostgreSql), MemberData(nameof(Kills))]
+    public async Task An_upgrade_that_is_killed_resumes(int format, bool isInDatabase, string lastLine)
+    {
+        using var data =
+            isInDatabase ? await RecordedData.InDatabaseAsync(format, server) : RecordedData.InFiles(format);
+        await using (var killed = data.StartProcess())
+            await killed.SaysAsync(lastLine);
+
+        await OpensWholeAsync(data, format);
     }
 
     [Fact, Slow]
@@ -48,6 +57,20 @@ public sealed class EveryReleaseTests(PostgresServer server)
 
         HasSignedBooks(node);
         await GoesOnLendingAsync(node);
+    }
+
+    private static async Task OpensWholeAsync(RecordedData data, int format)
+    {
+        await using (var node = await ReplayNode.StartAsync(data.Office, data.Settings))
+        {
+            HasSignedBooks(node);
+            if (format >= FirstWithClosedMonths)
+                await HasRecordedExportsAsync(node);
+            await GoesOnLendingAsync(node);
+        }
+
+        // A backup checks that the events give the signed books, which a cluster has only copied from its database.
+        Assert.Empty(TestBackup.Write(NodePlace.Of(data.Settings), full: null)!.Note.Damage);
     }
 
     // Only a cluster's recording contains its books. The node has written the others again from the journal.

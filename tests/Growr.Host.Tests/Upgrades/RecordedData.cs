@@ -42,6 +42,20 @@ internal sealed class RecordedData : IDisposable
         return data;
     }
 
+    /// <summary>Starts the program on it. The recording is so old that the node doubts its clock, and closes no day.
+    /// </summary>
+    public GrowrProcess StartProcess()
+    {
+        List<string> options =
+            ["--data", Folder.Path, "--listen", "127.0.0.1:0", "--http", "127.0.0.1:0", "--bitcoin-network", "regtest"];
+        if (Settings.Database is { } database)
+            options.AddRange(["--database", database]);
+        if (Settings.Member is { } member)
+            options.AddRange(
+                ["--member", member.Name, "--key-file", member.KeyFile, "--cluster", $"127.0.0.1:{FreePort.Find()}"]);
+        return GrowrProcess.Start(["run", "--public-url", Settings.PublicUrl!, .. options]);
+    }
+
     /// <summary>Runs a script that finds PostgreSQL's programs in $bin, and the database in $database.</summary>
     /// <returns>What it printed.</returns>
     public Task<string> RunOnDatabaseAsync(string script)
