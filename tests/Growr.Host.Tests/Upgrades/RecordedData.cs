@@ -21,7 +21,10 @@ internal sealed class RecordedData : IDisposable
         // The data names ports of the recording, which the node must not dial.
         Settings = office.SettingsIn(Folder) with
         {
-            Database = database, Member = member, PublicUrl = office.Fact("url"), AsksLoopback = false,
+            Database = database,
+            Member = member,
+            PublicUrl = office.Fact("url"),
+            AsksLoopback = false,
         };
     }
 
