@@ -2,7 +2,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tests.Accounting;
 using static Growr.Actors.Lending.LoanEvents;
-using static Growr.Actors.Tests.Lending.LoanStories;
 
 namespace Growr.Actors.Tests.Lending;
 
