@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Net;
 using System.Net.Security;
 using Growr.Features.Accounts;
@@ -13,6 +14,7 @@ using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.HttpOverrides;
+using Microsoft.AspNetCore.ResponseCompression;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
@@ -65,6 +67,7 @@ internal sealed class ApiServer : IAsyncDisposable
         var builder = Listening(at, offered, tls);
         var homes = member is null ? null : new HomeForwarder(member, membersTls, log);
         builder.Services.AddSingleton<IHostLifetime, CommandLifetime>().AddRoutingCore();
+        builder.Services.AddResponseCompression(OfPages);
         var server = new ApiServer(node, builder.Build(), homes);
         try
         {
@@ -107,7 +110,7 @@ internal sealed class ApiServer : IAsyncDisposable
             foreach (var proxy in offered.Proxies) known.KnownIPNetworks.Add(proxy);
             _app.UseForwardedHeaders(known);
         }
-        _app.Serve(Routes, Front.ForClients);
+        _app.UseResponseCompression().Serve(Routes, Front.ForClients);
         _node.Get<OwnAddress>().Find = () => Address;
         await _app.StartAsync();
         SetupCode = await _node.Get<Operators>().AnyAsync() ? null : _node.Get<SetupCode>().Reveal();
@@ -142,6 +145,19 @@ internal sealed class ApiServer : IAsyncDisposable
             await _app.StopAsync();
     }
 
+    /// <summary>
+    /// The size of a compressed answer can betray a secret in it (BREACH). So the API is not compressed, and the token
+    /// of a form differs each time (<see cref="FormTokens"/>).
+    /// </summary>
+    private static void OfPages(ResponseCompressionOptions options)
+    {
+        options.EnableForHttps = true;
+        options.MimeTypes = ["text/html", "text/css", "text/javascript", "image/svg+xml"];
+        options.Providers.Add(new Brotli());
+        options.Providers.Add(
+            new GzipCompressionProvider(new GzipCompressionProviderOptions { Level = CompressionLevel.Optimal }));
+    }
+
     private static WebApplicationBuilder Listening(IPEndPoint at, HttpSettings offered, RenewedCertificate? tls)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
@@ -162,6 +178,17 @@ internal sealed class ApiServer : IAsyncDisposable
             kestrel.Limits.MinRequestBodyDataRate = kestrel.Limits.MinResponseDataRate = new MinDataRate(HttpSettings.BytesPerSecondMin, offered.SlowFor);
         });
         return builder;
+    }
+
+    /// <summary>Of the qualities that ASP.NET offers, 4 is worse than gzip, and 11 is too slow for each request.
+    /// </summary>
+    private sealed class Brotli : ICompressionProvider
+    {
+        public string EncodingName => "br";
+        public bool SupportsFlush => true;
+
+        public Stream CreateStream(Stream outputStream) =>
+            new BrotliStream(outputStream, new BrotliCompressionOptions { Quality = 6 }, leaveOpen: true);
     }
 
     // Each costs some tens of kilobytes; a proxy in front needs far fewer.

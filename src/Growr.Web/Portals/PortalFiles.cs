@@ -41,7 +41,8 @@ internal static class PortalFiles
             http.Request.QueryString.Value == $"?{file.Version}" ? "public, max-age=31536000, immutable" : "no-cache";
         // A service worker runs under the policy of its own file.
         http.Response.Headers.ContentSecurityPolicy = "default-src 'none'; connect-src 'self'";
-        await Compressed.WriteAsync(http, file.MediaType, file.Content, file.Packed);
+        http.Response.ContentType = file.MediaType;
+        await http.Response.Body.WriteAsync(file.Content, http.RequestAborted);
     }
 
     private static Asset Read(string name, string mediaType)
@@ -57,8 +58,8 @@ internal static class PortalFiles
         }
         var content = whole.ToArray();
         var version = Convert.ToHexStringLower(SHA256.HashData(content))[..8];
-        return new(mediaType, content, Compressed.Pack(content), version);
+        return new(mediaType, content, version);
     }
 
-    private sealed record Asset(string MediaType, byte[] Content, byte[] Packed, string Version);
+    private sealed record Asset(string MediaType, byte[] Content, string Version);
 }

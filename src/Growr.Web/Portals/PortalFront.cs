@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
 using Growr.Actors.Tenancy;
@@ -109,7 +108,8 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
     {
         var page = await RenderAsync(visit, typeof(Shell), new() { [nameof(Shell.Body)] = body });
         http.Response.StatusCode = visit.Status;
-        await Compressed.WriteAsync(http, "text/html; charset=utf-8", Encoding.UTF8.GetBytes(page));
+        http.Response.ContentType = "text/html; charset=utf-8";
+        await http.Response.WriteAsync(page, http.RequestAborted);
     }
 
     private async Task<string> RenderAsync(Visit visit, PortalRoute route, HttpContext http, HeldTurn turn)

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Deque.AxeCore.Commons;
 using Growr.Features.Core.Wording;
@@ -18,7 +16,6 @@ internal sealed partial class Inspector(string typed)
 {
     private readonly List<string> _faults = [];
     private readonly HashSet<string> _seen = [];
-    private readonly ConcurrentDictionary<string, string> _sent = [];
     private readonly SortedDictionary<string, (int States, int Findings, long Bytes, double Ms)> _pages = [];
 
     private readonly HashSet<string> _known =
@@ -36,11 +33,6 @@ internal sealed partial class Inspector(string typed)
 
     public void Listen(IPage page)
     {
-        page.Response += (_, answer) =>
-        {
-            if (answer.Headers.TryGetValue("content-length", out var bytes))
-                _sent[answer.Url] = bytes;
-        };
         page.PageError += (_, fault) => _faults.Add($"{page.Url}: {fault}");
         page.Console += (_, said) => _faults.AddRange(said.Text.Contains("Content Security Policy") ? [said.Text] : []);
     }
@@ -56,8 +48,7 @@ internal sealed partial class Inspector(string typed)
         if (words.Language.Code == "sw")
             _faults.AddRange(WordsIn(await page.EvaluateAsync<string>(Translated)).Except(_known)
                 .Select(word => $"{place}: \"{word}\" is not in the files of words"));
-        var bytes = (await page.EvaluateAsync<string[][]>(Loaded)).Sum(file =>
-            HeaderBytes + long.Parse(_sent.GetValueOrDefault(file[0], file[1]), CultureInfo.InvariantCulture));
+        var bytes = (await page.EvaluateAsync<int[]>(Loaded)).Sum(size => HeaderBytes + size);
         var answerMs = await page.EvaluateAsync<double>(AnswerTime);
         if (bytes > (name.Split('/') is [_, "my" or "pay" or "wallet" or "" or "borrow", ..] ? 30_000 : 150_000))
             _faults.Add($"{place}: {bytes} bytes");
@@ -135,10 +126,15 @@ internal sealed partial class Inspector(string typed)
     private const int HeaderBytes = 300;
 
     // What a first visit loads, also if the browser has kept it. Behind a service worker it reports sizes after
-    // unpacking, so its own count only for the icon, whose answer tests are not shown.
+    // unpacking, so those answers are packed again.
     private const string Loaded = """
-        [...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')]
-          .filter(one => one.initiatorType !== 'fetch').map(one => [one.name.split('#')[0], `${one.encodedBodySize}`])
+        Promise.all([...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')]
+          .filter(one => one.initiatorType !== 'fetch').map(async one => {
+            if (!one.encodedBodySize || one.encodedBodySize !== one.decodedBodySize) return one.encodedBodySize
+            const answer = one.entryType === 'resource'
+              ? await fetch(one.name) : new Response(document.documentElement.outerHTML)
+            return (await new Response(answer.body.pipeThrough(new CompressionStream('gzip'))).blob()).size
+          }))
         """;
 
     private const string AnswerTime =

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Diagnostics;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
@@ -7,7 +8,6 @@ using Growr.Features.Core;
 using Growr.Features.Sheets;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Support;
-using Growr.Web.Portals;
 using Microsoft.Playwright;
 using static Growr.Host.Tests.Support.Lender;
 using Proof = Growr.Features.Accounts.Proof;
@@ -93,6 +93,14 @@ public sealed class OfflineSheetTests(Chromium chromium, ITestOutputHelper outpu
         await _meeting.DoAsync(all with { Lines = all.Lines[Lines..] }, _meeting.Agent);
     }
 
+    private static long PackedBytes(string text)
+    {
+        using var packed = new MemoryStream();
+        using (var gzip = new GZipStream(packed, CompressionLevel.Optimal, leaveOpen: true))
+            gzip.Write(System.Text.Encoding.UTF8.GetBytes(text));
+        return packed.Length;
+    }
+
     private async Task FetchOnTheRoundAsync()
     {
         await SignInAsync();
@@ -102,7 +110,7 @@ public sealed class OfflineSheetTests(Chromium chromium, ITestOutputHelper outpu
         _sheet = Assert.Single((await Lender.AskAsync(new ListSheets(SheetStatus.Open))).Edges).Node.Id;
         var kept = await Page.EvaluateAsync<string[][]>(KeptTexts);
         var bytes = kept.Where(one => !one[0].EndsWith(List, StringComparison.Ordinal))
-            .Sum(one => Compressed.Pack(System.Text.Encoding.UTF8.GetBytes(one[1])).Length);
+            .Sum(one => PackedBytes(one[1]));
         output.WriteLine($"portals: a sheet of {Lines} with its style and scripts: {bytes / 1000.0:0.0} kB");
         Assert.InRange(bytes, 5_000, 29_999);
         Assert.All(_meeting.Members, member => Assert.DoesNotContain(kept, one => one[1].Contains(member.Phone[4..])));
