@@ -16,7 +16,7 @@ internal static class PortalFiles
         ["proof.js"] = "text/javascript; charset=utf-8",
         ["count.js"] = "text/javascript; charset=utf-8",
         ["wallet.js"] = "text/javascript; charset=utf-8",
-        ["ed25519.js"] = "text/javascript; charset=utf-8",
+        ["ed25519.min.js"] = "text/javascript; charset=utf-8",
         ["offline.js"] = "text/javascript; charset=utf-8",
         ["sheets.js"] = "text/javascript; charset=utf-8",
         ["leaf.svg"] = "image/svg+xml",

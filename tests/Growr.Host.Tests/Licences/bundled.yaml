@@ -126,6 +126,12 @@ fonts/DroidSansFallback.ttf:
   - name: Droid Sans Fallback, reduced to a subset
     licence: Apache-2.0
     notice: Digitized data copyright Google Corporation © 2006
+# This is version 3.2.0, reduced by esbuild 0.28.2:
+# echo "export { verifyAsync } from '@noble/ed25519'" | esbuild --bundle --minify --format=esm --legal-comments=inline
+portals/ed25519.min.js:
+  - name: "@noble/ed25519"
+    licence: MIT
+    notice: Copyright (c) 2019 Paul Miller (https://paulmillr.com)
 graphiql/react*.min.js:
   - name: React and React DOM
     licence: MIT

@@ -42,8 +42,7 @@ async function judge (card, check) {
   try {
     show(await check() ? 'proven' : 'differs')
   } catch (fault) {
-    const isUnable = !crypto.subtle || fault.name === 'NotSupportedError'
-    show(fault instanceof Unread ? 'unread' : isUnable ? 'unable' : 'wrong')
+    show(fault instanceof Unread ? 'unread' : crypto.subtle ? 'wrong' : 'unable')
   }
 }
 

@@ -1,4 +1,6 @@
 // Checks an answer of /books/KEY/rows against the book's key, and reads its rows. Nothing else in it is believed.
+import { verifyAsync } from './ed25519.min.js'
+
 export const ROWS_MAX = 500
 
 const hex = bytes => Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('')
@@ -77,9 +79,9 @@ async function checkHead (key, proof, nodes, roots) {
   const tree = hash([2], ...[...roots.keys()].flatMap(index => {
     return [need(nodes.get(index)).hash, u64(index), u64(nodes.get(index).size)]
   }))
-  const signer = await crypto.subtle.importKey('raw', manifest.subarray(38), 'Ed25519', false, ['verify'])
   const signed = join(TREE, named, tree, u64(proof.lengthBlocks), u64(proof.fork))
-  need(await crypto.subtle.verify('Ed25519', signer, signature.subarray(2, 66), signed) && hex(tree) === proof.treeHash)
+  need(await verifyAsync(signature.subarray(2, 66), signed, manifest.subarray(38), { zip215: false }))
+  need(hex(tree) === proof.treeHash)
 }
 
 // Leads from a node, which has so many blocks below it, up to a signed root.

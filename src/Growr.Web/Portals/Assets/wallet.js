@@ -203,10 +203,9 @@ async function readRequest (link) {
   const base58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'
   const number = [...name].reduce((sum, digit) => sum * 58n + BigInt(base58.indexOf(digit)), 0n)
   const key = Uint8Array.from(number.toString(16).slice(4).match(/../g), (pair) => parseInt(pair, 16))
-  const signed = [decode(signature), utf8(`${header}.${body}`)]
-  const isSigned = await subtle.importKey('raw', key, 'Ed25519', false, ['verify']).then(
-    (native) => subtle.verify('Ed25519', native, ...signed),
-    async () => (await import(`./${page.ed25519}`)).verify(key, ...signed))
+  const { verifyAsync } = await import(`./${page.ed25519}`)
+  const isSigned = decode(signature).length === 64 &&
+    await verifyAsync(decode(signature), utf8(`${header}.${body}`), key, { zip215: false })
   need(isSigned && request.client_id === link.get('client_id'), 'forged')
   need(parse(decode(header)).typ === 'oauth-authz-req+jwt' && request.response_mode === 'direct_post' &&
     !request.transaction_data && now() < (request.exp ?? Infinity), 'link')

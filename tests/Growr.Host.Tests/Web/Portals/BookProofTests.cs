@@ -13,6 +13,7 @@ public sealed class BookProofTests(Chromium chromium)
 {
     private const string Read = """
         async ([key, answers, earlier]) => {
+          crypto.subtle.importKey = undefined // Chrome before 137 cannot import a key of Ed25519.
           const { provenRows, checkGrown } = await import('/proof.js')
           let rows = []
           for (const answer of answers)

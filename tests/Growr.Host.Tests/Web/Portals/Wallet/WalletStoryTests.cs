@@ -225,6 +225,7 @@ public sealed class WalletStoryTests(Chromium chromium)
     {
         var node = _home.At.Gate.Node;
         await verifier.ServeAsync(_phone.Page);
+        await _phone.Page.AddInitScriptAsync(WithoutEd25519);
         var link = (await verifier.AskAsync(new
         {
             @do = "ask",
@@ -235,7 +236,7 @@ public sealed class WalletStoryTests(Chromium chromium)
         verifier.Tamper = signed => signed[..^20] + (signed[^20] == 'A' ? 'B' : 'A') + signed[^19..];
         await _phone.OpenAsync(link);
         await _phone.SeesAsync("This request is not signed by the lender that it names.");
-        await _phone.Page.AddInitScriptAsync(WithoutEd25519);
+        verifier.Tamper = signed => signed[..^2];
         await _phone.OpenAsync(link);
         await _phone.SeesAsync("This request is not signed by the lender that it names.");
 
