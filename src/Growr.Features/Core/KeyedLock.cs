@@ -1,3 +1,5 @@
+using AsyncKeyedLock;
+
 namespace Growr.Features.Core;
 
 /// <summary>
@@ -9,31 +11,27 @@ namespace Growr.Features.Core;
 /// </summary>
 internal class KeyedLock
 {
-    private readonly Dictionary<string, Entry> _entries = [];
+    // The library's pool has let two holders in under load (its issue 68), and it only saves allocations.
+    private readonly AsyncKeyedLocker<string> _locker = new(options => options.PoolSize = 0);
 
     /// <summary>Waits for all keys, and holds them until the result is disposed.</summary>
     /// <param name="keys">In any order.</param>
     /// <param name="stop">Ends the waiting. Pass none between two writes that belong together.</param>
     public async Task<IDisposable> AcquireAsync(IEnumerable<string> keys, CancellationToken stop = default)
     {
-        var held = new Held(this);
-        // All callers take their keys in one order, so no two can wait for each other.
-        foreach (var key in keys.Distinct().Order(StringComparer.Ordinal))
+        var held = new Held();
+        try
         {
-            var entry = Join(key);
-            try
-            {
-                await entry.Turn.WaitAsync(stop);
-            }
-            catch (OperationCanceledException)
-            {
-                Leave(entry);
-                held.Dispose();
-                throw;
-            }
-            held.Entries.Push(entry);
+            // All callers take their keys in one order, so no two can wait for each other.
+            foreach (var key in keys.Distinct().Order(StringComparer.Ordinal))
+                held.Locks.Push(await _locker.LockAsync(key, stop));
+            return held;
         }
-        return held;
+        catch (OperationCanceledException)
+        {
+            held.Dispose();
+            throw;
+        }
     }
 
     public async Task<T> RunAsync<T>(IEnumerable<string> keys, Func<Task<T>> work)
@@ -42,44 +40,14 @@ internal class KeyedLock
         return await work();
     }
 
-    private Entry Join(string key)
+    private sealed class Held : IDisposable
     {
-        lock (_entries)
-        {
-            if (!_entries.TryGetValue(key, out var entry))
-                _entries[key] = entry = new(key);
-            entry.Users++;
-            return entry;
-        }
-    }
-
-    private void Leave(Entry entry)
-    {
-        lock (_entries)
-            if (--entry.Users == 0)
-                _entries.Remove(entry.Key);
-    }
-
-    private sealed class Entry(string key)
-    {
-        public string Key => key;
-        public SemaphoreSlim Turn { get; } = new(1);
-
-        /// <summary>The holder and all who wait.</summary>
-        public int Users { get; set; }
-    }
-
-    private sealed class Held(KeyedLock owner) : IDisposable
-    {
-        public Stack<Entry> Entries { get; } = new();
+        public Stack<IDisposable> Locks { get; } = new();
 
         public void Dispose()
         {
-            while (Entries.TryPop(out var entry))
-            {
-                entry.Turn.Release();
-                owner.Leave(entry);
-            }
+            while (Locks.TryPop(out var taken))
+                taken.Dispose();
         }
     }
 }

@@ -1,5 +1,5 @@
-using System.Collections;
 using System.Reflection;
+using AsyncKeyedLock;
 using Growr.Features.Core;
 
 namespace Growr.Host.Tests.Features.Core;
@@ -56,6 +56,32 @@ public sealed class KeyedLockTests
         Assert.Equal(0, KeysInUse());
     }
 
-    private int KeysInUse() => ((ICollection)typeof(KeyedLock)
-        .GetField("_entries", BindingFlags.Instance | BindingFlags.NonPublic)!.GetValue(_locks)!).Count;
+    [Fact]
+    public async Task A_key_that_comes_and_goes_under_load_never_has_two_holders()
+    {
+        var holders = new int[3];
+        await Parallel.ForAsync(0, 100_000, new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (round, stop) =>
+        {
+            var key = round % holders.Length;
+            using var held = await _locks.AcquireAsync([$"{key}"], stop);
+            Assert.Equal(1, Interlocked.Increment(ref holders[key]));
+            await Task.Yield();
+            Interlocked.Decrement(ref holders[key]);
+        });
+        Assert.Equal(0, KeysInUse());
+    }
+
+    [Fact]
+    public async Task Disposing_twice_does_not_free_the_key_of_the_next_holder()
+    {
+        var first = await _locks.AcquireAsync(["a"]);
+        var second = _locks.AcquireAsync(["a"]);
+        first.Dispose();
+        using var held = await second;
+        first.Dispose();
+        Assert.False(_locks.AcquireAsync(["a"]).IsCompleted);
+    }
+
+    private int KeysInUse() => ((AsyncKeyedLocker<string>)typeof(KeyedLock)
+        .GetField("_locker", BindingFlags.Instance | BindingFlags.NonPublic)!.GetValue(_locks)!).Index.Count;
 }
