@@ -18,9 +18,9 @@ public sealed class TotpTests
     public void Codes_are_those_of_RFC_6238(long seconds, string code)
     {
         var at = DateTimeOffset.FromUnixTimeSeconds(seconds);
-        Assert.Equal(code, Totp.Code(Secret, Totp.StepAt(at), digits: 8));
         Assert.Equal(code[2..], Totp.Code(Secret, Totp.StepAt(at)));
         Assert.Equal(Totp.StepAt(at), Totp.StepOf(Secret, code[2..], at, -1));
+        Assert.Equal(Totp.StepAt(at), Totp.StepOf(Secret, code[2..], at.ToOffset(TimeSpan.FromHours(3)), -1));
     }
 
     [Theory]

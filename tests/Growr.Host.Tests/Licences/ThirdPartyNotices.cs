@@ -69,9 +69,13 @@ internal static class ThirdPartyNotices
         }
     }
 
-    // LightningDB names a file instead of a licence, so somebody must read that file again for each new version.
-    private static string LicenceOf(ShippedPackage package) =>
-        Accept(package.Name, package.Name == "LightningDB 0.23.0" ? "OLDAP-2.8" : package.Licence);
+    // These packages name a file instead of a licence, so somebody must read that file again for each new version.
+    private static string LicenceOf(ShippedPackage package) => Accept(package.Name, package.Name switch
+    {
+        "LightningDB 0.23.0" => "OLDAP-2.8",
+        "Otp.NET 1.4.1" => "MIT",
+        _ => package.Licence,
+    });
 
     /// <summary>Returns the first accepted licence among those that a work offers.</summary>
     private static string Accept(string work, string expression) =>
