@@ -17,11 +17,13 @@ internal sealed class SentFile(Stream content, SemaphoreSlim readers, TimeSpan r
         ReadAsync(until => ListFile.Read(content, form, hints with { Stop = until }));
 
     /// <summary>All of it; null if it is larger than a limit.</summary>
-    public async Task<byte[]?> ReadBytesAsync(int bytesMax)
+    public async Task<byte[]?> ReadBytesAsync(int bytesMax) =>
+        content.Length > bytesMax ? null : await ReadStartAsync(bytesMax);
+
+    /// <summary>Its first bytes, or all of a shorter file.</summary>
+    public async Task<byte[]> ReadStartAsync(int length)
     {
-        if (content.Length > bytesMax)
-            return null;
-        var bytes = new byte[content.Length];
+        var bytes = new byte[Math.Min(length, content.Length)];
         content.Position = 0;
         await content.ReadExactlyAsync(bytes, stop);
         return bytes;

@@ -22,7 +22,7 @@ internal sealed class Attachments(GrowrNode node, AccountsStore store, FileStore
     public async Task<Attachment> AddAsync(Call call, ActorId memberId, AttachmentKind kind, SentFile sent)
     {
         var member = await call.MemberToChangeAsync(memberId);
-        var upload = Upload.Of(await sent.ReadBytesAsync(Upload.BytesMax) ?? throw Upload.TooLarge);
+        var upload = await Upload.ReadAsync(sent);
         var hash = Convert.ToHexStringLower(SHA256.HashData(upload.Content));
         return await files.InTurnAsync(memberId, async () =>
         {

@@ -1,4 +1,4 @@
-using Growr.Actors.Pictures;
+using Growr.Features.Core.Pictures;
 
 namespace Growr.Features.MemberFiles;
 
@@ -6,36 +6,33 @@ namespace Growr.Features.MemberFiles;
 internal sealed record Upload(string MediaType, byte[] Content)
 {
     public const string Pdf = "application/pdf";
-    public const int BytesMax = 5 * 1024 * 1024;
+    public const int BytesMax = MegabytesMax * 1024 * 1024;
 
-    public static RefusedError TooLarge => RefusedError.Invalid(
-        Field, "This file is larger than 5 MB. Take the photo at a lower resolution, or scan fewer pages at once.");
+    // The usual photo of a phone keeps all its 12 megapixels, so small print stays legible.
+    public static readonly PictureLimits Limits = new(4096 * 3072, BytesMax);
+
+    public static RefusedError TooLarge => RefusedError.Invalid(Field,
+        $"This file is too large. A picture can have {Picture.SentMegabytesMax} MB, and a PDF {MegabytesMax} MB.");
 
     /// <exception cref="RefusedError">VALIDATION.</exception>
-    public static Upload Of(byte[] sent)
+    public static async Task<Upload> ReadAsync(SentFile sent)
     {
-        if (sent.Length > BytesMax)
-            throw TooLarge;
-        if (sent.AsSpan().StartsWith("%PDF-"u8))
-            return sent.AsSpan(Math.Max(0, sent.Length - PdfEndBytes)).IndexOf("%%EOF"u8) >= 0
-                ? new(Pdf, sent)
-                : throw Damaged;
-        if (Picture.FormatOf(sent) is null)
+        if (await Picture.CleanAsync(sent, Limits) is { } picture)
+            return new(picture.MediaType, picture.Bytes);
+        var start = await sent.ReadStartAsync(PdfStart.Length);
+        if (!PdfStart.SequenceEqual(start))
             throw RefusedError.Invalid(
                 Field, "This is not a JPEG, PNG or PDF file. Take a photo of the paper, or save it as a PDF.");
-        var picture = Picture.Clean(sent) ?? throw Damaged;
-        return picture.Pixels <= PixelsMax
-            ? new(picture.Format == PictureFormat.Jpeg ? "image/jpeg" : "image/png", picture.Bytes)
-            : throw RefusedError.Invalid(
-                Field, "This picture has more than 50 megapixels. Take it at a lower resolution.");
+        var pdf = await sent.ReadBytesAsync(BytesMax) ?? throw RefusedError.Invalid(
+            Field, "This file is larger than 5 MB. Take the photo at a lower resolution, or scan fewer pages at once.");
+        return pdf.AsSpan(Math.Max(0, pdf.Length - PdfEndBytes)).IndexOf("%%EOF"u8) >= 0
+            ? new(Pdf, pdf)
+            : throw Picture.Damaged;
     }
 
-    private static RefusedError Damaged =>
-        RefusedError.Invalid(Field, "This file is damaged or incomplete. Take the photo or make the scan again.");
+    private static ReadOnlySpan<byte> PdfStart => "%PDF-"u8;
 
     private const string Field = "file";
-
-    // Cameras that are sold with 50 megapixels take up to 8192 by 6144.
-    private const long PixelsMax = 8192 * 6144;
+    private const int MegabytesMax = 5;
     private const int PdfEndBytes = 4096;
 }

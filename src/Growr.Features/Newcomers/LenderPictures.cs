@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json.Serialization;
-using Growr.Actors.Pictures;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core.Pictures;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
@@ -18,18 +18,19 @@ internal sealed class LenderPictures(GrowrNode node, AccountsStore store)
 
     /// <summary>Replaces the caller's organization's picture of a kind.</summary>
     /// <exception cref="RefusedError">Nothing of the file is kept.</exception>
-    public async Task<LenderPicture> SetAsync(Call call, LenderPictureKind kind, byte[]? sent)
+    public async Task<LenderPicture> SetAsync(Call call, LenderPictureKind kind, SentFile sent)
     {
         call.NeedsLender();
         if (call.Organization.IsSandbox)
             throw new RefusedError(Codes.IllegalState, "A sandbox has no public page, so it needs no pictures.");
-        var content = Cleaned(sent, kind);
+        var picture = await Picture.CleanAsync(sent, kind == LenderPictureKind.Logo ? LogoLimits : PhotoLimits)
+            ?? throw RefusedError.Invalid("file", "This is not a whole JPEG or PNG picture. Save it as one of these.");
         var row = new LenderPictureRow
         {
             TenantId = call.Tenant.Value,
             Kind = kind,
-            Hash = Convert.ToHexStringLower(SHA256.HashData(content))[..HashLength],
-            Content = content,
+            Hash = Convert.ToHexStringLower(SHA256.HashData(picture.Bytes))[..HashLength],
+            Content = picture.Bytes,
         };
         return await store.DoAsync(async db =>
         {
@@ -50,33 +51,13 @@ internal sealed class LenderPictures(GrowrNode node, AccountsStore store)
             .Where(row => row.TenantId == lender.Value && row.Hash == hash)
             .Select(row => row.Content).FirstOrDefaultAsync());
         // An organization that has moved here has brought rows that this node never checked.
-        return content is { Length: <= PhotoBytesMax } && Picture.Clean(content) is { Pixels: <= PixelsMax } picture
-            ? picture
-            : null;
+        return content is not null && content.Length <= PhotoLimits.BytesMax ? Picture.OfStored(content) : null;
     }
 
-    // Nothing is scaled down, and the pages must load on a slow network.
-    public static int BytesMaxOf(LenderPictureKind kind) =>
-        kind == LenderPictureKind.Logo ? LogoBytesMax : PhotoBytesMax;
+    // The pages must load on a slow network.
+    private static readonly PictureLimits LogoLimits = new(512 * 512, 100_000);
+    private static readonly PictureLimits PhotoLimits = new(1920 * 1080, 1_000_000);
 
-    /// <param name="sent">Null if it is too large.</param>
-    /// <param name="kind">Decides the limit.</param>
-    private static byte[] Cleaned(byte[]? sent, LenderPictureKind kind)
-    {
-        if (sent is null || sent.Length > BytesMaxOf(kind))
-            throw RefusedError.Invalid(
-                "file", $"This picture is larger than {BytesMaxOf(kind) / 1000} kB. Save it at a lower resolution.");
-        if (Picture.Clean(sent) is not { } picture)
-            throw RefusedError.Invalid("file", "This is not a whole JPEG or PNG picture. Save it as one of these.");
-        return picture.Pixels <= PixelsMax
-            ? picture.Bytes
-            : throw RefusedError.Invalid(
-                "file", "This picture has more than 16 megapixels. Save it at a lower resolution.");
-    }
-
-    private const int LogoBytesMax = 100_000;
-    private const int PhotoBytesMax = 1_000_000;
-    private const long PixelsMax = 4096 * 4096;
     private const int HashLength = 32;
 }
 

@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 using Growr.Features.Newcomers;
 
 namespace Growr.Host.Demo;
@@ -22,10 +23,9 @@ internal static class DemoProfiles
     public static async Task PublishLogoAsync(Stage stage)
     {
         var name = stage.Node.FindOrganization(stage.Tenant)!.Name.Split(' ')[0].ToLowerInvariant();
-        using var logo = new MemoryStream();
-        await using (var file = typeof(DemoProfiles).Assembly.GetManifestResourceStream($"logos/{name}")!)
-            await file.CopyToAsync(logo);
-        await stage.Gate.HandleFileAsync(stage.Admin, LenderPictures.Setting,
-            call => call.Get<LenderPictures>().SetAsync(call, LenderPictureKind.Logo, logo.ToArray()));
+        await using var logo = typeof(DemoProfiles).Assembly.GetManifestResourceStream($"logos/{name}")!;
+        await stage.Gate.HandleFileAsync(stage.Admin, LenderPictures.Setting, call => call.Get<FileTurns>().WorkAsync(
+            stage.Tenant, logo, sent => call.Get<LenderPictures>().SetAsync(call, LenderPictureKind.Logo, sent),
+            CancellationToken.None));
     }
 }

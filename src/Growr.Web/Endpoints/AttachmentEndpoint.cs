@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Growr.Features.Accounts;
+using Growr.Features.Core.Pictures;
 using Growr.Features.MemberFiles;
 using Growr.Web.Http;
 using Growr.Web.Portals;
@@ -62,7 +63,7 @@ internal sealed class AttachmentEndpoint(Attachments attachments, Gate gate, Cal
     {
         try
         {
-            return await UploadedFile.ReadAsync(http, "file", Upload.BytesMax + FormBytesMax);
+            return await UploadedFile.ReadAsync(http, "file", UploadedFile.RequestBytesFor(Picture.SentMegabytesMax));
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
@@ -78,6 +79,5 @@ internal sealed class AttachmentEndpoint(Attachments attachments, Gate gate, Cal
             : throw RefusedError.Invalid(field, $"Give one of these as {field}: {string.Join(", ", codes.Keys)}.");
     }
 
-    private const int FormBytesMax = 64 * 1024;
     private static readonly JsonSerializerOptions Wire = WireTypes.JsonOptions();
 }

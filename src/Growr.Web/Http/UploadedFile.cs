@@ -43,6 +43,9 @@ internal sealed record UploadedFile(Stream Content, Func<string, string?> Field)
         return new(file, Asked);
     }
 
+    /// <summary>The size of a request with such a file, and with the other fields of its form.</summary>
+    public static long RequestBytesFor(int fileMegabytes) => (fileMegabytes * 1024L + 64) * 1024;
+
     public ValueTask DisposeAsync() => Content.DisposeAsync();
 
     private static async Task<IFormCollection> FormAsync(HttpContext http, long bytesMax)

@@ -1,4 +1,3 @@
-using Growr.Actors.Pictures;
 using Growr.Features.Newcomers;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
@@ -26,7 +25,7 @@ internal sealed class LenderPictureEndpoint(LenderPictures pictures) : IEndpoint
         // A picture that the operator has removed must soon leave the caches too.
         http.Response.Headers.CacheControl = "public, max-age=3600";
         http.Response.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'; frame-ancestors 'none'";
-        http.Response.ContentType = picture.Format == PictureFormat.Jpeg ? "image/jpeg" : "image/png";
+        http.Response.ContentType = picture.MediaType;
         http.Response.ContentLength = picture.Bytes.Length;
         await http.Response.Body.WriteAsync(picture.Bytes, http.RequestAborted);
     }

@@ -118,7 +118,8 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         try
         {
             turn.Taken = await gate.Node.Tenancy.Quotas.AdmitAsync(visit.Caller, route.IsEssential, visit.Stop);
-            await visit.BeginAsync(HttpMethods.IsPost(http.Request.Method), route.TakesFile && Places.IsOffice(visit));
+            await visit.BeginAsync(
+                HttpMethods.IsPost(http.Request.Method), Places.IsOffice(visit) ? route.FileMegabytesMax : null);
             if (visit.Me is null && !route.IsPayLink
                 && (HostNameFront.OwnerOf(http) ?? gate.Get<Market>().OnlyLender()) is { } lender)
                 visit.OnlyLender = ShownLender.Of(lender);

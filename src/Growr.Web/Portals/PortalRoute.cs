@@ -40,7 +40,8 @@ internal sealed record PortalRoute(string Template, Type Page)
 
     public bool IsEssential => Page.IsDefined(typeof(EssentialPageAttribute));
 
-    public bool TakesFile => Page.IsDefined(typeof(TakesFileAttribute));
+    /// <summary>Null if the page takes no file.</summary>
+    public int? FileMegabytesMax => Page.GetCustomAttribute<TakesFileAttribute>()?.MegabytesMax;
 }
 
 /// <summary>Marks a page that is shown without a session, too.</summary>
@@ -49,7 +50,10 @@ internal sealed class OpenToAllAttribute : Attribute;
 
 /// <summary>Marks a page whose form may come with a file.</summary>
 [AttributeUsage(AttributeTargets.Class)]
-internal sealed class TakesFileAttribute : Attribute;
+internal sealed class TakesFileAttribute(int megabytesMax = 20) : Attribute
+{
+    public int MegabytesMax => megabytesMax;
+}
 
 /// <summary>
 /// Marks a page for use cases with <see cref="EssentialAttribute"/>, which no quota of requests turns away.

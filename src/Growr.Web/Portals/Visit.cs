@@ -137,13 +137,15 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         _ => null,
     };
 
-    public async Task BeginAsync(bool hasForm, bool takesFile)
+    public async Task BeginAsync(bool hasForm, int? fileMegabytesMax)
     {
-        if (takesFile && http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
-            limit.MaxRequestBodySize = FileBytesMax;
+        if (fileMegabytesMax is { } megabytes
+            && http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
+            limit.MaxRequestBodySize = UploadedFile.RequestBytesFor(megabytes);
         if (hasForm)
         {
-            Form = new(http.Request.HasFormContentType ? await ReadFormAsync(takesFile) : FormCollection.Empty, Words);
+            var fields = http.Request.HasFormContentType ? await ReadFormAsync(fileMegabytesMax) : FormCollection.Empty;
+            Form = new(fields, Words);
             _command = tokens.CommandIn(Form[FormTokens.Field], _browser, caller.User);
         }
         // A script that keeps a page fresh must not take the news from the page that the person is about to see.
@@ -375,7 +377,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     private Task<T> InTimeAsync<T>(Task<T> answer) => answer.WaitAsync(gate.Get<HttpSettings>().AnswerWithin, Stop);
 
-    private async Task<IFormCollection> ReadFormAsync(bool takesFile)
+    private async Task<IFormCollection> ReadFormAsync(int? fileMegabytesMax)
     {
         try
         {
@@ -383,8 +385,9 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
-            throw new RefusedError(Codes.Validation,
-                takesFile ? Words["This is too large. A file can have 20 MB."] : Words["This is too large."]);
+            throw new RefusedError(Codes.Validation, fileMegabytesMax is null
+                ? Words["This is too large."]
+                : Words["This is too large. A file can have {0} MB.", fileMegabytesMax]);
         }
         catch (Exception wrong) when (wrong is InvalidDataException or IOException && !Stop.IsCancellationRequested)
         {
@@ -392,6 +395,5 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         }
     }
 
-    private const long FileBytesMax = 20L * 1024 * 1024;
     private const string DoneMark = "done";
 }

@@ -22,7 +22,6 @@ public sealed class RoomTests
         ["Payments"] = ["Common"],
         ["Rails"] = ["Common"],
         ["Statements"] = ["Common"],
-        ["Pictures"] = [],
         ["Feeds"] = ["Common"],
         ["Network"] = ["Common"],
         ["Swarm"] = ["Common", "Feeds", "Network"],

@@ -50,6 +50,19 @@ LightningDB 0.23.0:
   - name: btree.c
     licence: ISC
     notice: Copyright (c) 2009, 2010 Martin Hedenfalk <martin@bzero.se>
+SkiaSharp.NativeAssets.* 4.157.0:
+  - name: Skia
+    licence: BSD-3-Clause
+    notice: |-
+      Copyright (c) 2011 Google Inc. All rights reserved.
+      The notices of its codecs and other libraries are in part 4, under these packages.
+      This software is based in part on the work of the Independent JPEG Group and of the FreeType Team.
+  - name: Wuffs
+    licence: Apache-2.0
+    notice: Copyright 2017 The Wuffs Authors.
+  - name: Vulkan Memory Allocator
+    licence: MIT
+    notice: Copyright (c) Advanced Micro Devices, Inc. All rights reserved.
 the launcher, and in a self-contained folder:
   - name: .NET and ASP.NET Core
     licence: MIT

@@ -1,5 +1,5 @@
-using Growr.Actors.Pictures;
 using Growr.Features.Erasures;
+using Growr.Host.Tests.Features.Core.Pictures;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
@@ -33,7 +33,7 @@ public sealed class FileBrowserTests(Chromium chromium)
         var download = await borrower.Page.RunAndWaitForDownloadAsync(
             () => borrower.Page.ClickAsync("a[href*=attachment]"));
         var photo = await File.ReadAllBytesAsync(await download.PathAsync());
-        Assert.Equal(Picture.Clean(Photos.JpegWithPosition)!.Bytes, photo);
+        Assert.Equal(-1, photo.AsSpan().IndexOf(Photos.Place));
         await using var viewer = await chromium.Browser.NewContextAsync();
         var shown = await viewer.NewPageAsync();
         await shown.SetContentAsync($"<img src='data:image/jpeg;base64,{Convert.ToBase64String(photo)}'>");
@@ -49,6 +49,29 @@ public sealed class FileBrowserTests(Chromium chromium)
         await admin.SendAsync("find", "number=28417735");
         await admin.SeesAsync("Kanyagwal");
         inspector.Report("members' files");
+    }
+
+    [Fact]
+    public async Task A_motion_photo_is_taken_and_a_far_larger_file_is_refused_in_words()
+    {
+        await using var node = await PortalNode.StartAsync();
+        var lender = await RetentionTests.FoundAsync(node.Api.Gate, years: 7);
+        var member = await lender.BorrowerAsync();
+        await using var agent = await SignInAsync(node, inspector: null, lender.Agent.Phone);
+        await agent.GoAsync($"office/people/{member.Id}/file?reason=Visit");
+        using var folder = new TestFolder();
+        var photo = Path.Combine(folder.Path, "IMG_1.jpg");
+        await File.WriteAllBytesAsync(photo, Camera.MotionPhoto());
+
+        await agent.Page.SetInputFilesAsync("[name=file]", photo);
+        await agent.SendAsync("attach");
+        await agent.SeesAsync("It is in the file.");
+
+        await using (var film = File.OpenWrite(photo))
+            film.SetLength(200_000_000);
+        await agent.Page.SetInputFilesAsync("[name=file]", photo);
+        await agent.SendAsync("attach");
+        await agent.SeesAsync("This is too large. A file can have {0} MB.", 30);
     }
 
     // The inspector needs scripts.

@@ -3,7 +3,6 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Actors.Pictures;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
@@ -126,7 +125,7 @@ public sealed class MemberFileTests(ApiNode api)
         var photo = await served.Content.ReadAsByteArrayAsync();
         Assert.True(Photos.JpegWithPosition.AsSpan().IndexOf(Photos.Place) > 0);
         Assert.Equal(-1, photo.AsSpan().IndexOf(Photos.Place));
-        Assert.Equal(Picture.Clean(Photos.JpegWithPosition)!.Bytes, photo);
+        Assert.Equal(new(16, 32), SkiaSharp.SKBitmap.DecodeBounds(photo).Size);
         Assert.All(
             [$"attachment; filename=\"{id}.jpeg\"", "image/jpeg", "nosniff", "no-store", "Policy: sandbox;"],
             (string header) => Assert.Contains(header, $"{served.Headers}{served.Content.Headers}"));

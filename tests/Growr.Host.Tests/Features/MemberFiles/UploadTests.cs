@@ -1,6 +1,6 @@
 using System.Text;
-using CsCheck;
 using Growr.Features.MemberFiles;
+using Growr.Host.Tests.Features.Core.Pictures;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.MemberFiles;
@@ -12,30 +12,42 @@ public sealed class UploadTests
     [InlineData("<svg xmlns=\"http://www.w3.org/2000/svg\"><script/></svg>", "not a JPEG, PNG or PDF")]
     [InlineData("<html>%PDF-1.4 %%EOF", "not a JPEG, PNG or PDF")]
     [InlineData("PK\u0003\u0004word/document.xml", "not a JPEG, PNG or PDF")]
-    [InlineData("\0\0\0 ftypheic", "not a JPEG, PNG or PDF")]
+    [InlineData("\0\0\0 ftypheic", "HEIC format")]
+    [InlineData("\0\0\0 ftypmif1", "HEIC format")]
+    [InlineData("GIF89a", "not a JPEG, PNG or PDF")]
     [InlineData("%PDF-1.7 and the connection broke", "damaged or incomplete")]
     [InlineData("\u00ff\u00d8\u00ff<html>", "damaged or incomplete")]
-    public void Only_the_content_says_what_a_file_is(string content, string refusal) =>
-        Assert.Contains(refusal, RefusalOf(Encoding.Latin1.GetBytes(content)));
+    public async Task Only_the_content_says_what_a_file_is(string content, string refusal) =>
+        Assert.Contains(refusal, await RefusalAsync(Encoding.Latin1.GetBytes(content)));
 
     [Fact]
-    public void A_file_can_have_5_MB_and_a_picture_what_a_camera_of_50_megapixels_takes()
+    public async Task A_PDF_can_have_5_MB_and_a_picture_30()
     {
         var padding = Upload.BytesMax - FileSteps.Pdf("").Length;
-        Assert.Equal(Upload.Pdf, Upload.Of(FileSteps.Pdf("", padding)).MediaType);
-        Assert.Contains("larger than 5 MB", RefusalOf(FileSteps.Pdf("", padding + 1)));
-        Assert.Equal("image/jpeg", Upload.Of(Sized(8192, 6144)).MediaType);
-        Assert.Contains("50 megapixels", RefusalOf(Sized(8192, 6145)));
-        Assert.Contains("50 megapixels", RefusalOf(Sized(65535, 65535)));
+        Assert.Equal(Upload.Pdf, (await ReadAsync(FileSteps.Pdf("", padding))).MediaType);
+        Assert.Contains("larger than 5 MB", await RefusalAsync(FileSteps.Pdf("", padding + 1)));
+        var photo = Photos.PlainJpeg;
+        Array.Resize(ref photo, 30 * 1024 * 1024);
+        Assert.Equal("image/jpeg", (await ReadAsync(photo)).MediaType);
+        Assert.Contains("larger than 30 MB", await RefusalAsync([.. photo, 0]));
     }
 
     [Fact]
-    public void Any_bytes_are_taken_or_refused_in_words()
+    public async Task Any_change_of_a_file_is_refused_in_words_or_gives_one_without_its_place()
     {
-        byte[][] starts = [Photos.PlainJpeg, Photos.PlainPng, FileSteps.Pdf("")];
-        Gen.Select(Gen.Int[0, 2], Gen.Int[0, 700], Gen.Byte.Array).ForAll((int kind, int length, byte[] rest) =>
-            Record.Exception(() => Upload.Of([.. starts[kind].Take(length), .. rest]))
-                is null or RefusedError { Refusal.Field: "file" });
+        byte[][] files = [Photos.JpegWithPosition, Photos.PngWithPosition, FileSteps.Pdf("")];
+        var dice = new Random(Depth.Seed);
+        for (var round = 0; round < Depth.Pick(500, 5_000, 50_000); round++)
+        {
+            var file = files[round % files.Length];
+            var at = dice.Next(file.Length);
+            var added = new byte[dice.Next(5)];
+            dice.NextBytes(added);
+            var rest = file.Skip(at + (dice.Next(3) > 0 ? added.Length : dice.Next(file.Length)));
+            var fault = await Record.ExceptionAsync(async () =>
+                Assert.Equal(-1, (await ReadAsync([.. file[..at], .. added, .. rest])).Content.IndexOf(Photos.Place)));
+            Assert.True(fault is null or RefusedError { Refusal.Field: "file" }, $"Round {round}: {fault}");
+        }
     }
 
     [Theory]
@@ -57,14 +69,8 @@ public sealed class UploadTests
         Assert.Equal(field, Assert.Throws<RefusedError>(() => details.Checked("KE", new(2026, 1, 12))).Refusal.Field);
     }
 
-    private static string RefusalOf(byte[] file) => Assert.Throws<RefusedError>(() => Upload.Of(file)).Refusal.Message;
+    private static Task<Upload> ReadAsync(byte[] file) => Upload.ReadAsync(Camera.Sent(file));
 
-    private static byte[] Sized(ushort width, ushort height)
-    {
-        var file = Photos.PlainJpeg;
-        var frame = file.AsSpan(file.AsSpan().IndexOf((byte[])[0xFF, 0xC2]) + 5);
-        System.Buffers.Binary.BinaryPrimitives.WriteUInt16BigEndian(frame, height);
-        System.Buffers.Binary.BinaryPrimitives.WriteUInt16BigEndian(frame[2..], width);
-        return file;
-    }
+    private static async Task<string> RefusalAsync(byte[] file) =>
+        (await Assert.ThrowsAsync<RefusedError>(() => ReadAsync(file))).Refusal.Message;
 }

@@ -1,16 +1,18 @@
 using System.Net;
-using Growr.Actors.Pictures;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Features.Investing;
 using Growr.Features.Newcomers;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Backup.Moving;
+using Growr.Host.Tests.Features.Core.Pictures;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
+using Microsoft.EntityFrameworkCore;
 using static Growr.Features.Newcomers.LenderPictureKind;
 
 namespace Growr.Host.Tests.Features.Newcomers;
@@ -54,19 +56,33 @@ public sealed class LenderPictureTests(PostgresServer server)
         Assert.Equal(404, (await guest.GetAsync(page)).Status);
     }
 
+    [Theory, Slow]
+    [InlineData(nameof(Logo), 100_000)]
+    [InlineData(nameof(Photo), 1_000_000)]
+    public async Task A_phones_photo_is_scaled_down_for_slow_networks(string kind, int bytesMax)
+    {
+        await using var node = await PortalNode.StartAsync();
+        var lender = await Lender.FoundAsync(node.Api.Gate, hasProject: false);
+        var scene = await new Scene(new(), node, lender).OpenAsync();
+
+        await UploadAsync(await scene.BrowserAsync(), Enum.Parse<LenderPictureKind>(kind), Camera.MotionPhoto());
+
+        var picture = Assert.Single(await lender.AskAsync(new ListLenderPictures([lender.Tenant])));
+        using var http = new HttpClient { BaseAddress = node.Pages };
+        Assert.InRange((await http.GetByteArrayAsync(picture.Path)).Length, bytesMax / 10, bytesMax);
+    }
+
     [Fact]
-    public async Task Only_its_own_admins_change_a_picture_and_only_to_a_small_whole_one()
+    public async Task Only_its_own_admins_change_a_picture_and_only_to_a_whole_one()
     {
         await using var host = new TestHost();
         var gate = await host.StartAsync();
         var lender = await Lender.FoundAsync(gate, hasProject: false);
         var other = await Lender.FoundAsync(gate, number: 1, hasProject: false);
         var first = await SetAsync(lender, Logo, Photos.PlainPng);
-        byte[] large = [.. Photos.PlainJpeg, .. new byte[100_000]];
 
         Assert.Contains("not a whole JPEG", await RefusalAsync(SetAsync(lender, Logo, [.. "<svg/>"u8])));
-        Assert.Contains("not a whole JPEG", await RefusalAsync(SetAsync(lender, Logo, Photos.PlainPng[..^20])));
-        Assert.Contains("larger than 100 kB", await RefusalAsync(SetAsync(lender, Logo, large)));
+        Assert.Contains("damaged", await RefusalAsync(SetAsync(lender, Logo, Photos.PlainPng[..^30])));
         await RefusalAsync(SetAsync(lender, Logo, Photos.PlainJpeg, lender.Agent.Caller));
         await RefusalAsync(lender.DoAsync(new RemoveLenderPicture(lender.Tenant, Logo), lender.Agent.Caller));
         await RefusalAsync(other.DoAsync(new RemoveLenderPicture(lender.Tenant, Logo)));
@@ -117,6 +133,9 @@ public sealed class LenderPictureTests(PostgresServer server)
         await host.Node.IdleAsync();
         var books = host.PublicHashes(lender.Tenant);
         var photo = await SetAsync(lender, Photo, Photos.PlainJpeg);
+        // Release 1.5.0 stored a photo with the encoding of its camera.
+        await lender.Gate.Get<AccountsStore>().DoAsync(db => db.Set<LenderPictureRow>()
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Content, Photos.PlainJpeg)));
         await host.Node.IdleAsync();
         Assert.Equal(books, host.PublicHashes(lender.Tenant));
         Assert.Single(DifferentialTests.RestoredRows(TestBackup.Write(host.Place, null)!),
@@ -125,8 +144,7 @@ public sealed class LenderPictureTests(PostgresServer server)
         TestMove.Copy(host.Place, lender.Tenant, host.Clock).ArriveAt(next.Place);
         var pictures = (await next.StartAsync()).Get<LenderPictures>();
 
-        Assert.Equal(Picture.Clean(Photos.PlainJpeg)!.Bytes,
-            (await pictures.ReadAsync(lender.Tenant, photo.Path.Split('/')[^1]))!.Bytes);
+        Assert.Equal(Photos.PlainJpeg, (await pictures.ReadAsync(lender.Tenant, photo.Path.Split('/')[^1]))!.Bytes);
     }
 
     /// <summary>Leads to each form of pictures.</summary>
@@ -148,7 +166,8 @@ public sealed class LenderPictureTests(PostgresServer server)
 
     private static Task<LenderPicture> SetAsync(
         Lender lender, LenderPictureKind kind, byte[] file, Caller? by = null) => lender.Gate.HandleFileAsync(
-        by ?? lender.Admin, LenderPictures.Setting, call => call.Get<LenderPictures>().SetAsync(call, kind, file));
+        by ?? lender.Admin, LenderPictures.Setting,
+        call => call.Get<LenderPictures>().SetAsync(call, kind, Camera.Sent(file)));
 
     private static async Task<string> RefusalAsync(Task step) =>
         (await Assert.ThrowsAsync<RefusedError>(() => step)).Message;

@@ -21,13 +21,13 @@ public sealed class BitcoinRunTests
     }
 
     [Fact, Slow]
-    public async Task Without_the_options_the_Bitcoin_library_is_not_loaded()
+    public async Task Without_the_options_the_libraries_for_Bitcoin_and_pictures_are_not_loaded()
     {
         using var folder = new TestFolder();
         await using var growr = GrowrProcess.Start(Run(folder.Path));
         await growr.LineAsync();
         Assert.DoesNotContain(await File.ReadAllLinesAsync($"/proc/{growr.Id}/maps"),
-            line => line.Contains("NBitcoin", StringComparison.Ordinal));
+            line => line.Contains("NBitcoin") || line.Contains("SkiaSharp"));
     }
 
     [Fact, Requires(Need.Deep, Need.Node)]

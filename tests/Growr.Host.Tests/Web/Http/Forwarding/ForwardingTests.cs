@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
+using Growr.Host.Tests.Features.Core.Pictures;
 using Growr.Host.Tests.Features.Live;
 using Growr.Host.Tests.Web.Api;
 using Growr.Web.Http;
@@ -70,6 +71,28 @@ public sealed class ForwardingTests(PassedOnApiNode node)
         using var refused = await Http.SendAsync(request);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, refused.StatusCode);
         Assert.Contains("at most 20 MB", await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact, Slow]
+    public async Task A_motion_photo_reaches_the_home_and_a_larger_file_is_refused_there()
+    {
+        var (member, _) = await node.InviteAsync("BORROWER", "+254711090301");
+        await node.Admin.DataAsync("""
+            mutation { setFileRules(commandId: "files", rules: { areKept: true, retentionYears: 0 }) { __typename } }
+            """);
+        Assert.Contains("image/jpeg", await UploadAsync(Camera.MotionPhoto()));
+        Assert.Contains("A picture can have 30 MB, and a PDF 5 MB.", await UploadAsync(new byte[31 * 1024 * 1024]));
+
+        async Task<string> UploadAsync(byte[] file)
+        {
+            var place = new Uri(node.Public.Endpoint, $"/files/{member}?kind=PORTRAIT");
+            using var request = new HttpRequestMessage(HttpMethod.Post, place);
+            request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", node.Admin.Token);
+            request.Headers.ExpectContinue = true;
+            request.Content = new MultipartFormDataContent { { new ByteArrayContent(file), "file", "IMG_1.jpg" } };
+            using var answer = await Http.SendAsync(request);
+            return await answer.Content.ReadAsStringAsync();
+        }
     }
 
     [Fact]
