@@ -10,6 +10,15 @@ without_settings() {
   show 'docker rm --volumes plain'
 }
 
+photo() {
+  prepare self-hosted
+  manual 'docker compose up -d --build'
+  reach_proxy
+  set_up_and_lend
+  . "$root/tests/photo-story.sh"
+  destroy
+}
+
 self_hosted() {
   lose_and_restore self-hosted
   come_back

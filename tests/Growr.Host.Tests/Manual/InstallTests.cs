@@ -6,8 +6,8 @@ namespace Growr.Host.Tests.Manual;
 [Requires(Need.Build)]
 public sealed class InstallTests
 {
-    [Fact]
-    public Task The_tool_is_installed_from_its_package_and_tells_its_story() =>
+    [Fact, Requires(Need.Tools)]
+    public Task The_tool_is_installed_from_its_package_tells_its_story_and_cleans_a_photo() =>
         RunAsync(
             """
             dotnet pack "$root/src/Growr.Host" -c "$configuration" --no-build -p:PublishReadyToRun=false -o packages
@@ -15,9 +15,17 @@ public sealed class InstallTests
             dotnet tool install growr --tool-path tools --source packages
             program=$(dirname "$(find tools -name growr.dll)")
             for file in LICENSE THIRD-PARTY-NOTICES.txt; do cmp "$root/$file" "$program/$file"; done
-            tools/growr demo --json
+            [ "$(find "$program" -name 'libSkiaSharp.*' | wc -l)" = 3 ]
+            tools/growr demo --json | grep '"books"' >/dev/null
+
+            exec 3< <(exec tools/growr run --data data --http 127.0.0.1:0 --listen 127.0.0.1:0 2>&1)
+            trap "kill $!; wait $!" EXIT
+            while read -r line <&3 && echo "$line" >>said && [[ $line != *'first operator: '* ]]; do :; done
+            . "$root/tests/curl-story.sh" "$(grep -om 1 'http://[^ ]*/graphql' said)" \
+                "$(grep -oP 'first operator: \K[\w-]+' said)" >/dev/null
+            . "$root/tests/photo-story.sh"
             """,
-            "\"books\""
+            "The photo is cleaned"
         );
 
     [Fact]
