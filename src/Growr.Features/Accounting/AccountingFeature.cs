@@ -9,7 +9,7 @@ internal sealed class AccountingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<Ledger>().Service<Months>().Service<MonthCheckpoints>().Job<MonthHashes>().Exported<MonthsFile>()
-        .Travels("closed_months", "provision_tables", "provision_proposals")
+        .Travels("closed_months", "provision_tables")
         .OffsetColumn("closed_months", "Offset")
         .Service<IMoneyAccounts, MoneyAccounts>()
         .Table<MonthRow>("closed_months", TableOwner.Organization, months =>
@@ -19,8 +19,6 @@ internal sealed class AccountingFeature : IFeature
             months.Property(row => row.ClosedBy).IsConcurrencyToken();
         })
         .Table<ProvisionRow>("provision_tables", TableOwner.Organization, tables => tables.HasKey(row => row.TenantId))
-        .Table<ProvisionProposalRow>(
-            "provision_proposals", TableOwner.Organization, proposals => proposals.HasKey(row => row.TenantId))
         // SQLite's accounts are copied a moment after its journal, and may have a month whose events are missing.
         .AfterRestore("closed_months",
             (tables, events) => tables.Run("""DELETE FROM closed_months WHERE "Offset" > @p1""", events));

@@ -1,6 +1,6 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core.Store;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Accounting;
 
@@ -9,8 +9,8 @@ namespace Growr.Features.Accounting;
 internal sealed record GetProvisionProposal : Query<ProvisionProposal?>
 {
     protected override async Task<ProvisionProposal?> RunAsync(Call call) =>
-        await call.Get<AccountsStore>().DoAsync(db => ProvisionProposalRow.OfAsync(db, call.OwnTenant)) is { } row
-            ? new(Months.Read<ProvisionTable>(row.Provisions), new(row.ProposedBy))
+        await call.Get<Proposals>().ListAsync<string>(call.OwnTenant, ApprovalRule.SettingProvisions.Name) is [var open]
+            ? new(Months.Read<ProvisionTable>(open.Change), open.By)
             : null;
 }
 

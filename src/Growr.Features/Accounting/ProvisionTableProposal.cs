@@ -7,7 +7,9 @@ namespace Growr.Features.Accounting;
 /// <summary>Sets a table of provisions, which is given as JSON. Its subject is the organization's ID.</summary>
 internal sealed class ProvisionTableProposal(string sentTable) : ProposalKind<string>(ApprovalRule.SettingProvisions)
 {
-    // Older releases record the command in this form.
+    public override TimeSpan? Lifetime => null;
+
+    // A stored digest cannot be converted, so with another form the repeat of its command would be refused.
     public override string[] ContentOf(UseCase command) => ["provisions", sentTable];
 
     public override async Task StoreAsync(AccountsDb db, Call call, Agreed<string> agreed)
@@ -16,25 +18,5 @@ internal sealed class ProvisionTableProposal(string sentTable) : ProposalKind<st
             row.Provisions = agreed.Change;
         else
             db.Add(new ProvisionRow { TenantId = call.Tenant.Value, Provisions = agreed.Change });
-    }
-
-    public override async Task<Proposal<string>?> ReadAsync(AccountsDb db, Call call, string subject) =>
-        await db.FindAsync<ProvisionProposalRow>(subject) is { } row
-            ? new(subject, row.Provisions, new(row.ProposedBy), row.ProposedAt ?? default)
-            : null;
-
-    public override async Task WriteAsync(AccountsDb db, Call call, Proposal<string> proposal)
-    {
-        await RemoveAsync(db, call, proposal.Subject);
-        db.Add(new ProvisionProposalRow(proposal.Subject, proposal.Change, proposal.By.Value)
-        {
-            ProposedAt = proposal.At,
-        });
-    }
-
-    public override async Task RemoveAsync(AccountsDb db, Call call, string subject)
-    {
-        if (await db.FindAsync<ProvisionProposalRow>(subject) is { } row)
-            db.Remove(row);
     }
 }

@@ -6,7 +6,7 @@ using Growr.Features.Core.Wording;
 namespace Growr.Features.Funding;
 
 /// <summary>Writes off a project's debt for costs. Costs that come after the proposal stay owed.</summary>
-internal sealed class CostDebtProposal() : InboxProposalKind<CostWriteOff>(ApprovalRule.WritingOffCosts)
+internal sealed class CostDebtProposal() : ProposalKind<CostWriteOff>(ApprovalRule.WritingOffCosts)
 {
     public static readonly CostDebtProposal Kind = new();
 

@@ -5,7 +5,7 @@ using Growr.Features.Core.Wording;
 
 namespace Growr.Features.Guarantees;
 
-internal sealed class GuaranteeLimitProposal() : InboxProposalKind<LimitChange>(ApprovalRule.RaisingGuaranteeLimit)
+internal sealed class GuaranteeLimitProposal() : ProposalKind<LimitChange>(ApprovalRule.RaisingGuaranteeLimit)
 {
     public static readonly GuaranteeLimitProposal Kind = new();
 

@@ -1,6 +1,5 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Core.Store;
-using Microsoft.EntityFrameworkCore;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Imports;
 
@@ -11,12 +10,11 @@ internal sealed record ListImportProposals : Query<IReadOnlyList<ImportProposal>
     protected override async Task<IReadOnlyList<ImportProposal>> RunAsync(Call call)
     {
         var (tenant, found) = (call.OwnTenant, new List<ImportProposal>());
-        var expired = call.Now - ImportProposalRow.Kept;
-        foreach (var row in await call.Get<AccountsStore>().DoAsync(db => db.Set<ImportProposalRow>().AsNoTracking()
-            .Where(row => row.TenantId == tenant.Value && row.At > expired).OrderBy(row => row.At).ToListAsync()))
-            if (await call.Node.Projects.Find(tenant, new(row.ProjectKey)) is { } project)
-                found.Add(new(project.Key, row.On, row.Loans,
-                    new(row.PrincipalMinorUnits, project.Offer.Amount.Currency), new(row.ProposedBy)));
+        var open = await call.Get<Proposals>().ListAsync<SentLoanList>(tenant, ApprovalRule.ImportingLoans.Name);
+        foreach (var (key, list, by, _, _) in open)
+            if (await call.Node.Projects.Find(tenant, new(key)) is { } project)
+                found.Add(new(project.Key, list.On, list.Loans,
+                    new(list.PrincipalMinorUnits, project.Offer.Amount.Currency), by));
         return found;
     }
 }

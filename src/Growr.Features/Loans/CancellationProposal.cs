@@ -6,7 +6,7 @@ using Growr.Features.Core.Wording;
 namespace Growr.Features.Loans;
 
 /// <summary>Cancels a loan whose payout was entered wrongly. If the borrower has the money, that forgives it.</summary>
-internal sealed class CancellationProposal() : InboxProposalKind<LoanCancellation>(ApprovalRule.CancellingPaidLoan)
+internal sealed class CancellationProposal() : ProposalKind<LoanCancellation>(ApprovalRule.CancellingPaidLoan)
 {
     public static readonly CancellationProposal Kind = new();
 

@@ -7,7 +7,7 @@ namespace Growr.Features.MemberFiles;
 
 /// <summary>Shortens the retention. One admin could otherwise lend to somebody, and later leave no trace of who.
 /// </summary>
-internal sealed class RetentionProposal() : InboxProposalKind<FileRules>(ApprovalRule.ShorteningRetention)
+internal sealed class RetentionProposal() : ProposalKind<FileRules>(ApprovalRule.ShorteningRetention)
 {
     public static readonly RetentionProposal Kind = new();
 

@@ -7,7 +7,7 @@ using Growr.Features.Core.Work;
 namespace Growr.Features.Operating;
 
 /// <summary>Ends the hold that one later host has caused.</summary>
-internal sealed class StayProposal() : InboxProposalKind<DismissedHost>(ApprovalRule.StayingAtHost)
+internal sealed class StayProposal() : ProposalKind<DismissedHost>(ApprovalRule.StayingAtHost)
 {
     public static readonly StayProposal Kind = new();
 

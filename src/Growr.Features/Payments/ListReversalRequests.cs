@@ -1,9 +1,7 @@
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
-using Growr.Features.Core.Store;
 using Growr.Features.Loans;
-using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Payments;
 
@@ -15,18 +13,13 @@ internal sealed record ListReversalRequests(LoanKey? LoanKey = null) : ListQuery
     protected override async Task<Page<ReversalRequest>> RunAsync(Call call)
     {
         var tenant = call.OwnTenant;
-        var loan = LoanKey?.Value;
-        var expired = call.Now - ReversalRow.Kept;
-        var rows = await call.Get<AccountsStore>().DoAsync(db => db.Set<ReversalRow>().AsNoTracking()
-            .Where(row => row.TenantId == tenant.Value && row.At > expired && (loan == null || row.LoanKey == loan))
-            .ToListAsync());
         var waiting = new List<ReversalRequest>();
-        foreach (var row in rows)
-            if (await call.Get<Approvals>().CountsAsync(new(row.AskedBy))
-                && await call.Node.Payments.Find(tenant, new(row.Id)) is { Status: PaymentStatus.Confirmed } payment)
-                waiting.Add(new(row.Digest(), payment, new(row.AskedBy), row.At,
-                    await call.Get<BorrowerTexts>().OpenedAsync(call.Tenant, row.Reason), row.EnteredWrongly,
-                    row.ValueDate));
+        var open = await call.Get<Proposals>().ListAsync<AskedReversal>(tenant, ApprovalRule.ReversingPayment.Name);
+        foreach (var (key, asked, by, at, id) in open)
+            if (await call.Node.Payments.Find(tenant, new(key)) is { Status: PaymentStatus.Confirmed } payment
+                && (LoanKey is null || payment.Facts.LoanKey == LoanKey) && await call.Get<Approvals>().CountsAsync(by))
+                waiting.Add(new(id!, payment, by, at, await call.Get<BorrowerTexts>().OpenedAsync(tenant, asked.Reason),
+                    asked.EnteredWrongly == true, asked.ValueDate));
         return this.PageOf(waiting, "reversal/", one => $"{one.At.UtcTicks:D20}/{one.Payment.Key}");
     }
 }

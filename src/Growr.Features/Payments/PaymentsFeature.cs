@@ -15,10 +15,8 @@ internal sealed class PaymentsFeature : IFeature
         .Service<UndividedTransfers>().Service<IEntryGuard, SettlementGuard>()
         .Service<IDeletionGuard, HeldMoneyGuard>()
         .Carried(carrying => carrying.NewKeys<PaymentEvents.PaymentAdded>("payment"))
-        .Travels("undivided_transfers", "undated_repayments", "reversal_requests")
+        .Travels("undivided_transfers", "undated_repayments")
         .Table<UndividedRow>("undivided_transfers", TableOwner.Organization, table => table.HasKey(row => row.Id))
         .Job<UndatedRepayments>()
-        .Table<UndatedRow>("undated_repayments", TableOwner.Organization, table => table.HasKey(row => row.Id))
-        .DeletedAfter(ReversalRow.Kept, (db, day) => db.Set<ReversalRow>().Where(row => row.At <= day))
-        .Table<ReversalRow>("reversal_requests", TableOwner.Organization, table => table.HasIndex(row => row.TenantId));
+        .Table<UndatedRow>("undated_repayments", TableOwner.Organization, table => table.HasKey(row => row.Id));
 }

@@ -1,9 +1,10 @@
+using System.Security.Cryptography;
+using System.Text;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
-using Growr.Features.Core.Store;
 
 namespace Growr.Features.Payments;
 
@@ -11,7 +12,9 @@ namespace Growr.Features.Payments;
 internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
     : ProposalKind<AskedReversal>(ApprovalRule.ReversingPayment)
 {
-    public override TimeSpan? Lifetime => ReversalRow.Kept;
+    public override TimeSpan? Lifetime => TimeSpan.FromDays(1);
+
+    public override string IdOf(Call call, AskedReversal change) => change.Digest(payment.Key.Value, call.User);
 
     public override LoanKey? LoanOf(AskedReversal change) => loan.Key;
 
@@ -54,37 +57,6 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
             await DropRestAsync(call, day);
     }
 
-    public override async Task<Proposal<AskedReversal>?> ReadAsync(AccountsDb db, Call call, string subject)
-    {
-        if (await db.FindAsync<ReversalRow>(subject) is not { } row)
-            return null;
-        var reversal = new AskedReversal(row.Reason, row.IsCauseOpen ? null : row.EnteredWrongly, row.ValueDate);
-        return new(subject, reversal, new(row.AskedBy), row.At, row.Digest());
-    }
-
-    public override async Task WriteAsync(AccountsDb db, Call call, Proposal<AskedReversal> proposal)
-    {
-        await RemoveAsync(db, call, proposal.Subject);
-        db.Add(new ReversalRow
-        {
-            Id = proposal.Subject,
-            TenantId = call.Tenant.Value,
-            LoanKey = loan.Key.Value,
-            AskedBy = proposal.By.Value,
-            At = proposal.At,
-            Reason = proposal.Change.Reason,
-            EnteredWrongly = proposal.Change.EnteredWrongly == true,
-            IsCauseOpen = proposal.Change.EnteredWrongly is null,
-            ValueDay = proposal.Change.ValueDate?.DayNumber,
-        });
-    }
-
-    public override async Task RemoveAsync(AccountsDb db, Call call, string subject)
-    {
-        if (await db.FindAsync<ReversalRow>(subject) is { } row)
-            db.Remove(row);
-    }
-
     // The rest of a transfer has bounced with its part, so the office must not be asked to post it.
     private async Task DropRestAsync(Call call, DateOnly day)
     {
@@ -112,4 +84,9 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
 }
 
 /// <summary>The arguments of <see cref="ReversePayment"/>, with the reason encrypted.</summary>
-internal sealed record AskedReversal(string Reason, bool? EnteredWrongly, DateOnly? ValueDate);
+internal sealed record AskedReversal(string Reason, bool? EnteredWrongly, DateOnly? ValueDate)
+{
+    /// <summary>It changes with everything that the second admin decides on.</summary>
+    public string Digest(string payment, ActorId by) => Convert.ToHexStringLower(SHA256.HashData(
+        Encoding.UTF8.GetBytes($"{payment} {by} {EnteredWrongly == true} {ValueDate?.DayNumber} {Reason}")), 0, 16);
+}

@@ -10,7 +10,7 @@ using Growr.Features.Core.Wording;
 namespace Growr.Features.Projects;
 
 /// <summary>Gives an open project new terms. Each loan has its own copy, so only new applications get them.</summary>
-internal sealed class TermsProposal() : InboxProposalKind<TermsChange>(ApprovalRule.ChangingTerms)
+internal sealed class TermsProposal() : ProposalKind<TermsChange>(ApprovalRule.ChangingTerms)
 {
     public static readonly TermsProposal Kind = new();
 

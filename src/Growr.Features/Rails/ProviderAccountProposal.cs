@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
-using Growr.Features.Core.Store;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Rails.Watching;
 
@@ -9,7 +8,7 @@ namespace Growr.Features.Rails;
 
 /// <summary>
 /// Connects providers of mobile money. Whoever sets the account or the API's address decides where borrowers pay, so
-/// that needs approval, and waits in the same table as a wallet. New keys for the same account need none.
+/// that needs approval. New keys for the same account need none.
 /// </summary>
 internal sealed class ProviderAccountProposal(ProviderKind kind)
     : RailProposalKind(ApprovalRule.ConnectingProvider, kind.Name)
@@ -18,15 +17,13 @@ internal sealed class ProviderAccountProposal(ProviderKind kind)
         new(Codes.Conflict, "This proposal was replaced or decided. Look at the provider again.");
 
     // The settings are not tried yet, because that would tell the proposed server where payments are reported.
-    public async Task<ProposalOutcome> SubmitAsync(Call call, ProposedProviderAccount account)
+    public Task<ProposalOutcome> SubmitAsync(Call call, ProposedProviderAccount account)
     {
         var keys = call.Keys;
         var json = JsonSerializer.Serialize(account);
         var id = keys.Lookup("provider proposal", $"{call.User} {call.Command} {json}")[..32];
-        if ((await FindAsync(call))?.Id == id)
-            return ProposalOutcome.Waits;
         var change = new ProposedRail(id, keys.SealAlike(OwnerOf(call), kind.Name, json));
-        return await call.Get<Proposals>().SubmitAsync(call, this, kind.Name, change);
+        return call.Get<Proposals>().SubmitAsync(call, this, kind.Name, change);
     }
 
     public override async Task<bool> NeedsApprovalAsync(Call call, ProposedRail change) =>
@@ -49,7 +46,6 @@ internal sealed class ProviderAccountProposal(ProviderKind kind)
                 await call.Get<Approvals>().TellAsync(call, Rule, Affected.All);
             throw;
         }
-        await call.Get<AccountsStore>().DoAsync(db => MarkConfirmedAsync(db, call, agreed.Change));
     }
 
     public ProposedProviderAccount Opened(Call call, ProposedRail change) =>

@@ -7,7 +7,7 @@ using Growr.Features.Rails.Providers;
 namespace Growr.Features.Rails;
 
 /// <summary>Returns money that looks like an entry by hand. Only a statement shows whether it came twice.</summary>
-internal sealed class ReturnProposal() : InboxProposalKind<ArrivalReturn>(ApprovalRule.ReturningAlikeMoney)
+internal sealed class ReturnProposal() : ProposalKind<ArrivalReturn>(ApprovalRule.ReturningAlikeMoney)
 {
     public static readonly ReturnProposal Kind = new();
 

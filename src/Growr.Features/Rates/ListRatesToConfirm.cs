@@ -8,9 +8,5 @@ namespace Growr.Features.Rates;
 internal sealed record ListRatesToConfirm : Query<IReadOnlyList<RateProposal>>
 {
     protected override async Task<IReadOnlyList<RateProposal>> RunAsync(Call call) =>
-        call.Get<Wallets>().Offered is [] ? [] :
-        [
-            .. (await call.Get<ExchangeRates>().RowsAsync(call.OwnTenant)).Select(row => row.Proposal(call.Now))
-                .OfType<RateProposal>(),
-        ];
+        call.Get<Wallets>().Offered is [] ? [] : await call.Get<ExchangeRates>().ProposalsAsync(call.OwnTenant);
 }

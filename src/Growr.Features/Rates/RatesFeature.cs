@@ -16,6 +16,5 @@ internal sealed class RatesFeature : IFeature
             rate.Property(row => row.Version).IsConcurrencyToken();
         })
         // A rate of the backup may have been corrected since.
-        .AfterRestore("exchange_rates",
-            (tables, _) => tables.Run("""UPDATE exchange_rates SET "SetAt" = 0, "ProposedAt" = 0"""));
+        .AfterRestore("exchange_rates", (tables, _) => tables.Run("""UPDATE exchange_rates SET "SetAt" = 0"""));
 }

@@ -8,7 +8,7 @@ using Growr.Features.Loans;
 namespace Growr.Features.Sheets;
 
 /// <summary>A sheet opens at once. Its excuse needs approval for a past day, and for long arrears.</summary>
-internal sealed class MeetingProposal() : InboxProposalKind<LateMeeting>(ApprovalRule.BackdatingMeeting)
+internal sealed class MeetingProposal() : ProposalKind<LateMeeting>(ApprovalRule.BackdatingMeeting)
 {
     public static readonly MeetingProposal Kind = new();
 

@@ -6,7 +6,7 @@ using Growr.Features.Core.Wording;
 namespace Growr.Features.Tenancy;
 
 /// <summary>A looser committee. One admin could otherwise end it, approve a loan, and set it again.</summary>
-internal sealed class CommitteeProposal() : InboxProposalKind<CreditCommittee>(ApprovalRule.LooseningCommittee)
+internal sealed class CommitteeProposal() : ProposalKind<CreditCommittee>(ApprovalRule.LooseningCommittee)
 {
     public static readonly CommitteeProposal Kind = new();
 

@@ -12,7 +12,7 @@ namespace Growr.Features.Tenancy;
 /// Moves the due dates of holidays that were entered after their day. The calendar itself changes at once, but taking
 /// late fees and days off loans needs approval.
 /// </summary>
-internal sealed class HolidayProposal() : InboxProposalKind<PastHolidays>(ApprovalRule.BackdatingHoliday)
+internal sealed class HolidayProposal() : ProposalKind<PastHolidays>(ApprovalRule.BackdatingHoliday)
 {
     public static readonly HolidayProposal Kind = new();
 

@@ -5,7 +5,7 @@ using Growr.Features.Core.Wording;
 namespace Growr.Features.Tenancy;
 
 /// <summary>Turns the extra safeguards off. One admin could otherwise do so, act, and turn them on again.</summary>
-internal sealed class SafeguardsProposal() : InboxProposalKind<string>(ApprovalRule.EndingSafeguards)
+internal sealed class SafeguardsProposal() : ProposalKind<string>(ApprovalRule.EndingSafeguards)
 {
     public static readonly SafeguardsProposal Kind = new();
 

@@ -11,19 +11,25 @@ internal sealed class ApprovingFeature : IFeature
         .Service<Proposals>().Service<InboxProposals>()
         // A change that was agreed and cut short can contain secrets.
         .OnLeaving(data => data.Tables.Run("""DELETE FROM proposal_agreements WHERE "Unfinished" IS NOT NULL"""))
-        .Carried(SoleDecisions.Carry)
-        .Travels("proposal_agreements", "sole_decisions")
-        .StaysBehind("proposals")
-        .Table<InboxProposalRow>("proposals", TableOwner.Organization, table =>
+        .OnLeaving(data => data.Tables.Run(DropProposals))
+        .Carried(SoleDecisions.Carry).Carried(ProposalJson.Carry)
+        .Travels("proposals", "proposal_agreements", "sole_decisions")
+        .Table<ProposalRow>("proposals", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.Decision, row.Subject });
             table.Property(row => row.Id).IsRequired().IsConcurrencyToken();
         })
         .Table<AgreementRow>("proposal_agreements", TableOwner.Organization, table => table.HasKey(row => row.Id))
-        .DeletedAfter(TimeSpan.Zero, (db, now) => db.Set<InboxProposalRow>().Where(row => row.EndsAt <= now))
+        .DeletedAfter(TimeSpan.Zero, (db, now) => db.Set<ProposalRow>().Where(row => row.EndsAt <= now))
         .DeletedAfter(CommandMemory.Kept, (db, day) => db.Set<AgreementRow>().Where(row => row.At <= day))
-        // A proposal of the backup may have been rejected since.
-        .AfterRestore("proposals", (tables, _) => tables.Run("DELETE FROM proposals"))
+        .AfterRestore("proposals", (tables, _) => tables.Run(DropProposals))
         .Table<SoleDecisionRow>("sole_decisions", TableOwner.Organization,
             table => table.HasIndex(row => row.TenantId));
+
+    // A proposal of a backup or copy may have been rejected since. For the kinds that are named here that does no harm,
+    // because their second admin must send the whole change again.
+    private const string DropProposals = """
+        DELETE FROM proposals WHERE "Decision" NOT IN
+        ('ReversingPayment', 'SettingProvisions', 'ImportingLoans', 'DismissingSpend', 'SigningInvestment')
+        """;
 }

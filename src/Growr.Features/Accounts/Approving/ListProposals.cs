@@ -13,7 +13,7 @@ internal sealed record ListProposals : ListQuery<Page<WaitingProposal>>
             rows, "proposal/", row => $"{row.At.UtcTicks:D20}/{row.Id}", row => ShownAsync(call, row));
     }
 
-    private static async Task<WaitingProposal> ShownAsync(Call call, InboxProposalRow row)
+    private static async Task<WaitingProposal> ShownAsync(Call call, ProposalRow row)
     {
         var text = await call.Get<InboxProposals>().KindOf(row.Id).DescribeAsync(call, row);
         return new(row.Id, row.Decision, row.Subject, new(row.ProposedBy), row.At, row.EndsAt,

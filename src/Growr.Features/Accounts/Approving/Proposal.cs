@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Growr.Features.Core.Store;
 
 namespace Growr.Features.Accounts.Approving;
 
@@ -13,6 +14,14 @@ internal sealed record Proposal<TChange>(
     string Subject, TChange Change, ActorId By, DateTimeOffset At = default, string? Id = null)
 {
     public FirstAct Act() => FirstAct.At(By, At == default ? null : At);
+}
+
+/// <summary>A stored <see cref="Proposal{TChange}"/>, with its change encrypted.</summary>
+internal sealed record ProposalRow(string TenantId, string Decision, string Subject, string Id, string Change,
+    string ProposedBy, DateTimeOffset At, DateTimeOffset? EndsAt)
+{
+    public Proposal<T> Opened<T>(OrganizationKeys keys) =>
+        new(Subject, keys.OpenProposal<T>(Id, Change), new(ProposedBy), At, Id);
 }
 
 /// <summary>A change that has all the approval that it needs.</summary>
@@ -40,6 +49,22 @@ internal static class ProposalJson
 
     public static T OpenProposal<T>(this OrganizationKeys keys, string id, string box) =>
         JsonSerializer.Deserialize<T>(keys.OpenAlike(id, Field, box), Options)!;
+
+    /// <summary>Stores a proposal in the place of its subject's previous one.</summary>
+    public static async Task<ProposalRow> PutAsync<T>(this AccountsDb db,
+        OrganizationKeys keys, TenantId tenant, string kind, Proposal<T> proposal, TimeSpan? lifetime)
+    {
+        if (await db.FindAsync<ProposalRow>(tenant.Value, kind, proposal.Subject) is { } previous)
+            db.Remove(previous);
+        var id = proposal.Id ?? Ids.NewRandom();
+        return db.Add(new ProposalRow(tenant.Value, kind, proposal.Subject, id, keys.SealProposal(id, proposal.Change),
+            proposal.By.Value, proposal.At, proposal.At + lifetime)).Entity;
+    }
+
+    public static void Carry(Carrying carrying)
+    {
+        foreach (var row in carrying.Rows<ProposalRow>()) carrying.Text(row.Id, Field, row.Change);
+    }
 
     private const string Field = "proposal";
 }

@@ -1,21 +1,26 @@
+using System.Diagnostics;
 using System.Text.Json;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
+using Growr.Features.Core.Wording;
 
 namespace Growr.Features.Accounts.Approving;
 
 /// <summary>
-/// What a feature supplies to <see cref="Proposals"/>. Kinds that older releases know keep their own rows, because
-/// those releases read them too. A new kind derives from <see cref="InboxProposalKind{TChange}"/>.
+/// What a feature supplies to <see cref="Proposals"/>. If the feature adds an instance to the node, the kind is listed,
+/// confirmed and rejected in the inbox. Any other kind is decided only by commands of its own.
 /// </summary>
 /// <typeparam name="TChange">What the admins agree on. It is stored as JSON.</typeparam>
-internal abstract class ProposalKind<TChange>(ApprovalRule rule) where TChange : class
+internal abstract class ProposalKind<TChange>(ApprovalRule rule) : IProposalKind where TChange : class
 {
     public ApprovalRule Rule => rule;
 
+    /// <summary>Its proposals are stored under this name, so two kinds need different ones.</summary>
+    public virtual string Name => rule.Name;
+
     /// <summary>Null if a proposal waits until it is decided.</summary>
-    public virtual TimeSpan? Lifetime => null;
+    public virtual TimeSpan? Lifetime => TimeSpan.FromDays(14);
 
     /// <summary>The letter that all admins get when a change is proposed.</summary>
     public virtual Notice? ProposedNotice => null;
@@ -26,16 +31,12 @@ internal abstract class ProposalKind<TChange>(ApprovalRule rule) where TChange :
     /// <summary>The answer to a command that names a proposal which is not open.</summary>
     public virtual RefusedError NotOpen => Proposals.NotOpen;
 
-    public bool HasExpired(DateTimeOffset proposedAt, DateTimeOffset now) => proposedAt + Lifetime <= now;
+    /// <summary>The ID of a new proposal. The inbox finds the kind by its beginning.</summary>
+    public virtual string IdOf(Call call, TChange change) => $"{Name}-{call.NewId("proposal")}";
 
-    /// <summary>Reads the subject's proposal, even if it has expired.</summary>
-    public abstract Task<Proposal<TChange>?> ReadAsync(AccountsDb db, Call call, string subject);
-
-    /// <summary>Stores a proposal in the place of its subject's previous one.</summary>
-    public abstract Task WriteAsync(AccountsDb db, Call call, Proposal<TChange> proposal);
-
-    /// <summary>Removes the proposal that <see cref="ReadAsync"/> has found in the same unit of work.</summary>
-    public abstract Task RemoveAsync(AccountsDb db, Call call, string subject);
+    /// <summary>Everything that the second admin needs to know to decide in the inbox.</summary>
+    public virtual Task<ProposalText> DescribeAsync(Call call, Words T, TChange change) =>
+        throw new UnreachableException($"The inbox does not decide {Name}.");
 
     /// <summary>False for a change that is made at once, without notices, and leaves an open proposal alone.</summary>
     public virtual Task<bool> NeedsApprovalAsync(Call call, TChange change) => Task.FromResult(true);
@@ -73,4 +74,29 @@ internal abstract class ProposalKind<TChange>(ApprovalRule rule) where TChange :
         arguments["approval"]?.AsObject().Remove("password");
         return [$"{command}", arguments.ToJsonString()];
     }
+
+    /// <summary>The request of a borrower or agent as an admin's own change; null if an admin has proposed it.
+    /// </summary>
+    protected virtual TChange? Adopted(TChange change) => null;
+
+    Task<ProposalText> IProposalKind.DescribeAsync(Call call, ProposalRow row) =>
+        DescribeAsync(call, Words.Of(call.Caller.Language), row.Opened<TChange>(call.Keys).Change);
+
+    async Task IProposalKind.ConfirmAsync(Call call, string subject, string id)
+    {
+        var proposals = call.Get<Proposals>();
+        // A borrower or agent is not one of the two persons, so the admin who agrees is only the first.
+        if (await proposals.FindAsync(call, this, subject) is { } open && Adopted(open.Change) is { } adopted)
+            await proposals.SubmitAsync(call, this, subject, adopted, id);
+        else
+            await proposals.ConfirmAsync(call, this, subject, id);
+    }
+
+    Task IProposalKind.RejectAsync(Call call, string subject, string id) =>
+        call.Get<Proposals>().RejectAsync(call, this, subject, id);
 }
+
+/// <param name="Title">What is proposed, and whom it is about.</param>
+/// <param name="Description">What would happen.</param>
+/// <param name="Reason">As the first admin has typed it.</param>
+internal sealed record ProposalText(string Title, string Description, string? Reason = null);

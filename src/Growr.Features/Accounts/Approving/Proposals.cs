@@ -1,12 +1,13 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts.Approving;
 
 /// <summary>
-/// The workflow of proposals that wait in tables. Those that are events belong to their entities, and a proposed month
-/// is a row of the closed months.
+/// The workflow of the proposals in the table. Those that are events belong to their entities, and a proposed month is
+/// a row of the closed months.
 /// <para>
 /// A client may repeat a command long after its proposal was rejected or replaced, and that must not count as a new
 /// wish. So each command is recorded in the unit of work that stores, rejects or ends a proposal, and a repeat never
@@ -22,7 +23,8 @@ namespace Growr.Features.Accounts.Approving;
 /// one command can confirm every kind. After a crash in between, somebody must repeat the command or propose again.
 /// </para>
 /// </summary>
-internal sealed class Proposals(AccountsStore store, DoneCommands commands, Approvals approvals, Outbox outbox)
+internal sealed class Proposals(
+    AccountsStore store, DoneCommands commands, Approvals approvals, Outbox outbox, AccountKeys keys, GrowrNode node)
 {
     private readonly KeyedLock _subjects = new();
 
@@ -32,6 +34,17 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
     /// <summary>The subject's open proposal; null if there is none.</summary>
     public Task<Proposal<T>?> FindAsync<T>(Call call, ProposalKind<T> kind, string subject) where T : class =>
         store.DoAsync(db => OpenAsync(db, call, kind, subject));
+
+    /// <summary>The open proposals of a kind, or only that of one subject, oldest first.</summary>
+    public async Task<List<Proposal<T>>> ListAsync<T>(TenantId tenant, string kind, string? subject = null)
+    {
+        var now = node.Now;
+        var rows = await store.DoAsync(db => db.Set<ProposalRow>().AsNoTracking()
+            .Where(row => row.TenantId == tenant.Value && row.Decision == kind)
+            .Where(row => (subject == null || row.Subject == subject) && (row.EndsAt == null || row.EndsAt > now))
+            .OrderBy(row => row.At).ToListAsync());
+        return rows.ConvertAll(row => row.Opened<T>(keys.Of(tenant)));
+    }
 
     /// <summary>
     /// Makes the change if another admin has proposed it too, or if the caller decides alone. Otherwise it becomes the
@@ -52,23 +65,22 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
             var approved = await approvals.AgreeAsync(call, kind.Rule, first, kind.LoanOf(change));
             if (approved != Approved.NotYet)
                 return db => AgreeAsync(db, call, kind, new(common ?? change, first?.By ?? call.User, approved, open));
-            return db => ProposeAsync(db, call, kind, new(subject, change, call.User, call.Now));
+            return db => ProposeAsync(db, call, kind, subject, change);
         });
 
     /// <summary>Stores the wish of somebody who cannot decide. It leaves an open proposal in its place.</summary>
-    public Task RequestAsync<T>(Call call, InboxProposalKind<T> kind, string subject, T change) where T : class =>
+    public Task RequestAsync<T>(Call call, ProposalKind<T> kind, string subject, T change) where T : class =>
         DecideOnceAsync(call, kind, subject, async open =>
         {
             await kind.CheckAsync(call, change);
-            var request = new Proposal<T>(subject, change, call.User, call.Now);
-            return db => open is null ? ProposeAsync(db, call, kind, request) : Task.CompletedTask;
+            return db => open is null ? ProposeAsync(db, call, kind, subject, change) : Task.CompletedTask;
         });
 
     /// <summary>
     /// Proposes a change that follows from a command about something else, which may have several. The approval of
     /// that command does not cover it.
     /// </summary>
-    public async Task FollowUpAsync<T>(Call call, InboxProposalKind<T> kind, string subject, T change) where T : class
+    public async Task FollowUpAsync<T>(Call call, ProposalKind<T> kind, string subject, T change) where T : class
     {
         var own = call with { ClientId = call.NewId($"{kind.Rule.Name} {subject}") };
         var decides = call.Organization.ApprovalPolicy == ApprovalPolicy.Basic && call.May(Act.MoveLoans)
@@ -92,7 +104,7 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
         where T : class =>
         DecideOnceAsync(call, kind, subject, open => readId is not null && open?.Id != readId
             ? throw kind.NotOpen
-            : Task.FromResult<Write>(db => open is null ? Task.CompletedTask : kind.RemoveAsync(db, call, subject)));
+            : Task.FromResult<Write>(db => open is null ? Task.CompletedTask : RemoveAsync(db, call, kind, subject)));
 
     /// <exception cref="RefusedError">CONFLICT: the command's ID was used for something else.</exception>
     public Task<bool> IsRepeatAsync<T>(Call call, ProposalKind<T> kind) where T : class => store.DoAsync(async db =>
@@ -136,10 +148,11 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
         return ProposalOutcome.Done;
     }
 
-    private async Task ProposeAsync<T>(AccountsDb db, Call call, ProposalKind<T> kind, Proposal<T> proposal)
+    private async Task ProposeAsync<T>(AccountsDb db, Call call, ProposalKind<T> kind, string subject, T change)
         where T : class
     {
-        await kind.WriteAsync(db, call, proposal);
+        var proposal = new Proposal<T>(subject, change, call.User, call.Now, kind.IdOf(call, change));
+        await db.PutAsync(call.Keys, call.Tenant, kind.Name, proposal, kind.Lifetime);
         if (kind.ProposedNotice is { } notice)
             await outbox.AddNoticeAsync(db, notice, null, call.Tenant, call.Command);
     }
@@ -147,7 +160,7 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
     private async Task AgreeAsync<T>(AccountsDb db, Call call, ProposalKind<T> kind, Agreed<T> agreed) where T : class
     {
         if (agreed.Ended is { } ended)
-            await kind.RemoveAsync(db, call, ended.Subject);
+            await RemoveAsync(db, call, kind, ended.Subject);
         await kind.StoreAsync(db, call, agreed);
         var id = call.Command.Value;
         db.Add(new AgreementRow(id, call.Tenant.Value, call.Now) { Unfinished = call.Keys.SealProposal(id, agreed) });
@@ -187,7 +200,7 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
         if (await db.FindAsync<CommandRow>(call.Command.Value) is { } command)
             db.Remove(command);
         if (ended is not null && await OpenAsync(db, call, kind, subject) is null)
-            await kind.WriteAsync(db, call, ended);
+            await db.PutAsync(call.Keys, call.Tenant, kind.Name, ended, kind.Lifetime);
         return true;
     }));
 
@@ -202,7 +215,12 @@ internal sealed class Proposals(AccountsStore store, DoneCommands commands, Appr
 
     private static async Task<Proposal<T>?> OpenAsync<T>(AccountsDb db, Call call, ProposalKind<T> kind, string subject)
         where T : class =>
-        await kind.ReadAsync(db, call, subject) is { } found && !kind.HasExpired(found.At, call.Now) ? found : null;
+        await db.FindAsync<ProposalRow>(call.Tenant.Value, kind.Name, subject) is { } row && !(row.EndsAt <= call.Now)
+            ? row.Opened<T>(call.Keys)
+            : null;
+
+    private static async Task RemoveAsync<T>(AccountsDb db, Call call, ProposalKind<T> kind, string subject)
+        where T : class => db.Remove((await db.FindAsync<ProposalRow>(call.Tenant.Value, kind.Name, subject))!);
 
     private static Task<AgreementRow?> AgreementAsync(AccountsDb db, Call call) =>
         db.FindAsync<AgreementRow>(call.Command.Value).AsTask();

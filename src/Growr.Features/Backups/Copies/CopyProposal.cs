@@ -7,7 +7,7 @@ using Growr.Features.Core.Wording;
 namespace Growr.Features.Backups;
 
 /// <summary>A copy opens all members' data, so its destination needs two persons, and all admins are told.</summary>
-internal sealed class CopyProposal() : InboxProposalKind<CopyDestination>(ApprovalRule.SendingCopies)
+internal sealed class CopyProposal() : ProposalKind<CopyDestination>(ApprovalRule.SendingCopies)
 {
     public static readonly CopyProposal Kind = new();
 

@@ -7,7 +7,7 @@ using Growr.Features.Core.Wording;
 namespace Growr.Features.Backups;
 
 /// <summary>Without copies an organization depends on its host, so ending them takes the same two persons.</summary>
-internal sealed class CopyStopProposal() : InboxProposalKind<CopyStop>(ApprovalRule.StoppingCopies)
+internal sealed class CopyStopProposal() : ProposalKind<CopyStop>(ApprovalRule.StoppingCopies)
 {
     public static readonly CopyStopProposal Kind = new();
 

@@ -7,7 +7,7 @@ using Growr.Features.Tenancy;
 namespace Growr.Features.Backups;
 
 /// <summary>Stops an organization on this node, and makes its last copy due.</summary>
-internal sealed class MoveProposal() : InboxProposalKind<WantedMove>(ApprovalRule.MovingOrganization)
+internal sealed class MoveProposal() : ProposalKind<WantedMove>(ApprovalRule.MovingOrganization)
 {
     public static readonly MoveProposal Kind = new();
 

@@ -7,7 +7,7 @@ using Growr.Features.Tenancy;
 namespace Growr.Features.Backups;
 
 /// <summary>Ends the notice before an organization goes back to a backup.</summary>
-internal sealed class GoingBackProposal() : InboxProposalKind<WantedBackup>(ApprovalRule.GoingBack)
+internal sealed class GoingBackProposal() : ProposalKind<WantedBackup>(ApprovalRule.GoingBack)
 {
     public static readonly GoingBackProposal Kind = new();
 

@@ -2,7 +2,6 @@ using Growr.Actors.Marketplace.Remote;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
-using Growr.Features.Core.Store;
 
 namespace Growr.Features.Network.Remote;
 
@@ -10,7 +9,7 @@ namespace Growr.Features.Network.Remote;
 /// The steps of a fund that take two admins. Both send the same command: the first becomes the investment's proposal,
 /// and the second opens the step.
 /// </summary>
-internal sealed class FundProposals(AccountsStore store, RemoteIntents intents, Proposals proposals)
+internal sealed class FundProposals(Holders holders, RemoteIntents intents, Proposals proposals)
 {
     /// <summary>Takes the step of a person at once, and that of a fund when its policy is met.</summary>
     public async Task<RemoteIntentView> StepAsync(Call call, RemoteDeal deal, IRemoteIntentCommand step, Wish wish)
@@ -24,25 +23,18 @@ internal sealed class FundProposals(AccountsStore store, RemoteIntents intents, 
             ? ApprovalRule.ChangingAccount
             : ApprovalRule.SigningInvestment;
         var kind = new FundStepProposal(rule, deal, step);
-        var box = intents.Seal(deal.Id, wish);
-        // Release 1.3.0 records the proposing command only in the row.
-        var row = await RowAsync(deal);
-        if (row?.Command != call.Command.Value || await proposals.IsRepeatAsync(call, kind))
-            await proposals.SubmitAsync(call, kind, deal.Id, box);
-        else if (row.Wish != box)
-            throw RefusedError.CommandReused;
+        await proposals.SubmitAsync(call, kind, deal.Id, intents.Seal(deal.Id, wish));
         return kind.AfterStep ?? await call.Get<RemoteViews>().OfAsync(deal);
     }
 
     /// <returns>Null if none waits, or the investment has moved on.</returns>
     public async Task<RemoteProposal?> FindAsync(RemoteDeal deal) =>
-        await RowAsync(deal) is { IsOpen: true } row && intents.Open<Wish>(deal.Id, row.Wish) is var wish
+        await holders.FundOfAsync(deal.Investor) is { } fund
+        && await proposals.ListAsync<string>(fund.Id, ApprovalRule.SigningInvestment.Name, deal.Id) is [var open]
+        && intents.Open<Wish>(deal.Id, open.Change) is var wish
         && wish == Wish.Of(deal, wish.Action, wish.InvestorAddress, wish.Contact) with { Until = wish.Until }
-            ? new(wish.Action, new(row.By), wish.InvestorAddress, wish.Contact, wish.Until)
+            ? new(wish.Action, open.By, wish.InvestorAddress, wish.Contact, wish.Until)
             : null;
-
-    private Task<ProposalRow?> RowAsync(RemoteDeal deal) =>
-        store.DoAsync(async db => await db.Proposals.FindAsync(deal.Id));
 }
 
 /// <summary>What both admins must agree on.</summary>
@@ -74,23 +66,4 @@ public sealed record RemoteProposal(
     RemoteAction Action, ActorId By, string? InvestorAddress, string? Contact, DateOnly? Until)
 {
     public override string ToString() => $"proposal: {Action}";
-}
-
-/// <summary>The newest proposal about an investment. It stays when it has ended.</summary>
-internal sealed class ProposalRow
-{
-    public required string IntentId { get; init; }
-
-    public required string TenantId { get; init; }
-
-    /// <summary>Encrypted, and the same text for the same wish.</summary>
-    public string Wish { get; set; } = "";
-
-    public string By { get; set; } = "";
-
-    public DateTimeOffset? ProposedAt { get; set; }
-
-    public string Command { get; set; } = "";
-
-    public bool IsOpen { get; set; }
 }

@@ -24,14 +24,13 @@ internal sealed class RemoteFeature : IFeature
         .Job<RemoteJob>()
         .Service<FundProposals>().Exported<FundInvestments>()
         .Service<IFundInvestments, FundInvestments>().Service<IDeletionGuard, FundInvestments>()
-        .StaysBehind("remote_papers", "remote_lenders", "remote_intents", "remote_proposals", "remote_hand_overs")
+        .StaysBehind("remote_papers", "remote_lenders", "remote_intents", "remote_hand_overs")
         .Table<RemotePaperRow>("remote_papers", FundInvestments.OfIntents,
             table => table.HasKey(row => new { row.IntentId, row.IsContract, row.Hash }))
         .Table<MetLenderRow>("remote_lenders", FundInvestments.OfHolders,
             table => table.HasKey(row => new { row.OrganizationDid, row.HolderId }))
         .Table<RemoteIntentRow>("remote_intents", FundInvestments.OfHolders,
             table => table.HasIndex(row => row.HolderId))
-        .Table<ProposalRow>("remote_proposals", TableOwner.Organization, table => table.HasKey(row => row.IntentId))
         .Table<HandOverRow>("remote_hand_overs", TableOwner.Organization, table => table.HasKey(row => row.HolderId))
         .Table<SearchRow>("remote_searches", TableOwner.Nobody, table => table.HasKey(row => row.OrganizationDid))
         .AfterRestore("remote_searches", (tables, _) => RestoreSearch.Begin(tables));

@@ -103,8 +103,6 @@ internal static class RemoteTables
 
         public DbSet<HandOverRow> HandOvers => db.Set<HandOverRow>();
 
-        public DbSet<ProposalRow> Proposals => db.Set<ProposalRow>();
-
         public DbSet<SearchRow> Searches => db.Set<SearchRow>();
     }
 }

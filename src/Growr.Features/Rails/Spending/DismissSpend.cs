@@ -21,8 +21,8 @@ internal sealed record DismissSpend(string Provider, string Proof) : ApprovingCo
                 is not [{ State: SpendState.Unknown or SpendState.Dismissed } spend])
                 throw SpendingAccess.NoDecision;
             if (spend.State == SpendState.Unknown)
-                isDismissed = await call.Get<Proposals>()
-                    .SubmitAsync(call, new SpendDismissalProposal(spend), proof, proof) == ProposalOutcome.Done;
+                isDismissed = await call.Get<Proposals>().SubmitAsync(call, new SpendDismissalProposal(spend),
+                    SpendDismissalProposal.SubjectOf(spend), proof) == ProposalOutcome.Done;
         }, call.Stop);
         call.Get<PayoutJob>().Wake(rail);
         return isDismissed;

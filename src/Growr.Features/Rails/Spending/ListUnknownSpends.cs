@@ -1,5 +1,6 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Rails.Spending;
 
@@ -15,9 +16,11 @@ internal sealed record ListUnknownSpends : ListQuery<CountedPage<UnknownSpend>>
         var rows = new List<SpendRow>();
         foreach (var rail in call.SpendingRails())
             rows.AddRange(await call.Get<SpendingStore>().SpendsAsync(rail, row => row.State == SpendState.Unknown));
+        var open = await call.Get<Proposals>().ListAsync<string>(call.Tenant, ApprovalRule.DismissingSpend.Name);
+        var admins = open.ToDictionary(proposal => proposal.Subject, ActorId? (proposal) => proposal.By);
         return new(this.PageOf(rows, "spend/", row => $"{row.At.UtcTicks:D20}/{row.Proof}", row => new UnknownSpend(
             row.Provider, row.Proof, row.IsStandIn() ? null : row.Tokens(), row.At, row.Confirmations,
-            PayoutDoubt.UnknownSpend, row.DismissedBy is { } by ? new ActorId(by) : null)), rows.Count);
+            PayoutDoubt.UnknownSpend, admins.GetValueOrDefault(SpendDismissalProposal.SubjectOf(row)))), rows.Count);
     }
 }
 

@@ -32,5 +32,10 @@ internal sealed class SpendingFeature : IFeature
             table.HasIndex(row => new { row.TenantId, row.CopyOf });
             table.Property(row => row.Version).IsConcurrencyToken();
         })
-        .HoldAfterRestore("wallet_spends", SpendingHolds.Begin);
+        .HoldAfterRestore("wallet_spends", SpendingHolds.Begin)
+        // The hold deletes the spend that stands for a former wallet's coins, so its dismissal must go too.
+        .HoldAfterRestore("proposals", (tables, scope) => tables.Run($"""
+            DELETE FROM proposals
+            WHERE {scope.Rows} AND "Decision" = 'DismissingSpend' AND "Subject" LIKE '%{UnknownSpend.OldCoins}'
+            """));
 }

@@ -64,10 +64,6 @@ internal sealed class SpendRow
     public SpendState State { get; set; }
     public string? PayoutKey { get; set; }
 
-    /// <summary>The first admin who wants it dismissed.</summary>
-    public string? DismissedBy { get; set; }
-    public DateTimeOffset? DismissedAt { get; set; }
-
     /// <summary>A <see cref="BookedFee"/> as JSON; null while the accounts have none for it.</summary>
     public string? Fee { get; set; }
     public long Version { get; set; }

@@ -22,7 +22,6 @@ internal static class RestoredWallets
             SET "IsPaused" = true, "IsRestored" = true, "IsCurrent" = false, "PlacesVersion" = "PlacesVersion" + 1
             WHERE {scope.Rows}
             """);
-        tables.Run($"DELETE FROM wallet_proposals WHERE {scope.Rows}");
         tables.Run($"""
             UPDATE wallet_sightings SET "DueAt" = 0
             WHERE {scope.Rows} AND "LookedAt" > (SELECT max("LookedAt") FROM wallet_sightings) - @p1

@@ -25,7 +25,7 @@ internal sealed class WalletConnectionProposal(IWatchedRail kind)
         var proposals = call.Get<Proposals>();
         var id = call.Get<AccountKeys>()
             .Lookup("wallet proposal", $"{call.Command} {usedBefore} {string.Join('\0', settings)}")[..32];
-        if (await proposals.IsRepeatAsync(call, this) || (await FindAsync(call))?.Id == id)
+        if (await proposals.IsRepeatAsync(call, this))
             return;
         var setup = await call.Get<WalletConnections>().TryAsync(call, kind, settings, usedBefore);
         var box = call.Get<Wallets>().Sealed(call.Tenant, kind.Name, setup);
@@ -42,9 +42,6 @@ internal sealed class WalletConnectionProposal(IWatchedRail kind)
         _restoredFrom = await call.Get<Wallets>().RestoredFromAsync(call.Tenant);
     }
 
-    public override async Task StoreAsync(AccountsDb db, Call call, Agreed<ProposedRail> agreed)
-    {
-        await call.Get<WalletConnections>().ConnectAsync(db, call, kind, agreed.Change, _restoredFrom);
-        await MarkConfirmedAsync(db, call, agreed.Change);
-    }
+    public override Task StoreAsync(AccountsDb db, Call call, Agreed<ProposedRail> agreed) =>
+        call.Get<WalletConnections>().ConnectAsync(db, call, kind, agreed.Change, _restoredFrom);
 }

@@ -47,9 +47,6 @@ internal sealed class WalletConnections(Wallets wallets, AccountsStore store, Ac
             await outbox.TellAsync(Notice.WalletChanged, null, call.Tenant, call.Command);
     }
 
-    public Task<WalletProposalRow?> ProposalAsync(TenantId tenant, IWatchedRail kind) =>
-        store.DoAsync(db => db.WalletProposals.FindAsync(tenant.Value, kind.Name).AsTask());
-
     /// <summary>A forgotten descriptor would give its addresses a second time. Invoices are always new.</summary>
     public async Task<bool> AsksUsedBeforeAsync(TenantId tenant, IWatchedRail kind) =>
         !kind.HasInvoices && await wallets.RestoredFromAsync(tenant) is not null;

@@ -55,23 +55,6 @@ internal sealed record WalletSetup(
     public override string ToString() => "setup of a wallet";
 }
 
-/// <summary>The last wallet that an admin has proposed for a rail.</summary>
-internal sealed class WalletProposalRow
-{
-    public required string TenantId { get; init; }
-    public required string Provider { get; init; }
-    public string Id { get; set; } = "";
-
-    /// <summary>Sealed; null once it is confirmed or rejected.</summary>
-    public string? Setup { get; set; }
-
-    public bool IsUsedBefore { get; set; }
-    public string ProposedBy { get; set; } = "";
-    public DateTimeOffset ProposedAt { get; set; }
-    public string? ConfirmedBy { get; set; }
-    public long Version { get; set; }
-}
-
 /// <summary>Keyed hashes of a key that was connected, and of its organization. They outlive that.</summary>
 internal sealed class WalletKeyRow
 {

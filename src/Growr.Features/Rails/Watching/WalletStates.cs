@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
@@ -6,7 +8,8 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>How an organization's watched rails stand, and how admins let one go on.</summary>
 internal sealed class WalletStates(
-    GrowrNode node, Wallets wallets, WalletConnections connections, WalletAddresses addresses, AccountsStore store)
+    GrowrNode node, Wallets wallets, WalletConnections connections, WalletAddresses addresses, AccountsStore store,
+    Proposals proposals)
 {
     public async Task<RailView> ShownAsync(TenantId tenant, IWatchedRail kind)
     {
@@ -49,12 +52,13 @@ internal sealed class WalletStates(
 
     private async Task<WalletProposal?> ProposalAsync(TenantId tenant, IWatchedRail kind, Wallet? current)
     {
-        if (await connections.ProposalAsync(tenant, kind) is not { Setup: { } box } row)
+        if (await proposals.ListAsync<ProposedRail>(tenant, ApprovalRule.ConnectingWallet.Name, kind.Name)
+            is not [var open])
             return null;
-        var setup = wallets.Opened(row.TenantId, row.Provider, box);
+        var setup = wallets.Opened(tenant.Value, kind.Name, open.Change.Setup);
         return new(
-            row.Id, new(row.ProposedBy), row.ProposedAt, Shown(kind, setup.Settings), setup.Label,
-            setup.Account == current?.Account, row.IsUsedBefore, WalletConnections.TypedOf(setup).Count)
+            open.Change.Id, open.By, open.At, Shown(kind, setup.Settings), setup.Label,
+            setup.Account == current?.Account, open.Change.IsUsedBefore, WalletConnections.TypedOf(setup).Count)
         {
             Abilities = kind.AbilitiesOf(setup.Settings),
         };

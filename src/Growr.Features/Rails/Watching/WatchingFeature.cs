@@ -27,16 +27,9 @@ internal sealed class WatchingFeature : IFeature
         .Carried(MovedWalletKeys.Carry).OnArrival(MovedWalletKeys.Arrive)
         .Forgets<Wallets>((wallets, tenant) => wallets.Forget(one => one == tenant))
         .Travels("wallets", "wallet_places", "wallet_codes", "wallet_sightings")
-        .StaysBehind("wallet_proposals")
         .Table<WalletRow>("wallets", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.Provider, row.Number });
-            table.Property(row => row.Version).IsConcurrencyToken();
-        })
-        .Table<WalletProposalRow>("wallet_proposals", TableOwner.Organization, table =>
-        {
-            table.HasKey(row => new { row.TenantId, row.Provider });
-            table.Property(row => row.Id).IsRequired();
             table.Property(row => row.Version).IsConcurrencyToken();
         })
         .Table<WalletKeyRow>("wallet_keys", TableOwner.Nobody, table => table.HasKey(row => row.Id))
@@ -68,6 +61,10 @@ internal sealed class WatchingFeature : IFeature
         .Cursor(SightingQueue.Cursor)
         .HoldAfterRestore(Mark.Table,
             (tables, scope) => RestoredWallets.From.SetToBackupTime(tables, keepsEarlier: false, scope))
+        .HoldAfterRestore("proposals", (tables, scope) => tables.Run($"""
+            DELETE FROM proposals
+            WHERE {scope.Rows} AND "Decision" IN ('ConnectingWallet', 'ConnectingProvider', '{RailProposalKind.Ended}')
+            """))
         .HoldAfterRestore("wallets", RestoredWallets.Stop);
 }
 
@@ -76,7 +73,6 @@ internal static class WatchingTables
     extension(AccountsDb db)
     {
         public DbSet<WalletRow> Wallets => db.Set<WalletRow>();
-        public DbSet<WalletProposalRow> WalletProposals => db.Set<WalletProposalRow>();
         public DbSet<WalletKeyRow> WalletKeys => db.Set<WalletKeyRow>();
         public DbSet<PlaceRow> Places => db.Set<PlaceRow>();
         public DbSet<PlaceCodeRow> PlaceCodes => db.Set<PlaceCodeRow>();

@@ -167,7 +167,7 @@ public sealed class ReleasedMoveTests(PostgresServer server)
             var sheet = await store.DoAsync(db => db.Set<SheetRow>().FirstAsync());
             var day = DateOnly.FromDayNumber(sheet.Day);
             Assert.Equal(sheet.Id, (await lender.DoAsync(new OpenSheet(sheet.GroupId, day))).Id);
-            Assert.Equal(day, (await store.DoAsync(db => db.Set<ImportProposalRow>().SingleAsync())).On);
+            Assert.Equal(day, Assert.Single(await lender.AskAsync(new ListImportProposals())).On);
             Assert.Equal(WalletConnections.HashOf(lender.Gate.Get<AccountKeys>(), "LIGHTNING", account),
                 (await WalletAsync(lender)).Account);
             var shown = await lender.DoAsync(new ConfirmInvestorAccount(intent, "9876543210"));

@@ -62,8 +62,9 @@ public sealed class SetRateTests(SetRateTests.House house) : IClassFixture<SetRa
         await SetAsync("XOF", "570", Lender.Admin);
         await using var db = Lender.Gate.Get<AccountsStore>().Db();
         await db.Database.OpenConnectionAsync(TestContext.Current.CancellationToken);
-        Composition.Features.All<RestoreStep>().Single(step => step.Table == "exchange_rates")
-            .Prepare(db.Database.GetDbConnection(), 0);
+        foreach (var step in Composition.Features.All<RestoreStep>())
+            if (step.Table is "exchange_rates" or "proposals")
+                step.Prepare(db.Database.GetDbConnection(), 0);
         await db.Database.CloseConnectionAsync();
         Assert.Null((await SetAsync("XOF", "570", Lender.SecondAdmin)).Rate);
     }

@@ -89,7 +89,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         _ => null,
     };
 
-    /// <summary>Confirms the one proposal of an <see cref="InboxProposalKind{TChange}"/>.</summary>
+    /// <summary>Confirms the one proposal of a kind that the inbox decides.</summary>
     public async Task<Confirm> FromInboxAsync()
     {
         var proposal = Assert.Single((await Office.AskAsync(new ListProposals())).Edges).Node;

@@ -9,7 +9,7 @@ using Growr.Node.Hosting;
 namespace Growr.Host.Tests.Features.Accounts.Approving;
 
 /// <summary>A kind of proposal that no file of the program knows.</summary>
-internal sealed class GiftProposal() : InboxProposalKind<Gift>(ApprovalRule.ChangingCashBook), IFeature
+internal sealed class GiftProposal() : ProposalKind<Gift>(ApprovalRule.ChangingCashBook), IFeature
 {
     public void AddTo(NodeBuilder node) => node.Add(this).Service<GivenGifts>();
 

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 using Growr.Features.Erasures;
 using Growr.Features.Funding;
@@ -82,7 +83,7 @@ public sealed class WalletRecordsTests(NostrHouse house) : IClassFixture<NostrHo
     {
         return
         [
-            await CountAsync<WalletRow>(), await CountAsync<WalletProposalRow>(), await CountAsync<PlaceRow>(),
+            await CountAsync<WalletRow>(), await CountAsync<ProposalRow>(), await CountAsync<PlaceRow>(),
             await CountAsync<PlaceCodeRow>(), await CountAsync<SightingRow>(), await CountAsync<PayoutRow>(),
             await CountAsync<SpendRow>(), await CountAsync<RateRow>(), await CountAsync<EventRow>(),
         ];
