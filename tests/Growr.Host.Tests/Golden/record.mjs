@@ -1,5 +1,6 @@
 // Runs an office on a released program, and writes its files into the folder of that release's format.
 //   node record.mjs PROGRAM [postgres | cluster]     with either word, the office keeps its data in PostgreSQL
+// For a release before the last, SCHEMA names that commit's schema.graphql.
 import { execFileSync, spawn } from 'node:child_process';
 import { createHmac, randomBytes, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -304,7 +305,8 @@ if (format >= 4) {
   backUpByHand('office.backup');
 
 const schema = graphql.buildSchema(
-  fs.readFileSync(`${tests}/Growr.Interop.Tests/Golden/schema-${release}.graphql`, 'utf8'), { assumeValid: true });
+  fs.readFileSync(process.env.SCHEMA ?? `${tests}/Growr.Interop.Tests/Golden/schema-${release}.graphql`, 'utf8'),
+  { assumeValid: true });
 // Selects every field that needs no argument, down to a depth at which only amounts are left.
 function selection(type, depth = 0) {
   const named = graphql.getNamedType(type);

@@ -142,7 +142,7 @@ internal static partial class SourceMessages
         // These write for the log and the command line.
         "Backups/Age/", "Backups/Archives/", "Backups/Places/", "Backups/BackupJob", "Backups/BackupRun",
         "Backups/BackupAlert", "Backups/BackupKeeper", "Backups/Keeping/", "Copies/OrganizationCopies",
-        "Databases/Servers/", "Journal/ServerSession",
+        "GoingBack/GoingBackJob", "Databases/Servers/", "Journal/ServerSession",
         // Letters, papers and text messages have languages of their own.
         "Delivery/Letter", "Delivery/S", "Delivery/Outbox", "Delivery/Checked", "Delivery/Delivery",
         "Features/Documents/", "Features/Texts/", "Core/Wording/", "OtherPostings", "/obj/",
