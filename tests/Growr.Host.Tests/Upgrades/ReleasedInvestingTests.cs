@@ -20,9 +20,9 @@ using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Upgrades;
 
-/// <summary>An investment from request to repayment, with a released program on the other side.</summary>
+/// <summary>An investment from request to repayment, with the program of 1.5.0 on the other side.</summary>
 [Slow, Requires(Need.Build)]
-public sealed class ReleasedInvestingTests : IAsyncDisposable
+public sealed class ReleasedInvestingTests : IAsyncLifetime
 {
     private static readonly TimeProvider Clock = TimeProvider.System;
 
@@ -34,14 +34,9 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
     public ReleasedInvestingTests() =>
         _released = new(Path.Combine(_folder.Path, "data"), arguments => GrowrProcess.StartOf(_program, arguments));
 
-    [Theory]
-    [InlineData(ReleasedProgram.NetworkCommit)]
-    [InlineData(ReleasedProgram.NewestCommit)]
-    public async Task The_released_fund_signs_senior_terms_follows_the_loans_and_sees_its_refunds(string commit)
+    [Fact]
+    public async Task The_released_fund_signs_senior_terms_follows_the_loans_and_sees_its_refunds()
     {
-        _program = await ReleasedProgram.FindAsync(commit);
-        // Release 1.2.0 does not ask its investors to confirm refunds.
-        string[] warnings = commit == ReleasedProgram.NetworkCommit ? [] : ["UNCONFIRMED"];
         await _present.StartAsync();
         var office = await Office.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
         var lender = new Lender(_present.Gate, new(office.Id));
@@ -65,24 +60,22 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         var own = Assert.Single((await lender.AskAsync(new ListFundedLoans(lender.Project),
             new(Role.Investor, guest, lender.Tenant, "test") { IsGuest = true })).Edges).Node;
         Assert.Equal((own.LoanRef, false), (followed[0].Text("loanRef"), own.IsAtRisk));
-        // From here on, the statements have figures that the released fund does not know.
         var theft = await lender.DoAsync(
             new ProposeManualEntry(CashEntryKind.Shortage, PaymentRail.Bank, Lender.Kes("900"), "OB 17", today));
         await lender.DoAsync(new ConfirmCashEntry(theft.Key), lender.SecondAdmin);
         await SeesDebtForCostsAsync(deal, lender, today);
         await deal.GoAsync(Move.RepayPart, Move.RepayPart);
-        Assert.Equal(warnings, deal.Warnings);
+        Assert.Equal(["UNCONFIRMED"], deal.Warnings);
 
         await deal.GoAsync(Move.RepayRest, Move.RepayRest);
         Assert.Equal(["-5000.00", "2000.00", "3000.00"], await deal.FlowsAsync());
-        Assert.Equal(warnings, deal.Warnings);
+        Assert.Equal(["UNCONFIRMED"], deal.Warnings);
         Assert.Empty(_present.Log.Faults);
     }
 
     [Fact]
     public async Task The_released_fund_invests_in_a_project_with_guarantors_and_follows_its_loan()
     {
-        _program = await ReleasedProgram.FindAsync(ReleasedProgram.NewestCommit);
         await _present.StartAsync();
         var office = await Office.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
         var lender = new Lender(_present.Gate, new(office.Id));
@@ -113,9 +106,8 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task The_released_lender_shows_a_funds_legal_name_and_is_sent_none_of_its_lines()
+    public async Task The_released_lender_shows_a_funds_legal_name_and_takes_its_lines_and_its_new_contact()
     {
-        _program = await ReleasedProgram.FindAsync(ReleasedProgram.NetworkCommit);
         var metrics = $"127.0.0.1:{FreePort.Find()}";
         await _released.StartAsync("--metrics", metrics);
         await _present.StartAsync(
@@ -132,8 +124,11 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         await fund.DoAsync("noteRemotePayment",
             $"id: \"{deal.Id}\", amount: {Office.Kes(5000)}, on: \"{deal.ValueDate:O}\", reference: \"FT 91\"");
         await deal.WarnsAsync("NOT_BOOKED");
-        Assert.Equal(Codes.IllegalState, await fund.RefusalAsync("changeRemoteDetails",
-            $"id: \"{deal.Id}\", password: \"{ApiClient.Password}\", contact: \"desk@heron.example\""));
+        await Wait.ForAsync(() => office.Admin.ListAsync("investorNotes", "__typename"), notes => notes.Count == 1);
+        await fund.DoAsync("changeRemoteDetails",
+            $"id: \"{deal.Id}\", password: \"{ApiClient.Password}\", contact: \"desk@heron.example\"");
+        await Wait.ForAsync(() => office.Admin.ListAsync("intents", "guest { contact }"),
+            intents => intents[0].GetProperty("guest").Text("contact") == "desk@heron.example");
 
         await deal.GoAsync(Move.Fund, Move.RepayPart);
         Assert.Equal(["UNCONFIRMED"], deal.Warnings);
@@ -152,36 +147,9 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         Assert.Empty(_present.Log.Faults);
     }
 
-    [Theory]
-    [InlineData(ReleasedProgram.NewestCommit)]
-    public async Task A_later_released_lender_takes_an_investment_and_the_lines_of_its_ledger(string commit)
+    [Fact]
+    public async Task The_released_node_prices_a_loan_with_charges_as_this_one_does()
     {
-        _program = await ReleasedProgram.FindAsync(commit);
-        await _released.StartAsync();
-        await _present.StartAsync(
-            TestNetwork.Usual with { Join = [new("127.0.0.1", _released.Port)], Trusted = [_released.Did] });
-        var office = await Office.OpenAsync(await _released.OperatorAsync(), () => _released.Public, Clock);
-        var investor = await Office.InvestorAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
-
-        var deal = await (await office.OfferAsync(investor)).GoAsync(Move.Request, Move.Countersign);
-        deal = deal with { ValueDate = DateOnly.FromDateTime(Clock.GetUtcNow().UtcDateTime).AddDays(-7) };
-        await investor.DoAsync("noteRemotePayment",
-            $"id: \"{deal.Id}\", amount: {Office.Kes(5000)}, on: \"{deal.ValueDate:O}\", reference: \"FT 91\"");
-        await Wait.ForAsync(() => office.Admin.ListAsync("investorNotes", "__typename"), notes => notes.Count == 1);
-
-        await deal.GoAsync(Move.Fund, Move.RepayRest);
-        await deal.IsSettledOnceAsync();
-        Assert.Empty(_present.Log.Faults);
-    }
-
-    [Theory]
-    [InlineData(ReleasedProgram.NetworkCommit)]
-    [InlineData(ReleasedProgram.FourthCommit)]
-    [InlineData(ReleasedProgram.NewestCommit)]
-    public async Task The_released_node_lists_a_project_with_charges_but_never_prices_its_loans_without_them(
-        string commit)
-    {
-        _program = await ReleasedProgram.FindAsync(commit);
         await _present.StartAsync();
         var office = await Office.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
         var lender = new Lender(_present.Gate, new(office.Id));
@@ -190,28 +158,19 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
         await _released.StartAsync("--join", $"127.0.0.1:{_present.Address.Port}", "--trust", _present.Did);
         var reader = await Office.InvestorAsync(await _released.OperatorAsync(), () => _released.Public, Clock);
         await office.FindAsync(reader, key.Value);
-        var search = $"loanOffers(amount: {Office.Kes(6000)}, months: 6) {{ projectKey }}";
-        // Release 1.2.0 prices no loans of other nodes.
-        var hasOffers = commit != ReleasedProgram.NetworkCommit;
-        if (hasOffers)
-            await Wait.ForAsync(() => reader.AskAsync(search), offers => offers.GetArrayLength() == 1);
+        var search = $"loanOffers(amount: {Office.Kes(6000)}, months: 6) {{ totalCost {{ amount }} }}";
+        var before = await Wait.ForAsync(() => reader.AskAsync(search), offers => offers.GetArrayLength() == 1);
 
         await lender.DoAsync(new ChangeProjectTerms(key, new() { LoanTerms = ChargeTests.Terms }));
 
-        await Wait.ForAsync(() => reader.ListAsync($"networkProjects(projectKey: \"{key}\")", "row"),
-            found => found is [var project] && project.GetRawText().Contains("INSURANCE", StringComparison.Ordinal));
-        if (hasOffers)
-            await Wait.ForAsync(() => reader.AskAsync(search), offers => offers.GetArrayLength() == 0);
+        var own = await Wait.ForAsync(
+            async () => (await _present.Public.DataAsync($"{{ {search} }}")).GetProperty("loanOffers"),
+            offers => offers.GetArrayLength() == 1 && !JsonElement.DeepEquals(offers, before));
+        await Wait.ForAsync(() => reader.AskAsync(search), offers => JsonElement.DeepEquals(offers, own));
         Assert.Empty(_present.Log.Faults);
     }
 
-    [Fact, Requires(Need.Deep)]
-    public Task A_fund_of_1_3_0_does_the_same() =>
-        The_released_fund_signs_senior_terms_follows_the_loans_and_sees_its_refunds(ReleasedProgram.FourthCommit);
-
-    [Fact, Requires(Need.Deep)]
-    public Task A_lender_of_1_3_0_does_the_same() =>
-        A_later_released_lender_takes_an_investment_and_the_lines_of_its_ledger(ReleasedProgram.FourthCommit);
+    public async ValueTask InitializeAsync() => _program = await ReleasedProgram.FindAsync();
 
     public async ValueTask DisposeAsync()
     {
@@ -228,13 +187,12 @@ public sealed class ReleasedInvestingTests : IAsyncDisposable
             new ProposeManualEntry(CashEntryKind.Expense, PaymentRail.Bank, Lender.Kes("100000100"), "Pay", today));
         await lender.DoAsync(new ConfirmCashEntry(costs.Key), lender.SecondAdmin);
         await deal.UntilAsync(async () =>
-            (await deal.Investor.ListAsync("returns(network: true)", "paidToOthers { amount { amount } }"))[0]
-                .GetRawText() == """{"paidToOthers":[{"amount":{"amount":"1000.00"}}]}""");
+            (await deal.Investor.ListAsync("returns(network: true)", "costDebt { amount }"))[0]
+                .GetRawText() == """{"costDebt":{"amount":"1000.00"}}""");
         var reversal = await lender.DoAsync(new ReverseCashEntry(costs.Key, "Mistyped"));
         await lender.DoAsync(new ConfirmCashEntry(reversal.Proposal!.Id), lender.SecondAdmin);
     }
 
-    /// <summary>The released program then only ever sees a manifest with fields that it does not know.</summary>
     private async Task PublishProfileAsync(Lender lender)
     {
         var profile = new PublicProfile("Ahero", "+254 711 000002", "office@ahero.example", "For farmers");

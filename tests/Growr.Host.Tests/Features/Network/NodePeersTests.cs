@@ -47,7 +47,7 @@ public sealed class NodePeersTests(ToldFolder told)
     {
         using TestFolder folder = told.Copy(), old = new();
         await using var node = await StartAsync(folder);
-        var program = await ReleasedProgram.FindAsync("4b9414611");
+        var program = await ReleasedProgram.FindAsync();
         await using var reader = GrowrProcess.StartOf(
             program, "book", "verify", told.Key("loans", isPublic: true).ToId(), "--peer", $"{node.Endpoint}");
         Assert.Equal(0, (await reader.EndAsync()).ExitCode);
