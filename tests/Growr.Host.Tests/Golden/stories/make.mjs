@@ -143,8 +143,8 @@ const offer = async (admin, name) => (await admin.change('createProject', `offer
 const pack = (name, folder, ...options) => execFileSync('tar',
   ['-czf', `${here}/${name}.tar.gz`, '-C', `${work}/${folder}`, '--exclude=LOG*', ...options, '.']);
 
-const note = facts =>
-  fs.writeFileSync(`${here}/${story}.json.gz`, gzipSync(JSON.stringify({ at: now(), ...facts }, null, 1)));
+const note = (facts, name = story) =>
+  fs.writeFileSync(`${here}/${name}.json.gz`, gzipSync(JSON.stringify({ at: now(), ...facts }, null, 1)));
 
 async function deletion() {
   setClock('2026-03-05T08:00:00Z');
@@ -196,6 +196,58 @@ async function issuer() {
   note({ organization });
 }
 
+const network = ['--network', 'test', '--visit-every', '1', '--ask-loopback', '--http-user-rate', '0'];
+
+async function invest(fund, host) {
+  const fundOperator = await operatorOf(fund);
+  await fundOperator.change('setNodeTrust', `did: "${host.nodeDid}", trust: TRUSTED`);
+  const investor = await fundOperator.invite(
+    fund, 'registerInvestor', 'desk@heron.example', 'type: INVESTOR, name: "Heron Fund"');
+
+  const operator = await operatorOf(host);
+  const organization = await found(operator, 'Lakeside Growers');
+  const admin = await adminOf(host, operator, organization, 'amina@lakeside.example');
+  const project = await offer(admin, 'Dairy goats');
+  await admin.change('addProjectFunding', `key: "${project}", source: { id: "own", type: BANK, networkName: BANK,
+    tokenName: "KES", tranche: JUNIOR, bank: { name: "Lakeside", account: "0110 4422 9001" },
+    fundingMinAmount: ${kes(1000)}, fundingMaxAmount: ${kes(900000)} }`);
+  await admin.change('activateProject', `key: "${project}"`);
+
+  const seen = field => investor.first('remoteIntents(refresh: true)', field);
+  const reach = status => until(async () => await seen('status') === status && !await seen('waitingStep'));
+  const lender = await until(() => investor.first('networkProjects', 'organizationDid'));
+  const { id } = await investor.change('requestRemoteInvitation',
+    `organizationDid: "${lender}", projectKey: "${project}", message: "We lend to dairy farmers."`, 'id');
+  await reach('REQUESTED');
+  const intent = `intentId: "${await seen('intentId')}"`;
+  await admin.change('approveInvestor', intent);
+  await reach('INVITED');
+  await investor.change('acceptRemoteInvitation',
+    `id: "${id}", commitment: { amount: ${kes(5000)}, sourceId: "own", investorAddress: "7788 0012" }`);
+  await reach('CONFIRMED');
+  const hash = `contractHash: "${await seen('contractHash')}"`;
+  await investor.change('signRemoteContract', `id: "${id}", ${hash}, ${password}`);
+  await reach('SIGNED');
+  await admin.change('countersignContract', `${intent}, ${hash}`);
+  await admin.change('fund', `projectKey: "${project}",
+    funding: { sourceId: "own", amount: ${kes(5000)}, ${intent}, proof: "FT 91", valueDate: "2026-02-01" }`);
+  await reach('FUNDED');
+  await until(async () => (await seen('receipts')).length);
+  return { operator, organization, admin, lender, project };
+}
+
+async function investor() {
+  setClock('2026-03-05T08:00:00Z');
+  const fund = await start('fund', ...network);
+  const host = await start('lender', ...network, '--join', fund.peers);
+  const { lender } = await invest(fund, host);
+  await host.end('SIGTERM');
+  await fund.end('SIGTERM');
+  const name = `investor-${`${execFileSync(program, ['--version'])}`.match(/^[\d.]+/)}`;
+  pack(name, 'fund');
+  note({ lender }, name);
+}
+
 // The server has the members' clock, or they would not join.
 async function startPostgres() {
   const tools = fs.globSync('/usr/lib/postgresql/*/bin').sort().at(-1);
@@ -224,47 +276,12 @@ async function startPostgres() {
 async function cluster() {
   setClock('2026-03-05T08:00:00Z');
   const server = await startPostgres();
-  const network = ['--network', 'test', '--visit-every', '1', '--ask-loopback', '--http-user-rate', '0'];
   const fund = await start('fund', ...network, '--mirror');
   fs.mkdirSync(`${work}/cluster`);
   fs.writeFileSync(`${work}/cluster/shared.key`, randomBytes(32), { mode: 0o600 });
   const member = await start('cluster/kisumu', ...network, '--database', server.database, '--member', 'kisumu',
     '--key-file', 'cluster/shared.key', '--cluster', `127.0.0.1:${await freePort()}`, '--join', fund.peers);
-  const fundOperator = await operatorOf(fund);
-  await fundOperator.change('setNodeTrust', `did: "${member.nodeDid}", trust: TRUSTED`);
-  const investor = await fundOperator.invite(
-    fund, 'registerInvestor', 'desk@heron.example', 'type: INVESTOR, name: "Heron Fund"');
-
-  const operator = await operatorOf(member);
-  const organization = await found(operator, 'Lakeside Growers');
-  const admin = await adminOf(member, operator, organization, 'amina@lakeside.example');
-  const project = await offer(admin, 'Dairy goats');
-  await admin.change('addProjectFunding', `key: "${project}", source: { id: "own", type: BANK, networkName: BANK,
-    tokenName: "KES", tranche: JUNIOR, bank: { name: "Lakeside", account: "0110 4422 9001" },
-    fundingMinAmount: ${kes(1000)}, fundingMaxAmount: ${kes(900000)} }`);
-  await admin.change('activateProject', `key: "${project}"`);
-
-  const seen = field => investor.first('remoteIntents(refresh: true)', field);
-  const reach = status => until(async () => await seen('status') === status && !await seen('waitingStep'));
-  const lender = await until(() => investor.first('networkProjects', 'organizationDid'));
-  const { id } = await investor.change('requestRemoteInvitation',
-    `organizationDid: "${lender}", projectKey: "${project}", message: "We lend to dairy farmers."`, 'id');
-  await reach('REQUESTED');
-  const intent = `intentId: "${await seen('intentId')}"`;
-  await admin.change('approveInvestor', intent);
-  await reach('INVITED');
-  await investor.change('acceptRemoteInvitation',
-    `id: "${id}", commitment: { amount: ${kes(5000)}, sourceId: "own", investorAddress: "7788 0012" }`);
-  await reach('CONFIRMED');
-  const hash = `contractHash: "${await seen('contractHash')}"`;
-  await investor.change('signRemoteContract', `id: "${id}", ${hash}, ${password}`);
-  await reach('SIGNED');
-  await admin.change('countersignContract', `${intent}, ${hash}`);
-  await admin.change('fund', `projectKey: "${project}",
-    funding: { sourceId: "own", amount: ${kes(5000)}, ${intent}, proof: "FT 91", valueDate: "2026-02-01" }`);
-  await reach('FUNDED');
-  await until(async () => (await seen('receipts')).length);
-
+  const { operator, organization, admin, lender, project } = await invest(fund, member);
   const second = await adminOf(member, operator, organization, 'baraka@lakeside.example');
   const closing = await admin.change('proposeMonthClosing', 'month: "2026-02-01"', 'id');
   await second.change('confirmMonthClosing', `id: "${closing.id}"`);
@@ -281,5 +298,5 @@ async function cluster() {
   note({ organization, lender, project, secret: admin.secret, closedMonth });
 }
 
-await { deletion, march, issuer, cluster }[story]();
+await { deletion, march, issuer, investor, cluster }[story]();
 process.exit();
