@@ -44,9 +44,6 @@ public sealed record OrganizationManifest
     /// <summary>Why it has last closed its books, in its own words.</summary>
     public string? RestartReason { get; init => field = value is null ? null : TypedText.OneLine(value); }
 
-    /// <summary>The days since it moved to this node, for the first 35 of them. It only changes the text.</summary>
-    public int? DaysSinceMove { get; init; }
-
     /// <summary>What it says of its office. Nothing proves it.</summary>
     [JsonConverter(typeof(PeerJson.NullIfMalformed<PublicProfile>))]
     public PublicProfile? Profile { get; init => field = value?.Cleaned(); }

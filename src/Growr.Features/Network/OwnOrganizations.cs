@@ -69,15 +69,9 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
                 listed.Id, () => [new OwnOrganization(listed.Id, ManifestOf(listed))]))];
     }
 
-    // Release 1.3.0 drops a second listing, and looks again only when a manifest changes. That must go on until the
-    // manifest of a vanished host has expired.
-    private int? DaysSinceMove(Organization organization) =>
-        (node.Now - organization.ArrivedAt)?.Days is >= 0 and < 35 and var days ? days : null;
-
     private OrganizationManifest ManifestOf(Organization organization)
     {
-        var state = (organization.Version, organization.BookEdition, DaysSinceMove(organization),
-            _dueDates.GetValueOrDefault(organization.Id));
+        var state = (organization.Version, organization.BookEdition, _dueDates.GetValueOrDefault(organization.Id));
         if (!_signed.TryGetValue(organization.Id, out var known) || !state.Equals(known.Of))
             _signed[organization.Id] = known = (state, Sign(organization));
         return known.Manifest;
@@ -96,7 +90,6 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
         {
             Did = signer.Did(),
             Node = network.Did,
-            DaysSinceMove = DaysSinceMove(organization),
             Id = organization.Id.Value,
             Name = organization.Name,
             LegalName = organization.LegalName,

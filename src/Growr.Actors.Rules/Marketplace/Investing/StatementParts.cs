@@ -148,7 +148,7 @@ public sealed record StatedHealth(
 /// <summary>The investor's share of the cash, which was paid to others first.</summary>
 public sealed record StatedPaymentToOthers(DateOnly On, Money Amount, string Reason)
 {
-    /// <summary>True for the lender's debt for costs. It is stated here, so that older programs show it too.</summary>
+    /// <summary>True for the lender's debt for costs. Nodes of 1.5.0 look for it in this list.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsCostDebt { get; init; }
 

@@ -20,7 +20,7 @@ internal sealed class LongAnswers(TimeProvider clock)
         if (statements.Sum(text => text.Length + 3L) <= StatementParts.CharsMax)
             return new(statements);
         var kept = _kept[investor] = new(Ids.NewRandom(), string.Join(StatementParts.Separator, statements), now);
-        // An earlier release warns of a statement that it cannot read, but would take an empty list for a loss.
+        // An investor's node that finds the parts too many reads this list, and would take an empty one for a loss.
         return new(["in parts"]) { Parts = new(kept.Id, CountOf(kept.Text)) };
     }
 

@@ -50,7 +50,7 @@ internal sealed class Keeping(
             }
         }
         _refusals[did] = refusal?.Code;
-        // The answer brings the proofs, which a witness before release 1.5.0 does not report by itself.
+        // The answer brings the proofs, which a witness cannot report to a node that has no address.
         await heads.AskAsync(visit, contradicted);
         if (refusal is not null && !isAnyKept) throw new RefusedError(refusal);
     }, stop);

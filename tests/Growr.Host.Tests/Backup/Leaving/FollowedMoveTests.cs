@@ -21,7 +21,7 @@ public sealed class FollowedMoveTests
     public async Task A_fund_and_a_mirror_of_1_5_0_follow_and_a_waiting_step_reaches_the_new_host()
     {
         var clock = TimeProvider.System;
-        var program = await ReleasedProgram.FindAsync("4b9414611");
+        var program = await ReleasedProgram.FindAsync();
         using var folder = new TestFolder();
         await using var bucket = await TestBucket.OpenAsync();
         await using TestNode former = new(clock), next = new(clock);
@@ -68,7 +68,7 @@ public sealed class FollowedMoveTests
     }
 
     [Fact]
-    public async Task Partners_ask_the_new_host_whose_manifest_changes_daily_for_35_days()
+    public async Task Partners_ask_the_new_host_whose_listing_stays_the_same_on_the_next_day()
     {
         await using var bucket = await TestBucket.OpenAsync();
         await using var nodes = new PartnerNodes();
@@ -101,15 +101,10 @@ public sealed class FollowedMoveTests
             Assert.Equal(LoanStatus.Approved, (await borrower.ApplyAsync(monthly: 2_000)).Status);
         }
 
+        var arrived = await next.Gate.Get<OwnManifest>().RenewAsync();
         await nodes.Home.StopAsync();
         await nodes.Other.StopAsync();
-        var digests = new List<string>();
-        var arrivedAt = next.Node.FindOrganization(keeper.Tenant)!.ArrivedAt!.Value;
-        foreach (var day in (int[])[1, 2, 34, 35, 36])
-        {
-            nodes.Clock.Advance(arrivedAt.AddDays(day) - next.Node.Now);
-            digests.Add((await next.Gate.Get<OwnManifest>().RenewAsync()).Organizations.Digest);
-        }
-        Assert.Equal(digests[..^1], digests.Distinct());
+        nodes.Clock.Advance(TimeSpan.FromDays(1));
+        Assert.Equal(arrived.Organizations, (await next.Gate.Get<OwnManifest>().RenewAsync()).Organizations);
     }
 }
