@@ -35,7 +35,8 @@ internal sealed class UpgradeRunner(GrowrNode node, AccountsStore store, ILogger
             await step.ConvertAsync(node, MembershipRules.Node);
             converted.Add(MembershipRules.Node);
         }
-        if (waiting is not [])
+        // A demo's organizations lack the marks too, and nobody needs to hear of them.
+        if (waiting is not [] && node.Folder.Release.IsOutdated)
             log.LogInformation("Upgrade step {Step}, organizations: {Count}", step.Name, waiting.Count);
         foreach (var tenant in waiting)
             if (await node.Guard.RequireAsync(tenant, () => step.ConvertAsync(node, tenant)))
