@@ -58,7 +58,7 @@ public static class CommandLine
             log.LogError("{Reason}", DatabaseAdvice.Of(cause));
             return UserError.Failure;
         }
-        catch (Exception fault) when (PlatformCheck.Explain(fault) is { } reason)
+        catch (Exception fault) when ((PlatformCheck.Explain(fault) ?? DatabaseAdvice.OfDisk(fault)) is { } reason)
         {
             log.LogError("{Reason}", reason);
             return UserError.Failure;

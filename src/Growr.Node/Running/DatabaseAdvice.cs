@@ -1,6 +1,7 @@
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using Growr.Actors.Common;
+using Microsoft.Data.Sqlite;
 using Npgsql;
 using static Npgsql.PostgresErrorCodes;
 
@@ -11,6 +12,16 @@ namespace Growr.Node.Running;
 /// </summary>
 internal static class DatabaseAdvice
 {
+    /// <returns>Null unless the disk has refused a file of SQLite.</returns>
+    public static string? OfDisk(Exception? fault) => fault switch
+    {
+        null => null,
+        SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_FULL or SQLitePCL.raw.SQLITE_IOERR } =>
+            $"The disk of the data folder is full or failing ({fault.Message.TrimEnd('.')}). Free space on it or "
+            + "repair it, then try again.",
+        _ => OfDisk(fault.InnerException),
+    };
+
     public const string AcceptCommand = "growr database accept-loss";
 
     public static string Of(NpgsqlException fault) =>

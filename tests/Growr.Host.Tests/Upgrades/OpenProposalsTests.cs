@@ -16,7 +16,6 @@ using Growr.Features.Rails.Watching;
 using Growr.Features.Upgrades;
 using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Backup.Moving;
-using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Growr.Web.Http;

@@ -6,6 +6,7 @@ using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Growr.Node.Tenancy;
 using Growr.Node.Upgrades;
+using Microsoft.Data.Sqlite;
 
 namespace Growr.Host.Tests.Upgrades;
 
@@ -84,6 +85,17 @@ public sealed class StampTests
 
         Assert.Contains(why, said, StringComparison.Ordinal);
         Assert.EndsWith("ended with 1\nunchanged", said.TrimEnd(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_disk_that_fills_after_the_stamp_is_named_as_the_cause()
+    {
+        using var file = new SqliteDatabase(":memory:", DatabaseOptions.Unpooled).Open();
+
+        var full = Assert.Throws<SqliteException>(() => file.Run("PRAGMA max_page_count = 1; CREATE TABLE more (id)"));
+
+        Assert.Contains("Free space", DatabaseAdvice.OfDisk(new StorageException(full)), StringComparison.Ordinal);
+        Assert.Null(DatabaseAdvice.OfDisk(Assert.Throws<SqliteException>(() => file.Run("no statement"))));
     }
 
     private static List<string> Journal(TestFolder folder, string statement) =>
