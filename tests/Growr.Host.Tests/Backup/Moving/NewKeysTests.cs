@@ -68,6 +68,7 @@ public sealed class NewKeysTests(CopiedOffice office) : IClassFixture<CopiedOffi
         TestMove.Run(office.Host.Place, office.Neighbour.Tenant, new(folder.Path), office.Host.Clock);
         // The books and the journal each have the mark, and neither can be lowered by the node.
         Directory.Delete(Path.Combine(folder.Path, NodeFolder.CoresName), recursive: true);
+        Directory.CreateDirectory(Path.Combine(folder.Path, NodeFolder.CoresName));
         ArchiveTests.Sql(folder, NodeFolder.JournalName, "PRAGMA user_version = 1004000");
 
         var refused = Assert.Throws<UserError>(() => office.Copy.ArriveAt(new(folder.Path)));
