@@ -91,8 +91,10 @@ public sealed class StampTests
     public void A_disk_that_fills_after_the_stamp_is_named_as_the_cause()
     {
         using var file = new SqliteDatabase(":memory:", DatabaseOptions.Unpooled).Open();
+        file.Run("CREATE TABLE first (id)");
+        file.Scalar("PRAGMA max_page_count = 2");
 
-        var full = Assert.Throws<SqliteException>(() => file.Run("PRAGMA max_page_count = 1; CREATE TABLE more (id)"));
+        var full = Assert.Throws<SqliteException>(() => file.Run("CREATE TABLE second (id)"));
 
         Assert.Contains("Free space", DatabaseAdvice.OfDisk(new StorageException(full)), StringComparison.Ordinal);
         Assert.Null(DatabaseAdvice.OfDisk(Assert.Throws<SqliteException>(() => file.Run("no statement"))));

@@ -108,13 +108,13 @@ public abstract class BatchTests : IAsyncDisposable
     public async Task Readers_without_a_message_are_shown_only_what_is_stored()
     {
         var shown = new ConcurrentQueue<string?>();
-        var clock = new ReadClock();
-        await StartAsync(usual => usual with { Clock = clock });
-        // The entity reads the clock as it decides on a command.
-        clock.OnRead = () => shown.Enqueue(Shown());
-        await BehindAWriteAsync(Add("c2", 1), Add("c3", 1), Add("c4", 1));
+        await StartAsync();
+        TallyCommands.Add[] commands = [Add(Ids.NewRandom(), 1), Add(Ids.NewRandom(), 1), Add(Ids.NewRandom(), 1)];
+        foreach (var command in commands)
+            LongTally.OnDeciding[command.CommandId] = () => shown.Enqueue(Shown());
+        await BehindAWriteAsync([.. commands]);
 
-        Assert.Equal(["count 0", "count 1", "count 1", "count 1"], shown);
+        Assert.Equal(["count 1", "count 1", "count 1"], shown);
         using var other = _journal.OpenForWriting();
         using var stall = Stall(other);
         Assert.Equal("count 4", Shown());
@@ -221,17 +221,6 @@ public abstract class BatchTests : IAsyncDisposable
         string[] answers = [.. (await Task.WhenAll(asked)).Select(TextOf)];
         Assert.Equal("done 1", answers[0]);
         return answers[1..];
-    }
-
-    private sealed class ReadClock : TimeProvider
-    {
-        public Action OnRead { get; set; } = () => { };
-
-        public override DateTimeOffset GetUtcNow()
-        {
-            OnRead();
-            return base.GetUtcNow();
-        }
     }
 
     private DbTransaction Stall(DbConnection other)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Tests.Common;
 
@@ -16,12 +17,19 @@ internal sealed record LongTally(Tally Tally) : IAggregate<LongTally, ITallyComm
 
     public ProcessStep? PendingStep => Tally.PendingStep;
 
+    /// <summary>Lets a test look at the entity just as it decides on a command.</summary>
+    public static ConcurrentDictionary<CommandId, Action> OnDeciding { get; } = [];
+
     public static LongTally Empty(EntityId id) => new(Tally.Empty(id));
 
-    public Decision<ITallyEvent> Decide(ITallyCommand command, EventMeta meta) =>
-        command is TallyCommands.Add { Amount: Unwritable }
+    public Decision<ITallyEvent> Decide(ITallyCommand command, EventMeta meta)
+    {
+        if (OnDeciding.TryRemove(command.CommandId, out var look))
+            look();
+        return command is TallyCommands.Add { Amount: Unwritable }
             ? Decision.Accept<ITallyEvent>(new Noted(meta, null!))
             : Tally.Decide(command, meta);
+    }
 
     public LongTally Apply(ITallyEvent @event) => @event is Noted ? this : new(Tally.Apply(@event));
 
