@@ -7,7 +7,8 @@ namespace Growr.Actors.Projects;
 public sealed record NewTerms
 {
     /// <summary>
-    /// All conditions of new loans. `periodUnit`, `periodEvery` and `riskDepositRate` must stay as they are.
+    /// Conditions of new loans. Those that you leave out stay, and `periodUnit`, `periodEvery` and
+    /// `riskDepositRate` cannot change.
     /// </summary>
     public LoanTerms? LoanTerms { get; init; }
 

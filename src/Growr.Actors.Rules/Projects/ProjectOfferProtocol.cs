@@ -260,12 +260,12 @@ public sealed record ProjectOffer
     /// <summary>Who is liable for a loan.</summary>
     public DebtSharing DebtSharing { get; init; }
 
-    /// <summary>Whether applications that pass all checks are approved automatically.</summary>
+    /// <summary>Whether applications that pass all checks are approved automatically; by default MANUAL.</summary>
     public ApprovalMode ApprovalMode { get; init; }
 
     /// <summary>
-    /// For how many days after its own an application can be approved, 1 to 30; null for 24 hours. An approval after
-    /// 24 hours repeats the checks.
+    /// For how many days after its own an application can be approved, 1 to 30; by default 14, and null for 24
+    /// hours. An approval after 24 hours repeats the checks.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? DecisionDays { get; init; }
@@ -326,7 +326,7 @@ public sealed record ProjectParams
     /// <summary>The largest loan.</summary>
     public Money? LoanMaxAmount { get; init; }
 
-    /// <summary>Conditions of future loans.</summary>
+    /// <summary>Conditions of future loans. Those that you leave out stay the same.</summary>
     public LoanTerms? LoanTerms { get; init; }
 
     /// <summary>The guarantees that future loans need. No guarantors and no cover end the requirement.</summary>

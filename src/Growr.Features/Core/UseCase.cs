@@ -13,6 +13,9 @@ internal abstract record UseCase
     /// <summary>Never the arguments: they may be secrets.</summary>
     public sealed override string ToString() => GetType().Name;
 
+    /// <summary>The arguments as a program has sent them; null for a page, which sends every field.</summary>
+    internal JsonObject? GivenFields { get; init; }
+
     /// <summary>For the few whose defaults depend on what a client left out of an argument.</summary>
     internal virtual UseCase WithDefaults(JsonObject given) => this;
 

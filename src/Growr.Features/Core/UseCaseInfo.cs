@@ -96,7 +96,7 @@ internal sealed class UseCaseInfo
                 throw RefusedError.Invalid(name, $"{name} contains the character NUL (U+0000). Remove it.");
         try
         {
-            return ((UseCase)given.Deserialize(Type, Typed)!).WithDefaults(given);
+            return ((UseCase)given.Deserialize(Type, Typed)!).WithDefaults(given) with { GivenFields = given };
         }
         catch (JsonException wrong)
         {

@@ -1,5 +1,6 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Projects;
 
 namespace Growr.Features.Loans;
 
@@ -20,7 +21,9 @@ internal sealed record PreviewReschedule(
     protected override async Task<LoanView?> RunAsync(Call call)
     {
         var (loan, today) = (await call.LoanAsync(Key), await call.TodayAsync());
-        var plan = new RescheduleLoan(Key, Terms ?? loan.PlanTerms ?? loan.Terms, Duration, "", FirstDueOn, DueDay);
+        var present = loan.PlanTerms ?? loan.Terms;
+        var terms = Terms?.Replacing(present, GivenFields?["terms"]) ?? present;
+        var plan = new RescheduleLoan(Key, terms, Duration, "", FirstDueOn, DueDay);
         var asked = new LoanQueries.GetRescheduled(
             call.IdOf(Key), today, plan.Terms, Duration, plan.DatesOf(call, loan, today));
         return await call.Node.Entities.Query<LoanView>(asked) is { } after ? call.Seen(after) : null;

@@ -1,11 +1,13 @@
+using System.Text.Json.Nodes;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Projects;
 
 namespace Growr.Features.Loans;
 
 /// <summary>
 /// Schedule and cost of a loan that is paid out today under an offer that is not saved yet. `projectKey` of the answer
-/// is "preview". The offer is taken as it is: unlike `createProject`, this does not choose a `currencyMultiple`.
+/// is "preview". The offer has the defaults of `createProject`.
 /// </summary>
 /// <param name="Offer">What a project would offer.</param>
 /// <param name="Amount">The amount of the loan; by default the largest. One outside the limits counts as the nearest
@@ -22,4 +24,7 @@ internal sealed record PreviewTerms(ProjectOffer Offer, Money? Amount = null, in
         var today = await call.TodayAsync();
         return LoanQuote.Of(new("preview"), PlannedLoan.Dated(planned, call.Organization, null, null, today), today);
     }
+
+    internal override UseCase WithDefaults(JsonObject given) =>
+        this with { Offer = Offer.WithDefaults(given["offer"]!.AsObject()) };
 }

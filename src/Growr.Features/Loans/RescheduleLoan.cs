@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Projects;
 
 namespace Growr.Features.Loans;
 
@@ -9,8 +10,7 @@ namespace Growr.Features.Loans;
 /// sign it, too. If it can cost more or ends later, each guarantor must sign it before the borrower.
 /// </summary>
 /// <param name="Key">Key of the loan.</param>
-/// <param name="Terms">Conditions of a loan, apart from its amount and duration. A project offers them, and each loan
-/// keeps its own copy.</param>
+/// <param name="Terms">Conditions of the plan. Those that you leave out stay as the loan has them.</param>
 /// <param name="Duration">Number of instalment periods.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
 /// <param name="FirstDueOn">When the first instalment is due, such as 2026-02-15; by default one period after the plan
@@ -26,10 +26,11 @@ internal sealed record RescheduleLoan(
     protected override async Task<LoanView> RunAsync(Call call)
     {
         var (loan, today) = (await call.LoanAsync(Key), await call.TodayAsync());
-        var dates = DatesOf(call, loan, today);
-        await RateCap.RequirePlanAsync(call, loan, Terms, Duration, dates);
+        var terms = Terms.Replacing(loan.PlanTerms ?? loan.Terms, GivenFields?["terms"]);
+        var dates = (this with { Terms = terms }).DatesOf(call, loan, today);
+        await RateCap.RequirePlanAsync(call, loan, terms, Duration, dates);
         var propose = new LoanCommands.ProposeReschedule(
-            call.IdOf(Key), call.Command, call.User, Terms, Duration, await call.ReasonAsync(Key, Reason));
+            call.IdOf(Key), call.Command, call.User, terms, Duration, await call.ReasonAsync(Key, Reason));
         return await call.ChangeAsync(
             propose with { DueDates = dates, Released = Releases is [] ? null : Releases });
     }

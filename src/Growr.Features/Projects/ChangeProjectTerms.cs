@@ -15,7 +15,9 @@ internal sealed record ChangeProjectTerms(ProjectKey Key, NewTerms Terms) : Appr
 {
     protected override async Task<ProjectShown> RunAsync(Call call)
     {
-        await call.Get<Proposals>().SubmitAsync(call, TermsProposal.Kind, Key.Value, new TermsChange(Key, Terms));
+        var present = (await call.ProjectAsync(Key)).Offer.LoanTerms;
+        var terms = Terms with { LoanTerms = Terms.LoanTerms?.Replacing(present, GivenFields?["terms"]!["loanTerms"]) };
+        await call.Get<Proposals>().SubmitAsync(call, TermsProposal.Kind, Key.Value, new TermsChange(Key, terms));
         return await RepeatAsync(call);
     }
 

@@ -18,13 +18,6 @@ internal sealed record CreateProject(ProjectOffer Offer) : Command<ProjectShown>
             id => new ProjectCommands.CreateProject(id, call.Command, call.User, Offer));
     }
 
-    /// <summary>Where nothing was said about rounding, amounts are what people can pay in cash.</summary>
-    internal override UseCase WithDefaults(JsonObject given)
-    {
-        if (given["offer"]!["loanTerms"]?["currencyMultiple"] is not null
-            || Offer.LoanTerms is not { InstalmentMultiple: null, ContractInstalment: null })
-            return this;
-        var terms = Offer.LoanTerms with { CurrencyMultiple = CashUnit.Of(Offer.Amount.Currency) };
-        return new CreateProject(Offer with { LoanTerms = terms });
-    }
+    internal override UseCase WithDefaults(JsonObject given) =>
+        this with { Offer = Offer.WithDefaults(given["offer"]!.AsObject()) };
 }

@@ -15,11 +15,14 @@ namespace Growr.Features.Projects;
 internal sealed record ModifyProjectParams(ProjectKey Key, ProjectParams Changes, int? ExpectedVersion = null)
     : Command<ProjectShown>
 {
-    protected override Task<ProjectShown> RunAsync(Call call)
+    protected override async Task<ProjectShown> RunAsync(Call call)
     {
-        return call.ChangeAsync(Key, id => new ProjectCommands.ModifyProjectParams(id, call.Command, call.User, Changes)
-        {
-            ExpectedVersion = ExpectedVersion,
-        });
+        var present = (await call.ProjectAsync(Key)).Offer.LoanTerms;
+        var terms = Changes.LoanTerms?.Replacing(present, GivenFields?["changes"]!["loanTerms"]);
+        return await call.ChangeAsync(Key, id =>
+            new ProjectCommands.ModifyProjectParams(id, call.Command, call.User, Changes with { LoanTerms = terms })
+            {
+                ExpectedVersion = ExpectedVersion,
+            });
     }
 }

@@ -66,6 +66,6 @@ public sealed class LendingNode : IAsyncLifetime
         name = "By wallet", startDate = "2026-01-01", endDate = "2099-12-31", amount = new { amount = "500000", currency = "KES" },
         eligibilityCriteria = """{"version":1,"credentials":[{"id":"kyc","categories":["kyc"],"equals":[{"path":["kyc_level"],"values":["STANDARD","ENHANCED"]}]}],"rule":{"==":[{"var":"kyc.aml_clear"},true]}}""",
         loanMinDuration = 3, loanMaxDuration = 12, loanMinAmount = new { amount = "5000", currency = "KES" }, loanMaxAmount = new { amount = "50000", currency = "KES" },
-        loanTerms = new { type = "DECLINING", interestRate = "18" },
+        approvalMode = "AUTO", loanTerms = new { type = "DECLINING", interestRate = "18" },
     };
 }

@@ -105,7 +105,9 @@ public sealed record LoanTerms
     /// <summary>What changes in the plan when more is paid than is due.</summary>
     public PrepaymentMode PrepaymentMode { get; init; }
 
-    /// <summary>Which part of the interest is waived when a loan of type FLAT is settled early.</summary>
+    /// <summary>
+    /// Which part of the interest is waived when a loan of type FLAT is settled early; by default ACTUARIAL.
+    /// </summary>
     public EarlySettlementRebate EarlySettlementRebate { get; init; }
 
     /// <summary>

@@ -326,6 +326,7 @@ public sealed class LendingHouse : IAsyncLifetime
     {
         name, startDate = "2026-01-01", endDate = "2099-12-31", amount = Kes("5000000"), isPublic = true, eligibilityCriteria = criteria,
         loanMinDuration = 3, loanMaxDuration = 12, loanMinAmount = Kes("5000"), loanMaxAmount = Kes("50000"), approvalMode, disbursementTargets,
+        decisionDays = (int?)null,
         loanTerms = new { type = "DECLINING", interestRate = "18", cashBackRate = "1", periodUnit },
     };
 }

@@ -197,7 +197,7 @@ public sealed class ProjectApiTests(ApiNode node)
         name, startDate = "2026-01-01", endDate = "2099-12-31", amount = Kes("500000"),
         eligibilityCriteria = """{"version":1,"credentials":[{"id":"kyc","categories":["kyc"]}],"rule":{"==":[{"var":"kyc.aml_clear"},true]}}""",
         loanMinDuration = 3, loanMaxDuration = 12, loanMinAmount = Kes(loanMinAmount), loanMaxAmount = Kes("50000.00"),
-        loanTerms = new { type = "DECLINING", interestRate = "18", dayCount = "ACTUAL365" },
+        approvalMode = "AUTO", loanTerms = new { type = "DECLINING", interestRate = "18", dayCount = "ACTUAL365" },
     };
 
     internal static object Kes(string amount) => new { amount, currency = "KES" };

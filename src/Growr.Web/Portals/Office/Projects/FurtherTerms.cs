@@ -1,4 +1,5 @@
 using Growr.Features.Core.Wording;
+using Growr.Features.Projects;
 
 namespace Growr.Web.Portals.Office;
 
@@ -76,7 +77,7 @@ internal sealed class FurtherTerms(Words words, LoanTerms terms, Currency curren
             (all, mode) => all with { PrepaymentMode = mode }, words["Pays the next instalments"],
             words["Shortens the loan"], words["Lowers the instalments"]),
         Choice("earlySettlementRebate", words["If interest is on the whole amount, settling early saves"],
-            terms.EarlySettlementRebate, (all, rebate) => all with { EarlySettlementRebate = rebate },
+            terms.RebateIfFlat(), (all, rebate) => all with { EarlySettlementRebate = rebate },
             words["No interest"], words["The interest of periods to come"], words["The interest not yet earned"]),
         Choice("dayCount", words["Interest counts"], terms.DayCount, (all, count) => all with { DayCount = count },
             words["Months of 30 days"], words["Days, {0} to a year", 360], words["Days, {0} to a year", 365],

@@ -1,5 +1,6 @@
 using Growr.Actors.Projects;
 using Growr.Features.Core.Wording;
+using Growr.Features.Projects;
 
 namespace Growr.Web.Portals.Office;
 
@@ -7,7 +8,7 @@ namespace Growr.Web.Portals.Office;
 internal static class ProjectForm
 {
     /// <summary>What a new project's form begins with. Its amounts are zero, and shown as empty fields.</summary>
-    public static ProjectOffer Blank(Currency currency, DateOnly today) => new()
+    public static ProjectOffer Blank(Currency currency, DateOnly today) => new ProjectOffer
     {
         Name = "",
         StartDate = today,
@@ -17,16 +18,9 @@ internal static class ProjectForm
         LoanMaxAmount = Money.Zero(currency),
         LoanMinDuration = 3,
         LoanMaxDuration = 12,
-        ApprovalMode = ApprovalMode.Manual,
-        DecisionDays = 14,
         EligibilityCriteria = CriteriaForm.Asking("kyc"),
-        LoanTerms = new()
-        {
-            Type = LoanType.Declining,
-            InterestRate = RateE4.Zero,
-            CurrencyMultiple = CashUnit.Of(currency),
-        },
-    };
+        LoanTerms = new() { Type = LoanType.Declining, InterestRate = RateE4.Zero },
+    }.WithDefaults(given: []);
 
     public static ProjectOffer WithTexts(this ProjectOffer offer, SentForm form) => offer with
     {
@@ -43,8 +37,14 @@ internal static class ProjectForm
         DecisionDays = form.Optional("decisionDays") is null ? null : form.Number("decisionDays"),
     };
 
-    public static ProjectOffer WithTerms(this ProjectOffer offer, SentForm form, Words words) => WithMainTerms(
-        offer with { LoanTerms = new FurtherTerms(words, offer.LoanTerms, offer.Amount.Currency).After(form) }, form);
+    public static ProjectOffer WithTerms(this ProjectOffer offer, SentForm form, Words words)
+    {
+        var terms = new FurtherTerms(words, offer.LoanTerms, offer.Amount.Currency).After(form);
+        // The form proposes a rebate in case the loans become flat. If they do not, that is no change.
+        if (form.Choice<LoanType>("type") != LoanType.Flat && terms.RebateIfFlat() == offer.LoanTerms.RebateIfFlat())
+            terms = terms with { EarlySettlementRebate = offer.LoanTerms.EarlySettlementRebate };
+        return WithMainTerms(offer with { LoanTerms = terms }, form);
+    }
 
     private static ProjectOffer WithMainTerms(ProjectOffer offer, SentForm form) => offer with
     {

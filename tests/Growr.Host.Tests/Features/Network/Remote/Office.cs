@@ -39,7 +39,7 @@ internal sealed record Office(Account Admin, string Id)
             offer: { name: "{{name}}", isPublic: {{(isPublic ? "true" : "false")}}, startDate: "2020-01-01",
               endDate: "2099-12-31", amount: {{Kes(900_000)}}, loanMinDuration: 3, loanMaxDuration: 12,
               eligibilityCriteria: {{JsonSerializer.Serialize(Cast.Criteria)}}, loanMinAmount: {{Kes(5_000)}},
-              loanMaxAmount: {{Kes(50_000)}}, loanTerms: { type: DECLINING, interestRate: "18" } }
+              loanMaxAmount: {{Kes(50_000)}}, approvalMode: AUTO, loanTerms: { type: DECLINING, interestRate: "18" } }
             """, "{ key }")).Text("key")!;
         await Admin.DoAsync("addProjectFunding", $$"""
             key: "{{key}}", source: { id: "own", type: BANK, networkName: BANK, tokenName: "KES", tranche: JUNIOR,
