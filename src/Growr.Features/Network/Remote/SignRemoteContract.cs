@@ -17,14 +17,14 @@ namespace Growr.Features.Network.Remote;
 /// <param name="Password">Your password.</param>
 /// <param name="InvestorAddress">The account for repayments that you have checked; CONFLICT if it is another by
 /// now.</param>
-/// <param name="AcceptsWording">True signs whatever `remoteContractCheck` finds, and false only a STANDARD contract.
-/// By default, only one that DIFFERS is a CONFLICT.</param>
-/// <param name="WaitsForBackup">True signs nothing while `remoteKeyBackup` is awaited: the answer is ILLEGAL_STATE, and
-/// a backup begins.</param>
+/// <param name="AcceptsWording">True signs whatever `remoteContractCheck` finds. Otherwise a contract that is not
+/// STANDARD is a CONFLICT.</param>
+/// <param name="WaitsForBackup">False signs although `remoteKeyBackup` is awaited. Otherwise the answer is then
+/// ILLEGAL_STATE, and a backup begins.</param>
 [Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record SignRemoteContract(
-    string Id, string ContractHash, string Password, string? InvestorAddress = null, bool? AcceptsWording = null,
-    bool? WaitsForBackup = null)
+    string Id, string ContractHash, string Password, string? InvestorAddress = null, bool AcceptsWording = false,
+    bool WaitsForBackup = true)
     : ApprovingCommand<RemoteIntentView>
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)
@@ -38,11 +38,11 @@ internal sealed record SignRemoteContract(
         if (!await call.Get<Profiles>().HasSecretAsync(call.User))
             throw RefusedError.Invalid("password", "Your account has no password, and you need one to sign.");
         (await call.Get<Logins>().ProveAsync(call.User, Password)).OrThrow();
-        if ((await CheckRemoteContract.WordingAsync(call, deal), AcceptsWording)
-            is (ContractWording.Differs, not true) or (ContractWording.Unchecked, false))
+        if (!AcceptsWording
+            && await CheckRemoteContract.WordingAsync(call, deal) is not (null or ContractWording.Standard))
             throw new RefusedError(Codes.Conflict,
                 "This node cannot confirm the wording of this contract. Read all of it first.", "acceptsWording");
-        if (WaitsForBackup == true && (await GetKeyBackup.OfAsync(call, deal)).IsAwaited)
+        if (WaitsForBackup && (await GetKeyBackup.OfAsync(call, deal)).IsAwaited)
         {
             await call.Get<IAutomaticBackups>().HurryAsync();
             throw new RefusedError(Codes.IllegalState,

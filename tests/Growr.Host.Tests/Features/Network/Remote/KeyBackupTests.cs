@@ -23,7 +23,7 @@ public sealed class KeyBackupTests
         var deal = await nodes.Office.OfferAsync(fund.Admin, nodes.VisitAsync);
         await deal.GoAsync(Move.Request, Move.Accept);
         var (pages, place) = (PageClient.Of(await fund.Admin.ClientAsync()), $"invest/remote/{deal.Id}");
-        var waiting = $"{deal.Signing()}, waitsForBackup: true";
+        var waiting = deal.Signing();
         (await pages.GetAsync(place)).Says("This node makes no automatic backups.");
 
         // The disk is not mounted, so each backup fails.
