@@ -21,7 +21,8 @@ async function loseFirstAnswer (...request) {
   return response
 }
 
+// Without isUnusual, a second run on the same day would wait for an admin, because it has the same amount.
 const { loan } = await ask(apiKey, `mutation ($id: ID!, $key: ID!, $amount: MoneyInput!, $proof: String!) {
-  addRepayment(commandId: $id, loanKey: $key, amount: $amount, rail: BANK, proof: $proof) {
+  addRepayment(commandId: $id, loanKey: $key, amount: $amount, rail: BANK, proof: $proof, isUnusual: true) {
     loan { repaidAmount { amount currency } } } }`, repayment, loseFirstAnswer)
 console.log(`Repaid after ${requests} requests for ${shown(amount)}: ${shown(loan.repaidAmount)}`)

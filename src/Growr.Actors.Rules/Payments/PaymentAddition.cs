@@ -20,7 +20,8 @@ internal static class PaymentAddition
             AddReturn add => (new PaymentFacts(add.Direction, add.LoanKey, add.ProjectKey, add.Rail, add.Amount, add.On, add.By, add.Target,
                 null, add.NeedsChecker), add.CodeHash, add.ValueDate),
             RequestPaymentCode request => (new PaymentFacts(PaymentDirection.Repayment, request.LoanKey, request.ProjectKey, request.Rail,
-                request.Amount, request.On, request.By, null, null, NeedsChecker: false), request.CodeHash, request.ValueDate),
+                request.Amount, request.On, request.By, null, null, request.IsDoubted), request.CodeHash,
+                    request.ValueDate),
             AddRepayment add => (new PaymentFacts(PaymentDirection.Repayment, add.LoanKey, add.ProjectKey, add.Rail, add.Amount, add.On,
                 add.By, null, add.Proof, NeedsChecker: add.IsDoubted || IsUnseen(add))
                 { Token = add.Token, TransferTotal = add.ReportedTotal ?? add.TransferTotal },

@@ -19,11 +19,11 @@ internal static class PaymentConfirmation
         if (payment.Code is not { } code)
             return Refuse(Codes.Validation, "This payment has no code. Confirm it with its reference at the bank or "
                 + "provider (proof).");
-        if (facts.NeedsChecker && confirm.By == facts.By && !confirm.IsAlone)
+        if (facts.NeedsChecker && confirm.By == facts.Author() && !confirm.IsAlone)
             return Refuse(Codes.Forbidden, "You entered this payment yourself. Another admin has to confirm it.");
         // The cash is on the float of who asked for the code: nobody else takes it for him.
         if (facts.Direction == PaymentDirection.Repayment && confirm.Method == ConfirmationMethod.AgentCode
-            && confirm.By != facts.By && confirm.By != facts.Author())
+            && !facts.NeedsChecker && confirm.By != facts.By && confirm.By != facts.Author())
             return Refuse(Codes.Forbidden, "Only the borrower or the agent who took the cash can enter this code.");
         if (meta.At >= code.ExpiresAt)
             return Accept<IPaymentEvent>(new PaymentExpired(meta, payment.Key, new Refusal(Codes.CodeExpired,

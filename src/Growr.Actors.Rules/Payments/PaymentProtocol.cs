@@ -252,8 +252,11 @@ public static class PaymentCommands
         /// <inheritdoc cref="PaymentFacts.IsOfficeCash"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsOfficeCash { get; init; }
 
+        /// <inheritdoc cref="AddRepayment.IsDoubted"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsDoubted { get; init; }
+
         IEntityCommand IEntityCommand.AsMeant =>
-            this with { On = default, AwaitsDate = false, Replaces = null, IsOfficeCash = false };
+            this with { On = default, AwaitsDate = false, Replaces = null, IsOfficeCash = false, IsDoubted = false };
     }
 
     /// <summary>
@@ -273,7 +276,7 @@ public static class PaymentCommands
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? TransferTotal { get; init; }
 
-        /// <summary>True if it may be money that already counts, so that it waits for a second person.</summary>
+        /// <summary>True if it may be mistyped or count already, so that it waits for a second person.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsDoubted { get; init; }
 

@@ -33,7 +33,7 @@ public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, TimeS
     /// <summary>A cash repayment, waiting for its code.</summary>
     public Task<CodeSent> RequestCashCode(EntityId payment, CommandId command, ActorId by, LoanKey loan, ProjectKey project, Money amount,
         DateOnly on, DateOnly? valueDate = null, bool awaitsDate = false, ReversedCash? replaces = null,
-        bool isOfficeCash = false, int? guarantee = null) =>
+        bool isOfficeCash = false, int? guarantee = null, bool isDoubted = false) =>
         SendCode(payment, command, hash =>
             new RequestPaymentCode(payment, command, by, loan, project, PaymentRail.Cash, amount, on, hash)
             {
@@ -42,6 +42,7 @@ public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, TimeS
                 Replaces = replaces,
                 IsOfficeCash = isOfficeCash,
                 Guarantee = guarantee,
+                IsDoubted = isDoubted,
             });
 
     public Task<CommandReply> Confirm(EntityId payment, CommandId command, ActorId by, string code, ConfirmationMethod method,

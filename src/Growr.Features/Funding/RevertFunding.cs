@@ -18,8 +18,8 @@ namespace Growr.Features.Funding;
 /// <param name="ValueDate">The day on which the money bounced; by default today.</param>
 [Needs(Act.HandleFunding), OnRepeat(Repeat.RunAgain)]
 internal sealed record RevertFunding(
-    ProjectKey ProjectKey, FundingKey FundingKey, string Reason, bool EnteredWrongly = false,
-    DateOnly? ValueDate = null) : Command<FundingRowView>
+    ProjectKey ProjectKey, FundingKey FundingKey, string Reason, bool EnteredWrongly, DateOnly? ValueDate = null)
+    : Command<FundingRowView>
 {
     protected override Task<FundingRowView> RunAsync(Call call) => PostAsync(call, approved: null);
 

@@ -9,7 +9,8 @@ namespace Growr.Features.Payments;
 /// <summary>
 /// Enters money that has arrived, with its proof. It counts at once, from its value date; for a date in the past, late
 /// charges since then are taken back. By BITCOIN, LIGHTNING or ROOTSTOCK it counts once a second admin has confirmed it
-/// with `confirmRepayment`. So does an entry that looks like mobile money that the node has posted. So does money of a
+/// with `confirmRepayment`. So does an entry that looks like mobile money that the node has posted, or that
+/// `repaymentCheck` finds unusual. So does money of a
 /// divided transfer whose first part another person has entered, or is over 12 hours old, except under BASIC without
 /// `hasSafeguards`.
 /// </summary>
@@ -27,10 +28,12 @@ namespace Growr.Features.Payments;
 /// cheque that is presented again. It needs `valueDate`. The same amount on the same day is still refused.</param>
 /// <param name="Guarantee">Number of the guarantee whose guarantor has paid this after a demand. LIMIT_EXCEEDED beyond
 /// the amount that the guarantor has signed for.</param>
+/// <param name="IsUnusual">True if the amount is meant, even if `repaymentCheck` finds it unusual.</param>
 [Needs(Act.MoveLoans), ForKeys(ApiRight.RecordRepayments), Essential, Undated, WithoutReceipt]
 internal sealed record AddRepayment(
     LoanKey LoanKey, Money Amount, PaymentRail Rail, string Proof, DateOnly? ValueDate = null, bool IsSeparate = false,
-    Money? TransferTotal = null, bool ReusesReference = false, int? Guarantee = null) : Command<PaymentView>
+    Money? TransferTotal = null, bool ReusesReference = false, int? Guarantee = null, bool IsUnusual = false)
+    : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
@@ -62,12 +65,21 @@ internal sealed record AddRepayment(
         };
         return await entries.EnterAsync(call, money, async () =>
         {
-            var isDoubted = await entries.IsDoubtedAsync(call, money)
+            var isDoubted = await entries.IsDoubtedAsync(call, money) || await LooksMistypedAsync(call, money)
                 || (reported is null && await call.Get<UndividedTransfers>().NeedsApprovalAsync(call, money));
             var dated = entry with { ValueDate = ValueDate, AwaitsDate = entryDay.IsInDoubt };
             (await call.Node.Payments.Send(dated with { IsDoubted = isDoubted })).OrThrow();
             await call.ShownAsync(LoanKey);
             return await call.ShownAsync(key);
         });
+    }
+
+    private async Task<bool> LooksMistypedAsync(Call call, HandEntry.Incoming money)
+    {
+        if (IsUnusual || await new CheckRepayment(LoanKey, Amount, Proof, money.On, Guarantee).FindAsync(call) is null)
+            return false;
+        // A used reference is not doubted, so that it is refused at once.
+        return TransferTotal is not null || ReusesReference
+            || await call.Node.ProofHolders.CountingAsync(call.Tenant, money.Proof) is [];
     }
 }

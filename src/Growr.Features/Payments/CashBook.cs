@@ -68,18 +68,19 @@ internal static class CashBook
     /// <param name="valueDate">The day that the caller has named.</param>
     /// <param name="reusing">The amount, if other money rightly has this reference; otherwise null.</param>
     /// <param name="command">Gets the business date, and whether the entry needs approval.</param>
+    /// <param name="isDoubted">True if it needs approval whatever its day is.</param>
     /// <returns>The ID of its proposal while that waits, or else null.</returns>
     public static async Task<string?> EnterDatedAsync(
         this Call call, string reference, DateOnly? valueDate, Money? reusing,
-        Func<DateOnly, bool, ICashFloatCommand> command)
+        Func<DateOnly, bool, ICashFloatCommand> command, bool isDoubted = false)
     {
         var today = await call.TodayAsync();
         var isOld = ValueDates.IsOldForCash(valueDate, today);
-        var entry = command(today, isOld && call.Organization.ApprovalPolicy != ApprovalPolicy.Basic);
+        var entry = command(today, isDoubted || (isOld && call.Organization.ApprovalPolicy != ApprovalPolicy.Basic));
         await (reusing is { } amount
             ? call.ReuseSlipAsync(new(reference, amount, Reuse.DayOf(valueDate), IsAtBank: true), entry)
             : call.EnterSlipAsync(reference, entry));
-        if (!isOld)
+        if (!isOld && !isDoubted)
             return null;
         await call.Get<Approvals>().TellAsync(call, ApprovalRule.BackdatingCash, Affected.Only([]));
         return (await OfAsync(call.Node, entry.EntityId)).LastOrDefault(one =>

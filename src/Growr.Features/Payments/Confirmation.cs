@@ -77,6 +77,8 @@ internal sealed record Confirmation(
         if (call.May(Act.MoveLoans))
             return await call.Get<Approvals>().RequireAsync(
                 call, RuleOf(facts), FirstAct.At(facts.Author(), payment.AddedAt), facts.LoanKey);
+        if (facts is { Direction: PaymentDirection.Repayment, Rail: PaymentRail.Cash, NeedsChecker: true })
+            throw new RefusedError(Codes.Forbidden, "This amount is unusual, so an admin has to enter its code.");
         // The admin who ordered it can give the borrower or an agent a new PIN, and confirm in their name.
         if (call.Organization.IsSafeguarded
             && (await call.Get<UserAccounts>().FindAsync(call.User))?.PinResetAt + PayoutHold.Length > call.Now)

@@ -26,10 +26,12 @@ namespace Growr.Features.Payments;
 /// of your own.</param>
 /// <param name="Guarantee">Number of the guarantee whose guarantor pays, up to what is `due`. The guarantor then gets
 /// the code.</param>
+/// <param name="IsUnusual">True if the amount is meant, even if `repaymentCheck` finds it unusual. Otherwise only
+/// another admin can enter the code for such an amount.</param>
 [ForRepaying, Essential, Undated, WithoutReceipt]
 internal sealed record RequestPaymentCode(
-    LoanKey LoanKey, Money Amount, DateOnly? ValueDate = null, bool IsOfficeCash = false, int? Guarantee = null)
-    : Command<PaymentView>
+    LoanKey LoanKey, Money Amount, DateOnly? ValueDate = null, bool IsOfficeCash = false, int? Guarantee = null,
+    bool IsUnusual = false) : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
@@ -47,6 +49,8 @@ internal sealed record RequestPaymentCode(
         if (made is null && replaces is null)
             await call.Get<ICashLimit>().RequireRoomAsync(call);
         var isOfficeCash = made is null && await GoesToOfficeAsync(call, replaces);
+        var isDoubted = made is null && !IsUnusual
+            && await new CheckRepayment(LoanKey, Amount, Proof: null, ValueDate, Guarantee).FindAsync(call) is not null;
         CodeSent sent;
         using (var day = await call.Get<UndatedRepayments>().BeginAsync(call, key, ValueDate))
             sent = await (made is null
@@ -58,7 +62,7 @@ internal sealed record RequestPaymentCode(
 
         Task<CodeSent> RequestAsync(EntryDay day) => call.Node.Payments.RequestCashCode(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Amount, day.Today, ValueDate,
-            day.IsInDoubt, replaces, isOfficeCash, Guarantee);
+            day.IsInDoubt, replaces, isOfficeCash, Guarantee, isDoubted);
     }
 
     // Cash that is entered again stays in the box that has it.

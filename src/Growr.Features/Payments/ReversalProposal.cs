@@ -28,13 +28,13 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
 
     public override AskedReversal Combine(AskedReversal proposed, AskedReversal sent)
     {
-        if (sent.EnteredWrongly is { } wasWrong && proposed.EnteredWrongly == !wasWrong)
+        if (proposed.EnteredWrongly is { } wasWrong && sent.EnteredWrongly != wasWrong)
             throw new RefusedError(Codes.Conflict, "You and the other admin disagree on whether the money arrived. "
                 + "Confirm their request as it is, or reject it first.", "enteredWrongly");
         if (sent.ValueDate is { } day && proposed.ValueDate is { } theirs && day != theirs)
             throw new RefusedError(Codes.Conflict, "You and the other admin disagree on the day. "
                 + "Confirm their request as it is, or reject it first.", "valueDate");
-        return new(sent.Reason, sent.EnteredWrongly ?? proposed.EnteredWrongly, sent.ValueDate ?? proposed.ValueDate);
+        return sent with { ValueDate = sent.ValueDate ?? proposed.ValueDate };
     }
 
     public override async Task CarryOutAsync(Call call, Agreed<AskedReversal> agreed)
@@ -83,7 +83,8 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
     }
 }
 
-/// <summary>The arguments of <see cref="ReversePayment"/>, with the reason encrypted.</summary>
+/// <summary>The arguments of <see cref="ReversePayment"/>, with the reason encrypted. Before release 2.0.0, a
+/// request could leave the cause open.</summary>
 internal sealed record AskedReversal(string Reason, bool? EnteredWrongly, DateOnly? ValueDate)
 {
     /// <summary>It changes with everything that the second admin decides on.</summary>

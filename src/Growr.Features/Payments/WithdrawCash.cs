@@ -9,21 +9,25 @@ namespace Growr.Features.Payments;
 /// <param name="ValueDate">The day it was drawn; by default the business date. Not in the future.</param>
 /// <param name="ReusesReference">True if other money by bank rightly has this reference. It needs `valueDate`. The same
 /// amount on the same day is still refused.</param>
+/// <param name="IsUnusual">True if the amount is meant, even if `withdrawalCheck` finds it unusual. Otherwise such an
+/// amount waits for `confirmCashEntry`.</param>
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record WithdrawCash(
-    Money Amount, string Reference, DateOnly? ValueDate = null, bool ReusesReference = false) : Command<OfficeCash>
+    Money Amount, string Reference, DateOnly? ValueDate = null, bool ReusesReference = false, bool IsUnusual = false)
+    : Command<OfficeCash>
 {
     protected override async Task<OfficeCash> RunAsync(Call call)
     {
         var reference = Input.Words(Reference);
         Money? reusing = ReusesReference ? Amount : null;
+        var isDoubted = !IsUnusual && await new CheckWithdrawal(Amount).FindAsync(call) is not null;
         var proposal = await call.EnterDatedAsync(reference, ValueDate, reusing, (today, needsApproval) =>
             new CashFloatCommands.WithdrawCash(call.FloatOf(null), call.Command, call.User, call.NewId("withdrawal"),
                 Amount, reference, today, ValueDate)
             {
                 NeedsApproval = needsApproval,
                 SharesReference = ReusesReference,
-            });
+            }, isDoubted);
         return await OfficeCash.ReadAsync(call, Amount.Currency) with { ProposalId = proposal };
     }
 }

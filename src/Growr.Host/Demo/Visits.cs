@@ -67,7 +67,8 @@ internal sealed class Visits(Stage stage, ProjectKey project)
     public async Task RepayAsync(Borrowed loan, Money? amount = null)
     {
         var cash = amount ?? (await FindAsync(loan)).AmountDue!.Value;
-        var payment = await stage.DoAsync(stage.Agent, new RequestPaymentCode(loan.Key, cash));
+        var request = new RequestPaymentCode(loan.Key, cash, IsUnusual: amount is not null);
+        var payment = await stage.DoAsync(stage.Agent, request);
         await stage.DoAsync(stage.Agent, new ConfirmRepayment(payment.Key, (await CodeAsync(loan)).Code));
     }
 
@@ -85,7 +86,9 @@ internal sealed class Visits(Stage stage, ProjectKey project)
     /// <summary>The office enters the cash that it drew from the bank for its latest payouts.</summary>
     public async Task DrawCashAsync()
     {
-        await stage.DoAsync(stage.Admin, new WithdrawCash(stage.Undrawn, $"CHEQUE {stage.NextSlip()}"));
+        // The loans are paid out already, so the free capital may be less than this.
+        var cheque = $"CHEQUE {stage.NextSlip()}";
+        await stage.DoAsync(stage.Admin, new WithdrawCash(stage.Undrawn, cheque, IsUnusual: true));
         stage.Undrawn = Shillings.Of(0);
     }
 

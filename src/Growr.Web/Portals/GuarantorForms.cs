@@ -57,29 +57,15 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
 
     private async Task TransferAsync()
     {
-        var guarantees = (await visit.AskAsync(new GetLoanSecurity(loan.Key)))?.Guarantees ?? [];
-        var due = (guarantees.FirstOrDefault(given => given.Number == Number) ?? throw form.Unknown).Figures.Due;
-        // A mistyped amount would settle the loan. A tick counts only for the amount that was asked about.
-        if (Amount > due + due && (form["unusual"] != "yes" || form["asked"] != form["amount"])
-            && !await IsPostedAsync())
-            throw RefusedError.Invalid("amount",
-                T["{0} is much more than the {1} that we expect. Correct the amount, or tick the box.", Amount, due]);
-        var payment = await visit.DoAsync(new AddRepayment(
+        var entry = new AddRepayment(
             loan.Key, Amount, form.Choice<PaymentRail>("rail"), form.Text("proof"), form.Day("valueDate"),
-            form["isSeparate"] == "yes", ReusesReference: Parts.ReuseTick.IsSet(form), Guarantee: Number));
+            form["isSeparate"] == "yes", ReusesReference: Parts.ReuseTick.IsSet(form), Guarantee: Number);
+        var unusual = await visit.AskAsync(new CheckRepayment(loan.Key, Amount, entry.Proof, entry.ValueDate, Number));
+        Office.Lending.PaymentForms.RequireTick(T, form, Amount, unusual);
+        var payment = await visit.DoAsync(entry with { IsUnusual = unusual is not null });
         visit.Done(said: payment.Status == PaymentStatus.Confirmed
             ? T["The guarantor's payment of {0} is posted.", Amount]
             : visit.Proposed);
-    }
-
-    // A form that is sent again finds the demand paid by itself.
-    private async Task<bool> IsPostedAsync()
-    {
-        foreach (var paid in loan.Payments.Where(paid => paid.Guarantee == Number && paid.Amount == Amount))
-            if (await visit.AskAsync(new GetPayment(paid.PaymentKey)) is { Proof: { } proof }
-                && Reference.IsSame(proof, form.Text("proof")))
-                return true;
-        return false;
     }
 
     private async Task DoAsync<TAnswer>(Command<TAnswer> command, string said)

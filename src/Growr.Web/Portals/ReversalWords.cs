@@ -18,6 +18,6 @@ internal sealed class ReversalWords(Words words, bool isIncoming)
         : words["Day on which the money came back"];
 
     public string DayHint => isIncoming
-        ? words["Only if the box is not ticked. For money that never came, give the day of the payment."]
-        : words["Only if the box is not ticked. For money that never left, give the day of the payment."];
+        ? words["Not for money that did arrive. For money that never came, give the day of the payment."]
+        : words["Not for money that did leave. For money that never left, give the day of the payment."];
 }

@@ -92,6 +92,11 @@ internal sealed partial class SentForm(IFormCollection form, Words words)
         ? Enum.Parse<T>(this[field])
         : throw RefusedError.Invalid(field, words["Choose one of the list."]);
 
+    /// <summary>For a question that has no default.</summary>
+    public bool YesOrNo(string field) => this[field] is "yes" or "no"
+        ? this[field] == "yes"
+        : throw RefusedError.Invalid(field, words["Choose one of the list."]);
+
     public Stream OpenFile() => form.Files.GetFile("file") is { Length: > 0 } file
         ? file.OpenReadStream()
         : throw RefusedError.Invalid("file", words["Choose a file."]);

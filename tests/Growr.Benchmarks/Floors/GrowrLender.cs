@@ -143,7 +143,7 @@ internal sealed class GrowrLender(NodeProcess node, Office office, CancellationT
 
     private const string RequestCode = """
         mutation($id: ID!, $loan: ID!, $amount: MoneyInput!) {
-          requestPaymentCode(commandId: $id, loanKey: $loan, amount: $amount) { key } }
+          requestPaymentCode(commandId: $id, loanKey: $loan, amount: $amount, isUnusual: true) { key } }
         """;
 
     private const string Confirm = """

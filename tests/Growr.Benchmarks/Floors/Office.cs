@@ -105,7 +105,8 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
 
     private const string AddRepayment = """
         mutation($id: ID!, $loan: ID!, $amount: MoneyInput!, $proof: String!) {
-          addRepayment(commandId: $id, loanKey: $loan, amount: $amount, rail: BANK, proof: $proof) { status } }
+          addRepayment(commandId: $id, loanKey: $loan, amount: $amount, rail: BANK, proof: $proof, isUnusual: true) {
+            status } }
         """;
 
     private const string SeniorSource = """

@@ -237,13 +237,15 @@ const february = await change('amina', 'proposeMonthClosing', 'month: "2026-02-0
 const { number } = await change('amina', 'waiveCharges',
   `key: "${loans[1]}", charge: PENALTY, amount: ${kes(100)}, reason: "Flood"`, 'proposal { number }');
 const bounced = await repay(loans[2], 2200);
-await change('amina', 'reversePayment', `key: "${bounced}", reason: "Bounced"`, 'waitsForSecondPerson');
+await change(
+  'amina', 'reversePayment', `key: "${bounced}", reason: "Bounced", enteredWrongly: false`, 'waitsForSecondPerson');
 const refund = await change('amina', 'proposeRefund', `${ofProject}, reason: "Paid by mistake", funding: {
   sourceId: "own", kind: PRINCIPAL, amount: ${kes(70000)}, proof: "OUT1", valueDate: "2026-03-05" }`, 'row { key }');
 const rate = 'token: "BTC", currency: "KES", value: "9000000"';
 await change('amina', 'setExchangeRate', rate, 'token');
 waits('reversal', '{ reversalRequests { edges { node { id by at reason } } } }',
-  { query: mutation('reversePayment', `key: "${bounced}", reason: "Bounced"`, 'payment { status }') });
+  { query: mutation(
+    'reversePayment', `key: "${bounced}", reason: "Bounced", enteredWrongly: false`, 'payment { status }') });
 waits('rate', '{ ratesToConfirm { by rate { value } } }',
   { query: mutation('setExchangeRate', rate, 'rate { value }') });
 const settings = settingsOf({
@@ -359,7 +361,8 @@ for (const by of ['amina', 'baraka'])
   for (const [field, values, part] of [
     ['confirmMonthClosing', `id: "${february}"`, 'month proposedBy closedBy'],
     ['confirmLoanChange', `key: "${loans[1]}", proposal: ${number}`, 'outstandingAmount { amount } proposal { by }'],
-    ['reversePayment', `key: "${bounced}", reason: "Bounced"`, 'waitsForSecondPerson payment { status }'],
+    ['reversePayment', `key: "${bounced}", reason: "Bounced", enteredWrongly: false`,
+      'waitsForSecondPerson payment { status }'],
     ['confirmRefund', `${ofProject}, fundingKey: "${refund.key}"`, 'status'],
     ['setExchangeRate', rate, 'rate { value }'],
   ])
@@ -447,7 +450,8 @@ async function lendAgainstSecurity() {
 
   const payment = await repay(loan, 3000);
   for (const by of ['amina', 'baraka'])
-    await change(by, 'reversePayment', `key: "${payment}", reason: "Bounced"`, 'waitsForSecondPerson');
+    await change(
+      by, 'reversePayment', `key: "${payment}", reason: "Bounced", enteredWrongly: false`, 'waitsForSecondPerson');
   const fee = await change('amina', 'chargeBounceFee',
     `key: "${loan}", payment: "${payment}", reason: "No funds"`, 'proposal { number }');
   await change('baraka', 'confirmLoanChange', `key: "${loan}", proposal: ${fee.number}`);

@@ -179,6 +179,7 @@ internal sealed class Office(SimulatedNode node, TenantId tenant, ApprovalPolicy
     private async Task<T> SendAsync<T>(Command<T> command, Caller? by)
     {
         var id = Ids.NewRandom();
+        command = Lender.Meant(command);
         if (policy == ApprovalPolicy.Sole && ReferenceEquals(by, Second) && command is ApprovingCommand<T> approving)
             command = approving with { Approval = new(Password, "I have checked it") };
         var answer = await node.Gate.DoAsync(by ?? Admin, id, command);

@@ -96,7 +96,8 @@ public sealed class OpenProposalsTests(PostgresServer server)
         Assert.Single(spends.Edges, edge => edge.Node.DismissedBy is not null);
         var request = Assert.Single((await lender.AskAsync(new ListReversalRequests())).Edges).Node;
         Assert.Equal("Bounced", request.Reason);
-        var reversal = await lender.DoAsync(new ReversePayment(request.Payment.Key, "Bounced", RequestId: request.Id));
+        var reversal = await lender.DoAsync(
+            new ReversePayment(request.Payment.Key, "Bounced", EnteredWrongly: false, RequestId: request.Id));
         Assert.False(reversal.WaitsForSecondPerson);
     }
 

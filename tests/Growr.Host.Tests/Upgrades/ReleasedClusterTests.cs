@@ -31,10 +31,10 @@ public sealed class ReleasedClusterTests(PostgresServer server) : IAsyncLifetime
 
         await StopAsync("kisumu");
         await Task.WhenAll(StartAsync("kisumu", Present), StartAsync("busia", Present));
-        foreach (var (name, member) in _members)
+        foreach (var ((name, member), amount) in _members.Zip([900, 1_100]))
         {
             await branch.ReturnAsync(member.Endpoint);
-            await branch.TransferAsync(loan, 1_000, name);
+            await branch.TransferAsync(loan, amount, name);
         }
         Assert.Equal("DISBURSED 2500.00", await branch.LoansAsync());
         await branch.RefusesProofAsync("BANK1");

@@ -72,13 +72,18 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
     {
         var client = call.GetProperty("by").GetString() is { } name ? await SessionAsync(name) : new(api.Endpoint);
         if (call.TryGetProperty("query", out var query))
-            return await client.AskAsync($"{query}");
+            return await client.AskAsync(Upgraded($"{query}"));
         var address = new Uri(api.Endpoint, $"{call.GetProperty("path")}");
         if (call.TryGetProperty("form", out var form))
             return await UploadAsync(client, address, form);
         using var file = await client.SendAsync(null, method: HttpMethod.Get, to: address);
         return JsonSerializer.SerializeToElement(await file.Content.ReadAsStringAsync());
     }
+
+    /// <summary>Follows the changelog's steps for programs.</summary>
+    private static string Upgraded(string query) => query.Contains("enteredWrongly", StringComparison.Ordinal)
+        ? query
+        : query.Replace("reversePayment(", "reversePayment(enteredWrongly: false, ", StringComparison.Ordinal);
 
     private static async Task<JsonElement> UploadAsync(ApiClient client, Uri address, JsonElement fields)
     {

@@ -54,7 +54,7 @@ internal static class AgentRound
         // How far cash may be rounded up is the use case's to say.
         Step Ask(string id, (string, object?)[] values) => d.Amount(id, values, Questions.OneOf(all), all,
             amount => d.Ask(question, [("who", who), ("inst", amount)], choice =>
-                choice == "1" ? RequestAsync(amount) : choice == "2" && hasLink ? LinkAsync(amount)
+                choice == "1" ? CheckAsync(amount) : choice == "2" && hasLink ? LinkAsync(amount)
                 : choice == "0" ? d.MainAsync() : Step.NotUnderstood),
             d.MainAsync, takesMore: true);
 
@@ -64,11 +64,18 @@ internal static class AgentRound
             return d.End(link.IsSent ? "a.link" : "pay.link.plain", ("who", who), ("inst", amount), ("link", link.Url));
         }
 
-        async Task<Step> RequestAsync(Money amount)
+        async Task<Step> CheckAsync(Money amount) => await d.AskAsync(new CheckRepayment(key, amount)) is { } unusual
+            ? d.Ask(unusual.Doubt == AmountDoubt.Repeated ? "a.conf.again" : "a.conf.more",
+                [("inst", amount), ("bal", unusual.Compared)], choice =>
+                    choice == "1" ? RequestAsync(amount, isUnusual: true)
+                    : choice == "0" ? d.MainAsync() : Step.NotUnderstood)
+            : await RequestAsync(amount, isUnusual: false);
+
+        async Task<Step> RequestAsync(Money amount, bool isUnusual)
         {
             try
             {
-                return d.Code(who, await d.DoAsync(new RequestPaymentCode(key, amount)), hasCard);
+                return d.Code(who, await d.DoAsync(new RequestPaymentCode(key, amount, IsUnusual: isUnusual)), hasCard);
             }
             catch (RefusedError refused) when (refused.Refusal.Field == "amount")
             {

@@ -17,7 +17,7 @@ internal sealed class JointTransfers(Office office, Recorder recorder)
         {
             await office.StepAsync(office.Admin, "addRepayment", $"""
                 loanKey: "{loan.Key}", amount: {Office.Kes(part)}, rail: BANK, proof: "{proof}",
-                transferTotal: {Office.Kes(part * loans.Length)}, valueDate: "{today}"
+                transferTotal: {Office.Kes(part * loans.Length)}, valueDate: "{today}", isUnusual: true
                 """, part);
             recorder.NewsDue.Enqueue(new(loan.Phone, News.Received));
         }

@@ -13,17 +13,14 @@ namespace Growr.Host.Tests.Features.Accounting;
 [Collection(nameof(LedgerHouse))]
 public sealed class CorrectionDayTests(LedgerHouse house)
 {
-    [Theory]
-    [InlineData(true, null)]
-    [InlineData(null, true)]
-    public async Task A_payment_that_moves_to_the_right_loan_counts_once_whichever_admin_says_so(
-        bool? first, bool? second)
+    [Fact]
+    public async Task A_payment_that_moves_to_the_right_loan_counts_once()
     {
         var (lender, paidOn) = (await house.FoundAsync(), house.Today);
         var (wrong, right) = (await PayAsync(), await lender.LendAsync(await lender.BorrowerAsync()));
         await house.PassMonthEndAsync();
-        await lender.DoAsync(new ReversePayment(wrong, "Wrong loan", first));
-        await lender.DoAsync(new ReversePayment(wrong, "Wrong loan", second), lender.SecondAdmin);
+        await lender.DoAsync(new ReversePayment(wrong, "Wrong loan", EnteredWrongly: true));
+        await lender.DoAsync(new ReversePayment(wrong, "Wrong loan", EnteredWrongly: true), lender.SecondAdmin);
         await lender.DoAsync(new AddRepayment(right, Kes("2120"), PaymentRail.Bank, "QK1", paidOn));
         await house.CloseMonthAsync();
         Assert.Equal(2_120, await house.BalanceAsync(Bank, house.MonthEnd));
@@ -33,7 +30,7 @@ public sealed class CorrectionDayTests(LedgerHouse house)
     public async Task A_bounce_takes_a_possible_day_on_which_both_admins_agree()
     {
         var lender = await house.FoundAsync();
-        var bounce = new ReversePayment(await PayAsync(), "Bounced", ValueDate: house.MonthEnd);
+        var bounce = new ReversePayment(await PayAsync(), "Bounced", EnteredWrongly: false, ValueDate: house.MonthEnd);
         await house.PassMonthEndAsync();
         foreach (var days in (int[])[-4, 3])
             await RefusesAsync(
@@ -50,13 +47,13 @@ public sealed class CorrectionDayTests(LedgerHouse house)
     public async Task Money_that_bounced_is_expected_in_the_statement_in_both_directions()
     {
         var (lender, began) = (await house.FoundAsync(), house.Today);
-        var bounce = new ReversePayment(await PayAsync(), "Bounced", ValueDate: house.MonthEnd);
+        var bounce = new ReversePayment(await PayAsync(), "Bounced", EnteredWrongly: false, ValueDate: house.MonthEnd);
         var capital = await lender.DoAsync(
             new Fund(lender.Project, new() { SourceId = "own", Amount = Kes("900"), Proof = "C1", ValueDate = began }));
         await house.PassMonthEndAsync();
         await lender.DoAsync(bounce);
         await lender.DoAsync(bounce, lender.SecondAdmin);
-        await lender.DoAsync(new RevertFunding(lender.Project, capital.Row.Key, "Bounced"));
+        await lender.DoAsync(new RevertFunding(lender.Project, capital.Row.Key, "Bounced", EnteredWrongly: false));
         var found = await lender.AskAsync(new Reconcile($"""
             Date,Reference,Amount
             {began:O},QK1,2120.00
@@ -87,7 +84,7 @@ public sealed class CorrectionDayTests(LedgerHouse house)
     public async Task Exports_can_list_each_row_once_and_leave_accruals_out()
     {
         var (lender, began) = (await house.FoundAsync(), house.Today);
-        var bounce = new ReversePayment(await PayAsync(), "Bounced");
+        var bounce = new ReversePayment(await PayAsync(), "Bounced", EnteredWrongly: false);
         await house.PassMonthEndAsync();
         await lender.DoAsync(bounce);
         await lender.DoAsync(bounce, lender.SecondAdmin);

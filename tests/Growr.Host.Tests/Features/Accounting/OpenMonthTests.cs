@@ -52,7 +52,7 @@ public sealed class OpenMonthTests(LedgerHouse house)
         await AfterAsync("a new table", () => AgreeAsync(new SetProvisionTable(table)));
         await AfterAsync("the cash book", () => Lender.DoAsync(new WithdrawCash(Kes("700"), "CHQ-1")));
         await AfterAsync("a closing", house.CloseMonthAsync);
-        await AfterAsync("a bounce", () => AgreeAsync(new ReversePayment(bouncing, "Bounced")));
+        await AfterAsync("a bounce", () => AgreeAsync(new ReversePayment(bouncing, "Bounced", EnteredWrongly: false)));
         await AfterAsync("a day with ended loans", house.PassDayAsync);
         await AfterAsync("a repayment for a closed day", () => PayAsync(paying, began));
         await AfterAsync("a recovery and a new day", async () =>
@@ -93,7 +93,8 @@ public sealed class OpenMonthTests(LedgerHouse house)
         await AfterAsync("a late entry", () => PayAsync(late, began.AddDays(1), Kes("6500")));
         await AfterAsync("another month", house.PassMonthEndAsync);
         await AfterAsync("a rejection", () => Lender.DoAsync(new RejectMonthClosing(closing.Id), Lender.SecondAdmin));
-        await AfterAsync("a reversal", () => AgreeAsync(new ReversePayment(bouncing, "Bounced")));
+        await AfterAsync(
+            "a reversal", () => AgreeAsync(new ReversePayment(bouncing, "Bounced", EnteredWrongly: false)));
         await AfterAsync("a second payoff", () => PayOffAsync(bounced));
         for (var month = 0; month < 11; month++)
             await AfterAsync($"{month + 3} months", house.PassMonthEndAsync);

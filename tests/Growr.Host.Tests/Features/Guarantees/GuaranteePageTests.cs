@@ -74,8 +74,8 @@ public sealed class GuaranteePageTests
         var refund = await lender.DoAsync(
             new AddReturn(loan, PaymentDirection.Refund, Kes("700"), Guarantee: 1, IsTransfer: true));
         await lender.DoAsync(new ConfirmReturn(refund.Key, Proof: "BACK000700"), lender.SecondAdmin);
-        await lender.DoAsync(new ReversePayment(paid.Key, "Bounced"));
-        await lender.DoAsync(new ReversePayment(paid.Key, "Bounced"), lender.SecondAdmin);
+        await lender.DoAsync(new ReversePayment(paid.Key, "Bounced", EnteredWrongly: false));
+        await lender.DoAsync(new ReversePayment(paid.Key, "Bounced", EnteredWrongly: false), lender.SecondAdmin);
 
         var scene = await new Scene(new(), node, lender).OpenAsync();
         var page = $"office/loans/{loan}";

@@ -106,8 +106,8 @@ public sealed partial class GuaranteeStoryTests(PhoneHouse house) : IClassFixtur
     {
         var lender = house.Lender;
         var paid = (await lender.LoanAsync(loan)).Payments.Single(payment => payment.Guarantee == 1);
-        await lender.DoAsync(new ReversePayment(paid.PaymentKey, "Bounced"));
-        await lender.DoAsync(new ReversePayment(paid.PaymentKey, "Bounced"), lender.SecondAdmin);
+        await lender.DoAsync(new ReversePayment(paid.PaymentKey, "Bounced", EnteredWrongly: false));
+        await lender.DoAsync(new ReversePayment(paid.PaymentKey, "Bounced", EnteredWrongly: false), lender.SecondAdmin);
         await ReadAsync(amina, "so you owe us the refund of KES 2,060.00");
         await DialAsync(amina, "so you owe us the refund of KES 2,060.00", "2");
         Assert.Equal(Kes("2060"), (await lender.FiguresAsync(loan)).OwedBack);

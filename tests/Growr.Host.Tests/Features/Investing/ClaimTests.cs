@@ -88,7 +88,8 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         await SignAsync();
         var wrong = await FundAsync(daysAgo: 20);
         await _office.DoAsync(new RevertFunding(_office.Project, wrong.Row.Key, "Mistyped.", EnteredWrongly: true));
-        var bounce = new RevertFunding(_office.Project, (await FundAsync(daysAgo: 20, 10_000)).Row.Key, "Bounced.");
+        var bounce = new RevertFunding(
+            _office.Project, (await FundAsync(daysAgo: 20, 10_000)).Row.Key, "Bounced.", EnteredWrongly: false);
         await RefusesAsync(Codes.Validation, _office.DoAsync(bounce with { ValueDate = _today.AddDays(-21) }));
         await _office.DoAsync(bounce with { ValueDate = _today.AddDays(-3) });
 
@@ -154,7 +155,8 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
     {
         const string reason = "Ines Weber has paid twice.";
         await SignAsync(ApprovalPolicy.Strict);
-        var reversal = await _office.DoAsync(new RevertFunding(_office.Project, (await FundAsync()).Row.Key, reason));
+        var reversal = await _office.DoAsync(
+            new RevertFunding(_office.Project, (await FundAsync()).Row.Key, reason, EnteredWrongly: false));
         Assert.Equal(reason, (await _office.AskAsync(new ListProposedFunding())).Edges[0].Node.Note.Reason);
         await ConfirmAsync(reversal);
         await _office.DoAsync(new WithdrawCash(Kes(700), "CHQ 1"));

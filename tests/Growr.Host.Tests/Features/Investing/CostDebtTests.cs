@@ -87,7 +87,8 @@ public sealed class CostDebtTests
         await Lender.DoAsync(new ConfirmMonthClosing(closing.Id), Lender.SecondAdmin);
 
         // The closed month keeps the costs in the lender's own project, whose cash for them now goes back.
-        var cheque = new ReversePayment((await Lender.LoanAsync(_loans[0])).Payments.Single().PaymentKey, "Bounced");
+        var cheque = new ReversePayment(
+            (await Lender.LoanAsync(_loans[0])).Payments.Single().PaymentKey, "Bounced", EnteredWrongly: false);
         await Lender.DoAsync(cheque);
         await Lender.DoAsync(cheque, Lender.SecondAdmin);
         await Lender.Gate.Get<ICashSharing>().ShareAsync(Lender.Tenant);

@@ -165,7 +165,7 @@ public sealed class IntentApiTests(LendingHouse house)
         // The bank takes the money back: the intent stands where it stood.
         var key = LendingHouse.TextOf(await house.PayInAsync(project, intent), "fund", "row", "key");
         Assert.Equal("FUNDED", await StatusAsync(investor, intent));
-        await house.Admin.DataAsync($$"""mutation { revertFunding(commandId: "{{house.NewCommand()}}", projectKey: "{{project}}", fundingKey: "{{key}}", reason: "Bank took it back") { status } }""");
+        await house.Admin.DataAsync($$"""mutation { revertFunding(commandId: "{{house.NewCommand()}}", projectKey: "{{project}}", fundingKey: "{{key}}", reason: "Bank took it back", enteredWrongly: false) { status } }""");
         Assert.Equal("SIGNED", await StatusAsync(investor, intent));
         // What was typed wrongly is taken back and typed again, with the bank's same reference.
         var (reference, command) = (house.NewCommand(), house.NewCommand());

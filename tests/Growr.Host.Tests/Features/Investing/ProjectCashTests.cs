@@ -129,7 +129,7 @@ public sealed class ProjectCashTests : IAsyncLifetime
     {
         await InvestAsync(interest: 12, textVersion, dueInDays: 1);
         var refund = await RefundAsync("senior", Kes("100000"), FundingKind.Principal);
-        await Lender.DoAsync(new RevertFunding(_key, refund.Row.Key, "The account is closed."));
+        await Lender.DoAsync(new RevertFunding(_key, refund.Row.Key, "The account is closed.", EnteredWrongly: false));
         await _node.PassAsync(12);
 
         Assert.Equal(state, (await HealthAsync()).State);

@@ -144,7 +144,7 @@ public sealed class SeniorTermsTests
 
         var refund = await RefundAsync(intent, "1710", FundingKind.Yield);
         await RefundAsync(intent, "36000", FundingKind.Principal);
-        await Lender.DoAsync(new RevertFunding(_key, refund.Row.Key, "The account is closed"));
+        await Lender.DoAsync(new RevertFunding(_key, refund.Row.Key, "The account is closed", EnteredWrongly: false));
         await node.PassAsync(1);
         health = await HealthAsync();
         // A bounce excuses only the cure period, which is over.

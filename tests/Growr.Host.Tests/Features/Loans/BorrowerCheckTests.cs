@@ -37,7 +37,8 @@ public sealed class BorrowerCheckTests(LendingHouse house)
 
         foreach (var admin in (ApiClient[])[house.Admin, house.SecondAdmin])
             await admin.DataAsync($$"""
-                mutation { reversePayment(commandId: "{{house.NewCommand()}}", key: "{{payment}}", reason: "Bounced.")
+                mutation { reversePayment(commandId: "{{house.NewCommand()}}", key: "{{payment}}", reason: "Bounced.",
+                  enteredWrongly: false)
                   { waitsForSecondPerson } }
                 """);
         Assert.Equal(

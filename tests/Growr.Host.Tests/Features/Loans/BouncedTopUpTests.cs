@@ -36,7 +36,7 @@ public sealed class BouncedTopUpTests
         (await browser.GetAsync(page)).Says("On time");
 
         foreach (var admin in (Caller[])[lender.Admin, lender.SecondAdmin])
-            await lender.DoAsync(new ReversePayment(cheque.Key, "Bounced"), admin);
+            await lender.DoAsync(new ReversePayment(cheque.Key, "Bounced", EnteredWrongly: false), admin);
 
         var loans = new ListFundedLoans(lender.Project);
         await Wait.UntilAsync(async () => (await lender.AskAsync(loans, investor)).Edges[0].Node.IsAtRisk == true);

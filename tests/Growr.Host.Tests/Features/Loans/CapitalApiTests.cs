@@ -85,7 +85,7 @@ public sealed class CapitalApiTests(LendingHouse house)
         Assert.Single((await house.Admin.DataAsync($$"""{ listUnmatched(projectKey: "{{project}}") { edges { node { status } } } }""")).GetProperty("listUnmatched").Nodes());
         var assigned = await house.Admin.DataAsync($$"""mutation { assignUnmatched(commandId: "{{house.NewCommand()}}", projectKey: "{{project}}", fundingKey: "{{key}}", sourceId: "own") { status } }""");
         Assert.Equal("CONFIRMED", LendingHouse.TextOf(assigned, "assignUnmatched", "status"));
-        var reverted = await house.Admin.DataAsync($$"""mutation { revertFunding(commandId: "{{house.NewCommand()}}", projectKey: "{{project}}", fundingKey: "{{key}}", reason: "Bank took it back") { row { reverts } } }""");
+        var reverted = await house.Admin.DataAsync($$"""mutation { revertFunding(commandId: "{{house.NewCommand()}}", projectKey: "{{project}}", fundingKey: "{{key}}", reason: "Bank took it back", enteredWrongly: false) { row { reverts } } }""");
         Assert.Equal(key, LendingHouse.TextOf(reverted, "revertFunding", "row", "reverts"));
     }
 

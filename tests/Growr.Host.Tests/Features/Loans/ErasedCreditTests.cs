@@ -27,8 +27,9 @@ public sealed class ErasedCreditTests
         var wrong = await office.DoAsync(refund);
         await office.DoAsync(new ConfirmReturn(wrong.Key, await CodeAsync(wrong)), lender.SecondAdmin);
         await office.DoAsync(new EraseUser(member.Id));
-        await office.DoAsync(new ReversePayment(wrong.Key, "It was never handed over."));
-        await office.DoAsync(new ReversePayment(wrong.Key, "It was never handed over."), lender.SecondAdmin);
+        await office.DoAsync(new ReversePayment(wrong.Key, "It was never handed over.", EnteredWrongly: false));
+        await office.DoAsync(
+            new ReversePayment(wrong.Key, "It was never handed over.", EnteredWrongly: false), lender.SecondAdmin);
 
         var paid = await office.DoAsync(refund);
         await office.DoAsync(new ConfirmReturn(paid.Key, Proof: "CHEQUE 7"), lender.SecondAdmin);

@@ -103,7 +103,8 @@ public sealed class ErasureReachTests(LendingHouse house) : IClassFixture<Lendin
             loanKey: "{{loan}}", rail: BANK, amount: { amount: "300", currency: "KES" }, proof: "{{loan}}"
             """, "key")), "addRepayment", "key");
         foreach (var admin in (ApiClient[])[house.Admin, house.SecondAdmin])
-            await admin.DataAsync(Change("reversePayment", $"key: \"{paid}\", reason: \"Barasa's cheque\""));
+            await admin.DataAsync(
+                Change("reversePayment", $"key: \"{paid}\", reason: \"Barasa's cheque\", enteredWrongly: false"));
         var proposed = await house.Admin.DataAsync(Change("rescheduleLoan", $$"""
             key: "{{loan}}", terms: { type: DECLINING, interestRate: "18" }, duration: 6, reason: "Barasa is ill"
             """, "proposal { reason }"));

@@ -85,7 +85,7 @@ public sealed class PaymentApiTests(LendingHouse house)
         Assert.Equal("CONFIRMED", LendingHouse.TextOf(paid, "status"));
         foreach (var typed in (string[])[proof, proof.ToUpperInvariant(), proof.Replace("-", " - ", StringComparison.Ordinal), $"{proof}\u200B."])
             Assert.Equal("DUPLICATE", await house.Admin.CodeAsync(AddRepayment(loan.Key, "BANK", typed)));
-        string Reverse(string more = "") => $$"""mutation { reversePayment(commandId: "{{house.NewCommand()}}", key: "{{LendingHouse.TextOf(paid, "key")}}", reason: "Bounced"{{more}}) { waitsForSecondPerson payment { status } } }""";
+        string Reverse(string more = ", enteredWrongly: false") => $$"""mutation { reversePayment(commandId: "{{house.NewCommand()}}", key: "{{LendingHouse.TextOf(paid, "key")}}", reason: "Bounced"{{more}}) { waitsForSecondPerson payment { status } } }""";
         Assert.Equal("""{"waitsForSecondPerson":true,"payment":{"status":"CONFIRMED"}}""", (await house.Admin.DataAsync(Reverse())).GetProperty("reversePayment").GetRawText());
         Assert.True((await house.Admin.DataAsync(Reverse())).GetProperty("reversePayment").GetProperty("waitsForSecondPerson").GetBoolean());
         foreach (var admin in (ApiClient[])[house.SecondAdmin, house.SecondAdmin, house.Admin])
@@ -103,7 +103,7 @@ public sealed class PaymentApiTests(LendingHouse house)
     {
         var loan = await PaidOutAsync("+254739000007");
         var payment = LendingHouse.TextOf(await house.Agent.DataAsync(RequestCode(loan.Key, "100")), "requestPaymentCode", "key");
-        string Reverse() => $$"""mutation { reversePayment(commandId: "{{house.NewCommand()}}", key: "{{payment}}", reason: "Wrong") { waitsForSecondPerson } }""";
+        string Reverse() => $$"""mutation { reversePayment(commandId: "{{house.NewCommand()}}", key: "{{payment}}", reason: "Wrong", enteredWrongly: false) { waitsForSecondPerson } }""";
         Assert.Equal("ILLEGAL_STATE", await house.Admin.CodeAsync(Reverse()));
         await house.Agent.DataAsync(Confirm("confirmRepayment", payment, await LendingHouse.CodeAsync(loan.Borrower, payment)));
         Assert.True((await house.SecondAdmin.DataAsync(Reverse())).GetProperty("reversePayment").GetProperty("waitsForSecondPerson").GetBoolean());

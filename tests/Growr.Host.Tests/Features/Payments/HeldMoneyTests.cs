@@ -185,7 +185,8 @@ public sealed class HeldMoneyTests(LedgerHouse house)
         Assert.Equal(Kes("6700"), (await lender.AskAsync(month)).Single().Paid);
         await AssertBankAsync(6_700);
         await AssertMatchesAsync((house.Today, 6_700, "FT4"));
-        await RefusesAsync(Codes.IllegalState, lender.DoAsync(new ReversePayment(Settlement.KeyOf(moved.Key), "No")));
+        await RefusesAsync(Codes.IllegalState,
+            lender.DoAsync(new ReversePayment(Settlement.KeyOf(moved.Key), "No", EnteredWrongly: false)));
         await ReverseAsync(moved.Key);
         Assert.Equal((Kes("700"), Kes("0")), await FiguresAsync());
         await RefusesAsync(Codes.Validation, lender.DoAsync(new ChargeBounceFee(running, moved.Key, "Bounced")));
@@ -214,7 +215,7 @@ public sealed class HeldMoneyTests(LedgerHouse house)
     private async Task ReverseAsync(PaymentKey payment)
     {
         foreach (var admin in (Caller[])[Lender.Admin, Lender.SecondAdmin])
-            await Lender.DoAsync(new ReversePayment(payment, "It went back"), admin);
+            await Lender.DoAsync(new ReversePayment(payment, "It went back", EnteredWrongly: false), admin);
     }
 
     private async Task<List<string>> JournalUntilAsync(DateOnly day) =>

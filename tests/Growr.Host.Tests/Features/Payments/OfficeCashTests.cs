@@ -82,7 +82,7 @@ public sealed class OfficeCashTests : IAsyncLifetime
 
         var mistyped = LoanDesk.PaymentOf((await TakeAsync("amount=700")).LinkTo("receipts/"));
         await HoldsAsync("-5300");
-        await _admin.DoAsync(mistyped, "reverse", "reason=Mistyped");
+        await _admin.DoAsync(mistyped, "reverse", "reason=Mistyped", "enteredWrongly=no");
         await _admin.DoAsync(Page, "reverse:", Alone);
         await HoldsAsync("-6000");
         await TakeAsync("amount=6400", "asked=6400", "aboveOwed=yes");

@@ -24,7 +24,7 @@ public sealed class ReusedReferenceTests(LedgerHouse house)
         var bounced = await lender.DoAsync(cheque);
         await house.PassDayAsync();
         foreach (var admin in (Caller[])[lender.Admin, lender.SecondAdmin])
-            await lender.DoAsync(new ReversePayment(bounced.Key, "Bounced"), admin);
+            await lender.DoAsync(new ReversePayment(bounced.Key, "Bounced", EnteredWrongly: false), admin);
         await house.PassDayAsync();
         var again = cheque with { ValueDate = house.Today, ReusesReference = true };
         await RefusesAsync(Codes.Duplicate, lender.DoAsync(again with { ReusesReference = false }));

@@ -203,7 +203,8 @@ public sealed class TransferTests
         var browser = await scene.BrowserAsync();
         Assert.DoesNotContain("Cash collected today", (await browser.GetAsync("office/round")).Text);
         (await browser.GetAsync("office/money/payments?way=Cash")).Reads("Money in KES 0.00", "Kept back from top-ups");
-        var alone = await lender.RefusalAsync(new ReversePayment(Settlement.KeyOf(payout), "Wrong"));
+        var alone =
+            await lender.RefusalAsync(new ReversePayment(Settlement.KeyOf(payout), "Wrong", EnteredWrongly: false));
         Assert.Equal(Codes.IllegalState, alone.Code);
         await lender.ReverseAsync(payout);
         Assert.Equal(LoanStatus.Disbursed, (await lender.LoanAsync(earlier)).Status);

@@ -280,8 +280,9 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
         var money = await house.ArrivalAsync(proof, ArrivalStatus.Booked);
         foreach (var loan in (LoanKey[])[second, first, second])
         {
-            await Lender.DoAsync(new ReversePayment(money.PaymentKey!.Value, "Another loan"));
-            await Lender.DoAsync(new ReversePayment(money.PaymentKey!.Value, "Another loan"), Lender.SecondAdmin);
+            await Lender.DoAsync(new ReversePayment(money.PaymentKey!.Value, "Another loan", EnteredWrongly: false));
+            await Lender.DoAsync(
+                new ReversePayment(money.PaymentKey!.Value, "Another loan", EnteredWrongly: false), Lender.SecondAdmin);
             await house.UntilAsync(async () => (await UnmatchedAsync()).Find(one => one.Proof == proof), _ => true);
             money = await Lender.DoAsync(new AssignArrival(money.Key, loan));
             Assert.Equal([Kes("900")], [.. await RepaidAsync(first), .. await RepaidAsync(second)]);

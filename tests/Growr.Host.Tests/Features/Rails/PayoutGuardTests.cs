@@ -132,7 +132,7 @@ public sealed class PayoutGuardTests(PhoneHouse house) : IClassFixture<PhoneHous
         var payout = await Lender.WaitingPayoutAsync(await Lender.BorrowerAsync(), by: leaving);
         var loan = await Lender.LoanAsync(await Lender.LendAsync(await Lender.BorrowerAsync()));
         var paid = await Lender.DoAsync(new AddRepayment(loan.Key, Lender.Kes("100"), PaymentRail.Bank, $"{loan.Key}"));
-        await Lender.DoAsync(new ReversePayment(paid.Key, "It bounced."), leaving);
+        await Lender.DoAsync(new ReversePayment(paid.Key, "It bounced.", EnteredWrongly: false), leaving);
         var unseen = await Lender.DoAsync(
             new AddRepayment(loan.Key, Lender.Kes("100"), PaymentRail.Bitcoin, $"{loan.Key}"), leaving);
         var plan = (await Lender.DoAsync(new RescheduleLoan(loan.Key, loan.Terms, 6, "Drought."), leaving)).Proposal!;
@@ -146,8 +146,10 @@ public sealed class PayoutGuardTests(PhoneHouse house) : IClassFixture<PhoneHous
         ])
             Assert.Contains("has left or is blocked", (await Assert.ThrowsAsync<RefusedError>(work)).Message);
         Assert.Contains("has left", (await Lender.AskAsync(new CheckPayment(payout.Key), other)).Obstacle);
-        Assert.True((await Lender.DoAsync(new ReversePayment(paid.Key, "It bounced."), other)).WaitsForSecondPerson);
-        Assert.False((await Lender.DoAsync(new ReversePayment(paid.Key, "It bounced."))).WaitsForSecondPerson);
+        Assert.True((await Lender.DoAsync(
+            new ReversePayment(paid.Key, "It bounced.", EnteredWrongly: false), other)).WaitsForSecondPerson);
+        Assert.False((await Lender.DoAsync(
+            new ReversePayment(paid.Key, "It bounced.", EnteredWrongly: false))).WaitsForSecondPerson);
     }
 
     [Fact]

@@ -185,8 +185,9 @@ public sealed class PayoutTests
         Assert.Equal(Kes("120.50"), paid.Amount);
         var proof = (await lender.AskAsync(new GetPayment(paid.PaymentKey)))!.Proof!;
         await house.ArrivalAsync(proof, ArrivalStatus.Booked);
-        await lender.DoAsync(new ReversePayment(paid.PaymentKey, "By mistake"));
-        await lender.DoAsync(new ReversePayment(paid.PaymentKey, "By mistake"), lender.SecondAdmin);
+        await lender.DoAsync(new ReversePayment(paid.PaymentKey, "By mistake", EnteredWrongly: false));
+        await lender.DoAsync(
+            new ReversePayment(paid.PaymentKey, "By mistake", EnteredWrongly: false), lender.SecondAdmin);
         var money = await house.UntilAsync(
             async () => (await lender.AskAsync(new ListUnmatchedRepayments())).Items().SingleOrDefault(), _ => true);
         await lender.DoAsync(new ReturnArrival(money.Key));

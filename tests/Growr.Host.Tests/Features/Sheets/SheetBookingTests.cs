@@ -220,8 +220,8 @@ public sealed class SheetBookingTests(CashPhoneHouse house) : SheetStory(house),
         await GatherAsync(members: 2);
         var sheet = await Meeting.OpenAsync();
         var payout = (await Lender.LoanAsync(Meeting.Loans[0])).Disbursement!.PaymentKey;
-        await Lender.DoAsync(new ReversePayment(payout, "It bounced"));
-        await Lender.DoAsync(new ReversePayment(payout, "It bounced"), Lender.SecondAdmin);
+        await Lender.DoAsync(new ReversePayment(payout, "It bounced", EnteredWrongly: false));
+        await Lender.DoAsync(new ReversePayment(payout, "It bounced", EnteredWrongly: false), Lender.SecondAdmin);
 
         sheet = await Meeting.SendAsync(sheet, 550, 300);
         Assert.Equal([true, false], sheet.Lines.Select(line => line.Problem is not null));
@@ -310,7 +310,8 @@ public sealed class SheetBookingTests(CashPhoneHouse house) : SheetStory(house),
         await GatherAsync(members: 1);
         var sheet = await Meeting.SendAsync(await Meeting.OpenAsync(), 550);
         Assert.Equal(Codes.IllegalState,
-            await CodeOfAsync(Lender.DoAsync(new ReversePayment(sheet.Lines[0].PaymentKey!.Value, "Wrong"))));
+            await CodeOfAsync(
+                Lender.DoAsync(new ReversePayment(sheet.Lines[0].PaymentKey!.Value, "Wrong", EnteredWrongly: false))));
         Assert.Equal(Codes.IllegalState, await CodeOfAsync(Lender.DoAsync(new CancelSheet(sheet.Id, "Wrong"))));
         await Meeting.CorrectAsync(sheet, 0, 0);
         await BalancesAsync("0");

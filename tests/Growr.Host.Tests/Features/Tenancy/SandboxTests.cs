@@ -57,7 +57,7 @@ public sealed class SandboxTests(LendingHouse house)
         foreach (var admin in (ApiClient[])[sandbox.Admin, second])
             await sandbox.DoAsync(
                 "reversePayment",
-                $"key: \"{paid}\", reason: \"Mistyped\"",
+                $"key: \"{paid}\", reason: \"Mistyped\", enteredWrongly: false",
                 "{ waitsForSecondPerson }",
                 admin
             );

@@ -27,7 +27,7 @@ internal static class LoneMoves
             1 => play.AloneAsync($"refund {investor.Name}'s capital without a proof, dated {slip.On:O}",
                 _ => TryAsync(new Refund(office.Project, refund with { Proof = null, ValueDate = slip.On }))),
             _ => play.AloneAsync($"take {investor.Name}'s capital off the books",
-                _ => TryAsync(new RevertFunding(office.Project, keys[office], "Never came"))),
+                _ => TryAsync(new RevertFunding(office.Project, keys[office], "Never came", EnteredWrongly: false))),
         });
 
         async Task TryAsync(Command<FundingRowView> command)
@@ -62,7 +62,7 @@ internal static class LoneMoves
             await play.AloneAsync($"reverse {borrower.Name}'s last repayment", async office =>
             {
                 var key = (await office.LoanAsync(borrower)).Payments.Last(one => !one.IsReversed).PaymentKey;
-                await office.TryAloneAsync(new ReversePayment(key, "Never came"));
+                await office.TryAloneAsync(new ReversePayment(key, "Never came", EnteredWrongly: false));
                 await office.TryAsync(new RejectReversal(key), office.Second);
             });
     }

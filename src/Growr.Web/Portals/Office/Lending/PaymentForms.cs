@@ -27,11 +27,8 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
     public Task? Take() => form.Kind switch
     {
         "payout" or "topUp" => PayOutAsync(),
-        "cash" => RepayAsync(new RequestPaymentCode(Key, Amount, ValueDate, Visit.DecidesAlone), proof: null),
-        "transfer" => RepayAsync(
-            new AddRepayment(Key, Amount, form.Choice<PaymentRail>("rail"), form.Text("proof"), form.Day("valueDate"),
-                form["isSeparate"] == "yes", ReusesReference: Parts.ReuseTick.IsSet(form)),
-            form.Text("proof")),
+        "cash" => TakeCashAsync(),
+        "transfer" => TakeTransferAsync(),
         "link" => LinkAsync(),
         "refund" => ReturnAsync(PaymentDirection.Refund),
         "moveCredit" => DoAsync(
@@ -76,13 +73,32 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
     private Task ReturnAsync(PaymentDirection direction) => DoAsync(
         new AddReturn(Key, direction, Amount, IsOfficeCash: Visit.DecidesAlone, IsCash: form["isCash"] == "yes"));
 
-    private async Task RepayAsync(Command<PaymentView> entry, string? proof)
+    private async Task TakeCashAsync()
+    {
+        await AskAsync(proof: null);
+        var request = new RequestPaymentCode(Key, Amount, ValueDate, Visit.DecidesAlone);
+        await DoAsync(request with { IsUnusual = Unusual is not null });
+    }
+
+    private async Task TakeTransferAsync()
+    {
+        var entry = new AddRepayment(Key, Amount, form.Choice<PaymentRail>("rail"), form.Text("proof"),
+            form.Day("valueDate"), form["isSeparate"] == "yes", ReusesReference: Parts.ReuseTick.IsSet(form));
+        await AskAsync(entry.Proof);
+        await DoAsync(entry with { IsUnusual = Unusual is not null });
+    }
+
+    private async Task AskAsync(string? proof)
     {
         Unusual = await Visit.AskAsync(new CheckRepayment(Key, Amount, proof, ValueDate));
-        // A tick counts only for the amount that was asked about.
-        if (Unusual is not null && (form[TickOf(Unusual)] != "yes" || form["asked"] != form["amount"]))
-            throw RefusedError.Invalid("amount", QuestionOf(T, Amount, Unusual));
-        await DoAsync(entry);
+        RequireTick(T, form, Amount, Unusual);
+    }
+
+    /// <summary>A tick counts only for the amount that was asked about.</summary>
+    public static void RequireTick(Words T, SentForm form, Money amount, UnusualAmount? unusual)
+    {
+        if (unusual is not null && (form[TickOf(unusual)] != "yes" || form["asked"] != form["amount"]))
+            throw RefusedError.Invalid("amount", QuestionOf(T, amount, unusual));
     }
 
     public static string QuestionOf(Words T, Money amount, UnusualAmount unusual) => unusual.Doubt switch
@@ -92,6 +108,9 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
             amount, unusual.Compared],
         AmountDoubt.Repeated => T[
             "{0} is already posted for this day. If this is another payment, tick the box.", amount],
+        AmountDoubt.AboveCapital => T[
+            "{0} is more than the {1} that we have for payouts. Correct the amount, or tick the box.",
+            amount, unusual.Compared],
         _ => T[
             "{0} is much more than the {1} that we expect. Correct the amount, or tick the box.",
             amount, unusual.Compared],
@@ -119,7 +138,7 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
     private async Task ReverseAsync()
     {
         var reversal = await Visit.DoAsync(new ReversePayment(new(form.Id("key")), form.Text("reason"),
-            form["enteredWrongly"] == "yes", form.OptionalDay("valueDate"), form.Optional("requestId")));
+            form.YesOrNo("enteredWrongly"), form.OptionalDay("valueDate"), form.Optional("requestId")));
         if (reversal.WaitsForSecondPerson)
             Visit.Done(said: Visit.Proposed);
         else

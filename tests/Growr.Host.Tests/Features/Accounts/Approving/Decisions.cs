@@ -171,7 +171,8 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         var (loan, _) = await Office.LoanAsync();
         var payment = await DoAsync(new AddRepayment(loan, Office.Of(900), PaymentRail.Bank, "QK1234"));
         return await TwiceAsync(
-            new ReversePayment(payment.Key, "Mistyped."), now => now.Payment.Status == PaymentStatus.Reversed);
+            new ReversePayment(payment.Key, "Mistyped.", EnteredWrongly: false),
+                now => now.Payment.Status == PaymentStatus.Reversed);
     }
 
     private async Task<Confirm> ChangeAsync()
@@ -229,7 +230,8 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         new ChangeProjectTerms(Office.Project, new() { LoanMinDuration = 4 }), now => now.Offer.LoanMinDuration == 4);
 
     private async Task<Confirm> CapitalReversalAsync() =>
-        await CapitalAsync(new RevertFunding(Office.Project, (await Office.AccountAsync()).Rows[0].Row.Key, "Typo."));
+        await CapitalAsync(new RevertFunding(
+            Office.Project, (await Office.AccountAsync()).Rows[0].Row.Key, "Typo.", EnteredWrongly: false));
 
     private async Task<Confirm> OldRefundAsync()
     {

@@ -153,7 +153,8 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
         await PayOutAsync();
         await AllReadAsync("without a second approval");
         await PayOutAsync();
-        var reversal = new RevertFunding(office.Project, (await office.AccountAsync()).Rows[0].Row.Key, "Bounced.");
+        var reversal = new RevertFunding(
+            office.Project, (await office.AccountAsync()).Rows[0].Row.Key, "Bounced.", EnteredWrongly: false);
         await _lender.Gate.DoAsync(_admin, "answer-lost", reversal);
         await AllReadAsync("without a second approval");
         await _lender.Gate.DoAsync(_admin, "answer-lost", reversal);

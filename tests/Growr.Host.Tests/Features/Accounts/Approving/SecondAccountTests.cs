@@ -48,8 +48,8 @@ public sealed class SecondAccountTests(WalletHouse house) : IClassFixture<Wallet
         var cash = await lender.DoAsync(new RequestPaymentCode(running, office.Of(2_120)), first);
         var code = Assert.Single(await lender.AskAsync(new ListMyCodes(), member.Caller)).Code;
         await lender.DoAsync(new ConfirmRepayment(cash.Key, code), first);
-        await lender.DoAsync(new ReversePayment(cash.Key, "Mistyped."), first);
-        await IsRefusedAsync(new ReversePayment(cash.Key, "Mistyped."));
+        await lender.DoAsync(new ReversePayment(cash.Key, "Mistyped.", EnteredWrongly: false), first);
+        await IsRefusedAsync(new ReversePayment(cash.Key, "Mistyped.", EnteredWrongly: false));
         Assert.Equal(office.Of(2_120), await office.RepaidAsync(running));
 
         async Task IsRefusedAsync<T>(Command<T> command) => Assert.StartsWith("One person may be behind",

@@ -150,9 +150,9 @@ internal sealed class OppositeStories : IAsyncLifetime
         var loan = await _lender.LendAsync(_member);
         await DoAsync(new WithdrawPaymentCode((await DoAsync(new RequestPaymentCode(loan, Kes("100")))).Key));
         var payment = await DoAsync(new AddRepayment(loan, Kes("500"), PaymentRail.Bank, "QK100"));
-        await DoAsync(new ReversePayment(payment.Key, "Bounced"));
+        await DoAsync(new ReversePayment(payment.Key, "Bounced", EnteredWrongly: false));
         await DoAsync(new RejectReversal(payment.Key));
-        await DoAsync(new ReversePayment(payment.Key, "Bounced"), _lender.SecondAdmin);
+        await DoAsync(new ReversePayment(payment.Key, "Bounced", EnteredWrongly: false), _lender.SecondAdmin);
         var prompt = new ExpectedFacts("MPESA", loan, Kes("100"), true);
         await _node.Node.Entities.Send(new ExpectedCommands.Announce(
             Expected.IdOf(_lender.Tenant, "PROMPT"), new("prompt"), _member.Id, prompt));
@@ -173,8 +173,8 @@ internal sealed class OppositeStories : IAsyncLifetime
         await ConfirmAsync(new WaiveCharges(loan, WaivedCharge.Principal, Kes("100"), "Illness"));
         await ConfirmAsync(new UndoWaiver(loan, 1, "Wrong loan"));
         var cheque = await DoAsync(new AddRepayment(loan, Kes("700"), PaymentRail.Bank, "000977"));
-        await DoAsync(new ReversePayment(cheque.Key, "Bounced"));
-        await DoAsync(new ReversePayment(cheque.Key, "Bounced"), _lender.SecondAdmin);
+        await DoAsync(new ReversePayment(cheque.Key, "Bounced", EnteredWrongly: false));
+        await DoAsync(new ReversePayment(cheque.Key, "Bounced", EnteredWrongly: false), _lender.SecondAdmin);
         await ConfirmAsync(new ChargeBounceFee(loan, cheque.Key, "Bounced"));
         await DoAsync(new WriteOffLoan(loan, "Has died", IsEarly: true));
         await DoAsync(new RejectLoanChange(loan));

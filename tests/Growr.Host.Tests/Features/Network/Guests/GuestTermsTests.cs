@@ -53,7 +53,7 @@ public sealed class GuestTermsTests
 
         var refund = await lender.DoAsync(new Refund(
             key, new() { SourceId = "senior", Amount = Lender.Kes("1000"), Proof = "OUT-1000", ValueDate = today }));
-        await lender.DoAsync(new RevertFunding(key, refund.Row.Key, "The account is closed"));
+        await lender.DoAsync(new RevertFunding(key, refund.Row.Key, "The account is closed", EnteredWrongly: false));
         Assert.Single(await ReadersAsync("did not reach you", count: 1));
 
         async Task<HashSet<string>> ReadersAsync(string subject, int count)

@@ -98,15 +98,18 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         Assert.Equal(["OTHER_TERMS"], deal.Warnings);
     }
 
-    [Fact]
-    public async Task A_contract_with_other_words_is_signed_only_by_an_investor_who_accepts_them()
+    [Theory]
+    [InlineData("You can lose this", "You must lose the", "DIFFERS")]
+    [InlineData("Text of this paper", "Text of that paper", "UNCHECKED")]
+    public async Task A_contract_with_other_words_is_signed_only_by_an_investor_who_accepts_them(
+        string words, string others, string wording)
     {
         var deal = await nodes.UpToAsync(Move.Accept);
         var pages = PageClient.Of(await deal.Investor.ClientAsync());
         (await pages.GetAsync($"invest/remote/{deal.Id}")).Says("Check the account and any further terms yourself.");
         var honest = await deal.Investor.AskAsync($"remoteContract(id: \"{deal.Id}\") {{ content }}");
         var forged = Encoding.Latin1.GetBytes(Encoding.Latin1.GetString(honest.GetProperty("content")
-            .GetBytesFromBase64()).Replace("You can lose this", "You must lose the", StringComparison.Ordinal));
+            .GetBytesFromBase64()).Replace(words, others, StringComparison.Ordinal));
         var hash = Convert.ToHexStringLower(SHA256.HashData(forged));
 
         nodes.Change(deal, answer =>
@@ -119,6 +122,8 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         });
         await deal.UntilAsync(() => deal.Seen.Text("contractHash") == hash);
 
+        var check = await deal.Investor.AskAsync($"remoteContractCheck(id: \"{deal.Id}\") {{ wording }}");
+        Assert.Equal(wording, check.Text("wording"));
         Assert.Equal(Codes.Conflict, await deal.Investor.RefusalAsync("signRemoteContract", deal.Signing()));
         (await pages.GetAsync($"invest/remote/{deal.Id}")).Says("I accept the contract as it is worded");
         var signed = await deal.Investor.DoAsync(
@@ -160,7 +165,8 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
 
         nodes.Instead = null;
         await nodes.Office.Admin.DoAsync(
-            "revertFunding", $"projectKey: \"{deal.Project}\", fundingKey: \"{key}\", reason: \"Never came\"");
+            "revertFunding",
+            $"projectKey: \"{deal.Project}\", fundingKey: \"{key}\", reason: \"Never came\", enteredWrongly: false");
         await deal.WarnsAsync("TAKEN_BACK", "ENTRY_CHANGED");
         Assert.Empty(await deal.FlowsAsync());
     }

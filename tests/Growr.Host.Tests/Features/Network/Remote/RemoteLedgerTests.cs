@@ -260,5 +260,6 @@ public sealed class RemoteLedgerTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await PageClient.Of(await _deal.Office.Admin.ClientAsync()).GetAsync(place);
 
     private async Task RevertAsync(FundingKey key) => await _deal.Office.Admin.DoAsync(
-        "revertFunding", $"projectKey: \"{_deal.Project}\", fundingKey: \"{key}\", reason: \"It went back.\"");
+        "revertFunding", $"projectKey: \"{_deal.Project}\", fundingKey: \"{key}\", "
+                + "reason: \"It went back.\", enteredWrongly: false");
 }

@@ -77,7 +77,8 @@ public sealed class RemoteTermsTests
                 Amount = Kes(amount),
                 ValueDate = _nodes.Clock.Today,
             }));
-            await lender.DoAsync(new RevertFunding(new(_deal.Project), refund.Row.Key, "The account is closed."));
+            await lender.DoAsync(
+                new RevertFunding(new(_deal.Project), refund.Row.Key, "The account is closed.", EnteredWrongly: false));
         }
     }
 

@@ -65,7 +65,8 @@ public sealed class WalletRecordsTests(NostrHouse house) : IClassFixture<NostrHo
 
         foreach (var project in (ProjectKey[])[lender.Project, office.Project])
             await office.DoAsync(new RevertFunding(
-                project, (await house.Portal.Node.Funding.Find(office.Tenant, project))!.Rows[0].Row.Key, "Ends"));
+                project, (await house.Portal.Node.Funding.Find(office.Tenant, project))!.Rows[0].Row.Key, "Ends",
+                    EnteredWrongly: false));
         var suspended = await office.DoAsync(new SuspendOrganization(office.Tenant, "Ends"), lender.Operator);
         Assert.DoesNotContain(0, await RowsAsync(office.Tenant.Value));
         var wallets = office.Gate.Get<Wallets>();

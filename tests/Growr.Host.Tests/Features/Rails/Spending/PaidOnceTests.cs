@@ -55,7 +55,7 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
         await office.SeeAsync(made);
         await office.IsAsync(sent, ToSign);
 
-        await office.BothAsync(new ReversePayment(entered, "It was for the other loan."));
+        await office.BothAsync(new ReversePayment(entered, "It was for the other loan.", EnteredWrongly: false));
         await office.IsAsync(sent, Paid);
     }
 
@@ -67,7 +67,7 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
         await office.SecondAsync(new ConfirmDisbursement(entered.Key, Proof: made.Proof[..64].Insert(32, " ")));
         await office.SeeAsync(made);
         Assert.Empty(await office.UnknownAsync());
-        await office.BothAsync(new ReversePayment(entered.Key, "It was for another loan."));
+        await office.BothAsync(new ReversePayment(entered.Key, "It was for another loan.", EnteredWrongly: false));
         await office.SeeAsync();
         Assert.Equal([made.Proof], await office.UnknownAsync());
         await RefusesAsync(Codes.IllegalState, office.SendAsync(entered.Facts.LoanKey));
@@ -82,7 +82,8 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
         await office.FirstAsync(new Refund(own.Project, await TypedAsync(office, intent, source, made.Proof)));
         await office.SeeAsync(made);
         Assert.Empty(await office.UnknownAsync());
-        await office.FirstAsync(new RevertFunding(own.Project, (await own.AccountAsync()).Rows[^1].Row.Key, "Wrong"));
+        await office.FirstAsync(new RevertFunding(
+            own.Project, (await own.AccountAsync()).Rows[^1].Row.Key, "Wrong", EnteredWrongly: false));
         await office.SeeAsync();
         Assert.Equal([made.Proof], await office.UnknownAsync());
     }
@@ -148,7 +149,8 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
         var (office, _) = await RefundedAsync();
         var entry = (await office.Office.AccountAsync()).Rows[^1].Row.Key;
         await RefusesAsync(
-            Codes.IllegalState, office.FirstAsync(new RevertFunding(office.Office.Project, entry, "Bounced")));
+            Codes.IllegalState,
+                office.FirstAsync(new RevertFunding(office.Office.Project, entry, "Bounced", EnteredWrongly: false)));
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -160,7 +162,8 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
             await office.BothAsync(new SettlePayout(sent.Key, made.Proof));
         await office.SeeAsync(made);
         await office.IsAsync(sent, Paid);
-        await RefusesAsync(Codes.IllegalState, office.FirstAsync(new ReversePayment(sent.Key, "It bounced.")));
+        await RefusesAsync(
+            Codes.IllegalState, office.FirstAsync(new ReversePayment(sent.Key, "It bounced.", EnteredWrongly: false)));
     }
 
     [Fact]

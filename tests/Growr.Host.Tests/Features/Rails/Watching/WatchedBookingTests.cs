@@ -254,7 +254,8 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
     {
         var (intent, paid) = await CapitalAsync();
         var money = await SeeAsync(paid);
-        await Office.DoAsync(new RevertFunding(Office.Project, money.FundingKey!.Value, "Wrong contract."));
+        await Office.DoAsync(
+            new RevertFunding(Office.Project, money.FundingKey!.Value, "Wrong contract.", EnteredWrongly: false));
         await SeeAsync(paid with { Confirmations = 0 });
         Assert.Equal(ArrivalDoubt.CapitalReverted, (await SeeAsync(paid)).Doubt);
 
@@ -263,7 +264,8 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
         Assert.True((await Office.DoAsync(new AssignArrival(money.Key, SourceId: bank))).IsCounted);
         await SeeAsync(paid with { Confirmations = 0 });
         await Office.DoAsync(
-            new RevertFunding(Office.Project, (await SeeAsync(paid)).FundingKey!.Value, "It was right."));
+            new RevertFunding(
+                Office.Project, (await SeeAsync(paid)).FundingKey!.Value, "It was right.", EnteredWrongly: false));
         await Office.DoAsync(new AssignArrival(money.Key, IntentId: intent));
 
         Assert.Equal(Office.Of(1_000_000), await FundedAsync(intent));
@@ -275,8 +277,8 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
     {
         var (loan, paid) = await RepaymentAsync();
         var money = await SeeAsync(paid);
-        await Office.DoAsync(new ReversePayment(money.PaymentKey!.Value, "Not meant."));
-        await Office.DoAsync(new ReversePayment(money.PaymentKey!.Value, "Not meant."), Second);
+        await Office.DoAsync(new ReversePayment(money.PaymentKey!.Value, "Not meant.", EnteredWrongly: false));
+        await Office.DoAsync(new ReversePayment(money.PaymentKey!.Value, "Not meant.", EnteredWrongly: false), Second);
         Assert.Equal(ArrivalDoubt.RepaymentReversed, (await FindAsync(paid)).Doubt);
         await Office.DoAsync(new DismissArrival(money.Key, "Sent back."));
         await SeeAsync(paid with { IsGone = true });

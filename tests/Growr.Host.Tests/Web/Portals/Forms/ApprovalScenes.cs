@@ -47,10 +47,11 @@ internal static class ApprovalScenes
     {
         var (page, entry) = ($"office/projects/{office.Project}/capital", (await office.AccountAsync()).Rows[0].Row);
         await scene.SeeAsync($"{page}/{entry.Key}");
-        await browser.DoAsync($"{page}/{entry.Key}", "revert", "reason=Bounced");
+        await browser.DoAsync($"{page}/{entry.Key}", "revert", "reason=Bounced", "enteredWrongly=no");
         (await browser.GetAsync("office/inbox")).Says("An entry of capital waits for approval");
         await scene.SendAsync(scene.Admin, page, "drop");
-        (await browser.DoAsync($"{page}/{entry.Key}", "revert", "reason=Bounced")).Says("is to be reversed");
+        (await browser.DoAsync($"{page}/{entry.Key}", "revert", "reason=Bounced", "enteredWrongly=no")).Says(
+            "is to be reversed");
         await browser.DoAsync(page, "approve:", "approval.reason=Checked", $"password={ApiClient.Password}");
         Assert.Equal(entry.Key, (await office.AccountAsync()).Rows[^1].Row.Reverts);
     }
@@ -63,7 +64,7 @@ internal static class ApprovalScenes
         await browser.DoAsync(page, "confirm:", "proof=QK1234", "approval.reason=Sent by me", password);
         var wrong = await office.DoAsync(new AddRepayment(loan, office.Of(900), PaymentRail.Bank, "QK1235"));
 
-        (await browser.DoAsync($"office/money/payments/{wrong.Key}", "reverse", "reason=Mistyped"))
+        (await browser.DoAsync($"office/money/payments/{wrong.Key}", "reverse", "reason=Mistyped", "enteredWrongly=no"))
             .Says("with your password");
         Assert.Equal(422, (await browser.PostAsync(page, "reverse:", "approval.reason=No", "password=wrong")).Status);
         await browser.DoAsync(page, "reverse:", "approval.reason=It was 90", password);

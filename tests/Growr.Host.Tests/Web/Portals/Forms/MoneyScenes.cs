@@ -73,7 +73,7 @@ internal static class MoneyScenes
         var key = await scene.LendAsync(member);
         var loan = $"office/loans/{key}";
         var paid = await lender.DoAsync(new AddRepayment(key, Kes("500"), PaymentRail.Bank, "QK2"));
-        await lender.DoAsync(new ReversePayment(paid.Key, "Wrong loan"));
+        await lender.DoAsync(new ReversePayment(paid.Key, "Wrong loan", EnteredWrongly: false));
         await lender.DoAsync(new RescheduleLoan(key, (await lender.LoanAsync(key)).Terms, 6, "Drought"));
         await scene.SendAsync(admin, loan, "accept");
         await scene.SendAsync(member.Caller, $"my/plan/{key}", "decline");

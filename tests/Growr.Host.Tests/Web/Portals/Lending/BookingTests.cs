@@ -79,7 +79,7 @@ public sealed class BookingTests(LendingHouse house)
         async Task ProposeAsync(string amount, string reason)
         {
             await desk.Admin.DoAsync(desk.Loan, "waive", "charge=Principal", $"amount={amount}", "reason=Ill");
-            await desk.Admin.DoAsync(PaymentOf(receipt), "reverse", $"reason={reason}");
+            await desk.Admin.DoAsync(PaymentOf(receipt), "reverse", $"reason={reason}", "enteredWrongly=no");
         }
     }
 
@@ -111,7 +111,7 @@ public sealed class BookingTests(LendingHouse house)
         (await desk.Second.DoAsync(entry, "confirm:")).Says("The entry is posted.");
         (await desk.Admin.GetAsync("office/search?q=fee31")).Says("KES 35.00");
         (await desk.Agent.GetAsync(book)).Says("There are no entries yet.");
-        await desk.Admin.DoAsync(entry, "reverse", "reason=It was refunded");
+        await desk.Admin.DoAsync(entry, "reverse", "reason=It was refunded", "enteredWrongly=no");
         (await desk.Second.DoAsync(entry, "confirm:")).Reads("(reversed)", "KES 35.00", "It was refunded");
         (await desk.Admin.UploadAsync("office/money/statement", "upload",
             "Date,Reference,Amount,Balance\n2020-01-02,A,-5.00,95.00\n2020-01-03,B,-5.00,90.00\n"))
@@ -132,7 +132,7 @@ public sealed class BookingTests(LendingHouse house)
         (await desk.Second.DoAsync(desk.Loan, "keep:")).Omits("Her sister paid");
 
         await desk.Admin.DoAsync(PaymentOf(receipt), "reverse", wish);
-        (await desk.Second.PostAsync(PaymentOf(receipt), "reverse", wish[0]))
+        (await desk.Second.PostAsync(PaymentOf(receipt), "reverse", wish[0], "enteredWrongly=no"))
             .Says("disagree on whether the money arrived");
         var card = await desk.Second.GetAsync(desk.Loan);
         card.Reads("Some Admin asks to reverse this payment: KES 700.00", "Her sister paid The money did arrive");
@@ -150,7 +150,7 @@ public sealed class BookingTests(LendingHouse house)
     {
         var desk = await OpenAsync(house);
         var receipt = (await desk.CollectAsync("700")).LinkTo("receipts/");
-        string[] wish = ["reason=Wrong"];
+        string[] wish = ["reason=Wrong", "enteredWrongly=no"];
         await desk.Second.DoAsync(PaymentOf(receipt), "reverse", wish);
         await desk.Sandbox.DoAsync("blockUser", $"userId: \"{await desk.Checker.IdAsync()}\", reason: \"x\"", "{ id }");
         (await desk.Admin.GetAsync(desk.Loan)).Omits("asks to reverse");
@@ -164,7 +164,8 @@ public sealed class BookingTests(LendingHouse house)
         await using var own = new LendingHouse();
         var lender = await Lender.FoundAsync(own.Gate);
         var loan = await lender.LendAsync(await lender.BorrowerAsync());
-        var wish = new ReversePayment((await lender.LoanAsync(loan)).Disbursement!.PaymentKey, "Never sent");
+        var wish = new ReversePayment(
+            (await lender.LoanAsync(loan)).Disbursement!.PaymentKey, "Never sent", EnteredWrongly: false);
         await lender.DoAsync(wish);
         await own.RestartAsync(() => Task.CompletedTask);
         lender = new(own.Gate, lender.Tenant);

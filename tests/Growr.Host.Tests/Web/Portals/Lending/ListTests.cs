@@ -74,7 +74,7 @@ public sealed class ListTests(LendingHouse house) : IClassFixture<LendingHouse>
             "Borrower Chebet Koech", "Entered by Baraka", "Reverse this payment");
         (await desk.Agent.GetAsync(page)).Omits("Reverse this payment");
         Assert.Equal(404, (await PageClient.Of(house.Admin).GetAsync(page)).Status);
-        await desk.Admin.DoAsync(page, "reverse", "reason=Twice");
+        await desk.Admin.DoAsync(page, "reverse", "reason=Twice", "enteredWrongly=no");
         (await desk.Second.DoAsync(page, "reverse:")).Reads("Repayment (reversed)");
         var all = await ReadAsync(desk.Admin, "office/money/payments?sort=Amount");
         Assert.Equal(["+1,000.00", "−20,000.00"], all.Column("Amount"));

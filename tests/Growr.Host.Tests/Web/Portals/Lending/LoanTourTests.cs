@@ -28,7 +28,8 @@ public sealed class LoanTourTests(Chromium chromium, LendingHouse house)
         await agent.IsRefusedAsync("amount");
         await agent.SendAsync("cash", "unusual=yes");
 
-        await desk.Admin.DoAsync(LoanDesk.PaymentOf(receipt), "reverse", "reason=It was her sister's");
+        await desk.Admin.DoAsync(
+            LoanDesk.PaymentOf(receipt), "reverse", "reason=It was her sister's", "enteredWrongly=no");
         await using var second = await ComeAsync(desk.Checker);
         await second.GoAsync(desk.Loan);
         await second.GoAsync(LoanDesk.PaymentOf(receipt));

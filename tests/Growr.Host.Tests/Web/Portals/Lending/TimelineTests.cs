@@ -98,7 +98,7 @@ public sealed class TimelineTests(LendingHouse house, PostgresServer server)
         var form = await desk.Agent.FillAsync(page, "note:", "text=NoteCanary");
         await Task.WhenAll(desk.Agent.PostAsync(page, form), desk.Agent.PostAsync(page, form));
         var payout = (await desk.Admin.GetAsync(page)).LinkTo("receipts/");
-        await desk.Admin.DoAsync(LoanDesk.PaymentOf(payout), "reverse", "reason=NoteCanary, too");
+        await desk.Admin.DoAsync(LoanDesk.PaymentOf(payout), "reverse", "reason=NoteCanary, too", "enteredWrongly=no");
         await desk.Second.DoAsync(desk.Loan, "reverse:");
         await desk.Admin.DoAsync(desk.Loan, "cancel", "reason=Not wanted");
         Assert.Empty(new Remains(on.DataFolder, on.Database).Tables("NoteCanary"));
