@@ -46,6 +46,7 @@ await ask(borrower, `mutation ($id: ID!, $key: ID!, $hash: String!, $pin: String
 console.log('Approved and signed.')
 
 // Your server orders the payout. With the cash in hand, the borrower confirms it by the code.
+// Under the policy STRICT, a second admin or an agent must confirm the first cash of a member whom this key has added.
 const payout = await ask(apiKey, `mutation ($id: ID!, $key: ID!) {
   addDisbursement(commandId: $id, loanKey: $key) { key facts { amount { amount currency } } } }`, { key })
 const { code } = (await ask(borrower, '{ myCodes { key code } }')).find((waiting) => waiting.key === payout.key)

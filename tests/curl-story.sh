@@ -54,9 +54,9 @@ ask 'The operator comes in with the setup code' \
 token=$(value accessToken)
 second_factor
 operator=$token
-ask 'The operator makes an organization' \
+ask 'The operator makes an organization, whose only admin decides alone' \
   'mutation($o: NewOrganizationInput!) { createOrganization(commandId: \"org\", organization: $o) { id name } }' \
-  '{"o":{"name":"Ahero Growers","legalName":"Ahero Growers Cooperative","kind":"COOPERATIVE","country":"KE","timeZone":"'"${TIME_ZONE:-Africa/Nairobi}"'","currency":"KES"}}'
+  '{"o":{"name":"Ahero Growers","legalName":"Ahero Growers Cooperative","kind":"COOPERATIVE","country":"KE","timeZone":"'"${TIME_ZONE:-Africa/Nairobi}"'","currency":"KES","approvalPolicy":"SOLE"}}'
 organization=$(value id)
 invite='mutation($id: ID!, $m: NewMemberInput!) { addMember(commandId: $id, member: $m) { otp user { id } } }'
 ask 'The operator invites its admin' "$invite" "{\"id\":\"admin\",\"m\":{\"type\":\"ORIGINATOR_ADMIN\",\"organizationId\":\"$organization\",\"name\":\"Amina\",\"email\":\"amina@ahero.example\"}}" >/dev/null

@@ -46,7 +46,7 @@ public enum FundingRowStatus
     /// <summary>No: another entry took it back, or its proof belongs to another entry.</summary>
     Reverted,
 
-    /// <summary>Not yet: it waits for `confirmFunding`. This never happens under the approval policy BASIC.</summary>
+    /// <summary>Not yet: it waits for `confirmFunding`.</summary>
     Proposed,
 }
 

@@ -7,11 +7,22 @@ namespace Growr.Actors.Tenancy;
 [JsonConverter(typeof(CodeEnumConverter<ApprovalPolicy>))]
 public enum ApprovalPolicy
 {
-    /// <summary>Two admin accounts. Only some decisions check that they belong to two persons.</summary>
-    Basic,
+    /// <summary>Two separate persons, for every decision.</summary>
+    Strict,
 
     /// <summary>One admin, with their password and a reason.</summary>
     Sole,
+}
+
+/// <summary>The approval policy that a lender has stated to its investors, from the weakest to the strictest.</summary>
+[JsonConverter(typeof(CodeEnumConverter<StatedPolicy>))]
+public enum StatedPolicy
+{
+    /// <summary>One admin, with their password and a reason.</summary>
+    Sole,
+
+    /// <summary>Two admin accounts, which one person may hold. Only nodes before release 2.0.0 state it.</summary>
+    Basic,
 
     /// <summary>Two separate persons, for every decision.</summary>
     Strict,
@@ -35,5 +46,5 @@ public sealed record PolicyRequest(string Id, ActorId By, ApprovalPolicy? Policy
 /// notice.</param>
 /// <param name="NotifiedAt">When the newest open notice was given; null without one.</param>
 public sealed record LenderApprovals(
-    ApprovalPolicy Policy, DateTimeOffset? RelaxedAt = null, DateTimeOffset? NoticeEndsAt = null,
+    StatedPolicy Policy, DateTimeOffset? RelaxedAt = null, DateTimeOffset? NoticeEndsAt = null,
     DateTimeOffset? NotifiedAt = null);

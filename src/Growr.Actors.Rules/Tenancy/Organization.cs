@@ -167,20 +167,16 @@ public sealed record Organization
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? RestartReason { get; init; }
 
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    /// <summary>It is always written, because its absence marks an organization of 1.x under BASIC.</summary>
     public ApprovalPolicy ApprovalPolicy { get; init; }
 
-    /// <summary>The setting that gives BASIC the extra safeguards, which the other policies always have.</summary>
+    /// <summary>True if the upgrade has made it STRICT while it lacked two separate admins.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool HasSafeguards { get; init; }
+    public bool MayChooseSole { get; init; }
 
     /// <summary>Null while one admin decides on every loan.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public CreditCommittee? Committee { get; init; }
-
-    /// <summary>Whether a reset account waits a day, and an agent above the limit of cash gets no code.</summary>
-    [JsonIgnore]
-    public bool IsSafeguarded => ApprovalPolicy.IsSafeguarded(HasSafeguards);
 
     /// <summary>When the approval policy was last relaxed; null if it never was.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

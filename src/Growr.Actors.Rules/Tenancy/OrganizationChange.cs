@@ -48,11 +48,13 @@ public abstract record OrganizationChange
 
         /// <summary>A stricter policy counts at once, and a weaker one waits for a second person.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public PolicyRequest? Policy { get; init; }
-
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool BeginsSafeguards { get; init; }
     }
 
-    public sealed record EndSafeguards : OrganizationChange;
+    /// <summary>An admin uses <see cref="Organization.MayChooseSole"/>.</summary>
+    public sealed record ChooseSole : OrganizationChange;
+
+    /// <summary>The upgrade has found two separate admins.</summary>
+    public sealed record EndChoiceOfSole : OrganizationChange;
 
     /// <summary>One without tiers ends the committee.</summary>
     public sealed record SetCommittee(CreditCommittee Committee) : OrganizationChange

@@ -41,6 +41,7 @@ public static class OrganizationRules
     {
         (OrganizationChange.Resume resume, _) when resume.Undone != before.Move => MoveHasChanged,
         (OrganizationChange.NoteLastCopy copy, _) => copy.Of == before.Move ? null : MoveHasChanged,
+        (OrganizationChange.EndChoiceOfSole, _) => null,
         (GoingBackStep.Cancel or GoingBackStep.Fail, _) =>
             GoingBack.RefusalOf(before.GoingBack, (GoingBackStep)change, now),
         (not (OrganizationChange.Resume or OrganizationChange.AcceptLoss), OrganizationStatus.Moved) =>
@@ -73,6 +74,7 @@ public static class OrganizationRules
         (OrganizationChange.ConfirmPolicy confirm, _) => before.Request(confirm.Id) is not { Policy: not null } request
             ? PolicyRules.NoRequest
             : confirm.IsAlone ? request.TooEarly(now) : null,
+        (OrganizationChange.ChooseSole, _) when !before.MayChooseSole => PolicyRules.NoChoice,
         (OrganizationChange.RejectRequest reject, _) when before.Request(reject.Id) is null => PolicyRules.NoRequest,
         (OrganizationChange.AnnounceAdmin announce, _) => before.RequestAbout(announce.Request.AdminId)?.TooEarly(now),
         (OrganizationChange.SetCommittee { IsApproved: false } set, _) when set.Committee.Loosens(before.Committee) =>
@@ -103,10 +105,10 @@ public static class OrganizationRules
             AgentCashMax = update.AgentCashMax is { IsZero: true } ? null : update.AgentCashMax ?? before.AgentCashMax,
             AgreementLanguages =
                 update.AgreementLanguages is [] ? null : update.AgreementLanguages ?? before.AgreementLanguages,
-            HasSafeguards = update.BeginsSafeguards || before.HasSafeguards,
         },
         GoingBackStep step => GoingBack.After(before, step, now),
-        OrganizationChange.EndSafeguards => before with { HasSafeguards = false },
+        OrganizationChange.ChooseSole => before.Relaxed(now),
+        OrganizationChange.EndChoiceOfSole => before with { MayChooseSole = false },
         OrganizationChange.SetCommittee set =>
             before with { Committee = set.Committee.Tiers.IsEmpty ? null : set.Committee },
         OrganizationChange.ConfirmPolicy confirm => before.Confirmed(confirm, now),

@@ -11,12 +11,14 @@ public static class PolicyRules
 
     public static Refusal NoRequest => new(Codes.NotFound, "This request was replaced or decided.");
 
-    public static bool IsWeakerThan(this ApprovalPolicy one, ApprovalPolicy other) =>
-        one != other && (one == ApprovalPolicy.Sole || other == ApprovalPolicy.Strict);
+    public static Refusal NoChoice => new(Codes.IllegalState,
+        "You can no longer choose this alone. Ask for the other policy, which another admin or the operator confirms.");
 
-    /// <summary>BASIC never promised the extra safeguards, so there they follow a setting.</summary>
-    public static bool IsSafeguarded(this ApprovalPolicy policy, bool hasSafeguards) =>
-        hasSafeguards || policy != ApprovalPolicy.Basic;
+    public static StatedPolicy Stated(this ApprovalPolicy policy) =>
+        policy == ApprovalPolicy.Sole ? StatedPolicy.Sole : StatedPolicy.Strict;
+
+    /// <summary>Nodes before release 2.0.0 state nothing for BASIC.</summary>
+    public static StatedPolicy PolicyOf(LenderApprovals? approvals) => approvals?.Policy ?? StatedPolicy.Basic;
 
     public static PolicyRequest? Request(this Organization one, string id) =>
         one.PolicyRequests?.FirstOrDefault(request => request.Id == id);
@@ -25,18 +27,15 @@ public static class PolicyRules
     public static PolicyRequest? RequestAbout(this Organization one, ActorId? admin) =>
         one.PolicyRequests?.FirstOrDefault(request => request.AdminId == admin);
 
-    /// <summary>Null for BASIC with nothing to report, so that statements stay as earlier releases wrote them.
-    /// </summary>
-    public static LenderApprovals? ForInvestors(this Organization one)
+    public static LenderApprovals ForInvestors(this Organization one)
     {
         var ends = (one.PolicyRequests ?? []).Select(request => request.NoticeEndsAt).ToList();
-        var shown = new LenderApprovals(one.ApprovalPolicy, one.PolicyRelaxedAt, ends.Min(), ends.Max() - Notice);
-        return shown == new LenderApprovals(ApprovalPolicy.Basic) ? null : shown;
+        return new(one.ApprovalPolicy.Stated(), one.PolicyRelaxedAt, ends.Min(), ends.Max() - Notice);
     }
 
     /// <summary>Whether an investor who knew an earlier state must be told of this one.</summary>
     public static bool IsWarningAfter(this LenderApprovals? now, LenderApprovals? before) =>
-        (now?.Policy ?? ApprovalPolicy.Basic).IsWeakerThan(before?.Policy ?? ApprovalPolicy.Basic)
+        PolicyOf(now) < PolicyOf(before)
         || now?.RelaxedAt > (before?.RelaxedAt ?? DateTimeOffset.MinValue)
         || now?.NotifiedAt > (before?.NotifiedAt ?? DateTimeOffset.MinValue);
 
@@ -45,9 +44,20 @@ public static class PolicyRules
         : null;
 
     internal static Organization Asked(this Organization before, PolicyRequest? request) =>
-        request?.Policy is not { } wanted || wanted == before.ApprovalPolicy ? before
-        : wanted.IsWeakerThan(before.ApprovalPolicy) ? before.With(null, request)
-        : before.With(null, null) with { ApprovalPolicy = wanted };
+        (before.ApprovalPolicy, request?.Policy) switch
+        {
+            (ApprovalPolicy.Strict, ApprovalPolicy.Sole) => before.With(null, request),
+            (_, ApprovalPolicy.Strict) => before with { ApprovalPolicy = ApprovalPolicy.Strict, MayChooseSole = false },
+            _ => before,
+        };
+
+    internal static Organization Relaxed(this Organization before, DateTimeOffset now) =>
+        before.With(null, null) with
+        {
+            ApprovalPolicy = ApprovalPolicy.Sole,
+            PolicyRelaxedAt = now,
+            MayChooseSole = false,
+        };
 
     internal static Organization Confirmed(
         this Organization before, OrganizationChange.ConfirmPolicy confirm, DateTimeOffset now)
@@ -55,15 +65,15 @@ public static class PolicyRules
         var request = before.Request(confirm.Id)!;
         return confirm.IsAlone && request.NoticeEndsAt is null
             ? before.Announced(request, now)
-            : before.With(null, null) with { ApprovalPolicy = request.Policy!.Value, PolicyRelaxedAt = now };
+            : before.Relaxed(now);
     }
 
     internal static Organization Announced(this Organization before, PolicyRequest request, DateTimeOffset now) =>
         before.With(request.AdminId, request with { NoticeEndsAt = now + Notice });
 
     internal static Organization Counted(this Organization before, OrganizationChange.CountAdmin count) =>
-        count.IsSecond && before.ApprovalPolicy == ApprovalPolicy.Sole
-            ? before.With(count.Admin, null) with { ApprovalPolicy = ApprovalPolicy.Strict }
+        count.IsSecond
+            ? before.With(count.Admin, null) with { ApprovalPolicy = ApprovalPolicy.Strict, MayChooseSole = false }
             : before.With(count.Admin, null);
 
     /// <summary>Replaces or removes what <see cref="RequestAbout"/> finds.</summary>

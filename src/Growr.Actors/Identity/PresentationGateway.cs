@@ -84,9 +84,8 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
     /// </summary>
     /// <param name="id">The request for which it was shown.</param>
     /// <param name="unproven">The checks that could not be made then, which an admin has accepted.</param>
-    /// <param name="needsNewList">True if a peer's list from before the request does not show that one stands.</param>
     /// <returns>VC_REVOKED, VC_SUSPENDED or STATUS_UNAVAILABLE; null when it stands.</returns>
-    public async Task<Refusal?> LostSince(EntityId id, ImmutableArray<FailedCheck> unproven, bool needsNewList = false)
+    public async Task<Refusal?> LostSince(EntityId id, ImmutableArray<FailedCheck> unproven)
     {
         if (await Find(id) is not { ReliesOn: { IsEmpty: false } reliesOn } request) return null;
         var oldest = request.ExpiresAt - IdentityLimits.RequestLifetime - HandedList.Lag;
@@ -96,8 +95,8 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
         foreach (var one in reliesOn)
         {
             var (value, _) = CredentialStatus.ValueOf(one.Issuer, one.Status, environment.StatusLists, environment.Dids, clock.GetUtcNow());
-            if (needsNewList && value is CredentialStatus.Valid or CredentialStatus.Superseded
-                && verifiers.HandedAsOf(one) < oldest)
+            // A peer's list from before the request does not show that a credential stands.
+            if (value is CredentialStatus.Valid or CredentialStatus.Superseded && verifiers.HandedAsOf(one) < oldest)
                 value = null;
             switch (value is null or CredentialStatus.Superseded ? await AnewAsync(id.Tenant, one) ?? value : value)
             {

@@ -77,8 +77,8 @@ public sealed record User(
     public bool WantsReminders { get; init; } = true;
 
     /// <summary>
-    /// The admins who could sign in as this admin, because they have invited, moved or reset the account. Until
-    /// `confirmAdmin` it is not their second person for `sendPayout`. Empty once confirmed, and for other accounts.
+    /// The admins who could sign in as this admin or agent, because they have invited, moved or reset the account.
+    /// Until `confirmAdmin` it is not their second person. Empty once confirmed, and for other accounts.
     /// </summary>
     public ImmutableArray<ActorId> SetUpBy { get; init; } = [];
 

@@ -27,6 +27,8 @@ internal sealed class UserAccounts(
 
     internal IEnumerable<DepartureStep> DepartureSteps => features.All<DepartureStep>();
 
+    internal IEnumerable<PasswordStep> PasswordSteps => features.All<PasswordStep>();
+
     /// <summary>Turns an invitation into an account with a secret. Unknown contacts and wrong codes are told alike.</summary>
     /// <param name="contact">Where the invitation went to.</param>
     /// <param name="types">Kinds of user that register in this way.</param>
@@ -249,7 +251,9 @@ internal sealed class UserAccounts(
             ConsentAt = row.ConsentAt,
             Membership = MembershipOf(row),
             WantsReminders = row.RemindersStoppedAt is null,
-            SetUpBy = row.Type == UserType.OriginatorAdmin ? AdminAccounts.SetUpBy(row) : [],
+            SetUpBy = row.Type is UserType.OriginatorAdmin or UserType.OriginatorAgent
+                ? AdminAccounts.SetUpBy(row)
+                : [],
             AuditorSetUpBy = row.Type == UserType.Auditor ? AdminAccounts.SetUpBy(row) : [],
             FormerSetUps = row.FormerSetUps,
             Reset = row is { ResetBy: { } helper, ResetAt: { } resetAt } ? new(new(helper), resetAt) : null,

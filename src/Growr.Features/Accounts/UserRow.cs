@@ -86,8 +86,9 @@ internal sealed class UserRow : ISealedRow
     public DateTimeOffset? RemindersStoppedAt { get; set; }
 
     /// <summary>
-    /// Of staff: <see cref="AdminAccount.SetUpBy"/>, with spaces between the IDs. Null if a release before 1.2.0 made
-    /// the account, and did not note it. Of an operator: empty after a recovery code, and null otherwise.
+    /// Of staff and borrowers: <see cref="AdminAccount.SetUpBy"/>, with spaces between the IDs. Null if a release
+    /// before 1.2.0, or for a borrower before 2.0.0, made the account. Of an operator: empty after a recovery code, and
+    /// null otherwise.
     /// </summary>
     public string? SetUpBy { get; set; }
 

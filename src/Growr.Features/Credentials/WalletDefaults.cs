@@ -44,10 +44,9 @@ internal sealed class WalletDefaults(GrowrNode node, AccountsStore store, LoanLo
     }
 
     // Each history takes a place in the status list for good, so arrears count by weeks, and only until a default.
-    private bool IsBadNews(StoredEvent stored) =>
+    private static bool IsBadNews(StoredEvent stored) =>
         stored.Event is LoanEvents.LoanDefaulted or LoanEvents.LoanWrittenOff
-        || (stored.Event is LoanEvents.LoanAged { DaysPastDue: > 0 and var days } && days % 7 == 0
-            && node.FindOrganization(stored.Entity.Tenant) is { IsSafeguarded: true });
+        || (stored.Event is LoanEvents.LoanAged { DaysPastDue: > 0 and var days } && days % 7 == 0);
 
     private async Task EndHistoryAsync(EntityId record)
     {

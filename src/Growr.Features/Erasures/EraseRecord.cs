@@ -13,7 +13,6 @@ namespace Growr.Features.Erasures;
 /// <summary>
 /// Destroys your record with its key and all credentials, in every copy. Refused while you have an open loan or are
 /// owed money, after a loan was written off, and for 30 days after a repayment by bank or mobile money was entered.
-/// Under BASIC, that wait needs `hasSafeguards`.
 /// </summary>
 [Needs(Act.ReadCreditRecord), Essential, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record EraseRecord : Command<bool>

@@ -15,8 +15,6 @@ internal static class RecentRepayments
 
     public static async Task<bool> CanBounceAsync(Call call, IEnumerable<LoanView> loans)
     {
-        if (!call.Organization.IsSafeguarded)
-            return false;
         var since = (await call.Node.Dates.OfAsync(call.Tenant))?.AddDays(-BounceDays);
         var dayOf = await call.Node.Dates.DaysOfAsync(call.Organization);
         foreach (var paid in loans.SelectMany(loan => loan.Payments).Where(one => !one.IsReversed))

@@ -20,7 +20,7 @@ internal sealed record OpenEscrow(IntentId IntentId, string InvestorKey, string?
         call.Needs(Scope.Own);
         var (desk, wallets) = (call.Get<IntentDesk>(), call.Get<Wallets>());
         var ((tenant, _, _), intent) = await desk.IntentAsync(call, IntentId);
-        await call.RequireNoResetAsync(call.Node.FindOrganization(tenant));
+        await call.RequireNoResetAsync();
         var (rail, shown) = (wallets.Asked("BITCOIN")!, await desk.ShownAsync(call, tenant, intent));
         if (shown.ArbiterKey is not { } arbiter
             || intent.Contract is not { Investor.At: var signedAt, Commitment.FundingAddress: { } claimTo })

@@ -21,11 +21,9 @@ internal sealed record ConfirmFunding(ProjectKey ProjectKey, FundingKey FundingK
         if (row.Reverts is { } entry && call.Opened(proposal).Note is var note)
             return await new RevertFunding(ProjectKey, entry, note.Reason!, note.EnteredWrongly)
                 .PostAsync(call, FundingKey);
-        var shown = await (row.PaymentType == FundingDirection.Incoming
+        return await (row.PaymentType == FundingDirection.Incoming
             ? new Fund(ProjectKey, Incoming(row, proposal.Note)).PostAsync(call, FundingKey)
             : new Refund(ProjectKey, Outgoing(row)).PostAsync(call, FundingKey));
-        await call.TellAsync(proposal.Rule(), account, row);
-        return shown;
     }
 
     private static IncomingFunding Incoming(FundingRow row, EntryNote note) => new()
@@ -49,5 +47,6 @@ internal sealed record ConfirmFunding(ProjectKey ProjectKey, FundingKey FundingK
         Proof = row.Proof,
         ValueDate = row.ValueDate,
         WithheldTax = row.WithheldTax,
+        OfImportedLoans = row.OfImportedLoans,
     };
 }

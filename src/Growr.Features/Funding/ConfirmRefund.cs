@@ -34,7 +34,6 @@ internal sealed record ConfirmRefund(ProjectKey ProjectKey, FundingKey FundingKe
         var loans = await call.RefundSumsAsync(account, proposal.Row.FundingId);
         confirm = confirm with { IsAlone = approved == Approved.Alone, Loans = loans };
         (await call.Node.Funding.Send(confirm)).OrThrow();
-        await call.Get<Approvals>().TellInvestorsAsync(call, ApprovalRule.RefundingOutOfOrder, approved, ProjectKey);
         await HealthLetters.TellOfRefundAsync(call, account, proposal.Row);
         return await call.ShownAsync(ProjectKey, FundingKey, account.IntentsIn(proposal.Row));
     }

@@ -38,8 +38,6 @@ internal sealed class CostDebtProposal() : ProposalKind<CostWriteOff>(ApprovalRu
         await call.Books.ShowAsync(call.FundsOf(project), (await AccountAsync(call, project)).Version);
     }
 
-    public override ProjectKey? ProjectOf(CostWriteOff change) => change.Project;
-
     private static async Task<Money> DebtAsync(Call call, CostWriteOff change)
     {
         var account = await AccountAsync(call, change.Project);

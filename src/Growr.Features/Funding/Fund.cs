@@ -8,7 +8,7 @@ namespace Growr.Features.Funding;
 
 /// <summary>
 /// Enters money that arrived by bank. What cannot be assigned is kept as UNMATCHED, never refused; what counts gets a
-/// signed receipt. An investor's money that is dated over 35 days back needs `confirmFunding`, except under BASIC.
+/// signed receipt. An investor's money that is dated over 35 days back needs `confirmFunding`.
 /// </summary>
 [Needs(Act.HandleFunding), ForKeys(ApiRight.RecordFunding), OnRepeat(Repeat.RunAgain)]
 internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Command<FundingRowView>
@@ -35,7 +35,7 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
             Agreed = FundingAccess.AgreedBy(intent, account.Currency),
             Loans = loans,
             EarnsFrom = isSenior || loans is { SharesByTime: true } ? await LaterSigningDayAsync(call, intent) : null,
-            Proposal = needsApproval && call.MustPropose() ? new(IsSeparate: Funding.IsSeparate) : null,
+            Proposal = needsApproval ? new(IsSeparate: Funding.IsSeparate) : null,
         };
         var purpose = new PlacePurpose(ProjectKey, null, Funding.SourceId, intent?.Id, IsGift: false);
         var money = new HandEntry.Incoming(
@@ -47,10 +47,7 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
                 : null,
         };
         (await call.Get<HandEntries>().EnterAsync(call, money, () => call.Node.Funding.Fund(entry))).Reply.OrThrow();
-        var shown = await call.ShownAsync(ProjectKey, key, Funding.IntentId);
-        if (needsApproval)
-            await call.TellAsync(ApprovalRule.BackdatingCapital, account, shown.Row);
-        return shown;
+        return await call.ShownAsync(ProjectKey, key, Funding.IntentId);
     }
 
     private async Task<DateOnly?> LaterSigningDayAsync(Call call, Intent? intent)

@@ -6,9 +6,9 @@ namespace Growr.Features.Funding;
 
 /// <summary>
 /// Enters money that was paid back to an investor, up to what `planRepayment` gives them. For money that has left in
-/// another order there is `proposeRefund`. Except under the approval policy BASIC, an investor's refund needs its
-/// `intentId` and a `proof`, and `confirmFunding` if it is dated over 35 days back. The organization's own money
-/// is refused while it has a `costDebt` in any project.
+/// another order there is `proposeRefund`. An investor's refund needs its `intentId` and a `proof`, and
+/// `confirmFunding` if it is dated over 35 days back. Money without a contract, such as the organization's own, always
+/// needs `confirmFunding`. Own money is refused while the organization has a `costDebt` in any project.
 /// </summary>
 [Needs(Act.HandleFunding), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : Command<FundingRowView>
@@ -23,34 +23,30 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
         await call.CheckValueDateAsync(Funding.ValueDate);
         if (account.Rows.All(entry => entry.Row.Key != row.Key))
             await call.RequireNoCostDebtAsync(account, row);
-        var rule = approved is null ? await RuleAsync(call, account, row) : null;
+        var needsApproval = approved is null && await NeedsApprovalAsync(call, account, row);
         var entry = Funding.AsEntry(call.FundsOf(ProjectKey), row.Key);
-        var shown = await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, row, rule));
-        if (rule is not null)
-            await call.TellAsync(rule, account, row);
-        return shown;
+        return await call.Get<HandEntries>()
+            .EnterAsync(call, entry, () => SendAsync(call, account, row, needsApproval));
     }
 
-    private async Task<ApprovalRule?> RuleAsync(Call call, FundingView account, FundingRow row)
+    private async Task<bool> NeedsApprovalAsync(Call call, FundingView account, FundingRow row)
     {
         var parts = InvestorEntries.PartsOf(account, row);
+        // Without a contract no investor would dispute the entry, and it would explain a theft on the bank's statement.
         if (parts is [] && !account.IsSenior(Funding.SourceId))
-            return account.HasJuniorContract() ? await BackdatingAsync(call) : null;
+            return true;
         var lack = parts.Exists(one => one.Part.IntentId != Funding.IntentId)
             ? RefusedError.Invalid("funding.intentId", "This money belongs to an investor's contract. Enter the "
                 + "refund for that contract.")
             : Funding.Proof is null
                 ? RefusedError.Invalid("funding.proof", "A refund to an investor needs the reference of its transfer.")
                 : null;
-        if (lack is null)
-            return await BackdatingAsync(call);
-        return call.MustPropose() && account.Find(row.Key) is null ? throw lack : ApprovalRule.RefundingWithoutProof;
+        return lack is not null && account.Find(row.Key) is null
+            ? throw lack
+            : Funding.IntentId is null || await call.IsFarBackAsync(Funding.ValueDate);
     }
 
-    private async Task<ApprovalRule?> BackdatingAsync(Call call) =>
-        await call.IsFarBackAsync(Funding.ValueDate) ? ApprovalRule.BackdatingCapital : null;
-
-    private async Task<FundingRowView> SendAsync(Call call, FundingView account, FundingRow row, ApprovalRule? rule)
+    private async Task<FundingRowView> SendAsync(Call call, FundingView account, FundingRow row, bool needsApproval)
     {
         (await call.Node.Funding.Send(new FundingCommands.Refund(
             call.FundsOf(ProjectKey), call.Command, call.User, row.Key, Funding.SourceId, Funding.Amount, Funding.Kind,
@@ -59,7 +55,7 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
             OfImportedLoans = Funding.OfImportedLoans,
             WithheldTax = Funding.WithheldTax,
             Loans = await call.RefundSumsAsync(account, Funding.SourceId),
-            Proposal = rule is not null && call.MustPropose() ? new() : null,
+            Proposal = needsApproval ? new() : null,
         })).OrThrow();
         return await call.ShownAsync(ProjectKey, row.Key, account.IntentsIn(row));
     }

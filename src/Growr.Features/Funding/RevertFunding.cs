@@ -7,8 +7,8 @@ using Growr.Features.Payments;
 namespace Growr.Features.Funding;
 
 /// <summary>
-/// Reverses an entry, once, by adding another one. Money from a wallet is then unmatched again. Except under the
-/// approval policy BASIC, the reversal waits for `confirmFunding`.
+/// Reverses an entry, once, by adding another one. Money from a wallet is then unmatched again. The reversal
+/// waits for `confirmFunding`.
 /// </summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="FundingKey">The entry: `key` of its row in `fundingEntries`.</param>
@@ -41,7 +41,7 @@ internal sealed record RevertFunding(
         var box = call.Get<AccountKeys>().SealReason(call.Tenant, reason);
         var revert = new FundingCommands.Revert(funds, call.Command, call.User, key, FundingKey, box, on)
         {
-            Proposal = approved is null && call.MustPropose() ? new(box, EnteredWrongly) : null,
+            Proposal = approved is null ? new(box, EnteredWrongly) : null,
             HasBounced = account.Senior is not null && !EnteredWrongly
                 && reverted is { PaymentType: FundingDirection.Outgoing, Tranche: Tranche.Senior },
         };
@@ -61,7 +61,6 @@ internal sealed record RevertFunding(
             foreach (var (investor, _) in InvestorEntries.PartsOf(account, reverted)
                 .Where(one => Ids.IsValid(one.Investor)))
                 await call.Get<Outbox>().TellAsync(Notice.RefundBounced, new(investor), call.Tenant, call.Command);
-        await call.TellAsync(ApprovalRule.ReversingCapital, account, reverted);
         return entry;
     }
 

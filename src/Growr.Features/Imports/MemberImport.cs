@@ -88,13 +88,13 @@ internal sealed class MemberImport(
         var isDone = !form.IsDryRun;
         if (form.IsDryRun || form.IsAllOrNothing)
         {
-            await TakeAsync(caller.Tenant, rows, form, isDryRun: true, file.Stop);
+            await TakeAsync(caller, rows, form, isDryRun: true, file.Stop);
             isDone &= rows.TrueForAll(row => row.Shown!.Outcome != MemberOutcome.Refused);
         }
         if (isDone)
         {
             // What has begun to be stored is finished, also when its sender has gone.
-            await TakeAsync(caller.Tenant, rows, form, isDryRun: false, CancellationToken.None);
+            await TakeAsync(caller, rows, form, isDryRun: false, CancellationToken.None);
             await JoinGroupsAsync(caller.Tenant, rows);
         }
         return new ImportAnswer(
@@ -193,7 +193,8 @@ internal sealed class MemberImport(
         {
             (row.Details, var fault) = columns.Read(row.Row);
             if (row.Details?.IdNumber is { } number && await files.OwnerAsync(organization.Id, number) is { } owner
-                && (await memberImports.TakeAsync(organization.Id, [row.Member!], form.Locale, false, isDryRun: true))
+                && (await memberImports.TakeAsync(
+                    organization.Id, ActorId.System, [row.Member!], form.Locale, false, isDryRun: true))
                     is [{ Refusal: null } fate] && fate.User?.Id != owner)
                 fault = new(Codes.Duplicate, "idNumber", number, FileStore.NumberIsTaken("idNumber").Message);
             if (fault is null)
@@ -204,13 +205,14 @@ internal sealed class MemberImport(
     }
 
     private async Task TakeAsync(
-        TenantId tenant, List<ReadRow> rows, ImportForm form, bool isDryRun, CancellationToken stop)
+        Caller caller, List<ReadRow> rows, ImportForm form, bool isDryRun, CancellationToken stop)
     {
         foreach (var some in rows.Where(row => row.Member is not null).Chunk(MemberImports.AtOnce))
         {
             stop.ThrowIfCancellationRequested();
             var members = some.Select(row => row.Member!).ToList();
-            var fates = await memberImports.TakeAsync(tenant, members, form.Locale, form.Invites, isDryRun);
+            var fates = await memberImports.TakeAsync(
+                caller.Tenant, caller.User, members, form.Locale, form.Invites, isDryRun);
             foreach (var (row, fate) in some.Zip(fates))
             {
                 var isCompleted = row.Details is { } details && fate is { Refusal: null, User: { } user }

@@ -74,22 +74,16 @@ internal sealed class ApiKeys(
     /// </summary>
     private async Task<ImmutableArray<ApiRight>> WithheldAsync(TenantId tenant, ApiKey key)
     {
-        var organization = node.FindOrganization(tenant);
-        ImmutableArray<ApiRight> rights = [.. key.Rights.Where(right =>
-            organization is not null && DecisionBegunBy(right)?.Under(organization) == Approvers.TwoPersons)];
-        if (rights.IsEmpty)
+        ImmutableArray<ApiRight> rights = [.. key.Rights.Where(BeginsDecision)];
+        if (rights.IsEmpty || node.FindOrganization(tenant)?.ApprovalPolicy != ApprovalPolicy.Strict)
             return [];
         var owner = await admins.FindAsync(key.OwnerId);
         return owner.During(ActTime.At(key.CreatedAt)).SetUpBy.Except(owner.SetUpBy).Any() ? rights : [];
     }
 
-    private static ApprovalRule? DecisionBegunBy(ApiRight right) => right switch
-    {
-        ApiRight.RecordRepayments => ApprovalRule.RecordingRepayment,
-        ApiRight.RecordFunding => ApprovalRule.BackdatingCapital,
-        ApiRight.RecordPayouts => ApprovalRule.SendingPayout,
-        _ => null,
-    };
+    // Whoever invites a member can sign in as that member, so an invitation begins a cash payout.
+    private static bool BeginsDecision(ApiRight right) => right
+        is ApiRight.RecordRepayments or ApiRight.RecordFunding or ApiRight.RecordPayouts or ApiRight.ManageMembers;
 
     private Task<List<ApiKey>> ReadAsync(Func<AccountsDb, IQueryable<ApiKeyRow>> wanted) =>
         store.DoAsync(async db => (await wanted(db).AsNoTracking().Select(row => new

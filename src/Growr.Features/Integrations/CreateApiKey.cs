@@ -11,8 +11,10 @@ namespace Growr.Features.Integrations;
 /// <param name="Name">What the key is for, such as "Accounting system".</param>
 /// <param name="Rights">All that it may do; at least one. RECORD_PAYOUTS needs your `setUpBy` to be empty.</param>
 /// <param name="ExpiresAt">When it stops working; at most two years from now.</param>
+/// <param name="SecondFactor">A code of your authenticator, or a recovery code.</param>
 [Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
-internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights, DateTimeOffset ExpiresAt)
+internal sealed record CreateApiKey(
+    string Name, ImmutableArray<ApiRight> Rights, DateTimeOffset ExpiresAt, string? SecondFactor = null)
     : Command<CreatedApiKey>
 {
     protected override async Task<CreatedApiKey> RunAsync(Call call)
@@ -43,7 +45,7 @@ internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights
 
     private async Task AddAsync(Call call, ApiKeyRow key)
     {
-        await call.RequireNoResetAsync(call.Organization);
+        await call.RequireNoResetAsync();
         if (Rights.IsEmpty)
             throw RefusedError.Invalid("rights", "Give the key at least one right, such as READ_LOANS.");
         if (ExpiresAt <= call.Now || ExpiresAt > call.Now.AddYears(2))
@@ -54,6 +56,7 @@ internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights
             && await call.Get<UserAccounts>().FindAsync(call.User) is { SetUpBy.IsEmpty: false })
             throw RefusedError.Invalid("rights", "A key that orders payouts needs a confirmed account. Ask a third "
                 + "admin or an operator to confirm yours.");
+        await call.ProveSecondFactorAsync(SecondFactor);
         if (!await call.Get<ApiKeys>().AddAsync(key))
             throw new RefusedError(
                 Codes.LimitExceeded, $"An organization can have at most {ApiKeys.LiveMax} API keys. Revoke one first.");

@@ -15,7 +15,7 @@ internal sealed record CreateWebhook(string Url, ImmutableArray<WebhookTopic> To
 {
     protected override async Task<WebhookSecret> RunAsync(Call call)
     {
-        await call.RequireNoResetAsync(call.Organization);
+        await call.RequireNoResetAsync();
         var (webhooks, id) = (call.Get<Webhooks>(), call.NewId("webhook"));
         if (Url.Length > UrlLengthMax || !Uri.TryCreate(Url.Trim(), UriKind.Absolute, out var place)
             || !webhooks.Post.MayAsk(place))

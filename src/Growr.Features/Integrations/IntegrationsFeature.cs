@@ -27,6 +27,7 @@ internal sealed class IntegrationsFeature : IFeature
         .OnDeparture((db, admin) => db.Webhooks
             .Where(row => row.TenantId == admin.TenantId && row.CreatedBy == admin.Id)
             .ForEachAsync(row => (row.IsStopped, row.Version) = (true, row.Version + 1)))
+        .OnNewPassword(KeptKeys.RevokeOthersAsync)
         .AfterRestore("webhooks", RestoredWebhooks.Stop);
 }
 

@@ -26,7 +26,7 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
         var (id, intent) = await desk.IntentAsync(call, IntentId);
         var isRepeat = await node.Intents.HasDone(id, call.Command);
         if (!isRepeat)
-            await call.RequireNoResetAsync(node.FindOrganization(id.Tenant));
+            await call.RequireNoResetAsync();
         var project = isRepeat
             ? (await node.Projects.Find(id.Tenant, intent.ProjectKey))!
             : await call.TakingMoneyAsync(id.Tenant, intent);
@@ -37,8 +37,7 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
                 Codes.NotFound, "The project has no open source of capital with this ID.", "commitment.sourceId");
         Check(source);
         if (!isRepeat)
-            AddressChecksum.Require(
-                node.FindOrganization(id.Tenant), source, form.InvestorAddress, "commitment.investorAddress");
+            AddressChecksum.Require(source, form.InvestorAddress, "commitment.investorAddress");
         var sources = call.Get<IWatchedSources>();
         var address = isRepeat || intent.Status is not (IntentStatus.Invited or IntentStatus.Confirmed)
             ? intent.Contract?.Commitment.FundingAddress

@@ -12,9 +12,10 @@ namespace Growr.Features.Investing;
 /// <param name="IntentId">ID of the intent.</param>
 /// <param name="InvestorAddress">An address on the network of the contract's source, or a bank account.</param>
 /// <param name="Password">Your password.</param>
+/// <param name="SecondFactor">A code of your authenticator, which must be a day old, or a recovery code.</param>
 [Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
-internal sealed record ChangeDetails(IntentId IntentId, string InvestorAddress, string? Password = null)
-    : Command<IntentView>
+internal sealed record ChangeDetails(
+    IntentId IntentId, string InvestorAddress, string? Password = null, string? SecondFactor = null) : Command<IntentView>
 {
     protected override async Task<IntentView> RunAsync(Call call)
     {
@@ -28,12 +29,15 @@ internal sealed record ChangeDetails(IntentId IntentId, string InvestorAddress, 
         if (RepaymentAddress.FaultOf(source.NetworkName, account, terms.FundingAddress ?? source.FundingAddress)
             is { } fault)
             throw RefusedError.Invalid("investorAddress", fault);
-        if (account != (await desk.ShownAsync(call, id.Tenant, intent)).InvestorAddress)
-            AddressChecksum.Require(call.Node.FindOrganization(id.Tenant), source, account, "investorAddress");
+        var isNew = account != (await desk.ShownAsync(call, id.Tenant, intent)).InvestorAddress;
+        if (isNew)
+            AddressChecksum.Require(source, account, "investorAddress");
         // A guest has signed the call with the key of the contract.
         if (!call.Caller.IsGuest)
             (await call.Get<Logins>().ProveAsync(call.User, Input.Required(Password, "password"))).OrThrow();
-        await call.RequireNoResetAsync(call.Node.FindOrganization(id.Tenant));
+        await call.RequireNoResetAsync();
+        if (isNew && !call.Caller.IsGuest && !await call.Node.Intents.HasDone(id, call.Command))
+            await call.ProveSettledFactorAsync(SecondFactor);
         return await desk.DoAsync(call, new IntentCommands.AskForAccount(
             id, call.Command, call.User, IntentId, desk.Sealed(id, account, "address")));
     }

@@ -29,8 +29,6 @@ internal sealed record ConfirmInvestorAccount(IntentId IntentId, string Investor
         var isApproved = intent.NewAccount?.Address == account && !await call.Node.Intents.HasDone(id, call.Command)
             && await approvals.AgreeAsync(call, rule, first) != Approved.NotYet;
         var check = new IntentCommands.CheckAccount(id, call.Command, call.User, IntentId, account);
-        var view = await desk.DoAsync(call, check with { IsApproved = isApproved });
-        await approvals.TellAsync(call, rule, Affected.Only([intent.Investor]));
-        return view;
+        return await desk.DoAsync(call, check with { IsApproved = isApproved });
     }
 }

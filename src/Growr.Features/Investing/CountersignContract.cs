@@ -19,7 +19,7 @@ internal sealed record CountersignContract(IntentId IntentId, string ContractHas
         var (id, intent) = await call.Get<IntentDesk>().IntentAsync(call, IntentId);
         var contract = Contracts.Current(intent, ContractHash);
         if (contract.Originator is null)
-            await call.RequireNoResetAsync(call.Organization);
+            await call.RequireNoResetAsync();
         if (contract.Originator is null && call.Organization.ApprovalPolicy == ApprovalPolicy.Strict)
             await RequireSecondPersonAsync(call, intent.ProjectKey, contract.Commitment.SourceId);
         var signature = contract.Originator
@@ -39,7 +39,7 @@ internal sealed record CountersignContract(IntentId IntentId, string ContractHas
         var author = (await projects.AuthorOf(call.Tenant, key, sourceId))!.Value;
         var entry = FirstAct.Last<ProjectEvents.FundingAdded>(
             author, ProjectGateway.IdOf(call.Tenant, key), added => added.Source.Id == sourceId);
-        var refusal = await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.NamingAccount, entry);
+        var refusal = await call.Get<Approvals>().RefusalAsync(call, entry);
         if (refusal == ApprovalRule.BegunAsOnePerson)
             throw new RefusedError(Codes.Forbidden, "The account in this contract was entered while its admin and you "
                 + "counted as one person. Ask a third admin to sign, or add the source again for a new contract, at "

@@ -71,7 +71,7 @@ public sealed record IntentView(IntentId Id, TenantId OrganizationId, string Org
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NewAccount? NewAccount { get; init; }
 
-    /// <summary>How the lender approves its decisions; null for BASIC with nothing to report.</summary>
+    /// <summary>How the lender approves its decisions.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LenderApprovals? Approvals { get; init; }
 

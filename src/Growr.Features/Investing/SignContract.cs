@@ -36,7 +36,7 @@ internal sealed record SignContract(
     private async Task<ContractSignature> SignAsync(Call call, TenantId lender, Intent intent, IntentContract contract)
     {
         await call.TakingMoneyAsync(lender, intent);
-        await call.RequireNoResetAsync(call.Node.FindOrganization(lender));
+        await call.RequireNoResetAsync();
         if (await call.Node.Funding.Find(lender, intent.ProjectKey) is { Senior.Terms: var terms } account
             && account.IsSenior(contract.Commitment.SourceId) && terms != contract.Commitment.Terms)
             throw new RefusedError(Codes.Conflict, "The project has other terms now. Accept the invitation again.");

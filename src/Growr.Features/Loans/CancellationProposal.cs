@@ -37,8 +37,6 @@ internal sealed class CancellationProposal() : ProposalKind<LoanCancellation>(Ap
         new LoanCommands.Cancel(call.IdOf(agreed.Change.Loan), call.Command, call.User, agreed.Change.Reason));
 
     public override LoanKey? LoanOf(LoanCancellation change) => change.Loan;
-
-    public override ProjectKey? ProjectOf(LoanCancellation change) => change.Project;
 }
 
 internal sealed record LoanCancellation(

@@ -23,11 +23,9 @@ internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : ApprovingC
             throw new RefusedError(closed);
         if (open is { Terms: { } terms })
             await RateCap.RequirePlanAsync(call, before, terms, open.Duration, open.DueDates);
-        // Under BASIC a pause waits only if it reaches back, and is then a correction like any other.
         var rule = open?.Correction?.Kind == CorrectionKind.Pause
-            && call.Organization.ApprovalPolicy != ApprovalPolicy.Basic
-                ? ApprovalRule.PausingLoan
-                : ApprovalRule.ChangingLoan;
+            ? ApprovalRule.PausingLoan
+            : ApprovalRule.ChangingLoan;
         Approved? approved = open?.Number == Proposal
             ? await call.Get<Approvals>().RequireAsync(
                 call, rule, FirstAct.Last<ILoanEvent>(open.By, call.IdOf(Key), IsProposal), Key)
@@ -38,7 +36,6 @@ internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : ApprovingC
                 Proposal = Proposal,
                 IsAlone = approved == Approved.Alone,
             });
-        await call.Get<Approvals>().TellInvestorsAsync(call, rule, approved, loan.ProjectKey);
         // The corrected list of an import that was taken back must find its number free.
         if (loan.Status == LoanStatus.Cancelled)
             await call.Books.CaughtUpAsync();

@@ -6,8 +6,7 @@ namespace Growr.Features.Loans;
 
 /// <summary>
 /// The borrower is not late on the days from `fromOn` to the day before `untilOn`; risk and provisions still count
-/// them. It is a proposal for `confirmLoanChange`, except under BASIC if it does not begin before the last change of
-/// the loan, such as its last late day.
+/// them. It is a proposal for `confirmLoanChange`.
 /// </summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="FromOn">The first day.</param>
@@ -20,14 +19,8 @@ internal sealed record PauseDelinquency(LoanKey Key, DateOnly FromOn, DateOnly U
     protected override async Task<LoanView> RunAsync(Call call)
     {
         var reason = await call.ReasonAsync(Key, Reason);
-        if (await call.Get<Approvals>().AgreeAsync(call, ApprovalRule.PausingLoan, null, Key) == Approved.NotYet)
-            return await call.DecideAsync(Key, (id, today) => new LoanCommands.ProposeCorrection(
-                id, call.Command, call.User, today, new(CorrectionKind.Pause) { FromOn = FromOn, UntilOn = UntilOn },
-                reason));
-        var loan = await call.DecideAsync(Key, (id, _) =>
-            new LoanCommands.PauseDelinquency(id, call.Command, call.User, FromOn, UntilOn, reason));
-        if (loan.Proposal?.Correction is not { } open || (open.FromOn, open.UntilOn) != (FromOn, UntilOn))
-            await call.Get<Approvals>().TellAsync(call, ApprovalRule.PausingLoan, Affected.In(loan.ProjectKey), Key);
-        return loan;
+        var pause = new LoanCorrection(CorrectionKind.Pause) { FromOn = FromOn, UntilOn = UntilOn };
+        return await call.DecideAsync(Key, (id, today) =>
+            new LoanCommands.ProposeCorrection(id, call.Command, call.User, today, pause, reason));
     }
 }

@@ -25,7 +25,7 @@ internal sealed class PayoutTargets(
         CheckCard(borrower, to);
         if (PayoutHold.RefusalOf(borrower.PinResetAt, to?.Rail ?? PaymentRail.Cash, node.Now) is { } refusal) throw new RefusedError(refusal);
         var canonical = addresses.Checked(to) ?? CanonicalTarget.Of(to, node.CountryOf(borrower.Tenant));
-        CheckChecksum(borrower.Tenant, to);
+        CheckChecksum(to);
         return canonical;
     }
 
@@ -55,10 +55,9 @@ internal sealed class PayoutTargets(
                 + $"that an admin enters.");
     }
 
-    private void CheckChecksum(TenantId tenant, PayoutTo? to)
+    private static void CheckChecksum(PayoutTo? to)
     {
         if (to is { Rail: PaymentRail.Rootstock, Target: { } typed }
-            && node.FindOrganization(tenant) is { IsSafeguarded: true }
             && RootstockAddress.RefusalWithoutChecksum(
                 TypedText.WithPlainDigits(TypedText.Visible(typed)).Trim(), "payoutTo.target") is { } refusal)
             throw new RefusedError(refusal);

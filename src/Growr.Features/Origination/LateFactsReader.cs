@@ -14,8 +14,7 @@ internal sealed class LateFactsReader(GrowrNode node, Applications applications,
     {
         var tenant = loan.OrganizationId;
         var project = (await node.Projects.Find(tenant, loan.ProjectKey))!.Offer;
-        var lost = await node.Presentations.LostSince(PresentationGateway.IdOf(tenant, loan.ResultId!), loan.Unproven,
-            needsNewList: node.FindOrganization(tenant)!.IsSafeguarded);
+        var lost = await node.Presentations.LostSince(PresentationGateway.IdOf(tenant, loan.ResultId!), loan.Unproven);
         return new(request, others, NextLoan.Count(others.Select(NextLoan.StandingOf)), project.OpenLoansPerBorrowerMax)
         {
             LostCode = lost?.Code,

@@ -10,9 +10,8 @@ namespace Growr.Features.Payments;
 /// Enters money that has arrived, with its proof. It counts at once, from its value date; for a date in the past, late
 /// charges since then are taken back. By BITCOIN, LIGHTNING or ROOTSTOCK it counts once a second admin has confirmed it
 /// with `confirmRepayment`. So does an entry that looks like mobile money that the node has posted, or that
-/// `repaymentCheck` finds unusual. So does money of a
-/// divided transfer whose first part another person has entered, or is over 12 hours old, except under BASIC without
-/// `hasSafeguards`.
+/// `repaymentCheck` finds unusual. So does money of a divided transfer whose first part another person has entered, or
+/// is over 12 hours old.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Amount">The amount, more than zero.</param>

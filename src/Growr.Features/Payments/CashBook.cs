@@ -61,8 +61,7 @@ internal static class CashBook
         return await EntryAsync(call, id, entry.Key);
     }
 
-    /// <summary>Enters a deposit or withdrawal. An old one needs approval, or under BASIC all admins are told.
-    /// </summary>
+    /// <summary>Enters a deposit or withdrawal. An old one needs approval.</summary>
     /// <param name="call">The call.</param>
     /// <param name="reference">The bank's.</param>
     /// <param name="valueDate">The day that the caller has named.</param>
@@ -76,13 +75,12 @@ internal static class CashBook
     {
         var today = await call.TodayAsync();
         var isOld = ValueDates.IsOldForCash(valueDate, today);
-        var entry = command(today, isDoubted || (isOld && call.Organization.ApprovalPolicy != ApprovalPolicy.Basic));
+        var entry = command(today, isOld || isDoubted);
         await (reusing is { } amount
             ? call.ReuseSlipAsync(new(reference, amount, Reuse.DayOf(valueDate), IsAtBank: true), entry)
             : call.EnterSlipAsync(reference, entry));
         if (!isOld && !isDoubted)
             return null;
-        await call.Get<Approvals>().TellAsync(call, ApprovalRule.BackdatingCash, Affected.Only([]));
         return (await OfAsync(call.Node, entry.EntityId)).LastOrDefault(one =>
             one.Status == CashEntryStatus.Proposed && !one.Facts.IsManual() && one.Facts.Reference == reference)?.Key;
     }

@@ -13,7 +13,7 @@ internal sealed record CashFloatOf(
 {
     /// <summary>
     /// In the answer to an entry that is dated over seven days back, or to a handover that waits: the ID for
-    /// `confirmCashEntry`, until which it does not count. Otherwise null, as always under the approval policy BASIC.
+    /// `confirmCashEntry`, until which it does not count. Otherwise null.
     /// </summary>
     public string? ProposalId { get; init; }
 

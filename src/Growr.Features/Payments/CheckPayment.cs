@@ -23,7 +23,7 @@ internal sealed record CheckPayment(PaymentKey Key) : Query<PaymentCheck>
         return new(
             phone ?? (facts.Target is { } box ? await call.Get<PayoutTargets>().OpenedAsync(call.Tenant, box) : null),
             phone is not null && !isOwn,
-            await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.SendingPayout, order) is null,
+            await call.Get<Approvals>().RefusalAsync(call, order) is null,
             obstacle is null ? null : call.Caller.Language.Say(obstacle.ToPhrase()));
     }
 }

@@ -21,7 +21,6 @@ internal sealed record ConfirmCashEntry(string Id) : ApprovingCommand<CashEntry>
                 : FirstAct.Last<CashFloatEvents.ReversalProposed>(
                     proposal.By, call.FloatOf(entry.AgentId), proposed => proposed.ProposalId == Id));
         var decided = await CashBook.DecideAsync(call, entry, isConfirmed: true);
-        await call.Get<Approvals>().TellAsync(call, rule, Affected.Only([]));
         if (entry.Facts.IsManual())
             await call.Get<ICashSharing>().ShareAsync(call.Tenant);
         return decided;

@@ -36,6 +36,7 @@ internal sealed record Confirmation(
         // Saying that money arrived, without its borrower, is for those who may move loans.
         if (Code is null && Rights.RefusalOf(call.Caller.Role, Act.MoveLoans) is { } refusal)
             throw new RefusedError(refusal);
+        var payee = await CashPayee.CheckAsync(call, payment, loan);
         var today = await call.TodayAsync();
         var entry = new HandEntry.PaymentConfirmation(call.IdOf(Key), payment, Proof)
         {
@@ -50,6 +51,8 @@ internal sealed record Confirmation(
             ? ByProofAsync(call, today, isAlone, isCashReceipt)
             : ByCodeAsync(call, payment.Facts, loan, today, isAlone))).OrThrow();
         call.Get<PendingCodes>().Forget(Key.Value);
+        if (payee is { SetUpBy.IsEmpty: false })
+            await call.Get<AdminAccounts>().ConfirmBorrowerAsync(payee);
         // Once: a repeat confirms nothing, and must not give another five codes.
         if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending })
             CashCodes.Forgive(call, loan.Key, Key);
@@ -59,7 +62,6 @@ internal sealed record Confirmation(
                 || await call.Node.Entities.HasDone(call.IdOf(Key), call.Command)))
             await LatePayouts.CatchUpAsync(call, loan.Key);
         call.Books.Promise(call.IdOf(loan.Key), (await call.FindApplicationAsync(loan.Key))!.Version);
-        await call.Get<Approvals>().TellInvestorsAsync(call, RuleOf(payment.Facts), approved, loan.ProjectKey);
         return await call.ShownAsync(Key);
     }
 
@@ -80,8 +82,7 @@ internal sealed record Confirmation(
         if (facts is { Direction: PaymentDirection.Repayment, Rail: PaymentRail.Cash, NeedsChecker: true })
             throw new RefusedError(Codes.Forbidden, "This amount is unusual, so an admin has to enter its code.");
         // The admin who ordered it can give the borrower or an agent a new PIN, and confirm in their name.
-        if (call.Organization.IsSafeguarded
-            && (await call.Get<UserAccounts>().FindAsync(call.User))?.PinResetAt + PayoutHold.Length > call.Now)
+        if ((await call.Get<UserAccounts>().FindAsync(call.User))?.PinResetAt + PayoutHold.Length > call.Now)
             throw new RefusedError(Codes.Forbidden,
                 "Your PIN or number was reset recently. Give the code to a second admin, who can confirm it.");
         return facts.Direction != PaymentDirection.Repayment

@@ -10,7 +10,7 @@ internal sealed record OfficeCash(Money Withdrawn, Money Deposited)
 {
     /// <summary>
     /// In the answer to an entry that is dated over seven days back: the ID for `confirmCashEntry`, until which it does
-    /// not count. Otherwise null, as always under the approval policy BASIC.
+    /// not count. Otherwise null.
     /// </summary>
     public string? ProposalId { get; init; }
 

@@ -20,8 +20,7 @@ internal sealed class PayoutObstacles(
     /// <summary>The borrower must still have what the loan was approved for, and the phone it is to go to.</summary>
     public async Task<Refusal?> OfLoanAsync(LoanView loan) =>
         await OfBorrowerAsync(loan) ?? await OfGuaranteesAsync(loan) ?? (loan.ResultId is { } result
-            ? await node.Presentations.LostSince(PresentationGateway.IdOf(loan.OrganizationId, result), loan.Unproven,
-                needsNewList: node.FindOrganization(loan.OrganizationId)?.IsSafeguarded != false)
+            ? await node.Presentations.LostSince(PresentationGateway.IdOf(loan.OrganizationId, result), loan.Unproven)
             : null);
 
     /// <summary>What is the borrower's own goes back whatever has become of their credentials.</summary>

@@ -6,9 +6,8 @@ namespace Growr.Features.Payments;
 
 /// <summary>
 /// Enters cash of another person that you have counted. It is the office's now, and they get a text message. No loan
-/// changes: what they hand over too little stays theirs to answer for. Under STRICT, and under BASIC with
-/// `hasSafeguards`, the cash of a sheet that you have typed waits for their `answerHandover`, or for another admin's
-/// `confirmCashEntry`.
+/// changes: what they hand over too little stays theirs to answer for. Under STRICT, the cash of a sheet that you
+/// have typed waits for their `answerHandover`, or for another admin's `confirmCashEntry`.
 /// </summary>
 /// <param name="AgentId">The person whose cash it was, also one who has left.</param>
 /// <param name="Amount">The amount, more than zero and at most what they hold.</param>
@@ -25,8 +24,7 @@ internal sealed record ReceiveCash(ActorId AgentId, Money Amount) : ApprovingCom
         var handover = new CashFloatCommands.HandOverCash(id, call.Command, call.User, call.NewId("handover"), Amount,
             await call.TodayAsync(), moved.NetOf(AgentId, Amount.Currency))
         {
-            NeedsApproval = ApprovalRule.ReceivingCash.Under(call.Organization) == Approvers.TwoPersons
-                && await HasTypedItAsync(call),
+            NeedsApproval = call.Organization.ApprovalPolicy == ApprovalPolicy.Strict && await HasTypedItAsync(call),
         };
         (await call.Node.Entities.Send(handover)).OrThrow();
         var entry = await CashBook.EntryAsync(call, id, handover.Key);
@@ -45,7 +43,7 @@ internal sealed record ReceiveCash(ActorId AgentId, Money Amount) : ApprovingCom
             var typist = await admins.FindAsync(days.Key);
             var receiver = (await admins.FindAsync(call.User)).During(ActTime.At(call.Now));
             var own = days.Where(day =>
-                ApprovalRule.RefusalOf(Approvers.TwoPersons, typist, Typed(day), receiver) is not null).ToList();
+                ApprovalRule.RefusalOf(ApprovalPolicy.Strict, typist, Typed(day), receiver) is not null).ToList();
             if (own is not [] && !(await CashBox.OpenAsync(call, AgentId, Amount.Currency)).WasEmptySince(own.Max()))
                 return true;
         }

@@ -12,9 +12,9 @@ namespace Growr.Features.Payments;
 /// <summary>
 /// Starts a repayment in cash. Count the cash before you call this. The borrower gets a code by text message, and sees
 /// it under `myCodes`; an earlier code for the same loan stops working. RATE_LIMITED for a day after five codes that
-/// were not confirmed. LIMIT_EXCEEDED for an agent who holds more than `agentCashMax`, except under the approval policy
-/// BASIC without `hasSafeguards`. A code lasts 15 minutes and three tries, and covers at most 10 % more than the debt.
-/// After a restart of the node, repeat the request with the same `commandId` to get it back.
+/// were not confirmed. LIMIT_EXCEEDED for an agent who holds more than `agentCashMax`. A code lasts 15 minutes and
+/// three tries, and covers at most 10 % more than the debt. After a restart of the node, repeat the request with the
+/// same `commandId` to get it back.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Amount">The amount, more than zero.</param>
@@ -122,6 +122,6 @@ internal sealed record RequestPaymentCode(
                 is not ({ Type: not UserType.OriginatorAdmin } or { Status: not UserStatus.Active })
             && (first.Facts.By == reversed.Facts.By
                 || await call.Get<Approvals>().RefusalAsync(
-                    call, ApprovalRule.ChangingCashBook, FirstAct.At(first.Facts.Author(), first.AddedAt)) is null);
+                    call, FirstAct.At(first.Facts.Author(), first.AddedAt)) is null);
     }
 }

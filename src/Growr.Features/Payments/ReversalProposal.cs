@@ -18,8 +18,6 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
 
     public override LoanKey? LoanOf(AskedReversal change) => loan.Key;
 
-    public override ProjectKey? ProjectOf(AskedReversal change) => loan.ProjectKey;
-
     // Any other payment is reversed already, or refuses the command itself.
     public override Task<bool> NeedsApprovalAsync(Call call, AskedReversal change) =>
         Task.FromResult(payment.Status == PaymentStatus.Confirmed);

@@ -18,8 +18,10 @@ internal sealed class UndatedRow
 
     /// <summary>The day of the entry, by the clock that has turned out to be believable.</summary>
     public DateOnly EnteredOn(DateOnly today) => ClockDay <= today.DayNumber ? DateOnly.FromDayNumber(ClockDay)
-        : today.DayNumber - NodeDay is >= 0 and <= CheckedClock.GapDaysMax ? DateOnly.FromDayNumber(NodeDay)
+        : today.DayNumber - NodeDay is >= 0 and <= DaysOffMax ? DateOnly.FromDayNumber(NodeDay)
         : today;
+
+    private const int DaysOffMax = 31;
 }
 
 [DbContext(typeof(AccountsDb))]

@@ -58,13 +58,10 @@ internal sealed class UndividedTransfers(GrowrNode node, AccountsStore store)
             throw new RefusedError(fault);
     }
 
-    /// <summary>
-    /// Whether a repayment takes what a finished division has left, which is held for others. Under BASIC that needs
-    /// approval only with the extra safeguards, because released programs do it.
-    /// </summary>
+    /// <summary>Whether a repayment takes what a finished division has left, which is held for others.</summary>
     public async Task<bool> NeedsApprovalAsync(Call call, HandEntry.Incoming money)
     {
-        if (!call.Organization.IsSafeguarded || money is { TransferTotal: null, Reuse: null })
+        if (money is { TransferTotal: null, Reuse: null })
             return false;
         if (await FindAsync(ProofIds.Of(call.Tenant, $"{money.Rail}", money.Proof), money.On)
             is not { IsIncoming: true, IsReported: false } transfer)

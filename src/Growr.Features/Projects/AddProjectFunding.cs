@@ -15,7 +15,7 @@ internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) :
     {
         // Contracts print the terms, which can name an account too.
         if (Source is not { Bank: null, FundingAddress: null, RepaymentAddress: null, ArbiterKey: null, Terms: "" })
-            await call.RequireNoResetAsync(call.Organization);
+            await call.RequireNoResetAsync();
         Input.Plain(Source.Bank?.Name, "source.bank.name");
         Input.Plain(Source.Bank?.Account, "source.bank.account");
         foreach (var (field, problem) in FundingPlace.FaultsOf(Source))
@@ -24,7 +24,7 @@ internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) :
             throw RefusedError.Invalid("source.networkName",
                 $"{Source.NetworkName.ToString().ToUpperInvariant()} would "
                 + $"take real money, and a sandbox has none. Name BANK; what comes in is entered by hand.");
-        AddressChecksum.Require(call.Organization, Source, Source.FundingAddress, "source.fundingAddress");
+        AddressChecksum.Require(Source, Source.FundingAddress, "source.fundingAddress");
         await call.Get<IWatchedSources>().CheckAsync(call.Tenant, Key, Source);
         foreach (var guard in call.All<ISourceGuard>())
             await guard.CheckAsync(call.Tenant, Source);

@@ -4,13 +4,13 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Projects;
 
-/// <summary>Under safeguards, capital goes only to a Rootstock address in which a typing error would show.</summary>
+/// <summary>Capital goes only to a Rootstock address in which a typing error would show.</summary>
 internal static class AddressChecksum
 {
     /// <exception cref="RefusedError">VALIDATION: the address has no checksum.</exception>
-    public static void Require(Organization? lender, FundingSource source, string? address, string field)
+    public static void Require(FundingSource source, string? address, string field)
     {
-        if (lender is { IsSafeguarded: true } && source.NetworkName == FundingNetwork.Rootstock
+        if (source.NetworkName == FundingNetwork.Rootstock
             && RootstockAddress.RefusalWithoutChecksum(address?.Trim() ?? "", field) is { } refusal)
             throw new RefusedError(refusal);
     }

@@ -14,7 +14,7 @@ internal sealed record SetFundingStatus(ProjectKey Key, string SourceId, Funding
     protected override async Task<ProjectShown> RunAsync(Call call)
     {
         if (Status == FundingStatus.Active)
-            await call.RequireNoResetAsync(call.Organization);
+            await call.RequireNoResetAsync();
         return await call.ChangeAsync(Key,
             id => new ProjectCommands.SetFundingStatus(id, call.Command, call.User, SourceId, Status));
     }

@@ -39,9 +39,6 @@ internal sealed class TermsProposal() : ProposalKind<TermsChange>(ApprovalRule.C
             await call.Get<Outbox>().TellAsync(Notice.LoanTermsChanged, investor, call.Tenant, call.Command);
     }
 
-    // They get their own letter under every policy.
-    public override Affected InvestorsOf(TermsChange change) => Affected.Only([]);
-
     /// <summary>An investor's contract names the project's last day plus its longest loan as a last date.</summary>
     private static async Task RequireContractsKeptAsync(Call call, ProjectView project, int longest)
     {

@@ -36,7 +36,7 @@ internal sealed record ConnectRail(
     {
         call.NeedsLender();
         var own = call.Organization;
-        await call.RequireNoResetAsync(own);
+        await call.RequireNoResetAsync();
         if (own.IsSandbox)
             throw new RefusedError(Codes.IllegalState, "A sandbox moves no money, so it cannot connect a provider.");
         if (call.Get<Wallets>().Asked(Provider) is { } watched)

@@ -32,20 +32,10 @@ internal sealed class ProviderAccountProposal(ProviderKind kind)
     public override async Task CarryOutAsync(Call call, Agreed<ProposedRail> agreed)
     {
         var (setup, isRenewed) = Opened(call, agreed.Change);
-        try
-        {
-            if (await call.Get<RailAccounts>().ConnectAsync(call.Tenant, kind, setup, call.NewId("rail"), isRenewed)
-                is { } fault)
-                throw new RefusedError(Codes.RailUnavailable, fault);
-            await call.TryAsync(await call.RailAsync(kind.Name, _ => true));
-        }
-        catch when (agreed.IsAlone)
-        {
-            // The account also counts if the provider's answer was lost, and the command is refused.
-            if (await IsConnectedAsync(call, setup))
-                await call.Get<Approvals>().TellAsync(call, Rule, Affected.All);
-            throw;
-        }
+        if (await call.Get<RailAccounts>().ConnectAsync(call.Tenant, kind, setup, call.NewId("rail"), isRenewed)
+            is { } fault)
+            throw new RefusedError(Codes.RailUnavailable, fault);
+        await call.TryAsync(await call.RailAsync(kind.Name, _ => true));
     }
 
     public ProposedProviderAccount Opened(Call call, ProposedRail change) =>

@@ -8,8 +8,7 @@ namespace Growr.Features.Registers;
 
 /// <summary>
 /// The people of an organization, oldest first. Agents see the borrowers they visit. Operators see its admins, or all
-/// operators if they name no organization; they find an investor by `type` and `contact`. Auditors are listed only
-/// with `type` AUDITOR.
+/// operators if they name no organization; they find an investor by `type` and `contact`.
 /// </summary>
 /// <param name="OrganizationId">The organization; by default your own.</param>
 /// <param name="Type">Kind of account.</param>
@@ -26,11 +25,6 @@ internal sealed record ListMembers(
     string? Contact = null, string? Search = null, MemberOrder? OrderBy = null, bool Descending = false)
     : ListQuery<CountedPage<User>>
 {
-    /// <summary>For pages. Programs that were written before there were auditors may not know their kind.</summary>
-    internal bool HasAuditors { get; init; }
-
-    private UserType? LeftOut => Type is null && !HasAuditors ? UserType.Auditor : null;
-
     protected override async Task<CountedPage<User>> RunAsync(Call call)
     {
         call.Needs(Scope.AdminsOfAnyOrganization, Scope.UsersOfOwnOrganization, Scope.AssignedBorrowers);
@@ -55,8 +49,6 @@ internal sealed record ListMembers(
         var (found, count) = contact is null && type is null or UserType.Borrower
             ? await OldestAsync(call, organization, type, agent)
             : await call.Get<Members>().ListAsync(organization, type, Status, agent, contact, PlaceAfter(), first + 1);
-        // A contact belongs to one person at most.
-        count -= found.RemoveAll(one => one.User.Type == LeftOut);
         var edges = found.Take(first).Select(one => new Edge<User>(CursorOf(one.Place), one.User));
         return new(this.PageOf(edges, found.Count > first), count);
     }
@@ -65,7 +57,7 @@ internal sealed record ListMembers(
         Call call, TenantId organization, UserType? type, ActorId? agent)
     {
         var lists = (await call.Get<PeopleIndex>().OfAsync(organization)).Lists;
-        var count = Count(lists, type, agent);
+        var count = PersonRow.Count(lists, type, Status, agent);
         var rows = lists.Rows(PersonRow.Table, QueryOf(type, agent) with
         {
             After = PlaceAfter() is var (at, id) ? (Place.Of(at.ToUnixTimeMilliseconds()), id) : null,
@@ -88,10 +80,9 @@ internal sealed record ListMembers(
         var found = (search ?? SearchText.Of(contact?.Value)) is not { } sought ? null : (
             from one in people.Search(sought).UnionBy(owner is { } id ? people.WithId(id) : [], one => one.Row.Id)
             where (type is null || one.Row.Type == type) && (Status is null || one.Row.Status == Status)
-                && one.Row.Type != LeftOut
                 && (agent is null || one.Row.Agent == agent) && (contact is null || one.Person.Contact == contact.Value)
             select (one.Row, (PersonEntry?)one.Person)).ToList();
-        var count = found?.Count ?? Count(people.Lists, type, agent);
+        var count = found?.Count ?? PersonRow.Count(people.Lists, type, Status, agent);
         var page = found is null ? listed.Read(people.Lists, count, people) : listed.Of(found);
         var users = await call.Get<People>().UsersAsync(organization, page.Edges.Select(edge => edge.Node.Id));
         return new(await this.ShownAsync(page, row => Task.FromResult(users.GetValueOrDefault(row.Id))), count);
@@ -99,11 +90,7 @@ internal sealed record ListMembers(
 
     private RowQuery QueryOf(UserType? type, ActorId? agent) =>
         new RowQuery { Order = OrderBy == MemberOrder.Name ? "name_rank" : "came_at", IsDown = Descending }
-            .Where("agent", "=", agent?.Value).Where("type", "=", type).Where("status", "=", Status)
-            .Where("type", "<>", LeftOut);
-
-    private int Count(ListReader lists, UserType? type, ActorId? agent) => PersonRow.Count(lists, type, Status, agent)
-        - (type is null && LeftOut is { } kind ? PersonRow.Count(lists, kind, Status, agent) : 0);
+            .Where("agent", "=", agent?.Value).Where("type", "=", type).Where("status", "=", Status);
 
     private async Task<Contact?> ContactAsync(Call call, TenantId organization)
     {

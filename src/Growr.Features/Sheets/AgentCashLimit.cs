@@ -11,8 +11,7 @@ internal sealed class AgentCashLimit(SheetIndex sheets) : ICashLimit
 {
     public async Task RequireRoomAsync(Call call)
     {
-        if (call.Caller.Role != Role.OriginatorAgent || call.Organization.AgentCashMax is not { } max
-            || !call.Organization.IsSafeguarded)
+        if (call.Caller.Role != Role.OriginatorAgent || call.Organization.AgentCashMax is not { } max)
             return;
         // The office could not receive the agent's cash now, so a refusal would leave no way to record the payment.
         if (call.Node.Settings.Clock.IsInDoubt || await call.Books.StatesAsync() is null)

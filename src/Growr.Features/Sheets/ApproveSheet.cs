@@ -32,7 +32,7 @@ internal sealed record ApproveSheet(string Id, int? ExpectedVersion = null) : Ap
     {
         var (approvals, rule, others) = (call.Get<Approvals>(), ApprovalRule.ApprovingSheet, new List<ActorId>());
         foreach (var admin in entered)
-            if (await approvals.RefusalAsync(call, rule, EntriesOf(call, admin)) is null)
+            if (await approvals.RefusalAsync(call, EntriesOf(call, admin)) is null)
                 others.Add(admin);
         if (entered is [var first, ..])
             await approvals.RequireAsync(call, rule, EntriesOf(call, others.FirstOrDefault(first)));

@@ -123,7 +123,7 @@ internal sealed class MeetingDays : IMeetingCalendar
     private static async Task TellOrProposeAsync(
         Call call, string groupId, GroupMeeting meeting, DateOnly openedOn, LoanView[] loans, string cause)
     {
-        // Under BASIC one admin decides, and must not be able to excuse the lateness of a whole year.
+        // One approval must not excuse the lateness of a whole year.
         if (meeting.On < openedOn.AddDays(-ExcusingDaysBackMax))
             return;
         var lastBackdated = meeting.Holidays is null ? null : await CalendarChange.LastBackdatedAsync(call);

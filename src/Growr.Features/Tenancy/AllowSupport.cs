@@ -14,7 +14,7 @@ internal sealed record AllowSupport(DateTimeOffset? Until = null) : Command<Orga
     protected override async Task<OrganizationView> RunAsync(Call call)
     {
         if (Until is not null)
-            await call.RequireNoResetAsync(call.Organization);
+            await call.RequireNoResetAsync();
         return await call.ShownAsync(call.Change(call.Tenant,
             new OrganizationChange.AllowSupport(Until) { Command = call.Command }));
     }

@@ -25,7 +25,7 @@ internal sealed class HolidayProposal() : ProposalKind<PastHolidays>(ApprovalRul
         if (change.Days.IsEmpty && open is not null)
             await proposals.RejectAsync(call, Kind, Subject);
         else if (!change.Days.IsEmpty && !await MustLeaveAsync(call, open, change))
-            await (await call.ResetHoldAsync(call.Organization) is null
+            await (await call.ResetHoldAsync() is null
                 ? proposals.SubmitAsync(call, Kind, Subject, change)
                 : proposals.RequestAsync(call, Kind, Subject, change));
     }
@@ -71,7 +71,7 @@ internal sealed class HolidayProposal() : ProposalKind<PastHolidays>(ApprovalRul
     private static async Task<bool> MustLeaveAsync(Call call, Proposal<PastHolidays>? open, PastHolidays change) =>
         open is not null && Kind.Combine(open.Change, change) is not null
         && (call.Organization.ApprovalPolicy == ApprovalPolicy.Sole
-            || await call.Get<Approvals>().RefusalAsync(call, Kind.Rule, open.Act()) is not null);
+            || await call.Get<Approvals>().RefusalAsync(call, open.Act()) is not null);
 
     private const string Subject = "calendar";
     private const int LoansAtOnceMax = 16;

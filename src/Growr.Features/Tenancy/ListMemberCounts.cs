@@ -3,7 +3,7 @@ using Growr.Features.Accounts;
 
 namespace Growr.Features.Tenancy;
 
-/// <summary>Number of people in each organization, by kind and status of account, without auditors.</summary>
+/// <summary>Number of people in each organization, by kind and status of account.</summary>
 [Named("memberCounts"), Needs(Act.ManageNode)]
 internal sealed record ListMemberCounts : ListQuery<Page<MemberCount>>
 {
@@ -12,6 +12,6 @@ internal sealed record ListMemberCounts : ListQuery<Page<MemberCount>>
 
     protected override async Task<Page<MemberCount>> RunAsync(Call call) =>
         this.PageOf(
-            (await call.Get<Members>().CountAsync(Only)).Where(one => one.Type != UserType.Auditor), "member-count/",
+            await call.Get<Members>().CountAsync(Only), "member-count/",
             one => $"{one.OrganizationId}/{one.Type}/{one.Status}");
 }

@@ -1,5 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Policy = Growr.Actors.Tenancy.ApprovalPolicy;
 
 namespace Growr.Features.Tenancy;
 
@@ -36,11 +37,8 @@ internal sealed record NewOrganization
     /// </summary>
     public bool IsSandbox { get; init; }
 
-    /// <summary>What a decision that needs approval takes; by default BASIC.</summary>
+    /// <summary>Who approves decisions; by default STRICT, but SOLE for a sandbox and in `setUpNode`.</summary>
     public ApprovalPolicy? ApprovalPolicy { get; init; }
-
-    /// <summary>True turns on the extra safeguards, which the organization's field `hasSafeguards` lists.</summary>
-    public bool? HasSafeguards { get; init; }
 
     public Organization With(TenantId id)
     {
@@ -59,8 +57,7 @@ internal sealed record NewOrganization
             Locale = Locale,
             Currency = Currency,
             IsSandbox = IsSandbox,
-            ApprovalPolicy = ApprovalPolicy.GetValueOrDefault(),
-            HasSafeguards = HasSafeguards is true,
+            ApprovalPolicy = ApprovalPolicy ?? (IsSandbox ? Policy.Sole : Policy.Strict),
         };
     }
 }

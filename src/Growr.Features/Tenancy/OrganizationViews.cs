@@ -64,13 +64,9 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     public PublicProfile? PublicProfile { get; init; }
 
     /// <summary>
-    /// Whether these rules apply under BASIC too. Payouts, held money, the rest of a transfer, approving a repayment,
-    /// and receiving an admin's or a typed sheet's cash take separate people. A reset account waits a day, and an agent
-    /// above `agentCashMax` gets no code. A payout needs a recent status of other lenders' credentials. Borrowers
-    /// cannot erase themselves while a repayment can bounce, and `dateInDoubt` can begin after four days off. A week
-    /// of arrears can end the credit history in a wallet or file. A Rootstock address needs its checksum.
+    /// True if the upgrade to 2.0.0 has made it STRICT while it lacked two separate admins; see `chooseSolePolicy`.
     /// </summary>
-    public bool HasSafeguards { get; init; }
+    public bool MayChooseSole { get; init; }
 
     /// <summary>Whether larger loans need votes; see `creditCommittee`.</summary>
     public bool HasCommittee { get; init; }
@@ -81,7 +77,7 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
             one.AgreementLanguages ?? [])
         {
             AgentCashMax = one.AgentCashMax,
-            HasSafeguards = one.HasSafeguards,
+            MayChooseSole = one.MayChooseSole,
             HasCommittee = one.Committee is not null,
             FileRules = one.FileRules,
             Move = one.Move,
@@ -144,16 +140,8 @@ internal sealed record OrganizationTexts
     /// </summary>
     public PublicProfile? PublicProfile { get; init; }
 
-    /// <summary>
-    /// A stricter policy counts at once. A weaker one waits under `policyRequests` for `confirmPolicyRequest`.
-    /// </summary>
+    /// <summary>STRICT counts at once. SOLE waits under `policyRequests` for `confirmPolicyRequest`.</summary>
     public ApprovalPolicy? ApprovalPolicy { get; init; }
-
-    /// <summary>
-    /// True turns the extra safeguards on at once. False waits under `proposals` for a second person, who confirms it
-    /// or sends false too.
-    /// </summary>
-    public bool? HasSafeguards { get; init; }
 
     /// <summary>
     /// The highest effective yearly rate, with fees, that your law allows; 0 removes the cap. Applications and dearer
@@ -199,7 +187,6 @@ internal sealed record OrganizationTexts
             WorkingDays = WorkingDays,
             YearlyRateMax = YearlyRateMax,
             AgentCashMax = AgentCashMax,
-            BeginsSafeguards = HasSafeguards is true,
             HelpContact = HelpContact?.Trim(),
             AgreementLanguages = AgreementLanguages?.Distinct()
                 .Select(code => GetSampleAgreement.Checked(code, "changes.agreementLanguages")).ToImmutableArray(),

@@ -25,7 +25,7 @@ internal sealed record SetUpNode(
         if (SecretRules.PasswordFault(Password, email.Value) is { } weak)
             throw new RefusedError(weak);
         // After a crash between the two steps, the same name finds the organization again.
-        var wanted = Organization.With(
+        var wanted = (Organization with { ApprovalPolicy = Organization.ApprovalPolicy ?? ApprovalPolicy.Sole }).With(
             new(call.Get<AccountKeys>().MadeBy($"organization {Organization.Name}", ActorId.System, First)));
         await call.Get<FoundingTurn>().WaitAsync();
         try

@@ -9,10 +9,6 @@ internal sealed record UpdateOrganization(OrganizationTexts Changes, int Expecte
 {
     protected override async Task<OrganizationView> RunAsync(Call call)
     {
-        // This change applies at once, and would end the caller's own wait after a reset.
-        if (Changes.ApprovalPolicy == ApprovalPolicy.Basic
-            && call.Organization is { ApprovalPolicy: ApprovalPolicy.Sole, HasSafeguards: false })
-            await call.RequireNoResetAsync(call.Organization);
         var calendar = await CalendarChangeAsync(call);
         if (calendar is not null && call.Organization.Version == ExpectedVersion)
             await calendar.MarkAsync(call);
@@ -31,11 +27,7 @@ internal sealed record UpdateOrganization(OrganizationTexts Changes, int Expecte
             await HolidayProposal.SubmitAsync(call, calendar);
             await call.Get<IMeetingCalendar>().FollowAsync(call, calendar);
         }
-        if (Changes.HasSafeguards is not false || !changed.HasSafeguards
-            || changed.Version != ExpectedVersion + 1)
-            return changed;
-        await SafeguardsProposal.SubmitAsync(call);
-        return await call.ShownAsync(call.Organization);
+        return changed;
     }
 
     private static PublicProfile Checked(PublicProfile typed, string? country)

@@ -145,7 +145,7 @@ public static class DemoCommand
         var report = DemoReport.Read(node, stage.Books, story, elapsed.ElapsedMilliseconds) with
         {
             Pages = api?.Pages,
-            Api = api is null ? null : await DemoApi.OpenAsync(stage, api.Endpoint, guests.StopCalendarAsync),
+            Api = api is null ? null : await DemoApi.OpenAsync(guests.Sole, api.Endpoint, guests.StopCalendarAsync),
         };
         if (print.IsJson) print.Json(report);
         else report.Print(print, story.DeclineReasons, isKept ? settings.DataFolder : null, api is not null);

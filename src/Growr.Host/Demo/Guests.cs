@@ -24,7 +24,6 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
     {
         var staff = new Staff(stage, _password);
         var members = await Members.JoinAsync(stage, staff, regular: "Halima Njeri");
-        await staff.RequireTwoAsync();
         await stage.ChangeAsync(new() { PublicProfile = DemoProfiles.Ahero });
         await DemoProfiles.PublishLogoAsync(stage);
         var investor = await staff.JoinAsync("Lakeside Fund", UserType.Investor);
@@ -41,6 +40,9 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
             StopCalendarAsync = StopCalendarAsync,
         };
     }
+
+    /// <summary>The lender at which one program can take a new member to a cash payout.</summary>
+    public Stage Sole => _neighbours.Sole;
 
     /// <summary>Lets a week go by.</summary>
     /// <returns>False once the calendar was stopped.</returns>

@@ -21,7 +21,7 @@ internal sealed class Investment(Stage stage, ProjectKey project, IntentId inten
         Stage stage, ProjectKey project, IDemoInvestor investor, Money amount)
     {
         var (intent, contractHash) = await investor.SignAsync(stage, project, amount);
-        await stage.DoAsync(stage.Admin, new CountersignContract(intent, contractHash));
+        await stage.DoAsync(stage.Treasurer, new CountersignContract(intent, contractHash));
         await stage.DoAsync(stage.Admin, new Fund(project, new IncomingFunding
         {
             SourceId = Source,

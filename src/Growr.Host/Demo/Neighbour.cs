@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
@@ -32,6 +33,7 @@ internal sealed class Neighbour(NeighbourPlan plan, Stage stage, ProjectKey proj
         {
             Name = namesakes == 0 ? plan.Name : $"{plan.Name} {namesakes + 1}",
             LegalName = plan.LegalName,
+            ApprovalPolicy = plan == NeighbourPlan.Tailors ? ApprovalPolicy.Sole : ApprovalPolicy.Strict,
         };
         await node.AddOrganizationAsync(organization);
         var stage = await Stage.OpenAsync(node, clock, organization.Id, Names.Of(plan.NamesFrom));

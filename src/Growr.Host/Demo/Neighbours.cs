@@ -13,10 +13,11 @@ internal sealed class Neighbours(Stage host, IDemoInvestor investor, DateOnly fi
     private readonly List<Neighbour> _lenders = [];
     private DateOnly _nextMeeting = firstMeeting;
 
-    /// <summary>Gives the cheapest lender two admins, and returns the one whom visitors can become.</summary>
-    public Task<User> OpenOfficeAsync(string password) =>
-        new Staff(_lenders.Single(lender => lender.Plan == NeighbourPlan.Tailors).Stage, password)
-            .OpenOfficeAsync("Ruth Awuor", "Susan Akoth");
+    /// <summary>The cheapest lender, whose only admin decides alone.</summary>
+    public Stage Sole => _lenders.Single(lender => lender.Plan == NeighbourPlan.Tailors).Stage;
+
+    /// <summary>Returns that admin, whom visitors can become.</summary>
+    public Task<User> OpenOfficeAsync(string password) => new Staff(Sole, password).HireAdminAsync("Ruth Awuor");
 
     /// <summary>Holds their meeting, if one comes before a day to which the host is about to go.</summary>
     /// <param name="day">The host's next day.</param>

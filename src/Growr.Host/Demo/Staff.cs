@@ -11,24 +11,22 @@ namespace Growr.Host.Demo;
 /// <param name="password">They all have the same.</param>
 internal sealed class Staff(Stage stage, string password)
 {
-    /// <summary>The stage's admin gets an account, and a colleague for second approvals.</summary>
+    /// <summary>The stage's admin gets an account.</summary>
+    public async Task<User> HireAdminAsync(string name)
+    {
+        var admin = await JoinAsync(name, UserType.OriginatorAdmin);
+        stage.Admin = stage.Admin with { User = admin.Id };
+        return admin;
+    }
+
+    /// <summary>The same, with a colleague for second approvals.</summary>
     public async Task<(User Admin, User Treasurer)> HireAdminsAsync(string admin, string treasurer)
     {
-        var first = await JoinAsync(admin, UserType.OriginatorAdmin);
+        var first = await HireAdminAsync(admin);
         var second = await JoinAsync(treasurer, UserType.OriginatorAdmin);
-        stage.Admin = stage.Admin with { User = first.Id };
+        stage.Treasurer = stage.Treasurer with { User = second.Id };
         return (first, second);
     }
-
-    /// <summary>Sets up an office in which two admins approve, so that nothing on Today asks for that.</summary>
-    public async Task<User> OpenOfficeAsync(string admin, string treasurer)
-    {
-        var hired = await HireAdminsAsync(admin, treasurer);
-        await RequireTwoAsync();
-        return hired.Admin;
-    }
-
-    public Task RequireTwoAsync() => stage.ChangeAsync(new() { ApprovalPolicy = ApprovalPolicy.Strict });
 
     /// <summary>Somebody is invited and registers. The operator confirms that staff are separate people.</summary>
     public async Task<User> JoinAsync(string name, UserType type)

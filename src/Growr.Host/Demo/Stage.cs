@@ -25,6 +25,7 @@ internal sealed class Stage
     {
         (_gate, _clock, Tenant, _endOfDay) = (gate, clock, tenant, new EndOfDay(gate.Node, tenant));
         Admin = new Caller(Role.OriginatorAdmin, new ActorId("admin"), tenant, Session);
+        Treasurer = Admin with { User = new("treasurer") };
     }
 
     /// <summary>Ends the story before its next step.</summary>
@@ -32,6 +33,9 @@ internal sealed class Stage
 
     /// <summary>Has no account, unless a served demo has made one.</summary>
     public Caller Admin { get; set; }
+
+    /// <summary>The second admin, of whom the same holds.</summary>
+    public Caller Treasurer { get; set; }
 
     /// <summary>Visits all borrowers.</summary>
     public Caller Agent { get; private set; } = null!;
@@ -69,7 +73,8 @@ internal sealed class Stage
         if (await node.Dates.OfAsync(tenant) is null)
             (await node.Dates.OpenAsync(node.FindOrganization(tenant)!, new("first-day"), ActorId.System))
                 .OrThrow();
-        var (phone, code) = await stage.InviteAsync(UserType.OriginatorAgent, agentName);
+        // The agent is the second person for cash, and so is not set up by the admin who orders it.
+        var (phone, code) = await stage.InviteAsync(UserType.OriginatorAgent, agentName, by: stage.Treasurer);
         var agent = await stage.DoAsync(Caller.Public, new RegisterOriginator(code, Phone: phone, Pin: stage.Pin));
         stage.Agent = new Caller(Role.OriginatorAgent, agent.User.Id, tenant, Session);
         return stage;
@@ -86,7 +91,7 @@ internal sealed class Stage
     /// <summary>An admin invites somebody, who registers and is assigned to the agent.</summary>
     public async Task<Caller> RegisterAsync(string name)
     {
-        var (phone, code) = await InviteAsync(UserType.Borrower, name);
+        var (phone, code) = await InviteAsync(UserType.Borrower, name, Admin);
         return await RegisterAsync(phone, code);
     }
 
@@ -118,7 +123,7 @@ internal sealed class Stage
             throw new InvalidOperationException($"The story went wrong: {_endOfDay.Late.First().Value.Message}");
     }
 
-    private async Task<(string Phone, string Code)> InviteAsync(UserType type, string name)
+    private async Task<(string Phone, string Code)> InviteAsync(UserType type, string name, Caller by)
     {
         string phone;
         // 555-0100 to 555-0199 are kept for fiction in North America, so no message ever reaches a stranger.
@@ -129,7 +134,7 @@ internal sealed class Stage
         }
         while (!TypedPhone.IsMobile(phone)
             || await _gate.Get<UserAccounts>().FindAsync(Contact.Phone(phone)!) is not null);
-        var invited = await DoAsync(Admin, new AddMember(new NewMember { Type = type, Name = name, Phone = phone }));
+        var invited = await DoAsync(by, new AddMember(new NewMember { Type = type, Name = name, Phone = phone }));
         return (phone, invited.Otp!);
     }
 

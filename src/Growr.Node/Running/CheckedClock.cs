@@ -11,8 +11,6 @@ internal sealed class CheckedClock(TimeProvider machine) : TimeProvider
     // The check is in the clock, because checks wherever code expires, deletes or signs would miss the next such place.
     // One wrong PIN could then lock an account until next year.
 
-    public const int GapDaysMax = 31;
-
     private Reading _accepted = new(machine.GetUtcNow(), machine.GetTimestamp(), JumpMax);
     private Func<bool> _lends = () => false;
 
@@ -32,11 +30,10 @@ internal sealed class CheckedClock(TimeProvider machine) : TimeProvider
     /// <param name="lends">Whether the node has an organization whose days follow the calendar.</param>
     /// <param name="wasInDoubt">Whether the node ended in doubt. Its jump must not pass as time for which it was off.
     /// </param>
-    /// <param name="isSafeguarded">Whether some of them close days here, and all of those have the safeguards.</param>
-    public void Begin(DateTimeOffset? accepted, Func<bool> lends, bool wasInDoubt = false, bool isSafeguarded = false)
+    public void Begin(DateTimeOffset? accepted, Func<bool> lends, bool wasInDoubt = false)
     {
         _lends = lends;
-        var aheadMax = wasInDoubt ? JumpMax : isSafeguarded ? SafeguardedGapMax : GapMax;
+        var aheadMax = wasInDoubt ? JumpMax : GapMax;
         _accepted = new(accepted ?? machine.GetUtcNow(), machine.GetTimestamp(), aheadMax);
         // Once a reading is accepted, the node runs, and only the smaller jump is allowed.
         Read();
@@ -71,12 +68,11 @@ internal sealed class CheckedClock(TimeProvider machine) : TimeProvider
 
     private sealed record Reading(DateTimeOffset At, long Timestamp, TimeSpan AheadMax);
 
-    private static readonly TimeSpan GapMax = TimeSpan.FromDays(GapDaysMax);
     private static readonly TimeSpan JumpMax = TimeSpan.FromDays(1);
     private static readonly TimeSpan NotedEvery = TimeSpan.FromSeconds(1);
 
     // A weekend must pass without a question, and the newest event can be from the midnight that began Friday.
-    private static readonly TimeSpan SafeguardedGapMax = TimeSpan.FromDays(4);
+    private static readonly TimeSpan GapMax = TimeSpan.FromDays(4);
 }
 
 internal static class CheckedTime

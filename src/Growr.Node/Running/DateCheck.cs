@@ -23,11 +23,8 @@ internal sealed class DateCheck(GrowrNode node) : Job<WholeNode>("date-check")
     public void Begin()
     {
         // One that has moved away closes no days, so time without events does not show that the node was off.
-        var closing = node.Organizations.Where(one => !one.IsSandbox && one.Move is null).ToList();
-        // A doubt stops the whole node, and so also a program whose organization has not asked for safeguards.
-        _clock?.Begin(node.Folder.Journal.NewestInstant(), () => node.Organizations.Any(one => !one.IsSandbox),
-            wasInDoubt: File.Exists(DoubtMark),
-            isSafeguarded: closing is not [] && closing.TrueForAll(one => one.IsSafeguarded));
+        _clock?.Begin(node.Folder.Journal.NewestInstant(),
+            () => node.Organizations.Any(one => !one.IsSandbox && one.Move is null), File.Exists(DoubtMark));
         if (_clock is { Doubts: true, Today: { } today } && !TryConfirm(today))
             node.Settings.Log.LogError("--today names {Today:O}, which is not the date of the clock.", today);
     }

@@ -1,7 +1,9 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
+using Growr.Node.Upgrades;
 
 namespace Growr.Node.Running;
 
@@ -41,8 +43,8 @@ public sealed class OrganizationFile(string folder) : OrganizationList
 
     /// <exception cref="JsonException">The bytes are not those of such a file.</exception>
     internal static IReadOnlyList<Organization> Parse(byte[] file) =>
-        JsonSerializer.Deserialize<List<Organization?>>(file, Options) is { } read && !read.Contains(null)
-            ? [.. read.OfType<Organization>()]
+        JsonSerializer.Deserialize<List<JsonObject?>>(file, Options) is { } read
+            ? read.ConvertAll(stored => BasicPolicy.ReadOrganization(stored, Options))
             : throw new JsonException("null is not an organization.");
 
     private IReadOnlyList<Organization> Load()

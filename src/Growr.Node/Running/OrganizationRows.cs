@@ -1,7 +1,9 @@
 using System.Data.Common;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Node.Upgrades;
 
 namespace Growr.Node.Running;
 
@@ -145,19 +147,17 @@ internal sealed class OrganizationRows : OrganizationList
     {
         try
         {
-            if (JsonSerializer.Deserialize<Organization>(content, Options) is { } organization)
-                return organization;
+            return BasicPolicy.ReadOrganization(JsonSerializer.Deserialize<JsonObject>(content, Options), Options);
         }
         catch (JsonException wrong)
         {
             throw Unreadable(id, wrong);
         }
-        throw Unreadable(id, null);
     }
 
-    private static UserError Unreadable(string id, JsonException? wrong) =>
+    private static UserError Unreadable(string id, JsonException wrong) =>
         new(
-            $"The organization {id} in the database cannot be read{(wrong is null ? "" : $" ({wrong.Path})")}. If "
+            $"The organization {id} in the database cannot be read ({wrong.Path}). If "
                 + "a newer growr has changed it, use that release for all members."
         );
 

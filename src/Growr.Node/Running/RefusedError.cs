@@ -3,7 +3,7 @@ using Growr.Actors.Common;
 namespace Growr.Node.Running;
 
 /// <summary>A no with its code, on its way to the client.</summary>
-internal sealed class RefusedError(Refusal refusal) : Exception(refusal.Message)
+internal class RefusedError(Refusal refusal) : Exception(refusal.Message)
 {
     public RefusedError(string code, string message, string? field = null)
         : this(new Refusal(code, message) { Field = field }) { }

@@ -50,7 +50,7 @@ public sealed class AdminAccountTests
             Assert.Equal((order, isOnePerson, false), (order, IsRefused(Amina), IsRefused(Brian)));
 
             bool IsRefused(AdminAccount second) =>
-                ApprovalRule.RefusalOf(Approvers.TwoPersons, account, ActTime.At(Hour(act)), second) is not null;
+                ApprovalRule.RefusalOf(ApprovalPolicy.Strict, account, ActTime.At(Hour(act)), second) is not null;
         }
 
         static bool IsOpenAfter(string steps) => steps.LastIndexOf('O') > steps.LastIndexOf('C');
@@ -89,7 +89,7 @@ public sealed class AdminAccountTests
         Assert.Equal((isRefused, false), (IsRefused(Amina), IsRefused(Brian)));
 
         bool IsRefused(AdminAccount second) =>
-            ApprovalRule.RefusalOf(Approvers.TwoPersons, account, ActTime.At(Hour(act)), second) is not null;
+            ApprovalRule.RefusalOf(ApprovalPolicy.Strict, account, ActTime.At(Hour(act)), second) is not null;
     }
 
     private static DateTimeOffset Hour(int number) => DateTimeOffset.UnixEpoch.AddHours(number);

@@ -193,15 +193,13 @@ public sealed class PresentationGatewayTests : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData(6, true, Codes.StatusUnavailable)]
-    [InlineData(5, true, null)]
-    [InlineData(600, false, null)]
-    public async Task A_payout_can_wait_for_a_list_that_is_as_new_as_its_application(
-        int minutesOld, bool needsNewList, string? code)
+    [InlineData(6, Codes.StatusUnavailable)]
+    [InlineData(5, null)]
+    public async Task A_payout_waits_for_a_list_that_is_as_new_as_its_application(int minutesOld, string? code)
     {
         await Verified(await Answer("c2"));
         _verifier.ListSignedAt = _clock.GetUtcNow().AddMinutes(-minutesOld);
-        Assert.Equal(code, (await _gateway.LostSince(Id, [], needsNewList))?.Code);
+        Assert.Equal(code, (await _gateway.LostSince(Id, []))?.Code);
     }
 
     public async ValueTask DisposeAsync() => await _entities.DisposeAsync();

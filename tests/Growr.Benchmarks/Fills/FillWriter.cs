@@ -68,7 +68,10 @@ internal static class FillWriter
         Gate gate, Fill fill, FilledLender lender, List<MadeEvent> events, CancellationToken stop)
     {
         var (node, folder) = (gate.Node, gate.Node.Folder.Path);
-        var named = Cooperative.Named(lender.IsNeighbour ? "Neighbour" : "Lender");
+        var named = Cooperative.Named(lender.IsNeighbour ? "Neighbour" : "Lender") with
+        {
+            ApprovalPolicy = ApprovalPolicy.Sole,
+        };
         await OlderOrganizations.AddAsync(node, named with { Id = lender.Tenant, TimeZone = Fill.Zone });
         var admin = await SignInAsync(gate, lender.Tenant, lender.IsNeighbour ? 1 : 0);
         await File.WriteAllTextAsync(Fill.TokenFile(folder, lender), admin.Refresh.Reveal(), stop);

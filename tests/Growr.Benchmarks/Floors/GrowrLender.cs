@@ -87,7 +87,10 @@ internal sealed class GrowrLender(NodeProcess node, Office office, CancellationT
     public async Task ConnectAsync(MomoSim provider)
     {
         var settings = MomoSim.MpesaSettings.Take(3).Select(one => new { name = one.Key, one.Value });
-        var rail = await office.Admin.AskAsync(Connect, new { id = Ids.NewRandom(), provider.Url, settings });
+        var proposed = await office.Admin.AskAsync(Connect, new { id = Ids.NewRandom(), provider.Url, settings });
+        var proposal = proposed.GetProperty("proposal").GetProperty("id").GetString();
+        var approval = new { password = AdminWork.Password, reason = "Our paybill" };
+        var rail = await office.Admin.AskAsync(ConfirmProvider, new { id = Ids.NewRandom(), proposal, approval });
         _confirmation = new(rail.GetProperty("confirmationUrl").GetString()!);
     }
 
@@ -153,7 +156,13 @@ internal sealed class GrowrLender(NodeProcess node, Office office, CancellationT
 
     private const string Connect = """
         mutation($id: ID!, $url: String!, $settings: [RailSettingInput!]!) {
-          connectRail(commandId: $id, provider: "MPESA", url: $url, settings: $settings) { confirmationUrl } }
+          connectRail(commandId: $id, provider: "MPESA", url: $url, settings: $settings) { proposal { id } } }
+        """;
+
+    private const string ConfirmProvider = """
+        mutation($id: ID!, $proposal: ID!, $approval: SoleApprovalInput!) {
+          confirmRail(commandId: $id, provider: "MPESA", proposalId: $proposal, approval: $approval) {
+            confirmationUrl } }
         """;
 
     private const string FindArrival =

@@ -29,6 +29,7 @@ public sealed class MoneyCommandTests
         "ListOrganization", "SetNodeTrust", "AcceptNewBooks", "SetPartner", "RemovePartner", "ShareRecord",
         "LinkRecord",
         // These set an organization's access, limits and policy. Each office keeps its policy.
+        "ChooseSolePolicy",
         "SetUpNode", "ConfirmPolicyRequest", "RejectPolicyRequest", "SetOrganizationQuota", "AllowSupport",
         "SuspendOrganization", "ResumeOrganization", "SetOrganizationNames",
         // This removes all books together, and has guards of its own for money that is still owed.

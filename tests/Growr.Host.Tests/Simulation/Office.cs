@@ -171,7 +171,7 @@ internal sealed class Office(SimulatedNode node, TenantId tenant, ApprovalPolicy
     {
         var (phone, lender) = (node.NewPhone(), new Lender(node.Gate, tenant));
         var invited = await lender.DoAsync(new AddMember(new() { Type = type, Name = name, Phone = phone }),
-            type == UserType.Borrower ? await AgentAsync(agent) : Admin);
+            type == UserType.Borrower ? await AgentAsync(agent) : Second);
         return await lender.RegisterAsync(
             (new(phone, new(UserLifecycle.RoleOf(type), invited.User.Id, tenant, "test")), invited.Otp!));
     }

@@ -2,21 +2,17 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Host.Tests.Simulation;
 
-/// <summary>The same checks in offices with the two default approval policies.</summary>
+/// <summary>The same checks in offices under SOLE.</summary>
 public sealed class PolicyStoryTests
 {
-    [Theory, Slow]
-    [InlineData(ApprovalPolicy.Sole)]
-    [InlineData(ApprovalPolicy.Basic)]
-    public Task A_story_passes_all_checks(ApprovalPolicy policy) => PlayAsync(policy, Depth.Seed, count: 2);
+    [Fact, Slow]
+    public Task A_story_passes_all_checks() => PlayAsync(ApprovalPolicy.Sole, Depth.Seed, count: 2);
 
-    [Theory, Requires(Need.Deep)]
-    [InlineData(ApprovalPolicy.Sole)]
-    [InlineData(ApprovalPolicy.Basic)]
-    public async Task Many_stories_pass_all_checks(ApprovalPolicy policy)
+    [Fact, Requires(Need.Deep)]
+    public async Task Many_stories_pass_all_checks()
     {
         for (var first = 0; first < 100; first += 10)
-            await PlayAsync(policy, Depth.Seed + first, count: 10);
+            await PlayAsync(ApprovalPolicy.Sole, Depth.Seed + first, count: 10);
     }
 
     private static async Task PlayAsync(ApprovalPolicy policy, int firstSeed, int count)

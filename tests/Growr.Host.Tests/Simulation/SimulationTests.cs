@@ -7,7 +7,7 @@ using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Simulation;
 
-// LIMIT: the stories under SOLE and BASIC (PolicyStoryTests) have no fund, and no admin who acts alone.
+// LIMIT: the stories under SOLE (PolicyStoryTests) have no fund, and no admin who acts alone.
 // LIMIT: an office has one currency, and at most one investor on another node. A second project has no investors, and
 // then the public figures are not compared.
 /// <summary>Plays seeded stories of a cooperative on a whole node; see docs/internals/simulation.md.</summary>

@@ -1,5 +1,6 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
@@ -15,7 +16,9 @@ using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
+using Growr.Features.Rails.Watching;
 using Growr.Host.Demo;
+using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Support;
@@ -143,14 +146,33 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     }
 
     public Task<RailView> ConnectAsync(ProviderKind kind, Uri url, IReadOnlyDictionary<string, string> settings) =>
-        DoAsync(new ConnectRail(kind.Name, $"{url}", [.. settings.Select(one => new RailSetting(one.Key, one.Value))]));
+        ConnectAsync(new(kind.Name, $"{url}", [.. settings.Select(one => new RailSetting(one.Key, one.Value))]));
 
-    public async Task<(Member Member, string Code)> InviteAsync(string name, UserType type = UserType.Borrower)
+    /// <summary>The second admin confirms an account that is new.</summary>
+    public async Task<RailView> ConnectAsync(ConnectRail connect)
+    {
+        var rail = await DoAsync(connect);
+        return rail.Proposal is { } proposal
+            ? await DoAsync(new ConfirmRail(connect.Provider, proposal.Id), SecondAdmin)
+            : rail;
+    }
+
+    /// <summary>Enters capital, and the second admin confirms it if it waits.</summary>
+    public async Task<FundingRowView> PostAsync(ProjectKey project, Command<FundingRowView> entry)
+    {
+        var posted = await DoAsync(entry);
+        return posted.Status == FundingRowStatus.Proposed
+            ? await DoAsync(new ConfirmFunding(project, posted.Row.Key), SecondAdmin)
+            : posted;
+    }
+
+    public async Task<(Member Member, string Code)> InviteAsync(
+        string name, UserType type = UserType.Borrower, Caller? by = null)
     {
         var phone = $"+25471{Interlocked.Increment(ref _phones):D7}";
         var invited = await DoAsync(
             new AddMember(new() { Type = type, Name = name, Phone = phone }),
-            type == UserType.Borrower ? Agent.Caller : Admin);
+            by ?? (type == UserType.Borrower ? Agent.Caller : Admin with { User = new("founder") }));
         var caller = new Caller(UserLifecycle.RoleOf(type), invited.User.Id, tenant, "test");
         return (new(phone, caller), invited.Otp ?? await CodeOf!(phone));
     }

@@ -10,13 +10,14 @@ internal sealed class Branch
 {
     private readonly Dictionary<string, ApiClient> _borrowers = [];
     private ApiClient _admin = null!;
+    private ApiClient? _secondAdmin;
     private ApiClient _agent = null!;
     private string _project = "";
 
-    public static async Task<Branch> OpenAsync(Uri endpoint, string setupCode)
+    public static async Task<Branch> OpenAsync(Uri endpoint, string setupCode, Staffing staffing = Staffing.Sole)
     {
         var branch = new Branch();
-        await branch.RegisterAsync(new ApiClient(endpoint), setupCode);
+        await branch.RegisterAsync(new ApiClient(endpoint), setupCode, staffing);
         await branch.OpenProjectAsync();
         return branch;
     }
@@ -27,6 +28,8 @@ internal sealed class Branch
         Task<ApiClient> RenewAsync(ApiClient person) =>
             new ApiClient(endpoint).SignedInAsync("refreshToken", $"refreshToken: \"{person.Refresh}\"");
         (_admin, _agent) = (await RenewAsync(_admin), await RenewAsync(_agent));
+        if (_secondAdmin is not null)
+            _secondAdmin = await RenewAsync(_secondAdmin);
         foreach (var (loan, borrower) in _borrowers.ToList())
             _borrowers[loan] = await RenewAsync(borrower);
     }
@@ -66,6 +69,17 @@ internal sealed class Branch
 
     public Task HandOverAsync(string order) => DoAsync(_agent, "confirmDisbursement", order);
 
+    /// <returns>The code of the refusal; null if the cash was handed over.</returns>
+    public async Task<string?> TryHandOverAsync(string order, bool bySecondAdmin) =>
+        await (bySecondAdmin ? _secondAdmin! : _agent).CodeAsync(Mutation("confirmDisbursement", order, "key"));
+
+    /// <returns>The code of the refusal; null if the policy is SOLE now.</returns>
+    public async Task<string?> TryChooseSoleAsync(string password = ApiClient.Password) => await _admin.CodeAsync(
+        Mutation("chooseSolePolicy", $$"""approval: { password: "{{password}}", reason: "I work alone." }""", "id"));
+
+    public async Task<string> PolicyAsync() =>
+        $"{Only(await _admin.DataAsync("{ myOrganizations { approvalPolicy mayChooseSole } }"))[0]}";
+
     public async Task RepayAsync(string loan, int amount)
     {
         var payment = await DoAsync(_agent, "requestPaymentCode", $"loanKey: \"{loan}\", amount: {Kes(amount)}");
@@ -84,20 +98,26 @@ internal sealed class Branch
             .Order(StringComparer.Ordinal));
     }
 
-    private async Task RegisterAsync(ApiClient anybody, string setupCode)
+    private async Task RegisterAsync(ApiClient anybody, string setupCode, Staffing staffing)
     {
         var @operator = await anybody.SignedInAsync(
             "registerOperator",
             $"setupCode: \"{setupCode}\", name: \"Olive\", email: \"olive@node.example\", {Password}");
         var zone = NoonZone.Name;
+        var policy = staffing == Staffing.Sole ? "approvalPolicy: SOLE" : "";
         var organization = await DoAsync(@operator, "createOrganization", $$"""
             organization: { name: "Ahero", legalName: "Ahero Growers", kind: COOPERATIVE, country: "KE",
-              timeZone: "{{zone}}", currency: "KES" }
+              timeZone: "{{zone}}", currency: "KES" {{policy}} }
             """, "id");
-        var admin = await JoinAsync(
-            @operator, $"ORIGINATOR_ADMIN, organizationId: \"{organization}\"",
-            "email: \"amina@ahero.example\"", Password);
+        var type = $"ORIGINATOR_ADMIN, organizationId: \"{organization}\"";
+        var admin = await JoinAsync(@operator, type, "email: \"amina@ahero.example\"", Password);
         _admin = (await admin.WithSecondFactorAsync(TimeProvider.System)).Client;
+        if (staffing is Staffing.TwoAdmins or Staffing.TwoAccounts)
+        {
+            var inviter = staffing == Staffing.TwoAdmins ? @operator : _admin;
+            var second = await JoinAsync(inviter, type, "email: \"baraka@ahero.example\"", Password);
+            _secondAdmin = (await second.WithSecondFactorAsync(TimeProvider.System)).Client;
+        }
         _agent = await JoinAsync(_admin, "ORIGINATOR_AGENT", "phone: \"+254711000001\"", Pin);
     }
 
@@ -163,3 +183,6 @@ internal sealed class Branch
          "rule":{"==":[{"var":"mem.standing"},"GOOD"]}}
         """;
 }
+
+/// <summary>Who the admins are. All but the first leave the policy to the release.</summary>
+public enum Staffing { Sole, OneAdmin, TwoAdmins, TwoAccounts }

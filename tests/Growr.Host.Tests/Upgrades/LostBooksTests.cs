@@ -1,11 +1,13 @@
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
+using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Erasures;
 using Growr.Features.Imports;
 using Growr.Features.Loans;
 using Growr.Host.Tests.Backup;
+using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Node.Running;
 using Growr.Host.Tests.Support;
@@ -91,6 +93,7 @@ public sealed class LostBooksTests
         var scope = Gate.ScopeOf(lender.Admin, MemberImport.Use.Access);
         await UploadAsync("Name,Phone\nWanjiru Kamau,+254711000777",
             file => lender.Gate.Get<MemberImport>().RunAsync(lender.Admin, scope, file, form));
+        await lender.ChooseAsync(ApprovalPolicy.Sole);
         await UploadAsync("Phone,Loan amount,Date issued,Term,Principal balance,Next due date\n"
             + $"+254711000777,12000,{today.AddDays(-45):O},12,9000,{today.AddDays(6):O}",
             file => lender.Gate.Get<LoanImport>().RunAsync(lender.Admin, file, form));

@@ -58,6 +58,36 @@ public sealed class ReleasedProgramTests(PostgresServer server) : IAsyncLifetime
         Assert.False((await _running.JsonAsync()).TryGetProperty("setupCode", out var code) && code.GetString() != null);
     }
 
+    [Theory, InlineData(Staffing.OneAdmin), InlineData(Staffing.TwoAdmins), InlineData(Staffing.TwoAccounts)]
+    public async Task An_organization_under_BASIC_takes_a_repayment_and_pays_out_on_the_day_of_the_upgrade(
+        Staffing staffing)
+    {
+        await StartAsync(_released, "data", staffing);
+        await Branch.FundAsync("BANK1");
+        var running = await Branch.ApplyAsync();
+        await Branch.ApproveAndSignAsync(running);
+        await Branch.HandOverAsync(await Branch.OrderPayoutAsync(running));
+        var waiting = await Branch.ApplyAsync();
+        await StopAsync();
+
+        await StartAsync(Present, "data");
+
+        var hasTwo = staffing == Staffing.TwoAdmins;
+        Assert.Equal(Policy("STRICT", mayChoose: !hasTwo), await Branch.PolicyAsync());
+        await Branch.RepayAsync(running, 1_000);
+        await Branch.ApproveAndSignAsync(waiting);
+        var order = await Branch.OrderPayoutAsync(waiting);
+        Assert.Equal(Codes.Forbidden, await Branch.TryHandOverAsync(order, staffing == Staffing.TwoAccounts));
+        Assert.Equal(hasTwo ? Codes.IllegalState : Codes.Unauthenticated, await Branch.TryChooseSoleAsync("wrong"));
+        Assert.Equal(hasTwo ? Codes.IllegalState : null, await Branch.TryChooseSoleAsync());
+        Assert.Null(await Branch.TryHandOverAsync(order, bySecondAdmin: hasTwo));
+        Assert.Equal("DISBURSED 0.00, DISBURSED 1000.00", await Branch.LoansAsync());
+        Assert.Equal(Policy(hasTwo ? "STRICT" : "SOLE", mayChoose: false), await Branch.PolicyAsync());
+
+        static string Policy(string name, bool mayChoose) =>
+            $$"""{"approvalPolicy":"{{name}}","mayChooseSole":{{(mayChoose ? "true" : "false")}}}""";
+    }
+
     public async ValueTask InitializeAsync() => _released = await ReleasedProgram.FindAsync();
 
     public async ValueTask DisposeAsync()
@@ -78,13 +108,13 @@ public sealed class ReleasedProgramTests(PostgresServer server) : IAsyncLifetime
         Assert.True((await command.EndAsync()).ExitCode == 0, command.Log());
     }
 
-    private async Task StartAsync(string program, string folder)
+    private async Task StartAsync(string program, string folder, Staffing staffing = Staffing.Sole)
     {
         _running = Run(program, folder);
         var ready = await _running.JsonAsync();
         var endpoint = new Uri(ready.GetProperty("http").GetString()!);
         if (_branch is null)
-            _branch = await Branch.OpenAsync(endpoint, ready.GetProperty("setupCode").GetString()!);
+            _branch = await Branch.OpenAsync(endpoint, ready.GetProperty("setupCode").GetString()!, staffing);
         else
             await _branch.ReturnAsync(endpoint);
     }

@@ -72,7 +72,7 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
     {
         var client = call.GetProperty("by").GetString() is { } name ? await SessionAsync(name) : new(api.Endpoint);
         if (call.TryGetProperty("query", out var query))
-            return await client.AskAsync(Upgraded($"{query}"));
+            return await client.AskAsync(Upgraded($"{query}").Replace(" hasSafeguards ", " ", StringComparison.Ordinal));
         var address = new Uri(api.Endpoint, $"{call.GetProperty("path")}");
         if (call.TryGetProperty("form", out var form))
             return await UploadAsync(client, address, form);
@@ -101,6 +101,9 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
     private static IEnumerable<string> Values(JsonElement value, string path = "") => value.ValueKind switch
     {
         _ when path is ".errors[0].message" or ".errors[0].extensions.traceId" => [],
+        // They count auditors now.
+        _ when path is ".data.memberCounts" or ".data.members.totalCount" => [],
+        _ when path.EndsWith(".hasSafeguards", StringComparison.Ordinal) => [],
         JsonValueKind.String when path.EndsWith(".lastLoginAt", StringComparison.Ordinal) => [path],
         JsonValueKind.String when path.EndsWith(".meaning", StringComparison.Ordinal) => [path],
         JsonValueKind.Object => value.EnumerateObject().SelectMany(part => Values(part.Value, $"{path}.{part.Name}")),

@@ -54,7 +54,7 @@ public sealed record Statement
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public StatedHealth? Health { get; init; }
 
-    /// <summary>How the lender approves its decisions; null for BASIC with nothing to report.</summary>
+    /// <summary>How the lender approves its decisions; null for BASIC, from a node before release 2.0.0.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LenderApprovals? Approvals { get; init; }
 

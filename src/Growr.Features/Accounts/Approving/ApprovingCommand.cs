@@ -3,7 +3,7 @@ namespace Growr.Features.Accounts.Approving;
 /// <summary>A command that can complete a decision of <see cref="Actors.Tenancy.ApprovalRule"/>.</summary>
 internal abstract record ApprovingCommand<TAnswer> : Command<TAnswer>, IApproving
 {
-    /// <summary>Takes the place of the second admin under the approval policy SOLE. Other policies ignore it.</summary>
+    /// <summary>Takes the place of the second admin under the approval policy SOLE. STRICT ignores it.</summary>
     public SoleApproval? Approval { get; init; }
 }
 

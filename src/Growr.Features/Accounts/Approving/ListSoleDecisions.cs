@@ -2,7 +2,7 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Accounts.Approving;
 
-/// <summary>What admins have decided alone under the approval policies SOLE and BASIC; newest first.</summary>
+/// <summary>What admins have decided alone in the place of two persons; newest first.</summary>
 [Named("soleDecisions"), Needs(Act.ReadAuditLog)]
 internal sealed record ListSoleDecisions : ListQuery<Page<SoleDecision>>
 {

@@ -62,8 +62,8 @@ internal sealed class PolicyChanges(GrowrNode node, AdminAccounts admins, Outbox
         var count = new OrganizationChange.CountAdmin(admin.Id)
         {
             Command = new($"count:{command.Value}"),
-            IsSecond = organization.ApprovalPolicy == ApprovalPolicy.Sole && admin.Type == UserType.OriginatorAdmin
-                && await admins.HasSecondAsync(admin),
+            IsSecond = (organization.ApprovalPolicy == ApprovalPolicy.Sole || organization.MayChooseSole)
+                && admin.Type == UserType.OriginatorAdmin && await admins.HasTwoPersonsAsync(admin.Tenant),
         };
         if (count.IsSecond || organization.RequestAbout(admin.Id) is not null)
             node.ChangeOrganization(admin.Tenant, count).OrThrow();

@@ -59,18 +59,12 @@ internal abstract class ProposalKind<TChange>(ApprovalRule rule) : IProposalKind
 
     public virtual LoanKey? LoanOf(TChange change) => null;
 
-    /// <summary>The project whose investors are told if one person's two accounts have agreed.</summary>
-    public virtual ProjectKey? ProjectOf(TChange change) => null;
-
-    /// <summary>The investors who are told if BASIC has let one admin decide.</summary>
-    public virtual Affected InvestorsOf(TChange change) =>
-        ProjectOf(change) is { } project ? Affected.In(project) : Affected.All;
-
     /// <summary>What must be the same in a repeat of the command. Passwords are left out.</summary>
     public virtual string[] ContentOf(UseCase command)
     {
         var arguments = JsonSerializer.SerializeToNode<object>(command, ProposalJson.Options)!.AsObject();
         arguments.Remove("password");
+        arguments.Remove("secondFactor");
         arguments["approval"]?.AsObject().Remove("password");
         return [$"{command}", arguments.ToJsonString()];
     }

@@ -80,13 +80,8 @@ internal sealed class Proposals(
     /// Proposes a change that follows from a command about something else, which may have several. The approval of
     /// that command does not cover it.
     /// </summary>
-    public async Task FollowUpAsync<T>(Call call, ProposalKind<T> kind, string subject, T change) where T : class
-    {
-        var own = call with { ClientId = call.NewId($"{kind.Rule.Name} {subject}") };
-        var decides = call.Organization.ApprovalPolicy == ApprovalPolicy.Basic && call.May(Act.MoveLoans)
-            && await call.ResetHoldAsync(call.Organization) is null;
-        await (decides ? SubmitAsync(own, kind, subject, change) : RequestAsync(own, kind, subject, change));
-    }
+    public Task FollowUpAsync<T>(Call call, ProposalKind<T> kind, string subject, T change) where T : class =>
+        RequestAsync(call with { ClientId = call.NewId($"{kind.Rule.Name} {subject}") }, kind, subject, change);
 
     /// <summary>Makes the change of the proposal that the caller has read.</summary>
     public Task ConfirmAsync<T>(Call call, ProposalKind<T> kind, string subject, string readId) where T : class =>
@@ -177,10 +172,6 @@ internal sealed class Proposals(
             await ReopenAsync(call, kind, agreed.Ended?.Subject ?? subject, agreed.Ended);
             throw;
         }
-        if (agreed.IsAlone)
-            await approvals.TellAsync(call, kind.Rule, kind.InvestorsOf(agreed.Change), kind.LoanOf(agreed.Change));
-        if (kind.ProjectOf(agreed.Change) is { } project)
-            await approvals.TellInvestorsAsync(call, kind.Rule, agreed.Approved, project);
         if (kind.DoneNotice is { } notice)
             await outbox.TellAsync(notice, null, call.Tenant, call.Command);
         await store.WriteAsync(

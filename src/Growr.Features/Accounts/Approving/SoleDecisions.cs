@@ -9,13 +9,13 @@ namespace Growr.Features.Accounts.Approving;
 internal sealed class SoleDecisions(AccountsStore store, AccountKeys keys, ILoanReasons reasons)
 {
     /// <summary>Stores the reason before the decision is carried out, so that no crash leaves one without it.</summary>
-    public async Task KeepAsync(Call call, ApprovalRule rule, string? reason, LoanKey? loan)
+    public async Task KeepAsync(Call call, ApprovalRule rule, string reason, LoanKey? loan)
     {
         if (call.Receipt is not null)
             return;
         var id = IdOf(call);
         var box = call.Keys.SealAlike(id, Field,
-            reason is not null && loan is { } key ? await reasons.SealAsync(call, key, reason) : reason ?? "");
+            loan is { } key ? await reasons.SealAsync(call, key, reason) : reason);
         var row = new SoleDecisionRow(id, call.Tenant.Value, rule.Name, call.User.Value, call.Now, loan?.Value, box);
         await store.DoAsync(async db =>
         {
@@ -31,18 +31,6 @@ internal sealed class SoleDecisions(AccountsStore store, AccountKeys keys, ILoan
     /// <summary>Marks the call's decision, if it has one, once the command has succeeded.</summary>
     public static void MarkDone(Call call) =>
         call.WithAudit.Add(new("""UPDATE sole_decisions SET "IsDone" = TRUE WHERE "Id" = @p1""", IdOf(call)));
-
-    public Task<bool> IsDoneAsync(Call call) =>
-        store.DoAsync(async db => await db.FindAsync<SoleDecisionRow>(IdOf(call)) is { IsDone: true });
-
-    /// <summary>The loan of each decision of a kind that was made today; null for one without a loan.</summary>
-    public Task<List<string?>> LoansOfTodayAsync(Call call, ApprovalRule rule)
-    {
-        var (tenant, midnight) = (call.Tenant.Value, new DateTimeOffset(call.Now.UtcDateTime.Date, TimeSpan.Zero));
-        return store.DoAsync(db => db.Set<SoleDecisionRow>()
-            .Where(row => row.TenantId == tenant && row.Decision == rule.Name && row.At >= midnight && row.IsDone)
-            .Select(row => row.LoanKey).ToListAsync());
-    }
 
     public Task<List<SoleDecisionRow>> AllAsync(TenantId tenant) => store.DoAsync(db =>
         db.Set<SoleDecisionRow>().AsNoTracking().Where(row => row.TenantId == tenant.Value).ToListAsync());
@@ -84,7 +72,7 @@ internal sealed record SoleDecisionRow(
 /// <param name="By">ID of the admin.</param>
 /// <param name="At">When it was approved.</param>
 /// <param name="LoanKey">Key of the loan that it is about; null if there is none.</param>
-/// <param name="Reason">The reason in words; null under BASIC, and once the borrower's record is erased.</param>
+/// <param name="Reason">The reason in words; null if release 1.x took none, or the borrower is erased.</param>
 /// <param name="IsDone">False if the command was then refused, or its outcome is not known.</param>
 internal sealed record SoleDecision(
     string Decision, ActorId By, DateTimeOffset At, LoanKey? LoanKey, string? Reason, bool IsDone)

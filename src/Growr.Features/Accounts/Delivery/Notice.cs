@@ -63,10 +63,10 @@ internal enum Notice
     /// <summary>To an investor: a lender on another node has done either.</summary>
     LenderRelaxes,
 
-    /// <summary>To an organization's admins: one of them has decided what takes two persons under STRICT.</summary>
+    /// <summary>Only release 1.x has queued it, for admins: one of them has decided alone under BASIC.</summary>
     DecidedAlone,
 
-    /// <summary>To the investors whom such a decision concerns.</summary>
+    /// <summary>The same for the investors whom that decision concerns.</summary>
     InvestmentChanged,
 
     /// <summary>To a project's admins and investors: it breaks its senior terms, and still lends.</summary>
@@ -101,4 +101,7 @@ internal enum Notice
 
     /// <summary>To an organization's admins: somebody has made one of them a code for a new password.</summary>
     AdminPasswordCode,
+
+    /// <summary>To an investor: the account has a new authenticator.</summary>
+    AuthenticatorSet,
 }

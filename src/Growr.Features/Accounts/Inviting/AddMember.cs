@@ -26,7 +26,7 @@ internal sealed record AddMember(NewMember Member) : Command<Invited>
         var contact = Member.HasNoPhone ? await CardAsync(call) : Member.ContactIn(call.Node.CountryOf(tenant));
         if (contact.IsPhone)
             contact = (await call.Get<UserAccounts>().KnownAsync(contact.Value))!;
-        await call.RequireMayInviteAsync(Member.Type, tenant);
+        await call.RequireMayInviteAsync(Member.Type);
         var invited = (await call.Get<Invitations>().InviteAsync(
             Member.Type, tenant, Member.CheckedName, contact, NewMember.CheckedLocale(Member.Locale), call.User,
             call.InviterTo(tenant), call.Command, call.Scope == Scope.BorrowersToInvite ? call.User : null,

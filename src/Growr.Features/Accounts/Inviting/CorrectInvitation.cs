@@ -22,10 +22,10 @@ internal sealed record CorrectInvitation(ActorId UserId, string Phone) : Command
                 + "and invite the right address.");
         // Whoever has reset the account of a key's owner does not have the key.
         if (call.Caller.Key is null)
-            await call.RequireNoResetAsync(call.Node.FindOrganization(found.Tenant));
+            await call.RequireNoResetAsync();
         var typed = Input.NewPhone(Phone, call.Node.CountryOf(found.Tenant));
         var phone = (await call.Get<UserAccounts>().KnownAsync(typed.Value))!;
         var corrected = (await call.Get<Members>().CorrectPhoneAsync(found, phone, call.Command)).OrThrow();
-        return (await call.Get<Invitations>().ResendAsync(corrected, call.Tenant, call.Command)).OrThrow();
+        return (await call.Get<Invitations>().ResendAsync(corrected, call.Tenant, call.Command, call.User)).OrThrow();
     }
 }

@@ -73,7 +73,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
 
     /// <summary>A new code for somebody who has not registered; the old one is worth nothing any more.</summary>
     /// <returns>The same for a repeated command. RATE_LIMITED after three in a day.</returns>
-    public async Task<Answer<Invited>> ResendAsync(User user, TenantId from, CommandId command, ActorId? admin = null)
+    public async Task<Answer<Invited>> ResendAsync(User user, TenantId from, CommandId command, ActorId? by = null)
     {
         if (UserLifecycle.After(user.Status, UserStep.Invite) is null && user.SignsInWith is null) return UserLifecycle.Impossible(user.Status, UserStep.Invite);
         var contact = Contact.Stored(user.SignsInWith!);
@@ -91,7 +91,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
             if (users.Waits(row, contact))
                 users.Bind(row, contact, await users.TakenInAsync(db, row, contact) is not []);
             door = users.Door("otp", contact, row);
-            await AdminAccounts.NoteAsync(db, row, admin, clock.GetUtcNow());
+            await AdminAccounts.NoteAsync(db, row, by, clock.GetUtcNow());
             row.Version++;
             if (channel is { } way) await outbox.AddAsync(db, row, way, from, command);
             return new Invited(users.Shown(row), channel is null ? code : null, channel);

@@ -25,6 +25,7 @@ internal sealed class MemberImports(
 
     /// <summary>Looks what becomes of some people of a list, and makes it so unless it is a dry run.</summary>
     /// <param name="tenant">Whose members they are.</param>
+    /// <param name="by">The admin who imports them, and could have listed a number of their own.</param>
     /// <param name="members">At most <see cref="AtOnce"/>, each with another phone and another number.</param>
     /// <param name="locale">The language new ones are spoken to in.</param>
     /// <param name="invites">Whether a code goes to whoever has not got one yet.</param>
@@ -32,6 +33,7 @@ internal sealed class MemberImports(
     /// <returns>What became of each, in their order.</returns>
     public async Task<List<MemberFate>> TakeAsync(
         TenantId tenant,
+        ActorId by,
         IReadOnlyList<ImportedMember> members,
         string locale,
         bool invites,
@@ -48,6 +50,8 @@ internal sealed class MemberImports(
             foreach (var member in members)
             {
                 var (fate, row) = await TakeAsync(db, tenant, member, known, locale);
+                if (fate.Outcome == MemberOutcome.New)
+                    await AdminAccounts.NoteAsync(db, row!, by, clock.GetUtcNow());
                 var isInvited = row is not null && invites && await InviteAsync(db, row, tenant);
                 found.Add(row is null ? fate : fate with { User = users.Shown(row), IsInvited = isInvited });
             }

@@ -15,9 +15,10 @@ internal sealed record ResendInvitation(ActorId UserId) : Command<Invited>
         await call.RequireKeysInvitationAsync(found);
         if (found.CardNumber is not null)
             call.RequireCardMaker();
-        await call.RequireMayInviteAsync(found.Type, found.Tenant);
-        return (await call.Get<Invitations>().ResendAsync(
-            found, call.InviterTo(found.Tenant), call.Command, call.AsAdmin())).OrThrow();
+        await call.RequireMayInviteAsync(found.Type);
+        ActorId? by = call.Caller.Role == Role.NodeOperator ? null : call.User;
+        return (await call.Get<Invitations>().ResendAsync(found, call.InviterTo(found.Tenant), call.Command, by))
+            .OrThrow();
     }
 
     // Whoever gets the code can come in as that person. So no organization gets that of an investor, whom another

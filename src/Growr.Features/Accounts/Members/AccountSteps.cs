@@ -1,3 +1,4 @@
+using Growr.Actors.Common;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
@@ -9,6 +10,9 @@ internal static class AccountSteps
 {
     /// <summary>Ends what an admin has set up, when that admin is removed or blocked.</summary>
     public static NodeBuilder OnDeparture(this NodeBuilder node, DepartureStep end) => node.Add(end);
+
+    /// <summary>Ends other ways into an account when it gets a new password. It can refuse the password.</summary>
+    public static NodeBuilder OnNewPassword(this NodeBuilder node, PasswordStep end) => node.Add(end);
 
     /// <summary>Deletes the rows of a user who is removed or erased.</summary>
     public static NodeBuilder DeletedWithAccount<TRow>(
@@ -33,6 +37,8 @@ internal delegate Task OrganizationKeyStep(AccountsDb db, AccountKeys keys, Tena
 internal delegate Task RetentionStep(AccountsDb db, DateTimeOffset now);
 
 internal delegate Task DepartureStep(AccountsDb db, UserRow admin);
+
+internal delegate Task PasswordStep(AccountsDb db, UserRow user, IReadOnlyList<ActorId>? keptKeys, DateTimeOffset now);
 
 internal delegate Task ClosingStep(AccountsDb db, string userId);
 

@@ -34,26 +34,25 @@ internal static class AdminAccess
 
     /// <summary>Call it before an admin or investor approves, signs or changes where money or data goes.</summary>
     /// <param name="call">A repeat passes.</param>
-    /// <param name="organization">The one that it concerns; null for a lender on another node.</param>
     /// <exception cref="RefusedError">FORBIDDEN; see <see cref="ResetHold"/>.</exception>
-    public static async Task RequireNoResetAsync(this Call call, Organization? organization)
+    public static async Task RequireNoResetAsync(this Call call)
     {
-        if (await call.ResetHoldAsync(organization) is { } refusal)
+        if (await call.ResetHoldAsync() is { } refusal)
             throw new RefusedError(refusal);
     }
 
     /// <summary>The same for work that goes on without the caller's approval.</summary>
     /// <returns>Null if the caller need not wait.</returns>
-    public static async Task<Refusal?> ResetHoldAsync(this Call call, Organization? organization) =>
-        call.Receipt is not null || organization is { IsSafeguarded: false }
+    public static async Task<Refusal?> ResetHoldAsync(this Call call) =>
+        call.Receipt is not null
             ? null
             : ResetHold.RefusalOf((await call.Get<UserAccounts>().FindAsync(call.User))?.Reset?.At, call.Now);
 
     /// <summary>An account that waits after a reset could otherwise act or read through one that it invites.</summary>
     /// <exception cref="RefusedError">FORBIDDEN.</exception>
-    public static Task RequireMayInviteAsync(this Call call, UserType type, TenantId tenant) =>
+    public static Task RequireMayInviteAsync(this Call call, UserType type) =>
         type is UserType.OriginatorAdmin or UserType.Auditor
-            ? call.RequireNoResetAsync(call.Node.FindOrganization(tenant))
+            ? call.RequireNoResetAsync()
             : Task.CompletedTask;
 
     /// <summary>Tells all admins of an organization what has happened to an account, if it is an admin's.</summary>

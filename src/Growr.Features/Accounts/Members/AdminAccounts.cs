@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;
 
-/// <summary>Keeps who has set up the accounts of staff, as <see cref="AdminAccount"/> needs it.</summary>
+/// <summary>Keeps who has set up the accounts of staff and borrowers, as <see cref="AdminAccount"/> needs it.</summary>
 internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, DoneCommands commands, TimeProvider clock)
 {
     public Task<AdminAccount> FindAsync(ActorId id) => store.DoAsync(db => FindAsync(db, id));
@@ -18,10 +18,28 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
         return (await OperatorsAsync(db, tenant.Value)).Exists(one => !one.IsApartFrom(account));
     });
 
-    /// <summary>Whether another active admin is a separate person from this one.</summary>
-    public Task<bool> HasSecondAsync(User admin) => store.DoAsync(async db =>
-        (await AdminsOf(db, admin.Tenant.Value).Where(row => row.Status == UserStatus.Active).ToListAsync())
-        .Exists(row => new AdminAccount(new(row.Id), SetUpBy(row)).IsApartFrom(new(admin.Id, admin.SetUpBy))));
+    /// <summary>Whether two of the active admins are separate persons.</summary>
+    public Task<bool> HasTwoPersonsAsync(TenantId tenant) => store.DoAsync(async db =>
+    {
+        var active = await AdminsOf(db, tenant.Value).Where(row => row.Status == UserStatus.Active).ToListAsync();
+        var accounts = active.ConvertAll(AccountOf);
+        return accounts.Exists(one => accounts.Exists(one.IsApartFrom));
+    });
+
+    /// <summary>Null for a borrower whom release 1.x has invited, and whom nobody has reset or confirmed since.
+    /// </summary>
+    public Task<AdminAccount?> FindBorrowerAsync(ActorId id) => store.DoAsync(async db =>
+        await db.Users.FindAsync(id.Value) is { SetUpBy: not null } row ? AccountOf(row) : null);
+
+    /// <summary>A second person has handed cash to the borrower, so the account is the borrower's own.</summary>
+    /// <param name="seen">The account as it was then. A reset that came since stays noted.</param>
+    public Task ConfirmBorrowerAsync(AdminAccount seen) => store.DoAsync(async db =>
+    {
+        var row = (await db.Users.FindAsync(seen.Id.Value))!;
+        Keep(row, new(seen.Id, [.. SetUpBy(row).Except(seen.SetUpBy)]));
+        row.Version++;
+        return true;
+    });
 
     /// <summary>Auditors are among them only if they vote.</summary>
     public Task<List<User>> UnconfirmedAsync(GrowrNode node) => store.DoAsync(async db => (await db.Users
@@ -57,16 +75,14 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
     });
 
     /// <summary>From now on the account counts as a person of its own.</summary>
-    /// <param name="id">Of an admin.</param>
+    /// <param name="id">Of an admin, agent or auditor.</param>
     /// <param name="by">Another admin; null for an operator.</param>
     /// <param name="command">A repeat confirms nothing that was changed since.</param>
-    /// <param name="isSafeguarded">True where a reset account waits a day.</param>
-    public Task<Answer<User>> ConfirmAsync(ActorId id, ActorId? by, CommandId command, bool isSafeguarded = false) =>
+    public Task<Answer<User>> ConfirmAsync(ActorId id, ActorId? by, CommandId command) =>
         store.DoAsync<Answer<User>>(async db =>
         {
             // The code of an open invitation may still be in the hands of whoever invited.
-            if (await db.Users.FindAsync(id.Value)
-                is not { Type: UserType.OriginatorAdmin or UserType.Auditor, Status: UserStatus.Active } row)
+            if (await db.Users.FindAsync(id.Value) is not { Status: UserStatus.Active } row || !IsStaff(row))
                 return new Refusal(Codes.IllegalState,
                     "Only the account of an admin who has registered and is not blocked can be confirmed.");
             var taken = await commands.TakeAsync(db, command, "confirm admin", id.Value);
@@ -81,7 +97,7 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
                     + "and yours. Ask an admin who has set up neither of them, or an operator, to confirm it."));
             // Tables keep the times of acts in whole milliseconds.
             var now = DateTimeOffset.FromUnixTimeMilliseconds(clock.GetUtcNow().ToUnixTimeMilliseconds());
-            Keep(row, AccountOf(row).Confirmed(now, isSafeguarded ? row.ResetAt : null));
+            Keep(row, AccountOf(row).Confirmed(now, row.ResetAt));
             // The maker of an unused code could otherwise take the account once it counts as a second person.
             row.EndCode();
             return users.Shown(row);
@@ -89,15 +105,15 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
 
     /// <summary>Notes, as part of a unit of work, who has invited, moved or reset an account.</summary>
     /// <param name="db">The unit of work.</param>
-    /// <param name="row">Only those of staff keep it.</param>
-    /// <param name="by">An admin; null for an operator.</param>
+    /// <param name="row">Only those of staff and borrowers keep it.</param>
+    /// <param name="by">An admin or agent; null for an operator.</param>
     /// <param name="now">When.</param>
     public static async Task NoteAsync(AccountsDb db, UserRow row, ActorId? by, DateTimeOffset now)
     {
-        if (row.Type is not (UserType.OriginatorAdmin or UserType.OriginatorAgent or UserType.Auditor))
+        if (!IsStaff(row) && (row.Type != UserType.Borrower || by is null))
             return;
         // Whoever has checked the account before this change must check it again.
-        if (row is { Type: UserType.OriginatorAdmin or UserType.Auditor, Status: UserStatus.Active })
+        if (IsStaff(row) && row.Status == UserStatus.Active)
             row.ProfileVersion++;
         var account = AccountOf(row);
         if (by is { } admin)
@@ -116,7 +132,7 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
             row.ResetBy = (by?.User ?? ActorId.System).Value;
             row.ResetAt = now;
         }
-        return NoteAsync(db, row, by?.Role == Role.OriginatorAdmin ? by.User : null, now);
+        return NoteAsync(db, row, by?.Role is Role.OriginatorAdmin or Role.OriginatorAgent ? by.User : null, now);
     }
 
     public static ImmutableArray<ActorId> SetUpBy(UserRow? row) =>
@@ -124,6 +140,9 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
 
     public static ImmutableArray<SetUpPeriod> PeriodsIn(string? json) =>
         json is null ? [] : JsonSerializer.Deserialize<ImmutableArray<SetUpPeriod>>(json, Wire);
+
+    private static bool IsStaff(UserRow row) =>
+        row.Type is UserType.OriginatorAdmin or UserType.OriginatorAgent or UserType.Auditor;
 
     private static AdminAccount AccountOf(UserRow row) =>
         new(new(row.Id), SetUpBy(row)) { SetUpAt = row.SetUpAt, Former = PeriodsIn(row.FormerSetUps) };

@@ -9,7 +9,7 @@ namespace Growr.Features.Accounts;
 /// whom the account is a second person already. An operator who may be behind the account (see `declareOperator`) only
 /// gives notice with the first call, and confirms with another after seven days. A second person turns SOLE to STRICT.
 /// </summary>
-/// <param name="UserId">ID of the admin's account, or of an auditor's who votes on loans.</param>
+/// <param name="UserId">ID of the account of an admin, an agent, or an auditor who votes on loans.</param>
 /// <param name="ExpectedVersion">`version` of the account that you have checked; CONFLICT if it has changed.</param>
 [Needs(Act.ManageUsers), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record ConfirmAdmin(ActorId UserId, int? ExpectedVersion = null) : Command<User>
@@ -26,9 +26,7 @@ internal sealed record ConfirmAdmin(ActorId UserId, int? ExpectedVersion = null)
                 $"This profile has changed and is now at version {admin.Version}. Read it again.", "expectedVersion");
         if (await policies.GiveNoticeAsync(call, admin))
             return admin;
-        var isSafeguarded = call.Node.FindOrganization(admin.Tenant) is { IsSafeguarded: true };
-        admin = (await call.Get<AdminAccounts>().ConfirmAsync(UserId, call.AsAdmin(), call.Command, isSafeguarded))
-            .OrThrow();
+        admin = (await call.Get<AdminAccounts>().ConfirmAsync(UserId, call.AsAdmin(), call.Command)).OrThrow();
         await policies.CountAsync(admin, call.Command);
         return admin;
     }

@@ -75,7 +75,7 @@ internal static class MemberAccess
         await call.RequireMayTakeAsync(user);
         // Payouts go to this number, and so do the codes that confirm cash.
         if (UserLifecycle.UsesPhone(user.Type))
-            await call.RequireNoResetAsync(call.Node.FindOrganization(user.Tenant));
+            await call.RequireNoResetAsync();
         return (user, UserLifecycle.UsesPhone(user.Type)
             ? Input.NewPhone(contact, call.Node.CountryOf(user.Tenant))
             : Input.Email(contact));

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 
@@ -8,8 +9,11 @@ namespace Growr.Features.Accounts;
 /// </summary>
 /// <param name="CurrentSecret">Your password or PIN until now.</param>
 /// <param name="Secret">The new one.</param>
+/// <param name="KeptKeys">The IDs of your API keys that stay; all others are revoked. It is needed if you have one.
+/// </param>
 [OwnAccount, TakesSecret, Essential, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
-internal sealed record ChangeSecret(string CurrentSecret, string Secret) : Command<bool>
+internal sealed record ChangeSecret(string CurrentSecret, string Secret, ImmutableArray<ActorId>? KeptKeys = null)
+    : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)
     {
@@ -40,7 +44,7 @@ internal sealed record ChangeSecret(string CurrentSecret, string Secret) : Comma
         await users.SecretChosenAsync(stored.OrThrow(), contact);
     }
 
-    private static async Task<Answer<UserRow>> StoreAsync(Call call, AccountsDb db, string hash, SessionEnd why)
+    private async Task<Answer<UserRow>> StoreAsync(Call call, AccountsDb db, string hash, SessionEnd why)
     {
         var row = (await db.Users.FindAsync(call.User.Value))!;
         // A reset or a block during the hashing has ended this session, and must not be overwritten.
@@ -49,6 +53,8 @@ internal sealed record ChangeSecret(string CurrentSecret, string Secret) : Comma
             return new Refusal(Codes.Unauthenticated, "Sign in again.");
         if (await call.Get<DoneCommands>().TakeAsync(db, call.Command, "secret", row.Id) is Answer<bool>.Refused reused)
             return reused.Refusal;
+        foreach (var step in call.Get<UserAccounts>().PasswordSteps)
+            await step(db, row, KeptKeys, call.Now);
         row.SecretHash = hash;
         row.EndCode();
         await Logins.EndAllAsync(db, row.Id, why, call.Now, kept: call.Caller.Session);

@@ -1,3 +1,6 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Delivery;
+
 namespace Growr.Features.Accounts;
 
 /// <summary>
@@ -12,6 +15,8 @@ internal sealed record ConfirmSecondFactor(string Code) : Command<SecondFactorVi
     {
         var codes = await call.EndingSessionsAsync(
             await call.Get<SecondFactors>().ConfirmAsync(call.User, Input.Factor(Code, Codes.OtpInvalid)!));
+        if (call.Caller.Role == Role.Investor)
+            await call.Get<Outbox>().TellAsync(Notice.AuthenticatorSet, call.User, call.Tenant, call.Command);
         var session = await call.Get<Logins>().BeginAsync(call.User, Proof.SecondFactor, call.Attempt);
         return new SecondFactorView([.. codes], session.Shown());
     }

@@ -20,7 +20,7 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
 
     /// <summary>Makes a code for a new PIN; one that was made before is worth nothing any more.</summary>
     /// <returns>The same for a repeated command. RATE_LIMITED after three in a day.</returns>
-    public async Task<Answer<PinReset>> AskAsync(User user, TenantId from, CommandId command)
+    public async Task<Answer<PinReset>> AskAsync(User user, TenantId from, CommandId command, ActorId by)
     {
         var contact = Contact.Stored(user.SignsInWith!);
         var subject = EntityId.Of(user.Tenant, "users", user.Id.Value);
@@ -38,6 +38,7 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
             if (UserLifecycle.After(row.Status, UserStep.ResetPin) is null) return UserLifecycle.Impossible(row.Status, UserStep.ResetPin);
             var expiresAt = clock.GetUtcNow() + Lifetime;
             (row.InvitationHash, row.InvitationExpiresAt) = (hash, expiresAt);
+            await AdminAccounts.NoteAsync(db, row, by, clock.GetUtcNow());
             row.Version++;
             if (channel is { } way) await outbox.AddAsync(db, row, way, from, made);
             return new PinReset(expiresAt, channel is null ? code : null, channel);
@@ -51,7 +52,8 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
 
     /// <summary>Somebody with the code chooses a PIN or a password. All sessions end, and the door that wrong ones have shut is open again; a second factor stays.</summary>
     /// <returns>Who it is, and the sessions to be ended.</returns>
-    public async Task<Answer<(User User, IReadOnlyList<EntityId> Ended)>> ChooseAsync(Contact contact, string code, string secret, Attempt attempt)
+    public async Task<Answer<(User User, IReadOnlyList<EntityId> Ended)>> ChooseAsync(
+        Contact contact, string code, string secret, Attempt attempt, IReadOnlyList<ActorId>? keptKeys = null)
     {
         var (step, why) = contact.IsPhone ? (UserStep.ResetPin, SessionEnd.PinReset) : (UserStep.ResetPassword, SessionEnd.PasswordReset);
         var types = Enum.GetValues<UserType>().Where(type => UserLifecycle.UsesPhone(type) == contact.IsPhone).ToList();
@@ -63,6 +65,8 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
         {
             if (await users.UseCodeAsync(db, invited, step, secretHash, attempt) is Answer<UserRow>.Refused no) return no.Refusal;
             var row = (await db.Users.FindAsync(invited.Id))!;
+            foreach (var end in users.PasswordSteps)
+                await end(db, row, keptKeys, clock.GetUtcNow());
             if (contact.IsPhone) row.PinResetAt = clock.GetUtcNow();
             // The maker of the code may have used it after somebody checked the account for its confirmation.
             if (row is { Type: UserType.OriginatorAdmin or UserType.Auditor, SetUpBy.Length: > 0 })

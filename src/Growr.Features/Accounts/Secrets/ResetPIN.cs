@@ -24,6 +24,6 @@ internal sealed record ResetPIN(string Phone) : Command<PinReset>
         if (call.Scope == Scope.BorrowersToInvite && !secrets.Reaches(phone))
             throw new RefusedError(Codes.RailUnavailable, "This node sends no text messages. Ask an admin of your "
                 + "organization to reset the PIN and hand over the code.");
-        return (await secrets.AskAsync(found, call.Tenant, call.Command)).OrThrow();
+        return (await secrets.AskAsync(found, call.Tenant, call.Command, call.User)).OrThrow();
     }
 }

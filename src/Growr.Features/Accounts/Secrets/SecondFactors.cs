@@ -86,6 +86,16 @@ internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserA
     public Task<bool> UseAsync(string user, string code) =>
         store.DoAsync(async db => await db.Users.FindAsync(user) is { TotpSecret: not null } row && await TakeAsync(db, row, code));
 
+    /// <summary>The same in a session, where wrong codes count as those for replacing the authenticator do.</summary>
+    public Task<Answer<bool>> ProveAsync(ActorId user, string code) =>
+        doors.GuessAsync<bool>(users.SecondFactorDoor(user), LockPolicy.Password,
+            async () => await UseAsync(user.Value, code) ? new Answer<bool>.Granted(true) : null, Wrong);
+
+    /// <summary>Whether an authenticator was set up since an instant. The sessions that this has ended show it.
+    /// </summary>
+    public Task<bool> IsNewerThanAsync(ActorId user, DateTimeOffset instant) => store.DoAsync(db => db.Sessions.AnyAsync(
+        row => row.UserId == user.Value && row.EndedBy == SessionEnd.SecondFactorChanged && row.EndedAt > instant));
+
     /// <summary>Somebody lost the authenticator and the recovery codes: signing in takes the password alone, until he sets up another one. Who may say so is decided before.</summary>
     /// <returns>Who it is, and the sessions to be ended; the same for a repeated command.</returns>
     public async Task<Answer<(User User, IReadOnlyList<EntityId> Ended)>> TakeAwayAsync(

@@ -12,7 +12,8 @@ internal sealed class CommandReceipts(AccountsStore store, AccountKeys keys, Tim
 {
     public const string Table = "command_receipts";
 
-    private static readonly string[] ProofsOfSender = ["Password", "Passphrase", "Pin", "Secret", "Approval"];
+    private static readonly string[] ProofsOfSender =
+        ["Password", "Passphrase", "Pin", "Secret", "Approval", "SecondFactor"];
 
     private static readonly JsonSerializerOptions WithoutProofs = new(WireTypes.JsonOptions())
     {

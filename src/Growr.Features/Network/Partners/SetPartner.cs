@@ -19,7 +19,7 @@ internal sealed record SetPartner(string OrganizationDid, ImmutableArray<string>
     protected override async Task<Partner> RunAsync(Call call)
     {
         call.NeedsLender();
-        await call.RequireNoResetAsync(call.Organization);
+        await call.RequireNoResetAsync();
         if (call.Organization.IsSandbox)
             throw new RefusedError(Codes.IllegalState, "A sandbox cannot have partners.");
         if (Categories?.FirstOrDefault(one => CredentialCategory.Named(one) is null) is { } unknown)

@@ -18,7 +18,7 @@ internal sealed record AcceptRemoteInvitation(string Id, CommitmentForm Commitme
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)
     {
-        await call.RequireNoResetAsync(call.Caller.IsOfFund ? call.Organization : null);
+        await call.RequireNoResetAsync();
         var deal = await call.DealAsync(Id);
         var did = call.Get<LenderCalls>().KeyOf(deal.Investor, deal.OrganizationDid).Did();
         var commitment = Commitment with { InvestorDid = did, InvestorAddress = Commitment.InvestorAddress.Trim() };

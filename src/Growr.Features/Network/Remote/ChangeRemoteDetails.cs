@@ -16,9 +16,11 @@ namespace Growr.Features.Network.Remote;
 /// <param name="Password">Your password.</param>
 /// <param name="InvestorAddress">The new bank account or address; by default it stays.</param>
 /// <param name="Contact">How the lender can reach you, up to 500 characters; by default it stays.</param>
+/// <param name="SecondFactor">For a new account outside a fund: a code of your authenticator, which must be a day old,
+/// or a recovery code.</param>
 [Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record ChangeRemoteDetails(
-    string Id, string Password, string? InvestorAddress = null, string? Contact = null)
+    string Id, string Password, string? InvestorAddress = null, string? Contact = null, string? SecondFactor = null)
     : ApprovingCommand<RemoteIntentView>
 {
     protected override async Task<RemoteIntentView> RunAsync(Call call)
@@ -36,6 +38,9 @@ internal sealed record ChangeRemoteDetails(
             throw new RefusedError(Codes.IllegalState,
                 "The lender's node is too old for this. Tell the lender your new details in another way.");
         (await call.Get<Logins>().ProveAsync(call.User, Password)).OrThrow();
+        // A fund's admins have signed in with a second factor.
+        if (account is not null && !call.Caller.IsOfFund && !await call.Node.Entities.HasDone(deal.Entity, call.Command))
+            await call.ProveSettledFactorAsync(SecondFactor);
         var step = new RemoteIntentCommands.Change(deal.Entity, call.Command, call.User,
             call.Get<RemoteIntents>().Seal(Id, new { InvestorAddress = account, Contact = contact }));
         return await (account is null

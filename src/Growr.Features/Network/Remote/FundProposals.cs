@@ -16,7 +16,7 @@ internal sealed class FundProposals(Holders holders, RemoteIntents intents, Prop
     {
         if (!call.Caller.IsOfFund)
         {
-            await call.RequireNoResetAsync(organization: null);
+            await call.RequireNoResetAsync();
             return await call.StepAsync(deal, step);
         }
         var rule = wish.Action == RemoteAction.ChangeDetails

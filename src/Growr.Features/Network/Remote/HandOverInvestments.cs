@@ -22,7 +22,7 @@ internal sealed record HandOverInvestments(TenantId OrganizationId, string Passw
         var isFund = role == Role.OriginatorAdmin && call.Caller.IsOfFund && call.Tenant == OrganizationId;
         if (!(isFund || role == Role.NodeOperator || (role == Role.Investor && account == call.User)))
             throw new RefusedError(Codes.Forbidden, "Your kind of account may not do this.");
-        await call.RequireNoResetAsync(isFund ? call.Organization : null);
+        await call.RequireNoResetAsync();
         if (call.Node.FindOrganization(OrganizationId) is not { IsFund: true, Status: OrganizationStatus.Active })
             throw new RefusedError(Codes.NotFound, "No such organization.", "organizationId");
         (await call.Get<Logins>().ProveAsync(call.User, Password)).OrThrow();

@@ -108,7 +108,7 @@ public sealed record RemoteIntentView(
     /// <summary>When the lender last sent a good statement; null before the first.</summary>
     public DateTimeOffset? HeardAt { get; init; }
 
-    /// <summary>How the lender approves its decisions; null for BASIC with nothing to report.</summary>
+    /// <summary>How the lender approves its decisions; null for BASIC, from a node before release 2.0.0.</summary>
     public LenderApprovals? Approvals => Latest?.Approvals;
 
     /// <summary>What the lender publishes about itself, which nobody has checked; null for nothing.</summary>

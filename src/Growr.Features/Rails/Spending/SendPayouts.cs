@@ -57,7 +57,7 @@ internal sealed record SendPayouts(ImmutableArray<PaymentKey> Keys, int? FeeRate
             await approvals.RequireAsync(call, ApprovalRule.SendingPayout, first);
         // One admin's orders may date from both before and after the confirmation of that account.
         foreach (var one in waiting)
-            if (await approvals.RefusalAsync(call, ApprovalRule.SendingPayout, one.Entry) is { } refusal)
+            if (await approvals.RefusalAsync(call, one.Entry) is { } refusal)
                 throw new RefusedError(refusal);
         foreach (var one in waiting)
             await NamingAsync(new(one.Row.Key), one.RequireFreeAsync(call));

@@ -8,7 +8,7 @@ namespace Growr.Host.Demo.Network;
 /// two neighbours on its node, and the <see cref="Morning"/> that visitors find. Without visitors it is not played.
 /// </summary>
 internal sealed class LivingOffice(
-    Stage stage, Staff staff, Members members, SeedProject seeds, Neighbours neighbours, DateOnly lastDay)
+    Stage stage, Members members, SeedProject seeds, Neighbours neighbours, DateOnly lastDay)
 {
     // The regular's instalments are then due on the story's last day.
     private readonly Routine _routine = new(stage, seeds, members.Regular, regularsDay: lastDay.Day);
@@ -29,7 +29,7 @@ internal sealed class LivingOffice(
         var seeds = await SeedProject.OpenAsync(stage, like: lender.Project, capital: 500_000);
         older.Stage.MoveTo(stage.Gate, stage.Clock);
         var neighbours = new Neighbours(stage, investor, firstMeeting: new(stage.Today.Year, 3, 3), older);
-        return new(stage, staff, members, seeds, neighbours, lastDay);
+        return new(stage, members, seeds, neighbours, lastDay);
     }
 
     /// <summary>Holds all meetings before a day to which the story is about to go.</summary>
@@ -50,7 +50,6 @@ internal sealed class LivingOffice(
     public async Task<List<User>> WelcomeAsync(Caller mover, string password)
     {
         await seeds.AdmitAsync(mover);
-        await staff.RequireTwoAsync();
         await new Morning(stage, _routine, seeds, members, monthsToClose: 4).PlayAsync();
         await stage.Books.CaughtUpAsync();
         return

@@ -23,7 +23,7 @@ internal static class NetworkDemo
         {
             honest.Add(await story.Office!.WelcomeAsync(story.Borrower, honest.Password));
             var traders = new Staff(story.Lenders[1].Stage, cheating.Password);
-            cheating.Add([await traders.OpenOfficeAsync("Felix Ogutu", "Jane Were")]);
+            cheating.Add([(await traders.HireAdminsAsync("Felix Ogutu", "Jane Were")).Admin]);
             await story.BeginRoundsAsync();
             foreach (var node in nodes) await node.OperatorAsync();
             foreach (var node in nodes) await node.WelcomeAsync(nodes, story.Lenders[0].Stage.Pin);

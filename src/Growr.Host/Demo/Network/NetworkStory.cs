@@ -212,7 +212,7 @@ internal sealed class NetworkStory(
         await ReachAsync(IntentStatus.Signed);
         Say("The lender is back, at another address. The signature arrives.");
 
-        await office.DoAsync(office.Admin, new CountersignContract(intent, Investment.ContractHash!));
+        await office.DoAsync(office.Treasurer, new CountersignContract(intent, Investment.ContractHash!));
         await _lender.BookAsync(DemoLender.SeniorSource, amount, intent);
         await ReachAsync(IntentStatus.Funded);
         await _lender.LendAsync();

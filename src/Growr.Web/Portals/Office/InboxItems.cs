@@ -49,21 +49,19 @@ internal sealed class InboxItems(Visit visit, IReadOnlyList<LendingFigures> figu
     /// <summary>The age of something that has a moment, which a sandbox's business date does not follow.</summary>
     public int DaysSince(DateTimeOffset at) => Math.Max(0, (LocalDayOf(visit.Now) - LocalDayOf(at)).Days);
 
-    public Task AddAsync(
-        ApprovalRule rule, ActorId by, string title, string path, InboxDetails details, DateTimeOffset? at = null) =>
-        AddAsync(rule, by, title, path, () => Task.FromResult(details), at);
+    public Task AddAsync(ActorId by, string title, string path, InboxDetails details, DateTimeOffset? at = null) =>
+        AddAsync(by, title, path, () => Task.FromResult(details), at);
 
-    /// <summary>Adds a proposal. Its rule says whether the admin who looks can confirm it.</summary>
+    /// <summary>Adds a proposal. The policy says whether the admin who looks can confirm it.</summary>
     public async Task AddAsync(
-        ApprovalRule rule, ActorId by, string title, string path, Func<Task<InboxDetails>> details,
-        DateTimeOffset? at = null)
+        ActorId by, string title, string path, Func<Task<InboxDetails>> details, DateTimeOffset? at = null)
     {
-        var needed = rule.Under(Visit.Organization!.ApprovalPolicy, Visit.Organization.HasSafeguards);
-        var first = needed == Approvers.TwoPersons ? await Visit.AskAsync(new GetUser(by)) : null;
+        var policy = Visit.Organization!.ApprovalPolicy;
+        var first = policy == ApprovalPolicy.Strict ? await Visit.AskAsync(new GetUser(by)) : null;
         // LIMIT: a proposal without its time is also listed for an admin who could sign in to its account back then.
         // That admin is refused on confirming it.
         var refusal = ApprovalRule.RefusalOf(
-            needed, first?.AsAdmin() ?? new(by, []), ActTime.At(at ?? Visit.Now), Visit.Me!.AsAdmin());
+            policy, first?.AsAdmin() ?? new(by, []), ActTime.At(at ?? Visit.Now), Visit.Me!.AsAdmin());
         Found.Add(new(title, path, by, refusal is null)
         {
             Details = details,

@@ -1,4 +1,5 @@
 using System.Net;
+using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Node.Running;
@@ -20,7 +21,8 @@ internal static class FilledFolder
             new NodeSettings { DataFolder = folder, Http = new IPEndPoint(IPAddress.Loopback, 0) }
         );
         for (var i = 1; i <= organizations; i++)
-            await node.AddOrganizationAsync(Cooperative.Named($"Cooperative {i}"));
+            await node.AddOrganizationAsync(
+                Cooperative.Named($"Cooperative {i}") with { ApprovalPolicy = ApprovalPolicy.Sole });
         var tenant = node.Organizations[0].Id;
         var cooperative = new Cooperative(node, tenant);
         var agent = await cooperative.LendAsync(loans);

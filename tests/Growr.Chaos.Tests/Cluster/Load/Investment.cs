@@ -83,7 +83,7 @@ internal sealed class Investment(Person fund, Office office, Recorder recorder)
             {{Id}}, {{Hash}}, {{Office.Password}}, approval: { {{Office.Password}}, reason: "I work alone." }
             """);
         await ReachAsync("SIGNED");
-        await office.StepAsync(office.Admin, "countersignContract", $"{Intent}, {Hash}", selection: "key: id");
+        await office.StepAsync(office.SecondAdmin, "countersignContract", $"{Intent}, {Hash}", selection: "key: id");
     }
 
     private async Task<string> EnterAsync(string field, int amount, string reference)

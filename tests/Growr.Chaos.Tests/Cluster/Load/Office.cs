@@ -74,7 +74,13 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
 
     public async Task<string> BusinessDateAsync() => (await ReadAsync("businessDate")).Text("businessDate");
 
-    public Task ConnectAsync() => Admin.ChangeAsync("connectRail", paybill.Settings, "provider");
+    public async Task ConnectAsync()
+    {
+        var rail = await Admin.ChangeAsync("connectRail", paybill.Settings, "provider proposal { id }");
+        if (rail.GetProperty("proposal") is { ValueKind: JsonValueKind.Object } proposal)
+            await SecondAdmin.ChangeAsync("confirmRail",
+                $"provider: \"{rail.Text("provider")}\", proposalId: \"{proposal.Text("id")}\"", "provider");
+    }
 
     public string Describing(int number) => $$"""key: "{{Project}}", changes: { description: "{{number}}" }""";
 
@@ -218,7 +224,8 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
     private async Task<string> InviteAsync(Person person, string type, string register)
     {
         var phone = NewPhone();
-        await Admin.ChangeAsync(
+        // The agent is the second person for the cash that the first admin orders.
+        await (person == Agent ? SecondAdmin : Admin).ChangeAsync(
             "addMember", $$"""member: { type: {{type}}, name: "Chebet", phone: "{{phone}}" }""", "sentBy");
         var code = await CodeAsync(phone, "invites");
         await person.RegisterAsync(register, $"phone: \"{phone}\", otp: \"{code}\", {Pin}");

@@ -128,7 +128,7 @@ public sealed class LaterHostTests
         Assert.Contains("another host", (await RefusesAsync(Codes.RailUnavailable, request)).Message);
 
     private static Task<RailView> ConnectAsync(Lender lender, MpesaStandIn mpesa) =>
-        lender.DoAsync(new ConnectRail("MPESA", $"{mpesa.Url}/{lender.Tenant}",
+        lender.ConnectAsync(new ConnectRail("MPESA", $"{mpesa.Url}/{lender.Tenant}",
         [
             new("shortCode", "600555"), new("consumerKey", "key"), new("consumerSecret", "secret"),
             new("initiatorName", "clerk"), new("securityCredential", "credential"),

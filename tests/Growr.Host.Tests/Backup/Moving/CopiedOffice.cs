@@ -66,7 +66,7 @@ public sealed class CopiedOffice : IAsyncLifetime
     }
 
     internal Task<RailView> ConnectAsync(Lender lender) =>
-        lender.DoAsync(new ConnectRail("MPESA", $"{Mpesa.Url}/{lender.Tenant}",
+        lender.ConnectAsync(new ConnectRail("MPESA", $"{Mpesa.Url}/{lender.Tenant}",
         [
             new("shortCode", "600555"), new("consumerKey", "key"), new("consumerSecret", ProviderSecret),
             new("initiatorName", "clerk"), new("securityCredential", "credential"),

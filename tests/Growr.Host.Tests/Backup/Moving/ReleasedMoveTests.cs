@@ -153,7 +153,10 @@ public sealed class ReleasedMoveTests(PostgresServer server)
             var imani = await lender.Gate.Get<UserAccounts>().FindAsync(Contact.Stored("imani@ahero.example"));
             var investor = new Caller(Role.Investor, imani!.Id, imani.Tenant, "test");
             intent = Assert.Single((await lender.AskAsync(new FindByInvestor(), investor)).Edges).Node.Id;
-            await lender.DoAsync(new ChangeDetails(intent, "9876543210", ApiClient.Password), investor);
+            await lender.DoAsync(await lender.NewAccountAsync(investor, intent, "9876543210") with
+            {
+                Password = ApiClient.Password,
+            }, investor);
             var wallet = await WalletAsync(lender);
             account = (await wallet.Kind.CheckAsync(wallet.Settings, TestContext.Current.CancellationToken)).Account;
         });

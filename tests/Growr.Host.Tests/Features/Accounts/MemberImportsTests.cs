@@ -64,14 +64,14 @@ public sealed class MemberImportsTests
         await using var world = await PostedWorld.OpenAsync();
         await world.InviteAsync("i1");
         var elsewhere = new TenantId("other");
-        var fates = await world.Imports.TakeAsync(elsewhere, [Member(Phone, "7")], "en", false, isDryRun: false);
+        var fates = await world.Imports.TakeAsync(elsewhere, new("admin"), [Member(Phone, "7")], "en", false, isDryRun: false);
         Assert.Equal(MemberOutcome.New, fates[0].Outcome);
-        fates = await world.Imports.TakeAsync(elsewhere, [Member(Phone, "7")], "en", false, isDryRun: false);
+        fates = await world.Imports.TakeAsync(elsewhere, new("admin"), [Member(Phone, "7")], "en", false, isDryRun: false);
         Assert.Equal(MemberOutcome.Known, fates[0].Outcome);
     }
 
     private static async Task<MemberFate> TakeAsync(PostedWorld world, ImportedMember member, bool invites) =>
-        Assert.Single(await world.Imports.TakeAsync(PostedWorld.Coop, [member], "en", invites, isDryRun: false));
+        Assert.Single(await world.Imports.TakeAsync(PostedWorld.Coop, new("admin"), [member], "en", invites, isDryRun: false));
 
     private static ImportedMember Member(string phone, string number) =>
         new("Amina Otieno", Contact.Phone(phone)!, [Contact.Phone(phone)!], new Membership(number, null, null));

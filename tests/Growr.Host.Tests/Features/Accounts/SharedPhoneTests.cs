@@ -108,7 +108,7 @@ public sealed class SharedPhoneTests(LendingHouse house) : IAsyncLifetime
         var (phone, other) = (Contact.Phone(_phone)!, new TenantId("other"));
         await world.InviteAsync("first", _phone);
         await world.Outbox.DeliverDueAsync(Channel.Sms, default);
-        await world.Imports.TakeAsync(other, [new("Amina", phone, [phone], new("7", null, null))], "en", true, false);
+        await world.Imports.TakeAsync(other, new("admin"), [new("Amina", phone, [phone], new("7", null, null))], "en", true, false);
         await world.Outbox.DeliverDueAsync(Channel.Sms, default);
         Assert.Contains("Register with this number", world.Post.Sent[1].Text);
         Assert.Equal([PostedWorld.Coop, other], (await world.Users.AllAsync(phone)).Select(user => user.Tenant));

@@ -24,7 +24,8 @@ public sealed class WrongCodesTests
         foreach (var said in (string[])[Codes.OtpInvalid, Codes.OtpInvalid, Codes.OtpLocked]) Assert.Equal(said, await RegisterAsync(world, wrong, "203.0.113.1"));
         Assert.Equal(Codes.OtpLocked, await RegisterAsync(world, world.Code(user, "i1"), "203.0.113.1"));
         Assert.Null(await RegisterAsync(world, world.Code(user, "i1"), Home));
-        await world.Secrets.AskAsync((await world.Users.FindAsync(user.Id))!, PostedWorld.Coop, new CommandId("r1"));
+        await world.Secrets.AskAsync((await world.Users.FindAsync(user.Id))!, PostedWorld.Coop, new CommandId("r1"),
+            ActorId.System);
         await world.Outbox.DeliverDueAsync(Channel.Sms, default);
         wrong = Guess.Wrong(TextInbox.CodeIn(world.Post.Sent[^1].Text));
         for (var i = 0; i < LockPolicy.Invitation.TriesMax; i++) await ChooseAsync(world, wrong, "203.0.113.1");

@@ -115,17 +115,15 @@ public sealed class WalletMoveTests(LendingHouse house) : IAsyncLifetime
         Assert.Equal(1, (int)history.Content.CategoryClaims()["loans_defaulted"]!);
     }
 
-    [Theory, InlineData(true, true), InlineData(false, true), InlineData(false, false)]
-    public async Task A_week_of_arrears_ends_the_history_in_a_wallet_or_file_under_safeguards(
-        bool isInWallet, bool hasSafeguards)
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task A_week_of_arrears_ends_the_history_in_a_wallet_or_file(bool isInWallet)
     {
         var (first, second) = (await _lender.LendAsync(_member), await _lender.LendAsync(_member));
         if (isInWallet) await MoveAsync(key: 1);
         await RepayAsync(_lender, first);
         await (isInWallet ? DoAsync(new CollectHistory()) : (Task)DoAsync(new ExportWallet("seven goats went uphill")));
         var due = (await _lender.LoanAsync(second)).NextDue!.On;
-        if (hasSafeguards) await _lender.DoAsync(_lender.Safeguards(isOn: true));
-        List<CredentialState> later = hasSafeguards ? [Superseded, Valid] : [Valid];
+        List<CredentialState> later = [Superseded, Valid];
 
         Assert.Equal([Valid], await StatesAfterAsync(daysLate: 6));
         Assert.Equal(later, await StatesAfterAsync(daysLate: 7));

@@ -385,13 +385,15 @@ public sealed class LoanImportTests(LendingHouse house)
             .GetProperty("totalCount")
             .GetInt32();
 
-    private static async Task<JsonElement> SendAsync(ApiClient by, byte[] file, string query)
+    private async Task<JsonElement> SendAsync(ApiClient by, byte[] file, string query)
     {
         using var answer = await by.SendAsync(
             new ByteArrayContent(file),
             to: new Uri(by.Endpoint, $"/imports/loans{query}")
         );
         var text = await answer.Content.ReadAsStringAsync();
+        if (by != house.SecondAdmin && text.Contains("waits for a second admin", StringComparison.Ordinal))
+            return await SendAsync(house.SecondAdmin, file, query);
         Assert.True(answer.IsSuccessStatusCode, text);
         return JsonDocument.Parse(text).RootElement;
     }

@@ -70,15 +70,13 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         Assert.Equal(Confirmed, (await _office.DoAsync(Refund(one => one))).Status);
     }
 
-    [Theory]
-    [InlineData(ApprovalPolicy.Basic)]
-    [InlineData(ApprovalPolicy.Strict)]
-    public async Task Nothing_earns_before_its_contract(ApprovalPolicy policy)
+    [Fact]
+    public async Task Nothing_earns_before_its_contract()
     {
-        await SignAsync(policy);
+        await SignAsync();
         var entry = await FundAsync(daysAgo: 730);
-        Assert.Equal(policy == ApprovalPolicy.Strict ? FundingRowStatus.Proposed : Confirmed, entry.Status);
-        Assert.NotNull((entry.Status == Confirmed ? entry : await ConfirmAsync(entry)).Receipt);
+        Assert.Equal(FundingRowStatus.Proposed, entry.Status);
+        Assert.NotNull((await ConfirmAsync(entry)).Receipt);
         Assert.Equal(Kes(100_000), (await ReturnAsync()).Owed);
     }
 
@@ -239,7 +237,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         Assert.Equal([(end, Kes(-9_000)), (_today, Kes(-50_000))], lines[LedgerAccount.OwnCapital]);
     }
 
-    private async Task SignAsync(ApprovalPolicy policy = ApprovalPolicy.Basic)
+    private async Task SignAsync(ApprovalPolicy policy = ApprovalPolicy.Strict)
     {
         _office = await (await house.OfficeAsync()).WithProjectAsync("KES", funds: 50_000);
         await _office.DoAsync(new AddProjectFunding(_office.Project,

@@ -40,7 +40,22 @@ internal static class Deals
     /// <summary>Money that went back.</summary>
     public static Task<JsonElement> PayBackAsync(this LendingHouse house, string project, string intent, string amount) => house.Admin.DataAsync(
         "mutation($id: ID!, $key: ID!, $funding: OutgoingFundingInput!) { refund(commandId: $id, projectKey: $key, funding: $funding) { status } }",
-        new { id = house.NewCommand(), key = project, funding = new { sourceId = "own", amount = LendingHouse.Kes(amount), intentId = intent, valueDate = "2026-01-12" } });
+        new { id = house.NewCommand(), key = project, funding = new { sourceId = "own", amount = LendingHouse.Kes(amount), intentId = intent,
+            proof = house.NewCommand(), valueDate = "2026-01-12" } });
+
+    /// <summary>Both admins reverse an entry of capital.</summary>
+    public static async Task RevertAsync(this LendingHouse house, string project, string key, bool enteredWrongly)
+    {
+        var proposed = await house.Admin.DataAsync($$"""
+            mutation { revertFunding(commandId: "{{house.NewCommand()}}", projectKey: "{{project}}",
+              fundingKey: "{{key}}", reason: "Not ours", enteredWrongly: {{(enteredWrongly ? "true" : "false")}})
+              { row { key } } }
+            """);
+        await house.SecondAdmin.DataAsync($$"""
+            mutation { confirmFunding(commandId: "{{house.NewCommand()}}", projectKey: "{{project}}",
+              fundingKey: "{{LendingHouse.TextOf(proposed, "revertFunding", "row", "key")}}") { status } }
+            """);
+    }
 
     /// <summary>How an intent stands, as the investor sees it.</summary>
     public static async Task<JsonElement> SeenAsync(ApiClient investor, string intent) =>

@@ -165,16 +165,15 @@ public sealed class IntentApiTests(LendingHouse house)
         // The bank takes the money back: the intent stands where it stood.
         var key = LendingHouse.TextOf(await house.PayInAsync(project, intent), "fund", "row", "key");
         Assert.Equal("FUNDED", await StatusAsync(investor, intent));
-        await house.Admin.DataAsync($$"""mutation { revertFunding(commandId: "{{house.NewCommand()}}", projectKey: "{{project}}", fundingKey: "{{key}}", reason: "Bank took it back", enteredWrongly: false) { status } }""");
+        await house.RevertAsync(project, key, enteredWrongly: false);
         Assert.Equal("SIGNED", await StatusAsync(investor, intent));
         // What was typed wrongly is taken back and typed again, with the bank's same reference.
-        var (reference, command) = (house.NewCommand(), house.NewCommand());
+        var reference = house.NewCommand();
         Task<JsonElement> EnterAsync(string amount) => house.Admin.AskAsync("mutation($id: ID!, $key: ID!, $funding: IncomingFundingInput!) { fund(commandId: $id, projectKey: $key, funding: $funding) { row { key } } }",
             new { id = house.NewCommand(), key = project, funding = new { sourceId = "own", amount = LendingHouse.Kes(amount), proof = reference, intentId = intent, valueDate = "2026-01-12" } });
         var wrong = LendingHouse.TextOf(await EnterAsync("500"), "data", "fund", "row", "key");
         Assert.Equal("DUPLICATE", ApiClient.CodeOf(await EnterAsync("5000")));
-        for (var i = 0; i < 2; i++)
-            await house.Admin.DataAsync($$"""mutation { revertFunding(commandId: "{{command}}", projectKey: "{{project}}", fundingKey: "{{wrong}}", reason: "A nought is missing", enteredWrongly: true) { status } }""");
+        await house.RevertAsync(project, wrong, enteredWrongly: true);
         Assert.NotNull(LendingHouse.TextOf(await EnterAsync("5000"), "data", "fund", "row", "key"));
     }
 

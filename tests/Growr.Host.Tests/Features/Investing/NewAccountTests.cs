@@ -108,8 +108,8 @@ public sealed class NewAccountTests(PayingHouse house) : IClassFixture<PayingHou
 
     private static string AddressOf(char digit) => PayingOffice.WithChecksum($"0x{new string(digit, 40)}");
 
-    private Task<IntentView> AskAsync(string account) =>
-        _lender.DoAsync(new ChangeDetails(_id, account, Password), _investor);
+    private async Task<IntentView> AskAsync(string account) =>
+        await _lender.DoAsync(await _lender.NewAccountAsync(_investor, _id, account), _investor);
 
     private static async Task RefusesAsync(string code, Task work) =>
         Assert.Equal(code, (await Assert.ThrowsAsync<RefusedError>(() => work)).Refusal.Code);

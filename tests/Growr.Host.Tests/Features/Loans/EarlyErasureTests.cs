@@ -22,7 +22,6 @@ public sealed class EarlyErasureTests(LendingHouse house)
         var loan = await lender.LendAsync(member, project);
         var payoff = (await lender.AskAsync(new GetPayoff(loan)))!.Amount;
         await lender.DoAsync(new AddRepayment(loan, payoff, PaymentRail.Bank, "CHEQUE 7"));
-        await lender.DoAsync(lender.Safeguards(isOn: true));
 
         var ofRecord = await lender.RefusalAsync(new EraseRecord(), member.Caller);
         var ofAccount = await lender.RefusalAsync(new EraseUser(Secret: Lender.Pin), member.Caller);
@@ -47,7 +46,6 @@ public sealed class EarlyErasureTests(LendingHouse house)
             .RunAsync(lender.Admin, new(list, turn, Timeout.InfiniteTimeSpan, default), form);
         var loan = house.Gate.Get<LoanLookup>().ImportedKeyOf(lender.Tenant, "LN-7")!.Value;
         await lender.DoAsync(new AddRepayment(loan, Lender.Kes("6000"), PaymentRail.Bank, "CHEQUE 8", ValueDate: on));
-        await lender.DoAsync(lender.Safeguards(isOn: true));
 
         var refusal = await lender.RefusalAsync(new EraseRecord(), member.Caller);
 

@@ -83,7 +83,9 @@ public sealed class LendingHouse : IAsyncLifetime
         (Organization, Admin) = await OrganizationAsync("Kisumu");
         (_, Stranger) = await OrganizationAsync("Nakuru");
         SecondAdmin = await MemberAsync("ORIGINATOR_ADMIN", "second@kisumu.example");
+        await ConfirmAsync(Operator, SecondAdmin);
         Agent = await MemberAsync("ORIGINATOR_AGENT", "+254730000001");
+        await ConfirmAsync(SecondAdmin, Agent);
         Investor = await MemberAsync("INVESTOR", "investor@funds.example");
         _cast = new Cast(_node.Verifiers.SignerOf(new TenantId(Organization)), Clock.GetUtcNow());
         Trust(_cast.Cooperative, "community-membership", IssuerLevel.Self);
@@ -107,6 +109,16 @@ public sealed class LendingHouse : IAsyncLifetime
             await _api.DisposeAsync();
             await _node.DisposeAsync();
         }
+    }
+
+    /// <summary>From now on an admin or agent counts as a separate person.</summary>
+    internal async Task ConfirmAsync(ApiClient by, ApiClient staff)
+    {
+        var me = (await staff.DataAsync("{ me { id version } }")).GetProperty("me");
+        await by.DataAsync($$"""
+            mutation { confirmAdmin(commandId: "{{NewCommand()}}", userId: "{{TextOf(me, "id")}}",
+              expectedVersion: {{me.GetProperty("version")}}) { id } }
+            """);
     }
 
     private ValueTask<List<Posting>> JournalAsync() => Gate.Get<Ledger>()
@@ -291,11 +303,13 @@ public sealed class LendingHouse : IAsyncLifetime
 
     internal static string TextOf(JsonElement answer, params string[] path) => path.Aggregate(answer, (at, name) => at.GetProperty(name)).GetString()!;
 
+    /// <summary>Its admin decides alone, until a second one is confirmed.</summary>
     internal async Task<(string Id, ApiClient Admin)> OrganizationAsync(string name, bool isSandbox = false)
     {
         var made = await Operator.DataAsync($$"""
             mutation { createOrganization(commandId: "make-{{name}}", organization: {
-              name: "{{name}}", legalName: "{{name}} Cooperative", kind: COOPERATIVE, country: "KE", timeZone: "Africa/Nairobi", currency: "KES"{{(isSandbox ? ", isSandbox: true" : "")}} }) { id } }
+              name: "{{name}}", legalName: "{{name}} Cooperative", kind: COOPERATIVE, country: "KE", timeZone: "Africa/Nairobi", currency: "KES",
+              approvalPolicy: SOLE{{(isSandbox ? ", isSandbox: true" : "")}} }) { id } }
             """);
         var id = TextOf(made, "createOrganization", "id");
         var email = $"admin@{name.ToLowerInvariant()}.example";

@@ -12,7 +12,7 @@ namespace Growr.Host.Tests.Features.Payments;
 public sealed class OldStatusListTests(LendingHouse issuer)
 {
     [Fact]
-    public async Task Under_basic_the_safeguards_hold_the_payout()
+    public async Task The_payout_waits()
     {
         var (tenant, member) = (new TenantId(issuer.Organization), await issuer.MemberAsync("BORROWER", Phone));
         var did = issuer.Node.Verifiers.SignerOf(tenant).Did();
@@ -33,12 +33,6 @@ public sealed class OldStatusListTests(LendingHouse issuer)
         var loan = (await lender.Node.Lending.Find(
             new TenantId(lender.Organization), new LoanKey(await SignedAsync(lender, did, file))))!;
         var obstacles = lender.Gate.Get<PayoutObstacles>();
-        Assert.Null(await obstacles.OfLoanAsync(loan));
-
-        await lender.Admin.DataAsync($$"""
-            mutation { updateOrganization(commandId: "safe", changes: { hasSafeguards: true },
-              expectedVersion: {{lender.Node.FindOrganization(loan.OrganizationId)!.Version}}) { id } }
-            """);
 
         Assert.Equal(Codes.StatusUnavailable, (await obstacles.OfLoanAsync(loan))?.Code);
     }

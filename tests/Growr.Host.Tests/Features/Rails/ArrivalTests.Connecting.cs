@@ -62,20 +62,20 @@ public sealed partial class ArrivalTests
         foreach (var attempt in (ConnectRail[])[connect, connect with { RenewAddress = true }])
         {
             await sim.ModeAsync(new { register = "cut" });
-            await RefusesAsync(Codes.RailUnavailable, first.DoAsync(attempt));
+            await RefusesAsync(Codes.RailUnavailable, first.ConnectAsync(attempt));
             addresses.Add((await sim.StateAsync()).GetProperty("confirmationUrl").GetString()!);
             foreach (var address in addresses)
                 Assert.Equal(HttpStatusCode.OK, await ReportAsync("A1", "5", "", address));
             await sim.ModeAsync(new { register = "once" });
-            Assert.Equal(addresses[^1], (await first.DoAsync(attempt)).ConfirmationUrl);
+            Assert.Equal(addresses[^1], (await first.ConnectAsync(attempt)).ConfirmationUrl);
         }
-        await RefusesAsync(Codes.RailUnavailable, first.DoAsync(connect with { RenewAddress = true }));
+        await RefusesAsync(Codes.RailUnavailable, first.ConnectAsync(connect with { RenewAddress = true }));
         Assert.Equal(HttpStatusCode.NotFound, await ReportAsync("A1", "5", "", addresses[0]));
         Assert.Equal(HttpStatusCode.OK, await ReportAsync("A1", "5", "", addresses[1]));
 
-        await RefusesAsync(Codes.RailUnavailable, second.DoAsync(connect));
+        await RefusesAsync(Codes.RailUnavailable, second.ConnectAsync(connect));
         Assert.Empty(await second.AskAsync(new ListPaymentWays()));
-        Assert.Null((await second.DoAsync(connect with { PayoutsOnly = true })).ConfirmationUrl);
+        Assert.Null((await second.ConnectAsync(connect with { PayoutsOnly = true })).ConfirmationUrl);
         var way = Assert.Single(await second.AskAsync(new ListPaymentWays()));
         Assert.Equal((true, false), (way.HasPayouts, way.HasRepayments));
     }

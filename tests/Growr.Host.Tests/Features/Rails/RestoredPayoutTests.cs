@@ -110,7 +110,6 @@ public sealed class RestoredPayoutTests : IDisposable
     private static async Task IncompleteOnesAreRefusedAsync(Lender lender, string provider)
     {
         const string gap = "2026-01-12,A,50,,9050\n2026-01-12,C,50,,3100";
-        Assert.Equal(ApprovalPolicy.Basic, lender.Gate.Node.FindOrganization(lender.Tenant)!.ApprovalPolicy);
         await RefusedAsync("", null, "does not show that it covers 2026-01-12");
         await RefusedAsync("2026-01-13,A,50,,50", false, "does not show that it covers 2026-01-12");
         await RefusedAsync("2026-01-12,A,50,,", null, "has no balances");

@@ -19,26 +19,20 @@ namespace Growr.Host.Tests.Features.Sheets;
 [Slow]
 public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), IClassFixture<CashPhoneHouse>
 {
-    [Theory]
-    [InlineData(ApprovalPolicy.Basic)]
-    [InlineData(ApprovalPolicy.Strict)]
-    public async Task A_past_meeting_takes_fees_back_with_the_approval_that_the_policy_demands(ApprovalPolicy policy)
+    [Fact]
+    public async Task A_past_meeting_takes_fees_back_once_it_is_approved()
     {
         await GatherAsync(members: 1, days: 9);
-        await Lender.ChooseAsync(policy);
         var paidOn = await Meeting.TodayAsync();
         await PayByCodeAsync(0, "550");
         await PassAsync(1);
 
         await Meeting.DoAsync(new OpenSheet(Meeting.Group.Id, paidOn));
 
-        if (policy == ApprovalPolicy.Strict)
-        {
-            var confirm = await Lender.ConfirmationAsync();
-            Assert.Equal(Codes.Forbidden, await CodeOfAsync(Lender.DoAsync(confirm)));
-            Assert.Equal(Amounts(50), await EachAsync(loan => loan.Schedule[0].Penalty));
-            await Lender.DoAsync(confirm, Lender.SecondAdmin);
-        }
+        var confirm = await Lender.ConfirmationAsync();
+        Assert.Equal(Codes.Forbidden, await CodeOfAsync(Lender.DoAsync(confirm)));
+        Assert.Equal(Amounts(50), await EachAsync(loan => loan.Schedule[0].Penalty));
+        await Lender.DoAsync(confirm, Lender.SecondAdmin);
         Assert.Equal(Amounts(0), await EachAsync(loan => loan.Schedule[0].Penalty));
     }
 
@@ -100,7 +94,6 @@ public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), ICl
     }
 
     [Theory]
-    [InlineData(ApprovalPolicy.Basic)]
     [InlineData(ApprovalPolicy.Strict)]
     [InlineData(ApprovalPolicy.Sole)]
     public async Task The_fees_of_a_past_holiday_go_with_the_approval_that_the_policy_demands(ApprovalPolicy policy)
@@ -111,7 +104,7 @@ public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), ICl
         await DeclareAsync(yesterday);
         var invited = await Lender.AdminAsync(by: Lender.Admin);
         await DeclareAsync(yesterday, invited);
-        Assert.Equal(Amounts(policy == ApprovalPolicy.Basic ? 0 : 50), await EachAsync(loan => loan.Penalties));
+        Assert.Equal(Amounts(50), await EachAsync(loan => loan.Penalties));
 
         await DeclareAsync(yesterday, Lender.SecondAdmin);
         if (policy == ApprovalPolicy.Sole)
@@ -325,7 +318,6 @@ public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), ICl
 
     private async Task<Caller> ResetAdminAsync()
     {
-        await Lender.DoAsync(Lender.Safeguards(isOn: true));
         var admin = await Lender.AdminAsync(by: Lender.Operator);
         await Lender.DoAsync(new ResetSecondFactor(admin.User), Lender.Operator);
         return admin;

@@ -23,6 +23,7 @@ public sealed class CashLimitTests(CashPhoneHouse house) : SheetStory(house), IC
 
         Assert.Equal(early.Key, (await Lender.Gate.DoAsync(Meeting.Agent, "early", Request("300"))).Key);
         Assert.Equal(Codes.LimitExceeded, await CodeOfAsync(Lender.DoAsync(Request("550"), Meeting.Agent)));
+        Assert.Equal(Codes.LimitExceeded, await CodeOfAsync(Meeting.OpenAsync()));
         var phone = await House.DialAsync(Lender.Agent, "1", Meeting.Members[1].Phone, "550", "1");
         Assert.Contains("You hold too much cash", phone.Screen);
         var code = (await Lender.AskAsync(new ListMyCodes(), Meeting.Members[1].Caller))[0].Code;
@@ -33,19 +34,6 @@ public sealed class CashLimitTests(CashPhoneHouse house) : SheetStory(house), IC
         await Lender.DoAsync(new ReceiveCash(Meeting.Agent.User, Kes("1300")));
         await PayByCodeAsync(0, "550");
         Assert.Equal(Kes("5550"), (await Meeting.CashAsync()).Held);
-    }
-
-    [Fact]
-    public async Task Under_the_basic_policy_the_limit_stops_codes_only_with_the_extra_safeguards()
-    {
-        await GatherAsync(members: 2);
-        await PayByCodeAsync(0, "6000");
-        await PayByCodeAsync(1, "550");
-        Assert.Equal(Kes("6550"), (await Meeting.CashAsync()).Held);
-        Assert.Equal(Codes.LimitExceeded, await CodeOfAsync(Meeting.OpenAsync()));
-
-        await Lender.DoAsync(Lender.Safeguards(isOn: true));
-        Assert.Equal(Codes.LimitExceeded, await CodeOfAsync(Lender.DoAsync(Request("300"), Meeting.Agent)));
     }
 
     private RequestPaymentCode Request(string amount) => new(Meeting.Loans[1], Kes(amount));

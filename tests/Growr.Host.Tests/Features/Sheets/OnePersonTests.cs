@@ -14,10 +14,9 @@ namespace Growr.Host.Tests.Features.Sheets;
 public sealed class OnePersonTests(CashPhoneHouse house) : SheetStory(house), IClassFixture<CashPhoneHouse>
 {
     [Fact]
-    public async Task With_the_extra_safeguards_the_rest_of_a_transfer_takes_separate_people()
+    public async Task The_rest_of_a_transfer_takes_separate_people()
     {
         await GatherAsync(members: 2);
-        await Lender.DoAsync(Lender.Safeguards(isOn: true));
         var own = await Lender.AdminAsync(by: Lender.SecondAdmin);
         var part = new AddRepayment(Meeting.Loans[0], Kes("550"), PaymentRail.Bank, "FT1", await Meeting.TodayAsync(),
             TransferTotal: Kes("2000"));
@@ -32,10 +31,9 @@ public sealed class OnePersonTests(CashPhoneHouse house) : SheetStory(house), IC
     }
 
     [Fact]
-    public async Task With_the_extra_safeguards_the_agent_confirms_the_handover_of_what_an_admin_typed()
+    public async Task The_agent_confirms_the_handover_of_what_an_admin_typed()
     {
         await GatherAsync(members: 2);
-        await Lender.DoAsync(Lender.Safeguards(isOn: true));
         await Meeting.DoAsync(Meeting.Filled(await Meeting.OpenAsync(), 550, 550));
 
         var waiting = await Lender.DoAsync(new ReceiveCash(Meeting.Agent.User, Kes("1100")));

@@ -21,6 +21,14 @@ internal sealed class Sandbox
     public ApiClient Agent { get; private set; } = null!;
     public string Project { get; private set; } = null!;
 
+    public async Task ChooseStrictAsync()
+    {
+        var version = (await Admin.DataAsync("{ myOrganizations { version } }")).GetProperty("myOrganizations")[0]
+            .GetProperty("version");
+        await DoAsync(
+            "updateOrganization", $"changes: {{ approvalPolicy: STRICT }}, expectedVersion: {version}", "{ id }");
+    }
+
     public static async Task<Sandbox> OpenAsync(LendingHouse house, string name, string agentsPhone)
     {
         var (id, admin) = await house.OrganizationAsync(name, isSandbox: true);

@@ -35,22 +35,14 @@ public sealed class CheckedClockTests
     }
 
     [Theory]
-    [InlineData(31, false, false)]
-    [InlineData(32, false, true)]
+    [InlineData(4, false, false)]
+    [InlineData(5, false, true)]
     [InlineData(1, true, false)]
     [InlineData(2, true, true)]
-    public void A_start_accepts_a_month_off_unless_the_node_ended_in_doubt(int days, bool wasInDoubt, bool isInDoubt)
+    public void A_start_accepts_a_weekend_off_unless_the_node_ended_in_doubt(int days, bool wasInDoubt, bool isInDoubt)
     {
         var clock = new CheckedClock(_right);
         clock.Begin(_right.GetUtcNow().AddDays(-days), () => true, wasInDoubt);
-        Assert.Equal(isInDoubt, clock.IsInDoubt);
-    }
-
-    [Theory, InlineData(4, false), InlineData(5, true), InlineData(31, true)]
-    public void With_safeguards_a_start_accepts_a_weekend_off_but_not_a_wrong_month(int days, bool isInDoubt)
-    {
-        var clock = new CheckedClock(_right);
-        clock.Begin(_right.GetUtcNow().AddDays(-days), () => true, isSafeguarded: true);
         Assert.Equal(isInDoubt, clock.IsInDoubt);
     }
 
@@ -60,7 +52,7 @@ public sealed class CheckedClockTests
         var machine = new MachineClock { Right = _right, DaysAhead = -9_000 };
         var clock = new CheckedClock(machine);
         clock.Begin(_right.GetUtcNow(), () => true);
-        machine.DaysAhead = 10;
+        machine.DaysAhead = 3;
         Assert.Equal(machine.GetUtcNow(), clock.GetUtcNow());
     }
 

@@ -9,23 +9,23 @@ namespace Growr.Host.Tests.Node.Running;
 [Slow]
 public sealed class TimeOffTests
 {
-    [Theory, InlineData(true, false, true), InlineData(false, false, false), InlineData(true, true, false)]
-    public async Task A_start_in_the_next_month_is_doubted_only_if_all_organizations_have_safeguards_and_one_is_left(
-        bool haveAll, bool haveMoved, bool isInDoubt)
+    [Theory, InlineData(false, true), InlineData(true, false)]
+    public async Task A_start_25_days_ahead_is_doubted_unless_all_organizations_have_moved(
+        bool haveMoved, bool isInDoubt)
     {
         using var folder = new TestFolder();
         var machine = new MachineClock { Right = new TestClock() };
         await using (var node = await StartAsync())
         {
-            await AddAsync(node, number: 0, hasSafeguards: true);
-            await AddAsync(node, number: 1, hasSafeguards: haveAll);
+            await AddAsync(node, number: 0);
+            await AddAsync(node, number: 1);
             var move = new OrganizationChange.Move("https://b.example") { Command = new("move") };
             if (haveMoved)
                 foreach (var organization in node.Organizations.ToList())
                     node.ChangeOrganization(organization.Id, move).OrThrow();
         }
 
-        machine.DaysAhead = 30;
+        machine.DaysAhead = 25;
         await using var restarted = await StartAsync();
 
         Assert.Equal(isInDoubt, restarted.Settings.Clock.IsInDoubt);
@@ -34,10 +34,10 @@ public sealed class TimeOffTests
             new NodeSettings { DataFolder = folder.Path, Clock = new CheckedClock(machine), Log = new TestLog() });
     }
 
-    private static async Task AddAsync(GrowrNode node, int number, bool hasSafeguards)
+    private static async Task AddAsync(GrowrNode node, int number)
     {
         var organization = DemoCommand.Cooperative(new(Ids.NewOrdered()), number);
-        await node.AddOrganizationAsync(organization with { HasSafeguards = hasSafeguards });
+        await node.AddOrganizationAsync(organization);
         (await node.Dates.OpenAsync(organization, new("open"), ActorId.System)).OrThrow();
     }
 }

@@ -12,6 +12,7 @@ using Growr.Features.Network.Remote;
 using Growr.Features.Network.Watching;
 using Growr.Features.Projects;
 using Growr.Features.Tenancy;
+using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Simulation;
 
@@ -167,7 +168,8 @@ internal static class FundMoves
                 await fund.Node.DoAsync(first, new ChangeRemoteDetails(fund.Deal[office], Office.Password, "Her own"));
                 await fund.Node.DoAsync(second, new RejectRemoteProposal(fund.Deal[office]));
             }
-            await fund.AgreeAsync(new ChangeRemoteDetails(fund.Deal[office], Office.Password, account));
+            var code = fund.Staff is [var person] ? await fund.Node.Gate.SecondFactorAsync(person) : null;
+            await fund.AgreeAsync(new ChangeRemoteDetails(fund.Deal[office], Office.Password, account, null, code));
             var waiting = await fund.HearAsync(office);
             FundCheck.Require(waiting.InvestorAddress == before, "its account changes unchecked");
             await office.AgreeAsync(new ConfirmInvestorAccount(fund.Investor.Contract[office].Id, account));

@@ -200,7 +200,7 @@ internal static class MobileMoves
         return (await accounts.OfAsync(office.Tenant)).Single();
     }
 
-    /// <returns>Null under BASIC, which connects it at once.</returns>
+    /// <returns>Null if it is connected already.</returns>
     private static async Task<ConfirmRail?> ProposeAsync(Office office, string paybill)
     {
         var rail = await office.DoAsync(new ConnectRail(Provider, $"{office.Host.Mpesa.Url}/{office.Tenant}",

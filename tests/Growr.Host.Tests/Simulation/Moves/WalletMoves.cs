@@ -12,6 +12,7 @@ using Growr.Features.Rails.Watching;
 using Growr.Features.Rates;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Simulation;
 
@@ -211,11 +212,14 @@ internal static class WalletMoves
     private static async Task ChangeAddressAsync(Office office, (IntentId Id, Caller Investor) contract, string address)
     {
         var ask = new ChangeDetails(contract.Id, address, Office.Password);
-        await office.DoAsync(ask, contract.Investor);
+        await AskAsync();
         await office.DoAsync(new DeclineInvestorAccount(contract.Id));
-        var intent = await office.DoAsync(ask, contract.Investor);
+        var intent = await AskAsync();
         foreach (var admin in ((Caller?[])[null, office.Second]).TakeWhile(_ => intent.NewAccount is not null))
             intent = await office.DoAsync(new ConfirmInvestorAccount(contract.Id, address), admin);
+
+        async Task<IntentView> AskAsync() => await office.DoAsync(
+            ask with { SecondFactor = await office.Host.Gate.SecondFactorAsync(contract.Investor) }, contract.Investor);
     }
 
     private static async Task SignAsync(Office office, SentMoney draft)

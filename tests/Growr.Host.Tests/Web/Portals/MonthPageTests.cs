@@ -27,6 +27,7 @@ public sealed partial class MonthPageTests(LendingHouse house)
         (await admin.GetAsync("office/month")).Says("It can be closed from 1 Feb 2026.");
         (await admin.GetAsync(January)).Says("More cash was paid out than came in.");
         await SendAsync(admin, "move", "It is now 4 Feb 2026", "to=2026-02-04");
+        await sandbox.ChooseStrictAsync();
         await SendAsync(admin, "propose:", "Another admin must confirm it.");
         (await second.GetAsync(January)).Says("One person could use both your accounts.");
         await sandbox.DoAsync("confirmAdmin", $"userId: \"{await colleague.IdAsync()}\"", "{ id }", house.Operator);
@@ -44,10 +45,11 @@ public sealed partial class MonthPageTests(LendingHouse house)
         await ImportAsync(sandbox, "members?dryRun=false", "name,phone,member no\nOld Member,0768290003,OM-1");
         await ImportAsync(sandbox, $"loans?projectKey={sandbox.Project}&on=2026-01-20&dryRun=false",
             "member no,loan no,loan amount,instalments,paid out on,principal owed,next due date\n"
-            + "OM-1,OM-L1,12000,12,2026-01-15,12000,2026-02-15");
+            + "OM-1,OM-L1,12000,12,2026-01-15,12000,2026-02-15", colleague);
         (await admin.PostAsync(January, "provisions", "ratePerforming=101", "suspendFromDays=9")).Says("at most 100");
-        await SendAsync(admin, "provisions", "are saved", "ratePerforming=2,5", "daysLoss=91", "rateLoss=100%",
-            "suspendFromDays=91");
+        string[] table = ["ratePerforming=2,5", "daysLoss=91", "rateLoss=100%", "suspendFromDays=91"];
+        await SendAsync(second, "provisions", "approv", table);
+        await SendAsync(admin, "provisions", "are saved", table);
         var february = await admin.GetAsync("office/month");
         Assert.All(["Performing (0 to 90 days)", "2 loans", "The principal agrees"], february.Says);
         await sandbox.MoveAsync(new(2026, 2, 14));
@@ -127,10 +129,11 @@ public sealed partial class MonthPageTests(LendingHouse house)
         (await admin.GetAsync(sent.Location!)).Says(says);
     }
 
-    private static async Task ImportAsync(Sandbox sandbox, string place, string list)
+    private static async Task ImportAsync(Sandbox sandbox, string place, string list, ApiClient? first = null)
     {
-        using var answer = await sandbox.Admin.SendAsync(
-            new StringContent(list), to: new Uri(sandbox.Admin.Endpoint, $"/imports/{place}"));
+        var address = new Uri(sandbox.Admin.Endpoint, $"/imports/{place}");
+        using var proposed = first is null ? null : await first.SendAsync(new StringContent(list), to: address);
+        using var answer = await sandbox.Admin.SendAsync(new StringContent(list), to: address);
         Assert.Contains("\"outcome\":\"NEW\"", await answer.Content.ReadAsStringAsync());
     }
 

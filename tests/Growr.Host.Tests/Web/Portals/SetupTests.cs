@@ -130,7 +130,6 @@ public sealed class SetupTests(ITestOutputHelper output)
         await SendAsync(owner, "setup?for=invest", "setup", Founder(node));
 
         Assert.Equal(OrganizationKind.Investor, Assert.Single(node.Node.Organizations).Kind);
-        Assert.True(node.Node.Organizations[0].HasSafeguards);
         Assert.Equal((200, 200), ((await OpenAsync(owner, "")).Status, (await owner.GetAsync("node/network")).Status));
     }
 

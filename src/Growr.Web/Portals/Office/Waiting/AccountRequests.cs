@@ -22,7 +22,7 @@ internal sealed class AccountRequests : IFeature
                 Reset = intent.NewAccount!.Reset,
             };
             if (intent.NewAccount.CheckedBy is { } first)
-                await inbox.AddAsync(ApprovalRule.ConfirmingAccount, first, title, path, details);
+                await inbox.AddAsync(first, title, path, details);
             else
                 inbox.Found.Add(new(title, path, visit.Caller.User, IsForMe: true)
                 {

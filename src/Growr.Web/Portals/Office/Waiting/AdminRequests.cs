@@ -47,12 +47,14 @@ internal sealed class AdminRequests : IFeature
     private static async Task FindPolicyAsync(InboxItems inbox)
     {
         var (visit, T) = (inbox.Visit, inbox.Visit.Words);
-        foreach (var request in visit.Organization!.PolicyRequests)
+        if (visit.Organization!.MayChooseSole)
+            inbox.Add(T["Choose your approval policy"], "office/settings/approvals");
+        foreach (var request in visit.Organization.PolicyRequests)
         {
-            await inbox.AddAsync(ApprovalRule.RelaxingPolicy, request.By, T["A change to approvals is requested"],
+            await inbox.AddAsync(request.By, T["A change to approvals is requested"],
                 "office/settings/approvals", new InboxDetails(request.Policy is null
                     ? T["The operator wants to confirm an admin alone."]
-                    : T.Policy(request.Policy), null));
+                    : T.Policy(ApprovalPolicy.Sole), null));
             if (request.Policy is null)
                 inbox.Found[^1] = inbox.Found[^1] with { Asker = T["Node operator"] };
         }

@@ -25,7 +25,7 @@ internal sealed class CapitalRequests : IFeature
     {
         var (visit, T) = (inbox.Visit, inbox.Visit.Words);
         foreach (var entry in inbox.Some(await visit.AskAsync(new ListProposedFunding { First = InboxItems.KindMax })))
-            await inbox.AddAsync(entry.Rule(), entry.ProposedBy, T["An entry of capital waits for approval"],
+            await inbox.AddAsync(entry.ProposedBy, T["An entry of capital waits for approval"],
                 $"office/projects/{entry.ProjectKey}/capital",
                 new InboxDetails(Advice(T, entry), entry.Note.Reason, []), entry.ProposedAt);
     }

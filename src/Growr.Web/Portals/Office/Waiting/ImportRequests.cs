@@ -16,7 +16,7 @@ internal sealed class ImportRequests : IFeature
         if (visit.Organization!.ApprovalPolicy != ApprovalPolicy.Strict)
             return;
         foreach (var one in await visit.AskAsync(new ListImportProposals()))
-            await inbox.AddAsync(ApprovalRule.ImportingLoans, one.ProposedBy,
+            await inbox.AddAsync(one.ProposedBy,
                 T["Loans that owe {0} are to be imported", one.Principal], $"office/projects/{one.ProjectKey}/import",
                 new InboxDetails(T[
                     "Compare the list with your old system. To agree, import the same file with the balances of {0}.",

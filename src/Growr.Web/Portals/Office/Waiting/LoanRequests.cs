@@ -17,7 +17,7 @@ internal sealed class LoanRequests : IFeature
         var (visit, T) = (inbox.Visit, inbox.Visit.Words);
         foreach (var key in inbox.Figures.SelectMany(one => one.ProposedChanges))
             if (await inbox.RowAsync(key) is { Loan.Proposal: { } proposal } row)
-                await inbox.AddAsync(ApprovalRule.ChangingLoan, proposal.By,
+                await inbox.AddAsync(proposal.By,
                     T["A change to the loan of {0} is proposed", row.Borrower], $"office/loans/{key}",
                     () => ChangeAsync(visit, T, row.Loan, proposal));
     }

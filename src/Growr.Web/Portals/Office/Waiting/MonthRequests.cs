@@ -14,11 +14,11 @@ internal sealed class MonthRequests : IFeature
     {
         var (visit, T) = (inbox.Visit, inbox.Visit.Words);
         foreach (var one in await visit.AskAsync(new ListMonthsToConfirm()))
-            await inbox.AddAsync(ApprovalRule.ClosingMonth, one.ProposedBy,
+            await inbox.AddAsync(one.ProposedBy,
                 T["{0} is to be closed", T.MonthOfYear(one.Month)], $"office/month?month={one.Month:yyyy-MM}",
                 new InboxDetails(T["Once it is closed, its figures never change."], null), one.ProposedAt);
         if (await visit.AskAsync(new GetProvisionProposal()) is { } table)
-            await inbox.AddAsync(ApprovalRule.SettingProvisions, table.ProposedBy, T["Other provisions are proposed"],
+            await inbox.AddAsync(table.ProposedBy, T["Other provisions are proposed"],
                 "office/month#provisions",
                 new InboxDetails(T["This table counts once a second admin saves it unchanged."], null));
     }

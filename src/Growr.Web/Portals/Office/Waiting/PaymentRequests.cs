@@ -31,7 +31,7 @@ internal sealed class PaymentRequests : IFeature
             var title = isIncoming
                 ? T["A payment of {0} is to be reversed", row.Borrower]
                 : T["A payment to {0} is to be reversed", row.Borrower];
-            await inbox.AddAsync(ApprovalRule.ReversingPayment, request.By, title, $"office/loans/{facts.LoanKey}",
+            await inbox.AddAsync(request.By, title, $"office/loans/{facts.LoanKey}",
                 new InboxDetails(Described(T, facts) + again, request.Reason, change), request.At);
         }
     }
@@ -49,7 +49,7 @@ internal sealed class PaymentRequests : IFeature
                 && await visit.AskAsync(new FindPayout(key)) is not null)
                 continue;
             if (await inbox.RowAsync(facts.LoanKey) is { } row)
-                await inbox.AddAsync(Confirmation.RuleOf(facts), facts.By,
+                await inbox.AddAsync(facts.By,
                     $"{T.Name(facts.Direction)}: {row.Borrower}", $"office/loans/{facts.LoanKey}",
                     new InboxDetails(Described(T, facts), null, Moved(T, row.Loan, facts)), addedAt);
         }

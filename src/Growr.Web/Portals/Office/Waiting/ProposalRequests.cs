@@ -11,9 +11,8 @@ internal sealed class ProposalRequests : IFeature
 
     private static async Task FindAsync(InboxItems inbox)
     {
-        var kinds = inbox.Visit.Added<IProposalKind>().ToDictionary(kind => kind.Rule.Name);
         foreach (var proposal in inbox.Some(await inbox.Visit.AskAsync(new ListProposals { First = ShownMax })))
-            await inbox.AddAsync(kinds[proposal.Decision].Rule, proposal.By, proposal.Title, InboxItems.Path,
+            await inbox.AddAsync(proposal.By, proposal.Title, InboxItems.Path,
                 new InboxDetails(proposal.Description, proposal.Reason) { ProposalId = proposal.Id }, proposal.At);
     }
 

@@ -23,7 +23,7 @@ internal sealed class RefundRequests : IFeature
                 T["This is more than its share of the cash. Confirm it only if the money has left."],
                 refund.Reason,
                 refund.Row.Kind == FundingKind.Principal ? [AmountChange.Less(T["Free to lend"], free, amount)] : []);
-            await inbox.AddAsync(ApprovalRule.RefundingOutOfOrder, refund.ProposedBy,
+            await inbox.AddAsync(refund.ProposedBy,
                 T["An investor repayment of {0} from {1} is proposed", amount, project],
                 $"office/projects/{key}/capital", details);
         }

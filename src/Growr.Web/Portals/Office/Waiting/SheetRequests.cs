@@ -27,7 +27,7 @@ internal sealed class SheetRequests : IFeature
             }
             if (sheet.CancelProposedBy is { } proposer)
             {
-                await inbox.AddAsync(ApprovalRule.CancellingSheet, proposer,
+                await inbox.AddAsync(proposer,
                     T["Cancel the sheet of {0} for {1}", name, on], path,
                     new InboxDetails(T["The agent is then no longer charged with its cash."], sheet.Reason));
                 continue;
@@ -44,7 +44,7 @@ internal sealed class SheetRequests : IFeature
             };
             var details = new InboxDetails(what, sheet.Lines.LastOrDefault(line => line.Reason is not null)?.Reason);
             if (sheet.EnteredBy is [var admin])
-                await inbox.AddAsync(ApprovalRule.ApprovingSheet, admin, title, path, details);
+                await inbox.AddAsync(admin, title, path, details);
             else
                 inbox.Found.Add(new(title, path, sheet.AgentId, true) { Details = () => Task.FromResult(details) });
         }

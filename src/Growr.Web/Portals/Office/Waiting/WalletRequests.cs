@@ -23,18 +23,18 @@ internal sealed class WalletRequests : IFeature
         var rails = visit.Caller.IsSuspended ? [] : await visit.AskAsync(new ListRails());
         foreach (var rail in rails)
             if (rail.Wallet?.Proposal is { } proposal)
-                await inbox.AddAsync(ApprovalRule.ConnectingWallet, proposal.ProposedBy,
+                await inbox.AddAsync(proposal.ProposedBy,
                     T["A wallet for {0} is proposed", rail.Title], WalletTasks.Path,
                     new InboxDetails(WalletTasks.EffectOf(T, proposal), null), proposal.ProposedAt);
             else if (rail.Proposal is { } account)
-                await inbox.AddAsync(ApprovalRule.ConnectingProvider, account.ProposedBy,
+                await inbox.AddAsync(account.ProposedBy,
                     T["A new account for {0} is proposed", rail.Title], "office/money/providers",
                     new InboxDetails(
                         T["Repayments and payouts will use this account. Confirm it only if it is ours."], null),
                     account.ProposedAt);
         foreach (var money in (await visit.AskAsync(new GetPayments(Unmatched: true))).Items())
             if (money.Wish is { } wish)
-                await inbox.AddAsync(ApprovalRule.AssigningArrival, wish.By,
+                await inbox.AddAsync(wish.By,
                     T["{0} now waits for a second person.", money.Amount], WalletTasks.Path,
                     new InboxDetails(WalletMoney.StateOf(T, money), null));
     }
@@ -44,17 +44,17 @@ internal sealed class WalletRequests : IFeature
         var (visit, T) = (inbox.Visit, inbox.Visit.Words);
         foreach (var sent in await PayoutTasks.AllAsync(visit))
             if (sent.FromWallet!.Proposal is { } said)
-                await inbox.AddAsync(ApprovalRule.SettlingPayout, said.By,
+                await inbox.AddAsync(said.By,
                     T["A payout of {0} is to be settled", sent.Amount], PayoutTasks.PathOf(sent),
                     new InboxDetails(PayoutTasks.Said(T, said), null));
             else if (sent.Status == PayoutStatus.ToApprove)
-                await inbox.AddAsync(ApprovalRule.SendingPayout, sent.FromWallet.OrderedBy,
+                await inbox.AddAsync(sent.FromWallet.OrderedBy,
                     T["An investor repayment of {0} is to be sent", sent.Amount], PayoutTasks.PathOf(sent),
                     new InboxDetails(PayoutTasks.StateOf(T, sent), null));
         var claim = T["One admin says that nothing is missing from our accounts. A second one must say the same."];
         foreach (var spend in (await visit.AskAsync(new ListUnknownSpends { First = 100 })).Items())
             if (spend.DismissedBy is { } by)
-                await inbox.AddAsync(ApprovalRule.DismissingSpend, by, T["Money that left without a payout"],
+                await inbox.AddAsync(by, T["Money that left without a payout"],
                     PayoutTasks.List, new InboxDetails(claim, null));
     }
 
@@ -62,7 +62,7 @@ internal sealed class WalletRequests : IFeature
     {
         var (visit, T) = (inbox.Visit, inbox.Visit.Words);
         foreach (var (rate, by) in await visit.AskAsync(new ListRatesToConfirm()))
-            await inbox.AddAsync(ApprovalRule.SettingRate, by, T["An exchange rate is proposed"], "office/money/rates",
+            await inbox.AddAsync(by, T["An exchange rate is proposed"], "office/money/rates",
                 new InboxDetails($"{RateWords.Pair(T, rate.Token, rate.Currency)}: {RateWords.Price(T, rate)}", null),
                 rate.At);
     }

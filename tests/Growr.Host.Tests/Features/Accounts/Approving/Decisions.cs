@@ -28,41 +28,41 @@ namespace Growr.Host.Tests.Features.Accounts.Approving;
 /// <summary>Tries to complete a decision, and reports whether it now counts.</summary>
 internal delegate Task<bool> Confirm(Caller by, SoleApproval? approval, string commandId);
 
-/// <summary>A way to a decision, and what release 1.2.0 demanded for it.</summary>
+/// <summary>A way to a decision.</summary>
 /// <param name="Rule">The rule that it must be kept under.</param>
-/// <param name="TakesOwnAccount">True if BASIC accepts an account that the first admin has set up.</param>
 /// <param name="ProposeAsync">Lets the first admin propose it.</param>
-internal sealed record Proposed(ApprovalRule Rule, bool TakesOwnAccount, Func<Decisions, Task<Confirm>> ProposeAsync);
+internal sealed record Proposed(ApprovalRule Rule, Func<Decisions, Task<Confirm>> ProposeAsync);
 
 /// <summary>Proposes each decision through its use cases.</summary>
 internal sealed class Decisions(PayingOffice paying, Caller first)
 {
     public static readonly Dictionary<string, Proposed> All = new()
     {
-        ["send a payout"] = new(ApprovalRule.SendingPayout, false, one => one.PayoutAsync()),
-        ["send a refund"] = new(ApprovalRule.SendingPayout, false, one => one.WalletRefundAsync()),
-        ["record a payout"] = new(ApprovalRule.RecordingPayout, true, one => one.RecordedPayoutAsync()),
-        ["settle a payout"] = new(ApprovalRule.SettlingPayout, false, one => one.SettlementAsync()),
-        ["dismiss a spend"] = new(ApprovalRule.DismissingSpend, false, one => one.SpendAsync()),
-        ["connect a wallet"] = new(ApprovalRule.ConnectingWallet, false, one => one.WalletAsync()),
-        ["assign dismissed money"] = new(ApprovalRule.AssigningArrival, false, one => one.ArrivalAsync()),
-        ["set a rate"] = new(ApprovalRule.SettingRate, false, one => one.RateAsync()),
-        ["close a month"] = new(ApprovalRule.ClosingMonth, false, one => one.MonthAsync()),
-        ["post a manual entry"] = new(ApprovalRule.ChangingCashBook, true, one => one.ManualEntryAsync()),
-        ["date cash back"] = new(ApprovalRule.BackdatingCash, true, one => one.OldDepositAsync()),
-        ["receive an admin's cash"] = new(ApprovalRule.ReceivingCash, true, one => one.HandoverAsync()),
-        ["approve a sheet"] = new(ApprovalRule.ApprovingSheet, true, one => one.SheetAsync()),
-        ["cancel a sheet"] = new(ApprovalRule.CancellingSheet, true, one => one.CancellationAsync()),
-        ["record a repayment"] = new(ApprovalRule.RecordingRepayment, true, one => one.RepaymentAsync()),
-        ["reverse a payment"] = new(ApprovalRule.ReversingPayment, true, one => one.ReversalAsync()),
-        ["change a loan"] = new(ApprovalRule.ChangingLoan, true, one => one.ChangeAsync()),
-        ["pause a loan"] = new(ApprovalRule.PausingLoan, true, one => one.PauseAsync()),
-        ["set the provisions"] = new(ApprovalRule.SettingProvisions, true, one => one.ProvisionsAsync()),
-        ["shorten the retention"] = new(ApprovalRule.ShorteningRetention, true, one => one.RetentionAsync()),
-        ["change the terms"] = new(ApprovalRule.ChangingTerms, true, one => one.TermsAsync()),
-        ["reverse capital"] = new(ApprovalRule.ReversingCapital, true, one => one.CapitalReversalAsync()),
-        ["date capital back"] = new(ApprovalRule.BackdatingCapital, true, one => one.OldRefundAsync()),
-        ["refund out of order"] = new(ApprovalRule.RefundingOutOfOrder, true, one => one.RefundAsync()),
+        ["send a payout"] = new(ApprovalRule.SendingPayout, one => one.PayoutAsync()),
+        ["send a refund"] = new(ApprovalRule.SendingPayout, one => one.WalletRefundAsync()),
+        ["record a payout"] = new(ApprovalRule.RecordingPayout, one => one.RecordedPayoutAsync()),
+        ["settle a payout"] = new(ApprovalRule.SettlingPayout, one => one.SettlementAsync()),
+        ["dismiss a spend"] = new(ApprovalRule.DismissingSpend, one => one.SpendAsync()),
+        ["connect a wallet"] = new(ApprovalRule.ConnectingWallet, one => one.WalletAsync()),
+        ["assign dismissed money"] = new(ApprovalRule.AssigningArrival, one => one.ArrivalAsync()),
+        ["set a rate"] = new(ApprovalRule.SettingRate, one => one.RateAsync()),
+        ["close a month"] = new(ApprovalRule.ClosingMonth, one => one.MonthAsync()),
+        ["post a manual entry"] = new(ApprovalRule.ChangingCashBook, one => one.ManualEntryAsync()),
+        ["date cash back"] = new(ApprovalRule.BackdatingCash, one => one.OldDepositAsync()),
+        ["receive an admin's cash"] = new(ApprovalRule.ReceivingCash, one => one.HandoverAsync()),
+        ["approve a sheet"] = new(ApprovalRule.ApprovingSheet, one => one.SheetAsync()),
+        ["cancel a sheet"] = new(ApprovalRule.CancellingSheet, one => one.CancellationAsync()),
+        ["record a repayment"] = new(ApprovalRule.RecordingRepayment, one => one.RepaymentAsync()),
+        ["reverse a payment"] = new(ApprovalRule.ReversingPayment, one => one.ReversalAsync()),
+        ["change a loan"] = new(ApprovalRule.ChangingLoan, one => one.ChangeAsync()),
+        ["pause a loan"] = new(ApprovalRule.PausingLoan, one => one.PauseAsync()),
+        ["set the provisions"] = new(ApprovalRule.SettingProvisions, one => one.ProvisionsAsync()),
+        ["shorten the retention"] = new(ApprovalRule.ShorteningRetention, one => one.RetentionAsync()),
+        ["change the terms"] = new(ApprovalRule.ChangingTerms, one => one.TermsAsync()),
+        ["reverse capital"] = new(ApprovalRule.ReversingCapital, one => one.CapitalReversalAsync()),
+        ["date capital back"] = new(ApprovalRule.BackdatingCapital, one => one.OldRefundAsync()),
+        ["withdraw capital"] = new(ApprovalRule.WithdrawingCapital, one => one.OwnRefundAsync()),
+        ["refund out of order"] = new(ApprovalRule.RefundingOutOfOrder, one => one.RefundAsync()),
     };
 
     /// <summary>The first admin's last command, which has made the proposal.</summary>
@@ -246,6 +246,14 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
             ValueDate = paid.ValueDate.AddDays(-40),
         }));
     }
+
+    private async Task<Confirm> OwnRefundAsync() => await CapitalAsync(new Refund(Office.Project, new()
+    {
+        SourceId = (await Office.AccountAsync()).Sources[0].Source.Id,
+        Amount = Office.Of(900),
+        Proof = "QK1234",
+        ValueDate = await Office.TodayAsync(),
+    }));
 
     private async Task<Confirm> CapitalAsync(Command<FundingRowView> entry) => By(
         new ConfirmFunding(Office.Project, (await DoAsync(entry)).Row.Key),

@@ -101,7 +101,7 @@ public sealed class EarlierActTests(PayingHouse house) : IClassFixture<PayingHou
     [Fact]
     public async Task An_earlier_request_relaxes_nothing()
     {
-        await InviteAsync(ApprovalPolicy.Strict);
+        await InviteAsync();
         var earlier = (await Lender.WishAsync(ApprovalPolicy.Sole, _invited))!;
         await ConfirmAccountAsync();
         await RefusesAsync(Lender.DoAsync(earlier, Inviter));
@@ -113,7 +113,7 @@ public sealed class EarlierActTests(PayingHouse house) : IClassFixture<PayingHou
     [Fact]
     public async Task The_inviter_signs_no_contract_with_an_account_that_was_entered_earlier()
     {
-        await InviteAsync(ApprovalPolicy.Strict, "KES");
+        await InviteAsync("KES");
         var earlier = await ContractAsync("earlier");
         await ConfirmAccountAsync();
         await RefusesAsync(Lender.DoAsync(earlier, Inviter));
@@ -183,13 +183,10 @@ public sealed class EarlierActTests(PayingHouse house) : IClassFixture<PayingHou
         Assert.Equal(declared.User, Assert.Single((await admins.FindAsync(later.User)).SetUpBy));
     }
 
-    private async Task InviteAsync(
-        ApprovalPolicy policy = ApprovalPolicy.Basic, string currency = "SAT",
-        PayoutManner manner = PayoutManner.Transfer)
+    private async Task InviteAsync(string currency = "SAT", PayoutManner manner = PayoutManner.Transfer)
     {
         _paying = await house.OfficeAsync(manner, currency);
         _invited = await Lender.AdminAsync(by: Inviter);
-        await Lender.ChooseAsync(policy);
     }
 
     private async Task ConfirmAccountAsync()
@@ -198,14 +195,7 @@ public sealed class EarlierActTests(PayingHouse house) : IClassFixture<PayingHou
         await Lender.DoAsync(new ConfirmAdmin(_invited.User), Lender.Operator);
     }
 
-    private async Task<Confirm> ProposeAsync(string name)
-    {
-        if (Decisions.All[name].Rule.UnderBasic == Approvers.OneAdmin)
-            await Lender.ChooseAsync(ApprovalPolicy.Strict);
-        var confirm = await Decisions.All[name].ProposeAsync(new(_paying, _invited));
-        await Lender.ChooseAsync(ApprovalPolicy.Strict);
-        return confirm;
-    }
+    private Task<Confirm> ProposeAsync(string name) => Decisions.All[name].ProposeAsync(new(_paying, _invited));
 
     private static async Task<string> TryAsync(Confirm confirm, Caller by)
     {

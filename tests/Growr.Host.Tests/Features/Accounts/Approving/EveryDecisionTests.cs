@@ -29,52 +29,42 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
 
     public static TheoryData<string> Names => [.. Decisions.All.Keys];
 
-    // What one admin decides under BASIC is tested with its feature.
-    public static TheoryData<string, ApprovalPolicy> ForTwo => new(
-        from one in Decisions.All
-        from policy in (ApprovalPolicy[])[ApprovalPolicy.Basic, ApprovalPolicy.Strict]
-        where one.Value.Rule.Under(policy) != Approvers.OneAdmin
-        select (one.Key, policy));
-
-    // PolicyTests has the relaxing, which does not exist under SOLE. A refund without a proof exists only under BASIC.
+    // PolicyTests has the relaxing, which does not exist under SOLE.
     // A provider needs its simulator, and is in ProviderAccountTests and RestoredPayoutTests.
-    // Imports and the account in a contract need approval only under STRICT, and are in SecondAccountTests.
+    // Imports need approval only under STRICT, and are in SecondAccountTests.
     // A backdated holiday or meeting needs days to pass, and is in CalendarTests.
     // Cancelling a paid loan is in ReentryTests, and returning alike money in ArrivalTests.
     // A new account of an investor is in NewAccountTests. A fund's decisions need two nodes, and are in FundTests.
     // Writing off costs needs an investor, and is in CostDebtTests. A looser committee is in CommitteeTests.
-    // Ending the extra safeguards is in SafeguardTests.
     // Going back needs a backup, and is in GoingBackTests.
     // Copies and moves need a bucket, and are in AutomaticCopyTests, StoppedCopyTests and LaterHostTests.
     [Fact]
     public void Every_rule_has_a_row() => Assert.Equal(
-        [ApprovalRule.ConnectingProvider, ApprovalRule.ResumingWithoutProof, ApprovalRule.BackdatingHoliday,
+        [ApprovalRule.ConnectingProvider, ApprovalRule.ResumingWithoutProof, ApprovalRule.RefundingWithoutProof,
+            ApprovalRule.EndingSafeguards, ApprovalRule.BackdatingHoliday,
             ApprovalRule.BackdatingMeeting, ApprovalRule.CancellingPaidLoan, ApprovalRule.ReturningAlikeMoney,
             ApprovalRule.RaisingGuaranteeLimit,
-            ApprovalRule.RefundingWithoutProof, ApprovalRule.ImportingLoans, ApprovalRule.NamingAccount,
+            ApprovalRule.ImportingLoans,
             ApprovalRule.WritingOffCosts,
             ApprovalRule.ConfirmingAccount, ApprovalRule.SendingCopies, ApprovalRule.MovingOrganization,
             ApprovalRule.GoingBack, ApprovalRule.StoppingCopies, ApprovalRule.StayingAtHost,
             ApprovalRule.SigningInvestment, ApprovalRule.ChangingAccount,
-            ApprovalRule.LooseningCommittee, ApprovalRule.EndingSafeguards, ApprovalRule.RelaxingPolicy],
+            ApprovalRule.LooseningCommittee, ApprovalRule.RelaxingPolicy],
         typeof(ApprovalRule).GetFields().Select(field => (ApprovalRule)field.GetValue(null)!)
             .Except(Decisions.All.Values.Select(one => one.Rule)));
 
     [Theory]
-    [MemberData(nameof(ForTwo))]
-    public async Task A_decision_takes_the_two_whom_the_policy_demands(string name, ApprovalPolicy policy)
+    [MemberData(nameof(Names))]
+    public async Task Under_STRICT_a_decision_takes_two_separate_admins(string name)
     {
-        var decision = await ProposeAsync(name, policy);
+        var decision = await ProposeAsync(name, ApprovalPolicy.Strict);
         Assert.Contains(await TryAsync(_first, Right), (string[])[Codes.Forbidden, Waits]);
         if (decision.Rule.IfGone is not null)
             await BlockedAdminCountsForNothingAsync();
 
-        var isEnough = policy == ApprovalPolicy.Basic && decision.TakesOwnAccount;
-        Assert.Equal(isEnough ? Counts : Codes.Forbidden, await TryAsync(await _lender.AdminAsync(by: _first), Right));
-        if (!isEnough)
-            Assert.Equal(Counts, await TryAsync(_lender.SecondAdmin));
-        Assert.Equal(isEnough ? [decision.Rule.Name] : [],
-            (await _lender.AskAsync(new ListSoleDecisions())).Edges.Select(edge => edge.Node.Decision));
+        Assert.Equal(Codes.Forbidden, await TryAsync(await _lender.AdminAsync(by: _first), Right));
+        Assert.Equal(Counts, await TryAsync(_lender.SecondAdmin));
+        Assert.Empty((await _lender.AskAsync(new ListSoleDecisions())).Edges);
     }
 
     [Theory]
@@ -101,7 +91,7 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
     [InlineData("record a payout", Counts)]
     public async Task Only_a_payout_that_was_made_is_confirmed_after_its_admin_was_removed(string name, string outcome)
     {
-        await ProposeAsync(name, ApprovalPolicy.Basic);
+        await ProposeAsync(name, ApprovalPolicy.Strict);
         await _lender.DoAsync(new RemoveMember(_first.User), await _lender.AdminAsync(_lender.Operator));
         Assert.Equal(outcome, await TryAsync(_lender.SecondAdmin));
     }
@@ -203,8 +193,6 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
         var office = await house.OfficeAsync(PayoutManner.Transfer);
         _lender = office.Office.Lender;
         _first = await _lender.AdminAsync(by: _lender.Operator);
-        if (Decisions.All[name].Rule.UnderBasic == Approvers.OneAdmin)
-            await _lender.ChooseAsync(ApprovalPolicy.Strict);
         _decisions = new(office, _first);
         _confirm = await Decisions.All[name].ProposeAsync(_decisions);
         await _lender.ChooseAsync(policy);

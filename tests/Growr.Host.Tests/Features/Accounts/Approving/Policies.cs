@@ -10,9 +10,6 @@ internal static class Policies
 {
     public static Organization Stored(this Lender lender) => lender.Gate.Node.FindOrganization(lender.Tenant)!;
 
-    public static UpdateOrganization Safeguards(this Lender lender, bool isOn) =>
-        new(new() { HasSafeguards = isOn }, (int)lender.Stored().Version);
-
     /// <returns>The command that confirms it; null if it counts at once.</returns>
     public static async Task<ConfirmPolicyRequest?> WishAsync(
         this Lender lender, ApprovalPolicy policy, Caller? by = null)

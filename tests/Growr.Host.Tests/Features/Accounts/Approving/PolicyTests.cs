@@ -9,6 +9,7 @@ using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Payments;
 using Growr.Features.Tenancy;
+using Growr.Host.Demo;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
 using static Growr.Actors.Tenancy.ApprovalPolicy;
@@ -24,11 +25,7 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
     private ApprovalPolicy Policy => _lender.Stored().ApprovalPolicy;
 
     [Theory]
-    [InlineData(Sole, Basic, false)]
     [InlineData(Sole, Strict, false)]
-    [InlineData(Basic, Strict, false)]
-    [InlineData(Basic, Sole, true)]
-    [InlineData(Strict, Basic, true)]
     [InlineData(Strict, Sole, true)]
     public async Task One_admin_tightens_and_two_persons_relax(ApprovalPolicy from, ApprovalPolicy to, bool isWeaker)
     {
@@ -47,10 +44,42 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
     }
 
     [Fact]
-    public async Task Without_the_field_an_organization_is_BASIC()
+    public async Task Without_the_field_an_organization_is_STRICT_and_a_sandbox_SOLE()
     {
         await FoundAsync(null);
-        Assert.Equal(Basic, Policy);
+        Assert.Equal(Strict, Policy);
+        await RefusesAsync(Codes.IllegalState, _lender.DoAsync(
+            new ChooseSolePolicy { Approval = new(WalletOffice.Password, "I work alone.") }, _admin));
+        await FoundAsync(null, isSandbox: true);
+        Assert.Equal(Sole, Policy);
+    }
+
+    [Fact]
+    public async Task After_the_upgrade_a_lone_admin_chooses_SOLE_once_with_password_and_reason()
+    {
+        await FoundUpgradedAsync();
+        var choice = new ChooseSolePolicy { Approval = new(WalletOffice.Password, "I work alone.") };
+        await RefusesAsync(Codes.Validation, _lender.DoAsync(new ChooseSolePolicy(), _admin));
+
+        await _lender.DoAsync(choice, _admin);
+
+        Assert.Equal(Sole, Policy);
+        Assert.NotNull(_lender.Stored().ForInvestors().RelaxedAt);
+        Assert.Equal("I work alone.", Assert.Single((await _lender.AskAsync(new ListSoleDecisions())).Edges).Node.Reason);
+        await _lender.WishAsync(Strict, _admin);
+        await RefusesAsync(Codes.IllegalState, _lender.DoAsync(choice, _admin));
+    }
+
+    [Fact]
+    public async Task That_choice_ends_with_a_second_person_even_if_that_admin_is_removed()
+    {
+        await FoundUpgradedAsync();
+        await _lender.AdminAsync(by: _admin);
+        Assert.True(_lender.Stored().MayChooseSole);
+
+        await _lender.DoAsync(new RemoveMember((await _lender.AdminAsync(_lender.Operator)).User), _admin);
+
+        Assert.False(_lender.Stored().MayChooseSole);
     }
 
     [Fact]
@@ -125,7 +154,7 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
     public async Task A_rejected_or_replaced_request_loses_its_notice()
     {
         await FoundAsync(Strict, isOperator: true);
-        var mild = (await _lender.WishAsync(Basic, _admin))!;
+        var mild = (await _lender.WishAsync(Sole, _admin))!;
         await WaitOutAsync(mild);
         var other = (await _lender.WishAsync(Sole, _admin))!;
         await RefusesAsync(Codes.NotFound, AsOperatorAsync(mild));
@@ -136,7 +165,7 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
     }
 
     [Fact]
-    public async Task Admins_and_investors_are_told_of_a_sole_decision_of_the_notice_and_of_the_relaxing()
+    public async Task Admins_and_investors_are_told_of_the_notice_and_of_the_relaxing()
     {
         await using var mail = new MailInbox();
         await using var own =
@@ -149,15 +178,6 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
         _admin = _lender.Admin with { User = await JoinAsync(people[0]) };
         await _lender.DoAsync(new InviteInvestor(office.Project, Email: people[1], Name: "Ines"));
         await JoinAsync(people[1]);
-        // Only the first payout of the day is announced.
-        await PayOutAsync();
-        await AllReadAsync("without a second approval");
-        await PayOutAsync();
-        var reversal = new RevertFunding(
-            office.Project, (await office.AccountAsync()).Rows[0].Row.Key, "Bounced.", EnteredWrongly: false);
-        await _lender.Gate.DoAsync(_admin, "answer-lost", reversal);
-        await AllReadAsync("without a second approval");
-        await _lender.Gate.DoAsync(_admin, "answer-lost", reversal);
         await AsOperatorAsync(new DeclareOperator(_admin.User));
         var confirm = (await _lender.WishAsync(Sole, _admin))!;
 
@@ -166,12 +186,6 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
             await AsOperatorAsync(confirm);
             await AllReadAsync(subject);
             own.Portal.Clock.Advance(Week);
-        }
-
-        async Task PayOutAsync()
-        {
-            var payout = await _lender.DoAsync(new AddDisbursement((await office.SignedAsync(600_000)).Key));
-            await _lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: Ids.NewRandom()), _admin);
         }
 
         async Task AllReadAsync(string subject)
@@ -197,7 +211,17 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
 
     private Task<T> AsOperatorAsync<T>(Command<T> command) => _lender.DoAsync(command, _lender.Operator);
 
-    private async Task FoundAsync(ApprovalPolicy? policy, bool isOperator = false)
+    private async Task FoundUpgradedAsync()
+    {
+        var gate = (await house.StartAsync()).Api.Gate;
+        var number = Lender.NextNumber();
+        var upgraded = DemoCommand.Cooperative(new(Ids.NewOrdered()), number) with { MayChooseSole = true };
+        await gate.Node.AddOrganizationAsync(upgraded);
+        _lender = await Lender.OpenAsync(gate, upgraded, number, hasProject: false);
+        _admin = await _lender.AdminAsync(by: _lender.Operator);
+    }
+
+    private async Task FoundAsync(ApprovalPolicy? policy, bool isOperator = false, bool isSandbox = false)
     {
         var (gate, email) = ((await house.StartAsync()).Api.Gate, $"{Ids.NewRandom()}@ahero.example");
         _lender = new(gate, MembershipRules.Node);
@@ -210,6 +234,7 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
             TimeZone = "Africa/Nairobi",
             Currency = Currency.Parse("KES"),
             ApprovalPolicy = policy,
+            IsSandbox = isSandbox,
         }, new() { Name = "Grace", Email = email, IsOperator = isOperator }));
         _lender = new(gate, made.Id);
         await _lender.DoAsync(new RegisterInvited(email, made.Admin!.Otp!, WalletOffice.Password), Caller.Public);

@@ -53,7 +53,7 @@ public sealed class ResetAccountTests(WalletHouse house) : IClassFixture<WalletH
         var (intent, investor) = await office.IntentAsync(source, 900, "7788");
         var loan = await office.SignedAsync(6_000);
         await lender.ChooseAsync(ApprovalPolicy.Strict);
-        await lender.DoAsync(new ChangeDetails(intent, "9900", Password), investor);
+        await lender.DoAsync(await lender.NewAccountAsync(investor, intent, "9900"), investor);
         await lender.DoAsync(new ResetSecondFactor(admin.User), lender.Admin);
         await lender.DoAsync(new ConfirmAdmin(admin.User), lender.Operator);
 
@@ -67,7 +67,7 @@ public sealed class ResetAccountTests(WalletHouse house) : IClassFixture<WalletH
     }
 
     [Fact]
-    public async Task A_reset_admin_escapes_the_wait_neither_by_a_new_admin_nor_by_BASIC()
+    public async Task A_reset_admin_does_not_escape_the_wait_by_a_new_admin()
     {
         var lender = (await house.OfficeAsync("KES")).Lender;
         var admin = await lender.AdminAsync(lender.Operator);
@@ -78,11 +78,9 @@ public sealed class ResetAccountTests(WalletHouse house) : IClassFixture<WalletH
 
         await RefusesAsync(Held, lender.AdminAsync(by: admin));
         await RefusesAsync(Held, lender.DoAsync(new ResendInvitation(open.User.Id), admin));
-        await RefusesAsync(Held, lender.WishAsync(ApprovalPolicy.Basic, admin));
 
         house.Portal.Clock.Advance(TimeSpan.FromDays(1));
-        await lender.WishAsync(ApprovalPolicy.Basic, admin);
-        Assert.Equal(ApprovalPolicy.Basic, lender.Stored().ApprovalPolicy);
+        Assert.NotNull((await lender.DoAsync(new ResendInvitation(open.User.Id), admin)).Otp);
     }
 
     [Fact]
@@ -92,7 +90,7 @@ public sealed class ResetAccountTests(WalletHouse house) : IClassFixture<WalletH
         var lender = office.Lender;
         var source = await office.SourceAsync(FundingNetwork.Bank, "KES");
         var (intent, investor) = await office.IntentAsync(source, 900, "7788");
-        var change = new ChangeDetails(intent, "9900", Password);
+        var change = await lender.NewAccountAsync(investor, intent, "9900");
         await lender.ChooseAsync(ApprovalPolicy.Sole);
         await lender.DoAsync(new ResetPassword(investor.User), lender.Operator);
 

@@ -23,20 +23,19 @@ public sealed class ResetDestinationTests(WalletHouse house) : IClassFixture<Wal
     private const string Held = "Somebody else has reset the access";
 
     [Fact]
-    public async Task With_the_safeguards_a_reset_admin_sets_no_destination_and_can_still_close_one()
+    public async Task A_reset_admin_sets_no_destination_and_can_still_close_one()
     {
         var office = await house.OfficeAsync("KES");
         var lender = office.Lender;
         var borrower = await lender.BorrowerAsync();
         var admin = await lender.AdminAsync(lender.Operator);
-        await lender.DoAsync(new ResetSecondFactor(admin.User), lender.Operator);
         var tomorrow = lender.Gate.Node.Now.AddDays(1);
         var own = OwnSource.For((await lender.Gate.Node.Projects.Find(lender.Tenant, office.Project))!.Offer);
         var bank = own with { Id = "members", Bank = new("Ahero Bank", "7788") };
         var key = new CreateApiKey("Till", [ApiRight.ReadPeople], tomorrow);
         await lender.DoAsync(new AddProjectFunding(office.Project, bank), admin);
         await lender.DoAsync(key, admin);
-        await lender.DoAsync(lender.Safeguards(isOn: true));
+        await lender.DoAsync(new ResetSecondFactor(admin.User), lender.Operator);
 
         await lender.DoAsync(new AddProjectFunding(office.Project, own with { Id = "reserve" }), admin);
         await lender.DoAsync(new SetFundingStatus(office.Project, bank.Id, FundingStatus.Inactive), admin);
@@ -76,7 +75,6 @@ public sealed class ResetDestinationTests(WalletHouse house) : IClassFixture<Wal
         var source = await office.SourceAsync(FundingNetwork.Bank, "KES");
         var (intent, investor) = await office.IntentAsync(source, 900, "7788");
         var commitment = new CommitmentForm { Amount = office.Of(900), SourceId = source, InvestorAddress = "9900" };
-        await lender.DoAsync(lender.Safeguards(isOn: true));
         await lender.DoAsync(new ResetPassword(investor.User), lender.Operator);
 
         await WaitsAsync(new AcceptInvitation(intent, commitment));

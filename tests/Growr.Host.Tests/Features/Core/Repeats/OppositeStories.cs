@@ -131,10 +131,9 @@ internal sealed class OppositeStories : IAsyncLifetime
         await DoAsync(new AllowSupport(tomorrow));
         await DoAsync(new AllowSupport());
         await DoAsync(new RevokeApiKey((await DoAsync(new CreateApiKey("Books", [ApiRight.ReadLoans], tomorrow))).Id));
-        await _lender.ChooseAsync(ApprovalPolicy.Strict);
-        var request = await _lender.WishAsync(ApprovalPolicy.Basic);
+        var request = await _lender.WishAsync(ApprovalPolicy.Sole);
         await DoAsync(new RejectPolicyRequest(_lender.Tenant, request!.RequestId));
-        await _lender.ChooseAsync(ApprovalPolicy.Basic);
+        await _lender.ChooseAsync(ApprovalPolicy.Sole);
         await DoAsync(new SetOrganizationQuota(_lender.Tenant, new() { ConcurrentRequests = 9 }), _lender.Operator);
         await DoAsync(new SetOrganizationQuota(_lender.Tenant, new()), _lender.Operator);
         await DoAsync(new SetOrganizationNames(_lender.Tenant, SmsSender: "Ahero"), _lender.Operator);

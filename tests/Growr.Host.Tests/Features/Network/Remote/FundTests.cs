@@ -295,7 +295,7 @@ public sealed class FundTests : IClassFixture<TwoNodes>
         Assert.Empty(walk.Faults);
     }
 
-    private async Task<(TestFund Fund, Investment Deal)> OfferAsync(string policy = "BASIC")
+    private async Task<(TestFund Fund, Investment Deal)> OfferAsync(string policy = "STRICT")
     {
         var fund = await _nodes.FundAsync(policy);
         return (fund, await _nodes.Office.OfferAsync(fund.Admin, _nodes.VisitAsync));

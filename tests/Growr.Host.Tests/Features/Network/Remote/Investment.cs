@@ -128,10 +128,10 @@ internal sealed record Investment(Office Office, Account Investor, string Lender
             .Select(one => one.GetProperty("amount").Text("amount")!).Order(StringComparer.Ordinal),
     ];
 
-    public Task<JsonElement> PayAsync(string way, int amount, string? proof = null) => Office.Admin.DoAsync(way, $$"""
-        projectKey: "{{Project}}", funding: { sourceId: "{{Source}}", amount: {{Office.Kes(amount)}}, {{Intent}},
+    public Task<JsonElement> PayAsync(string way, int amount, string? proof = null) => Office.PostAsync(way, Project, $$"""
+        funding: { sourceId: "{{Source}}", amount: {{Office.Kes(amount)}}, {{Intent}},
           proof: "{{proof ?? Ids.NewRandom()}}", valueDate: "{{ValueDate.ToString("O")}}" }
-        """, "{ row { key } }");
+        """);
 
     private string Intent => $"intentId: \"{Seen.Text("intentId")}\"";
 

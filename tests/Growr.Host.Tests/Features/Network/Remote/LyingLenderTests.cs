@@ -164,9 +164,8 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         Assert.Equal(["-5000.00"], await deal.FlowsAsync());
 
         nodes.Instead = null;
-        await nodes.Office.Admin.DoAsync(
-            "revertFunding",
-            $"projectKey: \"{deal.Project}\", fundingKey: \"{key}\", reason: \"Never came\", enteredWrongly: false");
+        await nodes.Office.PostAsync("revertFunding", deal.Project,
+            $"fundingKey: \"{key}\", reason: \"Never came\", enteredWrongly: false");
         await deal.WarnsAsync("TAKEN_BACK", "ENTRY_CHANGED");
         Assert.Empty(await deal.FlowsAsync());
     }

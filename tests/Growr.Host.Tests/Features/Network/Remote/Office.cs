@@ -16,7 +16,8 @@ internal sealed record Office(Account Admin, string Id)
         var admin = new Account(node, "amina@lakeside.example", clock);
         var made = (await @operator.DataAsync(Account.Mutation("createOrganization", $$"""
             admin: { name: "Amina", email: "{{admin.Email}}" }, organization: { name: "Lakeside Growers",
-              legalName: "Lakeside", kind: COOPERATIVE, country: "KE", timeZone: "{{NoonZone.Name}}", currency: "KES" }
+              legalName: "Lakeside", kind: COOPERATIVE, country: "KE", timeZone: "{{NoonZone.Name}}", currency: "KES",
+              approvalPolicy: SOLE }
             """, "{ id admin { otp } }"))).GetProperty("createOrganization");
         await admin.RegisterAsync("registerOriginator", made.GetProperty("admin").Text("otp")!);
         return new(admin, made.Text("id")!);
@@ -48,6 +49,17 @@ internal sealed record Office(Account Admin, string Id)
             """);
         await Admin.DoAsync("activateProject", $"key: \"{key}\"");
         return key;
+    }
+
+    /// <summary>Enters or reverses capital, and approves that if it waits.</summary>
+    public async Task<JsonElement> PostAsync(string command, string project, string arguments)
+    {
+        const string Fields = "{ status row { key } }";
+        var entry = await Admin.DoAsync(command, $"projectKey: \"{project}\", {arguments}", Fields);
+        return entry.Text("status") != "PROPOSED" ? entry : await Admin.DoAsync("confirmFunding", $$"""
+            projectKey: "{{project}}", fundingKey: "{{entry.GetProperty("row").Text("key")}}",
+            approval: { password: "{{ApiClient.Password}}", reason: "It is on the statement." }
+            """, Fields);
     }
 
     /// <summary>Opens a public project, and waits until the investor's node lists it.</summary>

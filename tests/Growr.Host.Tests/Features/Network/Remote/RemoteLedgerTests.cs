@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Marketplace.Investing;
@@ -221,7 +222,7 @@ public sealed class RemoteLedgerTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await using var inbox = await WebhookInbox.OpenAsync();
         await using var own = new TwoNodes { FundSettings = usual => usual with { AsksLoopback = true } };
         await own.OfferAsync();
-        var fund = await own.FundAsync("BASIC");
+        var fund = await own.FundAsync("STRICT");
         await fund.Admin.DoAsync("createWebhook", $"url: \"{inbox.Url}\", topics: [WARNINGS]");
         var deal = await (await own.Office.OfferAsync(fund.Admin, own.VisitAsync)).GoAsync(Move.Request, Move.Accept);
         await (deal with { Investor = await fund.ColleagueAsync() }).TakeAsync(Move.Sign);
@@ -259,7 +260,6 @@ public sealed class RemoteLedgerTests(TwoNodes nodes) : IClassFixture<TwoNodes>
     private async Task<PageClient.Shown> OfficeAsync(string place) =>
         await PageClient.Of(await _deal.Office.Admin.ClientAsync()).GetAsync(place);
 
-    private async Task RevertAsync(FundingKey key) => await _deal.Office.Admin.DoAsync(
-        "revertFunding", $"projectKey: \"{_deal.Project}\", fundingKey: \"{key}\", "
-                + "reason: \"It went back.\", enteredWrongly: false");
+    private Task<JsonElement> RevertAsync(FundingKey key) => _deal.Office.PostAsync(
+        "revertFunding", _deal.Project, $"fundingKey: \"{key}\", reason: \"It went back.\", enteredWrongly: false");
 }

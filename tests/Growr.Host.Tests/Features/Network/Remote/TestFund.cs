@@ -11,7 +11,7 @@ internal sealed record TestFund(string Id, string Name, ApiClient Operator, Func
     public string HandingOver => $"organizationId: \"{Id}\", password: \"{ApiClient.Password}\"";
 
     public static async Task<TestFund> OpenAsync(
-        ApiClient @operator, Func<ApiClient> node, TimeProvider clock, string policy = "BASIC")
+        ApiClient @operator, Func<ApiClient> node, TimeProvider clock, string policy = "STRICT")
     {
         var name = $"Heron {Ids.NewRandom()[..6]}";
         var made = await @operator.DataAsync(Account.Mutation("createOrganization", $$"""

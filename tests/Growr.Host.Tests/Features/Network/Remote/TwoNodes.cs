@@ -52,7 +52,7 @@ public sealed class TwoNodes : IAsyncLifetime, IPeerCalls
         return await Office.OfferAsync(investor, VisitAsync);
     }
 
-    internal async Task<TestFund> FundAsync(string policy = "BASIC")
+    internal async Task<TestFund> FundAsync(string policy = "STRICT")
     {
         _started.Wait();
         Instead = null;

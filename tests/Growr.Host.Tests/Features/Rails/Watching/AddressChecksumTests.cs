@@ -3,6 +3,7 @@ using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Features.Investing;
 using Growr.Features.Tenancy;
+using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Rails.Watching;
@@ -15,12 +16,11 @@ public sealed class AddressChecksumTests(WalletHouse house) : WatchedTests(house
     private const string OfRootstock = "0x5aaEB6053f3e94c9b9a09f33669435E7ef1bEAeD";
     private const string OfEthereum = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
 
-    [Fact]
-    public async Task With_safeguards_a_payout_address_needs_a_checksum()
-    {
-        await ApplyAsync(Lower);
-        await BeginSafeguardsAsync();
+    private WalletOffice Typist => Office with { AddsChecksums = false };
 
+    [Fact]
+    public async Task A_payout_address_needs_a_checksum()
+    {
         var refusal = (await Assert.ThrowsAsync<RefusedError>(() => ApplyAsync(Lower))).Refusal;
 
         Assert.Equal((Codes.Validation, "payoutTo.target"), (refusal.Code, refusal.Field));
@@ -29,37 +29,31 @@ public sealed class AddressChecksumTests(WalletHouse house) : WatchedTests(house
         await ApplyAsync(OfRootstock);
         await ApplyAsync(OfEthereum);
 
-        Task ApplyAsync(string target) => Office.SignedAsync(to: new(PaymentRail.Rootstock, target));
+        Task ApplyAsync(string target) => Typist.SignedAsync(to: new(PaymentRail.Rootstock, target));
     }
 
     [Fact]
-    public async Task With_safeguards_the_address_of_a_source_needs_a_checksum()
+    public async Task The_address_of_a_source_needs_a_checksum()
     {
-        await BeginSafeguardsAsync();
-
         await RefusedAsync(
-            Codes.Validation, Office.SourceAsync(FundingNetwork.Rootstock, "SAT", Lower), "source.fundingAddress");
+            Codes.Validation, Typist.SourceAsync(FundingNetwork.Rootstock, "SAT", Lower), "source.fundingAddress");
 
-        await Office.SourceAsync(FundingNetwork.Rootstock, "SAT", OfRootstock);
+        await Typist.SourceAsync(FundingNetwork.Rootstock, "SAT", OfRootstock);
     }
 
     [Fact]
-    public async Task With_safeguards_a_new_address_of_an_investor_needs_a_checksum()
+    public async Task A_new_address_of_an_investor_needs_a_checksum()
     {
-        var source = await Office.SourceAsync(FundingNetwork.Rootstock, "DOC");
-        var (intent, investor) = await Office.IntentAsync(source, 100_000, Lower);
-        await BeginSafeguardsAsync();
+        var source = await Typist.SourceAsync(FundingNetwork.Rootstock, "DOC");
+        var (intent, investor) = await Typist.IntentAsync(source, 100_000, OfRootstock);
 
-        await RefusedAsync(Codes.Validation, Office.IntentAsync(source, 100_000, Lower), "commitment.investorAddress");
+        await RefusedAsync(Codes.Validation, Typist.IntentAsync(source, 100_000, Lower), "commitment.investorAddress");
         await RefusedAsync(Codes.Validation, AskAsync(Lower[..^1] + "e"), "investorAddress");
 
         Assert.NotNull((await AskAsync(RootstockAddress.WithChecksum(Lower[..^1] + "e", chain: null))).NewAccount);
-        Assert.Null((await AskAsync(Lower)).NewAccount);
+        Assert.Null((await AskAsync(OfRootstock)).NewAccount);
 
-        Task<IntentView> AskAsync(string account) =>
-            Office.Lender.DoAsync(new ChangeDetails(intent, account, WalletOffice.Password), investor);
+        async Task<IntentView> AskAsync(string account) =>
+            await Office.DoAsync(await Office.Lender.NewAccountAsync(investor, intent, account), investor);
     }
-
-    private async Task BeginSafeguardsAsync() => await Office.DoAsync(new UpdateOrganization(
-        new() { HasSafeguards = true }, (int)Office.Gate.Node.FindOrganization(Office.Tenant)!.Version));
 }

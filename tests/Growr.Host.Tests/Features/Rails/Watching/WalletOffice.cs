@@ -28,6 +28,8 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
 
     public ProjectKey Project { get; init; }
 
+    public bool AddsChecksums { get; init; } = true;
+
     public Gate Gate => Lender.Gate;
 
     public TenantId Tenant => Lender.Tenant;
@@ -126,7 +128,7 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
             Tranche = Tranche.Junior,
             FundingMinAmount = Of(10),
             FundingMaxAmount = Of(500_000_000),
-            FundingAddress = address,
+            FundingAddress = Shown(address),
         }));
         return id;
     }
@@ -136,7 +138,7 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
         string source, long amount, string repaidTo, int? textVersion = null)
     {
         var (id, hash, investor) = await SignedByInvestorAsync(source, amount, repaidTo, textVersion);
-        await DoAsync(new CountersignContract(id, hash));
+        await DoAsync(new CountersignContract(id, hash), Lender.SecondAdmin);
         return (id, investor);
     }
 
@@ -148,7 +150,8 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
         await DoAsync(new RegisterInvited(email, invited.Otp!, Password), Caller.Public);
         var investor = new Caller(Role.Investor, invited.Intent.InvestorId, MembershipRules.Node, "test");
         var contract = await DoAsync(new AcceptInvitation(
-            invited.Intent.Id, new() { Amount = Of(amount), SourceId = source, InvestorAddress = repaidTo }), investor);
+            invited.Intent.Id, new() { Amount = Of(amount), SourceId = source, InvestorAddress = Shown(repaidTo)! }),
+            investor);
         if (textVersion is not null)
             await RelabelAsync(invited.Intent.Id, textVersion);
         await DoAsync(new SignContract(invited.Intent.Id, contract.Hash, Password), investor);
@@ -168,7 +171,7 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
             Duration = 3,
             RequestId = new(request.Id),
             Presentations = (await DoAsync(new CreateVCPresentation(request.Id), member.Caller)).Presentations,
-            PayoutTo = to ?? new(PaymentRail.MobileMoney, member.Phone),
+            PayoutTo = to is null ? new(PaymentRail.MobileMoney, member.Phone) : to with { Target = Shown(to.Target) },
             IsTopUp = isTopUp,
         }), member.Caller);
         var agreement = await AskAsync(new GetLoanAgreement(loan.Key), member.Caller);
@@ -191,6 +194,11 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
     /// <summary>The sum of a loan's repayments that count.</summary>
     public async Task<Money> RepaidAsync(LoanKey loan) => (await Lender.LoanAsync(loan)).Payments
         .Where(one => !one.IsReversed).Aggregate(Of(0), (sum, one) => sum + one.Amount);
+
+    // Rails report a Rootstock address in lower case, and wallets show it with its checksum.
+    private string? Shown(string? address) => AddsChecksums && address is ['0', 'x', ..] and { Length: 42 }
+        ? RootstockAddress.WithChecksum(address, chain: null)
+        : address;
 
     // The contract counts as one with the text of an older release.
     private async Task RelabelAsync(IntentId id, int? textVersion)

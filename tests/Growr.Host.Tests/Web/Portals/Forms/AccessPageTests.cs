@@ -83,7 +83,7 @@ public sealed class AccessPageTests(LendingHouse house)
         Assert.DoesNotContain("Set up this node", (await new PageClient(node.Pages).GetAsync("sign-in")).Text);
 
         (await CreateAsync("A", "country=UG")).Says("A · UGX · Africa/Kampala");
-        Assert.True(Assert.Single(node.Node.Organizations).HasSafeguards);
+        Assert.Equal(ApprovalPolicy.Strict, Assert.Single(node.Node.Organizations).ApprovalPolicy);
         (await CreateAsync("B", "country=KE", "currency=Ksh", "timeZone=africa/nairobi")).Says("KES · Africa/Nairobi");
         var refused = await CreateAsync("C", "country=CD", "currency=cows");
         refused.Says("Currency: This is not a currency.");

@@ -4,8 +4,10 @@ using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
 using Growr.Features.Payments;
+using Growr.Host.Demo;
 using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Web.Portals.Forms;
@@ -13,7 +15,7 @@ namespace Growr.Host.Tests.Web.Portals.Forms;
 /// <summary>A lender who chooses to work alone, and then corrects a typing error.</summary>
 internal static class ApprovalScenes
 {
-    private const string Settings = "office/settings/approvals", Invitation = "Choose your approval policy";
+    private const string Settings = "office/settings/approvals";
 
     public static async Task PlayAsync(FormWalk walk)
     {
@@ -23,7 +25,6 @@ internal static class ApprovalScenes
         var scene = await new Scene(walk, house.Portal, office.Lender).OpenAsync();
         var (@operator, place) = (await scene.OperatorAsync(), $"node/organizations/{office.Tenant}");
         var browser = await scene.BrowserAsync();
-        (await browser.GetAsync("office")).Says(Invitation);
 
         await office.Lender.WishAsync(ApprovalPolicy.Sole);
         (await browser.GetAsync("office/inbox")).Says("A change to approvals is requested");
@@ -32,7 +33,6 @@ internal static class ApprovalScenes
         await scene.SendAsync(@operator, place, "relax");
         await scene.SendAsync(scene.Admin, Settings, "operates", $"userId={scene.Admin.User}", "sure=yes");
 
-        Assert.DoesNotContain(Invitation, (await browser.GetAsync("office")).Text);
         var seen = await (await scene.BrowserAsync(investor)).GetAsync($"invest/projects/{office.Project}/intent");
         Assert.All(["One admin alone", "relaxed its approval policy"], seen.Says);
         await office.DoAsync(new SetProvisionTable(ProvisionTable.Kenya with { SuspendFromDays = 91 }));
@@ -41,6 +41,23 @@ internal static class ApprovalScenes
         await scene.SendAsync(scene.Admin, "office/inbox", "reject");
         await CorrectAloneAsync(office, browser);
         await ReverseCapitalAsync(scene, office, browser);
+        await ChooseAfterUpgradeAsync(walk, house);
+    }
+
+    private static async Task ChooseAfterUpgradeAsync(FormWalk walk, WalletHouse house)
+    {
+        var gate = (await house.StartAsync()).Api.Gate;
+        var upgraded = DemoCommand.Cooperative(new(Ids.NewOrdered()), Lender.NextNumber()) with { MayChooseSole = true };
+        await gate.Node.AddOrganizationAsync(upgraded);
+        var lender = await Lender.OpenAsync(gate, upgraded, Lender.NextNumber(), hasProject: false);
+        var scene = new Scene(walk, house.Portal, lender);
+        var browser = await scene.BrowserAsync(await lender.AdminAsync(by: lender.Operator));
+        (await browser.GetAsync("office/inbox")).Says("Choose your approval policy");
+
+        await browser.DoAsync(Settings, "sole", "approval.reason=I work alone", $"password={WalletOffice.Password}");
+
+        Assert.Equal(ApprovalPolicy.Sole, lender.Stored().ApprovalPolicy);
+        Assert.DoesNotContain("Choose your approval policy", (await browser.GetAsync("office/inbox")).Text);
     }
 
     private static async Task ReverseCapitalAsync(Scene scene, WalletOffice office, PageClient browser)
