@@ -47,8 +47,6 @@ public sealed class ErasedPayerTests
             ["projectKey"] = $"{house.Lender.Project}",
             ["on"] = $"{today:O}",
         }.GetValueOrDefault);
-        await house.Gate.Get<FileTurns>().WorkAsync(
-            house.Lender.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(list)),
-            file => house.Gate.Get<LoanImport>().RunAsync(house.Lender.Admin, file, form), CancellationToken.None);
+        await house.Lender.ImportLoansAsync(list, form);
     }
 }

@@ -7,6 +7,7 @@ using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
 using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Funding;
@@ -37,7 +38,11 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     public Gate Gate => gate;
     public TenantId Tenant => tenant;
     public Caller Admin { get; } = new(Role.OriginatorAdmin, new("first"), tenant, "test");
-    public Caller SecondAdmin { get; } = new(Role.OriginatorAdmin, new("second"), tenant, "test");
+    public Caller SecondAdmin { get; init; } = new(Role.OriginatorAdmin, new("second"), tenant, "test");
+
+    /// <summary>Under SOLE, what the second admin adds to each approval.</summary>
+    public SoleApproval? Approval { get; init; }
+
     public Caller Operator { get; } = new(Role.NodeOperator, new("operator"), MembershipRules.Node, "test");
     public Member Agent { get; set; } = null!;
     public ProjectKey Project { get; set; }
@@ -77,8 +82,12 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         return lender;
     }
 
-    public Task<T> DoAsync<T>(Command<T> command, Caller? by = null) =>
-        gate.DoAsync(by ?? Admin, Ids.NewRandom(), Meant(command));
+    public Task<T> DoAsync<T>(Command<T> command, Caller? by = null)
+    {
+        if (by == SecondAdmin && Approval is not null && command is ApprovingCommand<T> approving)
+            command = approving with { Approval = Approval };
+        return gate.DoAsync(by ?? Admin, Ids.NewRandom(), Meant(command));
+    }
 
     /// <summary>Tests choose their amounts on purpose. One about an unusual amount goes to the gate itself.</summary>
     public static Command<T> Meant<T>(Command<T> command) => (Command<T>)((UseCase)command switch
@@ -152,12 +161,26 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     public async Task<RailView> ConnectAsync(ConnectRail connect)
     {
         var rail = await DoAsync(connect);
-        return rail.Proposal is { } proposal
+        return rail is { Proposal: { } proposal, ConfirmationUrl: null }
             ? await DoAsync(new ConfirmRail(connect.Provider, proposal.Id), SecondAdmin)
             : rail;
     }
 
-    /// <summary>Enters capital, and the second admin confirms it if it waits.</summary>
+    /// <summary>The second admin confirms it if it waits.</summary>
+    public async Task<PaymentView> PostAsync(AddRepayment repayment)
+    {
+        var payment = await DoAsync(repayment);
+        return payment.Status == PaymentStatus.Pending
+            ? await DoAsync(new ConfirmRepayment(payment.Key, Proof: repayment.Proof), SecondAdmin)
+            : payment;
+    }
+
+    /// <summary>The second admin confirms it if it waits.</summary>
+    public Task<FundingRowView> PostAsync(Refund refund) => PostAsync(refund.ProjectKey, refund);
+
+    /// <summary>The second admin confirms it.</summary>
+    public Task<FundingRowView> PostAsync(RevertFunding reversal) => PostAsync(reversal.ProjectKey, reversal);
+
     public async Task<FundingRowView> PostAsync(ProjectKey project, Command<FundingRowView> entry)
     {
         var posted = await DoAsync(entry);

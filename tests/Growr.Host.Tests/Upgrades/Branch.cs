@@ -71,10 +71,10 @@ internal sealed class Branch
 
     /// <returns>The code of the refusal; null if the cash was handed over.</returns>
     public async Task<string?> TryHandOverAsync(string order, bool bySecondAdmin) =>
-        await (bySecondAdmin ? _secondAdmin! : _agent).CodeAsync(Mutation("confirmDisbursement", order, "key"));
+        await RefusalAsync(bySecondAdmin ? _secondAdmin! : _agent, Mutation("confirmDisbursement", order, "key"));
 
     /// <returns>The code of the refusal; null if the policy is SOLE now.</returns>
-    public async Task<string?> TryChooseSoleAsync(string password = ApiClient.Password) => await _admin.CodeAsync(
+    public async Task<string?> TryChooseSoleAsync(string password = ApiClient.Password) => await RefusalAsync(_admin,
         Mutation("chooseSolePolicy", $$"""approval: { password: "{{password}}", reason: "I work alone." }""", "id"));
 
     public async Task<string> PolicyAsync() =>
@@ -167,6 +167,11 @@ internal sealed class Branch
     private static async Task<JsonElement> DoAsync(
         ApiClient person, string field, string arguments, string part = "key") =>
         Only(Only(await person.DataAsync(Mutation(field, arguments, part))));
+
+    private static async Task<string?> RefusalAsync(ApiClient person, string mutation) =>
+        await person.AskAsync(mutation) is var answer && answer.TryGetProperty("errors", out _)
+            ? ApiClient.CodeOf(answer)
+            : null;
 
     private static string Mutation(string field, string arguments, string part) =>
         $$"""mutation { {{field}}(commandId: "{{Ids.NewRandom()}}", {{arguments}}) { {{part}} } }""";

@@ -39,7 +39,7 @@ public sealed class ReleasedInvestingTests : IAsyncLifetime
     {
         await _present.StartAsync();
         var office = await Office.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
-        var lender = new Lender(_present.Gate, new(office.Id));
+        var lender = office.DeskAt(_present.Gate);
         var today = await _present.Node.TodayAsync(lender.Tenant);
         await PromiseAsync(lender, today.AddDays(400));
         await PublishProfileAsync(lender);
@@ -78,7 +78,7 @@ public sealed class ReleasedInvestingTests : IAsyncLifetime
     {
         await _present.StartAsync();
         var office = await Office.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
-        var lender = new Lender(_present.Gate, new(office.Id));
+        var lender = office.DeskAt(_present.Gate);
         var today = await _present.Node.TodayAsync(lender.Tenant);
         await PromiseAsync(lender, today.AddDays(400));
         await lender.DoAsync(new ChangeProjectTerms(lender.Project, new() { Security = new(1, RateE4.Zero) }));
@@ -152,7 +152,7 @@ public sealed class ReleasedInvestingTests : IAsyncLifetime
     {
         await _present.StartAsync();
         var office = await Office.OpenAsync(await _present.OperatorAsync(), () => _present.Public, Clock);
-        var lender = new Lender(_present.Gate, new(office.Id));
+        var lender = office.DeskAt(_present.Gate);
         var key = await lender.ProjectAsync("Dairy goats", isPublic: true);
         await lender.DoAsync(new UpdateProject(key, new() { IsOpenToNewcomers = true }));
         await _released.StartAsync("--join", $"127.0.0.1:{_present.Address.Port}", "--trust", _present.Did);

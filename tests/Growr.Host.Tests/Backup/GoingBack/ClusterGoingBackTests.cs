@@ -51,7 +51,7 @@ public sealed class ClusterGoingBackTests(PostgresServer server, ITestOutputHelp
         ];
         await RunAsync(["backup", "--to", Path.Combine(folder.Path, "yesterday"), .. place]);
         clock.IsToday = true;
-        var lender = new Lender(home.Api.Gate, tenant);
+        var lender = office.DeskAt(home.Api.Gate);
         await lender.ProjectAsync("Solar pumps", isPublic: true);
         await FundShowsAsync("Dairy goats", "Solar pumps");
 

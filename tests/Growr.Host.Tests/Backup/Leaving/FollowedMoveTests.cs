@@ -34,7 +34,7 @@ public sealed class FollowedMoveTests
         var investor = await Office.InvestorAsync(await fund.OperatorAsync(), () => fund.Public, clock);
         var deal = await (await office.OfferAsync(investor)).GoAsync(Move.Request, Move.Fund);
         var second = await office.OfferAsync(investor, name: "Solar pumps");
-        var lender = new Lender(former.Gate, new(office.Id));
+        var lender = office.DeskAt(former.Gate);
         await lender.SendCopiesAsync(bucket.Setting);
         await second.GoAsync(Move.Request, Move.Approve);
 

@@ -229,10 +229,10 @@ public sealed class CarriedTests(PostgresServer server) : IAsyncDisposable
         await UploadAsync("Member number,Name,Phone",
             Enumerable.Range(1, 4).Select(number => $"M{number},Wanjiru {(char)('A' + number)},+25471100077{number}"),
             file => Node.Get<MemberImport>().RunAsync(_lender.Admin, scope, file, form));
-        return await UploadAsync(
-            "Member number,Loan number,Loan amount,Date issued,Term,Principal balance,Next due date",
-            loans.Select(loan => $"{loan},{today.AddDays(-45):O},12,9000,{today.AddDays(6):O}"),
-            file => Node.Get<LoanImport>().RunAsync(_lender.Admin, file, form));
+        return await _lender.ImportLoansAsync(
+            "Member number,Loan number,Loan amount,Date issued,Term,Principal balance,Next due date"
+            + string.Concat(loans.Select(loan => $"\n{loan},{today.AddDays(-45):O},12,9000,{today.AddDays(6):O}")),
+            form);
     }
 
     private Task<ImportAnswer> UploadAsync(

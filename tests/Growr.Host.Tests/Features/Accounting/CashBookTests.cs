@@ -123,14 +123,12 @@ public sealed class CashBookTests(LedgerHouse house)
     }
 
     [Fact]
-    public async Task An_old_slip_is_listed_under_BASIC_and_counts_only_with_approval_under_STRICT()
+    public async Task An_old_slip_counts_only_with_approval()
     {
         var (lender, day) = (await house.FoundAsync(), house.Today.AddDays(-8));
-        Assert.Null((await lender.DoAsync(new WithdrawCash(Kes("900"), "CHQ1", day))).ProposalId);
-        Assert.Equal(ApprovalRule.BackdatingCash.Name,
-            Assert.Single((await lender.AskAsync(new ListSoleDecisions())).Items()).Decision);
+        var withdrawal = await lender.DoAsync(new WithdrawCash(Kes("900"), "CHQ1", day));
+        await lender.DoAsync(new ConfirmCashEntry(withdrawal.ProposalId!), lender.SecondAdmin);
 
-        await lender.ChooseAsync(ApprovalPolicy.Strict);
         await lender.DoAsync(new WithdrawCash(Kes("50"), "CHQ2", day));
         var cash = await lender.DoAsync(new DepositOfficeCash(Kes("600"), "S1", day));
         Assert.Equal((Kes("900"), Kes("0")), (cash.Withdrawn, cash.Deposited));

@@ -53,7 +53,7 @@ public sealed class CorrectionDayTests(LedgerHouse house)
         await house.PassMonthEndAsync();
         await lender.DoAsync(bounce);
         await lender.DoAsync(bounce, lender.SecondAdmin);
-        await lender.DoAsync(new RevertFunding(lender.Project, capital.Row.Key, "Bounced", EnteredWrongly: false));
+        await lender.PostAsync(new RevertFunding(lender.Project, capital.Row.Key, "Bounced", EnteredWrongly: false));
         var found = await lender.AskAsync(new Reconcile($"""
             Date,Reference,Amount
             {began:O},QK1,2120.00

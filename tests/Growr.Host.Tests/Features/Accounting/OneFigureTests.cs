@@ -72,7 +72,7 @@ public sealed class OneFigureTests : IAsyncDisposable
         var id = LendingHouse.TextOf(await _house.Investor.DataAsync("{ me { id } }"), "me", "id");
         _investor = new(Role.Investor, new(id), MembershipRules.Node, "test");
         _lender = await FoundAsync(_house.Gate, number: 1);
-        await _lender.DoAsync(new Refund(
+        await _lender.PostAsync(new Refund(
             _lender.Project, new() { SourceId = "own", Amount = Kes("99998800"), Proof = "back", ValueDate = Today }));
         await _lender.DoAsync(new AddProjectFunding(_lender.Project, new()
         {

@@ -265,7 +265,7 @@ public sealed class OpenMonthTests(LedgerHouse house)
         }));
         await Lender.DoAsync(new Fund(
             Lender.Project, new() { SourceId = "senior", Amount = Kes("900"), Proof = "S1", ValueDate = house.Today }));
-        await Lender.DoAsync(new Refund(
+        await Lender.PostAsync(new Refund(
             Lender.Project, new() { SourceId = "own", Amount = Kes("1000"), Proof = "R1", ValueDate = house.Today }));
     }
 

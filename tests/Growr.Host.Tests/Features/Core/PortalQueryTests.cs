@@ -80,10 +80,14 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
         Assert.Empty(await ListAsync(investor, "cashFlows(year: 2025)", "key"));
         Assert.Empty(await ListAsync(house.Investor, "cashFlows", "key"));
         Assert.Equal(["4000.00"], await ListAsync(investor, "returns", "owed { amount }"));
-        await house.Admin.DataAsync($$"""
-            mutation { refund(commandId: "all", projectKey: "{{project}}",
-              funding: { sourceId: "own", valueDate: "2026-01-12",
-              amount: { amount: "204000", currency: "KES" } }) { status } }
+        var proposed = await house.Admin.DataAsync($$"""
+            mutation { proposeRefund(commandId: "all", projectKey: "{{project}}", reason: "All of it",
+              funding: { sourceId: "own", kind: PRINCIPAL, valueDate: "2026-01-12", proof: "ALL 1",
+              amount: { amount: "204000", currency: "KES" } }) { row { key } } }
+            """);
+        await house.SecondAdmin.DataAsync($$"""
+            mutation { confirmRefund(commandId: "all", projectKey: "{{project}}",
+              fundingKey: "{{LendingHouse.TextOf(proposed, "proposeRefund", "row", "key")}}") { status } }
             """);
         Assert.Equal(["0.00"], await ListAsync(investor, "returns", "owed { amount }"));
     }

@@ -54,7 +54,7 @@ public sealed partial class EscrowTests
             ValueDate = await Office.TodayAsync(),
         }));
         await RefusedAsync(words, Deal.ClaimAsync());
-        await Office.DoAsync(new RevertFunding(Office.Project, entry.Row.Key, "Sent back", EnteredWrongly: false));
+        await Office.PostAsync(new RevertFunding(Office.Project, entry.Row.Key, "Sent back", EnteredWrongly: false));
         await Deal.ClaimAsync();
 
         // As after a restore.

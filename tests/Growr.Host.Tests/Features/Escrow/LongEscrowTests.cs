@@ -105,7 +105,7 @@ public sealed class LongEscrowTests(PostgresServer postgres) : IAsyncLifetime
 
         foreach (var project in (ProjectKey[])[lender.Project, office.Project])
             foreach (var entry in (await node.Node.Funding.Find(office.Tenant, project))!.Rows)
-                await office.DoAsync(new RevertFunding(project, entry.Row.Key, "Ends", EnteredWrongly: false));
+                await office.PostAsync(new RevertFunding(project, entry.Row.Key, "Ends", EnteredWrongly: false));
         var suspended = await office.DoAsync(new SuspendOrganization(office.Tenant, "Ends"), lender.Operator);
         var deletion = new DeleteOrganization(office.Tenant, suspended.Name);
         await RefusedAsync("money in an escrow", office.DoAsync(deletion, lender.Operator));

@@ -130,9 +130,7 @@ public sealed class PaperGuarantorTests : IAsyncLifetime
             ["projectKey"] = $"{Office.Project}",
             ["on"] = $"{_on:O}",
         }.GetValueOrDefault);
-        var answer = await Office.Gate.Get<FileTurns>().WorkAsync(
-            Office.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(ListOf(guarantors))),
-            file => Office.Gate.Get<LoanImport>().RunAsync(Office.Admin, file, form), CancellationToken.None);
+        var answer = await Office.ImportLoansAsync(ListOf(guarantors), form);
         return Assert.IsType<LoanImportRow>(Assert.Single(answer.Rows));
     }
 

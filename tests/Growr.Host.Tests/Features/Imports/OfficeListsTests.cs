@@ -71,7 +71,12 @@ public sealed class OfficeListsTests(LendingHouse house)
         dry.Says("Principal balance The principal that is still owed.");
         dry.Says("Opening balance Not used.");
         (await admin.GetAsync($"office/projects/{project}")).Says("There are no loans to show yet.");
-        Assert.Equal(303, (await admin.PostAsync(page, dry.Form("take"))).Status);
+        (await admin.PostAsync(page, dry.Form("take"))).Says("now waits for a second admin");
+        var second = PageClient.Of(house.SecondAdmin);
+        asked = await second.UploadAsync(page, "import", list, "on=2026-01-12");
+        asked = await second.PostAsync(page, asked.Form("answer", "answer-0=1.1.6="));
+        dry = await second.PostAsync(page, asked.Form("answer", "answer=dateOrder=DayFirst"));
+        Assert.Equal(303, (await second.PostAsync(page, dry.Form("take"))).Status);
         (await admin.GetAsync($"office/projects/{project}")).Says("Peter Kamau");
     }
 

@@ -45,7 +45,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         var listed = Assert.Single((await _office.AskAsync(new ListSoleDecisions())).Edges).Node;
         Assert.Equal(("RefundingWithoutProof", null, true), (listed.Decision, listed.Reason, listed.IsDone));
 
-        await _office.DoAsync(new RevertFunding(_office.Project, refund.Row.Key, "Never sent.", EnteredWrongly: true));
+        await _office.PostAsync(new RevertFunding(_office.Project, refund.Row.Key, "Never sent.", EnteredWrongly: true));
         Assert.Equal((Kes(100_000), IntentStatus.Funded), ((await ReturnAsync()).Owed, (await IntentAsync()).Status));
     }
 
@@ -85,7 +85,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
     {
         await SignAsync();
         var wrong = await FundAsync(daysAgo: 20);
-        await _office.DoAsync(new RevertFunding(_office.Project, wrong.Row.Key, "Mistyped.", EnteredWrongly: true));
+        await _office.PostAsync(new RevertFunding(_office.Project, wrong.Row.Key, "Mistyped.", EnteredWrongly: true));
         var bounce = new RevertFunding(
             _office.Project, (await FundAsync(daysAgo: 20, 10_000)).Row.Key, "Bounced.", EnteredWrongly: false);
         await RefusesAsync(Codes.Validation, _office.DoAsync(bounce with { ValueDate = _today.AddDays(-21) }));
@@ -130,9 +130,9 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         var own = await BesideJuniorContractAsync(daysAgo: 9);
         await _office.DoAsync(own);
         var refund = new OutgoingFunding { SourceId = own.Funding.SourceId!, Amount = Kes(1_000), ValueDate = _today };
-        await _office.DoAsync(new Refund(_office.Project, refund));
+        await _office.PostAsync(new Refund(_office.Project, refund));
         await RefusesAsync(Codes.Validation,
-            _office.DoAsync(new Refund(_office.Project, refund with { ValueDate = _today.AddDays(-1) })));
+            _office.PostAsync(new Refund(_office.Project, refund with { ValueDate = _today.AddDays(-1) })));
         Assert.Equal(Kes(1_000), (await ReturnAsync()).Owed);
     }
 
@@ -143,7 +143,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         var again = await _office.DoAsync(own);
         Assert.Equal(FundingRowStatus.Proposed, again.Status);
         Assert.Equal(Confirmed, (await ConfirmAsync(again)).Status);
-        var back = await _office.DoAsync(new Refund(_office.Project,
+        var back = await _office.PostAsync(new Refund(_office.Project,
             new() { SourceId = own.Funding.SourceId!, Amount = Kes(500), ValueDate = own.Funding.ValueDate }));
         Assert.Equal(FundingRowStatus.Proposed, back.Status);
     }
@@ -153,7 +153,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
     {
         const string reason = "Ines Weber has paid twice.";
         await SignAsync(ApprovalPolicy.Strict);
-        var reversal = await _office.DoAsync(
+        var reversal = await _office.PostAsync(
             new RevertFunding(_office.Project, (await FundAsync()).Row.Key, reason, EnteredWrongly: false));
         Assert.Equal(reason, (await _office.AskAsync(new ListProposedFunding())).Edges[0].Node.Note.Reason);
         await ConfirmAsync(reversal);
@@ -196,7 +196,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
     {
         _office = await house.OfficeAsync("KES");
         _office = _office with { Project = _office.Lender.Project };
-        await _office.DoAsync(new Refund(_office.Project,
+        await _office.PostAsync(new Refund(_office.Project,
             new() { SourceId = "own", Amount = Kes(99_988_000), ValueDate = await _office.TodayAsync() }));
         await _office.LoanAsync(6_000);
         await RefusesAsync(Codes.InsufficientFunds, _office.SignedAsync(5_941));
@@ -228,7 +228,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
             ValueDate = end,
         }));
         await _office.DoAsync(new ProposeMonthClosing(end));
-        await _office.DoAsync(new RevertFunding(_office.Project, entry.Row.Key, "Mistyped.", EnteredWrongly: true));
+        await _office.PostAsync(new RevertFunding(_office.Project, entry.Row.Key, "Mistyped.", EnteredWrongly: true));
 
         var lines = (await lender.JournalAsync()).Where(one => one.ProjectKey == _office.Project)
             .SelectMany(one => one.Lines, (one, line) => (one.On, line))

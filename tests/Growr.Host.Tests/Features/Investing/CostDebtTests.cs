@@ -51,13 +51,13 @@ public sealed class CostDebtTests
         await Lender.DoAsync(new AddRepayment(_loans[0], Kes("17000"), PaymentRail.Bank, "FT 1"));
         await RefusesAsync(Codes.InsufficientFunds, Lender.ApplyAsync(await Lender.BorrowerAsync(), _own, "1000"));
         await InvestorSeesAsync(debt: "2000", lost: "0", covered: "48000");
-        await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new Refund(_own, Own("1"))));
+        await RefusesAsync(Codes.IllegalState, Lender.PostAsync(new Refund(_own, Own("1"))));
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new ProposeRefund(_own, Own("1"), "Rent")));
 
         await Lender.DoAsync(new AddRepayment(_loans[0], Kes("34000"), PaymentRail.Bank, "FT 2"));
         await Lender.DoAsync(new AddRepayment(_loans[1], Kes("51000"), PaymentRail.Bank, "FT 3"));
-        await RefusesAsync(Codes.InsufficientFunds, Lender.DoAsync(new Refund(_own, Own("83000.01"))));
-        await Lender.DoAsync(new Refund(_own, Own("83000")));
+        await RefusesAsync(Codes.InsufficientFunds, Lender.PostAsync(new Refund(_own, Own("83000.01"))));
+        await Lender.PostAsync(new Refund(_own, Own("83000")));
         await InvestorSeesAsync(debt: null, lost: "0", covered: "50000");
         await AccountsHaveAsync(debt: "0", lost: "0");
         Assert.Equal(Kes("50000"),
@@ -126,7 +126,7 @@ public sealed class CostDebtTests
         await AccountsHaveAsync(debt: "19000", lost: "0", monthEnd);
         await Lender.DoAsync(new AddRepayment(_loans[0], Kes("5000"), PaymentRail.Bank, "FT 1"));
         await RefusesAsync(Codes.InsufficientFunds, Lender.ApplyAsync(await Lender.BorrowerAsync(), _own, "1000"));
-        await RefusesAsync(Codes.InsufficientFunds, Lender.DoAsync(new Refund(_own, Own("1"))));
+        await RefusesAsync(Codes.InsufficientFunds, Lender.PostAsync(new Refund(_own, Own("1"))));
         await InvestorSeesAsync(debt: null, lost: "14000", covered: "36000");
         var reversal = await Lender.DoAsync(new ReverseCashEntry(_salaries, "They were never paid."));
         await Lender.DoAsync(new ConfirmCashEntry(reversal.Proposal!.Id), Lender.SecondAdmin);
@@ -144,8 +144,8 @@ public sealed class CostDebtTests
             InterestRate = RateE4.FromPercent(8),
             EarlySettlementRebate = EarlySettlementRebate.None,
         });
-        await Lender.DoAsync(new Refund(_own, Own("99900000")));
-        await Lender.DoAsync(new Refund(_shared, Own("99999000")));
+        await Lender.PostAsync(new Refund(_own, Own("99900000")));
+        await Lender.PostAsync(new Refund(_shared, Own("99999000")));
         await LendAsync();
         await LendAsync();
         await InvestAsync();

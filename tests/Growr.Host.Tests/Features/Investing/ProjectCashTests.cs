@@ -129,7 +129,7 @@ public sealed class ProjectCashTests : IAsyncLifetime
     {
         await InvestAsync(interest: 12, textVersion, dueInDays: 1);
         var refund = await RefundAsync("senior", Kes("100000"), FundingKind.Principal);
-        await Lender.DoAsync(new RevertFunding(_key, refund.Row.Key, "The account is closed.", EnteredWrongly: false));
+        await Lender.PostAsync(new RevertFunding(_key, refund.Row.Key, "The account is closed.", EnteredWrongly: false));
         await _node.PassAsync(12);
 
         Assert.Equal(state, (await HealthAsync()).State);
@@ -140,7 +140,7 @@ public sealed class ProjectCashTests : IAsyncLifetime
         _node = await PortalNode.StartAsync(clock: new TestClock());
         _scene = await new Scene(new FormWalk(), _node, await FoundAsync(_node.Api.Gate)).OpenAsync();
         _investor = await _scene.JoinAsync(UserType.Investor);
-        await Lender.DoAsync(new Refund(
+        await Lender.PostAsync(new Refund(
             Lender.Project, new() { SourceId = "own", Amount = Kes("100000000"), ValueDate = _scene.Today }));
     }
 
@@ -206,7 +206,7 @@ public sealed class ProjectCashTests : IAsyncLifetime
         }));
 
     private Task<FundingRowView> RefundAsync(string source, Money amount, FundingKind kind) =>
-        Lender.DoAsync(new Refund(_key, new()
+        Lender.PostAsync(new Refund(_key, new()
         {
             SourceId = source,
             IntentId = source == "senior" ? _intent.Value : null,

@@ -69,7 +69,7 @@ public sealed class SeniorTermsTests
                 FundingGateway.IdOf(Lender.Tenant, _key), new(Ids.NewRandom()), ActorId.System, loans)));
             Assert.Equal(HealthState.Good, (await HealthAsync()).State);
         }
-        var junior = await RefusalAsync(Lender.DoAsync(
+        var junior = await RefusalAsync(Lender.PostAsync(
             new Refund(_key, new() { SourceId = "own", Amount = Kes("2001"), ValueDate = _scene.Today })));
         Assert.EndsWith("below its limit. Give at most 2000.00 KES.", $"{junior.Message}", StringComparison.Ordinal);
 
@@ -144,7 +144,7 @@ public sealed class SeniorTermsTests
 
         var refund = await RefundAsync(intent, "1710", FundingKind.Yield);
         await RefundAsync(intent, "36000", FundingKind.Principal);
-        await Lender.DoAsync(new RevertFunding(_key, refund.Row.Key, "The account is closed", EnteredWrongly: false));
+        await Lender.PostAsync(new RevertFunding(_key, refund.Row.Key, "The account is closed", EnteredWrongly: false));
         await node.PassAsync(1);
         health = await HealthAsync();
         // A bounce excuses only the cure period, which is over.
@@ -231,7 +231,7 @@ public sealed class SeniorTermsTests
         }));
 
     private Task<FundingRowView> RefundAsync(IntentId intent, string amount, FundingKind kind) =>
-        Lender.DoAsync(new Refund(_key, new()
+        Lender.PostAsync(new Refund(_key, new()
         {
             SourceId = "senior",
             IntentId = intent.Value,

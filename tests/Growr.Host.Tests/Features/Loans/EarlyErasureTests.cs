@@ -37,13 +37,10 @@ public sealed class EarlyErasureTests(LendingHouse house)
         var lender = await Lender.FoundAsync(house.Gate, number: Lender.NextNumber());
         var member = await lender.BorrowerAsync();
         var on = (await house.Gate.Node.Dates.OfAsync(lender.Tenant))!.Value.AddDays(-40);
-        using var list = new MemoryStream(Encoding.UTF8.GetBytes(
-            "Phone,Loan No,Loan amount,Date issued,Term,Principal balance,Next due date\n"
-            + $"{member.Phone},LN-7,6000,{on:O},3,6000,{on.AddMonths(1):O}"));
-        using var turn = new SemaphoreSlim(1);
+        var list = "Phone,Loan No,Loan amount,Date issued,Term,Principal balance,Next due date\n"
+            + $"{member.Phone},LN-7,6000,{on:O},3,6000,{on.AddMonths(1):O}";
         var form = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = lender.Project, On = on };
-        await house.Gate.Get<LoanImport>()
-            .RunAsync(lender.Admin, new(list, turn, Timeout.InfiniteTimeSpan, default), form);
+        await lender.ImportLoansAsync(list, form);
         var loan = house.Gate.Get<LoanLookup>().ImportedKeyOf(lender.Tenant, "LN-7")!.Value;
         await lender.DoAsync(new AddRepayment(loan, Lender.Kes("6000"), PaymentRail.Bank, "CHEQUE 8", ValueDate: on));
 

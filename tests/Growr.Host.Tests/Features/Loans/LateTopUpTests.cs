@@ -142,13 +142,10 @@ public sealed class LateTopUpTests : IAsyncLifetime
     public async Task The_money_of_investors_settles_no_late_loan_that_was_imported()
     {
         var today = _node.Clock.Today;
-        using var list = new MemoryStream(Encoding.UTF8.GetBytes(
-            "Phone,Loan amount,Date issued,Term,Principal balance,Next due date\n"
-            + $"{_member.Phone},10000,{today.AddDays(-45):O},12,10000,{today.AddDays(-14):O}"));
-        using var turn = new SemaphoreSlim(1);
+        var list = "Phone,Loan amount,Date issued,Term,Principal balance,Next due date\n"
+            + $"{_member.Phone},10000,{today.AddDays(-45):O},12,10000,{today.AddDays(-14):O}";
         var form = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = _own, On = today };
-        await _lender.Gate.HandleFileAsync(_lender.Admin, LoanImport.Use, call => call.Get<LoanImport>()
-            .RunAsync(_lender.Admin, new(list, turn, Timeout.InfiniteTimeSpan, default), form));
+        await _lender.ImportLoansAsync(list, form);
         var topUp = await SignAsync(_own, "11000", isTopUp: true);
 
         await InvestAsync(_own);

@@ -80,7 +80,7 @@ public sealed class LendingHouse : IAsyncLifetime
         if (_api.MemberAddress is { } door) _node.Homes!.TakeRequestsAt(door);
         Public = new ApiClient(_api.Endpoint);
         Operator = await Public.SignedInAsync("registerOperator", $"""setupCode: "{_api.SetupCode}", name: "Operator", email: "operator@node.example", password: "{ApiClient.Password}" """);
-        (Organization, Admin) = await OrganizationAsync("Kisumu");
+        (Organization, Admin) = await OrganizationAsync("Kisumu", policy: "STRICT");
         (_, Stranger) = await OrganizationAsync("Nakuru");
         SecondAdmin = await MemberAsync("ORIGINATOR_ADMIN", "second@kisumu.example");
         await ConfirmAsync(Operator, SecondAdmin);
@@ -303,13 +303,14 @@ public sealed class LendingHouse : IAsyncLifetime
 
     internal static string TextOf(JsonElement answer, params string[] path) => path.Aggregate(answer, (at, name) => at.GetProperty(name)).GetString()!;
 
-    /// <summary>Its admin decides alone, until a second one is confirmed.</summary>
-    internal async Task<(string Id, ApiClient Admin)> OrganizationAsync(string name, bool isSandbox = false)
+    /// <summary>By default its admin decides alone, until a second one is confirmed.</summary>
+    internal async Task<(string Id, ApiClient Admin)> OrganizationAsync(
+        string name, bool isSandbox = false, string policy = "SOLE")
     {
         var made = await Operator.DataAsync($$"""
             mutation { createOrganization(commandId: "make-{{name}}", organization: {
               name: "{{name}}", legalName: "{{name}} Cooperative", kind: COOPERATIVE, country: "KE", timeZone: "Africa/Nairobi", currency: "KES",
-              approvalPolicy: SOLE{{(isSandbox ? ", isSandbox: true" : "")}} }) { id } }
+              approvalPolicy: {{policy}}{{(isSandbox ? ", isSandbox: true" : "")}} }) { id } }
             """);
         var id = TextOf(made, "createOrganization", "id");
         var email = $"admin@{name.ToLowerInvariant()}.example";

@@ -153,9 +153,13 @@ public sealed class JoinRequestTests(LendingHouse house) : IClassFixture<Lending
         await _office.DoAsync($"office/projects/{_key}/capital", "source",
             "id=Bank", "interestRate=9", "fundingMinAmount=1000", "account=0110 2233 4455");
         await FundAsync("123456");
-        await Admin.DataAsync(Change("revertFunding", $$"""
+        var reversal = await Admin.DataAsync(Change("revertFunding", $$"""
             projectKey: "{{_key}}", fundingKey: "{{await FundAsync("50000")}}", reason: "Bounced",
             enteredWrongly: false
+            """, "row { key }"));
+        await Admin.DataAsync(Change("confirmFunding", $$"""
+            projectKey: "{{_key}}", fundingKey: "{{LendingHouse.TextOf(reversal, "revertFunding", "row", "key")}}",
+            approval: { password: "{{ApiClient.Password}}", reason: "Bounced" }
             """));
         await house.Node.BooksOf(house.Node.Organizations.Single(one => one.Name == "Funded").Id).CaughtUpAsync();
         Assert.All(["Longest loan", "Capital raised (rounded) KES 120,000"], (await guest.GetAsync("projects")).Says);

@@ -194,7 +194,7 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output) : IAsy
         var entry = Assert.Single(await EntriesAsync(project));
         await house.Gate.Get<GiftReceipts>().HearAsync(new(project.Tenant, project.Key, hash, entry.RecordedAt, entry),
             default);
-        await project.Lender.DoAsync(new RevertFunding(project.Key, entry.Row.Key, "Sent back", EnteredWrongly: false));
+        await project.Lender.PostAsync(new RevertFunding(project.Key, entry.Row.Key, "Sent back", EnteredWrongly: false));
         await project.RestAsync();
 
         Assert.Empty(await MessagesAsync());
@@ -302,7 +302,7 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output) : IAsy
 
         await project.InvoiceAsync(21);
         var capital = (await house.Portal.Node.Funding.Find(tenant, lender.Project))!.Rows[0].Row.Key;
-        await lender.DoAsync(new RevertFunding(lender.Project, capital, "Ends", EnteredWrongly: false));
+        await lender.PostAsync(new RevertFunding(lender.Project, capital, "Ends", EnteredWrongly: false));
         var suspended = await lender.DoAsync(new SuspendOrganization(tenant, "Ends"), lender.Operator);
         Assert.StartsWith("No project takes", (await project.CallBackAsync("21000")).Text("reason"));
         await lender.DoAsync(new DeleteOrganization(tenant, suspended.Name), lender.Operator);

@@ -41,7 +41,7 @@ public sealed class HeldMoneyTests(LedgerHouse house)
         await ApproveAsync(Hold("1520", "FT1", first));
         await RefusesAsync(Codes.Duplicate, Lender.DoAsync(other with { Amount = Kes("4241") }));
         await RefusesAsync(Codes.Validation, Lender.DoAsync(new CorrectTransferTotal(part.Rail, "FT1", Kes("5000"))));
-        await Lender.DoAsync(other);
+        await Lender.PostAsync(other);
 
         Assert.Equal(closed, await JournalUntilAsync(house.MonthEnd));
         Assert.Equal(10_000, await house.BalanceAsync(Bank, house.Today.AddDays(-1)));

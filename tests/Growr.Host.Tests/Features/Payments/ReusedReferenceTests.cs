@@ -73,8 +73,8 @@ public sealed class ReusedReferenceTests(LedgerHouse house)
         await RefusesAsync(Codes.Duplicate, lender.DoAsync(part with { ValueDate = house.Today }));
 
         await lender.DoAsync(part with { ValueDate = house.Today, ReusesReference = true });
-        await lender.DoAsync(other with { ValueDate = house.Today });
-        await lender.DoAsync(other);
+        await lender.PostAsync(other with { ValueDate = house.Today });
+        await lender.PostAsync(other);
 
         await RefusesAsync(Codes.Duplicate, lender.DoAsync(other with { ReusesReference = true }));
         await AssertMatchesAsync("PAYROLL7", (first, 1000), (house.Today, 1000));
@@ -100,8 +100,8 @@ public sealed class ReusedReferenceTests(LedgerHouse house)
         await AssertMatchesAsync("FT2702", (house.Today, 100_000));
         var back =
             new OutgoingFunding { SourceId = "own", Amount = Kes("400"), Proof = "FT9", ValueDate = house.Today };
-        await lender.DoAsync(new Refund(lender.Project, back));
-        await lender.DoAsync(new Refund(second.ProjectKey, back with { ReusesReference = true }));
+        await lender.PostAsync(new Refund(lender.Project, back));
+        await lender.PostAsync(new Refund(second.ProjectKey, back with { ReusesReference = true }));
         await AssertMatchesAsync("FT9", (house.Today, -800));
     }
 

@@ -71,9 +71,7 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
             ["projectKey"] = $"{Lender.Project}",
             ["on"] = $"{house.Portal.Clock.Today:O}",
         }.GetValueOrDefault);
-        await house.Gate.Get<FileTurns>().WorkAsync(
-            Lender.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(list)),
-            file => house.Gate.Get<LoanImport>().RunAsync(Lender.Admin, file, form), CancellationToken.None);
+        await Lender.ImportLoansAsync(list, form);
         var proof = await house.PayAsync(new { @ref = "ln 204", amount = 1_120, msisdn = payer.Phone });
         var booked = await house.ArrivalAsync(proof, ArrivalStatus.Booked);
         Assert.Equal(house.Gate.Get<LoanLookup>().ImportedKeyOf(Lender.Tenant, "LN-204"), booked.LoanKey);

@@ -69,7 +69,7 @@ internal sealed class PeerStory : IAsyncDisposable
 
     public IReadOnlyCollection<PeerExchange> Heard => _heard;
 
-    private Lender Desk => new(_lender.Gate, new(_office.Id));
+    private Lender Desk => _office.DeskAt(_lender.Gate);
 
     private string Id => $"id: \"{_deal.Id}\"";
 

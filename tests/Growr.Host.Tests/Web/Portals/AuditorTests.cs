@@ -98,9 +98,9 @@ public sealed class AuditorTests(LendingHouse house)
     }
 
     [Fact]
-    public async Task An_auditor_is_no_second_admin_and_is_listed_only_to_programs_that_ask_for_auditors()
+    public async Task An_auditor_is_no_second_admin_and_is_listed_like_other_staff()
     {
-        var office = await NewOffice.OpenAsync(house, "Audited");
+        var office = await NewOffice.OpenAsync(house, "Audited", "STRICT");
         var invited = await office.Pages.PostAsync(
             "office/people", "invite", "type=Auditor", "name=Ida Odhiambo", "phone=ida@audit.example", "locale=en");
         var browser = new PageClient(house.Public.Endpoint);
@@ -109,16 +109,14 @@ public sealed class AuditorTests(LendingHouse house)
 
         (await office.Pages.GetAsync("office/inbox")).Says("You are the only admin.");
         (await office.Pages.GetAsync("office/people")).Says("Ida Odhiambo");
-        foreach (var (filter, count) in ((string, int)[])[("first: 9", 1), ("orderBy: NAME", 1), ("type: AUDITOR", 1),
-            ("search: \"Ida\"", 0), ("contact: \"ida@audit.example\"", 0)])
+        foreach (var (filter, count) in ((string, int)[])[("first: 9", 2), ("orderBy: NAME", 2), ("type: AUDITOR", 1),
+            ("search: \"Ida\"", 1), ("contact: \"ida@audit.example\"", 1)])
         {
             var asked = $"{{ members({filter}) {{ totalCount edges {{ node {{ type }} }} }} }}";
             var list = (await office.Admin.DataAsync(asked)).GetProperty("members");
             Assert.Equal((count, count), (list.GetProperty("totalCount").GetInt32(), list.Nodes().Count()));
-            Assert.Equal(filter == "type: AUDITOR", $"{list}".Contains("AUDITOR", StringComparison.Ordinal));
+            Assert.Contains("AUDITOR", $"{list}", StringComparison.Ordinal);
         }
-        Assert.DoesNotContain("AUDITOR",
-            $"{await house.Operator.DataAsync("{ memberCounts(first: 100) { edges { node { type } } } }")}");
 
         var id = (await house.Gate.Get<UserAccounts>().FindAsync(Input.Email("ida@audit.example")))!.Tenant;
         await house.Operator.DataAsync(Change("suspendOrganization", $"id: \"{id}\", reason: \"Unpaid\""));

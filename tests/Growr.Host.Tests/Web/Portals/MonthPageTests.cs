@@ -48,7 +48,7 @@ public sealed partial class MonthPageTests(LendingHouse house)
             + "OM-1,OM-L1,12000,12,2026-01-15,12000,2026-02-15", colleague);
         (await admin.PostAsync(January, "provisions", "ratePerforming=101", "suspendFromDays=9")).Says("at most 100");
         string[] table = ["ratePerforming=2,5", "daysLoss=91", "rateLoss=100%", "suspendFromDays=91"];
-        await SendAsync(second, "provisions", "approv", table);
+        await SendAsync(second, "provisions", "It is proposed.", table);
         await SendAsync(admin, "provisions", "are saved", table);
         var february = await admin.GetAsync("office/month");
         Assert.All(["Performing (0 to 90 days)", "2 loans", "The principal agrees"], february.Says);

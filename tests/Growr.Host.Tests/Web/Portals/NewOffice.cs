@@ -23,9 +23,9 @@ internal sealed partial class NewOffice(LendingHouse house, string id, ApiClient
 
     public PageClient Pages { get; } = PageClient.Of(admin);
 
-    public static async Task<NewOffice> OpenAsync(LendingHouse house, string name)
+    public static async Task<NewOffice> OpenAsync(LendingHouse house, string name, string policy = "SOLE")
     {
-        var (id, admin) = await house.OrganizationAsync(name);
+        var (id, admin) = await house.OrganizationAsync(name, policy: policy);
         return new(house, id, admin);
     }
 

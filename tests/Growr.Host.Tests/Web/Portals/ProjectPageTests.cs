@@ -166,6 +166,7 @@ public sealed class ProjectPageTests(LendingHouse house)
         var author = $"{{ fundingEntryAuthor(projectKey: \"{KeyOf(project)}\", key: \"{entry.Split('/')[^1]}\") }}";
         Assert.Null((await house.Admin.DataAsync(author)).GetProperty("fundingEntryAuthor").GetString());
         await office.DoAsync(entry, "revert", "enteredWrongly=yes", "reason=A zero too many");
+        await office.DoAsync(page, "approve:", "approval.reason=Checked", $"password={ApiClient.Password}");
         (await office.Pages.GetAsync(entry)).Omits("Reverse this entry");
         (await office.Pages.GetAsync((await office.Pages.GetAsync(page)).LinkTo($"{page.TrimStart('/')}/")))
             .Reads("Money out", "Entered by Some Admin", "It reverses the entry");

@@ -64,7 +64,7 @@ public sealed class WorkListTests(LendingHouse house)
     public async Task The_step_of_the_second_admin_stays_open_and_is_the_operators_task_until_it_is_confirmed()
     {
         const string task = "Check who uses the admin account of Zawadi";
-        var office = await NewOffice.OpenAsync(house, "Seconded");
+        var office = await NewOffice.OpenAsync(house, "Seconded", "STRICT");
         var second = await house.MemberAsync("ORIGINATOR_ADMIN", "second@seconded.example", "Zawadi", office.Admin);
         var owner = PageClient.Of(house.Operator);
 

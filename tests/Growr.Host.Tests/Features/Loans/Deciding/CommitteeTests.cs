@@ -296,12 +296,9 @@ public sealed class CommitteeTests : IAsyncLifetime
     private async Task ImportAsync(Member member)
     {
         var today = _host.Clock.Today;
-        using var list = new MemoryStream(Encoding.UTF8.GetBytes(
-            "Phone,Loan amount,Date issued,Term,Principal balance,Next due date\n"
-            + $"{member.Phone},12000,{today.AddDays(-1):O},12,12000,{today.AddDays(29):O}"));
-        using var turn = new SemaphoreSlim(1);
+        var list = "Phone,Loan amount,Date issued,Term,Principal balance,Next due date\n"
+            + $"{member.Phone},12000,{today.AddDays(-1):O},12,12000,{today.AddDays(29):O}";
         var form = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = Office.Project, On = today };
-        await Office.Gate.HandleFileAsync(Office.Admin, LoanImport.Use, call =>
-            call.Get<LoanImport>().RunAsync(Office.Admin, new(list, turn, Timeout.InfiniteTimeSpan, default), form));
+        await Office.ImportLoansAsync(list, form);
     }
 }

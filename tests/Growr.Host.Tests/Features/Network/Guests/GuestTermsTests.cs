@@ -51,9 +51,9 @@ public sealed class GuestTermsTests
         statement = await guest.StepAsync(InvestAction.WaiveBreach, new { intentId, until = today.AddDays(9) });
         Assert.Equal((HealthState.Waived, today.AddDays(9)), (statement.Health!.State, statement.Health.WaivedUntil));
 
-        var refund = await lender.DoAsync(new Refund(
+        var refund = await lender.PostAsync(new Refund(
             key, new() { SourceId = "senior", Amount = Lender.Kes("1000"), Proof = "OUT-1000", ValueDate = today }));
-        await lender.DoAsync(new RevertFunding(key, refund.Row.Key, "The account is closed", EnteredWrongly: false));
+        await lender.PostAsync(new RevertFunding(key, refund.Row.Key, "The account is closed", EnteredWrongly: false));
         Assert.Single(await ReadersAsync("did not reach you", count: 1));
 
         async Task<HashSet<string>> ReadersAsync(string subject, int count)

@@ -22,7 +22,7 @@ public sealed class MonthHashTests
         await node.StartAsync(TestNetwork.Usual with { Join = [witness.Address], Witnesses = [witness.Did] });
         var office = await OpenAsync(node);
         var backup = TestBackup.Of(node.DataFolder);
-        await CloseAsync(node, new(office.Id));
+        await CloseAsync(node, office);
         var book = node.Node.BooksOf(new(office.Id)).Handles.Single(one => one.Kind is ("projects", true, _));
         await Wait.UntilAsync(async () =>
         {
@@ -46,9 +46,9 @@ public sealed class MonthHashTests
         return office;
     }
 
-    private static async Task CloseAsync(TestNode node, TenantId tenant)
+    private static async Task CloseAsync(TestNode node, Office office)
     {
-        var (lender, books) = (new Lender(node.Gate, tenant), node.Node.BooksOf(tenant));
+        var (lender, books) = (office.DeskAt(node.Gate), node.Node.BooksOf(new(office.Id)));
         var month = await lender.DoAsync(new ProposeMonthClosing(new(2025, 6, 1)));
         await lender.DoAsync(new ConfirmMonthClosing(month.Id), lender.SecondAdmin);
         await books.CaughtUpAsync();

@@ -1,5 +1,7 @@
 using System.Text.Json;
 using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
@@ -50,6 +52,13 @@ internal sealed record Office(Account Admin, string Id)
         await Admin.DoAsync("activateProject", $"key: \"{key}\"");
         return key;
     }
+
+    /// <summary>The same office, driven through the gate. Its admin gives the approvals.</summary>
+    public Lender DeskAt(Gate gate) => new(gate, new(Id))
+    {
+        SecondAdmin = new(Role.OriginatorAdmin, new(Admin.Id), new(Id), "test"),
+        Approval = new(ApiClient.Password, "I have checked it."),
+    };
 
     /// <summary>Enters or reverses capital, and approves that if it waits.</summary>
     public async Task<JsonElement> PostAsync(string command, string project, string arguments)

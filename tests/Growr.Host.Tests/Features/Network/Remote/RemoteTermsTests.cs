@@ -69,7 +69,7 @@ public sealed class RemoteTermsTests
 
         async Task BounceAsync(FundingKind kind, string amount)
         {
-            var refund = await lender.DoAsync(new Refund(new(_deal.Project), new()
+            var refund = await lender.PostAsync(new Refund(new(_deal.Project), new()
             {
                 SourceId = "senior",
                 IntentId = (await lender.AskAsync(new ListIntents(new(_deal.Project)))).Edges[0].Node.Id.Value,
@@ -77,7 +77,7 @@ public sealed class RemoteTermsTests
                 Amount = Kes(amount),
                 ValueDate = _nodes.Clock.Today,
             }));
-            await lender.DoAsync(
+            await lender.PostAsync(
                 new RevertFunding(new(_deal.Project), refund.Row.Key, "The account is closed.", EnteredWrongly: false));
         }
     }

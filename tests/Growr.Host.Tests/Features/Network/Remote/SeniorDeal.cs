@@ -11,7 +11,7 @@ namespace Growr.Host.Tests.Features.Network.Remote;
 /// <summary>Senior capital at 9 % between two nodes. Two fifths are due on day 40, and the rest on day 160.</summary>
 internal static class SeniorDeal
 {
-    public static Lender Desk(this TwoNodes nodes) => new(nodes.Lender.Gate, new(nodes.Office.Id));
+    public static Lender Desk(this TwoNodes nodes) => nodes.Office.DeskAt(nodes.Lender.Gate);
 
     public static async Task<Investment> WithTermsAsync(this TwoNodes nodes, Investment deal)
     {

@@ -64,7 +64,7 @@ public sealed class WalletRecordsTests(NostrHouse house) : IClassFixture<NostrHo
         Assert.Null(await office.Gate.Get<Payees>().OpenAsync(office.Tenant, payout!.View.Drafts[0].Box!));
 
         foreach (var project in (ProjectKey[])[lender.Project, office.Project])
-            await office.DoAsync(new RevertFunding(
+            await office.PostAsync(new RevertFunding(
                 project, (await house.Portal.Node.Funding.Find(office.Tenant, project))!.Rows[0].Row.Key, "Ends",
                     EnteredWrongly: false));
         var suspended = await office.DoAsync(new SuspendOrganization(office.Tenant, "Ends"), lender.Operator);

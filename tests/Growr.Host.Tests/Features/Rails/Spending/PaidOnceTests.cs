@@ -82,7 +82,7 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
         await office.FirstAsync(new Refund(own.Project, await TypedAsync(office, intent, source, made.Proof)));
         await office.SeeAsync(made);
         Assert.Empty(await office.UnknownAsync());
-        await office.FirstAsync(new RevertFunding(
+        await own.PostAsync(new RevertFunding(
             own.Project, (await own.AccountAsync()).Rows[^1].Row.Key, "Wrong", EnteredWrongly: false));
         await office.SeeAsync();
         Assert.Equal([made.Proof], await office.UnknownAsync());

@@ -140,8 +140,14 @@ public sealed class SpendingTests(PayingHouse house) : IClassFixture<PayingHouse
         var ordered = await office.FirstAsync(new OrderRefund(intent, own.Of(40_000)));
         await RefusesAsync(Codes.Forbidden, office.FirstAsync(new SendPayout(ordered.Key)));
         var sent = await office.SecondAsync(new SendPayout(ordered.Key));
-        await RefusesAsync(Codes.IllegalState, office.FirstAsync(new Refund(own.Project,
-            new() { SourceId = source, IntentId = intent.Value, Amount = sent.Amount, ValueDate = today })));
+        await RefusesAsync(Codes.IllegalState, office.FirstAsync(new Refund(own.Project, new()
+        {
+            SourceId = source,
+            IntentId = intent.Value,
+            Amount = sent.Amount,
+            Proof = MemoryRail.NewHash(),
+            ValueDate = today,
+        })));
         Assert.Equal((0, 50_060_000), await SumsAsync());
         await office.SeeAsync(Mined(sent));
         Assert.Equal((40_000, 50_060_000), await SumsAsync());

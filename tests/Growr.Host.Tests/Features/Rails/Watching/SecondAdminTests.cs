@@ -16,7 +16,7 @@ public sealed class SecondAdminTests(WalletHouse house) : WatchedTests(house)
         var (loan, address) = ((await Office.LoanAsync()).Key, NewAddress());
         await Office.SourceAsync(FundingNetwork.Rootstock, address: address);
         var money = await SeeAsync(MemoryRail.Payment(address, 100_000));
-        await Office.DoAsync(
+        await Office.PostAsync(
             new RevertFunding(Office.Project, money.FundingKey!.Value, "A repayment", EnteredWrongly: false));
         await TakesTwoAsync(new(money.Key, loan));
     }

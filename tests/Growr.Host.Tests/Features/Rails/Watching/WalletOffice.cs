@@ -80,6 +80,10 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
 
     public Task<T> DoAsync<T>(Command<T> command, Caller? by = null) => Lender.DoAsync(command, by);
 
+    public Task<FundingRowView> PostAsync(Refund refund) => Lender.PostAsync(refund);
+
+    public Task<FundingRowView> PostAsync(RevertFunding reversal) => Lender.PostAsync(reversal);
+
     public Task<T> AskAsync<T>(Query<T> query, Caller? by = null) => Lender.AskAsync(query, by);
 
     public Task<DateOnly> TodayAsync() => Gate.Get<RailReports>().TodayAsync(Tenant);

@@ -254,7 +254,7 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
     {
         var (intent, paid) = await CapitalAsync();
         var money = await SeeAsync(paid);
-        await Office.DoAsync(
+        await Office.PostAsync(
             new RevertFunding(Office.Project, money.FundingKey!.Value, "Wrong contract.", EnteredWrongly: false));
         await SeeAsync(paid with { Confirmations = 0 });
         Assert.Equal(ArrivalDoubt.CapitalReverted, (await SeeAsync(paid)).Doubt);
@@ -263,7 +263,7 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
         var bank = await Office.SourceAsync(FundingNetwork.Bank, "SAT");
         Assert.True((await Office.DoAsync(new AssignArrival(money.Key, SourceId: bank))).IsCounted);
         await SeeAsync(paid with { Confirmations = 0 });
-        await Office.DoAsync(
+        await Office.PostAsync(
             new RevertFunding(
                 Office.Project, (await SeeAsync(paid)).FundingKey!.Value, "It was right.", EnteredWrongly: false));
         await Office.DoAsync(new AssignArrival(money.Key, IntentId: intent));
