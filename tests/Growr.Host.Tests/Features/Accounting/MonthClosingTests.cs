@@ -75,7 +75,7 @@ public sealed class MonthClosingTests(LendingHouse house)
         var lender = await LenderAsync();
         var old = await lender.DoAsync(new ProposeMonthClosing(October));
         Assert.False(await (await LenderAsync()).DoAsync(new RejectMonthClosing(old.Id)));
-        await lender.DoAsync(new WithdrawCash(Lender.Kes("700"), "CHQ-1", October));
+        await WithdrawAsync(lender, Lender.Kes("700"), "CHQ-1");
         Assert.Equal(new DateOnly(2025, 11, 30), Assert.Single(await lender.JournalAsync()).On);
         Assert.True(await lender.DoAsync(new RejectMonthClosing(old.Id), lender.SecondAdmin));
         await lender.DoAsync(new ProposeMonthClosing(October));
@@ -87,8 +87,8 @@ public sealed class MonthClosingTests(LendingHouse house)
     public async Task Each_currency_has_statements_of_its_own()
     {
         var lender = await LenderAsync();
-        await lender.DoAsync(new WithdrawCash(new(900, Currency.Parse("EUR")), "CHQ-2", October));
-        await lender.DoAsync(new WithdrawCash(Lender.Kes("700"), "CHQ-3", October));
+        await WithdrawAsync(lender, new(900, Currency.Parse("EUR")), "CHQ-2");
+        await WithdrawAsync(lender, Lender.Kes("700"), "CHQ-3");
         await lender.DoAsync(new ProposeMonthClosing(October));
         var report = await lender.AskAsync(new GetPeriodReport(October, BookingCalendar.EndOfMonth(October)));
         Assert.Equal(["700.00 KES", "9.00 EUR"], report.Currencies.Select(one => $"{one.Accounts[0].Closing}"));
@@ -121,7 +121,13 @@ public sealed class MonthClosingTests(LendingHouse house)
     }
 
     private async Task<Lender> LenderAsync() =>
-        new(house.Gate, new((await house.OrganizationAsync($"Months{house.NewCommand()}")).Id));
+        new(house.Gate, new((await house.OrganizationAsync($"Months{house.NewCommand()}", policy: "STRICT")).Id));
+
+    private static async Task WithdrawAsync(Lender lender, Money amount, string cheque)
+    {
+        var cash = await lender.DoAsync(new WithdrawCash(amount, cheque, October));
+        await lender.DoAsync(new ConfirmCashEntry(cash.ProposalId!), lender.SecondAdmin);
+    }
 
     private static async Task RefusesAsync(string code, Task asked) =>
         Assert.Equal(code, (await Assert.ThrowsAsync<RefusedError>(() => asked)).Refusal.Code);

@@ -110,7 +110,8 @@ public sealed class ImportKillTests
         var id = LendingHouse.TextOf(
             await owner.DataAsync(
                 $$"""
-                mutation { createOrganization(commandId: "make", organization: { name: "Ahero", legalName: "Ahero Cooperative", kind: COOPERATIVE, country: "KE", timeZone: "{{NoonZone.Name}}", currency: "KES" }) { id } }
+                mutation { createOrganization(commandId: "make", organization: { name: "Ahero", legalName: "Ahero Cooperative", kind: COOPERATIVE, country: "KE", timeZone: "{{NoonZone.Name}}", currency: "KES",
+                  approvalPolicy: SOLE }) { id } }
                 """
             ),
             "createOrganization",

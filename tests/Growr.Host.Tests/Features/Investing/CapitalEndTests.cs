@@ -21,7 +21,7 @@ public sealed class CapitalEndTests(LendingHouse house)
     public async Task After_a_write_off_deposits_cover_senior_capital_and_investors_see_what_is_lost()
     {
         await OpenAsync("Community", "+254746200001", """{"type":"FLAT","interestRate":"12","riskDepositRate":"10"}""");
-        var second = await house.MemberAsync("ORIGINATOR_ADMIN", "second@community.example", by: _sandbox.Admin);
+        var second = await _sandbox.ColleagueAsync("second@community.example");
         var (junior, juniorIntent) = await InvestAsync("junior@community.example", "own", "5000");
         var (senior, _) = await InvestAsync("senior@community.example", "senior", "20000");
         var (good, bad) = (await LendAsync("+254746200002", "12000"), await LendAsync("+254746200003", "12000"));

@@ -36,16 +36,17 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
     {
         await SignAsync();
         await FundAsync();
-        var refund = await _office.DoAsync(Refund(one => one with { IntentId = null, Proof = null }));
+        var unnamed = Refund(one => one with { IntentId = null }).Funding;
+        var refund = await _office.DoAsync(new ProposeRefund(_office.Project, unnamed, "It has left."));
+        await _office.DoAsync(new ConfirmRefund(_office.Project, refund.Row.Key), _office.Lender.SecondAdmin);
 
         Assert.Equal((Kes(100_000), Kes(0)), ((await ReturnAsync()).Received, (await ReturnAsync()).Owed));
         Assert.Equal(Kes(100_000), (await SeenAsync(new ListPortfolio()))[0].Returned);
         Assert.Equal(refund.Row.Key, (await SeenAsync(new ListFundingEntries(_office.Project)))[^1].Row.Key);
         Assert.Equal(Kes(100_000), (await IntentAsync()).Capital!.RepaidPrincipal);
-        var listed = Assert.Single((await _office.AskAsync(new ListSoleDecisions())).Edges).Node;
-        Assert.Equal(("RefundingWithoutProof", null, true), (listed.Decision, listed.Reason, listed.IsDone));
 
-        await _office.PostAsync(new RevertFunding(_office.Project, refund.Row.Key, "Never sent.", EnteredWrongly: true));
+        await _office.PostAsync(
+            new RevertFunding(_office.Project, refund.Row.Key, "Never sent.", EnteredWrongly: true));
         Assert.Equal((Kes(100_000), IntentStatus.Funded), ((await ReturnAsync()).Owed, (await IntentAsync()).Status));
     }
 
@@ -89,7 +90,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         var bounce = new RevertFunding(
             _office.Project, (await FundAsync(daysAgo: 20, 10_000)).Row.Key, "Bounced.", EnteredWrongly: false);
         await RefusesAsync(Codes.Validation, _office.DoAsync(bounce with { ValueDate = _today.AddDays(-21) }));
-        await _office.DoAsync(bounce with { ValueDate = _today.AddDays(-3) });
+        await _office.PostAsync(bounce with { ValueDate = _today.AddDays(-3) });
 
         Assert.Equal([(_today.AddDays(-20), Kes(10_000)), (_today.AddDays(-3), Kes(-10_000))],
             from posting in await _office.Lender.JournalAsync()
@@ -143,7 +144,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         var again = await _office.DoAsync(own);
         Assert.Equal(FundingRowStatus.Proposed, again.Status);
         Assert.Equal(Confirmed, (await ConfirmAsync(again)).Status);
-        var back = await _office.PostAsync(new Refund(_office.Project,
+        var back = await _office.DoAsync(new Refund(_office.Project,
             new() { SourceId = own.Funding.SourceId!, Amount = Kes(500), ValueDate = own.Funding.ValueDate }));
         Assert.Equal(FundingRowStatus.Proposed, back.Status);
     }
@@ -153,7 +154,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
     {
         const string reason = "Ines Weber has paid twice.";
         await SignAsync(ApprovalPolicy.Strict);
-        var reversal = await _office.PostAsync(
+        var reversal = await _office.DoAsync(
             new RevertFunding(_office.Project, (await FundAsync()).Row.Key, reason, EnteredWrongly: false));
         Assert.Equal(reason, (await _office.AskAsync(new ListProposedFunding())).Edges[0].Node.Note.Reason);
         await ConfirmAsync(reversal);

@@ -39,7 +39,7 @@ internal static class Deals
 
     /// <summary>Money that went back.</summary>
     public static Task<JsonElement> PayBackAsync(this LendingHouse house, string project, string intent, string amount) => house.Admin.DataAsync(
-        "mutation($id: ID!, $key: ID!, $funding: OutgoingFundingInput!) { refund(commandId: $id, projectKey: $key, funding: $funding) { status } }",
+        "mutation($id: ID!, $key: ID!, $funding: OutgoingFundingInput!) { refund(commandId: $id, projectKey: $key, funding: $funding) { status row { key } } }",
         new { id = house.NewCommand(), key = project, funding = new { sourceId = "own", amount = LendingHouse.Kes(amount), intentId = intent,
             proof = house.NewCommand(), valueDate = "2026-01-12" } });
 
@@ -51,11 +51,16 @@ internal static class Deals
               fundingKey: "{{key}}", reason: "Not ours", enteredWrongly: {{(enteredWrongly ? "true" : "false")}})
               { row { key } } }
             """);
-        await house.SecondAdmin.DataAsync($$"""
-            mutation { confirmFunding(commandId: "{{house.NewCommand()}}", projectKey: "{{project}}",
-              fundingKey: "{{LendingHouse.TextOf(proposed, "revertFunding", "row", "key")}}") { status } }
-            """);
+        await house.ConfirmFundingAsync(project, proposed);
     }
+
+    /// <summary>The second admin confirms the entry that an answer names.</summary>
+    public static Task ConfirmFundingAsync(this LendingHouse house, string project, JsonElement proposed) =>
+        house.SecondAdmin.DataAsync($$"""
+            mutation { confirmFunding(commandId: "{{house.NewCommand()}}", projectKey: "{{project}}",
+              fundingKey: "{{LendingHouse.TextOf(proposed.EnumerateObject().Single().Value, "row", "key")}}")
+              { status } }
+            """);
 
     /// <summary>How an intent stands, as the investor sees it.</summary>
     public static async Task<JsonElement> SeenAsync(ApiClient investor, string intent) =>

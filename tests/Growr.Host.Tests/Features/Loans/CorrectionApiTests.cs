@@ -17,7 +17,7 @@ public sealed class CorrectionApiTests(LendingHouse house)
     {
         var sandbox = await Sandbox.OpenAsync(house, "Corrections", "+254768773001");
         var (admin, borrower) = (sandbox.Admin, await sandbox.BorrowerAsync("+254768773002"));
-        var second = await house.MemberAsync("ORIGINATOR_ADMIN", "second@corrections.example", by: admin);
+        var second = await sandbox.ColleagueAsync("second@corrections.example");
         var key = await sandbox.LentAsync(borrower);
 
         // The first due date becomes a holiday after the payout.
@@ -135,11 +135,13 @@ public sealed class CorrectionApiTests(LendingHouse house)
         Assert.Equal(303, (await second.PostAsync(place, proposed.Form("accept"))).Status);
     }
 
-    private async Task<JsonElement> ImportAsync(string place, string list)
+    private async Task<JsonElement> ImportAsync(string place, string list, ApiClient? by = null)
     {
-        using var answer = await house.Admin.SendAsync(
+        using var answer = await (by ?? house.Admin).SendAsync(
             new ByteArrayContent(Encoding.UTF8.GetBytes(list)), to: new Uri(house.Admin.Endpoint, $"/imports/{place}"));
         var text = await answer.Content.ReadAsStringAsync();
+        if (by is null && text.Contains("waits for a second admin", StringComparison.Ordinal))
+            return await ImportAsync(place, list, house.SecondAdmin);
         Assert.True(answer.IsSuccessStatusCode, text);
         return JsonDocument.Parse(text).RootElement;
     }

@@ -82,8 +82,7 @@ public sealed class LendingHouse : IAsyncLifetime
         Operator = await Public.SignedInAsync("registerOperator", $"""setupCode: "{_api.SetupCode}", name: "Operator", email: "operator@node.example", password: "{ApiClient.Password}" """);
         (Organization, Admin) = await OrganizationAsync("Kisumu", policy: "STRICT");
         (_, Stranger) = await OrganizationAsync("Nakuru");
-        SecondAdmin = await MemberAsync("ORIGINATOR_ADMIN", "second@kisumu.example");
-        await ConfirmAsync(Operator, SecondAdmin);
+        SecondAdmin = await ColleagueAsync(Admin, "second@kisumu.example");
         Agent = await MemberAsync("ORIGINATOR_AGENT", "+254730000001");
         await ConfirmAsync(SecondAdmin, Agent);
         Investor = await MemberAsync("INVESTOR", "investor@funds.example");
@@ -109,6 +108,14 @@ public sealed class LendingHouse : IAsyncLifetime
             await _api.DisposeAsync();
             await _node.DisposeAsync();
         }
+    }
+
+    /// <summary>An admin invites a colleague, and the operator confirms them. Their organization is then STRICT.</summary>
+    internal async Task<ApiClient> ColleagueAsync(ApiClient admin, string email, string name = "Some One")
+    {
+        var colleague = await MemberAsync("ORIGINATOR_ADMIN", email, name, admin);
+        await ConfirmAsync(Operator, colleague);
+        return colleague;
     }
 
     /// <summary>From now on an admin or agent counts as a separate person.</summary>

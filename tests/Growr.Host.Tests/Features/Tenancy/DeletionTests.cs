@@ -141,7 +141,7 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         var loan = await house.AppliedAsync(borrower, person);
         await house.SignedAsync(borrower, loan);
         await house.Admin.DataAsync(Change("cancelLoan", $"key: \"{loan}\", reason: \"closing\""));
-        await house.PayBackAsync(house.Project, null!, "1000000");
+        await house.ConfirmFundingAsync(house.Project, await house.PayBackAsync(house.Project, null!, "1000000"));
         var kept = await (await house.KeptBorrowerAsync("+254726000002", "Akinyi")).IdAsync();
         var (admin, _, _) = await house.SecondAdmin.WithSecondFactorAsync(house.Clock);
         await Task.WhenAll(Enumerable.Range(0, RowPurge.RowsMax).Select(_ =>

@@ -21,6 +21,14 @@ internal sealed class Sandbox
     public ApiClient Agent { get; private set; } = null!;
     public string Project { get; private set; } = null!;
 
+    /// <summary>A confirmed second admin, who confirms the agent.</summary>
+    public async Task<ApiClient> ColleagueAsync(string email, string name = "Some One")
+    {
+        var colleague = await house.ColleagueAsync(Admin, email, name);
+        await house.ConfirmAsync(colleague, Agent);
+        return colleague;
+    }
+
     public async Task ChooseStrictAsync()
     {
         var version = (await Admin.DataAsync("{ myOrganizations { version } }")).GetProperty("myOrganizations")[0]

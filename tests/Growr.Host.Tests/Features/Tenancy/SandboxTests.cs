@@ -41,7 +41,7 @@ public sealed class SandboxTests(LendingHouse house)
     public async Task What_happens_is_dated_by_the_day_that_the_admin_had_moved_to()
     {
         var sandbox = await Sandbox.OpenAsync(house, "Dated", "+254746100051");
-        var second = await house.MemberAsync("ORIGINATOR_ADMIN", "second@dated.example", by: sandbox.Admin);
+        var second = await sandbox.ColleagueAsync("second@dated.example");
         var loan = await sandbox.LentAsync(await sandbox.BorrowerAsync("+254746100052"));
         var first = await sandbox.MoveAsync((await sandbox.TodayAsync()).AddDays(10));
         var investor = $"projectKey: \"{sandbox.Project}\", email: \"new@dated.example\"";

@@ -42,16 +42,17 @@ public sealed class InboxTests(LendingHouse house)
     [Fact]
     public async Task The_second_admin_sees_who_asked_for_what_and_why_with_the_amounts_before_and_after()
     {
-        var office = await OpenAsync(house, "Inboxed");
+        var office = await OpenAsync(house, "Inboxed", "STRICT");
         (await office.Pages.GetAsync(Inbox)).Says(Alone);
         var second = await house.MemberAsync("ORIGINATOR_ADMIN", "second@inboxed.example", "Brian", office.Admin);
         var pages = PageClient.Of(second);
+        await SeesAsync("Check who uses the admin account of Brian");
+        await house.ConfirmAsync(house.Operator, second);
         var borrower = await house.MemberAsync("BORROWER", "+254768410003", "Chebet", second);
         var project = await office.ProjectAsync("interestRate=0", "open=yes", "capital=50000", "proof=OWN 1");
         await office.AdmitAsync(borrower);
         var (loan, payout) = await office.OrderAsync(borrower, project);
-        await SeesAsync("Waits for you 1", "Payout: Chebet", "Asked by Some Admin", "KES 0.00 → KES 20,000.00",
-            "Check who uses the admin account of Brian");
+        await SeesAsync("Waits for you 1", "Payout: Chebet", "Asked by Some Admin", "KES 0.00 → KES 20,000.00");
         await office.DoAsync("office/money/withdrawal", "withdraw", "amount=20000", "reference=CASH-1");
         await HandOverAsync(second, borrower, payout);
         await SeesAsync("Nothing waits for you.");
@@ -91,7 +92,7 @@ public sealed class InboxTests(LendingHouse house)
     public async Task A_month_waits_for_an_admin_who_is_surely_another_person()
     {
         var sandbox = await Sandbox.OpenAsync(house, "Inboxmonth", "+254768410006");
-        var second = await house.MemberAsync("ORIGINATOR_ADMIN", "second@inboxmonth.example", by: sandbox.Admin);
+        var second = await sandbox.ColleagueAsync("second@inboxmonth.example");
         var first = await sandbox.TodayAsync();
         await sandbox.MoveAsync(first.AddMonths(1));
         await PageClient.Of(sandbox.Admin).DoAsync($"office/month?month={first:yyyy-MM}", "propose:");
@@ -105,7 +106,7 @@ public sealed class InboxTests(LendingHouse house)
     public async Task Corrections_show_what_the_loan_has_after_them()
     {
         var sandbox = await Sandbox.OpenAsync(house, "Waiving", "+254768410004");
-        var second = await house.MemberAsync("ORIGINATOR_ADMIN", "second@waiving.example", by: sandbox.Admin);
+        var second = await sandbox.ColleagueAsync("second@waiving.example");
         var loan = await sandbox.LentAsync(await sandbox.BorrowerAsync("+254768410005"));
         await sandbox.MoveAsync((await sandbox.TodayAsync()).AddDays(220));
 

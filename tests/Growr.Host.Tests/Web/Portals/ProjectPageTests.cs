@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Features.Core.Wording;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals.Lending;
 using Growr.Web.Portals;
 using Growr.Web.Portals.Office;

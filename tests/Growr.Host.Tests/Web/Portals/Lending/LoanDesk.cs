@@ -34,11 +34,8 @@ internal sealed record LoanDesk(Sandbox Sandbox, ApiClient Member, ApiClient Che
         var member = await sandbox.BorrowerAsync(phone);
         await PageClient.Of(sandbox.Admin)
             .DoAsync($"office/people/{await member.IdAsync()}/correct", "name", "name=Chebet Koech");
-        var second = await house.MemberAsync("ORIGINATOR_ADMIN", $"{phone[1..]}@desk.example", "Baraka", sandbox.Admin);
-        var loan = await sandbox.LentAsync(member);
-        await house.ConfirmAsync(house.Operator, second);
-        await house.ConfirmAsync(second, sandbox.Agent);
-        return new(sandbox, member, second, loan, phone);
+        var second = await sandbox.ColleagueAsync($"{phone[1..]}@desk.example", "Baraka");
+        return new(sandbox, member, second, await sandbox.LentAsync(member), phone);
     }
 
     public static string[] Transfer(string amount, string proof, string on = "2026-01-12") =>
