@@ -8,8 +8,8 @@ namespace Growr.Actors.Accounting;
 /// <param name="Name">What an accountant reads.</param>
 public sealed record LedgerAccount(int Number, string Name)
 {
-    // Closed months store only numbers and names, so these are kept beside the accounts.
-    private static readonly Dictionary<int, LedgerAccount> Nearest = [], Accrues = [];
+    // Closed months store only numbers and names, so this is kept beside the accounts.
+    private static readonly Dictionary<int, LedgerAccount> Accrues = [];
 
     public static readonly LedgerAccount Cash = new(1000, "Cash");
     public static readonly LedgerAccount MobileMoney = new(1010, "Mobile money");
@@ -39,31 +39,27 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount Yield = new(5020, "Yield of capital");
     public static readonly LedgerAccount Provisions = new(5030, "Provisions for loan losses");
     public static readonly LedgerAccount NetworkFees = new(5040, "Network fees");
-
-    public static readonly LedgerAccount Unearned = Added(1130, "Refunds that guarantors owe back", nearest: Credit);
-    public static readonly LedgerAccount TaxOwed = Added(2040, "Withheld tax owed", nearest: Capital);
-    public static readonly LedgerAccount LoanTax = Added(2045, "Tax on loans owed", nearest: Credit);
-    public static readonly LedgerAccount Premiums = Added(2060, "Premiums owed", nearest: Credit);
-    public static readonly LedgerAccount Held = Added(2050, "Money held for others", nearest: Unmatched);
-    public static readonly LedgerAccount BankIncome = Added(4050, "Income from banks and providers", nearest: Fees);
-    public static readonly LedgerAccount Charges = Added(5050, "Charges of banks and providers", nearest: NetworkFees);
-    public static readonly LedgerAccount InterestWaived = Added(5060, "Interest waived", nearest: Interest);
-    public static readonly LedgerAccount PenaltiesWaived = Added(5061, "Penalties waived", nearest: Penalties);
-    public static readonly LedgerAccount Retained = Added(3200, "Retained earnings", nearest: Opening);
-    public static readonly LedgerAccount CashDifferences = Added(5070, "Cash differences", nearest: NetworkFees);
-    public static readonly LedgerAccount Expenses = Added(5080, "Running costs", nearest: NetworkFees);
-    public static readonly LedgerAccount RefundsLost = Added(5090, "Refunds written off", nearest: NetworkFees);
+    public static readonly LedgerAccount Unearned = new(1130, "Refunds that guarantors owe back");
+    public static readonly LedgerAccount TaxOwed = new(2040, "Withheld tax owed");
+    public static readonly LedgerAccount LoanTax = new(2045, "Tax on loans owed");
+    public static readonly LedgerAccount Premiums = new(2060, "Premiums owed");
+    public static readonly LedgerAccount Held = new(2050, "Money held for others");
+    public static readonly LedgerAccount BankIncome = new(4050, "Income from banks and providers");
+    public static readonly LedgerAccount Charges = new(5050, "Charges of banks and providers");
+    public static readonly LedgerAccount InterestWaived = new(5060, "Interest waived");
+    public static readonly LedgerAccount PenaltiesWaived = new(5061, "Penalties waived");
+    public static readonly LedgerAccount Retained = new(3200, "Retained earnings");
+    public static readonly LedgerAccount CashDifferences = new(5070, "Cash differences");
+    public static readonly LedgerAccount Expenses = new(5080, "Running costs");
+    public static readonly LedgerAccount RefundsLost = new(5090, "Refunds written off");
 
     public static readonly LedgerAccount
-        CostDebt = Added(2005, "Owed to investors for costs", nearest: Capital, accrues: Capital),
-        YieldOwed = Added(2030, "Yield owed to investors", nearest: Capital, accrues: Yield),
-        CashBackOwed = Added(2130, "Cash-back owed to borrowers", nearest: Credit, accrues: CashBack),
-        OwnCapital = Added(3100, "Own capital", nearest: Capital),
-        Drawings = Added(3110, "Profit taken out", nearest: Yield),
-        InvestorLosses = Added(4060, "Losses that investors bear", nearest: Recoveries, accrues: Capital);
-
-    /// <summary>This account if release 1.2.0 had it, or else the nearest one that it had.</summary>
-    internal LedgerAccount Basic => Nearest.GetValueOrDefault(Number, this);
+        CostDebt = Accruing(2005, "Owed to investors for costs", Capital),
+        YieldOwed = Accruing(2030, "Yield owed to investors", Yield),
+        CashBackOwed = Accruing(2130, "Cash-back owed to borrowers", CashBack),
+        OwnCapital = new(3100, "Own capital"),
+        Drawings = new(3110, "Profit taken out"),
+        InvestorLosses = Accruing(4060, "Losses that investors bear", Capital);
 
     /// <summary>The income or expense whose accruals this account holds; null if it holds none.</summary>
     internal LedgerAccount? AccrualOf => this == Accrued || this == Suspended || this == Ahead ? Interest
@@ -95,12 +91,10 @@ public sealed record LedgerAccount(int Number, string Name)
             _ => throw new ArgumentOutOfRangeException(nameof(network), network, "A network without an account."),
         };
 
-    /// <summary>An account that release 1.2.0 did not have. Declare it below the accounts that it names.</summary>
-    private static LedgerAccount Added(int number, string name, LedgerAccount nearest, LedgerAccount? accrues = null)
+    /// <summary>An account for the accruals of another one, which must be declared above it.</summary>
+    private static LedgerAccount Accruing(int number, string name, LedgerAccount result)
     {
-        Nearest.Add(number, nearest.Basic);
-        if (accrues is not null)
-            Accrues.Add(number, accrues);
+        Accrues.Add(number, result);
         return new(number, name);
     }
 }

@@ -31,7 +31,7 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others, Past
             var portfolio = new PortfolioPostings(Loans.Calendar, from, until)
             {
                 Capital = Capital.Accruals(),
-                RetainedUntil = RetainedUntil(from),
+                RetainedUntil = Loans.Calendar.RetainedUntil(from),
             };
             foreach (var loan in Loans.All(stop))
             {
@@ -64,14 +64,12 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others, Past
     public List<AccountBalance> Balances(DateOnly from, DateOnly until, CancellationToken stop)
     {
         var balance = new TrialBalance(from);
-        var retainedUntil = RetainedUntil(from);
+        var retainedUntil = Loans.Calendar.RetainedUntil(from);
         foreach (var (posting, _) in Postings(from, until, stop))
             balance.Add(posting, retainedUntil);
         Loans.Ended?.AddTo(balance, View, retainedUntil);
         return balance.Accounts();
     }
-
-    private DateOnly? RetainedUntil(DateOnly from) => View.IsBasicChart ? null : Loans.Calendar.RetainedUntil(from);
 }
 
 /// <summary>A posting, and a text by which it sorts within its day.</summary>

@@ -27,7 +27,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
 
     /// <summary>A table of the caller's organization, by one of <see cref="Names"/>.</summary>
     public static async Task<ExportTable> ReadAsync(
-        Call call, string name, DateOnly from, DateOnly until, CancellationToken stop, ExportForm form = default)
+        Call call, string name, DateOnly from, DateOnly until, CancellationToken stop, LedgerView view = default)
     {
         var lists = await (await call.Node.ListsAsync(call.Tenant)).AgedAsync();
         var names = new ExportNames(call.Node, lists, call.Get<People>(), call.Caller.KnowsPeople);
@@ -35,27 +35,27 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
         var ledger = call.Get<Ledger>();
         return name switch
         {
-            "loans" => tables.Loans(await RowsAsync(), form.IsFullChart),
+            "loans" => tables.Loans(await RowsAsync()),
             "payments" => tables.Payments(await RowsAsync()),
             "funding" => tables.Funding(await RowsAsync()),
             "risk" => tables.Risk(await RowsAsync()),
-            "journal" => tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop, form.View)),
+            "journal" => tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop, view)),
             "charges" => tables.Charges(ledger.ReadAsync(call.Organization, from, until, stop)),
             _ => Balances(await BalancesAsync()),
         };
 
-        // Other views move lines within each posting, so they cannot be made from the sums of a report.
+        // The cash basis moves lines within each posting, so it cannot be made from the sums of a report.
         async Task<List<AccountBalance>> BalancesAsync() =>
-            form.View == default && until.Year >= 2000 && from <= until && from <= await call.TodayAsync()
+            view == default && until.Year >= 2000 && from <= until && from <= await call.TodayAsync()
                 ? (await call.Get<PeriodCounts>().FinishAsync(call.Organization, from, until).WaitAsync(stop)).Accounts
                 : (await OpenAsync()).Balances(from, until, stop);
 
-        async Task<PastRows> RowsAsync() => new((await OpenAsync()).Loans, from, until, form.IsByOwnDate, stop);
+        async Task<PastRows> RowsAsync() => new((await OpenAsync()).Loans, from, until, stop);
 
-        Task<LedgerReading> OpenAsync() => ledger.OpenAsync(call.Organization, from, until, form.View, stop);
+        Task<LedgerReading> OpenAsync() => ledger.OpenAsync(call.Organization, from, until, view, stop);
     }
 
-    private ExportTable Loans(PastRows rows, bool withWaivers) =>
+    private ExportTable Loans(PastRows rows) =>
         new(
             "Loans",
             [
@@ -76,7 +76,8 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Next due on",
                 "Written off on",
                 "Currency",
-                .. withWaivers ? ["Charges waived", "Principal waived"] : Array.Empty<string>(),
+                "Charges waived",
+                "Principal waived",
             ],
             from row in rows.IsAsOfToday
                 ? AllLoansAsync().Where(one => rows.IsIn(one.Entry.AppliedOn))
@@ -102,7 +103,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     loan.NextDueOn,
                     row.WrittenOffOn,
                     loan.ContractAmount.Currency.Code,
-                    .. withWaivers ? row.Waivers() : [],
+                    .. row.Waivers(),
                 ]
         );
 

@@ -9,14 +9,14 @@ namespace Growr.Features.Exports;
 
 /// <summary>
 /// The loans, payments and capital of a period as they stood on its last day. They have the days of the journal, so
-/// the rows of a closed month stay as they are. <see cref="ExportForm.IsByOwnDate"/> gives today's rows instead.
+/// the rows of a closed month stay as they are.
 /// </summary>
-internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, bool isByOwnDate, CancellationToken stop)
+internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, CancellationToken stop)
 {
     private readonly DateOnly _last = until < loans.Calendar.Today ? until : loans.Calendar.Today;
 
     /// <summary>Whether the books have its rows without a replay, as for a period of all days so far.</summary>
-    public bool IsAsOfToday => isByOwnDate || (from == DateOnly.MinValue && until >= loans.Calendar.Today);
+    public bool IsAsOfToday => from == DateOnly.MinValue && until >= loans.Calendar.Today;
 
     public bool IsIn(DateOnly day) => day >= from && day <= until;
 
@@ -63,8 +63,6 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, b
     /// <summary>By value date; what was entered for a closed month, in the first month that was open.</summary>
     public IEnumerable<JsonObject> Funding(BookReader book)
     {
-        if (isByOwnDate)
-            return RowsAt(null).Select(row => row.Value!).Where(row => IsIn(row.Day("valueDate")));
         var closings = loans.Calendar.Closings
             .Select(one => (one.Until, Keys: RowsAt(one).Select(row => row.Key).ToHashSet())).ToList();
         return RowsAt(loans.Calendar.ClosingOf(until))

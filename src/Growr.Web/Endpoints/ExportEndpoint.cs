@@ -1,4 +1,5 @@
 using System.Globalization;
+using Growr.Actors.Accounting;
 using Growr.Actors.Tenancy;
 using Growr.Features.Exports;
 using Growr.Node.Tenancy;
@@ -56,10 +57,10 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
             {
                 RequireWholeOrganization(call);
                 var (from, until) = Period(http.Request.Query);
-                var form = FormOf(http.Request.Query);
+                var view = ViewOf(http.Request.Query);
                 turn = await _turns.EnterAsync(call.Tenant, AtOnceMax, isEssential: false, http.RequestAborted)
                     ?? throw Busy(http);
-                return await ExportTables.ReadAsync(call, name, from, until, http.RequestAborted, form);
+                return await ExportTables.ReadAsync(call, name, from, until, http.RequestAborted, view);
             });
             // Until the first row is there, a fault can still be answered as one.
             await using var rows = table.Rows.GetAsyncEnumerator(http.RequestAborted);
@@ -117,7 +118,7 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
     {
         if (query.Keys.Except(["from", "until", "chart", "basis", "rows"]).FirstOrDefault() is { } unknown)
             throw Invalid(
-                $"\"{unknown}\" is not a parameter of an export. Use from, until, chart, basis and rows, such as "
+                $"\"{unknown}\" is not a parameter of an export. Use from, until and basis, such as "
                     + $"?from=2026-01-01&until=2026-01-31."
             );
         var (from, until) = (Day(query, "from") ?? DateOnly.MinValue, Day(query, "until") ?? DateOnly.MaxValue);
@@ -126,12 +127,17 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
             : throw Invalid($"until: {until:yyyy-MM-dd} is before from, {from:yyyy-MM-dd}.");
     }
 
-    private static ExportForm FormOf(IQueryCollection query)
+    private static LedgerView ViewOf(IQueryCollection query)
     {
-        return new(Has("chart", "basic", "full"), Has("basis", "accrual", "cash"), Has("rows", "1.2.0", "1.1.0"));
+        if (Differs("chart", "full"))
+            throw Invalid($"Exports always have the full chart of accounts. Leave out the parameter chart.");
+        if (Differs("rows", "1.2.0"))
+            throw Invalid($"Exports have one kind of row, as on the period's last day. Leave out the parameter rows.");
+        if (Differs("basis", "accrual") && Differs("basis", "cash"))
+            throw Invalid($"basis: \"{query["basis"]}\" is not known. Use accrual or cash.");
+        return new(IsCashBasis: query["basis"] == "cash");
 
-        bool Has(string name, string usual, string other) => query.TryGetValue(name, out var given) && given != usual
-            && (given == other ? true : throw Invalid($"{name}: \"{given}\" is not known. Use {usual} or {other}."));
+        bool Differs(string name, string value) => query.TryGetValue(name, out var given) && given != value;
     }
 
     private static DateOnly? Day(IQueryCollection query, string name) =>

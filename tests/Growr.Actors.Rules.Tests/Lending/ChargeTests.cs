@@ -168,13 +168,6 @@ public sealed class ChargeTests
     }
 
     [Fact]
-    public void The_basic_chart_has_both_accounts_in_the_credit_of_borrowers()
-    {
-        var payout = new LedgerView(IsBasicChart: true, IsCashBasis: false).Of(_books.Postings(default, PaidOutOn)[0]);
-        Assert.Equal(-Kesh("840"), payout.Lines.Single(line => line.Account == LedgerAccount.Credit).Amount);
-    }
-
-    [Fact]
     public void The_same_payments_give_the_project_the_same_with_and_without_charges()
     {
         for (var seed = 0; seed < 60; seed++)

@@ -144,8 +144,7 @@ internal sealed class Office(SimulatedNode node, TenantId tenant, ApprovalPolicy
         (await AskAsync(new GetPeriodReport(new(until.Year, until.Month, 1), until))).Currencies.Single();
 
     public Task<ExportTable> ExportAsync(string name, DateOnly from, DateOnly until) =>
-        ExportTables.ReadAsync(node.Gate.Admit(Admin, Access.To(Act.ReadLoans)), name, from, until, default,
-            new(IsFullChart: true));
+        ExportTables.ReadAsync(node.Gate.Admit(Admin, Access.To(Act.ReadLoans)), name, from, until, default);
 
     public async Task<string> CsvAsync(string name, DateOnly from, DateOnly until)
     {

@@ -71,7 +71,7 @@ internal sealed class EveryQuery(List<Caller> callers, Dictionary<Type, string[]
         var admin = callers.Single(caller => caller.Role == Role.OriginatorAdmin);
         var today = await gate.Node.TodayAsync(admin.Tenant);
         var table = await ExportTables.ReadAsync(gate.Admit(admin, Access.To(Act.ReadLoans)), name,
-            new(2026, 1, 1), today, default, new(IsFullChart: true));
+            new(2026, 1, 1), today, default);
         return TextOf(await table.Rows.ToListAsync());
     }
 

@@ -79,8 +79,7 @@ public sealed class ReleasedMonthsTests
     {
         foreach (var (path, before) in recorded.Exported)
         {
-            using var file = await admin.SendAsync(null, method: HttpMethod.Get, to: new Uri(admin.Endpoint, path));
-            var now = await file.Content.ReadAsStringAsync();
+            var now = await BasicChart.DownloadAsync(admin, path);
             Assert.True(before == now, $"{path} had\n{OnlyIn(before, now)}\nand has\n{OnlyIn(now, before)}");
         }
 

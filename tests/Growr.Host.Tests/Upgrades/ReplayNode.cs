@@ -73,11 +73,10 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
         var client = call.GetProperty("by").GetString() is { } name ? await SessionAsync(name) : new(api.Endpoint);
         if (call.TryGetProperty("query", out var query))
             return await client.AskAsync(Upgraded($"{query}").Replace(" hasSafeguards ", " ", StringComparison.Ordinal));
-        var address = new Uri(api.Endpoint, $"{call.GetProperty("path")}");
+        var path = $"{call.GetProperty("path")}";
         if (call.TryGetProperty("form", out var form))
-            return await UploadAsync(client, address, form);
-        using var file = await client.SendAsync(null, method: HttpMethod.Get, to: address);
-        return JsonSerializer.SerializeToElement(await file.Content.ReadAsStringAsync());
+            return await UploadAsync(client, new(api.Endpoint, path), form);
+        return JsonSerializer.SerializeToElement(await BasicChart.DownloadAsync(client, path));
     }
 
     /// <summary>Follows the changelog's steps for programs.</summary>

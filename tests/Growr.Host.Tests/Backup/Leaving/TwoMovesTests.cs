@@ -216,11 +216,7 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
         var admin = await Admin.ClientAsync();
         var files = "";
         foreach (var name in (string[])["loans", "payments", "funding", "journal", "balances"])
-        {
-            var place = new Uri(admin.Endpoint, $"/export/{name}.csv?from={Month:O}&until={until:O}");
-            using var answer = await admin.SendAsync(null, method: HttpMethod.Get, to: place);
-            files += await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
-        }
+            files += await BasicChart.DownloadAsync(admin, $"/export/{name}.csv?from={Month:O}&until={until:O}");
         Assert.Contains("5000.00", files);
         return files;
     }

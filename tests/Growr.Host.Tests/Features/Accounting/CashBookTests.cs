@@ -83,8 +83,7 @@ public sealed class CashBookTests(LedgerHouse house)
         Assert.All(after.Entries, one => Assert.Equal((ReconciledAs.Matched, 0), (one.Outcome, one.DaysApart)));
         Assert.Empty(after.Missing);
         await house.CloseMonthAsync();
-        Assert.Equal([5040], (await house.ExportAsync("balances", began, day, default)).Intersect([5040, 5050]));
-        Assert.Contains(5050, await house.ExportAsync("balances", began, day, new(IsFullChart: true)));
+        Assert.Equal([5050], (await house.ExportAsync("balances", began, day, default)).Intersect([5040, 5050]));
     }
 
     [Fact]

@@ -1,6 +1,6 @@
+using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Features.Exports;
 using Growr.Features.Funding;
 using Growr.Features.Payments;
 using Growr.Features.Statements;
@@ -81,22 +81,19 @@ public sealed class CorrectionDayTests(LedgerHouse house)
     }
 
     [Fact]
-    public async Task Exports_can_list_each_row_once_and_leave_accruals_out()
+    public async Task Exports_list_a_reversal_in_its_period_and_can_leave_accruals_out()
     {
         var (lender, began) = (await house.FoundAsync(), house.Today);
         var bounce = new ReversePayment(await PayAsync(), "Bounced", EnteredWrongly: false);
         await house.PassMonthEndAsync();
         await lender.DoAsync(bounce);
         await lender.DoAsync(bounce, lender.SecondAdmin);
-        var earlier = new ExportForm(IsCashBasis: true, IsByOwnDate: true);
+        var cash = new LedgerView(IsCashBasis: true);
         foreach (var name in (string[])["loans", "payments"])
-        {
-            Assert.Empty(await house.ExportAsync(name, house.Today, house.Today, earlier));
             Assert.Contains(Assert.Single(await house.ExportAsync(name, house.Today, house.Today, default)),
-                await house.ExportAsync(name, began, house.MonthEnd, earlier));
-        }
+                await house.ExportAsync(name, began, house.MonthEnd, default));
         Assert.Equal([1110, 1190, 5030], (await house.ExportAsync("balances", began, house.Today, default))
-            .Except(await house.ExportAsync("balances", began, house.Today, earlier)).Intersect([1110, 1190, 5030]));
+            .Except(await house.ExportAsync("balances", began, house.Today, cash)).Intersect([1110, 1190, 5030]));
     }
 
     private async Task<PaymentKey> PayAsync()

@@ -71,10 +71,10 @@ public sealed class LedgerHouse : IAsyncLifetime
         .Where(line => line.Account == account).Sum(line => line.Amount.MinorUnits / 100m);
 
     /// <summary>The first column of an export.</summary>
-    internal async Task<List<object?>> ExportAsync(string name, DateOnly from, DateOnly until, ExportForm form)
+    internal async Task<List<object?>> ExportAsync(string name, DateOnly from, DateOnly until, LedgerView view)
     {
         var call = _api.Gate.Admit(Lender.Admin, Access.To(Act.ReadLoans));
-        return await (await ExportTables.ReadAsync(call, name, from, until, default, form)).Rows
+        return await (await ExportTables.ReadAsync(call, name, from, until, default, view)).Rows
             .Select(row => row[0]).ToListAsync();
     }
 

@@ -122,7 +122,7 @@ public sealed class OpenMonthTests(LedgerHouse house)
         await PayAsync(paying);
         Assert.Equal(1, await LoansReadAsync());
         await PayAsync(paying);
-        await house.ExportAsync("balances", ThisMonth, house.Today, new(IsFullChart: true));
+        await house.ExportAsync("balances", ThisMonth, house.Today, default);
         Assert.Equal(0, await LoansReadAsync());
         await house.PassDayAsync();
         Assert.Equal(2, await LoansReadAsync());

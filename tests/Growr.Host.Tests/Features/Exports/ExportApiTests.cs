@@ -30,7 +30,6 @@ public sealed class ExportApiTests(LendingHouse house)
         );
         Assert.Contains(await RowsAsync(house.Admin, "journal.csv?chart=full"), one => one["Account"] == "1190");
         Assert.DoesNotContain(await RowsAsync(house.Admin, "journal.csv?basis=cash"), one => one["Account"] == "1190");
-        Assert.NotEmpty(await RowsAsync(house.Admin, "funding.csv?rows=1.1.0"));
         Assert.NotEmpty(await RowsAsync(house.Admin, "funding.csv"));
         Assert.Empty(await RowsAsync(house.Admin, "payments.csv?until=2020-12-31"));
         using var workbook = await AskAsync(house.Admin, "journal.xlsx", HttpMethod.Post);
@@ -84,8 +83,8 @@ public sealed class ExportApiTests(LendingHouse house)
                     ("payments.csv?from=2026-02-01&until=2026-01-01", HttpStatusCode.BadRequest, "2026-02-01"),
                     ("payments.csv?untl=2026-01-01", HttpStatusCode.BadRequest, "untl"),
                     ("journal.csv?basis=money", HttpStatusCode.BadRequest, "accrual or cash"),
-                    ("journal.csv?chart=", HttpStatusCode.BadRequest, "basic or full"),
-                    ("loans.csv?rows=1", HttpStatusCode.BadRequest, "1.2.0 or 1.1.0"),
+                    ("journal.csv?chart=basic", HttpStatusCode.BadRequest, "full chart"),
+                    ("loans.csv?rows=1.1.0", HttpStatusCode.BadRequest, "one kind of row"),
                 ]
         )
         {

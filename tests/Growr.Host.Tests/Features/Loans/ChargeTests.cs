@@ -294,8 +294,7 @@ public sealed class ChargeTests : IAsyncDisposable
         [.. (await _lender.AskAsync(new ListChargesOwed())).Select(owed => owed.Amount.Units())];
 
     private Task<ExportTable> ExportAsync(string name) => ExportTables.ReadAsync(
-        _house.Gate.Admit(_lender.Admin, Access.To(Act.ReadLoans)), name, default, Today, default,
-        new(IsFullChart: true));
+        _house.Gate.Admit(_lender.Admin, Access.To(Act.ReadLoans)), name, default, Today, default);
 
     private async Task<List<string>> ExportedAsync() => await (await ExportAsync("charges")).Rows
         .Select(row => $"{row[1]} {(row[6] as Money?)?.ToDecimalString()} {(row[7] as Money?)?.ToDecimalString()}")

@@ -4,7 +4,6 @@ using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
 using Growr.Features.Core;
-using Growr.Features.Exports;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
@@ -49,11 +48,8 @@ public sealed class HeldMoneyTests(LedgerHouse house)
         Assert.Equal(-1_520, await house.BalanceAsync(Held, house.Today));
         Assert.Empty((await Lender.AskAsync(new ListUndividedTransfers())).Edges);
         await AssertMatchesAsync((first, 10_000, "FT1"));
-        Assert.Equal([2020], await AccountsAsync(default));
-        Assert.Equal([2050], await AccountsAsync(new(IsFullChart: true)));
-
-        async Task<IEnumerable<object?>> AccountsAsync(ExportForm form) =>
-            (await house.ExportAsync("balances", first, house.MonthEnd, form)).Intersect([2020, 2050]);
+        var accounts = await house.ExportAsync("balances", first, house.MonthEnd, default);
+        Assert.Equal([2050], accounts.Intersect([2020, 2050]));
     }
 
     [Fact]

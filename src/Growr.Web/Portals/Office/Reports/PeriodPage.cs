@@ -27,5 +27,5 @@ public abstract class PeriodPage : OfficePage
 
     // By way of a form, because that renews a session which has run out while the page was open.
     internal void Export(SentForm form, DateOnly from, DateOnly until) =>
-        Visit.GoTo($"export/{form.Id("table")}.{form.Id("format")}?from={from:O}&until={until:O}&chart=full");
+        Visit.GoTo($"export/{form.Id("table")}.{form.Id("format")}?from={from:O}&until={until:O}");
 }
