@@ -56,9 +56,6 @@ internal sealed record Caller(Role Role, ActorId User, TenantId Tenant, string? 
     /// <summary>False for a key that is not to learn who borrowers are.</summary>
     public bool KnowsPeople => Key?.Rights.Contains(ApiRight.ReadPeople) != false;
 
-    /// <summary>A typed reason can name a person, but keys with only the rights of 1.3.0 keep reading it.</summary>
-    public bool ReadsReasons => KnowsPeople || Key!.Rights.All(right => right < ApiRight.ManageMembers);
-
     /// <summary>The session's address.</summary>
     public EntityId? SessionId => Session is null ? null : SessionGateway.IdOf(Tenant, Session);
 

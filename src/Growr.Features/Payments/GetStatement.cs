@@ -18,7 +18,7 @@ internal sealed record GetStatement(LoanKey Key) : ListQuery<Page<LoanEventView>
         {
             var row = stored.DeepClone().AsObject();
             if (row["data"]!["reason"] is { } reason)
-                row["data"]!["reason"] = call.Caller.ReadsReasons
+                row["data"]!["reason"] = call.Caller.KnowsPeople
                     ? await call.Get<BorrowerTexts>().ShownAsync(loan, $"{reason}") ?? ""
                     : "";
             return (LoanEventView?)LoanEventView.Of(row, loan, key => payments.Value.GetValueOrDefault(key));

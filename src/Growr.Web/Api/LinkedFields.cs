@@ -61,7 +61,7 @@ internal sealed class LinkedFields(RecordTypes types)
                 ? await context.Gate.Get<BorrowerTexts>().ShownAsync(loan, number)
                 : null);
         types.Object<LoanProposal>().Fields.Find("reason")!.Resolver = new FuncFieldResolver<string?>(async context =>
-            context.Request.Caller.ReadsReasons
+            context.Request.Caller.KnowsPeople
                 ? await context.Gate.Get<BorrowerTexts>().OpenedAsync(
                     context.Request.Caller.Tenant, ((LoanProposal)context.Source!).Reason) ?? ""
                 : "");

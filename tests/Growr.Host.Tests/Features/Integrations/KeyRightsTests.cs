@@ -105,10 +105,8 @@ public sealed class KeyRightsTests(LendingHouse house) : IClassFixture<LendingHo
     }
 
     [Fact]
-    public async Task A_key_with_released_rights_still_reads_typed_reasons() =>
-        Assert.Superset(
-            new HashSet<string> { "loan", "getStatement" },
-            await WithNamesAsync("+25479640000", ["READ_LOANS", "READ_PAYMENTS"]));
+    public async Task A_key_that_only_reads_loans_and_payments_sees_no_typed_reason() =>
+        Assert.Empty(await WithNamesAsync("+25479640000", ["READ_LOANS", "READ_PAYMENTS"]));
 
     /// <summary>The fields and exports whose answers to a key name a person.</summary>
     private async Task<HashSet<string>> WithNamesAsync(string phones, string[] rights)
