@@ -3,7 +3,8 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Tenancy;
 
 /// <summary>
-/// Replaces the quota of an organization. Repayments, signing in, exports and erasure work with a full quota, too.
+/// Changes the quota of an organization. A limit that is left out or null keeps its value, and 0 removes it.
+/// Repayments, signing in, exports and erasure work with a full quota, too.
 /// </summary>
 [Needs(Act.ManageNode), OnRepeat(Repeat.RunAgain)]
 internal sealed record SetOrganizationQuota(TenantId Id, Quota Quota) : Command<OrganizationView>
