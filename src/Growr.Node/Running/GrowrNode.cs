@@ -211,7 +211,8 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <exception cref="IOException">The folder is used by another process, or cannot be read or written.</exception>
     public static async Task<GrowrNode> StartAsync(NodeSettings settings, NodeFeatures features)
     {
-        var folder = new NodeFolder(settings.DataFolder, settings.Database, settings.Member, settings.KeysDatabase);
+        var folder = new NodeFolder(
+            settings.DataFolder, settings.Database, settings.Member, settings.KeysDatabase, needsAccounts: true);
         if (folder.Release.IsOutdated)
             settings.Log.LogInformation("From now on the data needs release {Release} or newer.", Releases.Format);
         foreach (var database in folder.Databases) database.LogTo(settings.Log);

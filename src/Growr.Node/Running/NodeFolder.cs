@@ -54,11 +54,12 @@ public sealed class NodeFolder : IDisposable
     /// <param name="keysDatabase">Connection string of the PostgreSQL with the keys of a cluster; null where they are in the same.</param>
     /// <param name="keyFile">The secret, for a command that opens the folder of a stopped member.</param>
     /// <param name="mayUpgrade">False to refuse the data of an earlier release, instead of stamping it.</param>
+    /// <param name="needsAccounts">True for a node that is to run, which must not have lost them.</param>
     /// <exception cref="UserError">The folder or the database cannot be made or used.</exception>
     /// <exception cref="IOException">Another process uses the folder, or a file in it cannot be read or written.</exception>
     public NodeFolder(
         string path, string? database = null, MemberSettings? member = null, string? keysDatabase = null,
-        string? keyFile = null, bool mayUpgrade = true)
+        string? keyFile = null, bool mayUpgrade = true, bool needsAccounts = false)
     {
         Path = System.IO.Path.GetFullPath(path);
         try { Directory.CreateDirectory(Path); }
@@ -86,6 +87,7 @@ public sealed class NodeFolder : IDisposable
             if (Release.IsOutdated && !mayUpgrade)
                 throw new UserError($"{Path} has the data of an earlier release. Start it with this release first.");
             if (Release.IsOutdated) UpgradeCheck.Require(Path, Keys, hasDatabase: database is not null);
+            if (needsAccounts) LostAccounts.RequireNone(Path, database);
             Journal = database is null ? SqliteDatabase.Create(File(JournalName)) : new PostgresDatabase(database);
             Checkpoints = new CheckpointTables(Journal);
             if (database is not null)

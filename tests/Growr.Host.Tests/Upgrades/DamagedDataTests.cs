@@ -13,7 +13,7 @@ namespace Growr.Host.Tests.Upgrades;
 [Slow]
 public sealed class DamagedDataTests(PostgresServer server)
 {
-    public enum Damage { Halved, Emptied, Overwritten }
+    public enum Damage { Halved, Emptied, Overwritten, Lost }
 
     [Theory]
     [InlineData("format-1/story", "journal.db", Damage.Halved)]
@@ -25,6 +25,7 @@ public sealed class DamagedDataTests(PostgresServer server)
     [InlineData("format-5/office", "organizations.json", Damage.Emptied)]
     [InlineData("format-6/office", "journal.db", Damage.Halved)]
     [InlineData("format-6/office", "accounts.db", Damage.Emptied)]
+    [InlineData("format-6/office", "accounts.db", Damage.Lost)]
     [InlineData("format-6/office", "primary.key", Damage.Halved)]
     [InlineData("format-1/story", "primary.key", Damage.Overwritten)]
     [InlineData("format-6/office", "custody/keyring.json", Damage.Halved)]
@@ -38,6 +39,25 @@ public sealed class DamagedDataTests(PostgresServer server)
 
         Names(file, result);
         Assert.Equal(before, StateOf(folder));
+    }
+
+    [Theory, InlineData(Damage.Emptied), InlineData(Damage.Lost)]
+    public async Task A_node_of_this_release_does_not_start_without_its_accounts(Damage damage)
+    {
+        using var data = RecordedData.InFiles(format: 6);
+        await using (await ReplayNode.StartAsync(data.Office, data.Settings)) { }
+        Spoil(Path.Combine(data.Folder.Path, "accounts.db"), damage);
+
+        Names("accounts.db", await StartAsync(data.Folder));
+    }
+
+    [Fact, Requires(Need.PostgreSql)]
+    public async Task A_node_does_not_start_on_a_database_without_accounts()
+    {
+        using var data = await RecordedData.InDatabaseAsync(format: 5, server);
+        await data.RunOnDatabaseAsync("$bin/psql --no-psqlrc --command 'TRUNCATE users CASCADE' $database");
+
+        Names("The database has no accounts", await StartAsync(data.Folder, "--database", data.Settings.Database!));
     }
 
     [Fact, Requires(Need.PostgreSql)]
@@ -100,6 +120,11 @@ public sealed class DamagedDataTests(PostgresServer server)
 
     private static void Spoil(string file, Damage damage)
     {
+        if (damage == Damage.Lost)
+        {
+            File.Delete(file);
+            return;
+        }
         var bytes = File.ReadAllBytes(file);
         File.WriteAllBytes(file, damage switch
         {
