@@ -135,12 +135,11 @@ internal sealed class BackupRun(
         var unnumbered = new BackupName(keeper.Node, Number: 0, note.At, series.IdFor(wish.Recipient), note.IsDamaged);
         var name = await keeper.StoreAsync(unnumbered, full, archive, keys, ReadsBack(note), tell, stop);
         Unthinned = keeper.State.Kept;
-        await keeper.ChangeStateAsync(state => state with
+        await keeper.ChangeStateAsync(state => (full is null ? state.AfterFull(name, _progress.Warnings) : state) with
         {
             Series = series.StoredIn(name, state.Series),
             Damage = note.Damage,
             Current = new(name.Archive, written.Fingerprint, Unthinned[0].At),
-            Unchecked = full is null ? _progress.Warnings : state.Unchecked,
         });
         if (full is null && Organization is null) ArchiveIndexFile.Write(_data, name, written.Index, room);
     }

@@ -58,6 +58,16 @@ internal sealed record BackupState
     public BackupState In(string? place) =>
         Wish?.Place == place ? this : new() { Series = Series, History = History.InAnotherPlace() };
 
+    /// <summary>Notes a full backup that has arrived, with what its check had to leave out.</summary>
+    public BackupState AfterFull(BackupName backup, IReadOnlyList<string> gaps)
+    {
+        // Releases before 2.0.0 did not note their last checked backup.
+        var previous = History.LastChecked ?? Kept.Where(kept => kept is { Needs: null, IsDamaged: false })
+            .Select(kept => kept.Name).FirstOrDefault(name => name != backup.Archive);
+        var lastChecked = gaps is [] && !backup.IsDamaged ? backup.Archive : previous;
+        return this with { Unchecked = gaps, History = History with { LastChecked = lastChecked } };
+    }
+
     /// <summary>Nothing changes if the alert has ended or changed meanwhile.</summary>
     public BackupState Resolving(BackupAlert alert) => Alerts().All(open => open.Id != alert.Id)
         ? this

@@ -53,6 +53,9 @@ internal sealed record BackupHistory
     /// <summary>Stays while the place shows nothing from before a start, as an unmounted disk does.</summary>
     public OpenStartCheck? StartCheck { get; init; }
 
+    /// <summary>The newest archive whose events were compared with the books. Later ones do not replace it.</summary>
+    public string? LastChecked { get; init; }
+
     private TimelineSpan Present => Own[^1];
 
     /// <summary>The own files of a listing that are whole.</summary>
@@ -150,7 +153,8 @@ internal sealed record BackupHistory
             : !young.Exists(keys => keys.Continues(backup))));
         return
         [
-            .. own.Surplus().Except(needed).Except(stranded.Files.Keys).Where(file => MayThin(BackupName.Parse(file)!)),
+            .. own.Surplus(LastChecked).Except(needed).Except(stranded.Files.Keys)
+                .Where(file => MayThin(BackupName.Parse(file)!)),
             .. GivenUp.Where(file => listed.Files.ContainsKey(file) && HasChanged(file, listed)),
             .. discarded.Files.Keys,
         ];

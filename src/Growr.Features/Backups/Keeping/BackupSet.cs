@@ -98,13 +98,15 @@ internal sealed class BackupSet
         };
 
     /// <summary>The files to delete. Archives come first, so an interruption leaves none without its keys.</summary>
-    public IReadOnlyList<string> Surplus()
+    /// <param name="spared">An archive that stays for as long as any keys open it.</param>
+    public IReadOnlyList<string> Surplus(string? spared = null)
     {
         var opening = Backups.Where(backup => !AllKeysOf(backup).All(HasExpired)).ToLookup(backup => backup.IsDamaged);
         HashSet<BackupName> kept =
         [
             .. Recent(opening[false]),
             .. Monthly(opening[false]),
+            .. opening[false].Where(backup => backup.Archive == spared),
             .. opening[false].DistinctBy(backup => backup.Series[..KeySeries.RecoveryKeyChars]),
             .. Recent(opening[true].Where(backup => !HasExpired(backup))),
             .. Monthly(opening[true].Where(backup => backup.At.AddMonths(MonthsKept) > Backups[0].At)),

@@ -34,6 +34,21 @@ public sealed class BackupHistoryTests
     }
 
     [Fact]
+    public async Task Backups_that_had_no_room_for_their_check_do_not_replace_the_last_checked_one()
+    {
+        var node = await StartAsync();
+        var lastChecked = await node.BackUpAsync();
+        node.HasRoomToCheck = false;
+        for (var day = 0; day < 70; day++) await node.BackUpAsync(afterHours: 24);
+        Assert.Contains(lastChecked, _place.Set.Backups);
+
+        node.HasRoomToCheck = true;
+        await node.BackUpAsync(afterHours: 24);
+
+        Assert.DoesNotContain(lastChecked, _place.Set.Backups);
+    }
+
+    [Fact]
     public async Task An_old_copy_of_the_folder_is_held_at_every_start_and_then_writes_another_timeline()
     {
         var real = await StartAsync();

@@ -14,6 +14,7 @@ internal sealed record ModelNode(MemoryPlace Place)
     public BackupState State { get; set; } = new();
     public string Recipient { get; set; } = "first";
     public int DataKey { get; set; } = 1;
+    public bool HasRoomToCheck { get; set; } = true;
     public ImmutableHashSet<BackupName> Line { get; private set; } = [];
 
     /// <summary>The node that each backup contains. All copies of a node share it.</summary>
@@ -48,6 +49,8 @@ internal sealed record ModelNode(MemoryPlace Place)
             saved.Line = Line = Line.Add(backup);
             Saved[backup] = saved;
         }
+        if (backup.Step == 0)
+            State = State.AfterFull(backup, HasRoomToCheck ? [] : ["There was no room to compare."]);
         await _keeper.ReadBackDueAsync(CancellationToken.None);
         await _keeper.ThinAsync(CancellationToken.None);
         return backup;
