@@ -32,6 +32,7 @@ prepare() {
   cd "$(mktemp -d)"
   cp -r "${2:-$root/deploy}/compose/$1/." .
   sed -E "/^GROWR_JOIN=/d; s/(loans|fund|mirror)\.example\.org/$host/; s#/mnt/backup/growr#$PWD/disk#" .env.example >.env
+  sed -i -E 's,^#(BACKUP_FOLDER=|GROWR_BACKUP_TO=/),\1,' .env
   install -d -o 1654 -m 700 disk
   install -D -o 1654 /dev/null secrets/smtp-password
   isolate

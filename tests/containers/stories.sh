@@ -87,6 +87,7 @@ umbrel() {
   cd "$(mktemp -d)"
   cp -r "$root"/deploy/umbrel/growr/* .
   export APP_DATA_DIR=$PWD COMPOSE_PROJECT_NAME=growr
+  sed -i 's,^#GROWR_BACKUP_TO=/,GROWR_BACKUP_TO=/,' settings.env
   DEVICE_DOMAIN_NAME=$host hooks/pre-start
   url=$url:4974
   cat >docker-compose.override.yml <<END

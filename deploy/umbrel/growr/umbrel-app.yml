@@ -14,8 +14,8 @@ description: >-
   certificate of a public authority. Uninstalling deletes all loans and keys: make a backup first.
 
 
-  Umbrel's own backups leave out the node's data and keys. The node makes encrypted backups itself: name a bucket for
-  them in settings.env, or they are lost with this device's disk.
+  Umbrel's own backups leave out the node's data and keys. The node makes encrypted backups itself: it starts once you
+  have named a place for them in settings.env. Choose a bucket, or they are lost with this device's disk.
 
 
   At the first start the app's log shows a setup code, with which you register as the operator: right-click the app and

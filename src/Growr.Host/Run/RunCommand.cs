@@ -243,6 +243,8 @@ public static class RunCommand
             nodeDid = network.IsOn ? network.Did : null,
         });
         foreach (var book in outOfService) print.Warn($"The {(book.@public ? "public" : "full")} book {book.name} of {book.organization} is out of service. {book.message}");
+        if (node.Settings.Find<BackupSettings>() is { Place: null } && !node.Settings.IsDrill)
+            print.Warn("No backups are set up, so a broken disk loses everything. Name a place with --backup-to.");
         if (node.IsRestored && network is { IsOn: true, Settings.Witnesses.Count: > 0 })
             print.Progress("This node was restored. Nothing new is added to its public books until its witnesses have "
                 + "shown what they hold.");

@@ -30,16 +30,19 @@ internal static partial class DeployFile
     {
         using var folder = new TestFolder();
         folder.Write("compose.yml", Text($"compose/{blueprint}/compose.yml"));
-        folder.Write(".env", Text($"compose/{blueprint}/.env.example") + lines);
+        folder.Write(".env", Answered($"compose/{blueprint}/.env.example") + lines);
         // A warning is not JSON, so it fails the test.
         var printed = await Bash.RunAsync(
             """ "$tools/docker-compose" config --format json 2>&1""", folder.Path, ("tools", Tools));
         return JsonNode.Parse(printed)!["services"]!.AsObject();
     }
 
-    /// <summary>The variables of a file with a line for each.</summary>
-    public static Dictionary<string, string> Variables(string name) =>
-        Variable().Matches(Text(name)).ToDictionary(one => one.Groups[1].Value, one => one.Groups[2].Value);
+    /// <summary>The variables of a file with a line for each, once the operator has chosen a place for backups.
+    /// </summary>
+    public static Dictionary<string, string> Variables(string name) => VariablesIn(Answered(name));
+
+    /// <summary>The variables of a file as it is shipped.</summary>
+    public static Dictionary<string, string> Unanswered(string name) => VariablesIn(Text(name));
 
     /// <summary>The port of HOST:PORT.</summary>
     public static string Port(string place) => place[(place.LastIndexOf(':') + 1)..];
@@ -53,6 +56,13 @@ internal static partial class DeployFile
             return Path.Combine(Sources.Root, "tests", ".deploy", "bin");
         }
     }
+
+    private static Dictionary<string, string> VariablesIn(string text) =>
+        Variable().Matches(text).ToDictionary(one => one.Groups[1].Value, one => one.Groups[2].Value);
+
+    /// <summary>A file of settings in which the first place that it proposes for backups is chosen.</summary>
+    private static string Answered(string name) =>
+        ProposedPlace().Replace(Text(name).Replace("#BACKUP_FOLDER=", "BACKUP_FOLDER="), "GROWR_BACKUP_TO=", count: 1);
 
     private static string ValueOf(Match reference, IReadOnlyDictionary<string, string> given)
     {
@@ -69,6 +79,9 @@ internal static partial class DeployFile
 
     [GeneratedRegex(@"\$\{(?<name>\w+)(?<rule>:.)?(?<other>[^}]*)\}")]
     private static partial Regex Reference();
+
+    [GeneratedRegex("^#GROWR_BACKUP_TO=", RegexOptions.Multiline)]
+    private static partial Regex ProposedPlace();
 
     [GeneratedRegex("^([A-Z_]+)=(.*)$", RegexOptions.Multiline)]
     private static partial Regex Variable();

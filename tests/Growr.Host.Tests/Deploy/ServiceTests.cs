@@ -21,7 +21,8 @@ public sealed partial class ServiceTests : IDisposable
     {
         var proposed = Proposed()
             .Matches(DeployFile.Text("systemd/growr.env"))
-            .ToDictionary(one => one.Groups[1].Value, one => one.Groups[2].Value);
+            .GroupBy(one => one.Groups[1].Value)
+            .ToDictionary(lines => lines.Key, lines => lines.Last().Groups[2].Value);
         // A database of the test: the one that is proposed is nobody's here.
         await using var server = new PostgresServer();
         proposed["GROWR_DATABASE"] = await server.NewDatabaseAsync();

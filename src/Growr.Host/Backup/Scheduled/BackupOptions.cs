@@ -31,15 +31,22 @@ internal sealed class BackupOptions
         Description = "With --backup-to: resolve the alert with this ID from the log, as the page Backups does.",
         HelpName = "ID",
     };
+    private readonly Option<bool> _required = new("--require-backups")
+    {
+        Description = "Refuse to start without --backup-to.",
+    };
 
     private Option<string?>[] All => [_to, _every, _recipient, _resolved];
 
-    public void AddTo(Command command) => Array.ForEach(All, command.Options.Add);
+    public void AddTo(Command command) => Array.ForEach<Option>([.. All, _required], command.Options.Add);
 
     /// <summary>It does not contact the place, because a node must start while its backups fail.</summary>
     /// <exception cref="UserError">An option is wrong.</exception>
     public BackupSettings Read(ParseResult arguments, string dataFolder)
     {
+        if (arguments.GetValue(_required) && arguments.GetValue(_to) is null)
+            throw Wrong("This node has no place for its backups. Name a folder on another disk, or a bucket, with "
+                + "--backup-to or GROWR_BACKUP_TO.");
         if (arguments.GetValue(_to) is not { } to)
             return Array.Find(All, option => arguments.GetValue(option) is not null) is { } alone
                 ? throw Wrong($"{alone.Name} needs --backup-to. Add it.")
