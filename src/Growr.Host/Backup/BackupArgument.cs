@@ -46,10 +46,12 @@ internal sealed class BackupArgument
                 place, named, keysFile, damage, () => _recoveryKey.Read(arguments), progress, stop);
         }
         var path = Path.GetFullPath(text);
-        var archive = BackupSource.File(path);
+        // A passphrase from /dev/stdin can be read only once.
+        string? secret = null;
+        var archive = BackupSource.ByHand(path, () => secret = _passphrase.Read(arguments));
         // A wrong file must not look like a missing passphrase, or like missing keys.
         using (var file = new BackupFile(archive)) _ = file.Note;
-        var secret = needsKeys ? _passphrase.Read(arguments) : _passphrase.Find(arguments);
+        secret ??= needsKeys ? _passphrase.Read(arguments) : _passphrase.Find(arguments);
         return (archive, secret is null ? null : KeysFile.OpenFor(path, keysFile, secret, progress));
     }
 }

@@ -32,7 +32,7 @@ internal static class BackupCommand
         };
         var json = Json();
         var (database, keys, passphrase) = (new DatabaseOption(), new KeysDatabaseOption(), new PassphraseOption());
-        var command = new Command("backup", "Back up a node's data, with its keys in a separate file.")
+        var command = new Command("backup", "Back up a node's data and its keys, in two encrypted files.")
         {
             data, to, organization, json, Verify(output, errors), ListCommand.Build(output, errors),
         };
@@ -110,7 +110,7 @@ internal static class BackupCommand
         var keys = target + KeysFile.Suffix;
         var bytes = new FileInfo(target).Length;
         if (print.IsJson) print.Json(new { file = target, keys, note.At, note.Events, bytes, progress.Warnings });
-        print.Say($"{target}: {Content(note, "the node")}.");
+        print.Say($"{target}: {Content(note, "the node")}, encrypted.");
         print.Say($"{keys}: its keys, encrypted. Delete every copy of them by {Day(note.At + KeysFile.Lifetime)}.");
         if (isFolder) ManualBackupFolder.DropOldKeys(Path.GetDirectoryName(target)!, node, note, progress);
         return 0;

@@ -6,7 +6,7 @@ using Growr.Node.Running;
 namespace Growr.Host.Backup;
 
 /// <summary>
-/// The passphrase for the keys of a backup. Never on the command line, where others on the machine can see it.
+/// The passphrase of a backup by hand. Never on the command line, where others on the machine can see it.
 /// </summary>
 internal sealed class PassphraseOption
 {
@@ -14,7 +14,7 @@ internal sealed class PassphraseOption
 
     private readonly Option<string?> _file = new("--passphrase-file")
     {
-        Description = $"A file with the passphrase for the keys, or /dev/stdin; {Variable} can hold it instead.",
+        Description = $"A file with the passphrase of the backup, or /dev/stdin; {Variable} can hold it instead.",
         HelpName = "PATH",
     };
 
@@ -22,7 +22,7 @@ internal sealed class PassphraseOption
 
     /// <exception cref="UserError">There is none, or it is too short.</exception>
     public string Read(ParseResult arguments) => Find(arguments) ?? throw new UserError(
-        "The keys of a backup are encrypted with a passphrase. Give it with --passphrase-file PATH or in "
+        "A backup by hand is encrypted with a passphrase. Give it with --passphrase-file PATH or in "
             + $"{Variable}.", UserError.Usage);
 
     /// <summary>Null where none is given.</summary>
@@ -33,7 +33,7 @@ internal sealed class PassphraseOption
         var passphrase = file is null ? Environment.GetEnvironmentVariable(Variable) : FromFile(file);
         if (string.IsNullOrEmpty(passphrase)) return null;
         if (passphrase.Length < WalletFile.PassphraseCharsMin)
-            throw new UserError($"The passphrase for the keys needs {WalletFile.PassphraseCharsMin} characters or "
+            throw new UserError($"The passphrase needs {WalletFile.PassphraseCharsMin} characters or "
                 + "more, such as four random words.", UserError.Usage);
         return passphrase;
     }

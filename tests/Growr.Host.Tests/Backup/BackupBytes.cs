@@ -2,6 +2,7 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
+using Growr.Features.Backups.Archives;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Backup;
@@ -34,10 +35,18 @@ internal static class BackupBytes
             _ => null,
         };
 
-    public static byte[] Unpacked(string path)
+    public static byte[] Decrypted(string path, string passphrase)
     {
         using var plain = new MemoryStream();
-        using var packed = new GZipStream(File.OpenRead(path), CompressionMode.Decompress);
+        using var file = BackupSource.ByHand(path, () => passphrase).Open();
+        file.CopyTo(plain);
+        return plain.ToArray();
+    }
+
+    public static byte[] Unpacked(byte[] backup)
+    {
+        using var plain = new MemoryStream();
+        using var packed = new GZipStream(new MemoryStream(backup), CompressionMode.Decompress);
         packed.CopyTo(plain);
         return plain.ToArray();
     }

@@ -15,6 +15,7 @@ namespace Growr.Host.Tests.Backup;
 public sealed class BackupTests : IDisposable
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    private const string Passphrase = "four random words here";
 
     private readonly ToldFolder _told;
     private readonly TestFolder _place = new();
@@ -30,7 +31,7 @@ public sealed class BackupTests : IDisposable
         var before = await AuditedBooks.ReadAsync(folder.Path);
         var made = (await BackupAsync(folder.Path, In("coop.tar.gz"), "--json")).Json;
         Assert.True(made.GetProperty("events").GetInt64() > 0);
-        Assert.Equal(0, (await InProcess.RunAsync("backup", "verify", In("coop.tar.gz"))).ExitCode);
+        Assert.Equal(0, (await VerifyAsync()).ExitCode);
 
         var restored = await RestoreAsync("coop.tar.gz", "restored");
         Assert.Equal(0, restored.ExitCode);
@@ -41,6 +42,24 @@ public sealed class BackupTests : IDisposable
                 Assert.True(books.Cores.Open(book.Key).TryGetUserData("growr/rebuilt-from", out _));
         await AuditedBooks.WriteAsync(In("restored"), before);
         Assert.Equal(before, await AuditedBooks.ReadAsync(In("restored")));
+    }
+
+    [Fact, Requires(Need.Tools)]
+    public async Task Tar_and_strings_see_nothing_in_a_backup_and_age_opens_it_with_the_passphrase()
+    {
+        using var folder = _told.Copy();
+        await BackupAsync(folder.Path, In("coop.tar.gz"));
+
+        // The program age takes a passphrase only from a terminal.
+        var seen = await Bash.RunAsync("""
+            { tar -xOf coop.tar.gz || true; gzip -cdf coop.tar.gz; } 2>/dev/null | strings >closed
+            script -qec 'age -d -o opened.tar.gz coop.tar.gz' /dev/null <passphrase >/dev/null
+            tar -xOf opened.tar.gz | strings >opened
+            grep -lE 'Ahero|"currency"|backup\.json' closed opened
+            """, _place.Path);
+
+        Assert.Equal("opened", seen.Trim());
+        Assert.Equal(0, (await RestoreAsync("coop.tar.gz", "restored")).ExitCode);
     }
 
     [Fact, Slow]
@@ -95,12 +114,12 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
-    public async Task Only_the_encrypted_file_has_the_keys_and_only_its_owner_reads_either()
+    public async Task Only_the_second_file_has_the_keys_and_only_its_owner_reads_either()
     {
         using var folder = _told.Copy();
         await BackupAsync(folder.Path, In("coop.tar.gz"));
         var secret = File.ReadAllBytes(Path.Combine(folder.Path, "primary.key"));
-        Assert.Equal(-1, Unpacked(In("coop.tar.gz")).AsSpan().IndexOf(secret));
+        Assert.Equal(-1, Unpacked(Decrypted(In("coop.tar.gz"), Passphrase)).AsSpan().IndexOf(secret));
         var keys = File.ReadAllBytes(In("coop.tar.gz.keys"));
         Assert.Equal(-1, keys.AsSpan().IndexOf(secret));
         Assert.Equal(-1, keys.AsSpan().IndexOf("primary.key"u8));
@@ -127,7 +146,7 @@ public sealed class BackupTests : IDisposable
     {
         using var folder = _told.Copy();
         await BackupAsync(folder.Path, In("coop.tar.gz"));
-        var whole = await File.ReadAllBytesAsync(In("coop.tar.gz"), TestContext.Current.CancellationToken);
+        var whole = Decrypted(In("coop.tar.gz"), Passphrase);
         File.Delete(In("coop.tar.gz"));
         if (Spoiled(kind, whole) is { } bytes)
             File.WriteAllBytes(In("coop.tar.gz"), bytes);
@@ -135,6 +154,17 @@ public sealed class BackupTests : IDisposable
         (await RestoreAsync("coop.tar.gz", "restored")).Fails(says);
         Assert.False(Path.Exists(In("restored")));
         Assert.False(Path.Exists(In("climbed")));
+    }
+
+    [Theory, InlineData("cut"), InlineData("flipped"), InlineData("begun")]
+    public async Task Damage_to_the_encrypted_file_is_refused_and_leaves_nothing(string kind)
+    {
+        using var folder = _told.Copy();
+        await BackupAsync(folder.Path, In("coop.tar.gz"));
+        File.WriteAllBytes(In("coop.tar.gz"), Spoiled(kind, File.ReadAllBytes(In("coop.tar.gz")))!);
+
+        (await RestoreAsync("coop.tar.gz", "restored")).Fails("is damaged or incomplete");
+        Assert.False(Path.Exists(In("restored")));
     }
 
     [Fact]
@@ -232,14 +262,10 @@ public sealed class BackupTests : IDisposable
     {
         using var folder = _told.Copy();
         await BackupAsync(folder.Path, In("coop.tar.gz"));
-        Assert.False((await VerifyAsync()).Json.GetProperty("keysVerified").GetBoolean());
-        var verified = await VerifyAsync("--passphrase-file", _passphrase);
-        Assert.True(verified.Json.GetProperty("keysVerified").GetBoolean());
+        (await InProcess.RunAsync("backup", "verify", In("coop.tar.gz"))).Fails("with a passphrase", UserError.Usage);
+        Assert.True((await VerifyAsync()).Json.GetProperty("keysVerified").GetBoolean());
         _place.Write("passphrase", "four other words here");
-        (await VerifyAsync("--passphrase-file", _passphrase)).Fails("cannot be opened");
-
-        Task<GrowrResult> VerifyAsync(params string[] options) =>
-            InProcess.RunAsync(["backup", "verify", In("coop.tar.gz"), "--json", .. options]);
+        (await VerifyAsync()).Fails("cannot be opened");
     }
 
     [Fact]
@@ -352,6 +378,9 @@ public sealed class BackupTests : IDisposable
 
     private Task<GrowrResult> BackupAsync(string folder, string to, params string[] options) =>
         InProcess.RunAsync(["backup", "--data", folder, "--to", to, "--passphrase-file", _passphrase, .. options]);
+
+    private Task<GrowrResult> VerifyAsync() =>
+        InProcess.RunAsync("backup", "verify", In("coop.tar.gz"), "--json", "--passphrase-file", _passphrase);
 
     private void MakeBackup(string folder, TimeProvider clock) =>
         NodeBackup.Make(Composition.Features, new(folder), In("coop.tar.gz"), "four random words here", clock,

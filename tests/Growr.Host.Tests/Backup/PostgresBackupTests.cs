@@ -102,7 +102,7 @@ public sealed class PostgresBackupTests(PostgresServer server) : IDisposable
     /// <summary>One of them has the name of a file that is in the backup, too.</summary>
     private string KeysThatCannotBeWritten()
     {
-        var note = BackupFile.Verify(BackupSource.File(In("coop")), Progress.None);
+        var note = BackupFile.Verify(BackupSource.ByHand(In("coop"), () => Passphrase), Progress.None);
         var keys = KeysFile.Open(In("coop.keys"), Passphrase);
         keys.Files["organizations.json"] = [1];
         KeysFile.Write(In("odd.keys"), note, keys, Passphrase);

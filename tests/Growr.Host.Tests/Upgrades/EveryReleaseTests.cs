@@ -44,12 +44,17 @@ public sealed class EveryReleaseTests(PostgresServer server)
         await OpensWholeAsync(data, format);
     }
 
-    [Fact, Slow]
-    public async Task The_oldest_backup_is_restored_and_goes_on_lending()
+    [Theory, Slow]
+    [InlineData("format-2", "office.backup")]
+    [InlineData("format-3", "office.backup")]
+    [InlineData("format-4", "../by-hand/format-4.backup")]
+    [InlineData("format-5", "../by-hand/format-5.backup")]
+    [InlineData("format-6", "../by-hand/format-6.backup")]
+    public async Task Its_unencrypted_backup_by_hand_is_restored_and_goes_on_lending(string format, string file)
     {
-        var office = new RecordedOffice("format-2");
+        var office = new RecordedOffice(format);
         using TestFolder folder = new(), keys = new();
-        var restored = await InProcess.RunAsync("restore", office.PathOf("office.backup"), "--data", folder.Path,
+        var restored = await InProcess.RunAsync("restore", office.PathOf(file), "--data", folder.Path,
             "--passphrase-file", keys.Write("passphrase", RecordedOffice.Passphrase));
         Assert.True(restored.ExitCode == 0, string.Join('\n', restored.Errors));
         var settings = office.SettingsIn(folder) with { PublicUrl = office.Fact("url"), AsksLoopback = false };

@@ -4,7 +4,7 @@ namespace Growr.Features.Backups.Age;
 /// Reads an age file, and returns only bytes that it has verified. Reading throws a <see cref="UserError"/> if the key
 /// is wrong or the file is damaged.
 /// </summary>
-internal sealed class AgeReader(Stream ownedFile, RecoveryKey key, string name) : PieceReader
+internal sealed class AgeReader(Stream ownedFile, IAgeIdentity key, string name) : PieceReader
 {
     // One more byte shows whether another chunk follows.
     private readonly byte[] _chunk = new byte[AgeChunks.SealedBytes + 1];
@@ -16,7 +16,8 @@ internal sealed class AgeReader(Stream ownedFile, RecoveryKey key, string name) 
         try { return _hasEnded ? default : NextChunk(); }
         catch (Exception damage) when (damage is InvalidDataException or EndOfStreamException)
         {
-            throw new UserError($"{name} is damaged or incomplete. Name another backup from growr backup list.");
+            throw new UserError(
+                $"{name} is damaged or incomplete. Name another backup; growr backup list shows the automatic ones.");
         }
     }
 
@@ -41,8 +42,7 @@ internal sealed class AgeReader(Stream ownedFile, RecoveryKey key, string name) 
 
     private AgeChunks Begin()
     {
-        var fileKey = AgeHeader.Read(ownedFile, key, name) ?? throw new UserError(
-            $"This recovery key does not open {name}. Use the key that the node had when it made this backup.");
+        var fileKey = AgeHeader.Read(ownedFile, key, name);
         var salt = new byte[AgeChunks.SaltBytes];
         ownedFile.ReadExactly(salt);
         ownedFile.ReadExactly(_chunk.AsSpan(^1));

@@ -10,7 +10,7 @@ internal sealed class AgeWriter : ForwardStream
     private readonly byte[] _chunk = new byte[AgeChunks.SealedBytes];
     private int _filled;
 
-    public AgeWriter(Stream ownedFile, AgeRecipient recipient)
+    public AgeWriter(Stream ownedFile, IAgeRecipient recipient)
     {
         var salt = RandomNumberGenerator.GetBytes(AgeChunks.SaltBytes);
         (_file, _chunks) = (ownedFile, new(AgeHeader.Write(ownedFile, recipient), salt));

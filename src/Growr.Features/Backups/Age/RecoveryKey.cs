@@ -4,7 +4,7 @@ using NSec.Cryptography;
 namespace Growr.Features.Backups.Age;
 
 /// <summary>The secret that opens backups. It is an X25519 identity of age, and no node stores it.</summary>
-internal sealed class RecoveryKey
+internal sealed class RecoveryKey : IAgeIdentity
 {
     /// <summary>How many of its last characters show that somebody has the paper.</summary>
     public const int EndingChars = 6;
@@ -41,6 +41,20 @@ internal sealed class RecoveryKey
     {
         using var key = Import();
         return KeyAgreementAlgorithm.X25519.Agree(key, other.Key);
+    }
+
+    public byte[] Unwrap(IReadOnlyList<AgeStanza> stanzas, string name) =>
+        stanzas.Where(stanza => stanza.Words[0] == AgeRecipient.Type).Select(Open).OfType<byte[]>().FirstOrDefault()
+        ?? throw new UserError(
+            $"This recovery key does not open {name}. Use the key that the node had when it made this backup.");
+
+    private byte[]? Open(AgeStanza stanza)
+    {
+        if (stanza.Words is not [_, var share] || AgeRecipient.Of(AgeHeader.Decode(share)) is not { } sender)
+            throw AgeHeader.Damaged;
+        using var shared = Agree(sender) ?? throw AgeHeader.Damaged;
+        using var wrapping = Recipient.WrappingKey(shared, sender);
+        return stanza.Open(wrapping);
     }
 
     private Key Import() => Key.Import(KeyAgreementAlgorithm.X25519, _secret, KeyBlobFormat.RawPrivateKey);

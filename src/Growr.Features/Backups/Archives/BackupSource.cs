@@ -1,3 +1,5 @@
+using Growr.Features.Backups.Age;
+
 namespace Growr.Features.Backups.Archives;
 
 /// <summary>An archive that can be read from its beginning more than once.</summary>
@@ -10,6 +12,17 @@ internal sealed record BackupSource(string Name, Func<Stream> Open)
 
     /// <summary>Null for a backup by hand.</summary>
     public RestoreOrigin? Origin { get; init; }
+
+    /// <summary>A backup by hand. Releases before 2.0.0 did not encrypt it, and then no passphrase is asked for.
+    /// </summary>
+    public static BackupSource ByHand(string path, Func<string> readPassphrase)
+    {
+        var stored = File(path);
+        using (var file = stored.Open())
+            if (!AgeHeader.Begins(file)) return stored;
+        var passphrase = new AgePassphrase(readPassphrase());
+        return new(path, () => new AgeReader(stored.Open(), passphrase, path));
+    }
 
     public static BackupSource File(string path) => new(path, () =>
     {

@@ -44,6 +44,11 @@ public sealed class AgeTests
         }
     }
 
+    [Theory, InlineData("19"), InlineData("64"), InlineData("0"), InlineData("-1")]
+    public void A_file_cannot_make_a_passphrase_take_any_amount_of_memory(string workFactor) =>
+        Assert.Throws<InvalidDataException>(() => new AgePassphrase("four random words here")
+            .Unwrap([new(["scrypt", AgeHeader.Encode(new byte[16]), workFactor], new byte[32])], "The file"));
+
     [Fact]
     public void Whole_chunks_cannot_be_dropped_or_added()
     {

@@ -1,9 +1,10 @@
 using Growr.Actors.Feeds;
+using Growr.Features.Backups.Age;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Backups.Archives;
 
-/// <summary>Makes a backup as two files: the archive, and its keys under a passphrase.</summary>
+/// <summary>Makes a backup as two files under one passphrase: the archive, and its keys.</summary>
 internal static class NodeBackup
 {
     /// <summary>Ends the name of the folder in which a backup is prepared.</summary>
@@ -30,7 +31,9 @@ internal static class NodeBackup
             PrivateFile.CreateFolder(draft);
             var scratch = Path.Combine(draft, "scratch");
             var writer = new NodeArchive(features, node, scratch, clock, progress) { Organization = organization };
-            var (note, keys, _, _) = writer.Write(() => PrivateFile.Create(data, FileMode.Create));
+            var (note, keys, _, _) = writer.Write(
+                () => new AgeWriter(PrivateFile.Create(data, FileMode.Create), new AgePassphrase(passphrase)));
+            using (var written = PrivateFile.Create(data, FileMode.OpenOrCreate)) written.Flush(flushToDisk: true);
             KeysFile.Write(sealedKeys, note, keys, passphrase);
             if (note.IsDamaged) RequireFree(target += DamagedSuffix);
             // The keys first: where there is a backup, there are its keys.
