@@ -198,6 +198,10 @@ public static class LoanCommands
     public sealed record MoveDueDate(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On, DateOnly NextOn)
         : ILoanCommand;
 
+    /// <summary>Pauses days that a wrong clock has closed too early. The sender has checked the approval.</summary>
+    public sealed record ExcuseEarlyDays(
+        EntityId EntityId, CommandId CommandId, ActorId By, DateOnly FromOn, DateOnly UntilOn) : ILoanCommand;
+
     /// <summary>The borrower's group meets, or has met, after a due date.</summary>
     public sealed record NoteMeeting(EntityId EntityId, CommandId CommandId, ActorId By, GroupMeeting Meeting)
         : ILoanCommand;

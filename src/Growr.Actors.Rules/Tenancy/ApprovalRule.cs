@@ -55,7 +55,8 @@ public sealed record ApprovalRule([CallerMemberName] string Name = "")
         SigningInvestment = new() { IsHeldAfterReset = true },
         ChangingAccount = new() { IsHeldAfterReset = true },
         LooseningCommittee = new(),
-        RelaxingPolicy = new();
+        RelaxingPolicy = new(),
+        CorrectingClock = new();
 
     public static Refusal OrdererIsGone => new(Codes.IllegalState,
         "The admin who ordered this payment has left or is blocked. Stop the payment, and order it again.");

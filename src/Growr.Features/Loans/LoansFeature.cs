@@ -10,5 +10,6 @@ internal sealed class LoansFeature : IFeature
         .CarriedAnywhere(BorrowerTexts.Carry).Carried(ImportedKeys.Carry)
         .Service<LoanLookup>().Service<ApplicantLocks>().Service<PendingCodes>()
         .Service<FreeCapital>().Service<LateTopUps>().Service<TopUpQuotes>().Add(CancellationProposal.Kind)
+        .Job<EarlyDaysJob>().Add(ClockProposal.Kind)
         .Service<ILoanReasons, BorrowerTexts>().Service<PayoutTargets>().Service<Guarantors>();
 }

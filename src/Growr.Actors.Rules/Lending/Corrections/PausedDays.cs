@@ -1,3 +1,5 @@
+using Growr.Actors.Common;
+
 namespace Growr.Actors.Lending;
 
 /// <summary>Counts late days without those of a loan's pauses.</summary>
@@ -17,6 +19,19 @@ public static class PausedDays
             countedUntil = until;
         }
         return days;
+    }
+
+    /// <summary>The late charges that a pause would take back; null if the loan was late on none of its days.</summary>
+    public static Money? ChargedOn(Loan loan, DelinquencyPause days)
+    {
+        if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted or LoanStatus.Repaid))
+            return null;
+        var counted = loan.Account!.AdvanceTo(days.UntilOn);
+        var paused = counted.Pause(days);
+        return AllDaysLate(paused) < AllDaysLate(counted) ? counted.Penalties - paused.Penalties : null;
+
+        static int AllDaysLate(LoanAccount account) =>
+            account.Instalments.Sum(instalment => account.DaysPastDue(instalment, account.AsOf));
     }
 
     /// <summary>The first day, as a day number, on which an instalment is late by some days.</summary>

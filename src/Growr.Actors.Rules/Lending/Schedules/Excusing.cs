@@ -31,6 +31,17 @@ internal static class Excusing
             ? WithConsequences(loan, moved, move.On)
             : AlreadyDone<ILoanEvent>();
 
+    // A borrower may have paid the loan off with these charges, so a repaid loan is paused too.
+    public static Decision<ILoanEvent> Decide(Loan loan, ExcuseEarlyDays early, EventMeta meta)
+    {
+        var days = new DelinquencyPause(early.FromOn, early.UntilOn);
+        if (PausedDays.ChargedOn(loan, days) is null)
+            return AlreadyDone<ILoanEvent>();
+        var moved = Repaying.Reallocated(loan.Account!, loan.Account!.Pause(days));
+        var paused = new DelinquencyPaused(meta, loan.Key, days.FromOn, days.UntilOn, "Clock ahead", moved);
+        return WithConsequences(loan, paused, days.FromOn);
+    }
+
     public static LoanAccount WithMeetingStatus(this LoanAccount account, MeetingStatusSet set) => account.WithMeetings(
         cancelled: set.IsCancelled ? account.CancelledMeetings.Add(set.On) : account.CancelledMeetings.Remove(set.On),
         inserted: set.IsInserted ? account.InsertedMeetings.Add(set.On) : account.InsertedMeetings);

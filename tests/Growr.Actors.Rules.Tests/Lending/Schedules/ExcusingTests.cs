@@ -104,6 +104,32 @@ public sealed class ExcusingTests
     }
 
     [Fact]
+    public void Days_that_were_closed_too_early_cost_nothing_even_after_a_payoff()
+    {
+        _books.On(Day(10)).Pay("all", "5000");
+        var credit = _books.Loan.Account!.CreditBalance;
+        var charged = PausedDays.ChargedOn(_books.Loan, new(Day(6), Day(10)));
+        Assert.Equal((LoanStatus.Repaid, Kesh("51.64")), (View.Status, charged));
+
+        Assert.True(_books.Try(new ExcuseEarlyDays(Id, _books.Story.NextId, Admin, Day(6), Day(10))));
+
+        Assert.Equal(credit + Kesh("51.64"), _books.Loan.Account!.CreditBalance);
+        Assert.Equal(0, _books.Of(LedgerAccount.Penalties));
+        _books.Story.Unchanged(_books.Loan, new ExcuseEarlyDays(Id, _books.Story.NextId, Admin, Day(6), Day(10)));
+    }
+
+    [Fact]
+    public void Days_that_were_closed_too_early_do_not_excuse_the_days_before_them()
+    {
+        _books.On(Day(12));
+        Assert.Null(PausedDays.ChargedOn(_books.Loan, new(Day(3), Day(7))));
+
+        Assert.True(_books.Try(new ExcuseEarlyDays(Id, _books.Story.NextId, Admin, Day(9), Day(12))));
+
+        Assert.Equal((2, Kesh("51.10")), (View.DaysPastDue, View.Penalties));
+    }
+
+    [Fact]
     public void A_holiday_that_is_entered_late_takes_the_fee_back_once()
     {
         _books.On(Day(8)).Pay("first", "1040");
