@@ -24,8 +24,8 @@ internal sealed class Sandbox
     /// <summary>A confirmed second admin, who confirms the agent.</summary>
     public async Task<ApiClient> ColleagueAsync(string email, string name = "Some One")
     {
-        var colleague = await house.ColleagueAsync(Admin, email, name);
-        await house.ConfirmAsync(colleague, Agent);
+        var colleague = await _house.ColleagueAsync(Admin, email, name);
+        await _house.ConfirmAsync(colleague, Agent);
         return colleague;
     }
 
