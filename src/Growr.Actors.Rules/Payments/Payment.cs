@@ -110,6 +110,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
             Key, Facts, Status, Stage, Code?.ExpiresAt, WrongCodes, ConfirmedBy, Method, Proof ?? Facts.Proof,
             Allocation, OutstandingAfter, AddedAt, Version)
         {
+            IsHandedOver = Status == PaymentStatus.Pending && HandedOverBy is not null,
             EnteredWrongly = Status == PaymentStatus.Reversed && WasEnteredWrongly,
         },
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),

@@ -16,7 +16,7 @@ internal static class PaymentAddition
             AddDisbursement add => (new PaymentFacts(PaymentDirection.Disbursement, add.LoanKey, add.ProjectKey, add.Rail, add.Amount, add.On,
                 add.By, add.Target, null, add.NeedsChecker)
                 { Settles = add.Settles, WasNeverPaid = add.WasNeverPaid, Charges = add.Charges },
-                add.CodeHash, add.ValueDate),
+                add.CodeHash, add.ValueDate ?? add.WrongEntryOn),
             AddReturn add => (new PaymentFacts(add.Direction, add.LoanKey, add.ProjectKey, add.Rail, add.Amount, add.On, add.By, add.Target,
                 null, add.NeedsChecker), add.CodeHash, add.ValueDate),
             RequestPaymentCode request => (new PaymentFacts(PaymentDirection.Repayment, request.LoanKey, request.ProjectKey, request.Rail,

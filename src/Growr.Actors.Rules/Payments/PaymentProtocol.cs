@@ -80,7 +80,8 @@ public enum ConfirmationMethod
 /// ordered.</param>
 /// <param name="By">ID of the person who entered the payment.</param>
 /// <param name="Target">Phone number, account or address that the money is sent to. Null for cash and repayments, and
-/// once the borrower's record has been erased.</param>
+/// once the borrower's record has been erased. In `payments`, it is also null while the node is sending the money, or
+/// `paymentCheck` has an obstacle.</param>
 /// <param name="Proof">Reference of a transfer that had already been made when the payment was entered; null for other
 /// payments.</param>
 /// <param name="NeedsChecker">True if a second person must confirm the payment.</param>
@@ -200,7 +201,10 @@ public static class PaymentCommands
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? Charges { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { On = default, Settles = null };
+        /// <summary>The day of a wrongly entered payout that it records again, unless a day is named.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? WrongEntryOn { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { On = default, Settles = null, WrongEntryOn = null };
     }
 
     /// <summary>

@@ -31,6 +31,10 @@ public sealed record PaymentView(
     int WrongCodes, ActorId? ConfirmedBy, ConfirmationMethod? Method, string? Proof, RepaymentAllocation? Allocation,
     Money? OutstandingAfter, DateTimeOffset AddedAt, long Version) : IWire
 {
+    /// <summary>True while the node itself is sending it, so that nobody else must.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsHandedOver { get; init; }
+
     /// <summary>True if it was reversed with `enteredWrongly`, by release 1.4.0 or later.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool EnteredWrongly { get; init; }

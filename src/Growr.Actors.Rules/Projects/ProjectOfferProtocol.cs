@@ -148,7 +148,7 @@ public sealed record FundingSource
     /// <summary>Whether it takes junior or senior capital.</summary>
     public required Tranche Tranche { get; init; }
 
-    /// <summary>Yield for senior capital, in percent a year.</summary>
+    /// <summary>Yield in percent a year. Senior capital must state it, even if it is 0.</summary>
     public RateE4 InterestRate { get; init; }
 
     /// <summary>

@@ -17,10 +17,17 @@ public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, TimeS
     /// <summary>A cash payout, waiting for its code.</summary>
     public Task<CodeSent> AddCashDisbursement(EntityId payment, CommandId command, ActorId by, LoanKey loan, ProjectKey project, Money amount,
         DateOnly on, bool needsChecker, DateOnly? valueDate = null, Settlement? settles = null,
-        bool wasNeverPaid = false, Money? charges = null) =>
+        bool wasNeverPaid = false, Money? charges = null, DateOnly? wrongEntryOn = null) =>
         SendCode(payment, command, hash =>
             new AddDisbursement(payment, command, by, loan, project, PaymentRail.Cash, null, amount, on, needsChecker,
-                hash) { ValueDate = valueDate, Settles = settles, WasNeverPaid = wasNeverPaid, Charges = charges });
+                hash)
+            {
+                ValueDate = valueDate,
+                Settles = settles,
+                WasNeverPaid = wasNeverPaid,
+                Charges = charges,
+                WrongEntryOn = wrongEntryOn,
+            });
 
     /// <summary>Cash-back, deposit or credit in cash, waiting for its code.</summary>
     public Task<CodeSent> AddCashReturn(EntityId payment, CommandId command, ActorId by, PaymentDirection direction, LoanKey loan, ProjectKey project,

@@ -23,6 +23,9 @@ internal abstract record UseCase
     internal Task<object?> EnterAsync(Gate gate, Caller caller, string? commandId, CancellationToken stop) =>
         gate.PassAsync(UseCaseInfo.Of(GetType()), caller, this, AnswerAsync, commandId, stop);
 
+    /// <summary>False also for an argument that was sent as null.</summary>
+    private protected bool IsOmitted(string argument) => GivenFields?.ContainsKey(argument) == false;
+
     private protected abstract Task<object?> AnswerAsync(Call call);
 }
 

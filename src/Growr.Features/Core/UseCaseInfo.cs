@@ -84,10 +84,11 @@ internal sealed class UseCaseInfo
 
     public static UseCaseInfo Of(Type type) => Known.GetOrAdd(type, type => new UseCaseInfo(type));
 
-    /// <summary>Reads arguments as people type them. One that is null was left out.</summary>
+    /// <summary>Reads arguments as people type them. One that is null gets its default.</summary>
     /// <exception cref="RefusedError">VALIDATION: an amount, a date, a rate or an ID is not one.</exception>
     public UseCase Read(JsonObject given)
     {
+        var nulls = given.Where(one => one.Value is null).Select(one => one.Key).ToList();
         foreach (var (name, value) in given.ToList())
             if (value is null)
                 given.Remove(name);
@@ -96,7 +97,10 @@ internal sealed class UseCaseInfo
                 throw RefusedError.Invalid(name, $"{name} contains the character NUL (U+0000). Remove it.");
         try
         {
-            return ((UseCase)given.Deserialize(Type, Typed)!).WithDefaults(given) with { GivenFields = given };
+            var read = ((UseCase)given.Deserialize(Type, Typed)!).WithDefaults(given);
+            // Where an argument that is left out keeps its value, null removes it.
+            nulls.ForEach(name => given[name] = null);
+            return read with { GivenFields = given };
         }
         catch (JsonException wrong)
         {

@@ -113,8 +113,8 @@ internal sealed record NewConsent
     /// <summary>When the consent ends.</summary>
     public required DateTimeOffset Until { get; init; }
 
-    /// <summary>True if the consent ends after one use; by default false.</summary>
-    public bool IsOnce { get; init; }
+    /// <summary>True if the consent ends after one use; by default true.</summary>
+    public bool IsOnce { get; init; } = true;
 }
 
 /// <summary>What a borrower must show for a loan.</summary>

@@ -25,6 +25,9 @@ internal static class DocumentNumbers
         var claims = credential.Claims.DeepClone().AsObject();
         claims[claim] = Base64Url.EncodeToString(
             Convert.FromHexString(call.Keys.Lookup(claim, $"{call.Tenant}\0{number}")));
+        // Two accounts are known to be one person by kind and number together.
+        if (claim == "national_id_digest")
+            claims["national_id_type"] ??= "NATIONAL_ID";
         return claims;
     }
 

@@ -15,7 +15,10 @@ internal sealed record IssuerToTrust
     /// <summary>How much the issuer is trusted; by default LOCAL.</summary>
     public IssuerLevel Level { get; init; } = IssuerLevel.Local;
 
-    /// <summary>Accept only credentials that were issued from this time on; by default all.</summary>
+    /// <summary>
+    /// Accept only credentials that were issued from this time on. By default it stays as it is, and for a new issuer
+    /// it is the start of today.
+    /// </summary>
     public DateTimeOffset? Since { get; init; }
 
     /// <summary>When the trust ends; by default never.</summary>

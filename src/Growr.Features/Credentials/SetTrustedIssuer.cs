@@ -14,7 +14,16 @@ internal sealed record SetTrustedIssuer(IssuerToTrust Issuer) : Command<IReadOnl
     {
         (await call.Node.Entities.Send(new TrustCommands.SetTrustedIssuer(
             TrustList.IdOf(call.Tenant), call.Command, call.User, Issuer.Did, Issuer.Categories, Issuer.Level,
-            Issuer.Since, Issuer.Until, Issuer.Projects))).OrThrow();
+            Issuer.Since ?? await UsualSinceAsync(call), Issuer.Until, Issuer.Projects))).OrThrow();
         return (await call.Node.Issuers.TrustAsync(call.Tenant)).Issuers;
+    }
+
+    private async Task<DateTimeOffset?> UsualSinceAsync(Call call)
+    {
+        var trusted = (await call.Node.Issuers.TrustAsync(call.Tenant)).Issuers;
+        if (trusted.LastOrDefault(one => one.Did == Issuer.Did) is { } present)
+            return present.Since;
+        var now = TimeZoneInfo.ConvertTimeBySystemTimeZoneId(call.Now, call.Organization.TimeZone);
+        return (now - now.TimeOfDay).ToUniversalTime();
     }
 }

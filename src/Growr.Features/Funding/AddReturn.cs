@@ -16,8 +16,8 @@ namespace Growr.Features.Funding;
 /// <param name="Amount">The amount, more than zero.</param>
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the business date of the
 /// confirmation. Not in the future, and not before the loan.</param>
-/// <param name="IsOfficeCash">For admins under the approval policy SOLE: true uses the cash box of the office instead
-/// of your own.</param>
+/// <param name="IsOfficeCash">For admins under the approval policy SOLE: true, their default, uses the cash box of the
+/// office instead of their own.</param>
 /// <param name="IsCash">For an erased borrower: true records cash from the office's cash box, such as a refund that a
 /// restore has lost. Confirm it today, with the number of its receipt as the proof.</param>
 /// <param name="Guarantee">Number of the guarantee whose `refund` this is. The guarantor gets it in cash, and gets the
@@ -26,7 +26,7 @@ namespace Growr.Features.Funding;
 /// confirms it with its reference. A guarantor who is blocked or erased always gets a transfer.</param>
 [Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record AddReturn(
-    LoanKey LoanKey, PaymentDirection Direction, Money Amount, DateOnly? ValueDate = null, bool IsOfficeCash = false,
+    LoanKey LoanKey, PaymentDirection Direction, Money Amount, DateOnly? ValueDate = null, bool? IsOfficeCash = null,
     bool IsCash = false, int? Guarantee = null, bool IsTransfer = false) : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
@@ -45,7 +45,8 @@ internal sealed record AddReturn(
         var to = await payments.Find(call.Tenant, key) is { Facts: var known }
             ? new PayoutTo(known.Rail, known.Target)
             : await (Guarantee is null ? TargetAsync(call, loan) : GuarantorTargetAsync(call, loan));
-        var isOfficeCash = IsOfficeCash && to.Rail == PaymentRail.Cash && await payments.Find(call.Tenant, key) is null;
+        var isOfficeCash = (IsOfficeCash ?? OfficeCash.IsOwnBox(call)) && to.Rail == PaymentRail.Cash
+            && await payments.Find(call.Tenant, key) is null;
         if (isOfficeCash)
             OfficeCash.RequireAccess(call);
         await payments.Lapse(loan);

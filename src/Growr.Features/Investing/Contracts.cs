@@ -45,4 +45,7 @@ internal static class Contracts
     public static async Task LookForMoneyAsync(this Call call, TenantId lender, Intent intent) =>
         (await IntentMoney.TellAsync(
             call.Node, lender, intent.ProjectKey, intent.Id, await call.Node.TodayAsync(lender)))?.OrThrow();
+
+    public static bool AwaitsCountersignature(this Intent intent) =>
+        intent is { Status: IntentStatus.Signed, Contract.Originator: null };
 }

@@ -29,12 +29,13 @@ internal sealed record CountersignContract(IntentId IntentId, string ContractHas
                 signature));
     }
 
-    /// <summary>A connected wallet was approved by two, so only a typed account or address needs this.</summary>
+    /// <summary>A connected wallet was approved by two, so only a typed account or address needs this. The terms of
+    /// a source can name one too.</summary>
     private static async Task RequireSecondPersonAsync(Call call, ProjectKey key, string sourceId)
     {
         var projects = call.Node.Projects;
         var source = (await projects.Find(call.Tenant, key))!.Funding.Single(one => one.Source.Id == sourceId).Source;
-        if (source.Bank is null && string.IsNullOrEmpty(source.FundingAddress))
+        if (source.Bank is null && string.IsNullOrEmpty(source.FundingAddress) && source.Terms is "")
             return;
         var author = (await projects.AuthorOf(call.Tenant, key, sourceId))!.Value;
         var entry = FirstAct.Last<ProjectEvents.FundingAdded>(

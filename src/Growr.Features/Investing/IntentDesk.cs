@@ -94,8 +94,14 @@ internal sealed class IntentDesk(
         return view;
     }
 
-    public Task<IntentView> ShownAsync(Call call, TenantId tenant, Intent intent) =>
-        ShownAsync(call.Caller.User, tenant, intent);
+    /// <summary>The countersignature is the lender's check of its account, so an investor must not pay before.
+    /// </summary>
+    public async Task<IntentView> ShownAsync(Call call, TenantId tenant, Intent intent)
+    {
+        var shown = await ShownAsync(call.Caller.User, tenant, intent);
+        var mayPay = call.Caller.User != intent.Investor || !intent.AwaitsCountersignature();
+        return mayPay ? shown : shown with { PayTo = null };
+    }
 
     public async Task<IntentView> ShownAsync(ActorId reader, TenantId tenant, Intent intent)
     {

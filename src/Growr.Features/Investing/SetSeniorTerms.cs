@@ -11,7 +11,8 @@ namespace Growr.Features.Investing;
 /// or signed, or senior capital is in place.
 /// </summary>
 /// <param name="ProjectKey">Key of the project.</param>
-/// <param name="Terms">The days and limits. Whoever sees the project can read them.</param>
+/// <param name="Terms">The days and limits. Whoever sees the project can read them. A limit that you leave out stays,
+/// and null removes it.</param>
 [Needs(Act.HandleFunding), OnRepeat(Repeat.RunAgain)]
 internal sealed record SetSeniorTerms(ProjectKey ProjectKey, SeniorTerms Terms) : Command<ProjectHealth>
 {
@@ -19,12 +20,13 @@ internal sealed record SetSeniorTerms(ProjectKey ProjectKey, SeniorTerms Terms) 
     {
         var (account, funds) = (await call.AccountAsync(ProjectKey), call.FundsOf(ProjectKey));
         var today = await call.TodayAsync();
+        var terms = Terms.Keeping(account.Senior?.Terms, GivenFields?["terms"]);
         if (!await call.Node.Entities.HasDone(funds, call.Command)
-            && (Terms.Fault(today) ?? (await HasContractAsync(call, account) ? SeniorRules.Fixed : null)) is { } fault)
+            && (terms.Fault(today) ?? (await HasContractAsync(call, account) ? SeniorRules.Fixed : null)) is { } fault)
             throw new RefusedError(fault);
         var loans = (await ProjectCapital.OfAsync(call.Node, call.Tenant, ProjectKey))
             .OutlookOn(call.Node.Journal, account.Currency, today);
-        (await call.Node.Funding.Send(new SeniorCommands.SetSeniorTerms(funds, call.Command, call.User, Terms, loans)))
+        (await call.Node.Funding.Send(new SeniorCommands.SetSeniorTerms(funds, call.Command, call.User, terms, loans)))
             .OrThrow();
         return await ProjectHealth.OfAsync(call.Node, call.Tenant, await call.AccountAsync(ProjectKey));
     }

@@ -52,7 +52,7 @@ internal sealed record ApproveLoan(
     {
         var present = hearing.Offer;
         var offer = new LoanSize(Amount ?? present.Amount, Duration ?? present.Duration);
-        if ((OfferVersion ?? hearing.OfferVersion) != hearing.OfferVersion && (Amount is null || offer != present))
+        if ((OfferVersion ?? 0) != hearing.OfferVersion && (Amount is null || offer != present))
             throw new RefusedError(Codes.Conflict,
                 $"Somebody has changed the offer to {present.Amount} meanwhile. Look at it again.");
         return offer != present && await hearing.FaultOfAsync(offer) is { } fault

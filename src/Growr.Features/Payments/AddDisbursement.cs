@@ -10,10 +10,11 @@ namespace Growr.Features.Payments;
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the business date of the
-/// confirmation. Not in the future, and not before the loan.</param>
+/// confirmation, or the day of a `misenteredPayout`. Not in the future, and not before the loan.</param>
 /// <param name="Settles">For a top-up: a running loan of the same borrower, and the one that its agreement names, if
 /// any. Its payoff is kept back and repays it, and only the difference is sent. If it is late or at risk, the new loan
-/// counts as rescheduled. For a loan with `isTopUp`, the default is the named or the only running loan.</param>
+/// counts as rescheduled. For a loan with `isTopUp`, the default is the named or the only running loan. After a
+/// `misenteredPayout`, it is the loan which that one settled; null settles none.</param>
 /// <param name="WasNeverPaid">For a loan with a `misenteredPayout`: true states that the borrower never got that money.
 /// Otherwise this payout only records it again, and `sendPayout` is refused.</param>
 [Needs(Act.MoveLoans), ForKeys(ApiRight.RecordPayouts), OnRepeat(Repeat.RunAgain)]
@@ -37,21 +38,27 @@ internal sealed record AddDisbursement(
             && await payments.Find(call.Tenant, key) is null
             && await call.Get<PayoutObstacles>().OfLoanAsync(loan) is { } obstacle)
             throw new RefusedError(obstacle);
-        var settles = (Settles is not null || loan is { IsTopUp: true, Status: LoanStatus.Approved })
-            && await payments.Find(call.Tenant, key) is null && await EarlierAsync(call, loan) is { } earlier
-            ? await SettlementAsync(call, loan, earlier, ValueDate ?? today)
+        var wrong = WasNeverPaid ? null : loan.MisenteredPayout;
+        var named = wrong is not null && IsOmitted("settles")
+            ? (await payments.Find(call.Tenant, wrong.PaymentKey))!.Facts.Settles?.LoanKey
+            : Settles;
+        var settles = (named is not null || loan is { IsTopUp: true, Status: LoanStatus.Approved })
+            && await payments.Find(call.Tenant, key) is null
+            && await (this with { Settles = named }).EarlierAsync(call, loan) is { } earlier
+            ? await SettlementAsync(call, loan, earlier, ValueDate ?? wrong?.On ?? today)
             : null;
         await payments.Lapse(loan);
         var charges = loan.Charges?.SumOf(loan.PayoutAmount.Currency);
         if (to.Rail == PaymentRail.Cash)
             return await call.WaitingAsync(loan, key, await payments.AddCashDisbursement(
                 call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, loan.PayoutAmount, today,
-                PaymentAccess.NeedsChecker, ValueDate, settles, WasNeverPaid, charges));
+                PaymentAccess.NeedsChecker, ValueDate, settles, WasNeverPaid, charges, wrong?.On));
         var order = new PaymentCommands.AddDisbursement(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, to.Rail, to.Target, loan.PayoutAmount,
             today, PaymentAccess.NeedsChecker, CodeHash: null)
         {
             Charges = charges,
+            WrongEntryOn = wrong?.On,
         };
         (await payments.Send(order with { ValueDate = ValueDate, Settles = settles, WasNeverPaid = WasNeverPaid }))
             .OrThrow();

@@ -20,7 +20,7 @@ namespace Growr.Features.Payments;
 [Needs(Act.CollectCash), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmReturn(
     PaymentKey Key, string? Code = null, string? Proof = null, DateOnly? ValueDate = null, Money? TransferTotal = null,
-    bool ReusesReference = false, bool MayUseOfficeCash = false) : ApprovingCommand<PaymentView>
+    bool ReusesReference = false, bool MayUseOfficeCash = true) : ApprovingCommand<PaymentView>
 {
     protected override Task<PaymentView> RunAsync(Call call) =>
         new Confirmation(Key, Code, Proof, ValueDate, TransferTotal, ReusesReference, MayUseOfficeCash)

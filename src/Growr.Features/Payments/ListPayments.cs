@@ -39,8 +39,20 @@ internal sealed record ListPayments(
             call.NeedsPeople();
         var (page, sums) = await FindAsync(call, await call.Node.ListsAsync(call.Tenant));
         var records = await ListedRecords.OfAsync(call, page.Edges.Select(edge => call.IdOf(edge.Node.Key)));
-        var shown = await this.ShownAsync(page, payment => records.PaymentAsync(payment.Key));
+        var shown = await this.ShownAsync(page, async payment =>
+            await records.PaymentAsync(payment.Key) is { } found ? await SafeToPayAsync(call, found) : null);
         return new(shown, sums.Sum(sum => sum.Count), PaymentTotals.Of(sums));
+    }
+
+    /// <summary>Programs pay from this list, so it has no target for money that they must not send.</summary>
+    private static async Task<PaymentView> SafeToPayAsync(Call call, PaymentView payment)
+    {
+        if (payment is not { Status: PaymentStatus.Pending, Facts.Target: not null })
+            return payment;
+        var loan = (await call.FindAnyLoanAsync(payment.Facts.LoanKey))!;
+        return payment.IsHandedOver || await call.Get<PayoutObstacles>().OfPaymentAsync(payment, loan) is not null
+            ? payment with { Facts = payment.Facts with { Target = null } }
+            : payment;
     }
 
     private PaymentOrder Order => OrderBy ?? PaymentOrder.Key;

@@ -14,11 +14,15 @@ internal sealed record OfficeCash(Money Withdrawn, Money Deposited)
     /// </summary>
     public string? ProposalId { get; init; }
 
+    /// <summary>An admin who works alone has no other cash box, unless she asks for one.</summary>
+    public static bool IsOwnBox(Call call) =>
+        call.May(Act.MoveLoans) && call.Organization.ApprovalPolicy == ApprovalPolicy.Sole;
+
     /// <summary>Call it for a payment that asks for the office's cash box.</summary>
     /// <exception cref="RefusedError">FORBIDDEN where a second person must count what reaches the office.</exception>
     public static void RequireAccess(Call call)
     {
-        if (!call.May(Act.MoveLoans) || call.Organization.ApprovalPolicy != ApprovalPolicy.Sole)
+        if (!IsOwnBox(call))
             throw new RefusedError(
                 Codes.Forbidden, "Only an admin who works alone can use the cash box of the office directly.");
     }

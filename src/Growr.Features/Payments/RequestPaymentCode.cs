@@ -22,15 +22,15 @@ namespace Growr.Features.Payments;
 /// within 7 days. Not in the future, and not before the loan. With the day of a reversed payment of this borrower, its
 /// cash is entered again: once, however old it is, and for the person who collected it. A larger amount
 /// is your own cash, unless another admin has just requested the same.</param>
-/// <param name="IsOfficeCash">For admins under the approval policy SOLE: true uses the cash box of the office instead
-/// of your own.</param>
+/// <param name="IsOfficeCash">For admins under the approval policy SOLE: true, their default, uses the cash box of the
+/// office instead of their own.</param>
 /// <param name="Guarantee">Number of the guarantee whose guarantor pays, up to what is `due`. The guarantor then gets
 /// the code.</param>
 /// <param name="IsUnusual">True if the amount is meant, even if `repaymentCheck` finds it unusual. Otherwise only
 /// another admin can enter the code for such an amount.</param>
 [ForRepaying, Essential, Undated, WithoutReceipt]
 internal sealed record RequestPaymentCode(
-    LoanKey LoanKey, Money Amount, DateOnly? ValueDate = null, bool IsOfficeCash = false, int? Guarantee = null,
+    LoanKey LoanKey, Money Amount, DateOnly? ValueDate = null, bool? IsOfficeCash = null, int? Guarantee = null,
     bool IsUnusual = false) : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
@@ -40,7 +40,7 @@ internal sealed record RequestPaymentCode(
         var (loan, key) = (await call.LoanAsync(LoanKey), call.NewPayment());
         var (codes, made) = (call.Get<CashCodes>(), await call.Node.Payments.Find(call.Tenant, key));
         // The payment cannot compare this, because the node chooses the box for cash that is entered again.
-        if (made?.Facts is { Reentry: null } facts && facts.IsOfficeCash != IsOfficeCash)
+        if (made?.Facts is { Reentry: null } facts && IsOfficeCash == !facts.IsOfficeCash)
             throw RefusedError.CommandReused;
         if (made is null && Guarantee is { } number
             && (await call.Get<Guarantors>().OfAsync(loan, number)).RefusalOf(Amount) is { } notDue)
@@ -68,12 +68,13 @@ internal sealed record RequestPaymentCode(
     // Cash that is entered again stays in the box that has it.
     private async Task<bool> GoesToOfficeAsync(Call call, ReversedCash? replaces)
     {
-        if (IsOfficeCash)
+        var isWanted = IsOfficeCash ?? OfficeCash.IsOwnBox(call);
+        if (isWanted)
             OfficeCash.RequireAccess(call);
         return replaces is null
-            ? IsOfficeCash
+            ? isWanted
             : await call.Node.Payments.Find(call.Tenant, replaces.Key) is { Facts: { IsOfficeCash: true } first }
-                && (IsOfficeCash || Amount.MinorUnits <= first.Amount.MinorUnits);
+                && (isWanted || Amount.MinorUnits <= first.Amount.MinorUnits);
     }
 
     private async Task<ReversedCash?> FindReversedAsync(Call call, LoanView loan)

@@ -16,6 +16,8 @@ internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) :
         // Contracts print the terms, which can name an account too.
         if (Source is not { Bank: null, FundingAddress: null, RepaymentAddress: null, ArbiterKey: null, Terms: "" })
             await call.RequireNoResetAsync();
+        if (Source.Tranche == Tranche.Senior && GivenFields?["source"] is { } given)
+            Input.Required(given["interestRate"]?.ToString(), "source.interestRate");
         Input.Plain(Source.Bank?.Name, "source.bank.name");
         Input.Plain(Source.Bank?.Account, "source.bank.account");
         foreach (var (field, problem) in FundingPlace.FaultsOf(Source))

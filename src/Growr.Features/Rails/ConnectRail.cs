@@ -13,7 +13,7 @@ namespace Growr.Features.Rails;
 /// each time, also the secrets. The node tries them, and tells the provider where to report payments. Some
 /// answers take a moment: read `refusals` in `rails` afterwards. A wallet, such as for BITCOIN, is only proposed: a
 /// second admin connects it with `confirmRail`. Under the policies STRICT and SOLE, so is a provider with a new account
-/// or `url`: see `proposal` in the answer.
+/// or `url`: see `proposal` in the answer. `trustedUpTo`, `callers` and `payoutsOnly` stay if you leave them out.
 /// </summary>
 /// <param name="Provider">Name of the provider, as `rails` lists it.</param>
 /// <param name="Url">Address of the provider's API, with https; not for a wallet.</param>
@@ -30,7 +30,7 @@ namespace Growr.Features.Rails;
 internal sealed record ConnectRail(
     string Provider, [Optional, DefaultParameterValue(null)] string? Url, ImmutableArray<RailSetting> Settings,
     Money? TrustedUpTo = null, ImmutableArray<string>? Callers = null, bool RenewAddress = false,
-    bool PayoutsOnly = false, bool? UsedBefore = null) : Command<RailView>
+    bool? PayoutsOnly = null, bool? UsedBefore = null) : Command<RailView>
 {
     protected override async Task<RailView> RunAsync(Call call)
     {
@@ -48,10 +48,13 @@ internal sealed record ConnectRail(
         if (!Uri.TryCreate($"{Url?.Trim().TrimEnd('/')}/", UriKind.Absolute, out var url) || url.Query.Length > 0
             || !call.Get<RailAccounts>().MayAsk(url))
             throw RefusedError.Invalid("url", "Give the public https address of the provider's API.");
-        var trusted = TrustedUpTo ?? new Money(10_000 * own.Currency.MinorUnitsPerUnit, own.Currency);
-        var setup = new RailSetup(url, Checked(kind.Settings), trusted, [.. (Callers ?? []).Select(Network)])
+        var present = (await call.Get<RailAccounts>().OfAsync(own.Id)).Find(rail => rail.Kind == kind)?.Setup;
+        var trusted = TrustedUpTo ?? present?.TrustedUpTo
+            ?? new Money(10_000 * own.Currency.MinorUnitsPerUnit, own.Currency);
+        var callers = Callers?.Select(Network) ?? present?.Callers ?? [];
+        var setup = new RailSetup(url, Checked(kind.Settings), trusted, [.. callers])
         {
-            IsPayoutsOnly = PayoutsOnly,
+            IsPayoutsOnly = PayoutsOnly ?? present?.IsPayoutsOnly ?? false,
         };
         if (call.Get<RailAccounts>().NodeUrl is null)
             throw new RefusedError(Codes.IllegalState,

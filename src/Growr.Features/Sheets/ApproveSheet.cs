@@ -13,7 +13,7 @@ namespace Growr.Features.Sheets;
 /// <param name="Id">ID of the sheet.</param>
 /// <param name="ExpectedVersion">The version that you have read; CONFLICT if the sheet has changed since.</param>
 [Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
-internal sealed record ApproveSheet(string Id, int? ExpectedVersion = null) : ApprovingCommand<ShownSheet>
+internal sealed record ApproveSheet(string Id, int ExpectedVersion) : ApprovingCommand<ShownSheet>
 {
     protected override async Task<ShownSheet> RunAsync(Call call)
     {
@@ -23,7 +23,7 @@ internal sealed record ApproveSheet(string Id, int? ExpectedVersion = null) : Ap
         var doubles = await call.DoublesAsync(
             sheet, sheet.Lines.Where(line => line.IsToBook).Select(line => line.With(line.Paid)));
         return await call.ChangeAsync(new SheetCommands.ApproveSheet(
-            call.SheetIdOf(Id), call.Command, call.User, ExpectedVersion ?? sheet.Version, admins, doubles));
+            call.SheetIdOf(Id), call.Command, call.User, ExpectedVersion, admins, doubles));
     }
 
     /// <summary>The admins whose entries the caller approves. What only the agent has entered takes any one admin.

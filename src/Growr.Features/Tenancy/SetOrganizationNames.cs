@@ -8,8 +8,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Tenancy;
 
 /// <summary>
-/// Replaces the names under which an organization appears; one that is left out is removed. A name that the node or
-/// another organization has gets DUPLICATE. The organization's DID and credentials stay as they are.
+/// Sets the names under which an organization appears. One that you leave out stays, and null removes it. A name that
+/// the node or another organization has gets DUPLICATE. The organization's DID and credentials stay as they are.
 /// </summary>
 /// <param name="Id">The organization.</param>
 /// <param name="SmsSender">Up to 11 letters, digits and spaces. Register it with the SMS gateway first.</param>
@@ -23,7 +23,8 @@ internal sealed record SetOrganizationNames(
     protected override async Task<OrganizationNames> RunAsync(Call call)
     {
         var organization = call.Node.FindOrganization(Id) ?? throw RefusedError.NotFound("No such organization.");
-        var names = new OrganizationNames(CheckedSender(), CheckedMailName(), CheckedHostName(call, organization));
+        var names = new OrganizationNames(CheckedSender(), CheckedMailName(), CheckedHostName(call, organization))
+            .Keeping(await OrganizationNames.ReadAsync(call, Id), GivenFields);
         var store = call.Get<AccountsStore>();
         if (names is { SmsSender: null, MailName: null, HostName: null })
         {

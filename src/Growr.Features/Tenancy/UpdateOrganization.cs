@@ -3,11 +3,25 @@ using Growr.Features.Accounts;
 
 namespace Growr.Features.Tenancy;
 
-/// <summary>Changes the details of your organization. CONFLICT if they have changed since you read them.</summary>
+/// <summary>
+/// Changes the details of your organization. What you leave out stays, also within `workingDays` and `publicProfile`.
+/// CONFLICT if they have changed since you read them.
+/// </summary>
 [Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record UpdateOrganization(OrganizationTexts Changes, int ExpectedVersion) : Command<OrganizationView>
 {
-    protected override async Task<OrganizationView> RunAsync(Call call)
+    protected override Task<OrganizationView> RunAsync(Call call)
+    {
+        var (present, given) = (call.Organization, GivenFields?["changes"]);
+        var whole = Changes with
+        {
+            WorkingDays = Changes.WorkingDays?.Keeping(present.WorkingDays, given?["workingDays"]),
+            PublicProfile = Changes.PublicProfile?.Keeping(present.PublicProfile, given?["publicProfile"]),
+        };
+        return (this with { Changes = whole }).ChangeAsync(call);
+    }
+
+    private async Task<OrganizationView> ChangeAsync(Call call)
     {
         var calendar = await CalendarChangeAsync(call);
         if (calendar is not null && call.Organization.Version == ExpectedVersion)

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
 using GraphQL;
+using GraphQL.Execution;
 using GraphQL.Resolvers;
 using GraphQL.Types;
 using Growr.Web.Api.Live;
@@ -43,7 +44,9 @@ internal sealed class UseCaseFields(RecordTypes types)
     private static Task<object?> RunAsync(UseCaseInfo info, IResolveFieldContext context)
     {
         var given = new JsonObject();
-        foreach (var (name, argument) in context.Arguments?.Where(one => one.Key != CommandId) ?? [])
+        var sent = context.Arguments?.Where(one =>
+            one is not ({ Key: CommandId } or { Value: { Source: ArgumentSource.FieldDefault, Value: null } }));
+        foreach (var (name, argument) in sent ?? [])
             given[name] = RecordInput.Node(argument.Value, context.FieldDefinition.Arguments!.Find(name)!.ResolvedType);
         var commandId = info.IsCommand ? context.GetArgument<string>(CommandId) : null;
         return context.Gate.RunAsync(context.Request.Caller, info, given, commandId, context.CancellationToken);

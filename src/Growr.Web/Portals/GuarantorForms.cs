@@ -32,7 +32,7 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
             new ReleaseGuarantor(loan.Key, Number, form.Text("reason"), form["writesOff"] == "yes" ? Amount : null),
             visit.Proposed),
         "guarantorCash" => DoAsync(
-            new RequestPaymentCode(loan.Key, Amount, IsOfficeCash: visit.DecidesAlone, Guarantee: Number),
+            new RequestPaymentCode(loan.Key, Amount, Guarantee: Number),
             T["Now ask the guarantor for the code."]),
         "addCollateral" => DoAsync(new AddCollateral(loan.Key, form.Choice<CollateralKind>("kind"),
             form.Text("identifier"), form.Amount("value", loan.ContractAmount.Currency), form.Day("valuedOn"),
@@ -43,7 +43,7 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
             new ReleaseCollateral(loan.Key, Number, form.Text("reason"), new(form.Id("paymentKey"))), visit.Proposed),
         "guarantorTransfer" => TransferAsync(),
         "guarantorRefund" => DoAsync(new AddReturn(loan.Key, PaymentDirection.Refund, Amount,
-            IsOfficeCash: visit.DecidesAlone, Guarantee: Number, IsTransfer: form["isTransfer"] == "yes"),
+            Guarantee: Number, IsTransfer: form["isTransfer"] == "yes"),
             visit.Proposed),
         _ => null,
     };

@@ -18,6 +18,7 @@ using Growr.Features.Projects;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Rails.Watching;
+using Growr.Features.Sheets;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
@@ -101,6 +102,10 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     public Task<T> AskAsync<T>(Query<T> query, Caller? by = null) => gate.AskAsync(by ?? Admin, query);
 
     public async Task<LoanView> LoanAsync(LoanKey key) => (await AskAsync(new GetLoan(key)))!;
+
+    /// <summary>The approval of a sheet as it is now.</summary>
+    public async Task<ApproveSheet> ApprovalAsync(string sheet) =>
+        new(sheet, (int)(await AskAsync(new GetSheet(sheet)))!.Version);
 
     public Task<List<Posting>> JournalAsync() =>
         gate.Get<Ledger>().ReadAsync(gate.Node.FindOrganization(tenant)!, default, DateOnly.MaxValue, default)

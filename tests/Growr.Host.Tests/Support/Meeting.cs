@@ -75,7 +75,7 @@ internal sealed class Meeting(Lender lender)
     public async Task<ShownSheet> CorrectAsync(ShownSheet sheet, int member, int paid)
     {
         await DoAsync(new CorrectSheet(sheet.Id, Loans[member], Kes($"{paid}"), "Her schedule is signed."));
-        return await DoAsync(new ApproveSheet(sheet.Id), lender.SecondAdmin);
+        return await DoAsync(await lender.ApprovalAsync(sheet.Id), lender.SecondAdmin);
     }
 
     public async Task<AgentCash> CashAsync() => (await lender.AskAsync(new ListAgentCash(), Agent)).Edges[0].Node;

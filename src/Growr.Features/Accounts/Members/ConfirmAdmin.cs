@@ -1,3 +1,4 @@
+using System.Globalization;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 
@@ -10,7 +11,8 @@ namespace Growr.Features.Accounts;
 /// gives notice with the first call, and confirms with another after seven days. A second person turns SOLE to STRICT.
 /// </summary>
 /// <param name="UserId">ID of the account of an admin, an agent, or an auditor who votes on loans.</param>
-/// <param name="ExpectedVersion">`version` of the account that you have checked; CONFLICT if it has changed.</param>
+/// <param name="ExpectedVersion">`version` of the account that you have checked; CONFLICT if it has changed. It
+/// is required once the account has been reset.</param>
 [Needs(Act.ManageUsers), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record ConfirmAdmin(ActorId UserId, int? ExpectedVersion = null) : Command<User>
 {
@@ -20,6 +22,8 @@ internal sealed record ConfirmAdmin(ActorId UserId, int? ExpectedVersion = null)
         var admin = await VoterForOperatorAsync(call)
             ?? await call.OtherAsync(
                 UserId, "You cannot confirm your own account. Ask another admin or an operator.");
+        if (admin is { Reset: not null, StaffSetUpBy.IsEmpty: false })
+            Input.Required(ExpectedVersion?.ToString(CultureInfo.InvariantCulture), "expectedVersion");
         // A repeat finds the account confirmed, and its version raised.
         if (ExpectedVersion is { } read && read != admin.Version && !admin.StaffSetUpBy.IsEmpty)
             throw new RefusedError(Codes.Conflict,

@@ -7,11 +7,11 @@ namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Sets a borrower's member number and the day on which they joined. Credentials that were issued stay as they are.
-/// Only admins can do this.
+/// Only admins can do this. What you leave out stays as it is.
 /// </summary>
 /// <param name="UserId">ID of the borrower's account.</param>
-/// <param name="Number">Up to 40 characters; leave it out for none.</param>
-/// <param name="Since">When the person became a member; leave it out if that is not known.</param>
+/// <param name="Number">Up to 40 characters; null for none.</param>
+/// <param name="Since">When the person became a member; null if that is not known.</param>
 [Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record CorrectMembership(ActorId UserId, string? Number = null, DateOnly? Since = null) : Command<User>
 {
@@ -41,9 +41,10 @@ internal sealed record CorrectMembership(ActorId UserId, string? Number = null, 
         if (hash is not null && await db.Users.AnyAsync(one => one.MemberNumberHash == hash && one.Id != row.Id))
             return UserAccounts.Dropped(
                 db, new Refusal(Codes.Duplicate, "Another member has this number.") { Field = "number" });
-        var membership = new Membership(Number?.Trim(), Since, users.MembershipOf(row)?.Email);
+        var present = users.MembershipOf(row);
+        var membership = new Membership(Number?.Trim(), Since, present?.Email).Keeping(present, GivenFields);
         row.Membership = call.Get<AccountKeys>().Seal(row, "membership", JsonSerializer.Serialize(membership));
-        row.MemberNumberHash = hash;
+        row.MemberNumberHash = IsOmitted("number") ? row.MemberNumberHash : hash;
         row.Version++;
         return users.Shown(row);
     }

@@ -11,7 +11,8 @@ namespace Growr.Features.Backups;
 /// </summary>
 /// <param name="Id">ID of the organization.</param>
 /// <param name="To">The web address of the new node, which people are told.</param>
-/// <param name="KeyEnding">If given, it must be the recovery key, or the `keyEnding` that was set with it.</param>
+/// <param name="KeyEnding">The recovery key, or the `keyEnding` that was set with it. Admins must give it, because
+/// nobody can load the last copy without that key.</param>
 /// <param name="HasLeft">Only for operators: true states that the organization already works at that node, as when this
 /// one was down. It then needs no good copy.</param>
 [Needs(Act.ManageUsers), Essential, OpenAfterMove, OnRepeat(Repeat.OwnAnswer, UsesId = true)]

@@ -29,7 +29,8 @@ internal sealed class MoveProposal() : ProposalKind<WantedMove>(ApprovalRule.Mov
         // Whoever proposed the move has checked the paper of that key.
         if (plan.Destination.Recipient != change.Recipient)
             throw new RefusedError(Codes.IllegalState, "The recovery key has changed. Propose the move again.");
-        if (call.Asked is MoveOrganization { KeyEnding: { } typed } && !plan.Destination.IsProvenBy(typed))
+        if (call.Asked is MoveOrganization { KeyEnding: var typed }
+            && (typed is null ? call.Scope == Scope.UsersOfOwnOrganization : !plan.Destination.IsProvenBy(typed)))
             throw RefusedError.Invalid("keyEnding",
                 "This does not match the recovery key of the copies. If its paper is lost, replace the key first.");
     }

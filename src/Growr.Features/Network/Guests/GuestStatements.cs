@@ -30,7 +30,8 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
             var entries = account is null ? [] : LocalLedgers.EntriesOf(account, call.User);
             if (entries.Count > 0) returns ??= await ReturnsAsync(call);
             var shown = await Task.WhenAll(view.Intents.Select(async one =>
-                Stated(await desk.ShownAsync(call, call.Tenant, one), await progresses.OfAsync(call.Tenant, one))));
+                Stated(await desk.ShownAsync(call.Caller.User, call.Tenant, one),
+                    await progresses.OfAsync(call.Tenant, one))));
             signed.Add(new Statement
             {
                 Organization = signer.Did(),

@@ -34,7 +34,7 @@ internal sealed class RemoteViews(
         var ledger = Ledger.Of(facts);
         var warnings = (await WarningsAsync(deal, kept, place)).Union(ledger.Warnings.Select(one => one.Code))
             .Union(ledger.IsOut || state.Binds ? await PublicWarningsAsync(deal) : []).ToList();
-        var mayPay = state.Step is null
+        var mayPay = state.Step is null && kept?.Current() is not { Status: IntentStatus.Signed, Countersigned: false }
             && !warnings.Exists(code => code is "CONFLICT" or "BLOCKED" or "BEHIND" or "OTHER_TERMS");
         return new(
             deal.Id, lender.Did, lender.Manifest.Name, deal.NodeDid, lender.Node.Domain, deal.ProjectKey,
@@ -48,7 +48,7 @@ internal sealed class RemoteViews(
             ContractHash = deal.ContractHash,
             Statement = text,
             Warnings = [.. warnings],
-            PayTo = place.To is { } to ? new(to.NetworkName, to.TokenName, to.Bank, to.Address) : null,
+            PayTo = mayPay && place.To is { } to ? new(to.NetworkName, to.TokenName, to.Bank, to.Address) : null,
             Progress = ProgressOf(kept, warnings.Contains(PoorRate) ? place with { Quote = null } : place, mayPay),
             PublicProfile = lender.Manifest.Profile,
             HeardAt = deal.Row.HeardAt,

@@ -2,6 +2,7 @@ using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Investing;
 using Growr.Features.Rails.Watching;
 using Microsoft.EntityFrameworkCore;
 
@@ -10,7 +11,11 @@ namespace Growr.Features.Rails.Paying;
 /// <summary>How far contracts are paid, for investors here and on other nodes. Callers check who may see it.</summary>
 internal sealed class FundingProgresses(
     GrowrNode node, Wallets wallets, WatchedSources sources, PayPlaces places, WatchedMoney money, AccountsStore store)
+    : IPaymentsUnderWay
 {
+    public async Task<bool> HasAnyAsync(TenantId tenant, Intent intent) =>
+        await OfAsync(tenant, intent) is { } progress && progress.Payments.Any(one => one.State == SeenState.Seen);
+
     public async Task<FundingProgress?> OfAsync(TenantId tenant, Intent intent)
     {
         if (wallets.Offered is [] || intent.LeftToPay() is not { } left)

@@ -1,4 +1,5 @@
 using Growr.Features.Core.Store;
+using Growr.Features.Investing;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
@@ -9,7 +10,7 @@ namespace Growr.Features.Rails.Paying;
 internal sealed class PayingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<PayLinks>().Service<FundingProgresses>()
+        .Service<PayLinks>().Service<FundingProgresses>().Service<IPaymentsUnderWay, FundingProgresses>()
         .Travels("pay_links")
         .Table<PayLinkRow>("pay_links", TableOwner.Organization, table =>
         {

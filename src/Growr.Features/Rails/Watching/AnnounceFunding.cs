@@ -7,8 +7,8 @@ using Growr.Features.Investing;
 namespace Growr.Features.Rails.Watching;
 
 /// <summary>
-/// Says where and how much to pay for a signed contract on a chain or by Lightning. The money is booked, with a
-/// receipt, when it has its confirmations. RATE_LIMITED for an hour after ten.
+/// Says where and how much to pay for a countersigned contract on a chain or by Lightning. The money is booked,
+/// with a receipt, when it has its confirmations. RATE_LIMITED for an hour after ten.
 /// </summary>
 /// <param name="IntentId">ID of the intent.</param>
 /// <param name="Amount">A part of it; by default all that its contract leaves to pay.</param>
@@ -20,6 +20,8 @@ internal sealed record AnnounceFunding(IntentId IntentId, Money? Amount = null) 
         var ((tenant, _, _), intent) = await call.Get<IntentDesk>().IntentAsync(call, IntentId);
         var (sources, places) = (call.Get<WatchedSources>(), call.Get<PayPlaces>());
         var terms = intent.Contract?.Commitment ?? throw NothingToPay;
+        if (intent.AwaitsCountersignature())
+            throw new RefusedError(Codes.IllegalState, "Do not pay before the lender has countersigned the contract.");
         var project = await call.TakingMoneyAsync(tenant, intent);
         var (source, status, _) = project.Funding.First(one => one.Source.Id == terms.SourceId);
         var kind = sources.RailOf(source) ?? throw WatchedSources.NotWatched;

@@ -29,7 +29,7 @@ public abstract class OfficePage : PortalPage
         {
             PaymentDirection.Disbursement => new ConfirmDisbursement(key, code, proof, on, transferTotal, isReused),
             PaymentDirection.Repayment => new ConfirmRepayment(key, code, proof),
-            _ => new ConfirmReturn(key, code, proof, on, transferTotal, isReused, MayUseOfficeCash: true),
+            _ => new ConfirmReturn(key, code, proof, on, transferTotal, isReused),
         }, row);
     }
 

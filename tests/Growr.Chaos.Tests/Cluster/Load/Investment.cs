@@ -90,7 +90,7 @@ internal sealed class Investment(Person fund, Office office, Recorder recorder)
     {
         var key = await office.StepAsync(office.Admin, field, $$"""
             {{Project}}, funding: { sourceId: "senior", {{Intent}}, amount: {{Office.Kes(amount)}},
-              proof: "{{reference}}", valueDate: {{Today}} }
+              kind: PRINCIPAL, proof: "{{reference}}", valueDate: {{Today}} }
             """, amount, "row { key }");
         recorder.CapitalDue.Enqueue(new(key, amount, amount));
         return key;

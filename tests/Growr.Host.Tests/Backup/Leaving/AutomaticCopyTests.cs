@@ -39,7 +39,8 @@ public sealed class AutomaticCopyTests
         await BothHearAsync("destination of your copies has changed");
         await lender.CopiedAsync();
 
-        var move = new MoveOrganization(lender.Tenant, NewHost);
+        await RefusesAsync(Codes.Validation, lender.DoAsync(new MoveOrganization(lender.Tenant, NewHost), grace));
+        var move = new MoveOrganization(lender.Tenant, NewHost, KeyEnding);
         Assert.Equal(OrganizationStatus.Active, (await lender.DoAsync(move, grace)).Status);
         await RefusesAsync(Codes.Forbidden, lender.DoAsync(move, herOther));
         await lender.ChooseAsync(ApprovalPolicy.Sole);

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Features.Loans;
@@ -23,7 +24,8 @@ public sealed class HeldPayoutTests(PayingHouse house) : IClassFixture<PayingHou
         var office = await house.OfficeAsync(PayoutManner.Signature);
         var unsigned = await office.SendAsync();
         var waiting = await office.WaitingAsync();
-        var refund = await office.FirstAsync(new OrderRefund((await office.InvestedAsync()).Id, office.Office.Of(900)));
+        var refund = await office.FirstAsync(
+            new OrderRefund((await office.InvestedAsync()).Id, office.Office.Of(900), FundingKind.Principal));
         var signing = new SubmitSigned(unsigned.Key, unsigned.Psbt!);
 
         await office.Office.Gate.Get<LaterHosts>().NoteAsync(office.Office.Tenant, Other);

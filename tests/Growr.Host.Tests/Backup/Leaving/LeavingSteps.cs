@@ -10,6 +10,9 @@ internal static class LeavingSteps
 {
     public const string NewHost = "https://loans.ahero.example";
 
+    /// <summary>The node takes its admins' word for the ending, because it never sees the key.</summary>
+    public const string KeyEnding = "ENDING";
+
     public static async Task<BackupStatus> SendCopiesAsync(this Lender lender, SetOrganizationBackup setting)
     {
         await lender.DoAsync(setting);
@@ -19,8 +22,8 @@ internal static class LeavingSteps
 
     public static async Task MoveAsync(this Lender lender)
     {
-        await lender.DoAsync(new MoveOrganization(lender.Tenant, NewHost));
-        await lender.DoAsync(new MoveOrganization(lender.Tenant, NewHost), lender.SecondAdmin);
+        await lender.DoAsync(new MoveOrganization(lender.Tenant, NewHost, KeyEnding));
+        await lender.DoAsync(new MoveOrganization(lender.Tenant, NewHost, KeyEnding), lender.SecondAdmin);
     }
 
     /// <summary>The state of the copies when the job has done what is due.</summary>

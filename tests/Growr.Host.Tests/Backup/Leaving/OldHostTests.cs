@@ -86,7 +86,7 @@ public sealed class OldHostTests
         await using var bucket = await TestBucket.OpenAsync();
         await using var portal = await StartAsync();
         var lender = await Lender.FoundAsync(portal.Api.Gate, hasProject: false);
-        var move = new MoveOrganization(lender.Tenant, NewHost);
+        var move = new MoveOrganization(lender.Tenant, NewHost, KeyEnding);
         await RefusesAsync(Codes.IllegalState, lender.DoAsync(move, lender.Operator));
         await lender.SendCopiesAsync(bucket.Setting);
         bucket.Refuse();

@@ -22,7 +22,7 @@ internal sealed class TestBucket(WebApplication app) : IAsyncDisposable
 
     public string Folder => _folder.Path;
 
-    public SetOrganizationBackup Setting => new($"{Key.Recipient}", Url, "office", "secret");
+    public SetOrganizationBackup Setting => new($"{Key.Recipient}", Url, "office", "secret", LeavingSteps.KeyEnding);
 
     /// <summary>How many pieces of files it has given out.</summary>
     public int Downloads { get; private set; }

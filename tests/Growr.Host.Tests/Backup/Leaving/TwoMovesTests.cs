@@ -222,7 +222,8 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
     }
 
     private SetOrganizationBackup CopiesIn(string folder) =>
-        new($"{_key.Recipient}", $"{bucket.Url}/{folder}", SeaweedServer.AccessKey, SeaweedServer.SecretKey);
+        new($"{_key.Recipient}", $"{bucket.Url}/{folder}", SeaweedServer.AccessKey, SeaweedServer.SecretKey,
+            LeavingSteps.KeyEnding);
 
     private async Task<string> FollowedHostAsync() =>
         (await _fund.Gate.Get<KnownOrganizations>().FindAnyAsync(_deal.Lender))!.Node.Did;

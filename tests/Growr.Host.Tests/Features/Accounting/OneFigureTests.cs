@@ -73,7 +73,14 @@ public sealed class OneFigureTests : IAsyncDisposable
         _investor = new(Role.Investor, new(id), MembershipRules.Node, "test");
         _lender = await FoundAsync(_house.Gate, number: 1);
         await _lender.PostAsync(new Refund(
-            _lender.Project, new() { SourceId = "own", Amount = Kes("99998800"), Proof = "back", ValueDate = Today }));
+            _lender.Project, new()
+            {
+                Kind = FundingKind.Principal,
+                SourceId = "own",
+                Amount = Kes("99998800"),
+                Proof = "back",
+                ValueDate = Today,
+            }));
         await _lender.DoAsync(new AddProjectFunding(_lender.Project, new()
         {
             Id = "senior",

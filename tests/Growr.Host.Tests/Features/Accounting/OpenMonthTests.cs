@@ -1,6 +1,7 @@
 using System.Text;
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
@@ -266,7 +267,14 @@ public sealed class OpenMonthTests(LedgerHouse house)
         await Lender.DoAsync(new Fund(
             Lender.Project, new() { SourceId = "senior", Amount = Kes("900"), Proof = "S1", ValueDate = house.Today }));
         await Lender.PostAsync(new Refund(
-            Lender.Project, new() { SourceId = "own", Amount = Kes("1000"), Proof = "R1", ValueDate = house.Today }));
+            Lender.Project, new()
+            {
+                Kind = FundingKind.Principal,
+                SourceId = "own",
+                Amount = Kes("1000"),
+                Proof = "R1",
+                ValueDate = house.Today,
+            }));
     }
 
     private async Task ImportAsync()

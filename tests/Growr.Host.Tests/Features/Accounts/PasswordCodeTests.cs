@@ -40,7 +40,8 @@ public sealed class PasswordCodeTests : IAsyncLifetime
         await RefusedAsync(Codes.Forbidden, _lender.DoAsync(new ConfirmAdmin(_owner.User), _maker));
 
         // The maker keeps the code, or its request, until the account is confirmed.
-        await _lender.DoAsync(new ConfirmAdmin(_owner.User), _lender.Operator);
+        await RefusedAsync(Codes.Validation, _lender.DoAsync(new ConfirmAdmin(_owner.User), _lender.Operator));
+        await _lender.DoAsync(new ConfirmAdmin(_owner.User, (int)(await OwnerAsync()).Version), _lender.Operator);
         await RefusedAsync(RepeatedCommand.AlreadyDone.Code, _lender.Gate.DoAsync(_maker, "kept", reset));
         await RefusedAsync(Codes.OtpInvalid, UseAsync(code));
         Assert.Empty((await OwnerAsync()).SetUpBy);

@@ -1,3 +1,4 @@
+using Growr.Actors.Funding;
 using Growr.Features.Core.Store;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
@@ -81,7 +82,7 @@ public sealed partial class EscrowTests
         await senior.CountersignAsync();
         await senior.DepositAsync(110_000);
 
-        var refund = await office.DoAsync(new OrderRefund(junior, office.Of(20_000)));
+        var refund = await office.DoAsync(new OrderRefund(junior, office.Of(20_000), FundingKind.Principal));
         await RefusedAsync("junior capital is missing", senior.ClaimAsync());
         await office.DoAsync(new SettlePayout(refund.Key));
         await office.Gate.Get<PayoutJob>().RunNowAsync(office.Tenant);

@@ -173,7 +173,7 @@ public sealed class PledgeTests : IAsyncLifetime
 
         await _lender.DoAsync(new CorrectSheet(sheet.Id, loan, Kes("0"), "Had a code", amina));
         await _lender.DoAsync(new CorrectSheet(sheet.Id, loan, Kes("700"), "Mistyped", beth));
-        await _lender.DoAsync(new ApproveSheet(sheet.Id), _lender.SecondAdmin);
+        await _lender.DoAsync(await _lender.ApprovalAsync(sheet.Id), _lender.SecondAdmin);
         await _node.Node.IdleAsync();
         Assert.Equal(Kes("700"), (await _lender.FiguresAsync(loan, beth!.Value)).Paid);
         var after = await _lender.LoanAsync(loan);

@@ -130,7 +130,13 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
     {
         var own = await BesideJuniorContractAsync(daysAgo: 9);
         await _office.DoAsync(own);
-        var refund = new OutgoingFunding { SourceId = own.Funding.SourceId!, Amount = Kes(1_000), ValueDate = _today };
+        var refund = new OutgoingFunding
+        {
+            Kind = FundingKind.Principal,
+            SourceId = own.Funding.SourceId!,
+            Amount = Kes(1_000),
+            ValueDate = _today,
+        };
         await _office.PostAsync(new Refund(_office.Project, refund));
         await RefusesAsync(Codes.Validation,
             _office.PostAsync(new Refund(_office.Project, refund with { ValueDate = _today.AddDays(-1) })));
@@ -145,7 +151,13 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         Assert.Equal(FundingRowStatus.Proposed, again.Status);
         Assert.Equal(Confirmed, (await ConfirmAsync(again)).Status);
         var back = await _office.DoAsync(new Refund(_office.Project,
-            new() { SourceId = own.Funding.SourceId!, Amount = Kes(500), ValueDate = own.Funding.ValueDate }));
+            new()
+            {
+                Kind = FundingKind.Principal,
+                SourceId = own.Funding.SourceId!,
+                Amount = Kes(500),
+                ValueDate = own.Funding.ValueDate,
+            }));
         Assert.Equal(FundingRowStatus.Proposed, back.Status);
     }
 
@@ -198,7 +210,13 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         _office = await house.OfficeAsync("KES");
         _office = _office with { Project = _office.Lender.Project };
         await _office.PostAsync(new Refund(_office.Project,
-            new() { SourceId = "own", Amount = Kes(99_988_000), ValueDate = await _office.TodayAsync() }));
+            new()
+            {
+                Kind = FundingKind.Principal,
+                SourceId = "own",
+                Amount = Kes(99_988_000),
+                ValueDate = await _office.TodayAsync(),
+            }));
         await _office.LoanAsync(6_000);
         await RefusesAsync(Codes.InsufficientFunds, _office.SignedAsync(5_941));
 
@@ -277,6 +295,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
 
     private Refund Refund(Func<OutgoingFunding, OutgoingFunding> changed) => new(_office.Project, changed(new()
     {
+        Kind = FundingKind.Principal,
         SourceId = "senior",
         IntentId = _intent.Value,
         Amount = Kes(100_000),

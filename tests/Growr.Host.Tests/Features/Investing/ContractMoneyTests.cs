@@ -14,7 +14,9 @@ public sealed class ContractMoneyTests(LendingHouse house)
     {
         var (investor, project) = (await house.MemberAsync("INVESTOR", "waits@funds.example"),
             await house.ProjectAsync("Waits"));
-        await AddSourceAsync(project, """id: "senior", type: BANK, networkName: BANK, tranche: SENIOR, leverageFactor: "4" """);
+        await AddSourceAsync(project, """
+            id: "senior", type: BANK, networkName: BANK, tranche: SENIOR, interestRate: "0", leverageFactor: "4"
+            """);
         var intent = await house.InvitedAsync(investor, project);
         var contract = await house.AcceptedAsync(investor, intent, Deals.Commitment("30000", source: "senior"));
         Assert.Equal("UNMATCHED", await StatusAsync("senior", "30000"));

@@ -1,5 +1,6 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
@@ -184,7 +185,7 @@ public sealed class CostDebtTests
     }
 
     private OutgoingFunding Own(string amount) =>
-        new() { SourceId = "own", Amount = Kes(amount), ValueDate = _scene.Today };
+        new() { Kind = FundingKind.Principal, SourceId = "own", Amount = Kes(amount), ValueDate = _scene.Today };
 
     private async Task InvestorSeesAsync(string? debt, string lost, string covered)
     {

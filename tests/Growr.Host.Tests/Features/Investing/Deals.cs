@@ -41,7 +41,7 @@ internal static class Deals
     public static Task<JsonElement> PayBackAsync(this LendingHouse house, string project, string intent, string amount) => house.Admin.DataAsync(
         "mutation($id: ID!, $key: ID!, $funding: OutgoingFundingInput!) { refund(commandId: $id, projectKey: $key, funding: $funding) { status row { key } } }",
         new { id = house.NewCommand(), key = project, funding = new { sourceId = "own", amount = LendingHouse.Kes(amount), intentId = intent,
-            proof = house.NewCommand(), valueDate = "2026-01-12" } });
+            kind = "PRINCIPAL", proof = house.NewCommand(), valueDate = "2026-01-12" } });
 
     /// <summary>Both admins reverse an entry of capital.</summary>
     public static async Task RevertAsync(this LendingHouse house, string project, string key, bool enteredWrongly)

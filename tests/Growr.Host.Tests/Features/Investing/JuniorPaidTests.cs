@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
@@ -53,6 +54,7 @@ public sealed class JuniorPaidTests
         {
             var proposed = await lender.DoAsync(new ProposeRefund(key, new()
             {
+                Kind = FundingKind.Principal,
                 SourceId = to,
                 IntentId = intent,
                 Amount = Lender.Kes("1000"),

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
@@ -32,14 +33,15 @@ public sealed class NewAccountTests(PayingHouse house) : IClassFixture<PayingHou
     {
         var office = await InvestAsync();
         await AskAsync(New);
-        var before = await _lender.DoAsync(new OrderRefund(_id, office.Of(1_000)));
+        var before = await _lender.DoAsync(new OrderRefund(_id, office.Of(1_000), FundingKind.Principal));
 
         var intent = await _lender.DoAsync(new ConfirmInvestorAccount(_id, New));
 
         Assert.Equal((New, null), (intent.InvestorAddress, intent.NewAccount));
         Assert.Equal(Old, before.Target);
         Assert.Equal(Old, (await _lender.DoAsync(new SettlePayout(before.Key))).Target);
-        Assert.Equal(New, (await _lender.DoAsync(new OrderRefund(_id, office.Of(1_000)))).Target);
+        Assert.Equal(
+            New, (await _lender.DoAsync(new OrderRefund(_id, office.Of(1_000), FundingKind.Principal))).Target);
         Assert.Equal("ConfirmingAccount", (await _lender.AskAsync(new ListSoleDecisions())).Edges[0].Node.Decision);
     }
 

@@ -141,7 +141,13 @@ public sealed class ProjectCashTests : IAsyncLifetime
         _scene = await new Scene(new FormWalk(), _node, await FoundAsync(_node.Api.Gate)).OpenAsync();
         _investor = await _scene.JoinAsync(UserType.Investor);
         await Lender.PostAsync(new Refund(
-            Lender.Project, new() { SourceId = "own", Amount = Kes("100000000"), ValueDate = _scene.Today }));
+            Lender.Project, new()
+            {
+                Kind = FundingKind.Principal,
+                SourceId = "own",
+                Amount = Kes("100000000"),
+                ValueDate = _scene.Today,
+            }));
     }
 
     public ValueTask DisposeAsync() => _node.DisposeAsync();

@@ -70,7 +70,13 @@ public sealed class SeniorTermsTests
             Assert.Equal(HealthState.Good, (await HealthAsync()).State);
         }
         var junior = await RefusalAsync(Lender.PostAsync(
-            new Refund(_key, new() { SourceId = "own", Amount = Kes("2001"), ValueDate = _scene.Today })));
+            new Refund(_key, new()
+            {
+                Kind = FundingKind.Principal,
+                SourceId = "own",
+                Amount = Kes("2001"),
+                ValueDate = _scene.Today,
+            })));
         Assert.EndsWith("below its limit. Give at most 2000.00 KES.", $"{junior.Message}", StringComparison.Ordinal);
 
         async Task<LoanOutlook> ReadAsync(int day) => (await ProjectCapital.OfAsync(node.Node, Lender.Tenant, _key))

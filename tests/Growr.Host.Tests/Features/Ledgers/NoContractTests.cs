@@ -1,3 +1,4 @@
+using Growr.Actors.Funding;
 using Growr.Actors.Marketplace.Ledgers;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
@@ -27,6 +28,7 @@ public sealed class NoContractTests
         var investor = await InvestorAsync(lender, host.Clock.Today);
         var proposed = await lender.DoAsync(new ProposeRefund(lender.Project, new()
         {
+            Kind = FundingKind.Principal,
             SourceId = "fund",
             Amount = Lender.Kes("1000"),
             Proof = "OUT",

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
 using Growr.Features.Core;
@@ -99,7 +100,14 @@ public sealed class ReusedReferenceTests(LedgerHouse house)
         await RefusesAsync(Codes.Duplicate, lender.DoAsync(second));
         await AssertMatchesAsync("FT2702", (house.Today, 100_000));
         var back =
-            new OutgoingFunding { SourceId = "own", Amount = Kes("400"), Proof = "FT9", ValueDate = house.Today };
+            new OutgoingFunding
+            {
+                Kind = FundingKind.Principal,
+                SourceId = "own",
+                Amount = Kes("400"),
+                Proof = "FT9",
+                ValueDate = house.Today,
+            };
         await lender.PostAsync(new Refund(lender.Project, back));
         await lender.PostAsync(new Refund(second.ProjectKey, back with { ReusesReference = true }));
         await AssertMatchesAsync("FT9", (house.Today, -800));

@@ -39,6 +39,7 @@ public sealed partial class ArrivalTests
         var connect = new ConnectRail("MPESA", $"{own.Sim.Url}",
             [.. MomoSim.MpesaSettings.Select(one => new RailSetting(one.Key, one.Value))]);
         await own.Lender.DoAsync(connect with { Callers = ["203.0.113.0/24"] });
+        Assert.Equal(["203.0.113.0/24"], (await own.Lender.DoAsync(connect)).Callers);
         Assert.Equal(HttpStatusCode.NotFound, await ReportAsync("A1", "5", "", own.Rail.ConfirmationUrl));
         var renewed = await own.Lender.DoAsync(connect with { Callers = ["127.0.0.1"], RenewAddress = true });
         Assert.Equal(HttpStatusCode.NotFound, await ReportAsync("A1", "5", "", own.Rail.ConfirmationUrl));

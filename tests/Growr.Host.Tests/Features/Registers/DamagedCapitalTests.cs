@@ -28,7 +28,8 @@ public sealed class DamagedCapitalTests
             house.Node.Checkpoints.Change(tenant, connection => connection.Run(damage));
             var refund = $$"""
                 mutation { refund(commandId: "{{house.NewCommand()}}", projectKey: "{{project}}", funding: {
-                  sourceId: "own", valueDate: "2026-01-12", amount: { amount: "1", currency: "KES" } }) { status } }
+                  sourceId: "own", kind: PRINCIPAL, valueDate: "2026-01-12",
+                  amount: { amount: "1", currency: "KES" } }) { status } }
                 """;
             Assert.Equal(Codes.Timeout, await house.Admin.CodeAsync(refund));
             await house.Admin.DataAsync(refund);

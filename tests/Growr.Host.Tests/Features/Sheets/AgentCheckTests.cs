@@ -28,8 +28,8 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
 
         var waiting = await Meeting.DoAsync(new CorrectSheet(sheet.Id, Meeting.Loans[2], Kes("550"), "She called."));
         Assert.Equal(SheetStatus.Waiting, waiting.Status);
-        Assert.Equal(Codes.Forbidden, await CodeOfAsync(Lender.DoAsync(new ApproveSheet(sheet.Id))));
-        await Meeting.DoAsync(new ApproveSheet(sheet.Id), Lender.SecondAdmin);
+        Assert.Equal(Codes.Forbidden, await CodeOfAsync(Lender.DoAsync(await Lender.ApprovalAsync(sheet.Id))));
+        await Meeting.DoAsync(await Lender.ApprovalAsync(sheet.Id), Lender.SecondAdmin);
         sheet = await Meeting.CorrectAsync(sheet, 1, 550);
 
         Assert.Equal(Amounts(0, 0, 0), await EachAsync(loan => loan.Penalties));
@@ -209,7 +209,7 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
         await PassAsync(1);
         Assert.Contains("has recorded KES 550.00", Assert.Single(await ToldAsync(Meeting.Members[1])));
 
-        await Meeting.DoAsync(new ApproveSheet(sheet.Id));
+        await Meeting.DoAsync(await Lender.ApprovalAsync(sheet.Id));
         Assert.Equal(Kes("11550"), (await Meeting.CashAsync()).Held);
         await BalancesAsync("11550");
     }

@@ -165,7 +165,7 @@ public sealed class CalendarTests(CashPhoneHouse house) : SheetStory(house), ICl
         await PenaltyBecomesAsync(50);
 
         await Meeting.DoAsync(new CorrectSheet(sheet.Id, Meeting.Loans[0], sheet.Lines[0].Due, "She has paid"));
-        await Lender.DoAsync(new ApproveSheet(sheet.Id), Lender.SecondAdmin);
+        await Lender.DoAsync(await Lender.ApprovalAsync(sheet.Id), Lender.SecondAdmin);
 
         await PenaltyBecomesAsync(0);
 

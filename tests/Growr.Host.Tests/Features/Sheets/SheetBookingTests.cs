@@ -119,8 +119,8 @@ public sealed class SheetBookingTests(CashPhoneHouse house) : SheetStory(house),
         var sheet = await Meeting.DoAsync(new OpenSheet(Meeting.Group.Id, dueOn));
 
         Assert.Equal(SheetStatus.Waiting, (await Meeting.DoAsync(Meeting.Filled(sheet, 550))).Status);
-        Assert.Equal(Codes.Forbidden, await CodeOfAsync(Meeting.DoAsync(new ApproveSheet(sheet.Id))));
-        await Meeting.DoAsync(new ApproveSheet(sheet.Id), Lender.SecondAdmin);
+        Assert.Equal(Codes.Forbidden, await CodeOfAsync(Meeting.DoAsync(await Lender.ApprovalAsync(sheet.Id))));
+        await Meeting.DoAsync(await Lender.ApprovalAsync(sheet.Id), Lender.SecondAdmin);
 
         Assert.Equal(Kes("0"), (await Lender.LoanAsync(key)).Schedule[0].Penalty);
         Assert.Equal(Kes("550"), (await Meeting.CashAsync()).Held);
@@ -170,7 +170,7 @@ public sealed class SheetBookingTests(CashPhoneHouse house) : SheetStory(house),
         [
             other.DoAsync(new OpenSheet(group, await Meeting.TodayAsync())), other.DoAsync(Meeting.Filled(sheet, 1)),
             other.DoAsync(new CorrectSheet(sheet.Id, Meeting.Loans[0], Kes("1"), "Less.")),
-            other.DoAsync(new ApproveSheet(sheet.Id)), other.DoAsync(new CancelSheet(sheet.Id, "Rain.")),
+            other.DoAsync(new ApproveSheet(sheet.Id, 1)), other.DoAsync(new CancelSheet(sheet.Id, "Rain.")),
             other.DoAsync(new MoveMeeting(sheet.Id, sheet.On.AddDays(1))),
             other.DoAsync(new ConfirmDeposit(Meeting.Agent.User, "SLIP")),
         ];
@@ -245,7 +245,7 @@ public sealed class SheetBookingTests(CashPhoneHouse house) : SheetStory(house),
         sheet = await Meeting.SendAsync(sheet, 550, 300, 550);
         Assert.Equal([true, false, false], sheet.Lines.Select(line => line.Problem is not null));
         Assert.Equal(Amounts(550, 550, 1100), await EachAsync(loan => loan.RepaidAmount));
-        await Meeting.DoAsync(new ApproveSheet(sheet.Id));
+        await Meeting.DoAsync(await Lender.ApprovalAsync(sheet.Id));
         Assert.Equal(Amounts(1100, 550, 1100), await EachAsync(loan => loan.RepaidAmount));
     }
 
@@ -298,7 +298,7 @@ public sealed class SheetBookingTests(CashPhoneHouse house) : SheetStory(house),
                 new ConfirmMonthClosing((await Lender.DoAsync(new ProposeMonthClosing(month))).Id), Lender.SecondAdmin);
 
         await Meeting.SendAsync(sheet, 550);
-        await Meeting.DoAsync(new ApproveSheet(sheet.Id));
+        await Meeting.DoAsync(await Lender.ApprovalAsync(sheet.Id));
         Assert.Equal(sheet.On, Assert.Single((await Lender.LoanAsync(Meeting.Loans[0])).Payments).On);
         Assert.InRange((await Lender.JournalAsync())
             .Single(one => one.Lines.Any(line => line.Account == LedgerAccount.Cash)).On, next, next.AddDays(8));

@@ -195,6 +195,7 @@ internal static class CapitalMoves
 
     public static OutgoingFunding Outgoing(Office office, Slip slip, Investor? to) => new()
     {
+        Kind = FundingKind.Principal,
         SourceId = to?.Source ?? "own",
         IntentId = to?.Contract[office].Id.Value,
         Amount = slip.Amount.Kes(),

@@ -177,7 +177,7 @@ internal static class SheetMoves
     {
         for (var approvals = 0; await office.AskAsync(new GetSheet(sheet.Id)) is { NeedsAdmin: true } now; approvals++)
             await (approvals < 2
-                ? office.DoAsync(new ApproveSheet(sheet.Id), office.Second)
+                ? office.DoAsync(new ApproveSheet(sheet.Id, (int)now.Version), office.Second)
                 : throw new FailedCheckException(Check, string.Concat(now.Lines.Select(line => line.Problem))));
     }
 

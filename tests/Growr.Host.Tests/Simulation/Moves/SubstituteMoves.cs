@@ -26,8 +26,9 @@ internal static class SubstituteMoves
             await office.DoAsync(new ReassignSheet(sheet, substitute.Id));
             await office.DoAsync(new SubmitSheet(sheet, [new(borrower.Loan[office], paid)], paid));
             // One approval books a sheet that waits, and another a line that looks like a double.
-            for (var left = 2; left > 0 && await office.AskAsync(new GetSheet(sheet)) is { NeedsAdmin: true }; left--)
-                await office.DoAsync(new ApproveSheet(sheet), office.Second);
+            for (var left = 2; left > 0; left--)
+                if (await office.AskAsync(new GetSheet(sheet)) is { NeedsAdmin: true } now)
+                    await office.DoAsync(new ApproveSheet(sheet, (int)now.Version), office.Second);
             if ((await office.DoAsync(new ReceiveCash(substitute.Id, paid))).ProposalId is not { } handover
                 || await office.TryAloneAsync(new ConfirmCashEntry(handover)))
                 throw new FailedCheckException("one admin", "she has received the cash of a sheet that she typed");

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
@@ -146,7 +147,8 @@ internal static class WalletMoves
         play.Tell($"{investor.Name} is paid 2,000.00 in bitcoin.");
         await play.BothAsync(PrepareAsync);
         var refunds = await play.BothAsync(async office =>
-            (await office.DoAsync(new OrderRefund(investor.Contract[office].Id, 2_000m.Kes()))).Key);
+            (await office.DoAsync(
+                new OrderRefund(investor.Contract[office].Id, 2_000m.Kes(), FundingKind.Principal))).Key);
         play.Tell("  Before it is sent, the investor asks for another address, which is declined and then confirmed.");
         var address = PayingOffice.WithChecksum($"0x{play.Today.DayNumber:x40}");
         await ChangeAddressAsync(play.Careless, investor.Contract[play.Careless], address);

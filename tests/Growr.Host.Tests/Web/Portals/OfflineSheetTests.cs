@@ -73,7 +73,7 @@ public sealed class OfflineSheetTests(Chromium chromium, ITestOutputHelper outpu
         await SendTwiceAsync();
 
         Assert.Equal(SheetStatus.Waiting, await StatusAsync());
-        await _meeting.DoAsync(new ApproveSheet(_sheet), Lender.SecondAdmin);
+        await _meeting.DoAsync(await Lender.ApprovalAsync(_sheet), Lender.SecondAdmin);
         var loans = (await Task.WhenAll(_meeting.Loans.Select(Lender.LoanAsync))).Select(FiguresOf).ToList();
         Assert.Equal(loans[Lines..], loans[..Lines]);
         Assert.Equal(Paid.Select(paid => Kes($"{paid}")), loans[..Lines].Select(loan => loan.Repaid));

@@ -89,8 +89,6 @@ internal sealed class ClaimsForm(Visit visit, CredentialCategory category)
 
     private string? Implied(ClaimField claim, Func<string, string> typed) => claim.Name switch
     {
-        // Two accounts are known to be one person by kind and number together.
-        "national_id_type" when typed("national_id_digest").Trim().Length is not (0 or DigestLength) => "NATIONAL_ID",
         "organization_name" when typed("organization_did").Length > 0 => null,
         _ when AgeOf(claim) is { } age && DateOnly.TryParseExact(typed("birthdate"), "O", out var born) =>
             born <= visit.Today.AddYears(-age) ? "true" : "false",

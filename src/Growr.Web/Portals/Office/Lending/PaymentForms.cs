@@ -71,13 +71,12 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
     }
 
     private Task ReturnAsync(PaymentDirection direction) => DoAsync(
-        new AddReturn(Key, direction, Amount, IsOfficeCash: Visit.DecidesAlone, IsCash: form["isCash"] == "yes"));
+        new AddReturn(Key, direction, Amount, IsCash: form["isCash"] == "yes"));
 
     private async Task TakeCashAsync()
     {
         await AskAsync(proof: null);
-        var request = new RequestPaymentCode(Key, Amount, ValueDate, Visit.DecidesAlone);
-        await DoAsync(request with { IsUnusual = Unusual is not null });
+        await DoAsync(new RequestPaymentCode(Key, Amount, ValueDate, IsUnusual: Unusual is not null));
     }
 
     private async Task TakeTransferAsync()

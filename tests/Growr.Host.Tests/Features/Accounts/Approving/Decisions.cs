@@ -103,7 +103,8 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
 
     private async Task<Confirm> WalletRefundAsync()
     {
-        var order = await DoAsync(new OrderRefund((await paying.InvestedAsync()).Id, Office.Of(900)));
+        var order =
+            await DoAsync(new OrderRefund((await paying.InvestedAsync()).Id, Office.Of(900), FundingKind.Principal));
         return By(new SendPayout(order.Key), IsToSign);
     }
 
@@ -192,7 +193,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
     }
 
     private async Task<Confirm> SheetAsync() =>
-        By(new ApproveSheet(await WaitingSheetAsync()), now => now.Status != SheetStatus.Waiting);
+        By(await Office.Lender.ApprovalAsync(await WaitingSheetAsync()), now => now.Status != SheetStatus.Waiting);
 
     private async Task<Confirm> CancellationAsync() => await TwiceAsync(
         new CancelSheet(await WaitingSheetAsync(), "It rained."), now => now.Status == SheetStatus.Cancelled);
@@ -239,6 +240,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         var paid = (await Office.AccountAsync()).Rows.Last(one => one.Row.IntentId == intent).Row;
         return await CapitalAsync(new Refund(Office.Project, new()
         {
+            Kind = FundingKind.Principal,
             SourceId = paid.FundingId!,
             IntentId = intent,
             Amount = Office.Of(900),
@@ -249,6 +251,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
 
     private async Task<Confirm> OwnRefundAsync() => await CapitalAsync(new Refund(Office.Project, new()
     {
+        Kind = FundingKind.Principal,
         SourceId = (await Office.AccountAsync()).Sources[0].Source.Id,
         Amount = Office.Of(900),
         Proof = "QK1234",
@@ -263,7 +266,14 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
     {
         var (source, today) = ((await Office.AccountAsync()).Sources[0].Source.Id, await Office.TodayAsync());
         var refund = await DoAsync(new ProposeRefund(Office.Project,
-            new() { SourceId = source, Amount = Office.Of(900), Proof = "QK1234", ValueDate = today }, "Urgent."));
+            new()
+            {
+                Kind = FundingKind.Principal,
+                SourceId = source,
+                Amount = Office.Of(900),
+                Proof = "QK1234",
+                ValueDate = today,
+            }, "Urgent."));
         return By(new ConfirmRefund(Office.Project, refund.Row.Key), now => now.Row.IsOutOfOrder);
     }
 

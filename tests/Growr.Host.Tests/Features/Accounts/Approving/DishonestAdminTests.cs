@@ -1,5 +1,6 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
@@ -114,8 +115,14 @@ public sealed class DishonestAdminTests(PayingHouse house) : IClassFixture<Payin
         }
         await AllAreRefusedAsync(new CancelLoan(loan, "Never paid."));
         var source = (await Office.AccountAsync()).Sources[0].Source.Id;
-        var withdrawal = await Lender.DoAsync(new Refund(Office.Project,
-            new() { SourceId = source, Amount = Office.Of(80_000), Proof = "QK1234", ValueDate = today }), _thief);
+        var withdrawal = await Lender.DoAsync(new Refund(Office.Project, new()
+        {
+            Kind = FundingKind.Principal,
+            SourceId = source,
+            Amount = Office.Of(80_000),
+            Proof = "QK1234",
+            ValueDate = today,
+        }), _thief);
         await AllAreRefusedAsync(new ConfirmFunding(Office.Project, withdrawal.Row.Key));
 
         Assert.Equal(before, await MoneyAsync());

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
@@ -159,7 +160,14 @@ internal sealed class OppositeStories : IAsyncLifetime
         var charge = new ProposeManualEntry(CashEntryKind.Charge, PaymentRail.Bank, Kes("50"), "QK200", today);
         await DoAsync(new RejectCashEntry((await DoAsync(charge)).Proposal!.Id));
         var refund = new ProposeRefund(
-            Project, new() { SourceId = "own", Amount = Kes("900"), Proof = "QK300", ValueDate = today }, "Urgent");
+            Project, new()
+            {
+                Kind = FundingKind.Principal,
+                SourceId = "own",
+                Amount = Kes("900"),
+                Proof = "QK300",
+                ValueDate = today,
+            }, "Urgent");
         await DoAsync(new RejectRefund(Project, (await DoAsync(refund)).Row.Key));
         await DoAsync(new ConfirmRefund(Project, (await DoAsync(refund)).Row.Key), _lender.SecondAdmin);
     }

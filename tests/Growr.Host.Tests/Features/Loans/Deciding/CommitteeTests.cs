@@ -42,6 +42,7 @@ public sealed class CommitteeTests : IAsyncLifetime
         await Office.DoAsync(new VoteAgainstLoan(key, "Her shop is too small"), _desk.Chege);
         Assert.Equal(Draft, await _desk.VoteAsync(key, _desk.Beth, "60000"));
         Assert.Equal(Codes.Conflict, await CodeAsync(new ApproveLoan(key, OfferVersion: 0), _desk.Amina));
+        Assert.Equal(Codes.Conflict, await CodeAsync(new ApproveLoan(key), _desk.Amina));
         var loan = await Office.DoAsync(new ApproveLoan(key, Kes("60000"), OfferVersion: 0), _desk.Amina);
 
         Assert.Equal(LoanStatus.Approved, loan.Status);

@@ -108,7 +108,7 @@ public sealed class FollowLoansTests(OpenHouse open) : IClassFixture<OpenHouse>
     {
         var proposed = await house.Admin.DataAsync(Mutation("proposeRefund", $$"""
             projectKey: "{{project}}", reason: "Leaves early", funding: { sourceId: "own", intentId: "{{intent}}",
-            amount: { amount: "5000", currency: "KES" }, valueDate: "2026-01-12" }
+            kind: PRINCIPAL, amount: { amount: "5000", currency: "KES" }, valueDate: "2026-01-12" }
             """, "row { key }"));
         var key = LendingHouse.TextOf(proposed, "proposeRefund", "row", "key");
         await house.SecondAdmin.DataAsync(

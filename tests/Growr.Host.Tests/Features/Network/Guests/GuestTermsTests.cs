@@ -52,7 +52,14 @@ public sealed class GuestTermsTests
         Assert.Equal((HealthState.Waived, today.AddDays(9)), (statement.Health!.State, statement.Health.WaivedUntil));
 
         var refund = await lender.PostAsync(new Refund(
-            key, new() { SourceId = "senior", Amount = Lender.Kes("1000"), Proof = "OUT-1000", ValueDate = today }));
+            key, new()
+            {
+                Kind = FundingKind.Principal,
+                SourceId = "senior",
+                Amount = Lender.Kes("1000"),
+                Proof = "OUT-1000",
+                ValueDate = today,
+            }));
         await lender.PostAsync(new RevertFunding(key, refund.Row.Key, "The account is closed", EnteredWrongly: false));
         Assert.Single(await ReadersAsync("did not reach you", count: 1));
 

@@ -130,7 +130,7 @@ internal sealed record Investment(Office Office, Account Investor, string Lender
 
     public Task<JsonElement> PayAsync(string way, int amount, string? proof = null) => Office.PostAsync(way, Project, $$"""
         funding: { sourceId: "{{Source}}", amount: {{Office.Kes(amount)}}, {{Intent}},
-          proof: "{{proof ?? Ids.NewRandom()}}", valueDate: "{{ValueDate.ToString("O")}}" }
+          kind: PRINCIPAL, proof: "{{proof ?? Ids.NewRandom()}}", valueDate: "{{ValueDate.ToString("O")}}" }
         """);
 
     private string Intent => $"intentId: \"{Seen.Text("intentId")}\"";

@@ -160,7 +160,7 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
         await MineAsync(2);
         Assert.Equal(Office.Of(0), await FundedAsync(intent));
         await MineAsync(1);
-        var refund = await Office.DoAsync(new OrderRefund(intent, Office.Of(400_000)));
+        var refund = await Office.DoAsync(new OrderRefund(intent, Office.Of(400_000), FundingKind.Principal));
         await SignAsync(await Office.DoAsync(new SendPayout(refund.Key, FeeRate: 20), Office.Lender.SecondAdmin));
 
         var paid = await PaidAsync(refund.Key, _investor, 400_000);

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Rails;
 using Growr.Features.Core;
 using Growr.Features.Rails;
@@ -24,7 +25,7 @@ public sealed class ForeignWalletTests(PayingHouse house) : IClassFixture<Paying
         await IsUnknownAsync(sent.Key.Value, key => new RenewPayout(new(key)));
         await IsUnknownAsync(sent.Key.Value, key => new SubmitSigned(new(key), sent.Psbt!));
         await IsUnknownAsync((await own.WaitingAsync()).Value, key => new SendPayouts([new(key)]));
-        await IsUnknownAsync(intent.Value, id => new OrderRefund(new(id), own.Office.Of(1_000)));
+        await IsUnknownAsync(intent.Value, id => new OrderRefund(new(id), own.Office.Of(1_000), FundingKind.Principal));
         await IsUnknownAsync(proposal, id => new ConfirmRail(rail.Name, id));
         await IsUnknownAsync(proposal, id => new RejectRail(rail.Name, id));
 

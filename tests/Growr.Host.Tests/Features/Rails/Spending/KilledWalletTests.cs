@@ -42,7 +42,8 @@ public sealed class KilledWalletTests(RegtestChain chain, ITestOutputHelper outp
         await chain.PayAsync(address, 900_000);
         await chain.MineAsync(6);
         await KillUntilAsync("intents.capital-noted");
-        await BeginAsync(office => office.DoAsync(new OrderRefund(intent, office.Of(300_000))), events: 1);
+        await BeginAsync(
+            office => office.DoAsync(new OrderRefund(intent, office.Of(300_000), FundingKind.Principal)), events: 1);
         await KillUntilAsync("spending.held");
         var sent = await InOfficeAsync(async office => await office.DoAsync(
             new SendPayout((await office.AskAsync(new ListWalletPayouts())).Edges[0].Node.Key, FeeRate: 2),

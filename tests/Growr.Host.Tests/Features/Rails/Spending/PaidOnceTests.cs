@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Funding;
@@ -211,7 +212,8 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
         var ((intent, _), lender) = (await office.InvestedAsync(), office.Office.Lender);
         var (first, second) = (await AdminAsync(), await AdminAsync());
         var ordered = await DoAsync(
-            first, "orderRefund", $$"""intentId: "{{intent}}", amount: { amount: "40000", currency: "SAT" }""");
+            first, "orderRefund",
+            $$"""intentId: "{{intent}}", kind: PRINCIPAL, amount: { amount: "40000", currency: "SAT" }""");
         Assert.Equal(("TO_APPROVE", "-"), (ordered.Text("status"), ordered.Text("loanKey")));
         var key = $"key: \"{ordered.Text("key")}\"";
         var sent = await DoAsync(second, "sendPayout", $"{key}, token: \"BTC\", feeRate: 2");
@@ -251,7 +253,7 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
     {
         var office = await house.OfficeAsync(Signature);
         var (intent, source) = await office.InvestedAsync();
-        var ordered = await office.FirstAsync(new OrderRefund(intent, office.Office.Of(40_000)));
+        var ordered = await office.FirstAsync(new OrderRefund(intent, office.Office.Of(40_000), FundingKind.Principal));
         var mined = Mined(await office.SecondAsync(new SendPayout(ordered.Key)));
         await office.SeeAsync(mined);
         return (office, await TypedAsync(office, intent, source, mined.Proof[..64]));
@@ -260,6 +262,7 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
     private static async Task<OutgoingFunding> TypedAsync(
         PayingOffice office, IntentId intent, string source, string proof) => new()
         {
+            Kind = FundingKind.Principal,
             SourceId = source,
             IntentId = intent.Value,
             Amount = office.Office.Of(40_000),

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
@@ -33,7 +34,8 @@ public sealed class PayoutBatchTests(PayingHouse house) : IClassFixture<PayingHo
     public async Task Payouts_that_cannot_go_together_are_refused_and_none_is_sent()
     {
         var refund =
-            await _office.FirstAsync(new OrderRefund((await _office.InvestedAsync()).Id, _office.Office.Of(900)));
+            await _office.FirstAsync(
+                new OrderRefund((await _office.InvestedAsync()).Id, _office.Office.Of(900), FundingKind.Principal));
         await RefusesAsync(Codes.Forbidden, _office.FirstAsync(new SendPayouts([_one, _two])));
         await RefusesAsync(Codes.NotFound, SendAsync(_one, new("unknown")));
         PaymentKey[][] wrong = [[], [_one, _one], [_one, await _office.WaitingAsync()], [_two, refund.Key]];
@@ -115,8 +117,8 @@ public sealed class PayoutBatchTests(PayingHouse house) : IClassFixture<PayingHo
     {
         var (own, other) = (_office.Office, Anvil.NewAddress());
         IntentId[] intents = [(await _office.InvestedAsync()).Id, (await _office.InvestedAsync(other)).Id];
-        var first = await _office.FirstAsync(new OrderRefund(intents[0], own.Of(40_000)));
-        var second = await _office.FirstAsync(new OrderRefund(intents[1], own.Of(25_000)));
+        var first = await _office.FirstAsync(new OrderRefund(intents[0], own.Of(40_000), FundingKind.Principal));
+        var second = await _office.FirstAsync(new OrderRefund(intents[1], own.Of(25_000), FundingKind.Principal));
         await RefusesAsync(Codes.Forbidden, _office.FirstAsync(new SendPayouts([first.Key, second.Key])));
         var psbt = Assert.Single((await SendAsync(first.Key, second.Key)).Select(one => one.Psbt).Distinct())!;
         await _office.FirstAsync(new SubmitSigned(second.Key, psbt));

@@ -135,13 +135,15 @@ public sealed class SpendingTests(PayingHouse house) : IClassFixture<PayingHouse
     {
         var office = await house.OfficeAsync(Signature);
         var ((intent, source), own) = (await office.InvestedAsync(), office.Office);
-        await RefusesAsync(Codes.LimitExceeded, office.FirstAsync(new OrderRefund(intent, own.Of(100_001))));
+        await RefusesAsync(
+            Codes.LimitExceeded, office.FirstAsync(new OrderRefund(intent, own.Of(100_001), FundingKind.Principal)));
         var today = await own.TodayAsync();
-        var ordered = await office.FirstAsync(new OrderRefund(intent, own.Of(40_000)));
+        var ordered = await office.FirstAsync(new OrderRefund(intent, own.Of(40_000), FundingKind.Principal));
         await RefusesAsync(Codes.Forbidden, office.FirstAsync(new SendPayout(ordered.Key)));
         var sent = await office.SecondAsync(new SendPayout(ordered.Key));
         await RefusesAsync(Codes.IllegalState, office.FirstAsync(new Refund(own.Project, new()
         {
+            Kind = FundingKind.Principal,
             SourceId = source,
             IntentId = intent.Value,
             Amount = sent.Amount,

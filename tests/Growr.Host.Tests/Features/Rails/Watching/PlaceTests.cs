@@ -171,6 +171,7 @@ public sealed class PlaceTests(WalletHouse house) : WatchedTests(house)
         var (other, (loan, borrower)) = (await CapitalAsync(), await Office.LoanAsync());
         var paid = PaymentOf((await Office.DoAsync(new AnnounceFunding(intent), investor)).PayTo);
         await SeeAsync(paid with { Confirmations = 1 });
+        await RefusedAsync(Codes.IllegalState, Office.DoAsync(new WithdrawIntent(intent), investor));
         await SeeAsync(other.Paid);
         await SeeAsync(PaymentOf(await Office.PayToAsync(Chain, loan, 500)));
 

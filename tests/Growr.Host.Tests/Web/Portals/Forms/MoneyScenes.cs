@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
@@ -30,7 +31,14 @@ internal static class MoneyScenes
         await scene.Walk.FromAsync(await scene.BrowserAsync(investor), "invest");
         await lender.DoAsync(new Fund(key, new() { Amount = Kes("700"), Proof = "HENS-2", ValueDate = scene.Today }));
         await lender.DoAsync(new ProposeRefund(key,
-            new() { SourceId = "own", Amount = Kes("100"), Proof = "HENS-3", ValueDate = scene.Today }, "It has left"));
+            new()
+            {
+                Kind = FundingKind.Principal,
+                SourceId = "own",
+                Amount = Kes("100"),
+                Proof = "HENS-3",
+                ValueDate = scene.Today,
+            }, "It has left"));
         await scene.SendAsync(admin, $"{office}/capital", "shut");
     }
 

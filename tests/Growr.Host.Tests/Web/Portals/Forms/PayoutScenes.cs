@@ -1,3 +1,4 @@
+using Growr.Actors.Funding;
 using Growr.Actors.Rails;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Spending;
@@ -48,7 +49,7 @@ internal static class PayoutScenes
         await scene.SendAsync(
             scene.Admin, $"office/projects/{office.Office.Project}/investors", "order", "kind=Principal", "amount=900");
         await office.FirstAsync(new SettlePayout((await office.ListedAsync())[^1]));
-        var refund = await office.FirstAsync(new OrderRefund(intent, office.Office.Of(9_000)));
+        var refund = await office.FirstAsync(new OrderRefund(intent, office.Office.Of(9_000), FundingKind.Principal));
         var page = $"office/money/payouts/{refund.Key}";
         (await browser.GetAsync("office/inbox")).Says("is to be sent");
         await scene.SendAsync(scene.Admin, page, "send");
