@@ -19,9 +19,9 @@ namespace Growr.Host.Tests.Web.Portals.Forms;
 public sealed class EveryFormTests(ITestOutputHelper output)
 {
     [Fact]
-    public async Task Every_form_is_refused_in_every_language_in_words_that_people_know()
+    public async Task Every_form_has_the_defaults_of_its_command_and_is_refused_in_words_that_people_know()
     {
-        var walk = new FormWalk();
+        var walk = new FormWalk { Defaults = new() };
         await OfficeScenes.PlayAsync(walk);
         await NostrScenes.PlayAsync(walk);
         await OutsideScenes.MobileMoneyAsync(walk);
@@ -52,7 +52,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await RecoveryScenes.PlayAsync(walk);
 
         output.WriteLine($"forms: {PageSources.Forms.Count()} in the sources, {walk.Refusals.Count} refusals read");
-        var faults = walk.Faults.Concat(walk.Unmet()).ToList();
+        var faults = walk.Faults.Concat(walk.Unmet()).Concat(walk.Defaults.Faults()).ToList();
         Assert.True(faults is [], string.Join('\n', faults));
         Assert.True(PageSources.Forms.Count() > 150, "The sources were not found.");
     }

@@ -20,6 +20,9 @@ internal sealed partial class FormWalk
     /// <summary>Every refusal, in English.</summary>
     public SortedSet<string> Refusals { get; } = [];
 
+    /// <summary>Null unless the walk also compares the defaults of each form.</summary>
+    public FormDefaults? Defaults { get; init; }
+
     public IEnumerable<string> Unmet()
     {
         var met = _met.GroupBy(one => one.Page, one => one.Kind).SelectMany(page =>
@@ -53,9 +56,15 @@ internal sealed partial class FormWalk
         var route = PortalPages.Find($"/{place.TrimStart('/').Split('?', '#')[0]}")!;
         Read(shown, route.Template);
         foreach (var form in ShownForm.In(shown.Html))
-            if (_met.Add((form.Kind == "out" ? typeof(Growr.Web.Portals.Shell) : route.Page, form.Kind,
+        {
+            if (!_met.Add((form.Kind == "out" ? typeof(Growr.Web.Portals.Shell) : route.Page, form.Kind,
                 string.Join(' ', form.Inputs.Where(one => one.IsTyped).Select(one => one.Name)))))
-                await RefuseAsync(person, form.Action ?? place, form, $"{route.Template}, form {form.Kind}");
+                continue;
+            var name = $"{route.Template}, form {form.Kind}";
+            if (Defaults is not null)
+                await Defaults.CompareAsync(person, form.Action ?? place, form, name);
+            await RefuseAsync(person, form.Action ?? place, form, name);
+        }
         return shown;
     }
 

@@ -43,7 +43,10 @@ internal sealed partial record ShownForm(string Name, string? Action, List<Shown
                 "select" => options.Select(option => Attribute(option, "value")).FirstOrDefault(),
                 "checkbox" or "radio" when !isRequired && Attribute(tag, "checked") is null => null,
                 _ => Attribute(tag, "value") ?? WebUtility.HtmlDecode(inner),
-            });
+            })
+        {
+            FirstChoice = options.Select(option => Attribute(option, "value")).FirstOrDefault(value => value is not ""),
+        };
     }
 
     private static string? Attribute(string tag, string name) =>
@@ -64,6 +67,9 @@ internal sealed partial record ShownForm(string Name, string? Action, List<Shown
     /// </summary>
     internal sealed record Input(string Name, string Type, bool IsRequired, string? Value)
     {
+        /// <summary>For a list that begins empty; null for other fields.</summary>
+        public string? FirstChoice { get; init; }
+
         public bool IsTyped => Type is not ("hidden" or "select" or "checkbox" or "radio");
     }
 }
