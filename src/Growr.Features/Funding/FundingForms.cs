@@ -51,8 +51,8 @@ internal sealed record OutgoingFunding
     /// <summary>The amount, more than zero, in the project's currency.</summary>
     public required Money Amount { get; init; }
 
-    /// <summary>What the money is: PRINCIPAL or YIELD.</summary>
-    public required FundingKind Kind { get; init; }
+    /// <summary>What the money is; by default PRINCIPAL.</summary>
+    public FundingKind Kind { get; init; }
 
     /// <summary>ID of the intent that is repaid.</summary>
     public string? IntentId { get; init; }

@@ -19,9 +19,8 @@ internal sealed record Confirmation(
         var (payment, loan) = await call.PaymentAsync(Key);
         if (!isMeant(payment.Facts.Direction))
             throw RefusedError.NotFound("No such payment.");
-        // A guarantor's cash is between her and the staff. Cash that goes back is charged to whoever enters its code.
-        if (call.Scope == Scope.Confirming && payment.Facts is
-            { Guarantee: not null } or { Direction: not (PaymentDirection.Disbursement or PaymentDirection.Repayment) })
+        // A guarantor's cash is between her and the staff.
+        if (payment.Facts.Guarantee is not null && call.Scope == Scope.Confirming)
             throw new RefusedError(Codes.Forbidden, "Your kind of account may not do this.");
         Input.Either(Code, Proof);
         if (Code is not null && ValueDate is not null)

@@ -11,19 +11,22 @@ namespace Growr.Features.Sheets;
 /// each approves the other's part.
 /// </summary>
 /// <param name="Id">ID of the sheet.</param>
-/// <param name="ExpectedVersion">The version that you have read; CONFLICT if the sheet has changed since.</param>
+/// <param name="ExpectedVersion">The version that you have read; CONFLICT if the sheet has changed since. It is
+/// required once a line has been corrected.</param>
 [Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
-internal sealed record ApproveSheet(string Id, int ExpectedVersion) : ApprovingCommand<ShownSheet>
+internal sealed record ApproveSheet(string Id, int? ExpectedVersion = null) : ApprovingCommand<ShownSheet>
 {
     protected override async Task<ShownSheet> RunAsync(Call call)
     {
         var sheet = await call.SheetAsync(Id);
         var isNew = sheet.NeedsAdmin && !await call.Node.Entities.HasDone(call.SheetIdOf(Id), call.Command);
+        if (isNew && ExpectedVersion is null && sheet.Holds.Contains(SheetHold.LineCorrected))
+            throw RefusedError.Invalid("expectedVersion", "A line was corrected. Give the version that you have read.");
         var admins = isNew ? await ApprovedAsync(call, sheet.EnteredBy) : [];
         var doubles = await call.DoublesAsync(
             sheet, sheet.Lines.Where(line => line.IsToBook).Select(line => line.With(line.Paid)));
         return await call.ChangeAsync(new SheetCommands.ApproveSheet(
-            call.SheetIdOf(Id), call.Command, call.User, ExpectedVersion, admins, doubles));
+            call.SheetIdOf(Id), call.Command, call.User, ExpectedVersion ?? sheet.Version, admins, doubles));
     }
 
     /// <summary>The admins whose entries the caller approves. What only the agent has entered takes any one admin.

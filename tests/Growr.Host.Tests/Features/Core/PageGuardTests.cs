@@ -74,20 +74,7 @@ public sealed class PageGuardTests(WalletHouse house) : IAsyncLifetime, IClassFi
     }
 
     [Fact]
-    public async Task A_refund_to_an_investor_must_say_whether_it_is_principal_or_yield()
-    {
-        var source = (await _office.AccountAsync()).Sources[0].Source.Id;
-
-        var refused = await Assert.ThrowsAsync<RefusedError>(() => SendAsync<Refund>($$"""
-            { "projectKey": "{{_office.Project}}", "funding": { "sourceId": "{{source}}", "proof": "OUT 1",
-              "amount": { "amount": "900", "currency": "KES" }, "valueDate": "{{Today:O}}" } }
-            """));
-
-        Assert.Equal(Codes.Validation, refused.Refusal.Code);
-    }
-
-    [Fact]
-    public async Task Staff_confirm_a_cash_refund_and_take_it_from_the_office_if_they_hold_too_little()
+    public async Task Staff_take_a_cash_refund_from_the_office_if_they_hold_too_little()
     {
         var (loan, member) = await _office.SignedAsync(6_000, new(PaymentRail.Cash, null));
         var payout = await Lender.DoAsync(new AddDisbursement(loan));
@@ -97,7 +84,6 @@ public sealed class PageGuardTests(WalletHouse house) : IAsyncLifetime, IClassFi
         var refund = await Lender.DoAsync(new AddReturn(loan, PaymentDirection.Refund, Kes("1000")));
         var confirm = new ConfirmReturn(refund.Key, await Lender.WaitingCodeAsync(member));
 
-        Assert.Equal(Codes.Forbidden, (await Lender.RefusalAsync(confirm, member.Caller)).Code);
         Assert.True((await Lender.DoAsync(confirm, Lender.SecondAdmin)).Facts.IsFromOffice);
     }
 

@@ -205,7 +205,7 @@ public sealed class PayoutTargetTests(LendingHouse house)
         await house.SignedAsync(borrower, loan);
         var payment = LendingHouse.TextOf(await house.Admin.DataAsync($$"""mutation { addDisbursement(commandId: "{{house.NewCommand()}}", loanKey: "{{loan}}") { key } }"""), "addDisbursement", "key");
         await house.SecondAdmin.DataAsync($$"""mutation { confirmDisbursement(commandId: "{{house.NewCommand()}}", key: "{{payment}}", proof: "{{house.NewCommand()}}") { status } }""");
-        await house.Admin.DataAsync($$"""mutation { addRepayment(commandId: "{{house.NewCommand()}}", loanKey: "{{loan}}", rail: BANK, amount: { amount: "30000", currency: "KES" }, isMeant: true, proof: "{{house.NewCommand()}}") { key } }""");
+        await house.Admin.DataAsync($$"""mutation { addRepayment(commandId: "{{house.NewCommand()}}", loanKey: "{{loan}}", rail: BANK, amount: { amount: "30000", currency: "KES" }, isUnusual: true, proof: "{{house.NewCommand()}}") { key } }""");
         return loan;
     }
 

@@ -22,7 +22,7 @@ internal sealed record RunningLoan(LendingHouse House, ApiClient Borrower, strin
 
     public async Task RepayAsync(string amount)
     {
-        var cash = $$"""loanKey: "{{Key}}", amount: { amount: "{{amount}}", currency: "KES" }, isMeant: true""";
+        var cash = $$"""loanKey: "{{Key}}", amount: { amount: "{{amount}}", currency: "KES" }, isUnusual: true""";
         var payment = LendingHouse.TextOf(
             await House.Agent.DataAsync(TestGuest.Mutation("requestPaymentCode", cash, "key")),
             "requestPaymentCode", "key");
