@@ -56,7 +56,9 @@ public sealed record ApprovalRule([CallerMemberName] string Name = "")
         ChangingAccount = new() { IsHeldAfterReset = true },
         LooseningCommittee = new(),
         RelaxingPolicy = new(),
-        CorrectingClock = new();
+        CorrectingClock = new(),
+        ErasingEarly = new(),
+        HandingBackEarly = new();
 
     public static Refusal OrdererIsGone => new(Codes.IllegalState,
         "The admin who ordered this payment has left or is blocked. Stop the payment, and order it again.");

@@ -7,12 +7,13 @@ using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 using Growr.Features.MemberFiles;
 using Growr.Features.OpenId;
+using Growr.Features.Payments;
 
 namespace Growr.Features.Erasures;
 
 /// <summary>
 /// Destroys your record with its key and all credentials, in every copy. Refused while you have an open loan or are
-/// owed money, after a loan was written off, and for 30 days after a repayment by bank or mobile money was entered.
+/// owed money, after a loan was written off, and for up to 30 days while a repayment can bounce.
 /// </summary>
 [Needs(Act.ReadCreditRecord), Essential, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record EraseRecord : Command<bool>
@@ -32,7 +33,7 @@ internal sealed record EraseRecord : Command<bool>
         if (await call.Get<FundedLoans>().IsAnyUnsettledAsync(loans))
             throw new RefusedError(Codes.IllegalState, "The organization still owes you credit, cash-back or a "
                 + "deposit, and needs your record to pay it. Ask the office for the money first.");
-        if (await RecentRepayments.CanBounceAsync(call, loans))
+        if (await call.Get<RecentRepayments>().CanBounceAsync(loans))
             throw new RefusedError(Codes.IllegalState, "A repayment of the last 30 days could still bounce, so "
                 + "nothing is erased yet. Ask again later, or ask the office to erase your account.");
         if (await call.Get<Guarantors>().IsAnyOpenAsync(call.Tenant, call.User))

@@ -7,6 +7,6 @@ namespace Growr.Features.Erasures;
 internal sealed class ErasuresFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<IErasureGuard, DebtGuard>()
+        .Service<IErasureGuard, DebtGuard>().Add(ErasureProposal.Kind)
         .Service<Retention>(on => [() => on.Gossip?.IsOldest != false]).Scheduled<Retention>();
 }

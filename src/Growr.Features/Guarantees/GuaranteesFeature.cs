@@ -11,7 +11,7 @@ namespace Growr.Features.Guarantees;
 internal sealed class GuaranteesFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<IErasureGuard, GuaranteeGuard>().Add(GuaranteeLimitProposal.Kind)
+        .Service<IErasureGuard, GuaranteeGuard>().Add(GuaranteeLimitProposal.Kind).Add(HandBackProposal.Kind)
         .DeletedWithAccount((db, user) => db.Set<GuaranteeLoanRow>().Where(row => row.UserId == user))
         .DeletedWithAccount((db, user) => db.Set<GuaranteeLimitRow>().Where(row => row.UserId == user))
         .DeletedWithAccount((db, user) => db.Set<CollateralRow>().Where(row => row.UserId == user))

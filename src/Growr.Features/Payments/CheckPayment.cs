@@ -24,7 +24,8 @@ internal sealed record CheckPayment(PaymentKey Key) : Query<PaymentCheck>
             phone ?? (facts.Target is { } box ? await call.Get<PayoutTargets>().OpenedAsync(call.Tenant, box) : null),
             phone is not null && !isOwn,
             await call.Get<Approvals>().RefusalAsync(call, order) is null,
-            obstacle is null ? null : call.Caller.Language.Say(obstacle.ToPhrase()));
+            obstacle is null ? null : call.Caller.Language.Say(obstacle.ToPhrase()),
+            await call.Get<RefundGuard>().CanBounceAsync(call, facts));
     }
 }
 
@@ -34,7 +35,10 @@ internal sealed record CheckPayment(PaymentKey Key) : Query<PaymentCheck>
 /// <param name="IsSecondPerson">False if the approval policy does not let you confirm this payment: `sendPayout`
 /// refuses you then.</param>
 /// <param name="Obstacle">Why the money must not be sent now, in words; null if nothing speaks against it.</param>
-public sealed record PaymentCheck(string? Target, bool IsOtherPhone, bool IsSecondPerson, string? Obstacle)
+/// <param name="CanBounce">For a refund: true while a repayment of the loan can still bounce. Only an admin can then
+/// confirm it.</param>
+public sealed record PaymentCheck(
+    string? Target, bool IsOtherPhone, bool IsSecondPerson, string? Obstacle, bool CanBounce)
 {
     public override string ToString() => "check of a payment";
 }

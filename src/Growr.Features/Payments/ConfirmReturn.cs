@@ -4,7 +4,10 @@ using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Payments;
 
-/// <summary>Confirms money that another person gives back to the borrower.</summary>
+/// <summary>
+/// Confirms money that another person gives back to the borrower. FORBIDDEN for agents and borrowers while a repayment
+/// of the loan can bounce.
+/// </summary>
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Code">The borrower's code, for cash.</param>
 /// <param name="Proof">Reference of the payment at the provider or the bank, for all other rails. For cash of an

@@ -13,6 +13,7 @@ internal sealed class PaymentsFeature : IFeature
         .Service<CashCodes>().Service<PayoutObstacles>()
         .Service<HandEntries>().Service<ReusedReferences>().Service<IErasureGuard, HeldCashGuard>()
         .Service<UndividedTransfers>().Service<IEntryGuard, SettlementGuard>()
+        .Service<RecentRepayments>().Service<IEntryGuard, RefundGuard>()
         .Service<IDeletionGuard, HeldMoneyGuard>()
         .Carried(carrying => carrying.NewKeys<PaymentEvents.PaymentAdded>("payment"))
         .Travels("undivided_transfers", "undated_repayments")

@@ -22,7 +22,7 @@ internal sealed class RailsFeature : IFeature
         .Service<IPaybills, RailAccounts>().Service<RailReports>().Service<RestoreHolds>()
         .Service<ArrivalProcessor>().Service<PromptProcessor>().Service<PayoutProcessor>()
         .Service<LoanFinder>()
-        .Service<AlikeRepayments>().Service<DividedArrivals>()
+        .Service<AlikeRepayments>().Service<DividedArrivals>().Service<IProviderChecks, CheckedArrivals>()
         .Service<IBorrowerData, ErasedPayers>().Service<ILedgerSource, UnmatchedPostings>()
         .Service<RailRefusals>().Service<RefusedPrompts>().Service<ProviderConnections>()
         .Job<MobileMoney>().Cursor(MobileMoney.Cursor).Job<RailMetrics>()

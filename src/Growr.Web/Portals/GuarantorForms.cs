@@ -37,7 +37,7 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
         "addCollateral" => DoAsync(new AddCollateral(loan.Key, form.Choice<CollateralKind>("kind"),
             form.Text("identifier"), form.Amount("value", loan.ContractAmount.Currency), form.Day("valuedOn"),
             form.Percent("cover")), T["The item is pledged."]),
-        "handBack" => DoAsync(new HandBackCollateral(loan.Key, Number), T["It no longer secures this loan."]),
+        "handBack" => HandBackAsync(),
         "releaseItem" => DoAsync(new ReleaseCollateral(loan.Key, Number, form.Text("reason")), visit.Proposed),
         "sellItem" => DoAsync(
             new ReleaseCollateral(loan.Key, Number, form.Text("reason"), new(form.Id("paymentKey"))), visit.Proposed),
@@ -54,6 +54,14 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
         int.TryParse(form.Key, CultureInfo.InvariantCulture, out var number) ? number : throw form.Unknown;
 
     private Money Amount => form.Amount("amount", loan.ContractAmount.Currency);
+
+    private async Task HandBackAsync()
+    {
+        var after = await visit.DoAsync(new HandBackCollateral(loan.Key, Number));
+        visit.Done(said: new LoanItem(loan.Key, Number).In(after)?.Status == CollateralStatus.ToHandBack
+            ? T["A repayment can still bounce. Keep the item until this is approved in the inbox."]
+            : T["It no longer secures this loan."]);
+    }
 
     private async Task TransferAsync()
     {

@@ -2,10 +2,10 @@ using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Features.Core;
-using Growr.Features.Erasures;
 using Growr.Features.Imports;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Backup;
@@ -27,7 +27,7 @@ public sealed class ErasedPayerTests
         var proof = await house.PayAsync(new { @ref = "ln 204", amount = 10, msisdn = "254799000001" });
         Assert.NotNull((await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Reference);
         var old = TestBackup.Of(data);
-        await lender.DoAsync(new EraseUser(owner.Id));
+        await lender.EraseAsync(owner.Id);
         Assert.Null((await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Reference);
 
         (old with { Keys = TestBackup.Of(data).Keys }).Restore(folder.Path);

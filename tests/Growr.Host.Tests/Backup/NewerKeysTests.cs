@@ -8,6 +8,7 @@ using Growr.Features.Investing;
 using Growr.Features.Loans;
 using Growr.Features.Operating;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
@@ -40,7 +41,7 @@ public sealed class NewerKeysTests
         await DoAsync(later, "eraseUser", $"secret: \"{ApiClient.Pin}\"", "{ userId }");
         await SettleAsync(house.Admin, loan);
         await RefundAsync(house, erased, loan);
-        await DoAsync(house.Admin, "eraseUser", $"userId: \"{ids[0]}\"", "{ userId }");
+        await house.Admin.EraseEarlyAsync(ids[0].Value, house.SecondAdmin);
         await DoAsync(renewed, "eraseRecord");
         await DoAsync(renewed, "createWallet", "", "{ did }");
         await DoAsync(rotated, "rotateRecordKey", "", "{ did }");
@@ -102,7 +103,7 @@ public sealed class NewerKeysTests
             amount: { amount: "{{LendingHouse.TextOf(due, "loan", "creditBalance", "amount")}}", currency: "KES" }
             """, "{ key }"), "addReturn", "key");
         var code = await LendingHouse.CodeAsync(borrower, key);
-        await DoAsync(house.Agent, "confirmReturn", $"key: \"{key}\", code: \"{code}\"", "{ key }");
+        await DoAsync(house.SecondAdmin, "confirmReturn", $"key: \"{key}\", code: \"{code}\"", "{ key }");
     }
 
     private static Task<JsonElement> DoAsync(

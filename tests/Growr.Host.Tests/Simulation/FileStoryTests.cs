@@ -1,3 +1,4 @@
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Erasures;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
@@ -16,7 +17,7 @@ public sealed class FileStoryTests
 
         Assert.True(plays.TrueForAll(play => play.Failure is null), string.Join("\n\n", plays));
         Type[] wanted =
-            [typeof(VoteAgainstLoan), typeof(ProposeManualEntry), typeof(EraseUser), typeof(WithdrawErasure)];
+            [typeof(VoteAgainstLoan), typeof(ProposeManualEntry), typeof(ConfirmProposal), typeof(WithdrawErasure)];
         Assert.Empty(wanted.Except(node.Accepted));
     }
 

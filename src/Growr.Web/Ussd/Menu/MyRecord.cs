@@ -110,7 +110,7 @@ internal static class MyRecord
         }
         catch (RefusedError refused) when (refused.Refusal is { Code: Codes.IllegalState, Retryable: false })
         {
-            var couldBounce = refused.Refusal.Message == RecentRepayments.CouldBounce.Message;
+            var couldBounce = refused.Refusal.Message == DebtGuard.CouldBounce.Message;
             return d.Ask(couldBounce ? "rec.del.wait" : "rec.del.loan", [], choice =>
                 choice == "1" ? StayAsync() : choice == "0" ? d.End("bye") : Step.NotUnderstood);
         }

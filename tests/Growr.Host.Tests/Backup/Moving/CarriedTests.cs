@@ -9,7 +9,6 @@ using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Credentials;
-using Growr.Features.Erasures;
 using Growr.Features.Imports;
 using Growr.Features.Investing;
 using Growr.Features.Loans;
@@ -17,6 +16,7 @@ using Growr.Features.Network.Partners;
 using Growr.Features.Newcomers;
 using Growr.Features.Nostr;
 using Growr.Features.Payments;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.OpenId;
 using Growr.Node.Jobs;
@@ -207,7 +207,7 @@ public sealed class CarriedTests(PostgresServer server) : IAsyncDisposable
     private async Task RepayAndEraseAsync(LoanKey loan, ActorId borrower)
     {
         await RepayAsync(loan);
-        await _lender.DoAsync(new EraseUser(borrower));
+        await _lender.EraseAsync(borrower);
     }
 
     private async Task RepayAsync(LoanKey loan)

@@ -59,7 +59,44 @@ public sealed class CollateralStoryTests(LendingHouse house)
         await lender.PayOffAsync(first);
         Assert.Equal(Codes.Duplicate, (await lender.RefusalAsync(again)).Code);
         await lender.DoAsync(new HandBackCollateral(first, 1));
+        await lender.DoAsync(await lender.ConfirmationAsync(), lender.SecondAdmin);
         Assert.Equal(2, (await lender.DoAsync(again)).Collateral!.Value.Length);
+    }
+
+    [Theory]
+    [InlineData("KMDA 123B", "Motorbike KMDA 123B")]
+    [InlineData("Motorbike KMDA 123B", "kmda-123b")]
+    public async Task A_number_that_contains_an_open_one_or_is_part_of_it_is_refused(string pledged, string typed)
+    {
+        var lender = await SecuredAsync(await FoundAsync(house.Gate, number: NextNumber(), hasProject: false));
+        var first = (await lender.ApplyAsync(await lender.BorrowerAsync(), lender.Project, "50000")).Key;
+        var second = (await lender.ApplyAsync(await lender.BorrowerAsync(), lender.Project, "50000")).Key;
+        var item = await MotorbikeAsync(lender, first) with { Identifier = pledged, Value = Kes("50000") };
+        await lender.DoAsync(item);
+        await lender.DoAsync(new ApproveLoan(first));
+        var again = item with { LoanKey = second, Identifier = typed };
+
+        Assert.Equal(Codes.Duplicate, (await lender.RefusalAsync(again)).Code);
+
+        await lender.DoAsync(new CancelLoan(first, "Not needed"));
+        await lender.DoAsync(new HandBackCollateral(first, 1));
+        Assert.Single((await lender.DoAsync(again)).Collateral!.Value);
+    }
+
+    [Fact]
+    public async Task On_the_day_of_a_cheque_an_item_goes_back_only_with_a_second_admin()
+    {
+        var lender = await SecuredAsync(await FoundAsync(house.Gate, number: NextNumber(), hasProject: false));
+        var loan = await PledgedAsync(lender, await lender.BorrowerAsync());
+        await lender.PayOffAsync(loan);
+
+        var waiting = await lender.DoAsync(new HandBackCollateral(loan, 1));
+
+        Assert.Equal(CollateralStatus.ToHandBack, waiting.Collateral!.Value[0].Status);
+        var confirm = await lender.ConfirmationAsync();
+        Assert.Equal(Codes.Forbidden, (await lender.RefusalAsync(confirm)).Code);
+        await lender.DoAsync(confirm, lender.SecondAdmin);
+        Assert.Equal(CollateralStatus.HandedBack, (await lender.LoanAsync(loan)).Collateral!.Value[0].Status);
     }
 
     [Fact]

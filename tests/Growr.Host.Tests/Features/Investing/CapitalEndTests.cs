@@ -95,6 +95,7 @@ public sealed class CapitalEndTests(LendingHouse house)
         Assert.Equal("INSUFFICIENT_FUNDS", await _sandbox.Admin.CodeAsync(await RefundAsync("YIELD", "400")));
         await _sandbox.Admin.DataAsync(await RefundAsync("PRINCIPAL", "50000"));
         await _sandbox.Admin.DataAsync(await RefundAsync("YIELD", "200"));
+        await _sandbox.MoveAsync((await _sandbox.TodayAsync()).AddDays(30));
         await GiveBackAsync(borrowed, "CASHBACK", "200");
         Assert.Equal("0.00", await AmountAsync(_sandbox.Admin, $"planRepayment(projectKey: \"{_project}\")", "cash"));
         await investor.DataAsync(erase);

@@ -28,7 +28,7 @@ public sealed class EarlyErasureTests(LendingHouse house)
 
         Assert.Contains("could still bounce", ofRecord.Message, StringComparison.Ordinal);
         Assert.Contains("bounce, so nothing is erased yet, and no new", ofAccount.Message, StringComparison.Ordinal);
-        await lender.DoAsync(new EraseUser(member.Id));
+        await lender.EraseAsync(member.Id);
     }
 
     [Fact]

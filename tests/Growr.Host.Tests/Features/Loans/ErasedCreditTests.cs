@@ -26,7 +26,7 @@ public sealed class ErasedCreditTests
         var refund = new AddReturn(loan, PaymentDirection.Refund, (await lender.LoanAsync(loan)).CreditBalance);
         var wrong = await office.DoAsync(refund);
         await office.DoAsync(new ConfirmReturn(wrong.Key, await CodeAsync(wrong)), lender.SecondAdmin);
-        await office.DoAsync(new EraseUser(member.Id));
+        await lender.EraseAsync(member.Id);
         await office.DoAsync(new ReversePayment(wrong.Key, "It was never handed over.", EnteredWrongly: false));
         await office.DoAsync(
             new ReversePayment(wrong.Key, "It was never handed over.", EnteredWrongly: false), lender.SecondAdmin);

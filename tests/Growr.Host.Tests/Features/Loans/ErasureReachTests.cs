@@ -4,6 +4,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Features.Loans;
 using Growr.Host.Tests.Features.Documents;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
@@ -53,7 +54,7 @@ public sealed class ErasureReachTests(LendingHouse house) : IClassFixture<Lendin
         Assert.Equal("ILLEGAL_STATE", await house.Admin.CodeAsync(await EraseAsync(borrower)));
 
         await house.PaidOffAsync(loan, later);
-        await borrower.DataAsync(EraseMe());
+        await house.Admin.EraseEarlyAsync(await borrower.IdAsync(), house.SecondAdmin);
     }
 
     [Fact]
@@ -134,7 +135,8 @@ public sealed class ErasureReachTests(LendingHouse house) : IClassFixture<Lendin
             loanKey: "{{key}}", rail: BANK, proof: "LAST",
             amount: { amount: "{{TextOf(payoff, "getPayoff", "amount", "amount")}}", currency: "KES" }
             """));
-        await admin.DataAsync(Change("eraseUser", $"userId: \"{TextOf(loan, "borrower", "id")}\""));
+        await admin.EraseEarlyAsync(TextOf(loan, "borrower", "id"),
+            await house.MemberAsync("ORIGINATOR_ADMIN", "eraser@importing.example", by: admin));
         Assert.Null(TextOf(await admin.DataAsync(read), "loan", "reference"));
         Assert.Empty((await admin.DataAsync(search)).GetProperty("loans").Nodes());
         Assert.Empty(await ExportedWithAsync(admin, "M7771-Auma"));

@@ -1,5 +1,5 @@
-using Growr.Features.Erasures;
 using Growr.Host.Tests.Features.Core.Pictures;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
@@ -44,7 +44,7 @@ public sealed class FileBrowserTests(Chromium chromium)
         await admin.GoAsync("office/settings/data");
         await admin.GoAsync($"office/people/{member.Id}/file?reason=Visit");
         await lender.RepaidLoanAsync(member);
-        await lender.DoAsync(new EraseUser(member.Id));
+        await lender.EraseAsync(member.Id);
         await admin.GoAsync("office/retained");
         await admin.SendAsync("find", "number=28417735");
         await admin.SeesAsync("Kanyagwal");

@@ -11,6 +11,7 @@ using Growr.Features.Registers;
 using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Backup.Moving;
 using Growr.Host.Tests.Features.Documents;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Custody;
@@ -35,7 +36,7 @@ public sealed class RetentionTests
         var paper = (await lender.AskAsync(new GetLoanAgreement(loan)))!;
         Assert.Contains("have passed since your last loan or guarantee ended: 7.",
             DocumentSamples.TextOf(new(paper.Title, Convert.FromBase64String(paper.Content))));
-        await lender.DoAsync(new EraseUser(member.Id));
+        await lender.EraseAsync(member.Id);
 
         foreach (var number in (string[])["28417735", ShortNumber.Of(loan.Value), loan.Value])
             Assert.Equal("Halima Njeri",
@@ -81,14 +82,14 @@ public sealed class RetentionTests
 
         foreach (var member in (Member[])[earlier, released, withoutLoan])
         {
-            Assert.Null((await lender.DoAsync(new EraseUser(member.Id))).RetainedUntil);
+            Assert.Null((await lender.EraseAsync(member.Id)).RetainedUntil);
             Assert.Equal(Codes.NotFound, await RefusalAsync(() => lender.RetainedAsync(member.Id)));
         }
         await lender.DoAsync(new EraseRecord(), twice.Caller);
         await lender.DoAsync(new CreateWallet(), twice.Caller);
         // An erasure that is cut short and repeated finds the member's own file gone.
         await host.Node.Get<RetainedFiles>().EraseAsync(await lender.AskAsync(new GetMe(), twice.Caller));
-        Assert.Equal(new DateOnly(2031, 1, 15), (await lender.DoAsync(new EraseUser(twice.Id))).RetainedUntil);
+        Assert.Equal(new DateOnly(2031, 1, 15), (await lender.EraseAsync(twice.Id)).RetainedUntil);
         var retained = await lender.RetainedAsync(twice.Id);
         Assert.Equal(("1002", card.Id), (retained.IdNumber, Assert.Single(retained.Attachments).Id));
         Assert.Equivalent((LoanKey[])[first, second], retained.Loans.Select(loan => loan.Key), strict: true);
@@ -105,7 +106,7 @@ public sealed class RetentionTests
         var full = await BackUpAsync(host);
         await lender.DoAsync(new RemoveAttachment(staying.Id, payslip.Id));
         var added = await lender.AttachAsync(staying.Id, Pdf("New", Upload.BytesMax - 100));
-        await lender.DoAsync(new EraseUser(leaving.Id));
+        await lender.EraseAsync(leaving.Id);
 
         var difference = await BackUpAsync(host, full);
 
@@ -129,7 +130,7 @@ public sealed class RetentionTests
         var later = await BackUpAsync(host);
         Assert.Empty(Readable(stolen.Keys, later));
         Assert.Equal([2, 3], Readable(later.Keys, stolen, later).Select(file => file.Attachments.Length));
-        await lender.DoAsync(new EraseUser(member.Id));
+        await lender.EraseAsync(member.Id);
         Assert.Empty(Readable((await BackUpAsync(host)).Keys, stolen, later));
     }
 
@@ -143,7 +144,7 @@ public sealed class RetentionTests
         var (member, card, payslip) = await lender.FiledAsync();
         await lender.RepaidLoanAsync(member);
         var old = await BackUpAsync(host);
-        var until = (await lender.DoAsync(new EraseUser(member.Id))).RetainedUntil;
+        var until = (await lender.EraseAsync(member.Id)).RetainedUntil;
         var newer = (await BackUpAsync(host)).Keys;
         await using var restored = new TestHost();
 
@@ -187,7 +188,7 @@ public sealed class RetentionTests
         var (member, _, _) = await lender.FiledAsync();
         var (erased, _, _) = await lender.FiledAsync("1002");
         await lender.RepaidLoanAsync(erased);
-        await lender.DoAsync(new EraseUser(erased.Id));
+        await lender.EraseAsync(erased.Id);
         return (member.Id, erased.Id);
     }
 
@@ -209,7 +210,7 @@ public sealed class RetentionTests
         var before = await BackUpAsync(host);
         Assert.Equal([Details], Readable(before.Keys, before).Select(file => file.Details));
 
-        var receipt = await lender.DoAsync(new EraseUser(member.Id));
+        var receipt = await lender.EraseAsync(member.Id);
 
         Assert.Equal(new DateOnly(2027, 1, 12), receipt.RetainedUntil);
         Assert.Contains("destroyed on 2027-01-12", receipt.Kept[0].What);

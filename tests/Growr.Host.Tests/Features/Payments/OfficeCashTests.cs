@@ -99,7 +99,9 @@ public sealed class OfficeCashTests : IAsyncLifetime
         await Lender.DoAsync(new WithdrawCash(Kes("7000"), "CASH-0"));
         await _admin.DoAsync(Page, "payout");
         await _borrower.DoAsync("my", "confirm:");
-        await Lender.DoAsync(new AddRepayment(_loan, Kes("7000"), PaymentRail.Bank, "PAYOFF1"));
+        // An agent refunds only money that cannot bounce.
+        var paid = await Lender.DoAsync(new AddRepayment(_loan, Kes("7000"), PaymentRail.Rootstock, "PAYOFF1"));
+        await Lender.DoAsync(new ConfirmRepayment(paid.Key, Proof: "PAYOFF1"), Lender.SecondAdmin);
         var agent = Lender.Agent.Caller;
         var browser = await _scene.BrowserAsync(agent);
         (await RefundAsync("100")).Says("KES 100.00 was paid back from the cash box of the office.");

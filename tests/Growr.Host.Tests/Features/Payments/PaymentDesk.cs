@@ -1,10 +1,14 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
+using Growr.Features.Erasures;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
+using Growr.Features.Rails;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Payments;
@@ -36,6 +40,39 @@ internal static class PaymentDesk
     public static async Task<ConfirmProposal> ConfirmationAsync(this Lender lender, string? subject = null) =>
         new((await lender.AskAsync(new ListProposals())).Edges
             .Last(edge => subject is null || edge.Node.Subject == subject).Node.Id);
+
+    /// <summary>Gives mobile money to a loan that was not suggested, with a second admin.</summary>
+    public static async Task<ArrivedMoney> AssignAsync(this Lender lender, string arrival, LoanKey loan)
+    {
+        await lender.DoAsync(new AssignArrival(arrival, loan));
+        return await lender.DoAsync(new AssignArrival(arrival, loan), lender.SecondAdmin);
+    }
+
+    /// <summary>Erases a borrower, with a second admin if a repayment can still bounce.</summary>
+    public static async Task<ErasureReceipt> EraseAsync(this Lender lender, ActorId borrower)
+    {
+        var id = Ids.NewRandom();
+        var loans = await lender.Gate.Get<LoanLookup>().LoansOfAsync(lender.Tenant, borrower);
+        if (await lender.Gate.Get<RecentRepayments>().CanBounceAsync(loans))
+        {
+            await Assert.ThrowsAsync<RefusedError>(SendAsync);
+            await lender.DoAsync(await lender.ConfirmationAsync(borrower.Value), lender.SecondAdmin);
+        }
+        return await SendAsync();
+
+        Task<ErasureReceipt> SendAsync() => lender.Gate.DoAsync(lender.Admin, id, new EraseUser(borrower));
+    }
+
+    /// <summary>Two admins erase a borrower whose repayment can still bounce.</summary>
+    public static async Task EraseEarlyAsync(this ApiClient admin, string? borrower, ApiClient second)
+    {
+        Assert.Equal(Codes.IllegalState, await admin.CodeAsync(
+            $$"""mutation { eraseUser(commandId: "{{Ids.NewRandom()}}", userId: "{{borrower}}") { userId } }"""));
+        var proposals = await second.DataAsync("{ proposals { edges { node { id subject } } } }");
+        var id = proposals.GetProperty("proposals").Nodes()
+            .Single(one => one.GetProperty("subject").GetString() == borrower).GetProperty("id");
+        await second.DataAsync($$"""mutation { confirmProposal(commandId: "{{Ids.NewRandom()}}", id: "{{id}}") }""");
+    }
 
     public static async Task<Refusal> RefusalAsync<T>(this Lender lender, Command<T> command, Caller? by = null) =>
         (await Assert.ThrowsAsync<RefusedError>(() => lender.DoAsync(command, by))).Refusal;

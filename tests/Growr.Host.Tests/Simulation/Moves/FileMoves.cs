@@ -1,4 +1,5 @@
 using Growr.Actors.Payments;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Erasures;
 using Growr.Features.Loans;
 using Growr.Features.MemberFiles;
@@ -64,9 +65,16 @@ internal static class FileMoves
                 await office.DoAsync(new WithdrawErasure(member));
                 return;
             }
-            var receipt = await office.DoAsync(new EraseUser(member));
+            // Her last transfer can still bounce, so the erasure waits.
+            Assert.Null(await office.TryAsync(new EraseUser(member)));
+            var waiting = (await office.AskAsync(new ListProposals())).Edges.Select(edge => edge.Node);
+            var confirm = new ConfirmProposal(waiting.Single(one => one.Subject == member.Value).Id);
+            if (await office.TryAloneAsync(confirm))
+                throw new FailedCheckException("one admin", "she has erased a borrower whose transfer can bounce");
+            await office.DoAsync(confirm, office.Second);
             var retained = await new Lender(office.Host.Gate, office.Tenant).RetainedAsync(member, office.Admin);
-            Assert.Equal(play.Today.AddYears(RetentionYears), receipt.RetainedUntil);
+            var until = await office.Host.Gate.Get<RetainedFiles>().UntilAsync(member);
+            Assert.Equal(play.Today.AddYears(RetentionYears), until);
             Assert.Equal(number, retained.IdNumber);
             Assert.Equal(borrower.Loan[office], Assert.Single(retained.Loans).Key);
             Assert.Single(retained.Attachments);

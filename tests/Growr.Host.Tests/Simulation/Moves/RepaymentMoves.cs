@@ -88,6 +88,11 @@ internal static class RepaymentMoves
         var isCash = rail == PaymentRail.Cash && play.World.In(borrower.Agent.Bag, play.Today) >= amount.Units();
         if (amount.IsZero || !(isCash || rail == PaymentRail.Bank))
             return;
+        // An agent cannot confirm it while a repayment can bounce.
+        var canBounce = await play.BothAsync(async office =>
+            await office.Host.Gate.Get<RecentRepayments>().CanBounceAsync(await office.LoanAsync(borrower)));
+        if (isCash && (canBounce[play.Careful] || canBounce[play.Careless]))
+            return;
         var slip = play.World.Pay(isCash ? borrower.Agent.Bag : Purse.Bank, amount.Units(), play.Today);
         play.Tell($"{borrower.Name} gets a {direction} of {slip.Amount:N2}.");
         await play.BothAsync(async office =>

@@ -5,6 +5,7 @@ using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals.Lending;
@@ -57,7 +58,7 @@ public sealed partial class MonthPageTests(LendingHouse house)
             $$"""{ getPayoff(key: "{{loan}}") { amount { amount } } }"""), "getPayoff", "amount", "amount");
         await sandbox.DoAsync("addRepayment",
             $$"""loanKey: "{{loan}}", amount: { amount: "{{payoff}}", currency: "KES" }, rail: BANK, proof: "AL1" """);
-        await sandbox.DoAsync("eraseUser", $"userId: \"{await borrower.IdAsync()}\"", "{ userId }");
+        await sandbox.Admin.EraseEarlyAsync(await borrower.IdAsync(), colleague);
 
         Assert.Equal(files, await Task.WhenAll(places.Select(place => BytesAsync(sandbox.Admin, place))));
         Assert.Contains(",2026-02-04,1020,Bank,100.00,", await CsvAsync(sandbox, "journal.csv"));

@@ -178,10 +178,12 @@ public sealed class OfficeMonthTests(Chromium chromium) : IAsyncLifetime
         await _admin.IsRefusedAsync("amount");
         await _admin.SendAsync("transfer", "aboveOwed=yes");
         await _admin.SendAsync("refund");
-        await _agent.GoAsync(_loan);
-        await ConfirmByCodeAsync();
+        // The transfer can still bounce, so the agent cannot confirm its refund.
+        await _second.GoAsync(_loan);
+        await _borrower.GoAsync("my");
+        await _second.SendAsync("confirm:", $"code={await _borrower.ReadAsync("[data-code]")}");
         // 10,074 were left, and 8 of 28 days at 1.5 % make 43.
-        await _agent.SeesAsync("{0} was paid to {1}.", Kes("883"), "Halima Njeri");
+        await _second.SeesAsync("{0} was paid to {1}.", Kes("883"), "Halima Njeri");
     }
 
     private async Task CloseAsync()

@@ -37,6 +37,7 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
     // A new account of an investor is in NewAccountTests. A fund's decisions need two nodes, and are in FundTests.
     // Writing off costs needs an investor, and is in CostDebtTests. A looser committee is in CommitteeTests.
     // A clock that was ahead is in ClockAheadTests.
+    // An early erasure is in BouncingPaymentTests, and handing back early in CollateralStoryTests.
     // Going back needs a backup, and is in GoingBackTests.
     // Copies and moves need a bucket, and are in AutomaticCopyTests, StoppedCopyTests and LaterHostTests.
     [Fact]
@@ -50,7 +51,9 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
             ApprovalRule.ConfirmingAccount, ApprovalRule.SendingCopies, ApprovalRule.MovingOrganization,
             ApprovalRule.GoingBack, ApprovalRule.StoppingCopies, ApprovalRule.StayingAtHost,
             ApprovalRule.SigningInvestment, ApprovalRule.ChangingAccount,
-            ApprovalRule.LooseningCommittee, ApprovalRule.RelaxingPolicy, ApprovalRule.CorrectingClock],
+            ApprovalRule.LooseningCommittee, ApprovalRule.RelaxingPolicy, ApprovalRule.CorrectingClock,
+            ApprovalRule.ErasingEarly,
+            ApprovalRule.HandingBackEarly],
         typeof(ApprovalRule).GetFields().Select(field => (ApprovalRule)field.GetValue(null)!)
             .Except(Decisions.All.Values.Select(one => one.Rule)));
 

@@ -1,4 +1,5 @@
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Features.Tenancy;
 using static Growr.Host.Tests.Web.Portals.Lending.LoanDesk;
 
@@ -71,9 +72,7 @@ public sealed class ReentryPageTests(LendingHouse house)
         await desk.Admin.DoAsync(desk.Loan, "refund", amount);
         var code = (await desk.Borrower.GetAsync("my")).Code;
         var receipt = (await desk.Second.DoAsync(desk.Loan, "confirm:", $"code={code}")).LinkTo("receipts/");
-        await desk.Sandbox.Admin.DataAsync($$"""
-            mutation { eraseUser(commandId: "erase", userId: "{{await desk.Member.IdAsync()}}") { __typename } }
-            """);
+        await desk.Sandbox.Admin.EraseEarlyAsync(await desk.Member.IdAsync(), desk.Checker);
         await ReverseAsync(desk, PaymentOf(receipt));
 
         await desk.Admin.DoAsync(desk.Loan, "refund", amount, "isCash=yes");
