@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
 namespace Growr.Actors.Tenancy;
@@ -30,7 +31,8 @@ public sealed record CreditCommittee(ImmutableArray<VoteTier> Tiers, ImmutableAr
     /// <summary>Whether some loan would need fewer votes than before, or somebody new could vote on it.</summary>
     public bool Loosens(CreditCommittee? before) => before is not null
         && (before.Tiers.Any(tier => VotesAt(tier.From) < tier.Votes)
-            || Voters.Any(voter => !before.Voters.Contains(voter)));
+            || Voters.Any(voter =>
+                !before.Voters.Any(old => (old.UserId, old.BorrowerId) == (voter.UserId, voter.BorrowerId))));
 
     /// <summary>What is wrong with it. One without tiers is none, and is never wrong.</summary>
     public Refusal? FaultIn(Currency currency)
@@ -75,5 +77,8 @@ public sealed record VoteTier(Money From, int Votes);
 /// <summary>A member of the credit committee.</summary>
 /// <param name="UserId">ID of an admin's or an auditor's account.</param>
 /// <param name="BorrowerId">ID of the same person's account as a borrower, on whose loans they cannot vote. Without it,
-/// they cannot vote on the loans of anybody with their name.</param>
-public sealed record Voter(ActorId UserId, ActorId? BorrowerId = null);
+/// they cannot vote on the loans of anybody with their name, also with one part of it left out or shortened.</param>
+/// <param name="IsNoBorrower">True states that they have no such account. Give either this or `borrowerId`.</param>
+public sealed record Voter(
+    ActorId UserId, ActorId? BorrowerId = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsNoBorrower = false);

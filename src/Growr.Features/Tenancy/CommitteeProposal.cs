@@ -36,7 +36,7 @@ internal sealed class CommitteeProposal() : ProposalKind<CreditCommittee>(Approv
         foreach (var voter in change.Voters)
             lines.Add(voter.BorrowerId is { } own
                 ? T["{0} votes, and borrows as {1}.", await NameAsync(voter.UserId), await NameAsync(own)]
-                : T["{0} votes.", await NameAsync(voter.UserId)]);
+                : T["{0} votes, and has no account as a borrower.", await NameAsync(voter.UserId)]);
         return new(T["Change the credit committee"],
             lines is [] ? T["One admin decides on each loan."] : string.Join(' ', lines));
 

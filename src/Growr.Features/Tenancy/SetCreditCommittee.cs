@@ -15,6 +15,9 @@ internal sealed record SetCreditCommittee(CreditCommittee Committee) : Approving
     {
         call.NeedsLender();
         var wanted = Committee.Tiers.IsEmpty ? new([], []) : Committee;
+        if (wanted.Voters.Any(voter => voter.IsNoBorrower == voter.BorrowerId.HasValue))
+            throw RefusedError.Invalid("committee.voters",
+                "For each voter, either name their account as a borrower, or state that they have none.");
         return await call.Get<Proposals>().SubmitAsync(call, CommitteeProposal.Kind, "committee", wanted)
             == ProposalOutcome.Done;
     }

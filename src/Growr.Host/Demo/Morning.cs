@@ -44,7 +44,10 @@ internal sealed class Morning(Stage stage, Routine routine, SeedProject seeds, M
     {
         await stage.DoAsync(stage.Admin, new SetCreditCommittee(new CreditCommittee(
             [new(From: Shillings.Of(60_000), Votes: 2)],
-            [new(members.Admin.Id), new(members.Treasurer.Id), new(members.Auditor.Id)])));
+            [
+                new(members.Admin.Id, IsNoBorrower: true), new(members.Treasurer.Id, IsNoBorrower: true),
+                new(members.Auditor.Id, IsNoBorrower: true),
+            ])));
         var pumps = await seeds.OpenGuaranteedAsync();
         var farmer = await stage.RegisterAsync("Elijah Koech");
         await stage.DoAsync(stage.Admin, new IssueVC(

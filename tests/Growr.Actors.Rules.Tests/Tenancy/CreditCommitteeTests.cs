@@ -28,6 +28,7 @@ public sealed class CreditCommitteeTests
     [Fact]
     public void Fewer_votes_for_any_loan_or_another_voter_loosen_it()
     {
+        Assert.False((Usual with { Voters = [new(A, IsNoBorrower: true), new(B), new(C)] }).Loosens(Usual));
         CreditCommittee[] looser =
         [
             new([], []), Usual with { Tiers = [Tier(50_001, 2), Tier(200_000, 3)] },

@@ -27,6 +27,24 @@ public static class KycIdentity
     /// <summary>The key of a borrower of whom only the account's name is known.</summary>
     public static IdentityKey OfAccount(string name) => new(IdentityKind.AccountName, $"words\0{Words(name)}");
 
+    /// <summary>Whether two names have the same parts, apart from one that is left out or shortened.</summary>
+    public static bool MayBeSameName(string one, string other)
+    {
+        var (first, second) = (PartsOf(one), PartsOf(other));
+        var common = first.Intersect(second).Count();
+        return (first.Except(second).ToList(), second.Except(first).ToList()) switch
+        {
+            ([], []) => common > 0,
+            ([], [_]) or ([_], []) => common > 1,
+            ([var a], [var b]) => common > 0
+                && (a.StartsWith(b, StringComparison.Ordinal) || b.StartsWith(a, StringComparison.Ordinal)),
+            _ => false,
+        };
+
+        static string[] PartsOf(string name) =>
+            Words(name.Replace('.', ' ')).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    }
+
     private static IEnumerable<IdentityKey> OfNumber(JsonElement claims)
     {
         if (claims.Text("national_id_digest") is not { } digest)

@@ -5,7 +5,6 @@ using Growr.Actors.Lending;
 using Growr.Actors.Origination;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Registers;
 
 namespace Growr.Features.Loans;
 
@@ -167,10 +166,7 @@ internal sealed class Hearing(Call call, LoanView loan, ApplicationView applicat
 
     private static bool IsSamePerson(Voter voter, User staff, User member) => voter.BorrowerId is { } own
         ? own == member.Id
-        : PartsOf(staff.Name).SetEquals(PartsOf(member.Name));
-
-    private static HashSet<string> PartsOf(string name) =>
-        [.. SearchText.Folded(name).Split(' ', StringSplitOptions.RemoveEmptyEntries)];
+        : KycIdentity.MayBeSameName(staff.Name, member.Name);
 
     private async Task<PresentationView?> RequestAsync() => loan.ResultId is { } id
         ? await call.Node.Presentations.Find(PresentationGateway.IdOf(call.Tenant, id))

@@ -138,7 +138,8 @@ public sealed class GuaranteeTests : IAsyncLifetime
         var voter = await CommitteeDesk.VoterAsync(_lender, "Mama Amina");
         var other = await CommitteeDesk.VoterAsync(_lender, "Beth Wairimu");
         await _lender.DoAsync(
-            new SetCreditCommittee(new([new(Kes("1000"), 2)], [new(voter.User, _amina.Id), new(other.User)])));
+            new SetCreditCommittee(
+                new([new(Kes("1000"), 2)], [new(voter.User, _amina.Id), CommitteeDesk.SeatOf(other)])));
         var loan = await _lender.DraftAsync(_halima);
         await _lender.DoAsync(new ApproveLoan(loan), voter);
         await _lender.GuaranteeAsync(loan, _amina);

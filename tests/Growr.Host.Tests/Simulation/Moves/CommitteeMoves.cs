@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
@@ -51,7 +50,7 @@ internal static class CommitteeMoves
         foreach (var name in (string[])["Amina", "Beth", "Chege"])
             voters.Add(await CommitteeDesk.VoterAsync(lender, name));
         await office.DoAsync(new SetCreditCommittee(
-            new([new(asked.Kes(), 2)], [.. voters.Select(voter => new Voter(voter.User))])));
+            new([new(asked.Kes(), 2)], [.. voters.Select(CommitteeDesk.SeatOf)])));
 
         var key = await LendingMoves.SignAsync(office, borrower, asked, 6, PaymentRail.Bank, decide: async loan =>
         {

@@ -22,7 +22,9 @@ namespace Growr.Host.Tests.Features.Loans;
 internal sealed record CommitteeDesk(Lender Lender, ProjectKey Project, Caller Amina, Caller Beth, Caller Chege)
 {
     public CreditCommittee Committee => new(
-        [new(Kes("50000"), 2), new(Kes("200000"), 3)], [new(Amina.User), new(Beth.User), new(Chege.User)]);
+        [new(Kes("50000"), 2), new(Kes("200000"), 3)], [SeatOf(Amina), SeatOf(Beth), SeatOf(Chege)]);
+
+    public static Voter SeatOf(Caller voter) => new(voter.User, IsNoBorrower: true);
 
     /// <summary>With 20 % tax on the fee, and a premium of 1 %.</summary>
     public static LoanTerms Charged(LoanTerms terms) => terms with
@@ -47,7 +49,7 @@ internal sealed record CommitteeDesk(Lender Lender, ProjectKey Project, Caller A
     {
         var voter = await VoterAsync(lender, "Amina Said");
         var desk = new CommitteeDesk(lender, lender.Project, voter, voter, voter);
-        await lender.DoAsync(new SetCreditCommittee(new([new(Kes(asked), 1)], [new(voter.User)])));
+        await lender.DoAsync(new SetCreditCommittee(new([new(Kes(asked), 1)], [SeatOf(voter)])));
         await lender.DoAsync(new ModifyProjectParams(lender.Project, new() { DecisionDays = 14 }));
         var member = await lender.BorrowerAsync();
         var key = (await lender.ApplyAsync(member, lender.Project, asked)).Key;

@@ -107,7 +107,7 @@ public sealed class CommitteeTests : IAsyncLifetime
     {
         var one = await CommitteeDesk.VoterAsync(Office, "Dan Otieno", isConfirmed: false);
         var other = await CommitteeDesk.VoterAsync(Office, "Eve Atieno", isConfirmed: false);
-        await ReplaceAsync(new([new(Kes("50000"), 2)], [new(one.User), new(other.User)]));
+        await ReplaceAsync(new([new(Kes("50000"), 2)], [CommitteeDesk.SeatOf(one), CommitteeDesk.SeatOf(other)]));
         var key = await _desk.ApplyAsync();
         await _desk.VoteAsync(key, one);
         Assert.Equal(Draft, await _desk.VoteAsync(key, other));
@@ -143,11 +143,28 @@ public sealed class CommitteeTests : IAsyncLifetime
         Assert.Equal(Draft, await _desk.VoteAsync(namesake, _desk.Amina));
     }
 
+    [Theory, InlineData("Dan Otieno"), InlineData("Dan K. Otieno")]
+    public async Task A_voter_is_recognized_without_the_middle_name_or_with_a_shortened_one(string borrower)
+    {
+        var voter = await CommitteeDesk.VoterAsync(Office, "Dan Kiprono Otieno");
+        await ReplaceAsync(new([new(Kes("50000"), 1)], [CommitteeDesk.SeatOf(voter)]));
+        var key = await _desk.ApplyAsync(await Office.BorrowerAsync(borrower), "90000");
+        Assert.Contains("your own loan", (await Office.RefusalAsync(new ApproveLoan(key), voter)).Message);
+    }
+
+    [Fact]
+    public async Task Each_voter_needs_a_borrowers_account_or_the_statement_that_there_is_none()
+    {
+        var unasked = _desk.Committee with { Voters = _desk.Committee.Voters.SetItem(0, new(_desk.Amina.User)) };
+        Assert.Equal("committee.voters", (await Office.RefusalAsync(new SetCreditCommittee(unasked))).Field);
+    }
+
     [Fact]
     public async Task A_looser_committee_takes_a_second_person_and_a_stricter_one_counts_at_once()
     {
         Assert.True(await Office.DoAsync(new SetCreditCommittee(_desk.Committee with { Tiers = [new(Kes("9"), 3)] })));
-        var withAgent = _desk.Committee with { Voters = _desk.Committee.Voters.Add(new(Office.Agent.Id)) };
+        var agent = CommitteeDesk.SeatOf(Office.Agent.Caller);
+        var withAgent = _desk.Committee with { Voters = _desk.Committee.Voters.Add(agent) };
         Assert.Equal(Codes.Validation, await CodeAsync(new SetCreditCommittee(withAgent), Office.Admin));
 
         Assert.False(await Office.DoAsync(new SetCreditCommittee(new([], []))));
@@ -278,8 +295,8 @@ public sealed class CommitteeTests : IAsyncLifetime
         Assert.Equal(await RefusalAsync(new(Ids.NewRandom())), await RefusalAsync(neighbour.Admin.User));
 
         async Task<string> RefusalAsync(ActorId voter) => (await Office.RefusalAsync(
-            new SetCreditCommittee(new([new(Kes("50000"), 1)], [new(voter)])), Office.Admin)).Message
-            .Replace(voter.Value, "");
+            new SetCreditCommittee(new([new(Kes("50000"), 1)], [new(voter, IsNoBorrower: true)])), Office.Admin))
+            .Message.Replace(voter.Value, "");
     }
 
     private async Task<string> CodeAsync<T>(Command<T> command, Caller by) =>
