@@ -358,6 +358,9 @@ public sealed record LoanOpening(DateOnly On, Money Principal, Money Interest, M
     /// <summary>True if the interest periods to come move with days off, so a daily loan ends later.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool MovesPeriods { get; init; }
 
+    /// <summary>True if what was not due yet is spread over the working days until the loan's end.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool SkipsDaysOff { get; init; }
+
     [JsonIgnore] public Money Total => Principal + Interest + Fee + Penalty;
 }
 

@@ -61,12 +61,6 @@ public sealed class ListRow
         where _row[column.Place].Length > 0
         select (column.Heading, _row[column.Place]);
 
-    /// <summary>The figures that are not used or are a guess, except those that the sender has answered for.</summary>
-    public IEnumerable<(OpenColumn Column, string Value)> OpenFigures =>
-        from column in _table.Open
-        where _table.IsFigure(_row[column.Place])
-        select (column, _row[column.Place]);
-
     /// <summary>The value to the right of a column, if it has no heading of its own, as a unit may have.</summary>
     public string Beside(string column) => _row[_table.PlaceBeside(column)];
 

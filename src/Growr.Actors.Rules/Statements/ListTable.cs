@@ -13,6 +13,7 @@ internal sealed class ListTable
     private readonly Amounts _amounts;
     private ListHeading[] _reviewed;
     private ILookup<string, int> _places;
+    private ImmutableArray<OpenColumn> _open = [];
     private Dates _dates;
     private Dates _birthdays;
 
@@ -39,9 +40,6 @@ internal sealed class ListTable
     public IEnumerable<ListHeading> Headings =>
         _reviewed.Select((one, place) => one with { Heading = _headings[place] }).Where(one => one.Heading.Length > 0);
 
-    /// <summary>Known after <see cref="ReviewValues"/>.</summary>
-    public ImmutableArray<OpenColumn> Open { get; private set; } = [];
-
     /// <summary>How many columns are known.</summary>
     public int KnownCount => _places.Count;
 
@@ -63,7 +61,7 @@ internal sealed class ListTable
         return null;
     }
 
-    public bool IsFigure(string cell) => LooseFigure.IsIn(cell, _hints.Currency);
+    private bool IsFigure(string cell) => LooseFigure.IsIn(cell, _hints.Currency);
 
     /// <summary>As the file has it, or as its sender has answered.</summary>
     public string HeadingOf(string column) => Has(column) ? _found[PlaceOf(column)].Heading : "";
@@ -95,7 +93,7 @@ internal sealed class ListTable
             if (rest.Current.Cells.Any(IsNumber))
                 continue;
             var cells = rest.Current.Cells
-                .Select((cell, place) => hints.Renamed.GetValueOrDefault(HintOf(sheet, rest.Current, place)) switch
+                .Select((cell, place) => AnswerIn(hints, sheet, rest.Current, place) switch
                 {
                     null => cell,
                     ['+', ..] => "",
@@ -125,18 +123,18 @@ internal sealed class ListTable
         Take([.. reviewed.Select((one, place) =>
             AnswerAt(place) is ['+', .. var column] ? form.AdditionTo(column) ?? one : one)]);
         // A rival has the values of the column that is used, or else the list is refused.
-        Open =
+        _open =
         [
             .. from place in Enumerable.Range(0, Count)
                let heading = _reviewed[place]
                where heading is { Contains: null, Rival: null } or { IsGuessed: true } && AnswerAt(place) is not ""
                where OpenColumn.HasFigures(rows, place, _hints.Currency)
-               select new OpenColumn(OpenColumn.NameOf(_headings[place], place), heading.IsGuessed) { Place = place },
+               select new OpenColumn(OpenColumn.NameOf(_headings[place], place), place),
         ];
     }
 
     public IEnumerable<FileQuestion> QuestionsAbout(IReadOnlyCollection<Row> rows, ListForm form) =>
-        from column in Open
+        from column in _open
         let first = rows.First(row => IsFigure(row[column.Place]))
         let answers = AnswersAt(column.Place, [ListHeading.Unused(""), .. form.FigureReadings])
         select new FileQuestion(first.Line, first[column.Place], answers)
@@ -240,7 +238,11 @@ internal sealed class ListTable
     private ImmutableArray<FileAnswer> AnswersAt(int place, IEnumerable<ListHeading> readings) =>
         [.. readings.Select(one => new FileAnswer(HintOf(Sheet, _headings, place), one.Heading, one.Meaning))];
 
-    private string? AnswerAt(int place) => _hints.Renamed.GetValueOrDefault(HintOf(Sheet, _headings, place));
+    private string? AnswerAt(int place) => AnswerIn(_hints, Sheet, _headings, place);
+
+    private static string? AnswerIn(StatementHints hints, int sheet, Row headings, int place) =>
+        hints.Renamed.GetValueOrDefault(HintOf(sheet, headings, place))
+        ?? hints.Renamed.GetValueOrDefault(OpenColumn.NameOf(headings[place], place));
 
     [MemberNotNull(nameof(_reviewed), nameof(_places))]
     private void Take(ListHeading[] reviewed)

@@ -4,11 +4,9 @@ namespace Growr.Actors.Statements;
 
 /// <summary>A column of figures that is not used, or whose meaning is a guess.</summary>
 /// <param name="Name">Its heading, or else its letter in a spreadsheet.</param>
-/// <param name="IsGuessed">True if it is used all the same.</param>
-public sealed record OpenColumn(string Name, bool IsGuessed)
+/// <param name="Place">Its place in the table, from 0.</param>
+internal sealed record OpenColumn(string Name, int Place)
 {
-    internal int Place { get; init; }
-
     internal static string NameOf(string heading, int place) => heading.Length > 0 ? heading : LettersOf(place);
 
     /// <summary>False for a first column that only numbers the rows.</summary>

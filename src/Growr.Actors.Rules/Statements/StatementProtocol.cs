@@ -239,7 +239,8 @@ public sealed record StatementHints(Currency Currency, DateOnly Today)
     /// <summary>What the sender says of its amounts.</summary>
     public DecimalSeparator? DecimalSeparator { get; init; }
 
-    /// <summary>Other headings for columns of a list, by the hints of answers; empty for a column left out.</summary>
+    /// <summary>Other headings for columns of a list, by the hints of answers or by their own headings; empty for
+    /// a column left out.</summary>
     public ImmutableDictionary<string, string> Renamed { get; init; } = [];
 
     /// <summary>The organization's, to whose day a time with another zone belongs; null to keep the day.</summary>

@@ -66,15 +66,11 @@ public sealed record ImportAnswer(
 
     private static object In(Translation language, object row) => row switch
     {
-        MemberImportRow member => member with
-        {
-            Reason = member.Reason?.In(language),
-            Warning = OpenFigures.Behind(null, member.Listed, language),
-        },
+        MemberImportRow member => member with { Reason = member.Reason?.In(language) },
         LoanImportRow loan => loan with
         {
             Reason = loan.Reason?.In(language),
-            Warning = OpenFigures.Behind(loan.Warning, loan.Listed, language),
+            Warning = loan.Warning is null ? null : language.Say(loan.Warning),
             InstalmentNote = loan.InstalmentNote is null ? null : language.Say(loan.InstalmentNote),
         },
         _ => row,

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Growr.Actors.Statements;
 using Growr.Features.Accounts;
 using Growr.Features.Statements;
@@ -29,7 +30,7 @@ internal sealed record ImportForm
     /// <inheritdoc cref="StatementHints.Renamed"/>
     public ImmutableDictionary<string, string> Renamed { get; init; } = [];
 
-    /// <summary>True for a person, who is asked about open columns of figures. A program gets warnings.</summary>
+    /// <summary>True for a person, who is asked about open columns of figures. A program is refused.</summary>
     public bool CanAnswer { get; init; }
 
     /// <summary>Of loans: their project.</summary>
@@ -51,6 +52,7 @@ internal sealed record ImportForm
             DecimalSeparator = fields("decimalSeparator") is { } separator
                 ? StatementForm.Code<DecimalSeparator>("decimalSeparator", separator)
                 : null,
+            Renamed = fields("columns") is { } columns ? ColumnsIn(columns) : [],
             ProjectKey = fields("projectKey") is { } key
                 ? Ids.IsValid(key)
                     ? new ProjectKey(key)
@@ -73,6 +75,29 @@ internal sealed record ImportForm
             Renamed = Renamed,
             Zone = TimeZoneInfo.FindSystemTimeZoneById(timeZone),
         };
+
+    /// <summary>Whether the sender is asked about columns of figures before any row is read.</summary>
+    /// <exception cref="RefusedError">VALIDATION: there are such columns, and the sender cannot be asked.</exception>
+    public bool IsAskedAbout(ListFile list)
+    {
+        if (list.Questions.IsEmpty || CanAnswer)
+            return !list.Questions.IsEmpty;
+        var open = string.Join(", ", list.Questions.Select(question => TypedText.Quoted(question.Heading!)).Distinct());
+        throw RefusedError.Invalid("columns", $"The meaning of these columns of figures is open: {open}. Give each of "
+            + $"them a plain heading in `columns`, or an empty one to leave it out.");
+    }
+
+    private static ImmutableDictionary<string, string> ColumnsIn(string json)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<ImmutableDictionary<string, string>>(json) ?? [];
+        }
+        catch (JsonException)
+        {
+            throw RefusedError.Invalid("columns", "Send a JSON object that gives a new heading for each old one.");
+        }
+    }
 
     private static bool Flag(Func<string, string?> fields, string name, bool usual = false) =>
         fields(name) is not { } text ? usual

@@ -15,7 +15,7 @@ internal static class ListedInstalment
         if (loan.Opening!.Instalment is null)
             return $"The instalment of {stated} is not used, because it does not cover the interest, or because this "
                 + $"loan's instalments are not equal. Check its schedule.";
-        if (unpaid.Count < listed.Opening.Instalments)
+        if (unpaid.Count < listed.Opening.Instalments && !loan.Opening.SkipsDaysOff)
             return $"The instalment of {stated} stays, so the loan ends sooner, with {last} on "
                 + $"{ValueDate.Text(unpaid[^1].Due)}.";
         // Rounding alone changes the last instalment a little.

@@ -79,6 +79,27 @@ internal sealed class ListedPlan
         return new(overdue ?? none, late + accrued, late + running.Interest);
     }
 
+    /// <summary>
+    /// The interest that is owed by the terms: all that is left of a flat loan, and what others have earned so far.
+    /// </summary>
+    /// <returns>Null if the balance leaves open how much of it was paid or deferred.</returns>
+    public Money? InterestFrom(int oldest)
+    {
+        var (terms, planned) = (_loan.Terms, BalanceBefore(oldest));
+        var left = _rows.Where(one => one.Number >= oldest)
+            .Aggregate(Money.Zero(planned.Currency), (sum, one) => sum + one.Row.Interest);
+        if (left.IsZero)
+            return left;
+        var isAsPlanned = Math.Abs((Owed.Principal - planned).MinorUnits) <= Slack(InstalmentOf(oldest)).MinorUnits;
+        if (terms is { Type: LoanType.Flat, RepaymentModel: RepaymentModel.Fixed })
+            return isAsPlanned ? left : null;
+        if (_rows.Exists(one => one.Number >= oldest && one.Row.CarriedInterest.IsPositive) || !planned.IsPositive
+            || (!isAsPlanned && (terms.Type == LoanType.Flat || _dates[oldest] <= Owed.On)))
+            return null;
+        var earned = EarnedFrom(oldest, overdue: null).Likely.Exact() * Owed.Principal.Exact() / planned.Exact();
+        return earned.RoundTo(planned.Currency, RoundingMode.Down, terms.CurrencyMultiple);
+    }
+
     public static ImportFault OtherDueDate(Cell cell) => cell.Fault(
         $"The value {cell.QuotedValue} under {cell.QuotedHeading} does not fit the due dates of this loan. Check it "
         + $"and the day of the balances, and give the date of the oldest unpaid instalment under \"Next due date\".");

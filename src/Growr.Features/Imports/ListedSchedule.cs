@@ -44,10 +44,17 @@ internal sealed record ListedSchedule(
         if (Duration is null && EndsOn is { } day && regular.DaysOff(duration, day) > 0 && !plan.Explains(oldest, Late)
             && Left is null)
             return (null, OtherLength(Cell.Of(Row, "endsOn"), duration));
+        if (loan.LacksInterest)
+        {
+            if (plan.InterestFrom(oldest) is not { } interest)
+                return (null, ImportFault.Invalid("interest", "", "The interest that is owed is missing, and does not "
+                    + "follow from this loan's terms and balance. Give it under \"Interest owed\", or 0."));
+            loan = loan with { Opening = loan.Opening with { Interest = interest } };
+        }
         return (From(loan, dates, oldest) with
         {
             Warning = WarningOf(loan, plan, oldest),
-            Earned = IsReport(loan) ? plan.EarnedFrom(oldest, Late.Interest) : null,
+            Earned = IsReport(loan) && !loan.LacksInterest ? plan.EarnedFrom(oldest, Late.Interest) : null,
         }, null);
     }
 

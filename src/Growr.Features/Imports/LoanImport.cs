@@ -38,7 +38,7 @@ internal sealed class LoanImport(
             );
         var lender = node.Organizations.First(one => one.Id == tenant);
         var list = await file.ReadListAsync(LoanList.Form, form.Hints(offer.Amount.Currency, today, lender.TimeZone));
-        if (form.CanAnswer && !list.Questions.IsEmpty)
+        if (form.IsAskedAbout(list))
             return ImportAnswer.Asking(list);
         var run = new Run(
             caller,
@@ -176,7 +176,7 @@ internal sealed class LoanImport(
         Money? OwedBeside(Money tried)
         {
             var trial = ImportOf(run, key, With(tried), NobodysDid);
-            trial = trial with { Opening = trial.Opening with { MovesPeriods = false } };
+            trial = trial with { Opening = trial.Opening with { MovesPeriods = false, SkipsDaysOff = false } };
             // The report knows neither caps nor days off. If these lowered what is to come, it could pass as owed.
             return Importing.Decide(Loan.Empty(trial.EntityId), trial, Meta(trial), isCapped: false)
                 is Decision<ILoanEvent>.Accepted { Events: [LoanEvents.LoanImported imported, ..] }
@@ -210,10 +210,15 @@ internal sealed class LoanImport(
             NextInstalment = next is null ? null : next.Principal + next.Interest + next.Fee + next.Penalty,
             InstalmentsLeft = unpaid.Count,
             EndsOn = view.EndDate,
-            Warning = WarningOf(loan) ?? loan.Warning,
+            Warning = WarningOf(loan) ?? loan.Warning ?? InterestNote(loan),
             Listed = row,
         };
     }
+
+    private static string? InterestNote(ListedLoan loan) =>
+        loan is { LacksInterest: true, Opening.Interest.IsZero: false }
+            ? $"The list has no interest for this loan, so {loan.Opening.Interest} is calculated from its terms."
+            : null;
 
     /// <summary>Offices write interest until today, or all that is to come: one that fits the other is worth a look.
     /// </summary>
@@ -320,8 +325,9 @@ internal sealed class LoanImport(
             DueDates = run.DueDates,
             Reference = loan.Number,
         };
-        // A daily loan that skips days off ends later, which would contradict a stated maturity date.
+        // A daily loan whose periods move ends later, which would contradict a stated maturity date.
         var keepsEnd = loan is { HasEnd: true, Terms: { PeriodUnit: PeriodUnit.Day, PeriodEvery: < 7 } };
+        var hasDaysOff = run.DueDates?.For(loan.Terms).MovesPeriods == true;
         return new LoanCommands.Import(
             LendingGateway.IdOf(run.Caller.Tenant, key),
             new CommandId($"import:{key}"),
@@ -329,7 +335,7 @@ internal sealed class LoanImport(
             application,
             loan.Terms,
             loan.PaidOutOn,
-            loan.Opening with { MovesPeriods = !keepsEnd && run.DueDates?.For(loan.Terms).MovesPeriods == true }
+            loan.Opening with { MovesPeriods = hasDaysOff && !keepsEnd, SkipsDaysOff = hasDaysOff && keepsEnd }
         )
         {
             InterestPaid = loan.InterestPaid,

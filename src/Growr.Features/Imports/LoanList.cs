@@ -29,6 +29,9 @@ internal sealed record ListedLoan(
     /// <summary>Whether the row states the maturity date.</summary>
     public bool HasEnd { get; init; }
 
+    /// <summary>True if the row states neither interest nor a total, so that the interest is calculated.</summary>
+    public bool LacksInterest { get; init; }
+
     public Money? InterestPaid { get; init; }
     public Money? PenaltiesPaid { get; init; }
 }
@@ -275,6 +278,7 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
             new LoanOpening(on, owed, interest, fee, penalty, NextDueOn: on, Instalments: 0))
         {
             HasEnd = schedule.EndsOn is not null,
+            LacksInterest = row["interest"].Length == 0 && total is null,
             InterestPaid = interestPaid,
             PenaltiesPaid = penaltiesPaid,
         });

@@ -47,10 +47,6 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Warning { get; init; }
 
-    /// <summary>The row of the file, unless it is refused or ignored at once.</summary>
-    [JsonIgnore]
-    public ListRow? Listed { get; init; }
-
     public override string ToString() => $"line {Line}: {Outcome}";
 }
 
@@ -79,7 +75,7 @@ internal sealed class MemberImport(
         var list = await file.ReadListAsync(
             organization.FileRules is { AreKept: true } ? FileColumns.Form : MemberList.Form,
             form.Hints(organization.Currency, today, organization.TimeZone));
-        if (form.CanAnswer && !list.Questions.IsEmpty)
+        if (form.IsAskedAbout(list))
             return ImportAnswer.Asking(list);
         var rows = Read(list, new MemberList(organization.Country), form.WithoutPhone);
         if (form.WithoutPhone)
@@ -244,7 +240,6 @@ internal sealed class MemberImport(
             HasNoPhone = fate.HasNoPhone,
             Membership = fate.User?.Membership ?? row.Member!.Membership,
             IsInvited = fate.IsInvited,
-            Listed = row.Row,
             Group = fate.Refusal is null ? MemberList.GroupOf(row.Row) : null,
             Reason = fate.Refusal is { } refusal
                 ? new ImportFault(refusal.Code, refusal.Field!, row.Row[refusal.Field!], refusal.Message)

@@ -19,9 +19,10 @@ internal static class ImportedAccount
         var (principal, interest) =
             contract.KeepsInstalments ? PaidOfOldest(contract, disbursedOn, opening) : (none, none);
         var whole = opening with { Principal = opening.Principal + principal, Interest = opening.Interest + interest };
+        var spread = opening.SkipsDaysOff ? OnWorkingDays(periods, contract.DueDates!.WorkingDays!, opening.On) : [];
         var plan = terms.IsFixedPlan
-            ? Flat(terms, periods, whole)
-            : ByBalance(terms, periods, whole, room, contract.HasEarlierRules);
+            ? Flat(terms, periods, spread, whole)
+            : ByBalance(terms, periods, spread, whole, room, contract.HasEarlierRules);
         var before = Repaid(contract.Amount - opening.Principal, disbursedOn, Earlier(periods[0].FromOn, opening.On));
         var rows = plan.Rows.Select((row, place) => row with { Number = before.Length + place + 1 }).ToArray();
         rows[0] = rows[0] with
@@ -150,19 +151,35 @@ internal static class ImportedAccount
     );
 
     /// <summary>Interest was agreed in one sum, so what is left of it is spread like the principal.</summary>
-    private static Plan Flat(LoanTerms terms, ImmutableArray<InterestPeriod> periods, LoanOpening opening)
+    private static Plan Flat(
+        LoanTerms terms, ImmutableArray<InterestPeriod> periods, ImmutableArray<InterestPeriod> spread,
+        LoanOpening opening)
     {
         // All of it is asked for: none was given up, or became principal.
         terms = terms with { GraceMode = terms.InterestGrace > 0 ? GraceMode.Defer : terms.GraceMode };
         var rows = FlatPlan.Rows(terms, opening.Principal, periods, interest: opening.Interest);
         if (opening.Instalment is not null)
             rows = [.. StatedInstalment.Flat(terms, rows, opening)];
+        if (!spread.IsEmpty)
+            rows = WithRestSpread(terms, [.. rows.Where(row => row.Period.DueOn <= opening.On)], spread, opening);
         return new([.. rows.Select(row => Instalment.Of(row))], terms, null, 0, opening.Principal, opening.Interest);
+    }
+
+    /// <summary>The rows of a flat loan that were due, and behind them the rest of its debt in other periods.</summary>
+    private static IReadOnlyList<ScheduleRow> WithRestSpread(
+        LoanTerms terms, ScheduleRow[] due, ImmutableArray<InterestPeriod> periods, LoanOpening opening)
+    {
+        var rest = due.Aggregate(opening, (left, row) =>
+            left with { Principal = left.Principal - row.Principal, Interest = left.Interest - row.Interest });
+        terms = WithGraceLeft(terms, due.Length, periods.Length);
+        var rows = FlatPlan.Rows(terms, rest.Principal, periods, interest: rest.Interest);
+        return [.. due, .. opening.Instalment is null ? rows : StatedInstalment.Flat(terms, rows, rest)];
     }
 
     private static Plan ByBalance(
         LoanTerms terms,
         ImmutableArray<InterestPeriod> periods,
+        ImmutableArray<InterestPeriod> spread,
         LoanOpening opening,
         Money room,
         bool hasEarlierRules
@@ -178,13 +195,16 @@ internal static class ImportedAccount
         [
             .. planned.Take(due).Zip(late, (row, interest) => Instalment.Of(row with { Interest = interest })),
         ];
+        if (!spread.IsEmpty)
+            periods = [.. periods[..due], .. spread];
         terms = WithGraceLeft(terms, due, periods.Length - due);
+        var isPlannedAgain = terms.InterestGrace > 0 || (!spread.IsEmpty && opening.Instalment is null);
         if (due == periods.Length)
             return new(rows, terms, whole.Level, due, balance, accrued);
         ImmutableArray<InterestPeriod> toCome = [periods[due] with { FromOn = opening.On }, .. periods[(due + 1)..]];
         var rest = new BalancePlan(terms, toCome.Length) { CapitalisedMax = hasEarlierRules ? null : room };
         IReadOnlyList<ScheduleRow> next =
-            terms.InterestGrace > 0
+            isPlannedAgain
                 ? rest.Rows(balance, toCome, firstNumber: 1)
                 : opening.Instalment is { } stated ? StatedInstalment.Declining(terms, toCome, balance, accrued, stated)
                 // The borrower knows this instalment: only its interest until the import is taken over.
@@ -209,7 +229,7 @@ internal static class ImportedAccount
         }
         while (rows.Count > Math.Max(1, due) && rows[^1] is { Total.IsZero: true, DeferredInterest.IsZero: true })
             rows.RemoveAt(rows.Count - 1);
-        return new(rows, terms, terms.InterestGrace > 0 ? rest.Level : whole.Level, due, balance, accrued);
+        return new(rows, terms, isPlannedAgain ? rest.Level : whole.Level, due, balance, accrued);
     }
 
     /// <summary>
@@ -272,6 +292,17 @@ internal static class ImportedAccount
         // A day that was missed stays the day it was.
         InterestPeriod Payable(InterestPeriod period) =>
             period.DueOn > opening.On ? contract.Payable(period, disbursedOn) : period;
+    }
+
+    /// <summary>One period for each working day on which some of the periods after a day are payable.</summary>
+    private static ImmutableArray<InterestPeriod> OnWorkingDays(
+        ImmutableArray<InterestPeriod> periods, WorkingDays days, DateOnly on)
+    {
+        var toCome = periods.Where(period => period.DueOn > on).ToList();
+        var ends = toCome.Select(period => days.Move(period.DueOn, after: on)).Distinct().ToList();
+        return toCome is [var first, ..]
+            ? [.. ends.Prepend(first.FromOn).Zip(ends, (from, end) => new InterestPeriod(from, from, end, Months: 0))]
+            : [];
     }
 
     /// <summary>The amounts are those of the calendar's periods. Only the instalments to come move.</summary>

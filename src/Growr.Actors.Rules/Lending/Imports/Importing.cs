@@ -44,7 +44,11 @@ public static class Importing
     {
         if (loan.Application is { } known)
             return known.Reference == import.Application.Reference && loan.Contract?.Opening is { } stored
-                && stored == import.Opening with { MovesPeriods = stored.MovesPeriods }
+                && stored == import.Opening with
+                {
+                    MovesPeriods = stored.MovesPeriods,
+                    SkipsDaysOff = stored.SkipsDaysOff,
+                }
                 ? AlreadyDone<ILoanEvent>()
                 : Refuse(Codes.Duplicate, $"There is already another loan with the key {loan.Key}.");
         if (Faults(loan.Key, import).ToArray() is { Length: > 0 } faults)
@@ -53,7 +57,7 @@ public static class Importing
             ? import.Opening
             : import.Opening with { Instalment = null };
         if (import.Application.DueDates?.For(import.Terms) is not { MovesPeriods: true })
-            opening = opening with { MovesPeriods = false };
+            opening = opening with { MovesPeriods = false, SkipsDaysOff = false };
         var contract = ContractOf(import.Application, import.Terms, opening);
         var isPartlyPaid = ImportedAccount.IsOldestPartlyPaid(contract, import.DisbursedOn, opening);
         // Only the earlier rules leave interest that was added to the balance out of the cap.

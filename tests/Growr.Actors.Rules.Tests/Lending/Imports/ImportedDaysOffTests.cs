@@ -47,6 +47,45 @@ public sealed class ImportedDaysOffTests
         Assert.Equal((true, Kesh("0.00"), Kesh("0.00")), (account.IsRepaid, account.Penalties, account.CreditBalance));
     }
 
+    [Theory]
+    [InlineData(LoanType.Flat, DueOnDayOff.Next, 1), InlineData(LoanType.Flat, DueOnDayOff.Previous, -2)]
+    [InlineData(LoanType.Declining, DueOnDayOff.Next, 1), InlineData(LoanType.Declining, DueOnDayOff.Next, -2)]
+    [InlineData(LoanType.Declining, DueOnDayOff.Previous, 1), InlineData(LoanType.EqualPrincipal, DueOnDayOff.Next, 4)]
+    public void A_loan_that_keeps_its_end_has_even_instalments_on_the_working_days_that_remain(
+        LoanType type, DueOnDayOff rule, int nextDueIn)
+    {
+        var moving = Daily(type, rule, nextDueIn);
+        var calendar = moving with { Opening = moving.Opening with { MovesPeriods = false } };
+        var import = calendar with { Opening = calendar.Opening with { SkipsDaysOff = true } };
+        var piled = _stories.Do(Loan.Empty(Id), calendar).Account!;
+
+        var loan = _stories.Do(Loan.Empty(Id), import);
+
+        var (account, toCome) = (loan.Account!, ToCome(loan.Account!));
+        Assert.Equal(toCome.Select(one => one.PayBy).Distinct().Order(), toCome.Select(one => one.PayBy));
+        Assert.All(toCome, one => Assert.True(import.Application.DueDates!.WorkingDays!.IsWorking(one.PayBy)));
+        Assert.InRange(toCome.Max(one => one.Total.MinorUnits) - toCome.Min(one => one.Total.MinorUnits), 0, 200_00);
+        Assert.Equal((piled.EndsOn, piled.ArrearsOn(Friday)), (account.EndsOn, account.ArrearsOn(Friday)));
+        Assert.Equal(piled.OutstandingPrincipal, account.OutstandingPrincipal);
+        _stories.Unchanged(loan, import);
+        _stories.Unchanged(_stories.Do(Loan.Empty(Id), calendar), import);
+    }
+
+    [Theory, InlineData(LoanType.Flat, null), InlineData(LoanType.Declining, null)]
+    [InlineData(LoanType.Flat, "1400.00"), InlineData(LoanType.Declining, "1400.00")]
+    public void The_instalments_of_a_loan_that_keeps_its_end_repay_it_exactly(LoanType type, string? stated)
+    {
+        var daily = Daily(type, DueOnDayOff.Next, nextDueIn: 1);
+        var opening = daily.Opening with { MovesPeriods = false, SkipsDaysOff = true };
+        var import = daily with { Opening = opening with { Instalment = stated is null ? null : Kesh(stated) } };
+        var account = _stories.Do(Loan.Empty(Id), import).Account!;
+
+        foreach (var one in ToCome(account))
+            account = account.Add(new AccountFact.Repaid(one.PayBy, PaymentKey.From($"p{one.Number}"), one.Total));
+
+        Assert.Equal((true, Kesh("0.00"), Kesh("0.00")), (account.IsRepaid, account.Penalties, account.CreditBalance));
+    }
+
     [Fact]
     public void An_instalment_that_moves_to_the_previous_day_earns_its_whole_interest()
     {

@@ -57,10 +57,10 @@ internal static class OfficeWorkload
         await node.PostAsync(
             $"/imports/loans?dryRun=false&on={today:O}&projectKey={project.GetProperty("node").GetProperty("key")}",
         [
-            "Phone,Loan amount,Disbursement date,Instalments,Outstanding principal,Next due date",
+            "Phone,Loan amount,Disbursement date,Instalments,Outstanding principal,Interest owed,Next due date",
             .. from one in people
                let due = today.AddDays(one % 10 == 0 ? -9 : 1 + one % 27)
-               select $"+25471{one:D7},8000,{due.AddMonths(-2):O},12,7400,{due:O}",
+               select $"+25471{one:D7},8000,{due.AddMonths(-2):O},12,7400,0,{due:O}",
         ]);
         var loans = (await node.AskAsync("{ loans { totalCount } }", new { })).GetProperty("loans");
         if (loans.GetProperty("totalCount").GetInt32() != borrowers)

@@ -288,8 +288,8 @@ public sealed class OpenMonthTests(LedgerHouse house)
         async Task SendAsync(Caller by)
         {
             using var list = new MemoryStream(Encoding.UTF8.GetBytes(
-                "Phone,Loan amount,Date issued,Term,Principal balance,Next due date\n"
-                + $"{member.Phone},12000,{today.AddDays(-45):O},12,9000,{today.AddDays(6):O}"));
+                "Phone,Loan amount,Date issued,Term,Principal balance,Interest owed,Next due date\n"
+                + $"{member.Phone},12000,{today.AddDays(-45):O},12,9000,0,{today.AddDays(6):O}"));
             using var turn = new SemaphoreSlim(1);
             await Lender.Gate.HandleFileAsync(by, LoanImport.Use,
                 call => call.Get<LoanImport>().RunAsync(by, new(list, turn, Timeout.InfiniteTimeSpan, default), form));

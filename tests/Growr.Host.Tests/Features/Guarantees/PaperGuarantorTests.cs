@@ -119,8 +119,8 @@ public sealed class PaperGuarantorTests : IAsyncLifetime
     }
 
     private string ListOf(string guarantors) =>
-        "Phone,Loan amount,Paid out on,Instalments,Principal owed,Next due date,Guarantors on paper\n"
-        + $"{_halima.Phone},6000,{_on.AddMonths(-3):O},6,6000,{_on.AddMonths(-2):O},{guarantors}";
+        "Phone,Loan amount,Paid out on,Instalments,Principal owed,Interest owed,Next due date,Guarantors on paper\n"
+        + $"{_halima.Phone},6000,{_on.AddMonths(-3):O},6,6000,0,{_on.AddMonths(-2):O},{guarantors}";
 
     private async Task<LoanImportRow> ImportAsync(string guarantors)
     {

@@ -1,6 +1,4 @@
-using System.Text;
 using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.Imports;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Loans;
@@ -11,7 +9,7 @@ namespace Growr.Host.Tests.Features.Imports;
 public sealed class DailyImportTests(LendingHouse house)
 {
     [Theory, InlineData(false, 14), InlineData(true, 11)]
-    public async Task A_daily_loan_skips_days_off_unless_the_list_has_its_maturity_date(bool hasEnd, int days)
+    public async Task A_daily_loan_has_one_instalment_on_each_working_day(bool hasEnd, int days)
     {
         var lender = await Lender.FoundAsync(house.Gate, number: Lender.NextNumber(), hasProject: false);
         var project = await lender.ProjectAsync("Market", terms => terms with { PeriodUnit = PeriodUnit.Day });
@@ -31,13 +29,11 @@ public sealed class DailyImportTests(LendingHouse house)
             ["on"] = $"{sunday:O}",
         }.GetValueOrDefault);
 
-        var answer = await house.Gate.Get<FileTurns>().WorkAsync(
-            lender.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(list)),
-            file => house.Gate.Get<LoanImport>().RunAsync(lender.Admin, file, form), CancellationToken.None);
+        var answer = await lender.ImportLoansAsync(list, form);
 
         var row = Assert.IsType<LoanImportRow>(Assert.Single(answer.Rows));
         Assert.Null(row.Reason);
         var unpaid = (await lender.LoanAsync(row.LoanKey!.Value)).Schedule.Where(line => line.SettledOn is null);
-        Assert.Equal(days, unpaid.DistinctBy(line => line.Due).Count());
+        Assert.Equal((days, days), (unpaid.Count(), unpaid.DistinctBy(line => line.Due).Count()));
     }
 }

@@ -1,7 +1,6 @@
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Features.Core.Wording;
 using Growr.Features.Imports;
 
 namespace Growr.Host.Tests.Features.Imports;
@@ -113,19 +112,17 @@ public sealed class FurtherColumnTests
         var list = List("Loan Interest", "12", question.Answers.Single(one => one.Value == "Interest rate per year"));
         Assert.Empty(list.Questions);
         Assert.Equal(RateE4.FromPercent(12), Loan(list).Terms.InterestRate);
-        Assert.True(Loan(list).Opening.Interest.IsZero);
+        Assert.True(Loan(list).LacksInterest);
         Assert.Empty(List("Loan Interest", "312").Questions);
     }
 
     [Theory]
-    [InlineData("Surcharge;APR;Village", "700;31%;Ahero",
-        "These figures are not used: 700 (\"Surcharge\"); 31% (\"APR\").")]
-    [InlineData(";Village", "700;Ahero", "These figures are not used: 700 (\"A\").")]
-    [InlineData("Loan Interest", "12",
-        "The figure 12 (\"Loan Interest\") is taken as an amount. If it is a rate, say so in its heading.")]
-    [InlineData("Surcharge;Guarantor phone;Born", "0.00;0722123456;15.06.1980", null)]
-    public void A_program_is_warned_of_each_open_figure(string headings, string cells, string? warning) =>
-        Assert.Equal(warning, OpenFigures.Behind(null, List(headings, cells).Rows.Single(), Translation.English));
+    [InlineData("Surcharge;APR;Village", "700;31%;Ahero", "Surcharge APR")]
+    [InlineData(";Village", "700;Ahero", "A")]
+    [InlineData("Loan Interest", "12", "Loan Interest")]
+    [InlineData("Surcharge;Guarantor phone;Born", "0.00;0722123456;15.06.1980", "")]
+    public void Each_open_column_of_figures_is_asked_about(string headings, string cells, string asked) =>
+        Assert.Equal(asked, string.Join(' ', List(headings, cells).Questions.Select(question => question.Heading)));
 
     private static ListedLoan Loan(ListFile list)
     {

@@ -72,7 +72,9 @@ public sealed class LoanListTests
     [InlineData("Total outstanding;Interest due", "12650;150", "12500 150 0 0")]
     public void Only_what_is_still_owed_becomes_debt(string headings, string cells, string owed)
     {
-        var opening = Taken($"Term;{headings}", $"12;{cells}").Opening;
+        // At a rate of zero, no missing interest is calculated.
+        var free = Monthly with { InterestRate = RateE4.Zero };
+        var opening = Taken($"Term;{headings}", $"12;{cells}", project: free).Opening;
         Money[] parts = [opening.Principal, opening.Interest, opening.Fee, opening.Penalty];
         Assert.Equal(owed, string.Join(' ', parts.Select(part => part.MinorUnits / 100)));
     }
@@ -216,8 +218,8 @@ public sealed class LoanListTests
     [InlineData("Arrears;Penalty", "16000;4780;500", "2026-11-15 8")]
     public void Arrears_show_the_oldest_unpaid_instalment(string headings, string cells, string? oldest)
     {
-        var list = List($"Borrower #;Loan amount;Released Date;Maturity;Principal owed;{headings}\n"
-            + $"M-001;24000;2026-06-15;2027-06-15;{cells}");
+        var list = List($"Borrower #;Loan amount;Released Date;Maturity;Interest owed;Principal owed;{headings}\n"
+            + $"M-001;24000;2026-06-15;2027-06-15;0;{cells}");
         var opening = Read(list, Monthly with { Type = LoanType.Flat }).Loan?.Opening;
         Assert.Equal(oldest, opening is null ? null : $"{opening.NextDueOn:O} {opening.Instalments}");
     }

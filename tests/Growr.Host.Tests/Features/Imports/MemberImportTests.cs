@@ -14,6 +14,8 @@ public sealed class PassedOnMemberImportTests(PassedOnApiNode node) : MemberImpo
 
 public abstract class MemberImportStories(ApiNode node)
 {
+    private const string Unused = """columns={"No":"","Next of kin phone":""}""";
+
     private static readonly OfficeSheet Sheet = new(
         "Ahero Dairy Cooperative, tel. 0711 100 000",
         "Members as at 31/12/2025",
@@ -45,7 +47,7 @@ public abstract class MemberImportStories(ApiNode node)
         var (_, admin) = await node.OrganizationAsync($"Members-{way}");
         var file = await Sheet.SavedAsync(way);
 
-        var dry = await SendAsync(admin, file, "");
+        var dry = await SendAsync(admin, file, $"?{Unused}");
         Assert.False(dry.GetProperty("isDone").GetBoolean());
         Assert.Equal((7, 0, 5, 2), Counts(dry));
         Assert.Equal(
@@ -59,7 +61,7 @@ public abstract class MemberImportStories(ApiNode node)
         );
         Assert.Equal(1, await CountAsync(admin)); // the admin
 
-        var done = await SendAsync(admin, file, "?dryRun=false");
+        var done = await SendAsync(admin, file, $"?dryRun=false&{Unused}");
         Assert.True(done.GetProperty("isDone").GetBoolean());
         Assert.Equal((7, 0, 5, 2), Counts(done));
         Assert.Equal(
@@ -76,7 +78,7 @@ public abstract class MemberImportStories(ApiNode node)
         );
         Assert.Equal(8, await CountAsync(admin));
 
-        Assert.Equal((0, 7, 5, 2), Counts(await SendAsync(admin, file, "?dryRun=false")));
+        Assert.Equal((0, 7, 5, 2), Counts(await SendAsync(admin, file, $"?dryRun=false&{Unused}")));
         var found = await admin.DataAsync(
             """{ members(first: 5, search: "m002") { edges { node { id name phone status membership { number since } } } } }"""
         );

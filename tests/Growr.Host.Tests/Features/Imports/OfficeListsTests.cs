@@ -20,7 +20,7 @@ public sealed class OfficeListsTests(LendingHouse house)
         const string row = "\nQ-1,24000,2025-06-15,12,12500,2026-01-15,";
         var yearly = await SendAsync(house.Admin, to, $"{Loan}Interest rate{row}18");
         var french = new ApiClient(house.Admin.Endpoint, house.Admin.Token) { Language = "fr" };
-        var monthly = await SendAsync(french, to, $"{Loan}Monthly interest rate,Fees paid{row}1.5,480");
+        var monthly = await SendAsync(french, to, $"{Loan}Monthly interest rate,Fees paid{row}1.5,0");
         Assert.Equal(["NEW"], Outcomes(monthly));
         Assert.Equal(
             TextOf(yearly.GetProperty("rows")[0], "outstanding", "amount"),
@@ -81,16 +81,20 @@ public sealed class OfficeListsTests(LendingHouse house)
     }
 
     [Fact]
-    public async Task A_program_is_warned_in_each_row_that_has_a_figure_in_an_unused_column()
+    public async Task A_program_must_name_or_leave_out_each_unused_column_of_figures()
     {
-        var loans = await SendAsync(house.Admin, $"loans?projectKey={await ProjectAsync("Lists of surcharges")}",
-            $"{Loan}Surcharge\nQ-1,24011,2025-06-15,12,12500,2026-01-15,700\nQ-2,24012,2025-06-15,12,12500,2026-01-15");
-        Assert.Equal(["These figures are not used: 700 (\"Surcharge\").", null], Warnings(loans));
-        var members = await SendAsync(house.Admin, "members", "Name,Phone,Shares\nRose Auma,0713600019,500");
-        Assert.Equal(["These figures are not used: 500 (\"Shares\")."], Warnings(members));
+        var to = $"loans?on=2025-12-15&projectKey={await ProjectAsync("Lists of dues")}";
+        const string list = $"{Loan}Other dues,APR,Standing order\nQ-1,24011,2025-06-15,12,12500,2026-01-15,700,12,50";
+        var refusal = await SendAsync(house.Admin, $"{to}&dryRun=false", list, HttpStatusCode.BadRequest);
+        Assert.Contains("\"Other dues\", \"APR\", \"Standing order\"", TextOf(refusal, "message"));
+        await SendAsync(house.Admin, $"{to}&columns=APR", list, HttpStatusCode.BadRequest);
 
-        static IEnumerable<string?> Warnings(JsonElement told) => told.GetProperty("rows").EnumerateArray()
-            .Select(row => row.TryGetProperty("warning", out var warning) ? warning.GetString() : null);
+        var columns = """{"Other dues": "+fee", "APR": "Interest rate per year", "Standing order": ""}""";
+        var told = await SendAsync(house.Admin, $"{to}&columns={Uri.EscapeDataString(columns)}", list);
+
+        Assert.Equal("700.00", TextOf(told.GetProperty("rows")[0], "opening", "fee", "amount"));
+        Assert.Equal("rate", TextOf(told.GetProperty("columns")[7], "contains"));
+        await SendAsync(house.Admin, "members", "Name,Phone,Shares\nRose Auma,0713600019,5", HttpStatusCode.BadRequest);
     }
 
     [Fact]
@@ -128,7 +132,11 @@ public sealed class OfficeListsTests(LendingHouse house)
     public async Task Loans_of_a_report_keep_their_instalments_and_owe_future_interest_once(string name, string report)
     {
         await SendAsync(house.Admin, "members?dryRun=false", "Name,Phone\nZawadi Mifos,0713600003");
-        var told = await SendAsync(house.Admin, $"loans?on=2025-12-31&projectKey={await ProjectAsync(name)}",
+        const string unused = """
+            {"Principal Repaid":"","Pending Due":"","Paid Amount":"","Total Principal Paid":"","Days To Maturity":""}
+            """;
+        var told = await SendAsync(house.Admin,
+            $"loans?on=2025-12-31&projectKey={await ProjectAsync(name)}&columns={Uri.EscapeDataString(unused)}",
             report.ReplaceLineEndings("\n").Replace(",\n", ",", StringComparison.Ordinal));
         var rows = told.GetProperty("rows").EnumerateArray().Select(row => row.TryGetProperty("reason", out var why)
             ? TextOf(why, "field")

@@ -114,8 +114,8 @@ public sealed class CorrectionApiTests(LendingHouse house)
         async Task<string> LoanAsync(int amount)
         {
             var row = (await ImportAsync($"loans?projectKey={project}&on=2026-01-12&dryRun=false",
-                "member no,loan no,loan amount,instalments,paid out on,principal owed,next due date\n"
-                    + $"MT-1,MT-L1,{amount},12,2025-12-15,{amount},2026-01-15"))
+                "member no,loan no,loan amount,instalments,paid out on,principal owed,interest owed,next due date\n"
+                    + $"MT-1,MT-L1,{amount},12,2025-12-15,{amount},0,2026-01-15"))
                 .GetProperty("rows")[0];
             Assert.Equal("NEW", TextOf(row, "outcome"));
             return TextOf(row, "loanKey");

@@ -4,7 +4,6 @@ using Growr.Features.Erasures;
 using Growr.Features.Imports;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
-using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 
@@ -37,8 +36,8 @@ public sealed class EarlyErasureTests(LendingHouse house)
         var lender = await Lender.FoundAsync(house.Gate, number: Lender.NextNumber());
         var member = await lender.BorrowerAsync();
         var on = (await house.Gate.Node.Dates.OfAsync(lender.Tenant))!.Value.AddDays(-40);
-        var list = "Phone,Loan No,Loan amount,Date issued,Term,Principal balance,Next due date\n"
-            + $"{member.Phone},LN-7,6000,{on:O},3,6000,{on.AddMonths(1):O}";
+        var list = "Phone,Loan No,Loan amount,Date issued,Term,Principal balance,Interest owed,Next due date\n"
+            + $"{member.Phone},LN-7,6000,{on:O},3,6000,0,{on.AddMonths(1):O}";
         var form = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = lender.Project, On = on };
         await lender.ImportLoansAsync(list, form);
         var loan = house.Gate.Get<LoanLookup>().ImportedKeyOf(lender.Tenant, "LN-7")!.Value;

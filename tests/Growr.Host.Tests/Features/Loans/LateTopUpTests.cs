@@ -142,8 +142,8 @@ public sealed class LateTopUpTests : IAsyncLifetime
     public async Task The_money_of_investors_settles_no_late_loan_that_was_imported()
     {
         var today = _node.Clock.Today;
-        var list = "Phone,Loan amount,Date issued,Term,Principal balance,Next due date\n"
-            + $"{_member.Phone},10000,{today.AddDays(-45):O},12,10000,{today.AddDays(-14):O}";
+        var list = "Phone,Loan amount,Date issued,Term,Principal balance,Interest owed,Next due date\n"
+            + $"{_member.Phone},10000,{today.AddDays(-45):O},12,10000,0,{today.AddDays(-14):O}";
         var form = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = _own, On = today };
         await _lender.ImportLoansAsync(list, form);
         var topUp = await SignAsync(_own, "11000", isTopUp: true);

@@ -79,8 +79,8 @@ internal static class LendingMoves
             // Every second borrower has signed an instalment that leaves a large last one.
             var instalment = owed % 200 == 0 ? $"{Math.Floor(balance / 14)}" : "";
             using var list = new MemoryStream(Encoding.UTF8.GetBytes(
-                "Phone,Loan amount,Date issued,Term,Principal balance,Next due date,Instalment amount\n"
-                + $"{person.Phone},12000,{today.AddDays(-45):O},12,{balance},{today.AddDays(6):O},{instalment}"));
+                "Phone,Loan amount,Date issued,Term,Principal balance,Interest owed,Next due date,Instalment amount\n"
+                + $"{person.Phone},12000,{today.AddDays(-45):O},12,{balance},0,{today.AddDays(6):O},{instalment}"));
             using var turn = new SemaphoreSlim(1);
             var form = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = office.Project, On = today };
             var answer = await office.Host.Gate.HandleFileAsync(by, LoanImport.Use,

@@ -9,17 +9,17 @@ public sealed class ImportPageTests(LendingHouse house)
 {
     private const string Head = "Member number,Loan amount,Date issued,Term,Next due date,";
     private const string Row = "\nM-001,24000,2025-06-15,12,2026-01-15,";
-    private const string Right = "Grace Atieno|15 Jan 2026|–|15 Jun 2026|591.00|–|12,500.00";
+    private const string Right = "Grace Atieno|15 Jan 2026|–|15 Jun 2026|591.00|72.00|12,500.00";
 
     private static Task<ImportedOffice>? _unchanged;
 
     [Theory]
     [InlineData("loans-right", null, Right)]
-    [InlineData("loans-principal-paid", null, "|–|15,000.00")]
+    [InlineData("loans-principal-paid", null, "|87.00|15,000.00")]
     [InlineData("loans-two-balances", null, Right)]
     [InlineData("loans-monthly-rate", null, Right)]
     [InlineData("loans-processing-fee", "Something else.", Right)]
-    [InlineData("loans-processing-fee", "The fees that are still owed.", "|480.00|12,500.00")]
+    [InlineData("loans-processing-fee", "The fees that are still owed.", "|552.00|12,500.00")]
     [InlineData("loans-no-break-space", null, "|150.25|12,500.50")]
     public async Task The_preview_shows_what_a_list_means(string list, string? answer, string firstRow)
     {
@@ -65,7 +65,7 @@ public sealed class ImportPageTests(LendingHouse house)
             shown = await office.AnswerAsync(Loans, shown, answer);
         Assert.Equal(Right, RowsOf(shown)[1]);
         shown.Says("Processing fee Not used.");
-        (await office.TakeAsync(Loans, shown)).Says("13,091.00");
+        (await office.TakeAsync(Loans, shown)).Says("13,163.00");
     }
 
     [Fact]
@@ -78,8 +78,8 @@ public sealed class ImportPageTests(LendingHouse house)
         early.Says("What is in these columns?");
         (await office.Admin.GetAsync("office/loans")).Says("0 loans");
         var shown = await office.ExplainAsync(Loans, asked, "The fees that", "Something else");
-        Assert.EndsWith("|730.00|12,500.00", RowsOf(shown)[1], StringComparison.Ordinal);
-        (await office.TakeAsync(Loans, shown)).Says("13,821.00");
+        Assert.EndsWith("|802.00|12,500.00", RowsOf(shown)[1], StringComparison.Ordinal);
+        (await office.TakeAsync(Loans, shown)).Says("13,893.00");
     }
 
     [Fact]
@@ -134,7 +134,7 @@ public sealed class ImportPageTests(LendingHouse house)
         var loans = await office.CheckAsync(
             await TemplateAsync(Loans) + "M-001,24000,2025-06-15,12,12500,2026-01-15,30,4,18,L-1");
         loans.Says("Import this one");
-        Assert.Equal(Right.Replace("–|12,500", "34.00|12,500"), RowsOf(loans)[1]);
+        Assert.Equal(Right.Replace("72.00|12,500", "34.00|12,500"), RowsOf(loans)[1]);
         var members = await office.Admin.UploadAsync(
             Members, "import", await TemplateAsync(Members) + "Rose Auma,0722124000,N-1,2021-05-20,rose@a.example");
         Assert.Equal("Rose Auma|N-1|20 May 2021|+254722124000", RowsOf(members)[1]);

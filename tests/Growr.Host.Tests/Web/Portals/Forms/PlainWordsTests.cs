@@ -16,6 +16,8 @@ public sealed partial class PlainWordsTests
         "OpenId/CredentialRequest", "OpenId/WalletAnswer", "OpenId/OfferBook",
         // A file that the node reads when it starts.
         "Social/SocialProvider",
+        // The fields of an import, which its page fills in itself.
+        "Imports/ImportForm",
         // Criteria in JSON, which no page takes.
         "Projects/CriteriaReader", "Eligibility/CriteriaProblems",
     ];

@@ -120,8 +120,8 @@ public sealed class LateLoanTests(LendingHouse house)
         var sandbox = await Sandbox.OpenAsync(house, "DeskImported", LoanDesk.NewPhone());
         await ImportAsync("members?", $"name,phone,member no\nRose Auma,{LoanDesk.NewPhone()},7");
         await ImportAsync($"loans?projectKey={sandbox.Project}&on=2026-01-12&",
-            "member no,loan amount,instalments,paid out on,principal owed,next due date\n"
-                + "7,12000,12,2025-11-15,12000,2025-12-15");
+            "member no,loan amount,instalments,paid out on,principal owed,interest owed,next due date\n"
+                + "7,12000,12,2025-11-15,12000,0,2025-12-15");
         var admin = PageClient.Of(sandbox.Admin);
         var round = await admin.GetAsync("office/round");
         round.Reads("Rose Auma", "Has not registered yet");
