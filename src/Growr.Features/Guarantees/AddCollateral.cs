@@ -7,7 +7,8 @@ namespace Growr.Features.Guarantees;
 
 /// <summary>
 /// Adds an item that the borrower pledges to a loan that is not approved yet. DUPLICATE if it secures another loan that
-/// this one does not settle, or has not been handed back to another borrower.
+/// this one does not settle, or has not been handed back to another borrower. So is a number that contains that of an
+/// item which the office holds, or is a part of it.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Kind">What it is.</param>
@@ -15,10 +16,11 @@ namespace Growr.Features.Guarantees;
 /// <param name="Value">What it is worth.</param>
 /// <param name="ValuedOn">Day of that valuation.</param>
 /// <param name="Cover">The percentage of its value that counts as cover, 0 to 100.</param>
+/// <param name="IsAnotherItem">True states that items with a similar number are other things.</param>
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record AddCollateral(
-    LoanKey LoanKey, CollateralKind Kind, string Identifier, Money Value, DateOnly ValuedOn, RateE4 Cover)
-    : Command<LoanView>
+    LoanKey LoanKey, CollateralKind Kind, string Identifier, Money Value, DateOnly ValuedOn, RateE4 Cover,
+    bool IsAnotherItem = false) : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)
     {
@@ -31,17 +33,30 @@ internal sealed record AddCollateral(
         var register = call.Get<CollateralRegister>();
         var hash = register.HashOf(call.Tenant, identifier);
         // Under this lock, two loans cannot both get the item.
-        return await call.Get<ApplicantLocks>().RunAsync([borrower.Id.Value, hash], async () =>
+        return await call.Get<ApplicantLocks>().RunAsync([borrower.Id.Value, $"collateral/{call.Tenant}"], async () =>
         {
-            if (!await call.Node.Entities.HasDone(call.IdOf(LoanKey), call.Command) && await IsTakenAsync())
-                throw new RefusedError(Codes.Duplicate,
-                    "This item already secures a loan. If it is another one, give a number that tells them apart.",
-                    "identifier");
+            if (!await call.Node.Entities.HasDone(call.IdOf(LoanKey), call.Command))
+                await RequireFreeAsync();
             var box = await call.ReasonAsync(LoanKey, identifier);
             await register.NoteAsync(new(hash, borrower.Id.Value, call.Tenant.Value, box));
             return await call.ChangeAsync(new CollateralCommands.AddCollateral(
                 call.IdOf(LoanKey), call.Command, call.User, Kind, box, Value, ValuedOn, Cover));
         });
+
+        async Task RequireFreeAsync()
+        {
+            if (await IsTakenAsync())
+                throw new RefusedError(Codes.Duplicate,
+                    "This item already secures a loan. If it is another one, give a number that tells them apart.",
+                    "identifier");
+            if (IsAnotherItem
+                || await call.Get<AlikeCollateral>().FindAsync(call.Tenant, identifier) is not [var alike, ..])
+                return;
+            var number = await call.Get<BorrowerTexts>().NumberAsync(await call.LoanAsync(alike.Item.Loan));
+            throw new RefusedError(Codes.Duplicate,
+                $"An item of loan {number} has a similar number. Compare the two, and state if this is another item.",
+                "isAnotherItem");
+        }
 
         // Until it is handed back, a payment that bounces can pledge it again for the other borrower.
         async Task<bool> IsTakenAsync()

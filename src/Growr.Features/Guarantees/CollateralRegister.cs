@@ -10,7 +10,7 @@ namespace Growr.Features.Guarantees;
 /// Who has ever pledged an item. Each borrower's loans seal its identifier under another key, so only this keyed hash
 /// finds it among all members.
 /// </summary>
-internal sealed class CollateralRegister(AccountsStore store, AccountKeys keys)
+internal sealed class CollateralRegister(AccountsStore store, AccountKeys keys, BorrowerTexts texts)
 {
     public static string Bare(string? identifier) =>
         string.Concat((identifier ?? "").Where(char.IsLetterOrDigit)).ToUpperInvariant();
@@ -19,6 +19,19 @@ internal sealed class CollateralRegister(AccountsStore store, AccountKeys keys)
 
     public async Task<IEnumerable<ActorId>> PledgersAsync(string hash) =>
         await store.ReadAsync(new(Select, hash), row => new ActorId(row.GetString(0)));
+
+    /// <summary>Every number that was ever pledged, in its bare form.</summary>
+    /// <remarks>LIMIT: no hash finds a part of a number, so this opens all numbers of the organization.</remarks>
+    public async Task<List<(ActorId Pledger, string Number)>> NumbersAsync(TenantId tenant)
+    {
+        var rows = await store.ReadAsync(
+            new(SelectAll, tenant.Value), row => (Pledger: new ActorId(row.GetString(0)), Box: row.GetString(1)));
+        var numbers = new List<(ActorId, string)>();
+        foreach (var some in rows.Chunk(AtOnceMax))
+            numbers.AddRange(await Task.WhenAll(
+                some.Select(async row => (row.Pledger, Bare(await texts.OpenedAsync(tenant, row.Box))))));
+        return numbers;
+    }
 
     /// <summary>Runs before the loan hears of the item, so that no crash leaves a pledge that is not found.</summary>
     public Task NoteAsync(CollateralRow row) =>
@@ -33,6 +46,9 @@ internal sealed class CollateralRegister(AccountsStore store, AccountKeys keys)
     private static string HashOf(OrganizationKeys keys, TenantId tenant, string identifier) =>
         keys.Lookup("collateral", $"{tenant}\0{Bare(identifier)}");
 
+    private const int AtOnceMax = 16;
+
+    private const string SelectAll = """SELECT "UserId", "Identifier" FROM collateral WHERE "TenantId" = @p1""";
     private const string Select = """SELECT "UserId" FROM collateral WHERE "Hash" = @p1""";
 
     private const string Insert = """

@@ -36,12 +36,17 @@ internal sealed record CollateralShown(LoanKey LoanKey, CollateralItem Item, str
         return uses;
     }
 
-    private static async Task<(CollateralItem, string?)[]> OpenAsync(Call call, LoanView loan)
+    /// <summary>The items of a loan with their identifiers.</summary>
+    public static async Task<(CollateralItem, string?)[]> OpenAsync(
+        Guarantors guarantors, BorrowerTexts texts, LoanView loan)
     {
         if (loan.Collateral is not { } items)
             return [];
-        var boxes = (await call.Get<Guarantors>().OfAsync(call.Tenant, loan.Key))!.Identifiers;
+        var boxes = (await guarantors.OfAsync(loan.OrganizationId, loan.Key))!.Identifiers;
         return await Task.WhenAll(items.Select(async item =>
-            (item, await call.Get<BorrowerTexts>().OpenedAsync(call.Tenant, boxes[item.Number - 1]))));
+            (item, await texts.OpenedAsync(loan.OrganizationId, boxes[item.Number - 1]))));
     }
+
+    private static Task<(CollateralItem, string?)[]> OpenAsync(Call call, LoanView loan) =>
+        OpenAsync(call.Get<Guarantors>(), call.Get<BorrowerTexts>(), loan);
 }

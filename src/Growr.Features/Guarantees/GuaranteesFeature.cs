@@ -1,5 +1,6 @@
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
+using Growr.Features.Upgrades;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
@@ -24,6 +25,8 @@ internal sealed class GuaranteesFeature : IFeature
         .Table<GuaranteeLimitRow>(
             "guarantee_limits", TableOwner.Organization, table => table.HasKey(row => new { row.TenantId, row.UserId }))
         .Job<LateGuarantors>()
+        .Service<AlikeCollateral>().Job<EarlierCollateral>()
+        .UpgradeStep("alike-collateral", EarlierCollateral.MarkAsync)
         .Exported<GuarantorsFile>();
 }
 

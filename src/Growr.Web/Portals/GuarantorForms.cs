@@ -36,7 +36,8 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
             T["Now ask the guarantor for the code."]),
         "addCollateral" => DoAsync(new AddCollateral(loan.Key, form.Choice<CollateralKind>("kind"),
             form.Text("identifier"), form.Amount("value", loan.ContractAmount.Currency), form.Day("valuedOn"),
-            form.Percent("cover")), T["The item is pledged."]),
+            form.Percent("cover"), form["isAnotherItem"] == "yes"), T["The item is pledged."]),
+        "itemsDiffer" => DoAsync(new ConfirmItemsDiffer(loan.Key, Number), T["It is noted that the items differ."]),
         "handBack" => HandBackAsync(),
         "releaseItem" => DoAsync(new ReleaseCollateral(loan.Key, Number, form.Text("reason")), visit.Proposed),
         "sellItem" => DoAsync(

@@ -17,7 +17,7 @@ public sealed class MoneyCommandTests
         // These decide who guarantees a loan, before it is paid out.
         "ConfirmGuarantee", "WithdrawGuarantee", "SetGuaranteeLimit", "ConfirmPledge", "EndPledge", "TakePledges",
         // These keep the record of collateral. Its proceeds are entered as a repayment.
-        "AddCollateral", "ReleaseCollateral", "HandBackCollateral",
+        "AddCollateral", "ReleaseCollateral", "HandBackCollateral", "ConfirmItemsDiffer",
         // These change texts, people or the records of deliveries.
         "UpdateProject", "SetPublicContact", "EraseGuest", "SaveStatementLayout", "RemoveStatementLayout",
         "RequestServiceOtp", "ConfirmService",

@@ -175,6 +175,18 @@ public sealed class CollateralStoryTests(LendingHouse house)
         await SaysAsync(page, "worth KES 8,000.00 was sold for KES 5,000.00");
         await lender.DoAsync(new ConfirmLoanChange(loan, 2), lender.SecondAdmin);
         await SaysAsync("my", "It was sold for KES 5,000.00", halima);
+
+        // An earlier release has taken such a pair without the statement.
+        var (first, second) = (await lender.DraftAsync(halima), await lender.DraftAsync(await lender.BorrowerAsync()));
+        var bike = await MotorbikeAsync(lender, first) with { Identifier = "KMDA 123B" };
+        await lender.DoAsync(bike);
+        await lender.DoAsync(bike with { LoanKey = second, Identifier = "Motorbike KMDA 123B", IsAnotherItem = true });
+        Assert.Empty(await lender.AskAsync(new ListAlikeCollateral()));
+        await EarlierCollateral.MarkAsync(node.Node, lender.Tenant);
+        await node.Node.Get<EarlierCollateral>().RunAsync(lender.Tenant, CancellationToken.None);
+        await SaysAsync("office/inbox", "Check whether Motorbike KMDA 123B and KMDA 123B are one item");
+        await scene.SendAsync(scene.Admin, $"office/loans/{second}", "itemsDiffer");
+        Assert.Empty(await lender.AskAsync(new ListAlikeCollateral()));
         Assert.Equal("", node.Log.Errors);
 
         async Task SaysAsync(string place, string words, Member? member = null) =>

@@ -27,7 +27,9 @@ public sealed class SchemaTests
         // one import for each project, 120 months, an organization's currencies, ten webhooks, one rail for each provider, twelve closings a year,
         // two rates for each currency, 20 escrows, 50 offers, 20 partners, 100 answers about debts, 500 agents,
         // 100 draws, 40 due days, 50 namesakes, five kinds of limits.
-        Assert.Equal(["_entities", "borrowerDebts", "capitalDues", "cardShares",
+        Assert.Equal(["_entities",
+            "alikeCollateral", // only pairs from before 2.0.0
+            "borrowerDebts", "capitalDues", "cardShares",
             "chargesOwed", // two for each currency
             "clusterMembers",
             "collateral", // of one loan, or of 100

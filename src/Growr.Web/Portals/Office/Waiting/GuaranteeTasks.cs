@@ -4,7 +4,7 @@ using Growr.Node.Hosting;
 
 namespace Growr.Web.Portals.Office.Waiting;
 
-/// <summary>Guarantors who wait for news, for a confirmation or for money, and collateral to hand back.</summary>
+/// <summary>Guarantors who wait for news, for a confirmation or for money, and collateral that needs a look.</summary>
 internal sealed class GuaranteeTasks : IFeature
 {
     public void AddTo(NodeBuilder node) => node
@@ -20,6 +20,11 @@ internal sealed class GuaranteeTasks : IFeature
                 inbox.Add(shown.SecuresOtherLoan
                     ? T["Take the collateral of {0} off the earlier loan, and keep it", row.Borrower]
                     : T["Hand back the collateral of {0}", row.Borrower], $"office/loans/{shown.LoanKey}");
+        var pairs = await inbox.Visit.AskAsync(new ListAlikeCollateral());
+        inbox.HasMore |= pairs.Count > InboxItems.KindMax;
+        foreach (var (item, other) in pairs.Take(InboxItems.KindMax))
+            inbox.Add(T["Check whether {0} and {1} are one item that is pledged twice", item.Identifier,
+                other.Identifier], $"office/loans/{item.LoanKey}");
     }
 
     private static async Task FindAsync(InboxItems inbox)
