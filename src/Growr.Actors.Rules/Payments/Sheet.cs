@@ -121,7 +121,7 @@ public sealed record Sheet(EntityId Id, SheetView? View) : IAggregate<Sheet, ISh
     };
 
     private static SheetView Doubled(SheetView sheet, ImmutableArray<LoanKey> loans) =>
-        With(sheet, loans, line => line.IsToBook ? line with { Problem = SheetRules.Double } : line);
+        With(sheet, loans, line => line.IsToBook ? line with { Problem = SheetRules.DoubleOf(line) } : line);
 
     private static SheetView With(SheetView sheet, ImmutableArray<LoanKey> loans, Func<SheetLine, SheetLine> change) =>
         sheet with { Lines = [.. sheet.Lines.Select(line => loans.Contains(line.Key) ? change(line) : line)] };

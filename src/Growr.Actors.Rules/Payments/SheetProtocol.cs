@@ -79,7 +79,7 @@ public sealed record SheetFacts(
 /// <param name="Today">The business date.</param>
 /// <param name="CashMax">The organization's limit for an agent's cash.</param>
 /// <param name="Payoffs">What settled each loan with a payment on the sheet's day, or what a guarantor owes.</param>
-/// <param name="Doubles">The loans that have another cash payment of the same amount on that day.</param>
+/// <param name="Doubles">The lines that may be posted already.</param>
 public sealed record SheetChecks(
     DateOnly Today, Money CashMax, ImmutableArray<SheetAmount> Payoffs, ImmutableArray<LoanKey> Doubles);
 

@@ -15,8 +15,9 @@ public static class SheetRules
 
     public static Refusal Unknown => new(Codes.NotFound, "No such sheet.");
 
-    internal static Refusal Double =>
-        new(Codes.Duplicate, "The same amount was already entered in cash for this loan and day.");
+    internal static Refusal DoubleOf(SheetLine line) => line.Loan.Guarantee is null
+        ? new(Codes.Duplicate, "The same amount was already entered in cash for this loan and day.")
+        : new Refusal(Codes.Duplicate, "This may be posted already, or is more than the guarantor owes.");
 
     private static Refusal Changed => new(Codes.Conflict, "This sheet was changed since you read it. Read it again.");
 

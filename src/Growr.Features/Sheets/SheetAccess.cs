@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Loans;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Sheets;
@@ -52,12 +53,17 @@ internal static class SheetAccess
         return (await call.Get<PeopleIndex>().LinkedAsync(call.Tenant)).RowsOf(Tables.Loans, new RowQuery(), members);
     }
 
-    /// <summary>The loans that have the same amount in cash on the sheet's day from another entry.</summary>
+    /// <summary>
+    /// The lines that may be posted already: their loan has the same amount in cash on the sheet's day from another
+    /// entry, or their guarantor no longer owes that much.
+    /// </summary>
     public static async Task<ImmutableArray<LoanKey>> DoublesAsync(
         this Call call, SheetView sheet, IEnumerable<SheetAmount> lines)
     {
         var found = await Task.WhenAll(lines.Select(async line =>
         {
+            if (await IsAboveDemandAsync(call, sheet, line))
+                return (Key: line.Key(), IsDouble: true);
             var loan = await call.Node.Lending.Find(call.Tenant, line.LoanKey);
             var same = await Task.WhenAll(
                 from paid in loan?.Payments ?? []
@@ -67,5 +73,14 @@ internal static class SheetAccess
             return (Key: line.Key(), IsDouble: same.Any(payment => payment?.Facts.Rail == PaymentRail.Cash));
         }));
         return [.. found.Where(one => one.IsDouble).Select(one => one.Key)];
+    }
+
+    private static async Task<bool> IsAboveDemandAsync(Call call, SheetView sheet, SheetAmount paid)
+    {
+        if (paid.Guarantee is not { } number || paid.Amount.Currency != sheet.Currency)
+            return false;
+        var due = (await call.Get<Guarantors>().OfAsync(call.Tenant, paid.LoanKey))!.Guarantees[number - 1].Figures.Due;
+        // A correction replaces what its line has booked.
+        return paid.Amount > due + sheet.Lines.First(line => line.Key == paid.Key()).Booked;
     }
 }

@@ -9,6 +9,7 @@ using Growr.Features.Sheets;
 using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Guarantees;
@@ -37,9 +38,50 @@ public sealed class DemandStoryTests
         Assert.Equal(SheetHold.AbovePayoff, Assert.Single(sheet.Holds));
         Assert.Equal(Kes("0"), (await _lender.FiguresAsync(_loan)).Paid);
         var browser = await (await new Scene(new(), house.Portal, _lender).OpenAsync()).BrowserAsync();
-        (await browser.GetAsync($"office/sheets/{_sheet}")).Says("This is more than the guarantor owes.");
+        (await browser.GetAsync($"office/sheets/{_sheet}")).Says("is more than the guarantor owes.");
         Assert.Contains("we are checking KES 2,060.00", string.Concat(house.Inbox.Unread(_amina.Phone)));
         Assert.Contains("no longer asked to pay", Assert.Single(house.Inbox.Unread(_beth.Phone)));
+    }
+
+    [Fact]
+    public async Task A_guarantors_second_payment_is_not_approved_with_its_sheet()
+    {
+        await using var house = await PhoneHouse.StartAsync(new CashPhoneHouse());
+        await DemandAsync(house);
+        await _lender.DoAsync(new AddRepayment(_loan, Kes("1400"), PaymentRail.Bank, "AMINA1", Guarantee: 1));
+        await SubmitAsync(new(_loan, Kes("1400")) { Guarantee = 1 }, new(_loan, Kes("2060")) { Guarantee = 2 });
+
+        await _lender.DoAsync(new ApproveSheet(_sheet));
+        await house.IdleAsync();
+
+        var lines = (await _lender.AskAsync(new GetSheet(_sheet)))!.Lines;
+        Assert.Contains("more than the guarantor owes", lines.Single(line => line.Guarantee == 1).Problem);
+        Assert.Equal(Kes("1400"), (await _lender.FiguresAsync(_loan, 1)).Paid);
+        Assert.Equal(Kes("2060"), (await _lender.FiguresAsync(_loan, 2)).Paid);
+        await _lender.DoAsync(new ApproveSheet(_sheet));
+        await house.IdleAsync();
+        Assert.Equal(Kes("2800"), (await _lender.FiguresAsync(_loan, 1)).Paid);
+    }
+
+    [Fact]
+    public async Task A_warning_states_todays_figure_while_the_days_of_a_downtime_are_being_closed()
+    {
+        await using var house = await PhoneHouse.StartAsync(new CashPhoneHouse());
+        var lender = house.Lender;
+        lender.Project = await lender.ProjectAsync("Guaranteed", terms => terms with { InterestRate = RateE4.Zero },
+            security: new(1, RateE4.FromPercent(50)));
+        var (halima, amina) = (await lender.BorrowerAsync(), await lender.BorrowerAsync("Amina Yusuf"));
+        var loan = (await lender.ApplyAsync(halima, lender.Project, "6576")).Key;
+        await lender.GuaranteeAsync(loan, amina, "3288");
+        await lender.PayOutAsync(loan, halima);
+        await house.IdleAsync();
+        var paidOutOn = house.Portal.Clock.Today;
+
+        house.Portal.Clock.GoTo(paidOutOn.AddDays(65));
+        await new EndOfDay(house.Portal.Node, lender.Tenant).CloseAsync(paidOutOn.AddDays(40));
+        await house.PassAsync(TimeSpan.FromMinutes(1));
+
+        Assert.Contains("now KES 2,192.00", await house.TextAsync(amina, "is behind with the loan"));
     }
 
     [Theory]
