@@ -58,7 +58,8 @@ public sealed record ApprovalRule([CallerMemberName] string Name = "")
         RelaxingPolicy = new(),
         CorrectingClock = new(),
         ErasingEarly = new(),
-        HandingBackEarly = new();
+        HandingBackEarly = new(),
+        AssigningMobileMoney = new();
 
     public static Refusal OrdererIsGone => new(Codes.IllegalState,
         "The admin who ordered this payment has left or is blocked. Stop the payment, and order it again.");

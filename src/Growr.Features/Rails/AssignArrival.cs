@@ -9,7 +9,8 @@ namespace Growr.Features.Rails;
 
 /// <summary>
 /// Books unmatched money as a repayment of a loan. If the loan cannot take it, it stays unmatched, and `doubt` says
-/// why. Money from a chain or Lightning can also become capital; if it was dismissed, two admins must ask for the same.
+/// why. Mobile money for another loan than its `loanKey` suggests stays unmatched until approved under `proposals`.
+/// Money from a chain or Lightning can also become capital; if it was dismissed, two admins must ask for the same.
 /// So must they for a repayment with money at a typed address, or from the organization's own.
 /// </summary>
 /// <param name="Key">Key of the arrival.</param>
@@ -38,20 +39,15 @@ internal sealed record AssignArrival(
                 throw RefusedError.Invalid("guarantee", "Only mobile money can be assigned to a guarantor.");
             await call.Get<Bookings>().AssignAsync(call, seen, purpose, ValueDate, IsSeparate);
             await call.LookAsync(id);
-            money = await call.ArrivalAsync(Key);
         }
         else
         {
-            await call.RequireNotEnteredAsync(money);
             var day = ValueDate ?? await call.Get<RailReports>().DayAsync(call.Tenant, money.At);
-            var use = new ArrivalUse(LoanKey!.Value, purpose.ProjectKey, await call.TodayAsync(), day)
-            {
-                Guarantee = Guarantee ?? await GuaranteeOfCodeAsync(call, id),
-            };
-            var isAlike = !IsSeparate && await call.IsEnteredAlikeAsync(money, use.LoanKey);
-            money = await call.ChangeAsync(
-                new ArrivalCommands.Assign(id, call.Command, call.User, use) { IsEnteredAlike = isAlike });
+            var guarantee = Guarantee ?? await GuaranteeOfCodeAsync(call, id);
+            await call.Get<Proposals>().SubmitAsync(call, AssignmentProposal.Kind, Key,
+                new Assignment(Key, LoanKey!.Value, purpose.ProjectKey, day, guarantee, IsSeparate));
         }
+        money = await call.ArrivalAsync(Key);
         if (money.PaymentKey is { } payment)
             await call.ShownAsync(payment);
         if (LoanKey is { } loan)

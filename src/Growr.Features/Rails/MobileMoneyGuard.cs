@@ -22,6 +22,10 @@ internal sealed class MobileMoneyGuard(RailReports reports, RailAccounts account
 
     public async Task<bool> DoubtsAsync(Call call, HandEntry.Incoming repayment)
     {
+        // A part of reported money counts at once only for the loan that was suggested, as when all of it is assigned.
+        if (repayment.TransferTotal is not null && await reports.FindAsync(call.Tenant, repayment.Proof) is { } arrival
+            && arrival.LoanKey != repayment.For.LoanKey)
+            return true;
         if (repayment.IsSeparate || !await accounts.HasAnyAsync(call.Tenant))
             return false;
         // A used reference is not doubted, so that it is refused at once.

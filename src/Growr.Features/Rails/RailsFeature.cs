@@ -18,7 +18,7 @@ internal sealed class RailsFeature : IFeature
         .Entity<Expected, IExpectedCommand, IExpectedEvent>(EntityKinds.Expected)
         .Entity<Payout, IPayoutCommand, IPayoutEvent>(EntityKinds.Payouts)
         .Messages(RailWire.Types)
-        .Add(ReturnProposal.Kind)
+        .Add(ReturnProposal.Kind).Add(AssignmentProposal.Kind)
         .Service<IPaybills, RailAccounts>().Service<RailReports>().Service<RestoreHolds>()
         .Service<ArrivalProcessor>().Service<PromptProcessor>().Service<PayoutProcessor>()
         .Service<LoanFinder>()

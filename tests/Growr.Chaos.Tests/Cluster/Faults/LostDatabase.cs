@@ -49,7 +49,9 @@ internal sealed class LostDatabase(ClusterUnderTest cluster, Workload load, Back
             statement: "Date,Amount,Reference\n{TimeProvider.System.GetUtcNow():yyyy-MM-dd},-{loan.Amount},{first.Receipt}"
             """, selection: null);
         await _office.SendAsync(loan, payment);
-        await _office.Admin.ChangeAsync("assignArrival", $"key: \"{arrival}\", loanKey: \"{loan.Key}\"", "key");
+        var assignment = $"key: \"{arrival}\", loanKey: \"{loan.Key}\"";
+        await _office.Admin.ChangeAsync("assignArrival", assignment, "key");
+        await _office.SecondAdmin.ChangeAsync("assignArrival", assignment, "key");
         await RepayAsync(loan, times: 2);
 
         Assert.Equal([first], (await _office.Paybill.PaidOutAsync()).Where(one => one.To == loan.Phone));

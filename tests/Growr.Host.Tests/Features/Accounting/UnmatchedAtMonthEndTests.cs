@@ -3,6 +3,7 @@ using Growr.Actors.Rails;
 using Growr.Features.Accounting;
 using Growr.Features.Rails;
 using Growr.Features.Reports;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Features.Accounting;
@@ -20,7 +21,7 @@ public sealed class UnmatchedAtMonthEndTests
         await house.Portal.PassAsync(25);
         var month = await lender.DoAsync(new ProposeMonthClosing(cameOn));
         await lender.DoAsync(new ConfirmMonthClosing(month.Id), lender.SecondAdmin);
-        await lender.DoAsync(new AssignArrival((await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Key, loan));
+        await lender.AssignAsync((await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Key, loan);
         var today = house.Portal.Clock.Today;
         Assert.Equal(
             [(cameOn, 1010, 700), (cameOn, 2020, -700), (today, 1010, 700), (today, 1010, -700), (today, 2020, 700)],

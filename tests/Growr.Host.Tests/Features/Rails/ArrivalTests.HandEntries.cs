@@ -4,6 +4,7 @@ using Growr.Actors.Rails;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Host.Tests.Features.Payments;
+using Growr.Host.Tests.Support;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Rails;
@@ -48,6 +49,62 @@ public sealed partial class ArrivalTests
     }
 
     [Fact]
+    public async Task Money_goes_to_a_loan_that_was_not_suggested_only_with_a_second_admin()
+    {
+        var ((payer, _), (_, friends)) = (await LoanAsync(), await LoanAsync());
+        var proof = await house.PayAsync(new { @ref = "SHARES", amount = 1_500, msisdn = payer.Phone });
+        var key = (await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Key;
+
+        var waiting = await Lender.DoAsync(new AssignArrival(key, friends, IsSeparate: true));
+
+        Assert.Equal(ArrivalStatus.Unmatched, waiting.Status);
+        var confirm = await Lender.ConfirmationAsync(key);
+        await RefusesAsync(Codes.Forbidden, Lender.DoAsync(confirm));
+        await Lender.DoAsync(confirm, Lender.SecondAdmin);
+        Assert.Equal([Kes("1500")], await RepaidAsync(friends));
+    }
+
+    [Fact]
+    public async Task Only_the_part_for_the_suggested_loan_counts_without_a_second_admin()
+    {
+        var ((payer, own), (_, friends)) = (await LoanAsync(), await LoanAsync());
+        var proof = await house.PayAsync(new { @ref = "SHARES", amount = 1_500, msisdn = payer.Phone });
+        await house.ArrivalAsync(proof, ArrivalStatus.Unmatched);
+        var part = new AddRepayment(
+            own, Kes("750"), PaymentRail.MobileMoney, proof, IsSeparate: true, TransferTotal: Kes("1500"));
+
+        Assert.Equal(PaymentStatus.Confirmed, (await Lender.DoAsync(part)).Status);
+        var other = await Lender.DoAsync(part with { LoanKey = friends });
+
+        Assert.Equal(PaymentStatus.Pending, other.Status);
+        await Lender.DoAsync(new ConfirmRepayment(other.Key, Proof: proof), Lender.SecondAdmin);
+        await house.ArrivalAsync(proof, ArrivalStatus.Booked);
+    }
+
+    [Fact, Slow]
+    public async Task Reported_money_is_final_once_it_is_checked_and_typed_money_after_30_days()
+    {
+        await using var own = await PhoneHouse.StartAsync();
+        var (lender, payer) = (own.Lender, await own.Lender.BorrowerAsync());
+        var (reported, typed) = (await lender.LendAsync(payer), await lender.LendAsync(await lender.BorrowerAsync()));
+        var proof = await own.PayAsync(new { amount = 500, msisdn = payer.Phone });
+        await own.ArrivalAsync(proof, ArrivalStatus.Booked);
+        await lender.DoAsync(new AddRepayment(typed, Kes("500"), PaymentRail.MobileMoney, "TYPED1"));
+        Assert.Equal((true, true), (await CanBounceAsync(reported), await CanBounceAsync(typed)));
+
+        await own.PassDaysAsync(2);
+        await own.UntilAsync(
+            () => own.Gate.Get<RailReports>().FindAsync(lender.Tenant, proof), money => money.AskAgainAt is null);
+        Assert.Equal((false, true), (await CanBounceAsync(reported), await CanBounceAsync(typed)));
+
+        await own.Portal.PassAsync(28);
+        Assert.False(await CanBounceAsync(typed));
+
+        async Task<bool> CanBounceAsync(LoanKey loan) =>
+            await own.Gate.Get<RecentRepayments>().CanBounceAsync(await lender.LoanAsync(loan));
+    }
+
+    [Fact]
     public async Task The_provider_sends_only_the_difference_of_a_top_up()
     {
         var (member, earlier) = await LoanAsync();
@@ -75,19 +132,22 @@ public sealed partial class ArrivalTests
         var key = (await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Key;
         var part = new AddRepayment(first, Kes("2120"), PaymentRail.MobileMoney, proof, TransferTotal: Kes("9000"));
 
-        var posted = await Lender.DoAsync(part);
+        var posted = await PostAsync(part);
 
         Assert.Equal(ArrivalDoubt.PartlyDivided, (await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Doubt);
         Assert.Equal(Kes("4240"), await InPaybillAsync(proof));
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new ReturnArrival(key)));
-        await RefusesAsync(Codes.Duplicate, Lender.DoAsync(part with { LoanKey = second, Amount = Kes("2121") }));
-        await Lender.DoAsync(part with { LoanKey = second });
+        await RefusesAsync(Codes.Duplicate, PostAsync(part with { LoanKey = second, Amount = Kes("2121") }));
+        await PostAsync(part with { LoanKey = second });
         await house.ArrivalAsync(proof, ArrivalStatus.Booked);
         await Lender.ReverseAsync(posted.Key, enteredWrongly: false);
         Assert.Equal(Kes("2120"), (await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Divided);
-        await Lender.DoAsync(part);
+        await PostAsync(part);
         await house.ArrivalAsync(proof, ArrivalStatus.Booked);
         Assert.Equal(Kes("4240"), await InPaybillAsync(proof));
+
+        async Task<PaymentView> PostAsync(AddRepayment entry) => await Lender.DoAsync(
+            new ConfirmRepayment((await Lender.DoAsync(entry)).Key, Proof: proof), Lender.SecondAdmin);
     }
 
     [Fact]

@@ -11,6 +11,7 @@ using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Registers;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals.Forms;
 using Growr.Node.Running;
@@ -118,7 +119,7 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
             Codes.Duplicate, Lender.DoAsync(new AddRepayment(loan, Kes("700"), PaymentRail.Bank, proof)));
         await RefusesAsync(Codes.Duplicate, Lender.DoAsync(new AddRepayment(loan, Kes("70"), PaymentRail.Bank, proof)));
         await RefusesAsync(Codes.Forbidden, Lender.DoAsync(new AssignArrival(listed.Key, loan), Lender.Agent.Caller));
-        Assert.Equal(ArrivalStatus.Booked, (await Lender.DoAsync(new AssignArrival(listed.Key, loan))).Status);
+        Assert.Equal(ArrivalStatus.Booked, (await Lender.AssignAsync(listed.Key, loan)).Status);
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new AssignArrival(listed.Key, loan), Lender.SecondAdmin));
         Assert.Equal([Kes("700")], await RepaidAsync(loan));
         Assert.DoesNotContain(await UnmatchedAsync(), one => one.Proof == proof);
@@ -137,7 +138,7 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
         Assert.Equal([(1010, Kes("7000")), (2020, Kes("-7000"))], await LinesAsync(proof));
         Assert.Empty(await LinesAsync("FORGED5"));
         Assert.DoesNotContain(await LinesAsync("HAND0004"), line => line.Account is 1010 or 2020);
-        await Lender.DoAsync(new AssignArrival((await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Key, loan));
+        await Lender.AssignAsync((await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Key, loan);
         Assert.Equal([(1010, Kes("7000"))], (await LinesAsync(proof)).Where(line => line.Account is 1010 or 2020));
 
         async Task<List<(int Account, Money Amount)>> LinesAsync(string reference) =>
@@ -175,6 +176,7 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
         var form = ShownForm.In(page.Html).Single(one => one.Name == $"assign:{key}");
         Assert.Equal(422, (await admin.SendAsync(place, form.Filled(_ => null))).Status);
         await admin.SendAsync(place, form.Filled(one => one.Name == "loanKey" ? other.Value : null));
+        await Lender.DoAsync(await Lender.ConfirmationAsync(key), Lender.SecondAdmin);
         Assert.Equal(other, (await house.ArrivalAsync(proof, ArrivalStatus.Booked)).LoanKey);
     }
 
@@ -282,7 +284,7 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
             await Lender.DoAsync(
                 new ReversePayment(money.PaymentKey!.Value, "Another loan", EnteredWrongly: false), Lender.SecondAdmin);
             await house.UntilAsync(async () => (await UnmatchedAsync()).Find(one => one.Proof == proof), _ => true);
-            money = await Lender.DoAsync(new AssignArrival(money.Key, loan));
+            money = await Lender.AssignAsync(money.Key, loan);
             Assert.Equal([Kes("900")], [.. await RepaidAsync(first), .. await RepaidAsync(second)]);
         }
         Assert.Single(await RepaidAsync(second));

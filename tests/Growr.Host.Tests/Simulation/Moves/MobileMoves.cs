@@ -51,7 +51,8 @@ internal static class MobileMoves
         await play.Careless.DoAsync(new DismissArrival(keys[play.Careless], "Not ours"));
         play.Err("dismisses it", () => AssignAsync(play.Careless));
 
-        Task AssignAsync(Office office) => office.DoAsync(new AssignArrival(keys[office], borrower.Loan[office]));
+        async Task AssignAsync(Office office) =>
+            Assert.Equal(1, await office.DecideInInboxAsync(new AssignArrival(keys[office], borrower.Loan[office])));
     }
 
     [Move]

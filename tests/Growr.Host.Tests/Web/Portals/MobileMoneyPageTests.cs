@@ -2,6 +2,7 @@ using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Rails;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
 using Growr.Web.Portals;
@@ -65,6 +66,10 @@ public sealed class MobileMoneyPageTests(Chromium chromium)
         Assert.Contains("<b>mbuzi</b>", await admin.TextAsync());
         await admin.Page.Locator("[name=search]").FillAsync(member.Phone);
         await admin.LeaveByAsync(admin.Page.Locator("form[method=get] button"), "found");
+        await admin.SendAsync("assign:", "valueDate=2020-01-01");
+        await lender.DoAsync(await lender.ConfirmationAsync(), lender.SecondAdmin);
+        // The loan cannot take money of that day, and is now the suggested one.
+        await admin.GoAsync(Mobile);
         await admin.SendAsync("assign:", "valueDate=2020-01-01");
         await admin.IsRefusedAsync();
         await admin.SendAsync("assign:", $"valueDate={house.Portal.Clock.Today:O}");

@@ -33,7 +33,7 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
     // A provider needs its simulator, and is in ProviderAccountTests and RestoredPayoutTests.
     // Imports need approval only under STRICT, and are in SecondAccountTests.
     // A backdated holiday or meeting needs days to pass, and is in CalendarTests.
-    // Cancelling a paid loan is in ReentryTests, and returning alike money in ArrivalTests.
+    // Cancelling a paid loan is in ReentryTests, and returning or assigning mobile money in ArrivalTests.
     // A new account of an investor is in NewAccountTests. A fund's decisions need two nodes, and are in FundTests.
     // Writing off costs needs an investor, and is in CostDebtTests. A looser committee is in CommitteeTests.
     // A clock that was ahead is in ClockAheadTests.
@@ -53,7 +53,8 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
             ApprovalRule.SigningInvestment, ApprovalRule.ChangingAccount,
             ApprovalRule.LooseningCommittee, ApprovalRule.RelaxingPolicy, ApprovalRule.CorrectingClock,
             ApprovalRule.ErasingEarly,
-            ApprovalRule.HandingBackEarly],
+            ApprovalRule.HandingBackEarly,
+            ApprovalRule.AssigningMobileMoney],
         typeof(ApprovalRule).GetFields().Select(field => (ApprovalRule)field.GetValue(null)!)
             .Except(Decisions.All.Values.Select(one => one.Rule)));
 
