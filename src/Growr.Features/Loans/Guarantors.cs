@@ -14,8 +14,11 @@ internal sealed class Guarantors(
     GrowrNode node, AccountsStore store, UserAccounts users, BorrowerTexts texts, LoanLookup lookup)
 {
     /// <summary>The guarantees of a loan as they stand today; null if there is no such loan.</summary>
-    public async Task<SecurityView?> OfAsync(TenantId tenant, LoanKey loan) => await node.Entities.Query<SecurityView>(
-        new GetSecurity(LendingGateway.IdOf(tenant, loan), await node.Dates.OfAsync(tenant)));
+    public async Task<SecurityView?> OfAsync(TenantId tenant, LoanKey loan) =>
+        await OnAsync(tenant, loan, await node.Dates.OfAsync(tenant));
+
+    public Task<SecurityView?> OnAsync(TenantId tenant, LoanKey loan, DateOnly? day) =>
+        node.Entities.Query<SecurityView>(new GetSecurity(LendingGateway.IdOf(tenant, loan), day));
 
     /// <exception cref="RefusedError">NOT_FOUND.</exception>
     public async Task<GuaranteeView> OfAsync(LoanView loan, int number) =>

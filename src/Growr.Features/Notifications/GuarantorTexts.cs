@@ -44,7 +44,7 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
             return messages;
         var borrower = await lookup.BorrowerOfAsync(tenant, loan);
         var from = outbox.NameOf(tenant);
-        foreach (var guarantee in (await guarantors.OfAsync(tenant, loan.Key))!.Guarantees)
+        foreach (var guarantee in (await guarantors.OnAsync(tenant, loan.Key, await TodayAsync(tenant)))!.Guarantees)
         {
             var untold = stored.Event is IGuaranteeEvent about && about.Number == guarantee.Number
                 && guarantee.Untold?.At == about.Meta.At ? guarantee.Untold : null;
@@ -78,6 +78,16 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
                 (await node.Lending.Send(new GuaranteeCommands.NoteGuarantorTold(
                     LendingGateway.IdOf(to.Tenant, loan.Key), new(Ids.NewRandom()), ActorId.System, guarantee.Number,
                     guarantee.Untold, await node.TodayAsync(to.Tenant)))).OrThrow();
+    }
+
+    // After downtime the missed days are closed one by one, so news arises while the business date is an old one.
+    private async Task<DateOnly?> TodayAsync(TenantId tenant)
+    {
+        var businessDate = await node.Dates.OfAsync(tenant);
+        return node.FindOrganization(tenant) is { IsSandbox: false } organization
+            && node.Dates.DayAt(organization) is var today && today > businessDate
+                ? today
+                : businessDate;
     }
 
     private static string IdOf(LoanView loan, GuaranteeView guarantee) =>
