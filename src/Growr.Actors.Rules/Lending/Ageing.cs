@@ -27,7 +27,6 @@ internal static class Ageing
             : Age(loan, loan.Account!, day, meta),
         LoanStatus.Repaid or LoanStatus.WrittenOff when Passed(loan, day, meta) is { } moved =>
             loan.Then([moved], day, meta),
-        LoanStatus.WrittenOff when Recounting.IsNeeded(loan.Account!) => Recounting.Before(loan, day, day.On, meta),
         LoanStatus.WrittenOff when GuaranteeConsequences.Warnings(loan, day.On, meta) is [_, ..] due => Accept(due),
         _ => AlreadyDone<ILoanEvent>(),
     };

@@ -137,8 +137,8 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
             Refuse(Codes.IllegalState, "This application is still being processed. Try again in a "
                 + "moment.") with { Retryable = true },
         _ when Status is null => Refuse(Codes.NotFound, $"There is no loan with the key {Key}."),
-        EndDay day when Status == LoanStatus.Repaid && Recounting.WasOvercharged(this) =>
-            Recounting.Before(this, day, day.On, meta, Account!.IsPyramiding),
+        EndDay day when Recounting.WasOvercharged(this) =>
+            Recounting.Before(this, day, day.On, meta, endsAllRules: true),
         EndDay day when IsPyramiding => Recounting.Before(this, day, day.On, meta, endsPyramiding: true),
         ConfirmProposal one when IsPyramiding => Recounting.Before(this, one, one.On, meta, endsPyramiding: true),
         EndDay day when HasMissedRebate => Recounting.Before(this, day, day.On, meta, givesRebate: true),

@@ -276,7 +276,7 @@ public sealed record LoanAccount
     public Money PayoffOn(DateOnly on)
     {
         var account = Corrected().AdvanceTo(on);
-        if (Recounting.MayMatter(account, on)) account = account.Recounted();
+        if (Recounting.MayMatter(account)) account = account.Recounted();
         if (account.IsPyramiding) account = account.WithoutPyramiding();
         if (account.HasMissedRebate) account = account.WithMissedRebate();
         account = RaisedInstalments.Ended(account);

@@ -9,13 +9,14 @@ public static class LoanDays
     /// </summary>
     public static DateOnly? NextChangeOn(Loan loan) => loan.Status switch
     {
-        LoanStatus.Repaid when Recounting.WasOvercharged(loan) => AnyDay,
+        _ when Recounting.WasOvercharged(loan) => AnyDay,
         null or LoanStatus.Repaid or LoanStatus.Cancelled => null,
         LoanStatus.Draft or LoanStatus.Approved => AnyDay,
         _ when loan.Services.Exists(request => request.CodeHash is not null) => AnyDay,
-        _ when loan.IsPyramiding || loan.HasMissedRebate || Recounting.IsNeeded(loan.Account!) => AnyDay,
+        _ when loan.IsPyramiding || loan.HasMissedRebate => AnyDay,
         _ when RaisedInstalments.MustEnd(loan) => AnyDay,
         LoanStatus.WrittenOff => GuaranteeConsequences.MonthlyWarnings(loan).Min(warning => (DateOnly?)warning.On),
+        _ when Recounting.IsNeeded(loan.Account!) => AnyDay,
         _ => OfRunning(loan, loan.Account!),
     };
 

@@ -190,6 +190,9 @@ public static partial class LoanEvents
 
         /// <summary>The rule that ends, from this day on, is that a prepayment can raise an instalment.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? RaisesUntil { get; init; }
+
+        /// <summary>The loan has ended, and is counted as if it had never had an earlier rule.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool EndsAllRules { get; init; }
     }
 
     /// <summary>Something is owed again after a reversal.</summary>

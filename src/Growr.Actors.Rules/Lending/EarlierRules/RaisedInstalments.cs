@@ -15,6 +15,11 @@ internal static class RaisedInstalments
 
     public static bool MustEnd(Loan loan) => ArePossible(loan) && loan.Account!.HasRaisedInstalment;
 
+    /// <summary>Whether a prepayment may have had no ceiling. A new plan forgets the earlier ones.</summary>
+    public static bool MayHaveMattered(LoanAccount account) =>
+        account.Contract.RaisesUntil == DateOnly.MaxValue
+        && (account.Ceiling is not null || account.ScheduleVersion > 1);
+
     /// <summary>The ceiling begins, and then a command is decided on.</summary>
     public static Decision<ILoanEvent> End(Loan loan, ILoanCommand command, DateOnly on, EventMeta meta) =>
         Recounting.Before(loan, command, on, meta, raisesUntil: FirstDayOfCeiling(loan.Account!.Corrected()));

@@ -10,39 +10,43 @@ namespace Growr.Actors.Lending;
 /// It leaves <see cref="LoanContract.AllowsPyramiding"/> and <see cref="ShortPayoffRule.NoRebate"/> in the same way.
 /// </summary>
 /// <remarks>
-/// LIMIT: after a correction, the amount due stays too high until the day's end. And an overcharge can go unnoticed
-/// for good if a backdated payment, a reversal or an undone write-off leaves it paid, or if the loan is written off.
+/// LIMIT: after a correction, the amount due can be too high until the next payment or the day's end.
 /// </remarks>
 internal static class Recounting
 {
     /// <summary>Whether the account asks for something else than today's rules would.</summary>
-    public static bool IsNeeded(LoanAccount account) =>
-        MayMatter(account, account.Facts.FindLast(fact => fact is AccountFact.Repaid)?.On ?? account.BeganOn)
-        && account.Recounted() is var recounted
-        && !(recounted.Instalments.SequenceEqual(account.Instalments) && recounted.Credited == account.Credited);
+    public static bool IsNeeded(LoanAccount account) => MayMatter(account) && Differ(account, account.Recounted());
 
-    /// <summary>Whether a repaid loan has paid more than today's rules ask for. That becomes credit.</summary>
-    public static bool WasOvercharged(Loan loan) => loan.Account is { } account
-        && (account.IsPyramiding ? account.WithoutPyramiding() : IsNeeded(account) ? account.Recounted() : null)
-            is { IsRepaid: true } after
-        && after.CreditBalance > account.CreditBalance;
+    /// <summary>
+    /// Whether a loan that has ended was asked for more than today's rules allow. What was paid of it becomes credit.
+    /// </summary>
+    public static bool WasOvercharged(Loan loan)
+    {
+        if (loan is not { Status: LoanStatus.Repaid or LoanStatus.WrittenOff, Account: { } account }
+            || !(MayMatter(account) || account.IsPyramiding || account.HasMissedRebate
+                || RaisedInstalments.MayHaveMattered(account)))
+            return false;
+        var after = WithoutEarlierRules(account);
+        return loan.Status == LoanStatus.WrittenOff
+            ? Differ(account, after)
+            : after.IsRepaid && after.CreditBalance > account.CreditBalance;
+    }
 
-    /// <summary>False for nearly all loans, which so need not be counted twice.</summary>
-    /// <param name="account">The loan.</param>
-    /// <param name="paidOn">The day of a payment that may settle it.</param>
-    public static bool MayMatter(LoanAccount account, DateOnly paidOn) =>
+    /// <summary>False for a loan that has met nothing to which a cap applies. It need not be counted twice.</summary>
+    public static bool MayMatter(LoanAccount account) =>
         account.Contract.HasEarlierRules
         && (account.IsStopped
             || account.ScheduleVersion > 1
+            || account.Penalties.IsPositive
+            || !account.Waivers.IsEmpty
+            || account.Capitalised.IsPositive
             || account.Cost > account.Contract.CostMax
-            || LateCharges.BelowPrincipal(account).IsNegative
-            || (account.Terms.IsFixedPlan && account.Terms.EarlySettlementRebate != EarlySettlementRebate.None
-                && Payoff.CountsAs(account, paidOn) != paidOn));
+            || (account.Terms.GivesRebate() && account.Instalments.Any(one => one.PayBy != one.DueOn)));
 
     /// <summary>The loan is counted again, and then a command is decided on.</summary>
     public static Decision<ILoanEvent> Before(
         Loan loan, ILoanCommand command, DateOnly on, EventMeta meta, bool endsPyramiding = false,
-        bool givesRebate = false, DateOnly? raisesUntil = null)
+        bool givesRebate = false, DateOnly? raisesUntil = null, bool endsAllRules = false)
     {
         var account = loan.Account!;
         var recount = new LoanRecounted(meta, loan.Key, on, account.Zero, account.Zero)
@@ -50,6 +54,7 @@ internal static class Recounting
             EndsPyramiding = endsPyramiding,
             GivesRebate = givesRebate,
             RaisesUntil = raisesUntil,
+            EndsAllRules = endsAllRules,
         };
         var after = After(account, recount);
         var lowered = Money.Max(account.Zero, Owed(account) - Owed(after));
@@ -64,8 +69,18 @@ internal static class Recounting
     }
 
     public static LoanAccount After(LoanAccount account, LoanRecounted recount) =>
-        recount.RaisesUntil is { } day ? RaisedInstalments.RaisingUntil(account, day)
+        recount.EndsAllRules ? WithoutEarlierRules(account)
+        : recount.RaisesUntil is { } day ? RaisedInstalments.RaisingUntil(account, day)
         : recount.GivesRebate ? account.WithMissedRebate()
         : recount.EndsPyramiding ? account.WithoutPyramiding()
         : account.Recounted();
+
+    public static LoanAccount WithoutEarlierRules(LoanAccount account)
+    {
+        var recounted = RaisedInstalments.RaisingUntil(account.Recounted().WithoutPyramiding(), account.BeganOn);
+        return account.Contract.ShortPayoffs == ShortPayoffRule.NoRebate ? recounted.WithMissedRebate() : recounted;
+    }
+
+    private static bool Differ(LoanAccount one, LoanAccount other) =>
+        !one.Instalments.SequenceEqual(other.Instalments) || one.Credited != other.Credited;
 }

@@ -7,27 +7,34 @@ namespace Growr.Actors.Tests.Lending;
 
 /// <summary>
 /// Two loans have the same terms and the same story. One begins under today's rules, and the other begins as in
-/// release 1.5.0 and relies on <see cref="Recounting"/>. They ask for the same amounts, except where the recount is
-/// late or missing. There the new loan never costs more, and the old one would equal it without its earlier rules.
+/// release 1.5.0 and relies on <see cref="Recounting"/>. At the end of each day they ask for the same amounts. Until
+/// then the new loan never costs more, and the old one would equal it without its earlier rules.
 /// </summary>
 public sealed class PresentRulesPropertyTests
 {
     private const int DaysAfterEnd = 60;
 
+    private static readonly string[] Rules = ["raised instalments", "no rebate", "pyramiding", "caps"];
+
     private readonly HashSet<string> _endedRules = [];
     private int _days;
     private int _recounted;
-    private int _missed;
 
     [Fact]
-    public void A_new_loan_asks_for_what_a_recounted_one_does_and_never_for_more()
+    public void A_new_loan_asks_for_what_a_recounted_one_does_and_never_for_more() => Worlds.Play(
+        Depth.Pick(100, 500, 2_000), Play, until: _ => _endedRules.IsSupersetOf(Rules),
+        summary: () => $"{_days} days compared, {_recounted} old loans recounted");
+
+    [Theory]
+    [InlineData(253)]
+    [InlineData(6426)]
+    [InlineData(10431)]
+    [InlineData(10726)]
+    public void A_loan_that_has_ended_loses_what_its_earlier_rules_had_added(int seed)
     {
-        var count = Depth.Pick(100, 500, 2_000);
+        Play(seed);
 
-        Worlds.Play(count, Play, until: _ => _endedRules.Count == 4, summary: () =>
-            $"{_days} days compared, {_recounted} old loans recounted, {_missed} left with a missed recount");
-
-        Assert.True(_missed < count / 10, $"{_missed} old loans differed at the end of a day.");
+        Assert.Contains("all", _endedRules);
     }
 
     private void Play(int seed)
@@ -48,12 +55,10 @@ public sealed class PresentRulesPropertyTests
             present.Try(present.Story.End(present.Today));
             earlier.Try(earlier.Story.End(earlier.Today));
             AssertOnlyEarlierRulesDiffer(present, earlier);
-            if (Asked(present.Loan.Account, present.Today) != Asked(earlier.Loan.Account!, earlier.Today))
-            {
-                // From here on the borrowers would be asked for different payments, so the stories part.
-                _missed++;
+            // From here on the borrowers would be asked for different payments, so the stories part.
+            if (KeepsLowerInstalment(earlier.Loan.Account!))
                 break;
-            }
+            Assert.Equal(Asked(present.Loan.Account, present.Today), Asked(earlier.Loan.Account!, earlier.Today));
             present.Begin(present.Today.AddDays(1));
             earlier.Begin(earlier.Today.AddDays(1));
         }
@@ -71,7 +76,7 @@ public sealed class PresentRulesPropertyTests
         var asked = Asked(account, today);
         if (asked == Asked(old, today))
             return;
-        Assert.Equal(asked, Asked(WithoutEarlierRules(old), today));
+        Assert.Equal(asked, Asked(Recounting.WithoutEarlierRules(old), today));
         Assert.True(Debt(account, today) <= Debt(old, today), $"On {today:O} the new loan costs more.");
     }
 
@@ -85,11 +90,9 @@ public sealed class PresentRulesPropertyTests
         return false;
     }
 
-    private static LoanAccount WithoutEarlierRules(LoanAccount account)
-    {
-        var recounted = RaisedInstalments.RaisingUntil(account.Recounted().WithoutPyramiding(), account.BeganOn);
-        return account.Contract.ShortPayoffs == ShortPayoffRule.NoRebate ? recounted.WithMissedRebate() : recounted;
-    }
+    /// <summary>A recount does not raise an instalment that the borrower may have been told.</summary>
+    private static bool KeepsLowerInstalment(LoanAccount account) =>
+        account.Contract.RaisesUntil > account.BeganOn && account.Contract.RaisesUntil < DateOnly.MaxValue;
 
     private static string Asked(LoanAccount stored, DateOnly on)
     {
@@ -105,6 +108,7 @@ public sealed class PresentRulesPropertyTests
 
     private static string EndedRule(LoanRecounted recount) => recount switch
     {
+        { EndsAllRules: true } => "all",
         { RaisesUntil: not null } => "raised instalments",
         { GivesRebate: true } => "no rebate",
         { EndsPyramiding: true } => "pyramiding",
