@@ -100,7 +100,7 @@ public static class LoanViews
     }
 
     /// <summary>
-    /// The loan as people see it on a day. Only the books keep interest that is still to be capitalised as principal.
+    /// The loan as people see it on a day. Its principal lacks the interest that is still to be capitalised.
     /// </summary>
     public static LoanView On(Loan loan, DateOnly day) => loan.Account?.AdvanceTo(day) is { } account
         ? Of(loan with { Account = account }) with { OutstandingPrincipal = account.PrincipalOn(account.AsOf) }

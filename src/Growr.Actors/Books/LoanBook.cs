@@ -14,7 +14,7 @@ public sealed class LoanBook : IBook
         if (entry.Event is not ILoanEvent { LoanKey: var key } @event) return [];
         if (@event is LoanEvents.ApplicationDeclined declined) return [Declined(key, declined, entry)];
         return ChangesRecord(@event) && View(entry) is { } loan
-            ? [LoanRows.Record(loan), .. Happened(@event, entry), .. Index(loan)]
+            ? [LoanRows.Record(WithTruePrincipal(loan, (Loan)entry.State)), .. Happened(@event, entry), .. Index(loan)]
             : [];
     }
 
@@ -24,6 +24,12 @@ public sealed class LoanBook : IBook
             && ChangesRecord(@event) && View(entry) is { } loan)
             Index(loan);
     }
+
+    // Rows of earlier loans were signed with the interest that is still to be capitalised, and must keep their bytes.
+    private static LoanView WithTruePrincipal(LoanView view, Loan loan) =>
+        loan.Account is { } account && !EarlierContracts.Include(account.Contract)
+            ? view with { OutstandingPrincipal = account.PrincipalOn(account.AsOf) }
+            : view;
 
     private List<BookRow> Index(LoanView loan) =>
         [.. _index.Move(loan.Key.Value, Rows.Value(loan.Status), loan.ProjectKey.Value)];

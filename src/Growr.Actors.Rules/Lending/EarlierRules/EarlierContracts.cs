@@ -8,6 +8,9 @@ namespace Growr.Actors.Lending;
 /// </summary>
 internal static class EarlierContracts
 {
+    /// <summary>Whether a loan began under them. No recount puts this field back to that of a new loan.</summary>
+    public static bool Include(LoanContract contract) => contract.RaisesUntil != default;
+
     public static LoanContract Granted(LoanContract contract, ReservationGranted granted, AgreementClauses? clauses) =>
         WithEarlierRules(contract) with
         {
