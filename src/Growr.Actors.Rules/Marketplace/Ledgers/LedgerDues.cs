@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Marketplace.Remote;
 
 namespace Growr.Actors.Marketplace.Ledgers;
 
@@ -12,12 +13,14 @@ internal sealed record LedgerDues(ImmutableArray<CapitalDue> Dues, Money Princip
 {
     public ImmutableArray<LatePayment> LatePayments { get; private init; } = [];
 
-    public static LedgerDues Of(LedgerFacts facts, IEnumerable<LedgerItem> items, List<EntryHistory> entries)
+    public static LedgerDues Of(LedgerFacts facts, ImmutableArray<LedgerItem> items, List<EntryHistory> entries)
     {
         var none = Money.Zero(facts.Currency);
         var rounds = items.Join(entries, item => item.FundingKey, one => one.Entry.Key, (item, one) => (item, one))
             .ToLookup(pair => pair.one.Round);
-        var principal = facts.Promises.SelectMany(signed => Counted(signed.Round, withBounced: false))
+        var unstated = Unstated(items, none).ToLookup(came => facts.Promises.Select(signed => signed.Round)
+            .LastOrDefault(round => rounds[round].Any(pair => pair.one.IsPayment && pair.item.On <= came.On)));
+        var principal = facts.Promises.SelectMany(signed => Counted(signed, withBounced: false))
             .Where(entry => entry.Kind == FundingKind.Principal)
             .Aggregate(none, (sum, one) =>
                 sum + (one.Direction == FundingDirection.Incoming ? one.Amount : -one.Amount));
@@ -31,12 +34,16 @@ internal sealed record LedgerDues(ImmutableArray<CapitalDue> Dues, Money Princip
 
         IEnumerable<(ImmutableArray<CapitalDue> Dues, List<CapitalDues.Entry> Entries)> RoundsOf(bool withBounced) =>
             from signed in facts.Promises
-            let counted = Counted(signed.Round, withBounced).ToList()
+            let counted = Counted(signed, withBounced)
             where counted.Exists(entry => entry.Direction == FundingDirection.Incoming)
             let dues = CapitalDues.Of(signed.Promise.Terms, signed.Promise.Rate, facts.Currency, counted, facts.Today)
             select (dues, counted);
 
-        IEnumerable<CapitalDues.Entry> Counted(IntentId round, bool withBounced) => rounds[round]
+        List<CapitalDues.Entry> Counted((IntentId Round, SeniorPromise Promise) signed, bool withBounced) =>
+            unstated[signed.Round].Aggregate(Stated(signed.Round, withBounced).ToList(),
+                (before, came) => [.. before, .. Split(came.Amount, came.On, signed.Promise, before)]);
+
+        IEnumerable<CapitalDues.Entry> Stated(IntentId round, bool withBounced) => rounds[round]
             .Select(pair => pair.one.IsPayment ? PaymentOf(pair.item, pair.one)
                 : RefundOf(pair.item, withBounced && HasBounced(pair.item, round)))
             .OfType<CapitalDues.Entry>();
@@ -46,6 +53,45 @@ internal sealed record LedgerDues(ImmutableArray<CapitalDue> Dues, Money Princip
             && !facts.Lines.Any(line => line.Kind == LineKind.Disputed && line.FundingKey == refund.FundingKey)
             && !rounds[round].Any(pair => pair.item is { PaymentType: FundingDirection.Outgoing, Counts: true } next
                 && next.Kind == refund.Kind && next.On >= refund.On);
+    }
+
+    /// <summary>
+    /// The repayments that only the investor has noted. Unconfirmed entries of about that time may be the same money,
+    /// also in several parts, so only the rest counts.
+    /// </summary>
+    private static IEnumerable<(Money Amount, DateOnly On)> Unstated(ImmutableArray<LedgerItem> items, Money none)
+    {
+        var notes = items.Where(item => item.State == ItemState.NotStated).ToList();
+        if (notes is [])
+            yield break;
+        var since = notes[0].On.AddDays(-LedgerItems.DaysApartMax);
+        var stated = items.Where(item => item.On >= since).Aggregate(none, (sum, item) => sum + item.Stated());
+        foreach (var note in notes)
+        {
+            var twice = Money.Min(stated, note.Amount);
+            stated -= twice;
+            yield return (note.Amount - twice, note.On);
+        }
+    }
+
+    /// <summary>A note does not say what the money is, so it pays the oldest due first, and its yield first.</summary>
+    private static IEnumerable<CapitalDues.Entry> Split(
+        Money left, DateOnly on, SeniorPromise promise, List<CapitalDues.Entry> before)
+    {
+        var none = Money.Zero(left.Currency);
+        var paid = before.Where(entry => entry.Direction == FundingDirection.Outgoing)
+            .AggregateBy(entry => entry.Kind, none, (sum, entry) => sum + entry.Amount).ToDictionary();
+        var dues = CapitalDues.Of(promise.Terms, promise.Rate, left.Currency, before, on).SelectMany(due =>
+            new[] { (FundingKind.Yield, due.Yield), (FundingKind.Principal, due.Principal) });
+        foreach (var (kind, due) in dues)
+        {
+            var covered = Money.Min(due, paid.GetValueOrDefault(kind, none));
+            paid[kind] = paid.GetValueOrDefault(kind, none) - covered;
+            var part = Money.Min(left, due - covered);
+            left -= part;
+            if (part.IsPositive)
+                yield return new(FundingDirection.Outgoing, kind, part, on);
+        }
     }
 
     // A payment that has once counted stays owed until the investor agrees that it does not.

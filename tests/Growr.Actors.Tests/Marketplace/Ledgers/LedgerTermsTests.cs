@@ -47,6 +47,26 @@ public sealed class LedgerTermsTests
     }
 
     [Fact]
+    public void A_repayment_that_only_the_investor_has_noted_is_not_overdue()
+    {
+        var facts = At(200).Writes(Noted(29_500, 180));
+
+        Assert.Equal([Kes(0), Kes(78_375)], Ledger.Of(facts).Dues.Select(due => due.Unpaid));
+        Assert.Equal(HealthState.Good, StateOf(facts));
+        Assert.StartsWith(LedgerWarnings.NotStated, facts.Warns(), StringComparison.Ordinal);
+        Assert.Equal(Kes(9_500), Ledger.Of(At(181).Writes(Noted(20_000, 180))).Overdue);
+    }
+
+    [Fact]
+    public void A_noted_repayment_that_the_lender_has_entered_in_parts_counts_once()
+    {
+        var ledger = Ledger.Of(At(200).Writes(Noted(29_500, 180)).States(In, Capital(180), Yield(180)));
+
+        Assert.Contains(ledger.Items, item => item.State == ItemState.NotStated);
+        Assert.Equal([Kes(0), Kes(78_375)], ledger.Dues.Select(due => due.Unpaid));
+    }
+
+    [Fact]
     public void Neither_a_part_payment_nor_backdating_hides_a_late_payment()
     {
         var backdated = At(200).States(In, Capital(180), Yield(180)).Writes(Came("capital", 25_000, 192));
@@ -242,6 +262,9 @@ public sealed class LedgerTermsTests
     };
 
     private static LedgerLine Came(string key, long amount, int day) => Received(key, amount) with { On = On(day) };
+
+    private static LedgerLine Noted(long amount, int day) =>
+        new("", LineKind.Received, Kes(amount), On(day)) { Reference = "BANK 77" };
 
     private static HealthState StateOf(LedgerFacts facts) => Ledger.Of(facts).Health!.State;
 
