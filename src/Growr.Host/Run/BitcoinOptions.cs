@@ -40,6 +40,7 @@ internal sealed class BitcoinOptions
             throw Wrong("--bitcoin-rpc needs an address such as http://127.0.0.1:8332.");
         if (url.UserInfo.Length > 0)
             throw Wrong($"Other users of this machine can read --bitcoin-rpc. Put USER:PASSWORD into {AuthVariable}.");
+        ChainLink.RequireSafe(url, _rpc.Name);
         var auth = SecretVariable.Read(AuthVariable) is { Length: > 0 } secret ? secret : null;
         return auth?.Contains(':', StringComparison.Ordinal) == false
             ? throw Wrong($"Write {AuthVariable} as USER:PASSWORD.")

@@ -44,6 +44,7 @@ internal sealed class RootstockOptions
         if (!Uri.TryCreate(rpc, UriKind.Absolute, out var url)
             || url is not { Scheme: "http" or "https", UserInfo: "" })
             throw Wrong("--rootstock-rpc needs an address without a password, such as http://127.0.0.1:4444.");
+        ChainLink.RequireSafe(url, _rpc.Name);
         var chain = network switch
         {
             null or "main" => RootstockAddress.MainChain,

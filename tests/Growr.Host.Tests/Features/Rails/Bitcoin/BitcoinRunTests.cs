@@ -10,6 +10,7 @@ public sealed class BitcoinRunTests
     [Theory]
     [InlineData("--bitcoin-rpc", "127.0.0.1:1", "an address such as")]
     [InlineData("--bitcoin-rpc", "http://user:hidden@127.0.0.1:1", BitcoinOptions.AuthVariable)]
+    [InlineData("--bitcoin-rpc", "http://11.0.0.1:8332/hidden", "unencrypted")]
     [InlineData("--bitcoin-network", "2", "signet or regtest")]
     public void A_bad_option_is_refused_without_its_secret(string option, string value, string advice)
     {

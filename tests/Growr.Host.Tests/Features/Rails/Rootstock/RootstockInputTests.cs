@@ -66,12 +66,20 @@ public sealed class RootstockInputTests
     }
 
     [Theory]
+    [InlineData("https://11.0.0.1/")]
+    [InlineData("http://10.0.0.5:4444/")]
+    [InlineData("http://100.64.0.7:4444/")]
+    public void A_chain_node_is_reached_with_TLS_or_over_a_private_link(string url) =>
+        Assert.Equal(new Uri(url), Read($"rpc={url}").Rpc);
+
+    [Theory]
     [InlineData(Rpc, $"token=DOC={Other}:18", "is taken")]
     [InlineData(Rpc, $"token=DOLLAR={Doc}:18", "is taken")]
     [InlineData(Rpc, $"token=rbtc={Other}:18", "is taken")]
     [InlineData(Rpc, $"token=USDC={Other}", "NAME=CONTRACT:DIGITS")]
     [InlineData(Rpc, "network=ethereum", "main, test or regtest")]
     [InlineData("rpc=ws://127.0.0.1", "network=main", "needs an address")]
+    [InlineData("rpc=http://[2a00::1]:4444", "network=main", "unencrypted")]
     [InlineData($"token=USDC={Other}:6", "network=main", "only with")]
     public void Wrong_options_are_refused(string one, string other, string why) =>
         Assert.Contains(why, Assert.Throws<UserError>(() => Read(one, other)).Message, StringComparison.Ordinal);
