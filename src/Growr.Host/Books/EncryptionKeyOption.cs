@@ -8,41 +8,28 @@ using Growr.Node.Running;
 namespace Growr.Host.Books;
 
 /// <summary>
-/// The key of an encrypted book. A file or the environment keep it from the list of processes and the shell's history; the
-/// option is for trying things out. What was given is never printed.
+/// The key of an encrypted book. It comes from a file or the environment, because others can read the list of
+/// processes. What was given is never printed.
 /// </summary>
 internal sealed class EncryptionKeyOption
 {
     public const string Variable = "GROWR_ENCRYPTION_KEY";
     private const int FileBytesMax = 4096;
 
-    private readonly Option<string?> _key = new("--encryption-key")
-    {
-        Description = $"Key of an encrypted book: 52 characters (z-base-32) or 64 (hex). Others can see it in the list of processes; use a file or {Variable} instead.",
-        HelpName = "KEY",
-    };
-
     private readonly Option<string?> _file = new("--encryption-key-file")
     {
-        Description = "A file with that key, as text or as its 32 bytes; /dev/stdin for standard input.",
+        Description = "A file with the key of an encrypted book: 52 characters (z-base-32), 64 (hex) or its 32 bytes; "
+            + $"/dev/stdin for standard input. By default, the key is read from {Variable}.",
         HelpName = "PATH",
     };
 
-    public void AddTo(Command command)
-    {
-        command.Options.Add(_key);
-        command.Options.Add(_file);
-    }
+    public void AddTo(Command command) => command.Options.Add(_file);
 
     /// <summary>The key's bytes, the caller's to wipe; null when none was given.</summary>
-    /// <exception cref="UserError">What was given is no key, cannot be read, or was given twice.</exception>
+    /// <exception cref="UserError">What was given is no key, or cannot be read.</exception>
     public byte[]? Read(ParseResult arguments)
     {
-        var (key, file) = (arguments.GetValue(_key), arguments.GetValue(_file));
-        if (key is not null && file is not null)
-            throw new UserError("Give either --encryption-key or --encryption-key-file, not both.", UserError.Usage);
-        if (file is not null) return FromFile(file);
-        if (key is not null) return Parse(key, "--encryption-key");
+        if (arguments.GetValue(_file) is { } file) return FromFile(file);
         return Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } variable ? Parse(variable, Variable) : null;
     }
 

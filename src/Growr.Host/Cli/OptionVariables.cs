@@ -19,10 +19,13 @@ internal static class OptionVariables
     /// <param name="typed">Understood, and of <c>growr run</c>.</param>
     /// <param name="variables">The environment.</param>
     /// <param name="log">Hears of variables that look like settings and are none.</param>
-    /// <exception cref="UserError">A switch is neither on nor off.</exception>
+    /// <exception cref="UserError">A switch is neither on nor off, or a secret was typed.</exception>
     public static IReadOnlyList<string> Read(ParseResult typed, IDictionary variables, ILogger log)
     {
         var options = typed.CommandResult.Command.Options.ToDictionary(NameOf);
+        if (options.Values.FirstOrDefault(option => HasSecret(typed, option)) is { } secret)
+            throw new UserError(
+                $"Other users of this machine can read {secret.Name}. Put it into {NameOf(secret)}.", UserError.Usage);
         var added = new List<string>();
         foreach (var name in variables.Keys.Cast<string>().Where(IsSetting).Order(StringComparer.Ordinal))
         {
@@ -44,6 +47,16 @@ internal static class OptionVariables
             return Environment.GetEnvironmentVariable(NameOf(option)) is { Length: > 0 } value ? value : null;
         return given.Tokens is [.., var last] ? last.Value : option.ValueType == typeof(bool) ? bool.TrueString : null;
     }
+
+    private static bool HasSecret(ParseResult typed, Option option) =>
+        typed.GetResult(option) is { Implicit: false } given && option.Name switch
+        {
+            "--ussd" or "--sms-replies" => true,
+            // Hosted services have their key in the address.
+            "--rootstock-rpc" => given.Tokens.Any(token =>
+                Uri.TryCreate(token.Value, UriKind.Absolute, out var url) && url.PathAndQuery != "/"),
+            _ => false,
+        };
 
     /// <summary>The variable of an option.</summary>
     private static string NameOf(Option option) =>

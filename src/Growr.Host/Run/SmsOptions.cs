@@ -19,7 +19,8 @@ internal static class SmsOptions
         Add(From, "SENDER", "With a named gateway: the number, short code, sender ID or messaging service that sends.");
         Add(CodesFrom, "SENDER", "With a named gateway: another sender for codes, so that they still come after STOP.");
         Add(Api, "URL", "With a named gateway: another address of its API, such as that of a region.");
-        Add(Replies, "SECRET", "With --sms: the gateway posts replies, opt-outs and delivery reports to /sms/SECRET.");
+        Add(Replies, "SECRET", "With --sms: the gateway posts replies, opt-outs and delivery reports to /sms/SECRET. "
+            + "Give it only as GROWR_SMS_REPLIES.");
 
         void Add(string name, string value, string description) =>
             command.Options.Add(new Option<string?>(name) { HelpName = value, Description = description });

@@ -11,7 +11,8 @@ internal sealed class UssdOptions
 {
     private readonly Option<string[]> _doors = new("--ussd")
     {
-        Description = $"With --http: answers a USSD gateway ({Names}) at /ussd/GATEWAY/SECRET; can be repeated.",
+        Description = $"With --http: answers a USSD gateway ({Names}) at /ussd/GATEWAY/SECRET. It is secret, so "
+            + "give it only as GROWR_USSD, with commas between several.",
         HelpName = "GATEWAY:SECRET",
     };
     private readonly Option<string[]> _callers = new("--ussd-from")
@@ -42,7 +43,7 @@ internal sealed class UssdOptions
         if (doors.Length > 0 && !hasHttp)
             throw Wrong("--ussd works only with the API. Add --http HOST:PORT.");
         if (doors.Length == 0 && (callers.Length > 0 || code is not null))
-            throw Wrong("--ussd-from and --ussd-code work only with --ussd. Add --ussd GATEWAY:SECRET.");
+            throw Wrong("--ussd-from and --ussd-code work only with --ussd. Set GROWR_USSD=GATEWAY:SECRET.");
         if (code is not null && !(code is ['*' or '#', _, .., '#'] && code.Length <= CodeLengthMax
             && code.All(one => char.IsAsciiDigit(one) || one is '*' or '#')))
             throw Wrong($"\"{code}\" is not a code that people dial. Write one such as \"*384*77#\", with the quotes.");

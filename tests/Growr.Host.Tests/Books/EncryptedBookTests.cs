@@ -21,7 +21,8 @@ public sealed class EncryptedBookTests(ToldFolder told)
         await using var server = await BookServer.StartAsync(folder);
         string[] peer = ["--peer", server.Endpoint, "--patience", "60"];
 
-        var read = await InProcess.RunAsync(["book", "read", key, .. peer, "--encryption-key", Convert.ToHexStringLower(secret)]);
+        var hex = folder.Write("hex.key", Convert.ToHexStringLower(secret));
+        var read = await InProcess.RunAsync(["book", "read", key, .. peer, "--encryption-key-file", hex]);
         Assert.Equal(0, read.ExitCode);
         Assert.Equal(expected, read.Output.Select(line => line.Split("  ")[0]));
         var file = folder.Write("loans.key", ZBase32.Encode(secret) + "\n");
@@ -36,9 +37,10 @@ public sealed class EncryptedBookTests(ToldFolder told)
         var without = await InProcess.RunAsync(["book", "read", key, .. peer]);
         Assert.Contains("If it is encrypted, give its key", without.Error(UserError.Failure), StringComparison.Ordinal);
         secret[5] ^= 1;
+        folder.Write("hex.key", Convert.ToHexStringLower(secret));
         foreach (var command in new[] { "read", "verify", "follow" })
         {
-            var wrong = await InProcess.RunAsync(["book", command, key, .. peer, "--encryption-key", Convert.ToHexStringLower(secret)]);
+            var wrong = await InProcess.RunAsync(["book", command, key, .. peer, "--encryption-key-file", hex]);
             Assert.Contains($"The encryption key does not open {key}", wrong.Error(UserError.Failure), StringComparison.Ordinal);
         }
     }
@@ -94,7 +96,8 @@ public sealed class EncryptedBookTests(ToldFolder told)
         using var folder = told.Copy();
         await using var server = await BookServer.StartAsync(folder);
         var result = await InProcess.RunAsync(
-            "book", "read", told.Key("loans", isPublic: true).ToId(), "--peer", server.Endpoint, "--encryption-key", new string('a', 64));
+            "book", "read", told.Key("loans", isPublic: true).ToId(), "--peer", server.Endpoint,
+            "--encryption-key-file", folder.Write("key", new string('a', 64)));
         Assert.Contains("is not encrypted. Leave out the encryption key", result.Error(UserError.Failure), StringComparison.Ordinal);
     }
 

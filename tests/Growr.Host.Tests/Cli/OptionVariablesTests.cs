@@ -40,6 +40,22 @@ public sealed class OptionVariablesTests
         Assert.StartsWith("growr: GROWR_PUBLICURL is not a setting", _errors.ToString(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("--ussd", "hubtel:0123456789abcdef", "GROWR_USSD")]
+    [InlineData("--sms-replies", "0123456789abcdef", "GROWR_SMS_REPLIES")]
+    [InlineData("--rootstock-rpc", "https://rootstock.example.org/0123456789abcdef", "GROWR_ROOTSTOCK_RPC")]
+    public void A_secret_is_taken_only_from_its_variable(string option, string value, string variable)
+    {
+        var refused = Assert.Throws<UserError>(() => Read(["run", option, value]));
+
+        Assert.Equal($"Other users of this machine can read {option}. Put it into {variable}.", refused.Message);
+        Assert.Equal([$"{option}={value}"], Read(["run"], (variable, value)));
+    }
+
+    [Fact]
+    public void The_address_of_a_chain_node_without_a_key_can_be_typed() =>
+        Assert.Empty(Read(["run", "--rootstock-rpc", "http://127.0.0.1:4444"]));
+
     [Fact]
     public void A_switch_is_true_or_false()
     {

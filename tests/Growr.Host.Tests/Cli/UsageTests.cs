@@ -28,9 +28,6 @@ public sealed class UsageTests
     [InlineData("book read " + Key + " --peer 127.0.0.1:1 --limit -1",
         "\"-1\" is not a count. Write a whole number without a sign")]
     [InlineData("book read " + Key + " --peer 127.0.0.1:1 --limit ten", "\"ten\" is not a count.")]
-    [InlineData("book read " + Key + " --peer 127.0.0.1:1 --encryption-key short", "--encryption-key does not contain an encryption key. A key has 32 bytes")]
-    [InlineData("book verify " + Key + " --peer 127.0.0.1:1 --encryption-key pear://" + Key, "--encryption-key does not contain an encryption key.")]
-    [InlineData("book follow " + Key + " --peer 127.0.0.1:1 --encryption-key " + Key + " --encryption-key-file f", "Give either --encryption-key or --encryption-key-file, not both.")]
     [InlineData("run --listen 49737", "\"49737\" is not an address to listen on.")]
     [InlineData("run --bootstrap 127.0.0.1:1", "--bootstrap, --swarm-listen and --relay-through work only with --swarm. Add --swarm, or leave them out.")]
     [InlineData("run --relay-through " + Key, "--relay-through work only with --swarm.")]

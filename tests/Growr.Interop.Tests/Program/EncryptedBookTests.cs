@@ -14,7 +14,9 @@ public sealed class EncryptedBookTests
         await using var peer = new JsPeer();
         var book = await peer.CreateAsync("harvest", Key);
         var state = await book.BatchAsync(["put", "maize", "{\"bags\":12}"], ["put", "millet", "plain text"], ["put", "rice", "7"]);
-        string[] options = ["--peer", $"127.0.0.1:{await peer.ListenAsync()}", "--encryption-key", Convert.ToHexStringLower(Key)];
+        using var folder = new TestFolder();
+        var file = folder.Write("key", Convert.ToHexStringLower(Key));
+        string[] options = ["--peer", $"127.0.0.1:{await peer.ListenAsync()}", "--encryption-key-file", file];
 
         var read = await GrowrProcess.RunAsync(["book", "read", book.Key, .. options]);
         Assert.Equal(["maize  {\"bags\":12}", "millet  \"plain text\"", "rice  7"], read.Output);
@@ -35,7 +37,9 @@ public sealed class EncryptedBookTests
         var book = await peer.CreateAsync("harvest", Key);
         await book.BatchAsync(["put", "maize", "12"], ["put", "millet", "3"]);
         var tcp = $"127.0.0.1:{await peer.ListenAsync()}";
-        var wrong = await GrowrProcess.RunAsync("book", "read", book.Key, "--peer", tcp, "--encryption-key", new string('1', 64));
+        using var folder = new TestFolder();
+        var file = folder.Write("key", new string('1', 64));
+        var wrong = await GrowrProcess.RunAsync("book", "read", book.Key, "--peer", tcp, "--encryption-key-file", file);
         Assert.Contains("The encryption key does not open", wrong.Error(exitCode: 1), StringComparison.Ordinal);
         var none = await GrowrProcess.RunAsync("book", "read", book.Key, "--peer", tcp);
         Assert.Contains("If it is encrypted, give its key", none.Error(exitCode: 1), StringComparison.Ordinal);

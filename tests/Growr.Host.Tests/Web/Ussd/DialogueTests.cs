@@ -7,6 +7,7 @@ using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
 using Growr.Features.Help;
 using Growr.Features.Loans;
+using Growr.Host.Cli;
 using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
@@ -193,8 +194,11 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
     public async Task Options_that_cannot_work_are_named_without_their_secret(string options, string said)
     {
         using var folder = new TestFolder();
-        var error =
-            (await InProcess.RunAsync(["run", "--data", folder.Path, .. options.Split(' ')])).Error(UserError.Usage);
+        // Secrets come from variables, which a test cannot set for itself alone.
+        var run = CommandLine.Root(TextWriter.Null, TextWriter.Null)
+            .Parse(["run", "--data", folder.Path, .. options.Split(' ')]);
+        var error = (await Assert.ThrowsAsync<UserError>(() => run.InvokeAsync(
+            new() { EnableDefaultExceptionHandler = false }, TestContext.Current.CancellationToken))).Message;
         Assert.Contains(said, error);
         Assert.DoesNotContain("0123", error);
     }
