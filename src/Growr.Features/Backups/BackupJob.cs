@@ -80,7 +80,7 @@ internal sealed class BackupJob : Job<WholeNode>
         var (row, before) = await _store.ReadAsync();
         Note(before);
         if (RecipientOf(row) is null && !Interlocked.Exchange(ref _hasAskedForKey, true))
-            _log.LogInformation("No backup is made until an operator has printed the recovery key under Backups, or "
+            _log.LogWarning("No backup is made until an operator has printed the recovery key under Backups, or "
                 + "--backup-recipient names one.");
         if (_node.Gossip?.IsOldest == false)
         {
