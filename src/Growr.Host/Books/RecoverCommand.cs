@@ -3,6 +3,7 @@ using System.Net;
 using Growr.Actors.Books;
 using Growr.Actors.Swarm;
 using Growr.Actors.Tenancy;
+using Growr.Features.Backups.Archives;
 using Growr.Host.Cli;
 using Growr.Node.Running;
 
@@ -11,6 +12,8 @@ namespace Growr.Host.Books;
 /// <summary><c>growr book recover</c>: what a restored node does when a witness holds more than its backup.</summary>
 internal static class RecoverCommand
 {
+    private const string ListName = "recovered.txt";
+
     public static Command Build(TextWriter output, TextWriter errors)
     {
         var peer = new Option<string>("--peer")
@@ -55,13 +58,14 @@ internal static class RecoverCommand
             if (!acceptsGaps && GapsOf(books).FirstOrDefault() is { } gap)
                 throw new UserError($"The books of {organization.Label} are not changed. {gap} Try again, name "
                     + "another witness, or go on with --accept-gaps.");
-            Recover(organization, books, editions, print);
+            Recover(organization, books, editions, Path.Combine(owner.Folder, ListName), print);
         }
         return isAnyHeld ? 0 : throw new UserError($"{address} serves none of the books that this node now writes, "
             + "so nothing was changed. If they are not recovered already, name a witness of this node.");
     }
 
-    private static void Recover(Organization of, List<RecoveredBook> books, NewEditions editions, Output print)
+    private static void Recover(
+        Organization of, List<RecoveredBook> books, NewEditions editions, string list, Output print)
     {
         var hasMore = books.Exists(book => book.HasMore);
         var lost = books.SelectMany(book => book.Lost()).ToList();
@@ -69,15 +73,27 @@ internal static class RecoverCommand
         print.Say(Printable.Text(of.Label));
         if (hasMore) Tell(books, lost, hasFullBooks, print);
         else print.Say("  The peer holds nothing that the journal lacks. Nothing was changed.");
+        // Once the books are closed, no second run can find these entries.
+        if (hasMore) Keep(list, of, books, lost, hasFullBooks);
         var closed = hasMore ? editions.Begin(of, HeldBlocks) : [];
         foreach (var book in closed)
             print.Say($"  The public book {book.Name} is closed at {book.ClosedAt} blocks: {book.Key} is now "
                 + $"{book.NewKey}.");
-        if (hasMore) print.Say("  Keep this output. Then start the node, which writes the new books.");
+        if (hasMore) print.Say($"  This list is also in {list}. Start the node, which writes the new books.");
         if (print.IsJson)
             print.Json(new { organization = of.Id.Value, hasFullBooks, gaps = GapsOf(books), lost, closed });
 
         ulong? HeldBlocks(BookKind kind) => books.Find(book => book.Kind == kind)?.Copy.ContiguousLengthBlocks;
+    }
+
+    private static void Keep(
+        string path, Organization of, List<RecoveredBook> books, List<LostEntry> lost, bool hasFullBooks)
+    {
+        using var file = PrivateFile.Create(path, FileMode.Append);
+        using var text = new StreamWriter(file) { AutoFlush = true };
+        text.WriteLine(Printable.Text(of.Label));
+        Tell(books, lost, hasFullBooks, new Output(text, text, json: false));
+        file.Flush(flushToDisk: true);
     }
 
     private static void Tell(List<RecoveredBook> books, List<LostEntry> lost, bool hasFullBooks, Output print)

@@ -42,10 +42,12 @@ public sealed class RecoverTests : IAsyncDisposable
 
         var printed = (await RecoverAsync()).Output;
         Assert.DoesNotContain(printed, line => line.Contains("blocks of the public", StringComparison.Ordinal));
-        Assert.Collection(printed.Where(line => line.StartsWith("    ", StringComparison.Ordinal)),
+        Assert.Collection(printed.Where(IsEntry),
             line => Assert.Matches(@"Loan \S+ of 15000.00 KES in project \S+: DRAFT$", line),
             line => Assert.Matches("REPAYMENT of 3500.00 KES by MOBILE_MONEY .*reference TODAY1: CONFIRMED$", line));
         (await RecoverAsync()).Fails("nothing was changed");
+        Assert.Equal(printed.Where(IsEntry),
+            File.ReadLines(Path.Combine(_restored.DataFolder, "recovered.txt")).Where(IsEntry));
 
         await PublishesAgainAsync(before);
         await _restored.StopAsync();
@@ -57,6 +59,8 @@ public sealed class RecoverTests : IAsyncDisposable
         await RestoreAsync("later");
         Assert.Empty((await RecoverAsync("--json")).Json.GetProperty("closed").EnumerateArray());
         await PublishesAgainAsync(before);
+
+        static bool IsEntry(string line) => line.StartsWith("    ", StringComparison.Ordinal);
     }
 
     [Fact, Requires(Need.PostgreSql)]
