@@ -20,17 +20,17 @@ internal static class BookRebuild
     /// <summary>Waits for the books that a use case can read. The public's costly lists read those of all.</summary>
     public static Task BooksRebuiltAsync(this GrowrNode node, Caller caller, UseCaseInfo info) =>
         info is { Access.NeedsSession: false, IsCostly: true }
-            ? AllRebuiltAsync(node)
+            ? AllRebuiltAsync(node, caller)
             : node.BooksRebuiltAsync(caller, info.Access);
 
     /// <summary>Waits for the books that a caller can read. Operators and people's own accounts do not wait.</summary>
     public static Task BooksRebuiltAsync(this GrowrNode node, Caller caller, Access access) =>
         access.Act is null ? Task.CompletedTask
-        : caller.Role == Role.Investor || (!caller.IsSignedIn && !access.NeedsSession) ? AllRebuiltAsync(node)
+        : caller.Role == Role.Investor || (!caller.IsSignedIn && !access.NeedsSession) ? AllRebuiltAsync(node, caller)
         : node.Books.GetValueOrDefault(caller.Tenant)?.RebuiltAsync() ?? Task.CompletedTask;
 
-    // LIMIT: investors and the public see an organization that was just taken in grow, instead of waiting for it.
-    private static Task AllRebuiltAsync(GrowrNode node) => Task.WhenAll(
-        node.Books.Where(books => books.Value is { IsTakenIn: false, IsRebuilt: false })
+    // LIMIT: the public sees the dated rows of an organization that was just taken in grow, instead of waiting for it.
+    private static Task AllRebuiltAsync(GrowrNode node, Caller caller) => Task.WhenAll(
+        node.Books.Where(books => !books.Value.IsRebuilt && (caller.Role == Role.Investor || !books.Value.IsTakenIn))
             .Select(books => node.Guard.WaitAsync(books.Key, books.Value.RebuiltAsync)));
 }

@@ -3,6 +3,8 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Backups;
 using Growr.Features.Backups.Archives;
+using Growr.Features.Core;
+using Growr.Features.Funding;
 using Growr.Features.Operating;
 using Growr.Features.Rails;
 using Growr.Host.Tests.Support;
@@ -44,8 +46,10 @@ public sealed class LiveArrivalTests(CopiedOffice office, PostgresServer server)
 
         Assert.Equal(IncomingStage.Done, await StageAsync(neighbour));
         var books = host.Node.BooksOf(Tenant);
+        var investor = new Caller(Role.Investor, office.Signed.InvestorId, MembershipRules.Node, "test");
+        await neighbour.AskAsync(new ListPortfolio(), investor);
+        Assert.True(books is { IsTakenIn: true, IsRebuilt: true }, "The investor has not waited for the books.");
         await books.WholeAsync();
-        Assert.True(books.IsTakenIn);
         Assert.Equal(office.Host.PublicHashes(Tenant), host.PublicHashes(Tenant));
         Assert.Empty(books.Handles.Select(book => book.Key)
             .Intersect(office.Host.Node.BooksOf(Tenant).Handles.Select(book => book.Key)));
