@@ -58,6 +58,10 @@ public sealed record GoingBack(string Id, DateTimeOffset BackupAt, DateTimeOffse
     /// </summary>
     public GoingBackCounts Counts { get; init; } = new(0, 0);
 
+    /// <summary>The time whose work was lost when it last went back; null if it never has.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public LostTime? Lost { get; init; }
+
     [JsonIgnore]
     public bool Holds => Stage is >= GoingBackStage.Stopping and <= GoingBackStage.Opening;
 
@@ -108,7 +112,8 @@ public sealed record GoingBack(string Id, DateTimeOffset BackupAt, DateTimeOffse
     private static GoingBack After(GoingBack? last, GoingBackStep step, DateTimeOffset now) => step switch
     {
         GoingBackStep.Ask ask when last is { Holds: true } => last with { Id = ask.Id, BackupAt = ask.BackupAt },
-        GoingBackStep.Ask ask => new(ask.Id, ask.BackupAt, now) { Counts = last?.Counts ?? new(0, 0) },
+        GoingBackStep.Ask ask =>
+            new(ask.Id, ask.BackupAt, now) { Counts = last?.Counts ?? new(0, 0), Lost = last?.Lost },
         GoingBackStep.Allow => last! with { IsAllowed = true },
         GoingBackStep.Stop =>
             last! with { Stage = GoingBackStage.Stopping, Counts = last.Counts with { Stops = last.Counts.Stops + 1 } },
@@ -119,6 +124,7 @@ public sealed record GoingBack(string Id, DateTimeOffset BackupAt, DateTimeOffse
             Stage = GoingBackStage.Opening,
             KeptIn = load.KeptIn,
             Counts = last.Counts with { Loads = last.Counts.Loads + 1 },
+            Lost = new(last.BackupAt, now),
         },
         GoingBackStep.Open => last! with { Stage = GoingBackStage.Done },
         GoingBackStep.Cancel => last! with { Stage = GoingBackStage.Cancelled },
@@ -127,6 +133,11 @@ public sealed record GoingBack(string Id, DateTimeOffset BackupAt, DateTimeOffse
 }
 
 public sealed record GoingBackCounts(int Stops, int Loads);
+
+public sealed record LostTime(DateTimeOffset From, DateTimeOffset Until)
+{
+    public bool Has(DateTimeOffset at) => at >= From && at < Until;
+}
 
 /// <summary>A step of the request with this ID.</summary>
 public abstract record GoingBackStep(string Id) : OrganizationChange

@@ -14,6 +14,7 @@ internal static class InterruptedCommands
     public static async Task<bool> HasActedAsync(this Call call, AccountsDb db)
     {
         var stamp = call.Stamp ?? throw new InvalidOperationException("Only a command with a receipt has a stamp.");
-        return (await call.Get<DoneCommands>().TakeAsync(db, new($"stamp:{stamp.Id}"), stamp.Digest)).OrThrow();
+        var id = new CommandId($"stamp:{stamp.Id}");
+        return (await call.Get<DoneCommands>().TakeAsync(db, id, stamp.Digest)).OrThrow();
     }
 }

@@ -21,7 +21,7 @@ internal sealed record SetPublicContact(string? Text = null) : Command<string?>
         {
             var row = await db.Set<PublicContactRow>().FindAsync(tenant.Value)
                 ?? db.Add(new PublicContactRow { TenantId = tenant.Value }).Entity;
-            if (!(await call.Get<DoneCommands>().TakeAsync(db, call.Command, "public contact", text)).OrThrow())
+            if (!(await call.Get<DoneCommands>().TakeAsync(db, call, "public contact", text)).OrThrow())
                 row.Seal(keys, text);
             return row.Open(keys);
         });

@@ -21,7 +21,7 @@ internal sealed record HideReplies(ProjectKey ProjectKey, bool IsHidden = true) 
             var profile = await db.NostrProfiles.FindAsync(call.Tenant.Value, ProjectKey.Value)
                 ?? throw new RefusedError(Codes.IllegalState, "Publish the project's profile first.");
             string[] content = ["hide replies", ProjectKey.Value, $"{IsHidden}"];
-            if (!(await call.Get<DoneCommands>().TakeAsync(db, call.Command, content)).OrThrow())
+            if (!(await call.Get<DoneCommands>().TakeAsync(db, call, content)).OrThrow())
                 profile.HidesReplies = IsHidden;
             return profile.HidesReplies;
         });

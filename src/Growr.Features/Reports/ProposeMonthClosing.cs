@@ -30,7 +30,7 @@ internal sealed record ProposeMonthClosing(DateOnly Month) : Command<MonthClosin
         var proposal = await call.Get<AccountsStore>().DoAsync(async db =>
         {
             var isRepeat =
-                (await call.Get<DoneCommands>().TakeAsync(db, call.Command, "month", $"{first:O}")).OrThrow();
+                (await call.Get<DoneCommands>().TakeAsync(db, call, "month", $"{first:O}")).OrThrow();
             var months = await Months.AllAsync(db, call.Tenant);
             if (months.Find(one => one.Id == id) is { } same)
                 return same;

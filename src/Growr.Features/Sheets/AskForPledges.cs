@@ -26,7 +26,7 @@ internal sealed record AskForPledges(string GroupId, Money? Total = null) : Comm
             throw RefusedError.Invalid("total", $"Give an amount above zero in {currency}.");
         (await call.Get<AccountsStore>().DoAsync(async db =>
         {
-            var taken = await call.Get<DoneCommands>().TakeAsync(db, call.Command, GroupId, Pledges.Write(Total));
+            var taken = await call.Get<DoneCommands>().TakeAsync(db, call, GroupId, Pledges.Write(Total));
             if (taken is Answer<bool>.Granted { Value: false })
                 (await db.Groups.FindAsync(call.Tenant.Value, GroupId))!.PledgeTotal = Pledges.Write(Total);
             return taken;

@@ -34,13 +34,13 @@ internal sealed class Pledges(AccountsStore store, UserAccounts users, LoanLooku
     {
         using var turn = await call.Get<ApplicantLocks>().AcquireAsync([member.Value]);
         var done = call.Get<DoneCommands>();
-        if (await store.DoAsync(db => done.HasAsync(db, call.Command, member.Value, content)))
+        if (await store.DoAsync(db => done.HasAsync(db, call, member.Value, content)))
             return;
         var before = await OfAsync(call.Tenant, member) ?? throw Groups.Unknown;
         var after = await change(before);
         (await store.DoAsync(async db =>
         {
-            var taken = await done.TakeAsync(db, call.Command, member.Value, content);
+            var taken = await done.TakeAsync(db, call, member.Value, content);
             if (taken is Answer<bool>.Granted { Value: false }
                 && await db.GroupMembers.FindAsync(member.Value) is { } row && row.GroupId == before.GroupId)
                 row.Pledge = Write(after);

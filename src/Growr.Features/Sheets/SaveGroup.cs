@@ -30,7 +30,7 @@ internal sealed record SaveGroup(GroupFields Group) : Command<GroupView>
     {
         var (tenant, ids) = (call.OwnTenant.Value, Group.MemberIds.Select(one => one.Value).Distinct().ToList());
         var taken = await call.Get<DoneCommands>()
-            .TakeAsync(db, call.Command, ["group", id, name, Group.AgentId.Value, .. ids]);
+            .TakeAsync(db, call, ["group", id, name, Group.AgentId.Value, .. ids]);
         if (taken is not Answer<bool>.Granted { Value: false })
             return taken;
         var people = await db.Users.Where(row => row.Id == Group.AgentId.Value || ids.Contains(row.Id)).ToListAsync();

@@ -29,7 +29,7 @@ internal sealed record AddNote(ActorId BorrowerId, string Text, bool IsForAdmins
         if (await db.Users.FindAsync(BorrowerId.Value)
             is not { Status: not (UserStatus.Erased or UserStatus.Left) } user)
             return MemberAccess.NoSuchUser.Refusal;
-        var taken = await call.Get<DoneCommands>().TakeAsync(db, call.Command, "note", user.Id, text, $"{IsForAdmins}");
+        var taken = await call.Get<DoneCommands>().TakeAsync(db, call, "note", user.Id, text, $"{IsForAdmins}");
         if (taken is not Answer<bool>.Granted { Value: false })
             return taken;
         if (await db.Notes.CountAsync(row => row.UserId == user.Id) >= NotesMax)

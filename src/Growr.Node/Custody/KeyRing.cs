@@ -98,6 +98,9 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
         Envelope.TryOpen(secret, Place(RootId, "node", master.Id), master.Box, out var opened)
         && Using(opened, _ => true)));
 
+    /// <summary>Whether an organization still has a data key that a rotation has replaced.</summary>
+    public bool HasOlderKeys(TenantId tenant) => DataKeysOf(tenant).Count > 1;
+
     /// <summary>A further data key of an organization, from now on its newest.</summary>
     public string Add(TenantId tenant) => Change(rings => WithNext(rings, tenant)).Tenants[tenant.Value][^1].Id;
 

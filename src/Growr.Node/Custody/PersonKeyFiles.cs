@@ -71,9 +71,16 @@ internal sealed class PersonKeyFiles(KeyStore root, ICustody custody) : IPersonK
     /// <summary>A new data key for an organization; every person's key is wrapped anew, and the old data keys are destroyed. A cut is made good by calling again.</summary>
     /// <param name="tenant">Which.</param>
     /// <param name="sealOthersAnew">Does the same to everything else that the organization's keys seal.</param>
-    public async Task RotateTenantAsync(TenantId tenant, Func<Task> sealOthersAnew)
+    public Task RotateTenantAsync(TenantId tenant, Func<Task> sealOthersAnew)
     {
-        var id = Ring.Add(tenant);
+        Ring.Add(tenant);
+        return FinishRotationAsync(tenant, sealOthersAnew);
+    }
+
+    /// <summary>The same with the newest key that the organization already has.</summary>
+    public async Task FinishRotationAsync(TenantId tenant, Func<Task> sealOthersAnew)
+    {
+        var id = Ring.NewestOf(tenant);
         Change(keys =>
         {
             foreach (var name in keys.NamesIn(Named(tenant.Value)))

@@ -198,7 +198,7 @@ internal sealed class Proposals(
     /// <returns>True for a repeat. An upload has no ID of its own, and is one only until it is finished.</returns>
     private async Task<bool> RecordAsync<T>(AccountsDb db, Call call, ProposalKind<T> kind) where T : class =>
         call.Asked is { } command
-            ? (await commands.TakeAsync(db, call.Command, kind.ContentOf(command))).OrThrow()
+            ? (await commands.TakeAsync(db, call, kind.ContentOf(command))).OrThrow()
             : await AgreementAsync(db, call) is { Unfinished: not null };
 
     private Task<bool> InTurnAsync(Call call, string subject, Func<Task<bool>> work) =>

@@ -9,7 +9,14 @@ namespace Growr.Features.Accounts;
 internal sealed class DataKeys(AccountsStore store, AccountKeys keys, PersonKeyFiles persons, NodeFeatures features)
 {
     /// <summary>A cut is made good by calling again: until then all old keys are there.</summary>
-    public Task RotateAsync(TenantId tenant) => persons.RotateTenantAsync(tenant, async () =>
+    public Task RotateAsync(TenantId tenant) => persons.RotateTenantAsync(tenant, () => SealAllAnewAsync(tenant));
+
+    /// <summary>Destroys the replaced keys that have come back with a backup.</summary>
+    public Task FinishRotationAsync(TenantId tenant) => persons.Ring.HasOlderKeys(tenant)
+        ? persons.FinishRotationAsync(tenant, () => SealAllAnewAsync(tenant))
+        : Task.CompletedTask;
+
+    private async Task SealAllAnewAsync(TenantId tenant)
     {
         // Who began before there was the new key may still seal with the old one.
         await store.SealFromAsync(tenant, persons.Ring.NewestOf(tenant));
@@ -21,7 +28,7 @@ internal sealed class DataKeys(AccountsStore store, AccountKeys keys, PersonKeyF
         });
         // And who has read a row of before still opens it.
         await store.SettleAsync();
-    });
+    }
 
     /// <returns>The last user of this part; null when there was none left.</returns>
     private Task<string?> SealAnewAsync(TenantId tenant, string after) => store.DoAsync(async db =>

@@ -25,7 +25,7 @@ internal sealed record CorrectInvitation(ActorId UserId, string Phone) : Command
             await call.RequireNoResetAsync();
         var typed = Input.NewPhone(Phone, call.Node.CountryOf(found.Tenant));
         var phone = (await call.Get<UserAccounts>().KnownAsync(typed.Value))!;
-        var corrected = (await call.Get<Members>().CorrectPhoneAsync(found, phone, call.Command)).OrThrow();
+        var corrected = (await call.Get<Members>().CorrectPhoneAsync(found, phone, call)).OrThrow();
         return (await call.Get<Invitations>().ResendAsync(corrected, call.Tenant, call.Command, call.User)).OrThrow();
     }
 }

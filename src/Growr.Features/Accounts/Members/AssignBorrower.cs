@@ -13,7 +13,7 @@ internal sealed record AssignBorrower(ActorId BorrowerId, ActorId? AgentId = nul
 {
     protected override async Task<User> RunAsync(Call call)
     {
-        var user = (await call.Get<Members>().AssignAsync(call.Tenant, BorrowerId, AgentId, call.Command)).OrThrow();
+        var user = (await call.Get<Members>().AssignAsync(call.Tenant, BorrowerId, AgentId, call)).OrThrow();
         await call.Get<IAssignmentFollower>().FollowAsync(call);
         return user;
     }

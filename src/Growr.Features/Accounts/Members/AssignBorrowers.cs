@@ -34,7 +34,7 @@ internal sealed record AssignBorrowers(
             return new Refusal(Codes.NotFound, "No such agent.");
         var (named, from) = (BorrowerIds?.Select(id => id.Value).Distinct().ToList(), FromAgentId?.Value);
         var taken = await call.Get<DoneCommands>()
-            .TakeAsync(db, call.Command, ["assign many", agent.Id, from, .. named ?? []]);
+            .TakeAsync(db, call, ["assign many", agent.Id, from, .. named ?? []]);
         if (taken is not Answer<bool>.Granted { Value: false })
             return taken;
         var rows = BorrowersOf(call.Tenant, db);

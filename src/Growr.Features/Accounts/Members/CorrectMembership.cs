@@ -33,7 +33,7 @@ internal sealed record CorrectMembership(ActorId UserId, string? Number = null, 
             || row.TenantId != call.Tenant.Value)
             return new Refusal(Codes.NotFound, "No such borrower.");
         var users = call.Get<UserAccounts>();
-        var taken = await call.Get<DoneCommands>().TakeAsync(db, call.Command, "member", row.Id, Number, $"{Since:O}");
+        var taken = await call.Get<DoneCommands>().TakeAsync(db, call, "member", row.Id, Number, $"{Since:O}");
         if (taken is Answer<bool>.Refused reused)
             return reused.Refusal;
         if (taken is Answer<bool>.Granted { Value: true })

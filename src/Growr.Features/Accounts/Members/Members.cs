@@ -84,11 +84,11 @@ internal sealed class Members(AccountsStore store, AccountKeys keys, UserAccount
 
     /// <summary>Gives another number to somebody who has not registered. A code for the old one ends.</summary>
     /// <returns>The same for a repeated command. DUPLICATE when somebody of the organization has the number.</returns>
-    public Task<Answer<User>> CorrectPhoneAsync(User user, Contact phone, CommandId command) =>
+    public Task<Answer<User>> CorrectPhoneAsync(User user, Contact phone, Call call) =>
         store.DoAsync<Answer<User>>(async db =>
         {
             var row = (await db.Users.FindAsync(user.Id.Value))!;
-            var taken = await commands.TakeAsync(db, command, "correct", row.Id, phone.Value);
+            var taken = await commands.TakeAsync(db, call, "correct", row.Id, phone.Value);
             if (taken is Answer<bool>.Refused reused)
                 return reused.Refusal;
             if (taken is Answer<bool>.Granted { Value: true })
@@ -109,13 +109,13 @@ internal sealed class Members(AccountsStore store, AccountKeys keys, UserAccount
 
     /// <summary>Gives a borrower to an agent of the same organization, or to none.</summary>
     /// <returns>The same for a repeated command. NOT_FOUND: one of them is no such user there.</returns>
-    public Task<Answer<User>> AssignAsync(TenantId organization, ActorId borrower, ActorId? agent, CommandId command) => store.DoAsync<Answer<User>>(async db =>
+    public Task<Answer<User>> AssignAsync(TenantId organization, ActorId borrower, ActorId? agent, Call call) => store.DoAsync<Answer<User>>(async db =>
     {
         if (await db.Users.FindAsync(borrower.Value) is not { Type: UserType.Borrower, Status: not (UserStatus.Erased or UserStatus.Left) } row || row.TenantId != organization.Value)
             return new Refusal(Codes.NotFound, "No such borrower.");
         if (agent is { } to && (await db.Users.FindAsync(to.Value) is not { Type: UserType.OriginatorAgent, Status: UserStatus.Active or UserStatus.Invited } found || found.TenantId != organization.Value))
             return new Refusal(Codes.NotFound, "No such agent.");
-        var taken = await commands.TakeAsync(db, command, "assign", borrower.Value, agent?.Value);
+        var taken = await commands.TakeAsync(db, call, "assign", borrower.Value, agent?.Value);
         if (taken is Answer<bool>.Refused reused) return reused.Refusal;
         if (taken is Answer<bool>.Granted { Value: false }) SetAgent(row, agent?.Value);
         return users.Shown(row);

@@ -17,13 +17,13 @@ internal sealed class Profiles(AccountsStore store, AccountKeys keys, UserAccoun
     /// <param name="change">What is new.</param>
     /// <param name="form">What the organization asks.</param>
     /// <param name="expectedVersion">Which version the change was made up on.</param>
-    /// <param name="command">A repeat changes nothing.</param>
+    /// <param name="call">A repeat changes nothing.</param>
     /// <returns>The same for a repeated command. CONFLICT for another version.</returns>
-    public Task<Answer<User>> UpdateAsync(ActorId id, ProfileChange change, ProfileForm? form, long expectedVersion, CommandId command) => store.DoAsync<Answer<User>>(async db =>
+    public Task<Answer<User>> UpdateAsync(ActorId id, ProfileChange change, ProfileForm? form, long expectedVersion, Call call) => store.DoAsync<Answer<User>>(async db =>
     {
         var (name, locale, now) = (change.Name, change.Locale, clock.GetUtcNow());
         if (await db.Users.FindAsync(id.Value) is not { Status: UserStatus.Invited or UserStatus.Active or UserStatus.Blocked } row) return NoUser;
-        var taken = await commands.TakeAsync(db, command, ["update", id.Value, name, locale, $"{expectedVersion}", .. change.Further]);
+        var taken = await commands.TakeAsync(db, call, ["update", id.Value, name, locale, $"{expectedVersion}", .. change.Further]);
         if (taken is Answer<bool>.Refused reused) return reused.Refusal;
         if (taken is Answer<bool>.Granted { Value: true }) return Opened(row);
         if (row.ProfileVersion != expectedVersion)

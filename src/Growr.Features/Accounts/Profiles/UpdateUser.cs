@@ -20,7 +20,7 @@ internal sealed record UpdateUser(UserTexts Changes, int ExpectedVersion, ActorI
         var form = found.Type == UserType.Borrower ? call.Node.FindOrganization(found.Tenant)?.ProfileForm : null;
         var isOwn = found.Id == call.User;
         var updated = (await call.Get<Profiles>().UpdateAsync(
-            found.Id, Changes.Checked(form, isOwn), form, ExpectedVersion, call.Command)).OrThrow();
+            found.Id, Changes.Checked(form, isOwn), form, ExpectedVersion, call)).OrThrow();
         return isOwn ? updated : updated with { Profile = null };
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Node.Telemetry;
 using Microsoft.Extensions.Logging;
@@ -108,6 +109,9 @@ internal sealed class GoingBackJob : Job<TenantId>
         if (_reopened.ContainsKey(tenant) && IsHome(tenant) && !_node.Guard.HasStopped(tenant))
             await _stopped.GoOnAsync(tenant, stop);
         _reopened.TryRemove(tenant, out _);
+        // This is asked at every run, so a crash before it leaves no replaced key behind.
+        if (organization.GoingBack is not null && IsHome(tenant) && !_node.Guard.HasStopped(tenant))
+            await _node.Get<DataKeys>().FinishRotationAsync(tenant);
     }
 
     private async Task<Next> AskAsync(Organization organization, GoingBackFolder folder)

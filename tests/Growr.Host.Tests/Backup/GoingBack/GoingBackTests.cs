@@ -14,13 +14,17 @@ using Growr.Features.Loans;
 using Growr.Features.Operating;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
+using Growr.Features.Rates;
+using Growr.Features.Timelines;
 using Growr.Host.Tests.Backup.Moving;
 using Growr.Host.Tests.Backup.Scheduled;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Node.Custody;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
+using Microsoft.EntityFrameworkCore;
 using static Growr.Host.Tests.Backup.Leaving.LeavingSteps;
 
 namespace Growr.Host.Tests.Backup;
@@ -113,6 +117,43 @@ public sealed class GoingBackTests(PostgresServer server)
         Assert.Empty(office.Host.Log.Errors);
 
         async Task<Money> OwedAsync() => (await lender.AskAsync(new GetPayoff(office.Loan)))!.Amount;
+    }
+
+    [Fact]
+    public async Task Lost_proposals_and_changes_of_accounts_can_be_resent_and_kept_ones_stay_repeats()
+    {
+        await using var host = new TestHost();
+        var lender = await Lender.FoundAsync(await host.StartAsync());
+        var member = await lender.BorrowerAsync();
+        var invited = await lender.InviteAsync("Akinyi");
+        var agent = (await lender.InviteAsync("Otieno", UserType.OriginatorAgent)).Member;
+        await NoteAsync("kept");
+        await host.Node.AdvanceAsync(Minute);
+        var copy = TestMove.Copy(host.Place, lender.Tenant, host.Clock);
+        await host.Node.AdvanceAsync(Minute);
+        var newcomer = await lender.RegisterAsync(invited);
+        await SendAsync();
+        host.Node.Hand(lender.Tenant, copy.Source, copy.Keys);
+        await host.Node.AdvanceAsync(Minute);
+        await lender.ApproveAsync();
+        Assert.Empty(await host.Node.Get<ExchangeRates>().ProposalsAsync(lender.Tenant));
+
+        await NoteAsync("kept");
+        await SendAsync();
+        await SendAsync();
+
+        Assert.Single(await host.Node.Get<ExchangeRates>().ProposalsAsync(lender.Tenant));
+        Assert.Equal(agent.Id, (await host.Node.Get<UserAccounts>().FindAsync(newcomer.Id))!.AgentId);
+        Assert.Equal(2, await host.Node.Get<AccountsStore>().DoAsync(db => db.Notes.CountAsync()));
+
+        Task NoteAsync(string text) => lender.Gate.DoAsync(lender.Admin, text, new AddNote(member.Id, text));
+
+        async Task SendAsync()
+        {
+            await NoteAsync("lost");
+            await lender.Gate.DoAsync(lender.Admin, "agent", new AssignBorrower(invited.Member.Id, agent.Id));
+            await lender.Gate.DoAsync(lender.Admin, "rate", new SetExchangeRate("USD", Currency.Parse("KES"), "129.5"));
+        }
     }
 
     [Fact]
@@ -214,6 +255,8 @@ public sealed class GoingBackTests(PostgresServer server)
         await lender.ApproveAsync();
 
         Assert.True(lender.GoingBack().Stage == GoingBackStage.Done, host.Log.Faults);
+        Assert.Equal([$"{lender.Tenant}/dk-2"], KeyRing.DataKeysIn(node.PersonKeys.Custody)
+            .Where(name => name.StartsWith(lender.Tenant.Value, StringComparison.Ordinal)));
         Assert.Equal(UserStatus.Blocked, await StatusAsync(blocked.Id));
         Assert.Equal(UserStatus.Erased, await StatusAsync(erased.Id));
         Assert.Equal(UserStatus.Active, await StatusAsync(newAdmin.User));
