@@ -132,8 +132,11 @@ public sealed record Arrival(EntityId Id) : IAggregate<Arrival, IArrivalCommand,
             Divided = Divided,
             Booking = LastBooking,
             Wish = Wish,
-            IsLeftToPeople = Left is { Doubt: not ArrivalDoubt.NoRate },
+            IsLeftToPeople = Left is { } left && !WaitsForPrice(left.Doubt),
         };
+
+    /// <summary>Whether money with this doubt is looked at again without an admin.</summary>
+    public static bool WaitsForPrice(ArrivalDoubt? doubt) => doubt is ArrivalDoubt.NoRate or ArrivalDoubt.UnpricedToken;
 
     private bool WantsCheck => Status == Unchecked || (Status == Unmatched && Doubt == ArrivalDoubt.NotConfirmed);
 

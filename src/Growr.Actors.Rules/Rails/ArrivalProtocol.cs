@@ -111,6 +111,11 @@ public enum ArrivalDoubt
 
     /// <summary>Its token was worth clearly less than a dollar. Two admins can still post it as dollars.</summary>
     LostPeg,
+
+    /// <summary>
+    /// No source has the price of its dollar token. It is booked by itself when one has, or when admins enter a rate.
+    /// </summary>
+    UnpricedToken,
 }
 
 /// <summary>What a provider has reported. Who paid is kept elsewhere, because events are never erased.</summary>

@@ -88,7 +88,7 @@ internal static class SightRules
         return Then(new BookingBegun(meta, booking));
     }
 
-    private static bool IsOpen(Arrival money) => money.Status == Seen || money.Doubt == ArrivalDoubt.NoRate;
+    private static bool IsOpen(Arrival money) => money.Status == Seen || Arrival.WaitsForPrice(money.Doubt);
 
     private static bool IsListed(Arrival money) => money.Doubt is not null || money.Wish is not null;
 

@@ -31,9 +31,14 @@ internal sealed class Bookings(
         // Dust that strangers send must not fill the list.
         var isWorthless = booking?.Value.Amount.IsZero
             ?? (doubt is not null && arrival.Facts.Amount.IsZero && row.Units.Length <= row.Digits);
+        if (booking is null)
+            doubt ??= ArrivalDoubt.NoRate;
+        else if (arrival.Booking is null
+            && await pegs.IsUnpricedAsync(id.Tenant, row.Token, booking.Value.Amount.Currency))
+            doubt = ArrivalDoubt.UnpricedToken;
         (await hand.InTurnAsync(purpose, async () =>
         {
-            doubt = await guard.DoubtAsync(row, booking) ?? doubt ?? (booking is null ? ArrivalDoubt.NoRate : null);
+            doubt = await guard.DoubtAsync(row, booking) ?? doubt;
             return await reports.SendAsync((command, by) =>
                 isWorthless ? new ArrivalCommands.Dismiss(id, command, by, "It is worth nothing.")
                 : doubt is { } why ? new ArrivalCommands.LeaveUnmatched(id, command, by, why, purpose?.LoanKey)

@@ -4,8 +4,8 @@ using Growr.Features.Rates;
 namespace Growr.Features.Rails.Watching;
 
 /// <summary>
-/// The dollar tokens of your connected wallets for which no source has a price now. They count as dollars, whatever
-/// they are worth.
+/// The dollar tokens of your connected wallets for which no source has a price now. Payments in them wait for an
+/// admin, or for a rate that admins enter.
 /// </summary>
 [Named("uncheckedTokens"), Needs(Act.ManageOrganization)]
 internal sealed record ListUncheckedTokens : Query<IReadOnlyList<string>>

@@ -32,7 +32,7 @@ internal sealed class SightingProcessor(
             var arrival = await FollowPartsAsync(row);
             var given = await places.FirstAsync(id.Tenant, row.Provider, row.Place);
             var entry = await FollowCapitalAsync(id, arrival, stop);
-            if (arrival.Status == ArrivalStatus.Seen || arrival.Doubt == ArrivalDoubt.NoRate)
+            if (arrival.Status == ArrivalStatus.Seen || Arrival.WaitsForPrice(arrival.Doubt))
             {
                 await bookings.MatchAsync(row, arrival, given);
                 arrival = (await FindAsync(id))!;

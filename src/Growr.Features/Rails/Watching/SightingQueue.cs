@@ -65,7 +65,8 @@ internal sealed class SightingQueue(
             if (!read.IsDelayed)
                 log.LogWarning(fault, "{Entity} waits and is tried again", read.Entity());
         }
-        DateTimeOffset? again = arrival is null or { Doubt: ArrivalDoubt.NoRate } ? Now + MobileMoney.RetryAfter : null;
+        DateTimeOffset? again =
+            arrival is null || Arrival.WaitsForPrice(arrival.Doubt) ? Now + MobileMoney.RetryAfter : null;
         await StoreNextAsync(read, (_, row) => row.DueAt = again, anyway: row =>
         {
             (row.IsDelayed, row.IsListed) = (arrival is null, arrival is not { Doubt: null, Wish: null });

@@ -229,7 +229,8 @@ public sealed class RootstockStoryTests(RootstockStoryTests.House house, ITestOu
         {
             await Chain.InitializeAsync();
             _rates = await WebhookInbox.OpenAsync();
-            _rates.Answer = (_, http) => http.WriteAsync(RateSourceTests.Answer);
+            _rates.Answer = (_, http) => http.WriteAsync(
+                RateSourceTests.Answer.Replace("\"USD\":100000", "\"USD\":100000,\"DOC\":100000"));
             Portal = await PortalNode.StartAsync(usual => usual.With(Chain.Settings).With(RateSourceTests.At(_rates)));
             Office = await WalletOffice.FoundAsync(Portal.Api.Gate, "KES");
             await Office.ConnectAsync(Rail, new() { ["xpub"] = Xpub });

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Features.Rails;
+using Growr.Features.Rates;
 using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Features.Rates;
 using Microsoft.AspNetCore.Http;
@@ -34,14 +35,36 @@ public sealed class LostPegTests(LostPegTests.Market market)
     }
 
     [Fact]
-    public async Task A_token_without_a_price_counts_as_a_dollar_and_the_operator_is_warned()
+    public async Task A_token_without_a_price_waits_for_an_admin()
     {
         Office = await Office.WithProjectAsync("USD");
         var loan = (await Office.LoanAsync()).Key;
         Trade(perBitcoin: null);
-        await SeeAsync(PaymentOf(await Office.PayToAsync(Chain, loan, 250, Token)));
+
+        var money = await SeeAsync(PaymentOf(await Office.PayToAsync(Chain, loan, 250, Token)));
+
+        Assert.Equal(ArrivalDoubt.UnpricedToken, money.Doubt);
+        Assert.Equal(Office.Of(0), await Office.RepaidAsync(loan));
+        Assert.True((await Office.DoAsync(new AssignArrival(money.Key, loan))).IsCounted);
         Assert.Equal(Office.Of(250), await Office.RepaidAsync(loan));
-        Assert.Contains("DOC counts as a dollar without a check", House.Portal.Log.Faults);
+    }
+
+    [Fact]
+    public async Task A_token_without_a_price_is_posted_once_admins_have_entered_a_rate()
+    {
+        Office = await Office.WithProjectAsync("KES");
+        var loan = (await Office.LoanAsync()).Key;
+        Trade(perBitcoin: null);
+        var paid = PaymentOf(await Office.PayToAsync(Chain, loan, 260, Token));
+        Assert.Equal(ArrivalDoubt.UnpricedToken, (await SeeAsync(paid)).Doubt);
+
+        var rate = new SetExchangeRate("USD", Currency.Parse("KES"), "130");
+        await Office.DoAsync(rate);
+        await Office.DoAsync(rate, Second);
+        Pass(1);
+        await FindAsync(paid);
+
+        Assert.Equal(Office.Of(260), await Office.RepaidAsync(loan));
     }
 
     private void Trade(int? perBitcoin)
@@ -62,8 +85,10 @@ public sealed class LostPegTests(LostPegTests.Market market)
         public async ValueTask InitializeAsync()
         {
             _sources = await WebhookInbox.OpenAsync();
-            _sources.Answer = (_, http) =>
-                http.WriteAsync($$"""{"BTC":{"USD":100000,"{{Token}}":"{{TokensPerBitcoin}}"} }""");
+            _sources.Answer = (_, http) => http.WriteAsync($$"""
+                {"data":{"currency":"BTC","rates":{"USD":"100000","KES":"13000000"} },
+                "BTC":{"USD":100000,"KES":13000000,"{{Token}}":"{{TokensPerBitcoin}}"} }
+                """);
             House = new() { Changed = usual => usual.With(RateSourceTests.At(_sources)) };
         }
 

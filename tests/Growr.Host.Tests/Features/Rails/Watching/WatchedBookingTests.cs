@@ -221,7 +221,7 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
     [Fact]
     public async Task Gas_to_an_address_for_dollars_waits_and_what_is_worth_nothing_is_dismissed()
     {
-        Office = await Office.WithProjectAsync("USD");
+        Office = await Office.WithProjectAsync("DOC");
         await RateAsync("100000");
         var loan = (await Office.LoanAsync()).Key;
         var paid = PaymentOf(await Office.PayToAsync(Chain, loan, 250, "DOC"));
