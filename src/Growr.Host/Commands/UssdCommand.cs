@@ -199,7 +199,7 @@ public static class UssdCommand
         private string Refused(HttpStatusCode status) =>
             status == HttpStatusCode.NotFound
                 ? $"{node.Authority} has no USSD menu at this URL. Check the secret at its end, and that the node "
-                    + "runs with --ussd for africastalking and takes calls from this machine."
+                    + "runs with GROWR_USSD for africastalking and takes calls from this machine."
                 : $"{node.Authority} answered with HTTP status {(int)status}. Check the URL and the node's log.";
     }
 
