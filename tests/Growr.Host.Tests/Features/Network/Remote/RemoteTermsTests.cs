@@ -91,6 +91,7 @@ public sealed class RemoteTermsTests
         await SignAsync(second);
         await HideAsync();
         await WaiveAsync(walk, fund, second);
+        await WithdrawNotedRepaymentsAsync(second);
         await GoSilentAsync();
     }
 
@@ -167,6 +168,15 @@ public sealed class RemoteTermsTests
         // The wrong passwords of a walk lock its account.
         async Task<PageClient> WalkerAsync() =>
             await PagesOfAsync(await fund.ColleagueAsync(by: await _nodes.Operator.ClientAsync()));
+    }
+
+    /// <summary>The walk has noted a repayment of an absurd amount, which would pay all dues.</summary>
+    private async Task WithdrawNotedRepaymentsAsync(Account admin)
+    {
+        var pages = await PagesOfAsync(admin);
+        foreach (var form in ShownForm.In((await pages.GetAsync(Place)).Html))
+            if (form.Name.StartsWith("arrived:", StringComparison.Ordinal))
+                await pages.DoAsync(Place, form.Name, "amount=0", $"on={_nodes.Clock.Today:O}", "reference=Slip");
     }
 
     private async Task GoSilentAsync()
