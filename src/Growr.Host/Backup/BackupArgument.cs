@@ -49,9 +49,12 @@ internal sealed class BackupArgument
         // A passphrase from /dev/stdin can be read only once.
         string? secret = null;
         var archive = BackupSource.ByHand(path, () => secret = _passphrase.Read(arguments));
+        BackupNote note;
         // A wrong file must not look like a missing passphrase, or like missing keys.
-        using (var file = new BackupFile(archive)) _ = file.Note;
+        using (var file = new BackupFile(archive)) note = file.Note;
         secret ??= needsKeys ? _passphrase.Read(arguments) : _passphrase.Find(arguments);
-        return (archive, secret is null ? null : KeysFile.OpenFor(path, keysFile, secret, progress));
+        if (secret is null) return (archive, null);
+        keysFile ??= KeysFile.NewerBeside(path, note, progress);
+        return (archive, KeysFile.OpenFor(path, keysFile, secret, progress));
     }
 }

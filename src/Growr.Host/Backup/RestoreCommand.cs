@@ -20,7 +20,7 @@ internal static class RestoreCommand
         var data = DataOption.Of("An empty or new folder; with --add or --organization, that of the node.");
         var keys = new Option<string?>("--keys")
         {
-            Description = "The keys of the backup, or newer ones; by default the file beside it. For an automatic "
+            Description = "The keys of the backup, or newer ones; by default the newest beside it. For an automatic "
                 + "backup, name a file in the same folder or bucket.",
             HelpName = "FILE",
         };

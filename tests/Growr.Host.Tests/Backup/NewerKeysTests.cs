@@ -4,13 +4,17 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Erasures;
 using Growr.Features.Investing;
 using Growr.Features.Loans;
 using Growr.Features.Operating;
+using Growr.Host.Tests.Backup.Moving;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
+using Growr.Node.Custody;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Growr.Web.Http;
 
@@ -76,6 +80,35 @@ public sealed class NewerKeysTests
         Assert.Equal(3, next.Keys.Erasures.Count(one => one.Part == ErasedPart.Account));
 
         Task<ApiClient> BorrowerAsync(string phone) => house.MemberAsync("BORROWER", phone);
+    }
+
+    [Fact, Slow]
+    public async Task A_backup_by_hand_is_restored_with_the_newest_keys_of_its_folder()
+    {
+        await using var host = new TestHost();
+        var lender = await Lender.FoundAsync(await host.StartAsync(), hasProject: false);
+        var member = await lender.BorrowerAsync();
+        using var folder = new TestFolder();
+        string[] passphrase = ["--passphrase-file", folder.Write("passphrase", "four random words here")];
+        var old = await BackUpAsync("growr-20260101-000000.tar.gz");
+        await lender.DoAsync(new EraseUser(member.Id));
+        await BackUpAsync("growr-20260102-000000.tar.gz");
+        await BackUpAsync($"growr-20260103-000000-{lender.Tenant}.tar.gz", "--organization", lender.Tenant.Value);
+        var restored = Path.Combine(folder.Path, "restored");
+
+        Assert.Equal(0, (await InProcess.RunAsync(["restore", old, "--data", restored, .. passphrase])).ExitCode);
+
+        var keys = new CustodyFolder(Path.Combine(restored, "custody"));
+        Assert.Contains(RepeatedErasures.In(keys), erasure => erasure.Person == member.Id);
+
+        async Task<string> BackUpAsync(string name, params string[] more)
+        {
+            await host.Node.IdleAsync();
+            var file = Path.Combine(folder.Path, name);
+            string[] backup = ["backup", "--data", host.Place.Folder, "--to", file, .. more, .. passphrase];
+            Assert.Equal(0, (await InProcess.RunAsync(backup)).ExitCode);
+            return file;
+        }
     }
 
     private static async Task<string[]> ContentAsync(GrowrNode node, TenantId tenant, ActorId person)

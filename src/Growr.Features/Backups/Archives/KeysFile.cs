@@ -79,6 +79,25 @@ internal static class KeysFile
         }
     }
 
+    /// <summary>
+    /// The newest keys of a backup's node in its folder; null if there are none after its own. They name the people
+    /// who were erased since. Only the name tells them from the keys of one organization's copy.
+    /// </summary>
+    public static string? NewerBeside(string backup, BackupNote note, Progress progress)
+    {
+        if (note.Organization is not null) return null;
+        var (newest, newestAt) = ((string?)null, note.At);
+        foreach (var path in Directory.GetFiles(Path.GetDirectoryName(backup)!, $"growr-????????-??????.tar*{Suffix}"))
+            try
+            {
+                if (HeadOf(path) is var (head, _) && head.Node == note.Node && head.At > newestAt)
+                    (newest, newestAt) = (path, head.At);
+            }
+            // Mostly another node's, whose user alone may read it.
+            catch (UserError fault) { progress.Tell($"Not checked whether it has newer keys: {fault.Message}"); }
+        return newest;
+    }
+
     /// <summary>Whether a file has keys of the same node that must not be kept any longer.</summary>
     /// <exception cref="UserError">It cannot be read.</exception>
     public static bool IsOutdated(string path, BackupNote newest) =>
