@@ -12,7 +12,8 @@ internal sealed record WithdrawIntent(IntentId IntentId) : Command<IntentView>
         call.Needs(Scope.Own);
         var (id, intent) = await call.Get<IntentDesk>().IntentAsync(call, IntentId);
         await call.LookForMoneyAsync(id.Tenant, intent);
-        if (intent.Status == IntentStatus.Signed
+        // The claim of an escrow may never confirm, and must not keep the investor from her deposit.
+        if (intent.Status == IntentStatus.Signed && await call.Get<IEscrows>().ShownAsync(id.Tenant, intent) is null
             && await call.Get<IPaymentsUnderWay>().HasAnyAsync(id.Tenant, intent))
             throw new RefusedError(Codes.IllegalState, "Your payment is on its way, so you can no longer withdraw.");
         return await call.Get<IntentDesk>().DoAsync(call,

@@ -2,7 +2,6 @@ using System.Data.Common;
 using Growr.Actors.Common;
 using Growr.Node.Tenancy;
 using Growr.Node.Upgrades;
-using Microsoft.Data.Sqlite;
 
 namespace Growr.Node.Running;
 
@@ -31,10 +30,5 @@ internal static class LostAccounts
         accounts.Has("users") && accounts.Scalar("SELECT 1 FROM users LIMIT 1") is not null;
 
     // Demos of earlier releases sent their commands past the gate, and so never had accounts.
-    private static bool HasRequests(DbConnection journal)
-    {
-        var place = journal is SqliteConnection ? "instr(message, @p1)" : "position(@p1 in message)";
-        var mark = "\"commandId\":\"api:"u8.ToArray();
-        return journal.Rows($"SELECT 1 FROM journal WHERE {place} > 0 LIMIT 1", _ => true, mark) is not [];
-    }
+    private static bool HasRequests(DbConnection journal) => journal.HasEventWith("\"commandId\":\"api:"u8.ToArray());
 }

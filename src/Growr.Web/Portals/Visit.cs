@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
@@ -259,15 +258,8 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <summary>Each command of a form has an ID of its own, the same when the form is sent again.</summary>
     /// <param name="command">What is done.</param>
     /// <param name="row">For a form that does one thing for each of its rows.</param>
-    public Task<T> DoAsync<T>(Command<T> command, int? row = null)
-    {
-        var form = RequireOwnForm();
-        Commands.Write(form, command);
-        return InTimeAsync(gate.DoAsync(Caller, $"{form}:{row ?? _steps++}", WithApproval(command), Stop));
-    }
-
-    /// <summary>Tests listen here to compare the defaults of each form with those of its command.</summary>
-    public static DiagnosticListener Commands { get; } = new("Growr.Forms");
+    public Task<T> DoAsync<T>(Command<T> command, int? row = null) => InTimeAsync(gate.DoAsync(
+        Caller, $"{FormTrace.Note(RequireOwnForm(), command)}:{row ?? _steps++}", WithApproval(command), Stop));
 
     /// <summary>Runs a command that only reads, and is one for the sake of the audit log. It needs no form.</summary>
     public Task<T> LookAsync<T>(Command<T> reading) =>

@@ -388,17 +388,4 @@ public sealed class BackupTests : IDisposable
 
     private Task<GrowrResult> RestoreAsync(string from, string to, params string[] options) =>
         InProcess.RunAsync(["restore", In(from), "--data", In(to), "--passphrase-file", _passphrase, .. options]);
-
-    /// <summary>Is asked once for each copy of the databases; before the first, something else happens.</summary>
-    private sealed class CopyClock(Action before) : TimeProvider
-    {
-        public int Copies { get; private set; }
-
-        public override DateTimeOffset GetUtcNow()
-        {
-            if (Copies++ == 0)
-                before();
-            return base.GetUtcNow();
-        }
-    }
 }

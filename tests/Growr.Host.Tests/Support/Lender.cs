@@ -162,6 +162,13 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     public Task<RailView> ConnectAsync(ProviderKind kind, Uri url, IReadOnlyDictionary<string, string> settings) =>
         ConnectAsync(new(kind.Name, $"{url}", [.. settings.Select(one => new RailSetting(one.Key, one.Value))]));
 
+    /// <summary>Both admins send it.</summary>
+    public async Task<ProjectView> PostAsync(ChangeProjectTerms terms)
+    {
+        await DoAsync(terms);
+        return await DoAsync(terms, SecondAdmin);
+    }
+
     /// <summary>The second admin confirms an account that is new.</summary>
     public async Task<RailView> ConnectAsync(ConnectRail connect)
     {

@@ -81,7 +81,7 @@ public sealed class ReleasedInvestingTests : IAsyncLifetime
         var lender = office.DeskAt(_present.Gate);
         var today = await _present.Node.TodayAsync(lender.Tenant);
         await PromiseAsync(lender, today.AddDays(400));
-        await lender.DoAsync(new ChangeProjectTerms(lender.Project, new() { Security = new(1, RateE4.Zero) }));
+        await lender.PostAsync(new ChangeProjectTerms(lender.Project, new() { Security = new(1, RateE4.Zero) }));
         await lender.DoAsync(new ModifyProjectParams(lender.Project, new()
         {
             EligibilityCriteria = """
@@ -161,7 +161,7 @@ public sealed class ReleasedInvestingTests : IAsyncLifetime
         var search = $"loanOffers(amount: {Office.Kes(6000)}, months: 6) {{ totalCost {{ amount }} }}";
         var before = await Wait.ForAsync(() => reader.AskAsync(search), offers => offers.GetArrayLength() == 1);
 
-        await lender.DoAsync(new ChangeProjectTerms(key, new() { LoanTerms = ChargeTests.Terms }));
+        await lender.PostAsync(new ChangeProjectTerms(key, new() { LoanTerms = ChargeTests.Terms }));
 
         var own = await Wait.ForAsync(
             async () => (await _present.Public.DataAsync($"{{ {search} }}")).GetProperty("loanOffers"),

@@ -13,6 +13,13 @@ public static class JournalQueries
     public static long NewestOffset(this DbConnection connection) =>
         connection.Has("journal") && connection.Scalar("SELECT MAX(ordering) FROM journal") is long last ? last : 0;
 
+    /// <summary>Whether the bytes of any event contain these. It can read the whole journal.</summary>
+    public static bool HasEventWith(this DbConnection connection, byte[] bytes)
+    {
+        var place = connection is SqliteConnection ? "instr(message, @p1)" : "position(@p1 in message)";
+        return connection.Rows($"SELECT 1 FROM journal WHERE {place} > 0 LIMIT 1", _ => true, bytes) is not [];
+    }
+
     /// <summary>The offset of an organization's newest event; 0 where there is none.</summary>
     public static long NewestOffsetOf(this DbConnection connection, TenantId tenant) => connection.Has("journal")
         ? connection.Rows(NewestOffsetQuery(IsOwn(connection)), row => row.GetInt64(0), tenant.Value)[0]

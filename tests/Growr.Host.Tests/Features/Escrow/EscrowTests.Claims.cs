@@ -18,6 +18,7 @@ public sealed partial class EscrowTests
     [Fact]
     public async Task A_contract_with_an_escrow_asks_for_no_other_payment()
     {
+        await Deal.CountersignAsync();
         await Office.DoAsync(new AnnounceFunding(Deal.Id), Deal.Investor);
         Assert.NotNull((await Office.AskAsync(new GetFundingProgress(Deal.Id), Deal.Investor))!.Quote);
         await Deal.OpenAsync();

@@ -21,8 +21,8 @@ namespace Growr.Host.Tests.Features.Investing;
 [Slow]
 public sealed class NewAccountTests(PayingHouse house) : IClassFixture<PayingHouse>
 {
-    private const string Old = PayingOffice.Target, Password = WalletOffice.Password;
-    private static readonly string New = AddressOf('a'), Other = AddressOf('b');
+    private const string Password = WalletOffice.Password;
+    private static readonly string Old = PayingOffice.WithChecksum(), New = AddressOf('a'), Other = AddressOf('b');
 
     private Lender _lender = null!;
     private Caller _investor = null!;
@@ -35,14 +35,14 @@ public sealed class NewAccountTests(PayingHouse house) : IClassFixture<PayingHou
         await AskAsync(New);
         var before = await _lender.DoAsync(new OrderRefund(_id, office.Of(1_000), FundingKind.Principal));
 
-        var intent = await _lender.DoAsync(new ConfirmInvestorAccount(_id, New));
+        await _lender.DoAsync(new ConfirmInvestorAccount(_id, New));
+        var intent = await _lender.DoAsync(new ConfirmInvestorAccount(_id, New), _lender.SecondAdmin);
 
         Assert.Equal((New, null), (intent.InvestorAddress, intent.NewAccount));
-        Assert.Equal(Old, before.Target);
-        Assert.Equal(Old, (await _lender.DoAsync(new SettlePayout(before.Key))).Target);
+        Assert.Equal(Old, before.Target, ignoreCase: true);
+        Assert.Equal(Old, (await _lender.DoAsync(new SettlePayout(before.Key))).Target, ignoreCase: true);
         Assert.Equal(
             New, (await _lender.DoAsync(new OrderRefund(_id, office.Of(1_000), FundingKind.Principal))).Target);
-        Assert.Equal("ConfirmingAccount", (await _lender.AskAsync(new ListSoleDecisions())).Edges[0].Node.Decision);
     }
 
     [Fact]

@@ -181,7 +181,7 @@ public sealed class ChargeTests : IAsyncDisposable
         var key = await LendAsync(await _lender.BorrowerAsync());
         await RemitAsync(CashEntryKind.LoanTaxPayment, "200");
         var project = _lender.Project;
-        await _lender.DoAsync(new ChangeProjectTerms(project, new() { LoanTerms = Terms with { Charges = [Tax] } }));
+        await _lender.PostAsync(new ChangeProjectTerms(project, new() { LoanTerms = Terms with { Charges = [Tax] } }));
 
         TestBackup.Of(_house.Portal.Node.Settings.DataFolder).Restore(_restored.Path);
         await _house.MoveAsync(_restored.Path);

@@ -62,7 +62,7 @@ public sealed class NewTermsTests(CashPhoneHouse house) : IClassFixture<CashPhon
         var refusal = await lender.RefusalAsync(new ChangeProjectTerms(key, new() { LoanMaxDuration = 5 }));
 
         Assert.Equal("loanMaxDuration", refusal.Field);
-        var changed = await lender.DoAsync(new ChangeProjectTerms(key, new() { LoanMaxDuration = 7 }));
+        var changed = await lender.PostAsync(new ChangeProjectTerms(key, new() { LoanMaxDuration = 7 }));
         Assert.Equal(7, changed.Offer.LoanMaxDuration);
     }
 
@@ -79,9 +79,9 @@ public sealed class NewTermsTests(CashPhoneHouse house) : IClassFixture<CashPhon
         await lender.DoAsync(new ApproveLoan(loan.Key));
         Assert.Equal("loanMaxDuration", (await lender.RefusalAsync(shorten)).Field);
 
-        await lender.DoAsync(new ChangeProjectTerms(key, new() { LoanMaxDuration = 8 }));
+        await lender.PostAsync(new ChangeProjectTerms(key, new() { LoanMaxDuration = 8 }));
         await lender.DoAsync(new CancelLoan(loan.Key, "Not needed"));
-        Assert.Equal(6, (await lender.DoAsync(shorten)).Offer.LoanMaxDuration);
+        Assert.Equal(6, (await lender.PostAsync(shorten)).Offer.LoanMaxDuration);
     }
 
     [Fact]
@@ -91,7 +91,7 @@ public sealed class NewTermsTests(CashPhoneHouse house) : IClassFixture<CashPhon
         await using var shared = new LendingHouse { Mail = mail };
         var lender = new Lender(shared.Gate, new(shared.Organization));
         var key = new ProjectKey(shared.Project);
-        await lender.DoAsync(new ChangeProjectTerms(key, new() { LoanMaxDuration = 18 }));
+        await lender.PostAsync(new ChangeProjectTerms(key, new() { LoanMaxDuration = 18 }));
         Caller investor = new(Role.Investor, new(await Deals.IdAsync(shared.Investor)), MembershipRules.Node, "test");
         var source = (await lender.AskAsync(new GetProject(key)))!.Funding[0].Source.Id;
         var id = new IntentId(await shared.InvitedAsync(shared.Investor, shared.Project));

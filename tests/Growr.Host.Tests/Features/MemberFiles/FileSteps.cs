@@ -34,7 +34,12 @@ internal static class FileSteps
     {
         public Caller Auditor => lender.Admin with { Role = Role.Auditor, User = new("auditor") };
 
-        public Task KeepFilesAsync(int years = 0) => lender.DoAsync(new SetFileRules(new(AreKept: true, years)));
+        public async Task KeepFilesAsync(int years = 0)
+        {
+            await lender.DoAsync(new SetFileRules(new(AreKept: true, years)));
+            if (lender.Gate.Node.FindOrganization(lender.Tenant)!.FileRules!.RetentionYears != years)
+                await lender.DoAsync(await lender.ConfirmationAsync(), lender.SecondAdmin);
+        }
 
         public Task<Attachment> AttachAsync(
             ActorId member, byte[] file, AttachmentKind kind = AttachmentKind.IdentityDocument, Caller? by = null) =>
@@ -68,14 +73,16 @@ internal static class FileSteps
         public async Task<LoanKey> RepaidLoanAsync(Member member)
         {
             var loan = await lender.LendAsync(member);
-            await lender.RepayAllAsync(loan);
+            await lender.RepayAllAsync(loan, member);
             return loan;
         }
 
-        public async Task RepayAllAsync(LoanKey loan)
+        /// <summary>In cash, which cannot bounce.</summary>
+        public async Task RepayAllAsync(LoanKey loan, Member member)
         {
             var payoff = (await lender.AskAsync(new GetPayoff(loan)))!.Amount;
-            await lender.DoAsync(new AddRepayment(loan, payoff, PaymentRail.Bank, Ids.NewRandom()[..8]));
+            var payment = await lender.DoAsync(new RequestPaymentCode(loan, payoff));
+            await lender.DoAsync(new ConfirmRepayment(payment.Key, await lender.WaitingCodeAsync(member)));
         }
 
         /// <summary>A project without cash-back, which would have to be paid before an erasure.</summary>

@@ -76,7 +76,7 @@ public sealed class RetentionTests
         await lender.KeepFilesAsync(years: 0);
         await host.Node.AdvanceAsync(TimeSpan.FromDays(3));
         await new EndOfDay(host.Node, lender.Tenant).CloseAsync(host.Clock.Today.AddDays(-1));
-        await lender.RepayAllAsync(second);
+        await lender.RepayAllAsync(second, twice);
         await lender.RepaidLoanAsync(released);
         await lender.KeepFilesAsync(years: 10);
 

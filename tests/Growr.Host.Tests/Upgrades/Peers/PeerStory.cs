@@ -125,7 +125,7 @@ internal sealed class PeerStory : IAsyncDisposable
         await Desk.DoAsync(new SetSeniorTerms(project, new(
             [new(_clock.Today.AddDays(400), RateE4.OneHundredPercent)], CureDays: 10,
             AtRiskMax: RateE4.FromPercent(10), CoverMin: RateE4.FromPercent(110))));
-        await Desk.DoAsync(new ChangeProjectTerms(project, new() { Security = new(1, RateE4.Zero) }));
+        await Desk.PostAsync(new ChangeProjectTerms(project, new() { Security = new(1, RateE4.Zero) }));
         var profile = new PublicProfile("Ahero", "+254 711 000002", "office@ahero.example", "For farmers");
         var version = (int)_lender.Node.FindOrganization(Desk.Tenant)!.Version;
         await Desk.DoAsync(new UpdateOrganization(new() { PublicProfile = profile }, version));

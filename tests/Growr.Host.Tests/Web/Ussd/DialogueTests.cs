@@ -150,7 +150,8 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         var member = await plain.Lender.BorrowerAsync();
         await plain.Lender.LendAsync(member);
         var agent = await plain.DialAsync(plain.Lender.Agent, "1", member.Phone, "9000", "1");
-        Assert.StartsWith("CON Amount must be", agent.Screen);
+        Assert.StartsWith("CON KES 9,000.00 is more than the KES 6,000.00", agent.Screen);
+        Assert.StartsWith("CON Amount must be", await agent.TypeAsync("1"));
         Assert.Contains("dial again to see your code", (await plain.DialAsync(member, "2", "1", "2")).Screen);
         Assert.StartsWith("CON Ask Halima N to dial now", await agent.TypeAsync("300", "1"));
         var shown = (await plain.DialAsync(member)).Screen;

@@ -278,7 +278,8 @@ public sealed class CommitteeTests : IAsyncLifetime
         await next.StartAsync();
         _desk = _desk with { Lender = next.Find(Office) };
         await _desk.PassAsync(days: 2);
-        Assert.Equal(LoanStatus.Approved, await _desk.VoteAsync(key, _desk.Beth));
+        Assert.Equal(
+            LoanStatus.Approved, (await Office.DoAsync(new ApproveLoan(key, OfferVersion: 1), _desk.Beth)).Status);
         Assert.Equal(DecisionOutcome.Waiting, (await MinuteAsync(on)).Outcome);
         Assert.Equal("Her son is ill", (await MinuteAsync(on.AddDays(2))).Votes[0].Reason);
 

@@ -19,7 +19,7 @@ public sealed class RemoteLoanTermsTests
         await using var mail = new MailInbox();
         await using var nodes = new TwoNodes();
         var deal = await nodes.UpToAsync(Move.Accept);
-        var lender = new Lender(nodes.Lender.Gate, new TenantId(nodes.Office.Id));
+        var lender = nodes.Desk();
         var key = new ProjectKey(deal.Project);
         var offer = (await lender.AskAsync(new GetProject(key)))!.Offer;
         var terms = offer.LoanTerms with { InterestRate = RateE4.FromPercent(37) };
@@ -28,7 +28,7 @@ public sealed class RemoteLoanTermsTests
 
         nodes.FundSettings = usual => usual.With(new DeliverySettings(mail.Settings, null));
         await nodes.RestartAsync(
-            nodes.Fund, () => lender.DoAsync(new ChangeProjectTerms(key, new() { LoanTerms = terms })));
+            nodes.Fund, () => lender.PostAsync(new ChangeProjectTerms(key, new() { LoanTerms = terms })));
         await nodes.VisitAsync();
 
         Assert.Contains("One of your lenders has new terms for its loans", await mail.NextAsync());
@@ -37,10 +37,10 @@ public sealed class RemoteLoanTermsTests
         var check = await deal.Investor.AskAsync($"remoteContractCheck(id: \"{deal.Id}\") {{ wording }}");
         Assert.Equal("STANDARD", check.GetProperty("wording").GetString());
         await deal.GoAsync(Move.Sign, Move.Sign);
-        await lender.DoAsync(shorten);
+        await lender.PostAsync(shorten);
         await nodes.VisitAsync();
         Assert.Contains("One of your lenders has new terms for its loans", await mail.NextAsync());
-        await lender.DoAsync(new ChangeProjectTerms(key, new() { Security = new(2, RateE4.Zero) }));
+        await lender.PostAsync(new ChangeProjectTerms(key, new() { Security = new(2, RateE4.Zero) }));
         await nodes.VisitAsync();
         Assert.Contains("One of your lenders has new terms for its loans", await mail.NextAsync());
         var kept = await deal.Investor.AskAsync($"remoteIntent(id: \"{deal.Id}\") {{ statement }}");

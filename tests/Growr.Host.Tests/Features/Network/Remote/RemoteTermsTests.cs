@@ -75,6 +75,7 @@ public sealed class RemoteTermsTests
                 IntentId = (await lender.AskAsync(new ListIntents(new(_deal.Project)))).Edges[0].Node.Id.Value,
                 Kind = kind,
                 Amount = Kes(amount),
+                Proof = $"OUT {amount}",
                 ValueDate = _nodes.Clock.Today,
             }));
             await lender.PostAsync(

@@ -114,7 +114,7 @@ internal sealed class FormDefaults
     {
         private readonly ConcurrentDictionary<string, UseCase?> _caught = [];
 
-        public Trap() => Visit.Commands.Subscribe(this);
+        public Trap() => FormTrace.Commands.Subscribe(this);
 
         public async Task<(UseCase?, PageClient.Shown)> CatchAsync(string form, Func<Task<PageClient.Shown>> send)
         {
