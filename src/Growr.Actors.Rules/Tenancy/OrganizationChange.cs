@@ -96,7 +96,7 @@ public abstract record OrganizationChange
 
     public sealed record SetFileRules(FileRules Rules) : OrganizationChange;
 
-    /// <summary>The operator changes its limits, as in <see cref="Tenancy.Quota.ChangedBy"/>.</summary>
+    /// <summary>The operator replaces its limits.</summary>
     public sealed record SetQuota(Quota Quota) : OrganizationChange;
 
     /// <summary>It lends no more and its people do nothing but repay.</summary>

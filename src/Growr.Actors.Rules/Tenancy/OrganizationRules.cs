@@ -119,10 +119,7 @@ public static class OrganizationRules
         OrganizationChange.SaveStatementLayout save => before with { StatementLayouts = [.. Others(before, save.Layout.Name), save.Layout] },
         OrganizationChange.RemoveStatementLayout remove => before with { StatementLayouts = Others(before, remove.Name) },
         OrganizationChange.SetFileRules set => before with { FileRules = set.Rules },
-        OrganizationChange.SetQuota set => before with
-        {
-            Quota = (before.Quota ?? Quota.None).ChangedBy(set.Quota) is var left && left != Quota.None ? left : null,
-        },
+        OrganizationChange.SetQuota set => before with { Quota = set.Quota == Quota.None ? null : set.Quota },
         OrganizationChange.Suspend suspend => before with { Status = OrganizationStatus.Suspended, StatusReason = suspend.Reason },
         OrganizationChange.Resume resume =>
             before with { Status = OrganizationStatus.Active, StatusReason = resume.Reason, Move = null },

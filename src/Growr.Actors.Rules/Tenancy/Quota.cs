@@ -1,4 +1,3 @@
-using System.Numerics;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
@@ -26,28 +25,16 @@ public sealed record Quota
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? TextsPerMonth { get; init; }
 
-    /// <summary>Takes the limits that a change names. A limit of 0 is removed.</summary>
-    public Quota ChangedBy(Quota change) => new()
-    {
-        CommandsPerSecond = Changed(CommandsPerSecond, change.CommandsPerSecond),
-        ConcurrentRequests = Changed(ConcurrentRequests, change.ConcurrentRequests),
-        StoredBytes = Changed(StoredBytes, change.StoredBytes),
-        TextsPerMonth = Changed(TextsPerMonth, change.TextsPerMonth),
-    };
-
-    /// <summary>VALIDATION for a change with a negative limit; null if all are possible.</summary>
+    /// <summary>VALIDATION for a limit that allows nothing; null if all are possible.</summary>
     public Refusal? Fault() =>
         FaultOf("commandsPerSecond", CommandsPerSecond)
         ?? FaultOf("concurrentRequests", ConcurrentRequests)
         ?? FaultOf("storedBytes", StoredBytes)
         ?? FaultOf("textsPerMonth", TextsPerMonth);
 
-    private static T? Changed<T>(T? limit, T? wanted) where T : struct, INumber<T> =>
-        wanted is { } given && T.IsZero(given) ? null : wanted ?? limit;
-
     private static Refusal? FaultOf(string name, long? limit) =>
-        limit < 0
-            ? new Refusal(Codes.Validation, $"{name} is {limit}. Give at least 1, or 0 for no limit.")
+        limit < 1
+            ? new Refusal(Codes.Validation, $"{name} is {limit}. Give at least 1, or leave it out for no limit.")
             {
                 Field = $"quota.{name}",
             }

@@ -163,7 +163,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         ConnectAsync(new(kind.Name, $"{url}", [.. settings.Select(one => new RailSetting(one.Key, one.Value))]));
 
     /// <summary>Both admins send it.</summary>
-    public async Task<ProjectView> PostAsync(ChangeProjectTerms terms)
+    public async Task<ProjectShown> PostAsync(ChangeProjectTerms terms)
     {
         await DoAsync(terms);
         return await DoAsync(terms, SecondAdmin);

@@ -116,7 +116,7 @@ public sealed class OfficeDeskTests(LendingHouse house)
         );
         var paid = decimal.Parse(owed, System.Globalization.CultureInfo.InvariantCulture) + 300;
         var payment = LendingHouse.TextOf(
-            (await agent.DataAsync(RequestCode(loan, FormattableString.Invariant($"{paid}")))).GetProperty(
+            (await agent.DataAsync(RequestCode(loan, FormattableString.Invariant($"{paid}"), "true"))).GetProperty(
                 "requestPaymentCode"
             ),
             "key"
@@ -240,8 +240,8 @@ public sealed class OfficeDeskTests(LendingHouse house)
         return (borrower, loan);
     }
 
-    private string RequestCode(string loan, string amount) =>
-        $$"""mutation { requestPaymentCode(commandId: "{{house.NewCommand()}}", loanKey: "{{loan}}", amount: { amount: "{{amount}}", currency: "KES" }) { key } }""";
+    private string RequestCode(string loan, string amount, string isUnusual = "false") =>
+        $$"""mutation { requestPaymentCode(commandId: "{{house.NewCommand()}}", loanKey: "{{loan}}", amount: { amount: "{{amount}}", currency: "KES" }, isUnusual: {{isUnusual}}) { key } }""";
 
     private static async Task<string> IdAsync(ApiClient client) =>
         LendingHouse.TextOf(await client.DataAsync("{ me { id } }"), "me", "id");

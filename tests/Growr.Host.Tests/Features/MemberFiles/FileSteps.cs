@@ -7,6 +7,7 @@ using Growr.Features.Loans;
 using Growr.Features.MemberFiles;
 using Growr.Features.Payments;
 using Growr.Features.Registers;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 

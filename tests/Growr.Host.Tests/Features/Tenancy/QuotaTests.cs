@@ -52,7 +52,7 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
         AssertRetryable(Codes.LimitExceeded, await admin.AskAsync(next));
         using var list = await admin.SendAsync(new StringContent("x"), to: new Uri(admin.Endpoint, "/imports/members"));
         Assert.Equal(HttpStatusCode.TooManyRequests, list.StatusCode);
-        await house.Operator.DataAsync(SetQuota(id, "storedBytes: 0"));
+        await house.Operator.DataAsync(SetQuota(id, "storedBytes: null"));
         await admin.DataAsync(next);
     }
 
@@ -140,14 +140,14 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
     }
 
     [Fact]
-    public async Task A_limit_that_is_left_out_keeps_its_value_and_zero_removes_it()
+    public async Task A_limit_that_is_left_out_keeps_its_value_and_null_removes_it()
     {
         var (id, _) = await house.OrganizationAsync("Kept");
         await house.Operator.DataAsync(
             SetQuota(id, "commandsPerSecond: 20, concurrentRequests: 4, storedBytes: 9000000, textsPerMonth: 500"));
 
         await house.Operator.DataAsync(SetQuota(id, "commandsPerSecond: 30"));
-        await house.Operator.DataAsync(SetQuota(id, "concurrentRequests: 0"));
+        await house.Operator.DataAsync(SetQuota(id, "concurrentRequests: null"));
 
         Assert.Equal(new() { CommandsPerSecond = 30, StoredBytes = 9_000_000, TextsPerMonth = 500 },
             new OrganizationFile(house.DataFolder).Find(new TenantId(id))!.Quota);
@@ -157,10 +157,10 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
     public async Task A_quota_is_stored_and_leaves_no_field_behind_when_it_is_removed()
     {
         var (id, _) = await house.OrganizationAsync("Stored");
-        Assert.Equal(Codes.Validation, await house.Operator.CodeAsync(SetQuota(id, "concurrentRequests: -1")));
+        Assert.Equal(Codes.Validation, await house.Operator.CodeAsync(SetQuota(id, "concurrentRequests: 0")));
         await house.Operator.DataAsync(SetQuota(id, "storedBytes: 5000000000"));
         Assert.Equal(5_000_000_000, new OrganizationFile(house.DataFolder).Find(new TenantId(id))!.Quota!.StoredBytes);
-        await house.Operator.DataAsync(SetQuota(id, "storedBytes: 0"));
+        await house.Operator.DataAsync(SetQuota(id, "storedBytes: null"));
         var file = JsonElement.Parse(File.ReadAllText(Path.Combine(house.DataFolder, OrganizationFile.FileName)));
         Assert.False(file.EnumerateArray().Last().TryGetProperty("quota", out _));
     }

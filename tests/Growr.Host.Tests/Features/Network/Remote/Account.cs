@@ -10,6 +10,7 @@ internal sealed class Account(Func<ApiClient> node, string email, TimeProvider c
 {
     private ApiClient? _client;
     private byte[]? _secret;
+    private Queue<string> _recoveryCodes = [];
     private long _usedStep;
 
     public string Email => email;
@@ -33,10 +34,14 @@ internal sealed class Account(Func<ApiClient> node, string email, TimeProvider c
     /// <summary>Sets up an authenticator in the person's first session.</summary>
     public async Task<Account> SecureAsync(ApiClient first)
     {
-        (_client, _secret, _) = await first.WithSecondFactorAsync(clock);
+        (_client, _secret, var codes) = await first.WithSecondFactorAsync(clock);
+        _recoveryCodes = new(codes);
         _usedStep = Totp.StepAt(clock.GetUtcNow());
         return this;
     }
+
+    /// <summary>The argument of a command that asks for the second factor.</summary>
+    public string SecondFactor() => $"secondFactor: \"{_recoveryCodes.Dequeue()}\"";
 
     /// <summary>An authenticator's code counts once, so on a real clock a second sign-in must wait.</summary>
     public Task NextCodeAsync() => Wait.UntilAsync(() => Totp.StepAt(clock.GetUtcNow()) > _usedStep);

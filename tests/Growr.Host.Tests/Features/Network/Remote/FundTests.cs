@@ -93,7 +93,9 @@ public sealed class FundTests : IClassFixture<TwoNodes>
         await deal.GoAsync(Move.Request, Move.Accept);
         var end = _nodes.Clock.GetUtcNow().AddDays(1).UtcDateTime.ToString("O");
         var key = _nodes.Fund.Public.With((await fund.Admin.DoAsync(
-            "createApiKey", $"name: \"Books\", rights: [READ_INVESTMENTS], expiresAt: \"{end}\"", "{ token }"))
+            "createApiKey",
+            $"name: \"Books\", rights: [READ_INVESTMENTS], expiresAt: \"{end}\", {fund.Admin.SecondFactor()}",
+            "{ token }"))
             .Text("token"));
         var (read, id) = ($"{{ remoteIntent(id: \"{deal.Id}\") {{ status }} }}", $"id: \"{deal.Id}\"");
         (string Name, string Arguments)[] steps =

@@ -24,7 +24,8 @@ internal static class FundScenes
         await second.DoAsync(place, "details:confirm", Password);
         await Wait.UntilAsync(async () => (await office.GetAsync("office/inbox")).Text.Contains("another account"));
         await walk.AtAsync(office, $"office/projects/{deal.Project}/investors");
-        (await office.DoAsync($"office/projects/{deal.Project}/investors", $"account:{deal.Seen.Text("intentId")}"))
+        (await office.DoAsync($"office/projects/{deal.Project}/investors", $"account:{deal.Seen.Text("intentId")}",
+                "approval.reason=Checked by phone.", Password))
             .Says($"Repayments go to {NewAccount}.");
 
         foreach (var page in (string[])["invest", "invest/live", "invest/portfolio", "office/settings",
