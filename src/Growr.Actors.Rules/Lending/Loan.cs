@@ -162,8 +162,8 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         CapitaliseArrears told => CapitalisedArrears.Decide(this, told, meta),
         RequestService or ConfirmService => Servicing.Decide(this, command, meta),
         RegisterReturn or ReverseReturn => Returning.Decide(this, command, meta),
-        ProposeWriteOff or ProposeReschedule or ProposeCorrection or PauseDelinquency or ConfirmProposal
-            or RejectProposal => Proposing.Decide(this, command, meta),
+        ProposeWriteOff or ProposeReschedule or ProposeCorrection or ConfirmProposal or RejectProposal =>
+            Proposing.Decide(this, command, meta),
         IGuaranteeCommand about => Guaranteeing.Decide(this, about, meta),
         ICollateralCommand about => Lending.Collateral.Decide(this, about, meta),
         SignPlan sign => Replanning.Sign(this, sign, meta),
@@ -249,7 +249,6 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         RegisterRepayment one => [one.On],
         RegisterReturn one => [one.On],
         EndDay one => [one.On, one.NextWorkingOn ?? one.On],
-        PauseDelinquency one => [one.FromOn, one.UntilOn],
         ProposeWriteOff one => [one.On],
         ProposeCorrection one => [one.On, one.Correction.FromOn ?? one.On, one.Correction.UntilOn ?? one.On],
         ConfirmProposal one => [one.On],

@@ -215,13 +215,6 @@ public static class LoanCommands
     }
 
     /// <summary>
-    /// Days from <paramref name="FromOn"/> until before <paramref name="UntilOn"/>, at most 366, do not count as late.
-    /// A pause of days that the loan has counted already is only proposed.
-    /// </summary>
-    public sealed record PauseDelinquency(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly FromOn, DateOnly UntilOn, string Reason)
-        : ILoanCommand;
-
-    /// <summary>
     /// An agent says that something was delivered; the borrower's code makes it true within ten minutes. ILLEGAL_STATE unless
     /// DISBURSED or DEFAULTED, DUPLICATE for a known key, RATE_LIMITED after five unconfirmed ones in a day, LIMIT_EXCEEDED when
     /// the loan has a hundred.

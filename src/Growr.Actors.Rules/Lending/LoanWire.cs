@@ -29,7 +29,6 @@ public static class LoanWire
         new("loans.set-meeting-status", typeof(LoanCommands.SetMeetingStatus)),
         new("loans.correct-refinancing", typeof(LoanCommands.CorrectRefinancing)),
         new("loans.capitalise-arrears", typeof(LoanCommands.CapitaliseArrears)),
-        new("loans.pause-delinquency", typeof(LoanCommands.PauseDelinquency)),
         new("loans.request-service", typeof(LoanCommands.RequestService)),
         new("loans.confirm-service", typeof(LoanCommands.ConfirmService)),
         new("loans.propose-write-off", typeof(LoanCommands.ProposeWriteOff)),

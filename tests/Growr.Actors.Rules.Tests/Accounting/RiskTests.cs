@@ -180,8 +180,8 @@ public sealed class RiskTests
         return loan.On(new(2028, 9, 1));
     }
 
-    private static LoanCommands.PauseDelinquency Pause(BookedLoan loan, DateOnly from) =>
-        new(Id, loan.Story.NextId, Admin, from, from.AddYears(1), "flood");
+    private static LoanCommands.ProposeCorrection Pause(BookedLoan loan, DateOnly from) =>
+        loan.Story.Pause(from, from.AddYears(1));
 
     private static PortfolioRisk RiskOf(BookedLoan loan) =>
         PortfolioRisk.Of(loan.Loan.Account!.Currency, Exposure.Of(loan.Loan.Account), loan.Today);

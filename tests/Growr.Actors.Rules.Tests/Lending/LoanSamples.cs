@@ -47,8 +47,8 @@ public sealed class LoanSamples : IJournalSamples
     private static List<ILoanEvent> Rescheduled()
     {
         var stories = new LoanStories().WithEarlierBeginnings();
-        var loan = stories.Do(stories.Disbursed,
-            new PauseDelinquency(Id, stories.NextId, Admin, new DateOnly(2026, 2, 15), new DateOnly(2026, 2, 20), "flood"));
+        var loan = stories.Stored(stories.Disbursed, meta =>
+            new LoanEvents.DelinquencyPaused(meta, new(Id.Key), new(2026, 2, 15), new(2026, 2, 20), "flood", []));
         loan = stories.Do(loan, new ProposeReschedule(Id, stories.NextId, Admin, Terms, 8, "flood"));
         loan = stories.Do(loan, new RejectProposal(Id, stories.NextId, Other));
         loan = stories.Do(loan, new ProposeReschedule(Id, stories.NextId, Admin, Terms, 9, "flood"));

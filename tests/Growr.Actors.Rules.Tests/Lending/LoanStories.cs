@@ -151,6 +151,9 @@ internal sealed class LoanStories
     public ProposeCorrection Correct(LoanCorrection correction, DateOnly on) =>
         new(Id, NextId, Admin, on, correction, "a mistake");
 
+    public ProposeCorrection Pause(DateOnly fromOn, DateOnly untilOn) =>
+        Correct(new(CorrectionKind.Pause) { FromOn = fromOn, UntilOn = untilOn }, fromOn);
+
     public ProposeReschedule Plan(LoanTerms terms, int duration) => new(Id, NextId, Admin, terms, duration, "flood");
 
     public SignPlan SignPlan(Loan loan, DateOnly on) => new(Id, NextId, Borrower, on, Hash, SignatureMethod.Pin,

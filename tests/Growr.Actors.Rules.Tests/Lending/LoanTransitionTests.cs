@@ -108,7 +108,7 @@ public sealed class LoanTransitionTests
         "disburse" => new RegisterDisbursement(Id, _stories.NextId, Admin, PaymentKey.From("out-2"), Kesh("582.00"), PaidOutOn),
         "repay" => _stories.Repay("in", "10.00", new DateOnly(2026, 2, 10)),
         "reverse disbursement" => new ReverseDisbursement(Id, _stories.NextId, Admin, PaymentKey.From("out"), "returned"),
-        "pause" => new PauseDelinquency(Id, _stories.NextId, Admin, PaidOutOn, PaidOutOn.AddDays(5), "flood"),
+        "pause" => _stories.Pause(PaidOutOn, PaidOutOn.AddDays(5)),
         "request service" => _stories.Deliver(),
         "propose write-off" => new ProposeWriteOff(Id, _stories.NextId, Admin, new DateOnly(2026, 5, 17), "gone"),
         "propose reschedule" => new ProposeReschedule(Id, _stories.NextId, Admin, Terms, 12, "drought"),

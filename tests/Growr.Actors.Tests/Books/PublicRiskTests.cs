@@ -97,8 +97,9 @@ public sealed class PublicRiskTests
         coop.Ledger.Do(coop.SignPlan(loan));
     }
 
-    private static void Pause(Coop coop, LoanKey loan) => Confirm(coop, new LoanCommands.PauseDelinquency(
-        Id(loan), coop.Ledger.Next(), Ledger.Admin, new(2026, 3, 1), new(2027, 1, 1), "flood"));
+    private static void Pause(Coop coop, LoanKey loan) => Confirm(coop, new LoanCommands.ProposeCorrection(
+        Id(loan), coop.Ledger.Next(), Ledger.Admin, coop.Ledger.Today,
+        new(CorrectionKind.Pause) { FromOn = new(2026, 3, 1), UntilOn = new(2027, 1, 1) }, "flood"));
 
     internal static void Confirm(Coop coop, ILoanCommand proposal)
     {

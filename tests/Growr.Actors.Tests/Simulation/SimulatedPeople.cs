@@ -173,7 +173,8 @@ internal sealed class SimulatedPeople(Random random, SimulatedNode node)
             < 5 => new LoanCommands.Sign(id, at, Admin, Hash, SignatureMethod.Pin),
             5 => new LoanCommands.Cancel(id, at, Admin, "changed my mind"),
             6 => new LoanCommands.Decline(id, at, Admin, "no"),
-            7 => new LoanCommands.PauseDelinquency(id, at, Admin, AnyDay(), AnyDay(), "flood"),
+            7 => new LoanCommands.ProposeCorrection(
+                id, at, Admin, _today, new(CorrectionKind.Pause) { FromOn = AnyDay(), UntilOn = AnyDay() }, "flood"),
             8 => new LoanCommands.ProposeWriteOff(id, at, Admin, Around(), "gone"),
             9 => NewPlan(id),
             12 => Correction(id),

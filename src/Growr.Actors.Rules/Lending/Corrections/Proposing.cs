@@ -28,8 +28,8 @@ public static class Proposing
                 DueDates = propose.DueDates,
                 Released = propose.Released,
             }),
-        ProposeCorrection propose => Propose(loan, propose.Correction, propose.Reason, propose.On, meta),
-        PauseDelinquency pause => Pause(loan, pause, meta),
+        ProposeCorrection propose => Unless(Correcting.Fault(loan, propose.Correction, propose.On) ?? OpenFault(loan),
+            new CorrectionProposed(meta, loan.Key, propose.Correction, propose.Reason)),
         _ => throw new UnreachableException(command.GetType().Name),
     };
 
@@ -49,22 +49,6 @@ public static class Proposing
         : read is null || read == open.Number ? null
         : new Refusal(Codes.Conflict, $"Proposal {read} is no longer open; the open one is {open.Number}. "
             + $"Read the loan again before you confirm.") with { Field = "proposal" };
-
-    /// <summary>A pause needs a second person if it reaches back into days that the loan has counted.</summary>
-    private static Decision<ILoanEvent> Pause(Loan loan, PauseDelinquency pause, EventMeta meta)
-    {
-        var days = new LoanCorrection(CorrectionKind.Pause) { FromOn = pause.FromOn, UntilOn = pause.UntilOn };
-        if (Correcting.Fault(loan, days, pause.FromOn) is { } fault) return fault;
-        var proposal = new LoanProposal(0, pause.By, pause.Reason, null, 0) { Correction = days };
-        return pause.FromOn >= loan.Account!.AsOf
-            ? Accept(Correcting.Events(loan, proposal, pause.FromOn, meta))
-            : Propose(loan, days, pause.Reason, pause.FromOn, meta);
-    }
-
-    private static Decision<ILoanEvent> Propose(
-        Loan loan, LoanCorrection correction, string reason, DateOnly on, EventMeta meta) =>
-        Unless(Correcting.Fault(loan, correction, on) ?? OpenFault(loan),
-            new CorrectionProposed(meta, loan.Key, correction, reason));
 
     private static Decision<ILoanEvent> Confirm(Loan loan, ConfirmProposal confirm, EventMeta meta)
     {

@@ -132,17 +132,18 @@ public sealed class LoanProposalTests
 
     [Fact]
     public void A_pause_ends_after_it_begins() => Assert.Equal(Codes.Validation,
-        _stories.Refused(_stories.Disbursed, new PauseDelinquency(Id, _stories.NextId, Admin, PaidOutOn, PaidOutOn, "x")).Code);
+        _stories.Refused(_stories.Disbursed, _stories.Pause(PaidOutOn, PaidOutOn)).Code);
 
     [Fact]
     public void No_pause_is_longer_than_a_year_and_no_day_is_beyond_the_calendar()
     {
-        var pause = new PauseDelinquency(Id, _stories.NextId, Admin, PaidOutOn, PaidOutOn.AddDays(367), "x");
+        var pause = _stories.Pause(PaidOutOn, PaidOutOn.AddDays(367));
         Assert.Equal("untilOn", _stories.Refused(_stories.Disbursed, pause).Field);
         foreach (var day in new[] { DateOnly.MinValue, DateOnly.MaxValue })
             foreach (ILoanCommand command in new ILoanCommand[]
             {
-                pause with { FromOn = day }, pause with { UntilOn = day }, _stories.End(day), _stories.Repay("p", "1.00", day), new ConfirmProposal(Id, _stories.NextId, Other, day),
+                _stories.Pause(day, PaidOutOn), _stories.Pause(PaidOutOn, day),
+                _stories.End(day), _stories.Repay("p", "1.00", day), new ConfirmProposal(Id, _stories.NextId, Other, day),
             })
                 Assert.Equal(Codes.Validation, _stories.Refused(_stories.Disbursed, command).Code);
     }
@@ -155,19 +156,18 @@ public sealed class LoanProposalTests
     }
 
     [Fact]
-    public void One_admin_pauses_days_that_are_not_counted_yet()
+    public void A_pause_of_days_that_are_not_counted_yet_is_only_proposed_too()
     {
         var from = _stories.Defaulted.Account!.AsOf;
-        var loan = _stories.Do(_stories.Defaulted,
-            new PauseDelinquency(Id, _stories.NextId, Admin, from, from.AddDays(30), "flood"));
-        Assert.Equal((LoanStatus.Defaulted, null, 1), (loan.Status, loan.Proposal, loan.Account!.Pauses.Count));
+        var loan = _stories.Do(_stories.Defaulted, _stories.Pause(from, from.AddDays(30)));
+        Assert.NotNull(loan.Proposal);
+        Assert.Empty(loan.Account!.Pauses);
     }
 
     [Fact]
     public void A_pause_takes_two_persons_and_cures_a_default_if_it_covers_the_delay()
     {
-        var loan = _stories.Do(_stories.Defaulted,
-            new PauseDelinquency(Id, _stories.NextId, Admin, new DateOnly(2026, 2, 15), new DateOnly(2026, 6, 1), "flood"));
+        var loan = _stories.Do(_stories.Defaulted, _stories.Pause(new(2026, 2, 15), new(2026, 6, 1)));
         var confirm = new ConfirmProposal(Id, _stories.NextId, Admin, new DateOnly(2026, 5, 17));
         Assert.Equal((LoanStatus.Defaulted, Kesh("15.00")), (loan.Status, loan.Account!.Penalties));
         Assert.Equal(Codes.Forbidden, _stories.Refused(loan, confirm).Code);

@@ -186,7 +186,7 @@ public sealed class GuaranteeConsentTests
     {
         var loan = Running().After(10);
         var waiver = new LoanCorrection(CorrectionKind.Waive) { Charge = WaivedCharge.Principal, Amount = Kesh("40") };
-        loan.Do(new PauseDelinquency(Id, loan.NextId, Admin, loan.Today, loan.Today.AddDays(5), "flood"));
+        loan.Agree(loan.Story.Pause(loan.Today, loan.Today.AddDays(5)));
         loan.Agree(loan.Story.Plan(Declining with { InterestRate = RateE4.Zero }, 11) with
         {
             DueDates = new() { FirstOn = new(2026, 3, 15) },

@@ -107,8 +107,9 @@ public sealed class EndOfDayJobTests(ToldFolder told)
         var id = LendingGateway.IdOf(tenant, node.DefaultedLoanOf(tenant));
         var (first, before) = ((await node.Dates.OfAsync(tenant))!.Value, (await node.Lending.Find(tenant, new LoanKey(id.Key)))!.DaysPastDue);
         // Its answer to the end of the first day is taken by something else.
-        Assert.IsType<Replies.Done>(await node.Lending.Send(
-            new LoanCommands.PauseDelinquency(id, new CommandId($"end-of-day:{first:yyyy-MM-dd}"), new ActorId("admin"), first.AddDays(-2), first.AddDays(-1), "A funeral.")));
+        Assert.IsType<Replies.Done>(await node.Lending.Send(new LoanCommands.ProposeCorrection(
+            id, new CommandId($"end-of-day:{first:yyyy-MM-dd}"), new ActorId("admin"), first,
+            new(CorrectionKind.Pause) { FromOn = first.AddDays(-2), UntilOn = first.AddDays(-1) }, "A funeral.")));
 
         await using var days = await CaughtUpAsync(node);
         Assert.Equal(clock.Today, await node.Dates.OfAsync(tenant));
