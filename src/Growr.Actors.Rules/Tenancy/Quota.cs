@@ -34,7 +34,7 @@ public sealed record Quota
 
     private static Refusal? FaultOf(string name, long? limit) =>
         limit < 1
-            ? new Refusal(Codes.Validation, $"{name} is {limit}. Give at least 1, or leave it out for no limit.")
+            ? new Refusal(Codes.Validation, $"{name} is {limit}. Give at least 1, or null for no limit.")
             {
                 Field = $"quota.{name}",
             }

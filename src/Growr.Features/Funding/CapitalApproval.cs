@@ -11,7 +11,7 @@ internal static class CapitalApproval
     public static ApprovalRule Rule(this ProposedEntry entry) => entry.Row switch
     {
         { Reverts: not null } => ApprovalRule.ReversingCapital,
-        { PaymentType: FundingDirection.Outgoing, IntentId: null } => ApprovalRule.WithdrawingCapital,
+        { PaymentType: FundingDirection.Outgoing } => ApprovalRule.WithdrawingCapital,
         _ => ApprovalRule.BackdatingCapital,
     };
 

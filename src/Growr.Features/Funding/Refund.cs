@@ -1,4 +1,5 @@
 using Growr.Actors.Funding;
+using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
 
@@ -7,8 +8,9 @@ namespace Growr.Features.Funding;
 /// <summary>
 /// Enters money that was paid back to an investor, up to what `planRepayment` gives them. For money that has left in
 /// another order there is `proposeRefund`. An investor's refund needs its `intentId` and a `proof`, and
-/// `confirmFunding` if it is dated over 35 days back. Money without a contract, such as the organization's own, always
-/// needs `confirmFunding`. Own money is refused while the organization has a `costDebt` in any project.
+/// `confirmFunding` if it is dated over 35 days back. Money without a countersigned contract, such as the
+/// organization's own, always needs `confirmFunding`. Own money is refused while the organization has a `costDebt` in
+/// any project.
 /// </summary>
 [Needs(Act.HandleFunding), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : Command<FundingRowView>
@@ -19,17 +21,17 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
     internal async Task<FundingRowView> PostAsync(Call call, FundingKey? approved)
     {
         var (account, row) = (await call.AccountAsync(ProjectKey), Funding.AsRow(approved ?? call.NewEntry()));
-        await call.IntentOfAsync(account, Funding.IntentId);
+        var intent = await call.IntentOfAsync(account, Funding.IntentId);
         await call.CheckValueDateAsync(Funding.ValueDate);
         if (account.Rows.All(entry => entry.Row.Key != row.Key))
             await call.RequireNoCostDebtAsync(account, row);
-        var needsApproval = approved is null && await NeedsApprovalAsync(call, account, row);
+        var needsApproval = approved is null && await NeedsApprovalAsync(call, account, row, intent);
         var entry = Funding.AsEntry(call.FundsOf(ProjectKey), row.Key);
         return await call.Get<HandEntries>()
             .EnterAsync(call, entry, () => SendAsync(call, account, row, needsApproval));
     }
 
-    private async Task<bool> NeedsApprovalAsync(Call call, FundingView account, FundingRow row)
+    private async Task<bool> NeedsApprovalAsync(Call call, FundingView account, FundingRow row, Intent? intent)
     {
         var parts = InvestorEntries.PartsOf(account, row);
         // Without a contract no investor would dispute the entry, and it would explain a theft on the bank's statement.
@@ -41,9 +43,10 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
             : Funding.Proof is null
                 ? RefusedError.Invalid("funding.proof", "A refund to an investor needs the reference of its transfer.")
                 : null;
-        return lack is not null && account.Find(row.Key) is null
-            ? throw lack
-            : Funding.IntentId is null || await call.IsFarBackAsync(Funding.ValueDate);
+        if (lack is not null && account.Find(row.Key) is null)
+            throw lack;
+        // One admin can invent an investor, but cannot countersign for an account that she has entered.
+        return intent?.Contract?.Originator is null || await call.IsFarBackAsync(Funding.ValueDate);
     }
 
     private async Task<FundingRowView> SendAsync(Call call, FundingView account, FundingRow row, bool needsApproval)

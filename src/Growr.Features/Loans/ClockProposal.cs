@@ -22,8 +22,7 @@ internal sealed class ClockProposal() : ProposalKind<EarlyDays>(ApprovalRule.Cor
         var list = string.Join(", ", change.Loans.Length > NamedMax ? named.Append("…") : named);
         return Task.FromResult(new ProposalText(
             T["Loans that were late on days that had not come: {0}", T.Of(change.Loans.Length)],
-            T["On {0} the business date was already {1}. If the clock had been ahead, confirm this to pause the days "
-                + "in between and take back these late charges: {2}",
+            T["On {0} the business date was already {1}. If the clock was ahead, confirm to take back these fees: {2}",
                 T.Of(change.Days.FromOn), T.Of(change.Days.UntilOn), list]));
     }
 

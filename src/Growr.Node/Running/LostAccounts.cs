@@ -29,6 +29,8 @@ internal static class LostAccounts
     private static bool HasUsers(DbConnection accounts) =>
         accounts.Has("users") && accounts.Scalar("SELECT 1 FROM users LIMIT 1") is not null;
 
-    // Demos of earlier releases sent their commands past the gate, and so never had accounts.
-    private static bool HasRequests(DbConnection journal) => journal.HasEventWith("\"commandId\":\"api:"u8.ToArray());
+    // A demo needs no accounts. Its admin is a plain name, which no account's ID is.
+    private static bool HasRequests(DbConnection journal) =>
+        journal.HasEventWith("\"commandId\":\"api:"u8.ToArray())
+        && !journal.HasEventWith("\"by\":\"admin\""u8.ToArray());
 }
