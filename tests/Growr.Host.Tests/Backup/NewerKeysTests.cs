@@ -123,7 +123,8 @@ public sealed class NewerKeysTests
         var query = $$"""{ loan(key: "{{loan}}") { status outstandingAmount { amount } } }""";
         var owed = LendingHouse.TextOf(await admin.DataAsync(query), "loan", "outstandingAmount", "amount");
         await DoAsync(admin, "addRepayment",
-            $$"""loanKey: "{{loan}}", rail: BANK, amount: { amount: "{{owed}}", currency: "KES" }, proof: "LAST1" """,
+            $$"""loanKey: "{{loan}}", rail: BANK, amount: { amount: "{{owed}}", currency: "KES" }, proof: "LAST1" """
+            + "isUnusual: true",
             "{ key }");
         Assert.Equal("REPAID", LendingHouse.TextOf(await admin.DataAsync(query), "loan", "status"));
     }

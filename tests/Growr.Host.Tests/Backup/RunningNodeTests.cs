@@ -149,7 +149,8 @@ public sealed class RunningNodeTests(PostgresServer server) : IDisposable
         house.Admin.DataAsync(
             $$"""
             mutation { addRepayment(commandId: "{{house.NewCommand()}}", loanKey: "{{loan}}", rail: BANK,
-              amount: { amount: "{{amount}}", currency: "KES" }, proof: "{{house.NewCommand()}}") { key } }
+              amount: { amount: "{{amount}}", currency: "KES" }, proof: "{{house.NewCommand()}}",
+              isUnusual: true) { key } }
             """
         );
 

@@ -112,9 +112,9 @@ public sealed class ReleasedOfficeTests
         // The operator stays behind, and the investor is invited again.
         foreach (var call in office.Calls.Where(call => $"{call.GetProperty("by")}" is not ("olive" or "imani")))
             differences.AddRange(await node.DifferencesAsync(call));
-        // A move changes the organization's version, and drops proposed rates and the inbox's proposals.
+        // A move drops proposed rates and the inbox's proposals.
         Assert.All(differences, difference => Assert.Matches(
-            @"^\w+ \.data\.(myOrganizations\[0\]\.version|ratesToConfirm|proposals)\b", difference));
+            @"^\w+ \.data\.(ratesToConfirm|proposals)\b", difference));
     }
 
     /// <returns>How the answers differ from the recorded ones.</returns>

@@ -55,6 +55,10 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
     {
         var recorded = Values(call.GetProperty("answer")).ToList();
         var present = Values(await AnswerAsync(call)).ToList();
+        // A request that needs a new argument is no repeat of the one that used its ID, and changes nothing.
+        if (call.TryGetProperty("query", out var query) && Upgraded($"{query}") != $"{query}"
+            && present.Contains(".errors[0].extensions.code: String CONFLICT"))
+            return [];
         return
         [
             .. recorded.Except(present).Select(value => $"had {value}"),
@@ -88,12 +92,23 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
     {
         using var form = new MultipartFormDataContent
         {
-            { new StringContent($"{fields.GetProperty("file")}"), "file", "list.csv" },
+            { new StringContent(ListOf(address, fields)), "file", "list.csv" },
         };
         foreach (var field in fields.EnumerateObject().Where(field => field.Name != "file"))
             form.Add(new StringContent($"{field.Value}"), field.Name);
         using var answer = await client.SendAsync(form, to: address);
         return JsonElement.Parse(await answer.Content.ReadAsStringAsync());
+    }
+
+    /// <summary>A list of loans that an earlier release has read needs a 0 where it has left the interest out.
+    /// </summary>
+    private static string ListOf(Uri address, JsonElement fields)
+    {
+        var list = $"{fields.GetProperty("file")}";
+        if (address.AbsolutePath != "/imports/loans" || list.Contains("Interest owed", StringComparison.Ordinal))
+            return list;
+        var lines = list.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        return string.Join('\n', lines.Select((line, index) => index == 0 ? $"{line},Interest owed" : $"{line},0"));
     }
 
     /// <summary>Lists every value with its path. The wording of errors and explanations may change.</summary>
@@ -102,11 +117,29 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
         _ when path is ".errors[0].message" or ".errors[0].extensions.traceId" => [],
         // They count auditors now.
         _ when path is ".data.memberCounts" or ".data.members.totalCount" => [],
+        JsonValueKind.Object when Has(value, "heading", "Interest owed") => [],
         _ when path.EndsWith(".hasSafeguards", StringComparison.Ordinal) => [],
         JsonValueKind.String when path.EndsWith(".lastLoginAt", StringComparison.Ordinal) => [path],
         JsonValueKind.String when path.EndsWith(".meaning", StringComparison.Ordinal) => [path],
-        JsonValueKind.Object => value.EnumerateObject().SelectMany(part => Values(part.Value, $"{path}.{part.Name}")),
+        JsonValueKind.Object => value.EnumerateObject().Where(part => !IsChanged(value, part.Name))
+            .SelectMany(part => Values(part.Value, $"{path}.{part.Name}")),
         JsonValueKind.Array => value.EnumerateArray().SelectMany((item, index) => Values(item, $"{path}[{index}]")),
         var kind => [$"{path}: {kind} {value}"],
     };
+
+    /// <summary>Whether the upgrade may have changed this field of a record.</summary>
+    private static bool IsChanged(JsonElement record, string field) => field switch
+    {
+        // The step from BASIC to STRICT is a change of the organization.
+        "version" => record.TryGetProperty("timeZone", out _),
+        // Only admins had it.
+        "setUpBy" => !Has(record, "type", "ORIGINATOR_ADMIN"),
+        // A payout that is on its way has no target in the list.
+        "facts" => Has(record, "status", "PENDING")
+            && Has(record.GetProperty("facts"), "rail", "MOBILE_MONEY"),
+        _ => false,
+    };
+
+    private static bool Has(JsonElement record, string field, string text) =>
+        record.TryGetProperty(field, out var value) && $"{value}" == text;
 }

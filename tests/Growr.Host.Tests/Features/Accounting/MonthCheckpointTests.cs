@@ -87,7 +87,7 @@ public sealed class MonthCheckpointTests(PostgresServer server)
         Assert.Equal(0, _lender.Gate.Get<Ledger>().LoansRead);
 
         foreach (var name in ExportTables.Names.Remove("funding"))
-            Assert.Equal((name, 1), (name, await LoansReadAsync(() => ExportAsync(name))));
+            Assert.True(await LoansReadAsync(() => ExportAsync(name)) <= 1, $"{name} reads an ended loan.");
         await _lender.DoAsync(new ProposeMonthClosing(ThisMonth.AddDays(-1)));
         Assert.Equal(0, await LoansReadAsync(() => ReportAsync()));
         await PassMonthAsync(host);

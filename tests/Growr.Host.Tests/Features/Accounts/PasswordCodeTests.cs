@@ -37,7 +37,8 @@ public sealed class PasswordCodeTests : IAsyncLifetime
         var code = (await _lender.Gate.DoAsync(_maker, "kept", reset)).Otp!;
         Assert.Equal(code, (await _lender.Gate.DoAsync(_maker, "kept", reset)).Otp);
         Assert.Equal(_maker.User, Assert.Single((await OwnerAsync()).SetUpBy));
-        await RefusedAsync(Codes.Forbidden, _lender.DoAsync(new ConfirmAdmin(_owner.User), _maker));
+        var version = (int)(await OwnerAsync()).Version;
+        await RefusedAsync(Codes.Forbidden, _lender.DoAsync(new ConfirmAdmin(_owner.User, version), _maker));
 
         // The maker keeps the code, or its request, until the account is confirmed.
         await RefusedAsync(Codes.Validation, _lender.DoAsync(new ConfirmAdmin(_owner.User), _lender.Operator));

@@ -42,11 +42,12 @@ public sealed class PaperGuarantorTests : IAsyncLifetime
         var loan = (await ImportAsync($"{_amina.Phone}: 3000")).LoanKey!.Value;
         var scene = await new Scene(new(), _house.Portal, Office).OpenAsync();
         (await (await scene.BrowserAsync()).GetAsync("office/inbox")).Says("Amina Yusuf guarantees up to KES 3,000.00");
-        Assert.Equal(Codes.Forbidden, (await Office.RefusalAsync(new ConfirmLoanChange(loan, 1))).Code);
+        var confirm = new ConfirmLoanChange(loan, 1);
+        Assert.Equal(Codes.Forbidden, (await Office.RefusalAsync(confirm, Office.SecondAdmin)).Code);
         Assert.DoesNotContain("guarantee", await TextsAsync());
         Assert.Empty(await Office.AskAsync(new ListGuarantees(), _amina.Caller));
 
-        await Office.DoAsync(new ConfirmLoanChange(loan, 1), Office.SecondAdmin);
+        await Office.DoAsync(confirm);
         Assert.Contains("on paper you guarantee at most KES 3,000.00", await TextsAsync());
         await PassAsync(15);
         await Office.AgreeAsync(new DemandGuarantees(loan, "Does not answer"));

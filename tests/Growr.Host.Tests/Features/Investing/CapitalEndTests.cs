@@ -102,7 +102,8 @@ public sealed class CapitalEndTests(LendingHouse house)
 
         async Task<string> RefundAsync(string kind, string amount) => _sandbox.Command("refund", $$"""
             projectKey: "{{_project}}", funding: { sourceId: "own", intentId: "{{intent}}", kind: {{kind}},
-              amount: {{Shillings(amount)}}, valueDate: "{{await _sandbox.TodayAsync():O}}" }
+              amount: {{Shillings(amount)}}, valueDate: "{{await _sandbox.TodayAsync():O}}",
+              proof: "THANKS-{{kind}}-{{amount}}" }
             """, "{ status }");
     }
 

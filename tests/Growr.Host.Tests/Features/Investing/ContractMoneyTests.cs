@@ -32,7 +32,10 @@ public sealed class ContractMoneyTests(LendingHouse house)
 
         var (admin, page) = (PageClient.Of(house.Admin), $"office/projects/{project}/capital");
         for (var left = 4; left > 0; left--)
-            Assert.Equal(303, (await admin.PostAsync(page, "back:", "reason=No contract")).Status);
+        {
+            await admin.DoAsync(page, "back:", "reason=No contract");
+            await PageClient.Of(house.SecondAdmin).DoAsync(page, "approve:");
+        }
         Assert.DoesNotContain("is not posted yet", (await admin.GetAsync(page)).Text, StringComparison.Ordinal);
 
         async Task<string> StatusAsync(string source, string amount) =>

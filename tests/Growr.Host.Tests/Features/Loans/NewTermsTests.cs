@@ -100,9 +100,11 @@ public sealed class NewTermsTests(CashPhoneHouse house) : IClassFixture<CashPhon
         await lender.DoAsync(new SignContract(id, contract.Hash, ApiClient.Password), investor);
 
         Assert.Equal("VALIDATION", await shared.Admin.CodeAsync(Mutation("loanMaxDuration: 19")));
-        var changed = await shared.Admin.DataAsync(Mutation("""
+        const string dearer = """
             loanTerms: { type: DECLINING, interestRate: "20", charges: [{ kind: INSURANCE, rate: "1" }] }
-            """));
+            """;
+        await shared.Admin.DataAsync(Mutation(dearer));
+        var changed = await shared.SecondAdmin.DataAsync(Mutation(dearer));
 
         Assert.Contains("""[{"kind":"INSURANCE","rate":"1","base":"AMOUNT"}]""", changed.GetRawText());
         var letter = await mail.NextAsync();

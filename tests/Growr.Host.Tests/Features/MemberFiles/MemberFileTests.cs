@@ -167,7 +167,7 @@ public sealed class MemberFileTests(ApiNode api)
         var lender = await Lender.FoundAsync(api.Gate, number: Lender.NextNumber(), hasProject: false);
         const string Head = "Name,Phone,Spouse ID No,ID No,Date of birth,Address,Next of kin,Next of kin phone\n";
         const string Amina = "Amina Otieno,0799400101,11112222,28417735,19/07/1954,\"Plot 9, Ahero\",Juma,0733908172\n";
-        var first = Assert.Single(await ImportAsync(lender, Head + Amina)).UserId!.Value;
+        var first = Assert.Single(await ImportAsync(lender, Head + Amina, keepsIds: false)).UserId!.Value;
         Assert.Equal(0, Count(lender, FileRow.Table));
         await lender.KeepFilesAsync();
         await lender.DoAsync(new UpdateMemberFile(first, new() { Address = "Kanyagwal" }, 0));
@@ -226,9 +226,16 @@ public sealed class MemberFileTests(ApiNode api)
         Assert.Equal(status, answer.StatusCode);
     }
 
-    private static async Task<List<MemberImportRow>> ImportAsync(Lender lender, string list, bool isDryRun = false)
+    private static async Task<List<MemberImportRow>> ImportAsync(
+        Lender lender, string list, bool isDryRun = false, bool keepsIds = true)
     {
-        var form = ImportForm.Of(field => field == "dryRun" ? (isDryRun ? "true" : "false") : null);
+        var form = ImportForm.Of(field => field switch
+        {
+            "dryRun" => isDryRun ? "true" : "false",
+            "columns" when !keepsIds => """{"Spouse ID No": "", "ID No": ""}""",
+            "columns" when list.Contains("Spouse", StringComparison.Ordinal) => """{"Spouse ID No": ""}""",
+            _ => null,
+        });
         var answer = await lender.Gate.Get<FileTurns>().WorkAsync(
             lender.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(list)),
             file => lender.Gate.Get<MemberImport>().RunAsync(lender.Admin, Scope.UsersOfOwnOrganization, file, form),

@@ -17,13 +17,11 @@ namespace Growr.Host.Tests.Features.Rails;
 public sealed class ProviderAccountTests
 {
     [Fact]
-    public async Task A_new_account_is_listed_under_BASIC_and_waits_for_approval_under_the_other_policies()
+    public async Task A_new_account_waits_for_approval_under_each_policy()
     {
         await using var house = await PhoneHouse.StartAsync();
         var lender = house.Lender;
         await house.ConnectAsync();
-        Assert.Equal(
-            "ConnectingProvider", Assert.Single((await lender.AskAsync(new ListSoleDecisions())).Edges).Node.Decision);
 
         var first = await lender.AdminAsync(by: lender.Operator);
         await lender.ChooseAsync(ApprovalPolicy.Strict);
@@ -76,8 +74,8 @@ public sealed class ProviderAccountTests
         var former = Assert.Single(await house.Gate.Get<RailAccounts>().FormerAsync(lender.Tenant));
         Assert.Equal(["initiatorName", "pullNumber", "shortCode"], former.Setup.Settings.Keys.Order());
 
-        await RefusesAsync(
-            Codes.RailUnavailable, lender.DoAsync(Connect(house, "shortCode", "600999") with { RenewAddress = true }));
+        var renewal = Connect(house, "shortCode", "600999") with { RenewAddress = true };
+        await RefusesAsync(Codes.RailUnavailable, lender.ConnectAsync(renewal));
         await house.ConnectAsync();
         await lender.DoAsync(new CheckArrival(waiting.Key));
         Assert.Equal(loan, (await house.ArrivalAsync(proof, ArrivalStatus.Booked)).LoanKey);

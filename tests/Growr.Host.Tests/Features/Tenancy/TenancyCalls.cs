@@ -15,7 +15,7 @@ internal static class TenancyCalls
     public static string Create(string name) => $$"""
         mutation { createOrganization(commandId: "make-{{name}}", organization: { name: "{{name}}",
           legalName: "{{name}} Cooperative", kind: COOPERATIVE, country: "KE", timeZone: "Africa/Nairobi",
-          currency: "KES" }) { id } }
+          currency: "KES", approvalPolicy: STRICT }) { id } }
         """;
 
     public static string Delete(string id, string name) =>

@@ -38,6 +38,10 @@ public sealed class ForeignIdTests
         "seniorTerms",
         // It takes two IDs, and is asked in ProjectPageTests.
         "fundingEntryAuthor",
+        // These only keep keys of the caller's own account, and need the present password.
+        "changeSecret", "setPassword",
+        // A senior source needs a rate, which the samples leave out.
+        "addProjectFunding",
         // It is asked in WalletMoveTests.
         "confirmCredentialStored",
         // It is asked in ListTests.

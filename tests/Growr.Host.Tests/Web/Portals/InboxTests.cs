@@ -36,7 +36,7 @@ public sealed class InboxTests(LendingHouse house)
         today.Says(Alone);
         Lacks(await PageClient.Of(agent).GetAsync(Inbox), Alone);
 
-        async Task DoneAsync(int steps) => (await office.Pages.GetAsync("office")).Says($"{steps} of 7 are done");
+        async Task DoneAsync(int steps) => (await office.Pages.GetAsync("office")).Says($"{steps} of 6 are done");
     }
 
     [Fact]
@@ -92,7 +92,8 @@ public sealed class InboxTests(LendingHouse house)
     public async Task A_month_waits_for_an_admin_who_is_surely_another_person()
     {
         var sandbox = await Sandbox.OpenAsync(house, "Inboxmonth", "+254768410006");
-        var second = await sandbox.ColleagueAsync("second@inboxmonth.example");
+        await sandbox.ChooseStrictAsync();
+        var second = await house.MemberAsync("ORIGINATOR_ADMIN", "second@inboxmonth.example", by: sandbox.Admin);
         var first = await sandbox.TodayAsync();
         await sandbox.MoveAsync(first.AddMonths(1));
         await PageClient.Of(sandbox.Admin).DoAsync($"office/month?month={first:yyyy-MM}", "propose:");

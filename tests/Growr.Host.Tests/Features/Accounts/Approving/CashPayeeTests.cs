@@ -28,6 +28,7 @@ public sealed class CashPayeeTests(WalletHouse house) : IClassFixture<WalletHous
         await OpenAsync();
         var member = await InviteAsync(_admin);
         var ownAgent = await InviteAsync(_admin, UserType.OriginatorAgent);
+        await Lender.DoAsync(new AssignBorrower(member.Id, ownAgent.Id), _admin);
         var confirm = await OrderAsync(member, 300_000);
 
         await IsRefusedAsync(confirm, member.Caller);
@@ -56,6 +57,7 @@ public sealed class CashPayeeTests(WalletHouse house) : IClassFixture<WalletHous
     {
         await OpenAsync();
         var member = await InviteAsync(_admin);
+        await Lender.DoAsync(new AssignBorrower(member.Id, Lender.Agent.Id), _admin);
         await IsPaidAsync(await OrderAsync(member, 1_000), isByAgent ? Lender.Agent.Caller : Lender.SecondAdmin);
         await IsPaidAsync(await OrderAsync(member, 2_000), member.Caller);
 

@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
+using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
@@ -60,7 +61,8 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         ["shorten the retention"] = new(ApprovalRule.ShorteningRetention, one => one.RetentionAsync()),
         ["change the terms"] = new(ApprovalRule.ChangingTerms, one => one.TermsAsync()),
         ["reverse capital"] = new(ApprovalRule.ReversingCapital, one => one.CapitalReversalAsync()),
-        ["date capital back"] = new(ApprovalRule.BackdatingCapital, one => one.OldRefundAsync()),
+        ["date capital back"] = new(ApprovalRule.BackdatingCapital, one => one.OldCapitalAsync()),
+        ["date a refund back"] = new(ApprovalRule.WithdrawingCapital, one => one.OldRefundAsync()),
         ["withdraw capital"] = new(ApprovalRule.WithdrawingCapital, one => one.OwnRefundAsync()),
         ["refund out of order"] = new(ApprovalRule.RefundingOutOfOrder, one => one.RefundAsync()),
     };
@@ -233,6 +235,20 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
     private async Task<Confirm> CapitalReversalAsync() =>
         await CapitalAsync(new RevertFunding(
             Office.Project, (await Office.AccountAsync()).Rows[0].Row.Key, "Typo.", EnteredWrongly: false));
+
+    private async Task<Confirm> OldCapitalAsync()
+    {
+        var source = await Office.SourceAsync(FundingNetwork.Bank, "KES");
+        var (intent, _) = await Office.IntentAsync(source, 900, "Heron 9900 1122");
+        return await CapitalAsync(new Fund(Office.Project, new()
+        {
+            SourceId = source,
+            IntentId = intent.Value,
+            Amount = Office.Of(900),
+            Proof = "QK1234",
+            ValueDate = (await Office.TodayAsync()).AddDays(-40),
+        }));
+    }
 
     private async Task<Confirm> OldRefundAsync()
     {

@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
+using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
@@ -29,6 +30,7 @@ public sealed class DishonestAdminTests(PayingHouse house) : IClassFixture<Payin
 {
     private PayingOffice _paying = null!;
     private Caller _thief = null!;
+    private ActorId _ownAgent;
     private List<Caller> _hers = [];
 
     private WalletOffice Office => _paying.Office;
@@ -83,6 +85,7 @@ public sealed class DishonestAdminTests(PayingHouse house) : IClassFixture<Payin
 
         foreach (var member in members)
         {
+            await Lender.DoAsync(new AssignBorrower(member.Id, _ownAgent), _thief);
             var loan = await Office.SignedAsync(150_000, new(PaymentRail.Cash, null), member);
             var payout = await Lender.DoAsync(new AddDisbursement(loan.Key), _thief);
             var code = Assert.Single(await Lender.AskAsync(new ListMyCodes(), member.Caller)).Code;
@@ -128,6 +131,38 @@ public sealed class DishonestAdminTests(PayingHouse house) : IClassFixture<Payin
         Assert.Equal(before, await MoneyAsync());
     }
 
+    [Fact]
+    public async Task She_repays_no_investor_whose_contract_nobody_has_countersigned()
+    {
+        await GatherAccountsAsync();
+        var source = await Office.SourceAsync(FundingNetwork.Bank, "KES");
+        var (intent, _, _) = await Office.SignedByInvestorAsync(source, 200_000, "Heron 9900 1122");
+        var today = await Office.TodayAsync();
+        await Lender.DoAsync(new Fund(Office.Project, new()
+        {
+            SourceId = source,
+            IntentId = intent.Value,
+            Amount = Office.Of(200_000),
+            Proof = "INVENTED1",
+            ValueDate = today,
+        }), _thief);
+        var before = await MoneyAsync();
+
+        var refund = await Lender.DoAsync(new Refund(Office.Project, new()
+        {
+            Kind = FundingKind.Principal,
+            SourceId = source,
+            IntentId = intent.Value,
+            Amount = Office.Of(180_000),
+            Proof = "REALOUT1",
+            ValueDate = today,
+        }), _thief);
+
+        Assert.Equal(FundingRowStatus.Proposed, refund.Status);
+        await AllAreRefusedAsync(new ConfirmFunding(Office.Project, refund.Row.Key));
+        Assert.Equal(before, await MoneyAsync());
+    }
+
     /// <summary>A new way to give an approval must be tried above, or name the test that tries a second account.
     /// </summary>
     [Fact]
@@ -136,7 +171,9 @@ public sealed class DishonestAdminTests(PayingHouse house) : IClassFixture<Payin
         string[] elsewhere =
         [
             "ChangeRemoteDetails", "SignRemoteContract", "WaiveRemoteBreach", // FundTests
+            "ApproveSheet", // Decisions has it from ApprovalAsync.
             "ConfirmInvestorAccount", // NewAccountTests
+            "EraseUser", // It only proposes, as in BouncingPaymentTests.
             "SetCreditCommittee", // CommitteeTests
             "SetFileRules", // It only proposes, as in Decisions.
             "ConfirmReturn", // It is one Confirmation with ConfirmDisbursement.
@@ -161,10 +198,12 @@ public sealed class DishonestAdminTests(PayingHouse house) : IClassFixture<Payin
         await Lender.DoAsync(new SetPassword(email, reset.Otp!, WalletOffice.Password), Caller.Public);
         await Lender.DoAsync(new ResetSecondFactor(colleague.User), _thief);
         var ownAgent = await Lender.RegisterAsync(await Lender.InviteAsync("Own", UserType.OriginatorAgent, _thief));
+        _ownAgent = ownAgent.Id;
         var realAgent = await Lender.RegisterAsync(await Lender.InviteAsync("Real", UserType.OriginatorAgent));
         await TakeOverAsync(realAgent);
         var key = _thief with { Key = new KeyGrant(new("key"), _thief.User, [.. Enum.GetValues<ApiRight>()]) };
-        _hers = [_thief, key, invited, await Lender.AdminAsync(by: invited), colleague, ownAgent.Caller, realAgent.Caller];
+        var invitedTwice = await Lender.AdminAsync(by: invited);
+        _hers = [_thief, key, invited, invitedTwice, colleague, ownAgent.Caller, realAgent.Caller];
     }
 
     /// <summary>She gives somebody a new PIN, and waits until the account can act again.</summary>

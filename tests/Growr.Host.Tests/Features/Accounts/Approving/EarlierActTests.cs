@@ -130,15 +130,14 @@ public sealed class EarlierActTests(PayingHouse house) : IClassFixture<PayingHou
     }
 
     [Fact]
-    public async Task An_earlier_key_records_no_money_once_that_can_take_two_persons()
+    public async Task An_earlier_key_records_no_money_once_its_account_is_confirmed()
     {
         await InviteAsync();
         var (loan, _) = await _paying.Office.LoanAsync();
         var earlier = await KeyAsync();
-        await ConfirmAccountAsync();
         await RepayAsync(earlier);
 
-        await Lender.ChooseAsync(ApprovalPolicy.Strict);
+        await ConfirmAccountAsync();
         await RefusesAsync(RepayAsync(earlier));
         await RepayAsync(await KeyAsync());
 

@@ -136,7 +136,8 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
         Assert.Empty((await AsOperatorAsync(confirm)).SetUpBy);
 
         await AsOperatorAsync(new ResetSecondFactor(confirm.UserId));
-        Assert.NotEmpty((await AsOperatorAsync(confirm)).SetUpBy);
+        var reset = (await _lender.AskAsync(new GetUser(confirm.UserId), _admin))!;
+        Assert.NotEmpty((await AsOperatorAsync(confirm with { ExpectedVersion = (int)reset.Version })).SetUpBy);
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using Growr.Actors.Lending;
+using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Backup.Moving;
@@ -29,7 +30,8 @@ public sealed class CommitteeCopyTests
 
         var owed = await desk.Lender.AskAsync(new ListChargesOwed());
         Assert.Equal([Kes("120"), Kes("300")], owed.Select(one => one.Amount));
-        Assert.Equal(LoanStatus.Approved, await desk.VoteAsync(key, desk.Beth));
+        var voted = await desk.Lender.DoAsync(new ApproveLoan(key, OfferVersion: 1), desk.Beth);
+        Assert.Equal(LoanStatus.Approved, voted.Status);
         Assert.Equal(Kes("57960"), (await desk.Lender.LoanAsync(key)).PayoutAmount);
     }
 }

@@ -208,7 +208,8 @@ public sealed class FundTests : IClassFixture<TwoNodes>
         Assert.Equal("desk@heron.example", atLender.GetProperty("guest").Text("contact"));
         Assert.Equal("KvK 3344", atLender.GetProperty("company").Text("registrationNumber"));
         await _nodes.Office.Admin.DoAsync("confirmInvestorAccount",
-            $"intentId: \"{deal.Seen.Text("intentId")}\", investorAddress: \"{NewAccount}\"");
+            $"intentId: \"{deal.Seen.Text("intentId")}\", investorAddress: \"{NewAccount}\", "
+            + $"approval: {{ password: \"{ApiClient.Password}\", reason: \"Checked by phone.\" }}");
         await deal.UntilAsync(async () => await AccountsAsync() == (NewAccount, null));
 
         _nodes.Lie(deal, honest => honest with { Actions = null });

@@ -31,6 +31,9 @@ public sealed class KilledInvestingTests(ITestOutputHelper output)
                 if (!kill.IsLender)
                     await office.ConfirmDateAsync(pair.Clock.GetUtcNow());
                 await victim.StartAsync();
+                // A lender that was off for so long doubts its clock, too.
+                if (kill.IsLender)
+                    await office.ConfirmDateAsync(pair.Clock.GetUtcNow());
                 await deal.ArrivesAsync(move);
                 output.WriteLine($"{kill}: {deal.Seen.GetProperty("status")}");
             }

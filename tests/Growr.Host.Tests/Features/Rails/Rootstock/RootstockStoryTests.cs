@@ -87,7 +87,8 @@ public sealed class RootstockStoryTests(RootstockStoryTests.House house, ITestOu
 
     [Fact]
     public Task A_source_with_a_mistyped_address_is_refused() => Assert.ThrowsAsync<RefusedError>(() =>
-        Office.SourceAsync(FundingNetwork.Rootstock, "DOC", "0x77b1FdB04752BBc536007A920D24ACB045561c26"));
+        (Office with { AddsChecksums = false })
+            .SourceAsync(FundingNetwork.Rootstock, "DOC", "0x77b1FdB04752BBc536007A920D24ACB045561c26"));
 
     [Fact]
     public async Task Neither_gas_from_anywhere_nor_money_to_the_first_address_repays_a_loan()
