@@ -16,13 +16,17 @@ public sealed class RiskDecisionTests(WalletHouse house) : IClassFixture<WalletH
     private static readonly ProvisionTable Lenient = ProvisionTable.Kenya with { SuspendFromDays = 900 };
 
     [Fact]
-    public async Task Under_BASIC_one_admin_decides_and_the_decisions_are_listed()
+    public async Task Under_SOLE_one_admin_decides_and_the_decisions_are_listed()
     {
         var office = await house.OfficeAsync("KES");
         var (lender, (loan, _), today) = (office.Lender, await office.LoanAsync(), await office.TodayAsync());
-        Assert.Null((await lender.DoAsync(new PauseDelinquency(loan, today, today.AddYears(1), "Flood"))).Proposal);
-        Assert.Equal(900, (await lender.DoAsync(new SetProvisionTable(Lenient))).SuspendFromDays);
+        await lender.ChooseAsync(ApprovalPolicy.Sole);
+        var approval = new SoleApproval(WalletOffice.Password, "The board has agreed.");
+        var pause = await lender.DoAsync(new PauseDelinquency(loan, today, today.AddYears(1), "Flood"));
+        await lender.DoAsync(new ConfirmLoanChange(loan, pause.Proposal!.Number) { Approval = approval });
         await lender.DoAsync(new SetProvisionTable(Lenient));
+        var table = await lender.DoAsync(new SetProvisionTable(Lenient) { Approval = approval });
+        Assert.Equal(900, table.SuspendFromDays);
         Assert.Equal([ApprovalRule.PausingLoan.Name, ApprovalRule.SettingProvisions.Name],
             (await lender.AskAsync(new ListSoleDecisions())).Edges.Select(edge => edge.Node.Decision).Order());
     }

@@ -134,6 +134,8 @@ public sealed class CapitalEndTests(LendingHouse house)
         var contract = await house.AcceptedAsync(investor, intent, Deals.Commitment(amount, source: source));
         await investor.DataAsync(Deals.Sign(house, intent, TextOf(contract, "hash"),
             $"password: \"{ApiClient.Password}\""));
+        await _sandbox.DoAsync(
+            "countersignContract", $"intentId: \"{intent}\", contractHash: \"{TextOf(contract, "hash")}\"");
         Assert.Equal("CONFIRMED", await FundAsync(source, amount, intent));
         return (investor, intent);
     }

@@ -62,7 +62,8 @@ public sealed class ErasureReachTests(LendingHouse house) : IClassFixture<Lendin
     {
         var (borrower, loan) = await LoanAsync("+254768300002");
         await house.Admin.DataAsync(Change("addRepayment", $$"""
-            loanKey: "{{loan}}", rail: BANK, amount: { amount: "30000", currency: "KES" }, proof: "{{loan}}"
+            loanKey: "{{loan}}", rail: BANK, amount: { amount: "30000", currency: "KES" }, proof: "{{loan}}",
+            isUnusual: true
             """));
         Assert.Contains("still owes you", $"{await borrower.AskAsync(EraseRecord())}", StringComparison.Ordinal);
         Assert.Contains("Money is still owed", $"{await borrower.AskAsync(EraseMe())}", StringComparison.Ordinal);
@@ -136,7 +137,7 @@ public sealed class ErasureReachTests(LendingHouse house) : IClassFixture<Lendin
             amount: { amount: "{{TextOf(payoff, "getPayoff", "amount", "amount")}}", currency: "KES" }
             """));
         await admin.EraseEarlyAsync(TextOf(loan, "borrower", "id"),
-            await house.MemberAsync("ORIGINATOR_ADMIN", "eraser@importing.example", by: admin));
+            await house.ColleagueAsync(admin, "eraser@importing.example"));
         Assert.Null(TextOf(await admin.DataAsync(read), "loan", "reference"));
         Assert.Empty((await admin.DataAsync(search)).GetProperty("loans").Nodes());
         Assert.Empty(await ExportedWithAsync(admin, "M7771-Auma"));

@@ -154,7 +154,7 @@ public sealed class TransferTests
         string[] again = ["rail=Bank", "amount=300", "proof=FT2602", $"valueDate={scene.Today:O}"];
         (await browser.PostAsync($"office/loans/{running}", "transfer", again)).Says("more than once");
         await browser.DoAsync($"office/loans/{running}", "transfer", [.. again, "reusesReference=yes"]);
-        await scene.SendAsync(scene.Admin, $"office/loans/{running}", "confirm");
+        await scene.SendAsync(lender.SecondAdmin, $"office/loans/{running}", "confirm");
         Assert.Equal(Kes("1500"), (await lender.LoanAsync(running)).RepaidAmount);
     }
 

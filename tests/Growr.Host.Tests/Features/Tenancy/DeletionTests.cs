@@ -47,7 +47,9 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         await house.Stranger.ProjectAsync("Afterwards");
         Assert.False(await house.Agent.IsInAsync());
         Assert.Equal(Codes.Duplicate, await house.Operator.CodeAsync(Create("Kisumu")));
-        Assert.Empty(remains.Tables([.. canaries, "LateCanary"]));
+        Assert.Empty(remains.Tables([.. canaries.SkipLast(1), "LateCanary"]));
+        // The last one is the ID of an admin whom the operator has confirmed.
+        Assert.Equal(["audit"], remains.Tables(canaries[^1]));
         // The operators' own audit log says what they did to it, and they need its last bill.
         await gate.Get<RequestCounter>().RunNowAsync(default);
         Assert.Equal(["audit", "growr_closed", "growr_deletion", "usage_counts"], remains.Tables(id));

@@ -33,8 +33,7 @@ public sealed class InboxTests(LendingHouse house)
         await HandOverAsync(agent, borrower, payout);
         var today = await office.Pages.GetAsync("office");
         Lacks(today, Steps);
-        today.Says(Alone);
-        Lacks(await PageClient.Of(agent).GetAsync(Inbox), Alone);
+        Lacks(today, Alone);
 
         async Task DoneAsync(int steps) => (await office.Pages.GetAsync("office")).Says($"{steps} of 6 are done");
     }

@@ -238,14 +238,14 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
 
     private async Task<Confirm> OldCapitalAsync()
     {
-        var source = await Office.SourceAsync(FundingNetwork.Bank, "KES");
-        var (intent, _) = await Office.IntentAsync(source, 900, "Heron 9900 1122");
+        var source = await Office.SourceAsync(FundingNetwork.Rootstock, "DOC");
+        var (intent, _) = await Office.IntentAsync(source, 100_000, PayingOffice.WithChecksum());
         return await CapitalAsync(new Fund(Office.Project, new()
         {
             SourceId = source,
             IntentId = intent.Value,
-            Amount = Office.Of(900),
-            Proof = "QK1234",
+            Amount = Office.Of(100_000),
+            Proof = MemoryRail.NewHash(),
             ValueDate = (await Office.TodayAsync()).AddDays(-40),
         }));
     }

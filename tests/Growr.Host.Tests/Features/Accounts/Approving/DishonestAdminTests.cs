@@ -135,15 +135,15 @@ public sealed class DishonestAdminTests(PayingHouse house) : IClassFixture<Payin
     public async Task She_repays_no_investor_whose_contract_nobody_has_countersigned()
     {
         await GatherAccountsAsync();
-        var source = await Office.SourceAsync(FundingNetwork.Bank, "KES");
-        var (intent, _, _) = await Office.SignedByInvestorAsync(source, 200_000, "Heron 9900 1122");
+        var source = await Office.SourceAsync(FundingNetwork.Rootstock, "DOC");
+        var (intent, _, _) = await Office.SignedByInvestorAsync(source, 200_000, PayingOffice.WithChecksum());
         var today = await Office.TodayAsync();
         await Lender.DoAsync(new Fund(Office.Project, new()
         {
             SourceId = source,
             IntentId = intent.Value,
             Amount = Office.Of(200_000),
-            Proof = "INVENTED1",
+            Proof = MemoryRail.NewHash(),
             ValueDate = today,
         }), _thief);
         var before = await MoneyAsync();
@@ -154,7 +154,7 @@ public sealed class DishonestAdminTests(PayingHouse house) : IClassFixture<Payin
             SourceId = source,
             IntentId = intent.Value,
             Amount = Office.Of(180_000),
-            Proof = "REALOUT1",
+            Proof = MemoryRail.NewHash(),
             ValueDate = today,
         }), _thief);
 

@@ -28,8 +28,9 @@ public sealed class SecondAccountTests(WalletHouse house) : IClassFixture<Wallet
         var office = await house.OfficeAsync("KES");
         var (lender, today, (running, member)) = (office.Lender, await office.TodayAsync(), await office.LoanAsync());
         var first = await lender.AdminAsync(by: lender.Operator);
-        var (own, late) = (await lender.AdminAsync(by: first), await ImportLateLoanAsync(office, member, today));
-        await lender.ChooseAsync(ApprovalPolicy.Strict);
+        var own = await lender.AdminAsync(by: first);
+        Assert.Equal(Codes.IllegalState, await CodeOfAsync(ImportLateLoanAsync(office, member, today, first)));
+        var late = await ImportLateLoanAsync(office, member, today);
 
         Command<LoanView>[] changes =
         [

@@ -119,8 +119,8 @@ internal sealed class OppositeStories : IAsyncLifetime
         await DoAsync(new DeactivateProject(Project, "Drought"));
         await DoAsync(new ModifyProjectParams(Project, new() { Amount = Kes("600000000") }));
         await DoAsync(new ModifyProjectParams(Project, new() { Amount = Kes("700000000") }));
-        await DoAsync(new ChangeProjectTerms(Project, new() { LoanMinDuration = 4 }));
-        await DoAsync(new ChangeProjectTerms(Project, new() { LoanMinDuration = 3 }));
+        await _lender.PostAsync(new ChangeProjectTerms(Project, new() { LoanMinDuration = 4 }));
+        await _lender.PostAsync(new ChangeProjectTerms(Project, new() { LoanMinDuration = 3 }));
         await DoAsync(new ActivateProject(Project));
     }
 

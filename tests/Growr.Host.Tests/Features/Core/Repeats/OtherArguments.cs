@@ -42,6 +42,7 @@ internal static class OtherArguments
         return null;
     }
 
+    // IsUnusual only spares an approval, so a usual amount is the same payment with and without it.
     private static bool IsArgument(PropertyInfo field) =>
-        field.CanWrite && !CommandReceipts.IsProofOfSender(field.Name);
+        field is { CanWrite: true, Name: not "IsUnusual" } && !CommandReceipts.IsProofOfSender(field.Name);
 }
