@@ -20,12 +20,13 @@ public sealed class RiskDecisionTests(WalletHouse house) : IClassFixture<WalletH
     {
         var office = await house.OfficeAsync("KES");
         var (lender, (loan, _), today) = (office.Lender, await office.LoanAsync(), await office.TodayAsync());
+        var admin = await lender.AdminAsync(by: lender.Operator);
         await lender.ChooseAsync(ApprovalPolicy.Sole);
         var approval = new SoleApproval(WalletOffice.Password, "The board has agreed.");
-        var pause = await lender.DoAsync(new PauseDelinquency(loan, today, today.AddYears(1), "Flood"));
-        await lender.DoAsync(new ConfirmLoanChange(loan, pause.Proposal!.Number) { Approval = approval });
-        await lender.DoAsync(new SetProvisionTable(Lenient));
-        var table = await lender.DoAsync(new SetProvisionTable(Lenient) { Approval = approval });
+        var pause = await lender.DoAsync(new PauseDelinquency(loan, today, today.AddYears(1), "Flood"), admin);
+        await lender.DoAsync(new ConfirmLoanChange(loan, pause.Proposal!.Number) { Approval = approval }, admin);
+        await lender.DoAsync(new SetProvisionTable(Lenient), admin);
+        var table = await lender.DoAsync(new SetProvisionTable(Lenient) { Approval = approval }, admin);
         Assert.Equal(900, table.SuspendFromDays);
         Assert.Equal([ApprovalRule.PausingLoan.Name, ApprovalRule.SettingProvisions.Name],
             (await lender.AskAsync(new ListSoleDecisions())).Edges.Select(edge => edge.Node.Decision).Order());

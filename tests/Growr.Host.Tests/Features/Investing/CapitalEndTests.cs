@@ -135,7 +135,8 @@ public sealed class CapitalEndTests(LendingHouse house)
         await investor.DataAsync(Deals.Sign(house, intent, TextOf(contract, "hash"),
             $"password: \"{ApiClient.Password}\""));
         await _sandbox.DoAsync(
-            "countersignContract", $"intentId: \"{intent}\", contractHash: \"{TextOf(contract, "hash")}\"");
+            "countersignContract", $"intentId: \"{intent}\", contractHash: \"{TextOf(contract, "hash")}\"",
+            "{ status }");
         Assert.Equal("CONFIRMED", await FundAsync(source, amount, intent));
         return (investor, intent);
     }

@@ -114,9 +114,10 @@ public sealed class OfficeCashTests : IAsyncLifetime
         (await RefundAsync("30")).Omits("cash box of the office");
         Assert.Equal(Kes("20"), Assert.Single((await Lender.AskAsync(new ListCashFloats())).Edges).Node.Held);
 
-        // A program that was written before can still overdraw its own box, and Money then says so.
+        // A program that forbids the office's cash can overdraw its own box, and Money then says so.
         var refund = await Lender.DoAsync(new AddReturn(_loan, PaymentDirection.Refund, Kes("25")), _scene.Admin);
-        await Lender.DoAsync(new ConfirmReturn(refund.Key, await Lender.WaitingCodeAsync(_member)), agent);
+        var code = await Lender.WaitingCodeAsync(_member);
+        await Lender.DoAsync(new ConfirmReturn(refund.Key, code, MayUseOfficeCash: false), agent);
         (await _admin.GetAsync("office/money")).Says("has handed out KES 5.00 more than they held.");
 
         async Task<PageClient.Shown> RefundAsync(string amount)

@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
+using Growr.Actors.Tenancy;
 using Growr.Features.Credentials;
 using Growr.Features.Loans;
 using Growr.Features.Origination;
@@ -154,7 +155,8 @@ public sealed class TransferTests
         string[] again = ["rail=Bank", "amount=300", "proof=FT2602", $"valueDate={scene.Today:O}"];
         (await browser.PostAsync($"office/loans/{running}", "transfer", again)).Says("more than once");
         await browser.DoAsync($"office/loans/{running}", "transfer", [.. again, "reusesReference=yes"]);
-        await scene.SendAsync(lender.SecondAdmin, $"office/loans/{running}", "confirm");
+        var colleague = await scene.JoinAsync(UserType.OriginatorAdmin, lender.Operator);
+        await scene.SendAsync(colleague, $"office/loans/{running}", "confirm");
         Assert.Equal(Kes("1500"), (await lender.LoanAsync(running)).RepaidAmount);
     }
 

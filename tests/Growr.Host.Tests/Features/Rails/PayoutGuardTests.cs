@@ -54,15 +54,19 @@ public sealed class PayoutGuardTests(PhoneHouse house) : IClassFixture<PhoneHous
         var asked = await Lender.DoAsync(new RequestContactChange(colleague.User, "taken@ahero.example"));
         await Lender.DoAsync(new ChangeContact(colleague.User, "taken@ahero.example", asked.Otp!));
         await RefusesAsync(Codes.Forbidden, Lender.DoAsync(new SendPayout(payment.Key)));
-        await ConfirmAsync("once");
+        var first = await ConfirmationAsync();
+        await ConfirmAsync("once", first);
 
         await Lender.DoAsync(new ResetSecondFactor(colleague.User));
-        await ConfirmAsync("once");
+        await ConfirmAsync("once", first);
         await RefusesAsync(Codes.Forbidden, Lender.DoAsync(new SendPayout(payment.Key)));
-        await ConfirmAsync("again");
+        await ConfirmAsync("again", await ConfirmationAsync());
         await PaysAsync(payment, Lender.Admin);
 
-        Task ConfirmAsync(string id) => Lender.Gate.DoAsync(Lender.SecondAdmin, id, new ConfirmAdmin(colleague.User));
+        Task ConfirmAsync(string id, ConfirmAdmin confirm) => Lender.Gate.DoAsync(Lender.SecondAdmin, id, confirm);
+
+        async Task<ConfirmAdmin> ConfirmationAsync() =>
+            new(colleague.User, (int)(await Lender.AskAsync(new GetUser(colleague.User)))!.Version);
     }
 
     [Fact]

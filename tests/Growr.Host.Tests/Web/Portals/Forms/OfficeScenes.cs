@@ -2,6 +2,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Backups;
 using Growr.Features.Backups.Places;
+using Growr.Features.Imports;
 using Growr.Features.Loans;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Integrations;
@@ -105,6 +106,8 @@ internal static class OfficeScenes
             + $"{member.Phone},6000,2025-11-20,6,5000,2026-01-20\nNobody,1,2,3,4,5\n";
         await scene.SendAsync(admin, page, "import", $"file={list}", "on=2026-01-12");
         await browser.PostAsync(page, (await browser.UploadAsync(page, "import", list, "on=2026-01-12")).Form("take"));
+        var again = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = lender.Project, On = scene.Today };
+        await lender.ImportLoansAsync(list, again);
         var loans = await lender.AskAsync(new ListLoans(BorrowerId: member.Id));
         await scene.SeeAsync($"office/loans/{Assert.Single(loans.Items()).Key}");
     }
