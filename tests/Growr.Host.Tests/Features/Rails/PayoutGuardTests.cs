@@ -61,7 +61,8 @@ public sealed class PayoutGuardTests(PhoneHouse house) : IClassFixture<PhoneHous
         await ConfirmAsync("once", first);
         await RefusesAsync(Codes.Forbidden, Lender.DoAsync(new SendPayout(payment.Key)));
         await ConfirmAsync("again", await ConfirmationAsync());
-        await PaysAsync(payment, Lender.Admin);
+        Assert.Empty((await Lender.AskAsync(new GetUser(colleague.User)))!.SetUpBy);
+        await PaysAsync(payment, Lender.SecondAdmin);
 
         Task ConfirmAsync(string id, ConfirmAdmin confirm) => Lender.Gate.DoAsync(Lender.SecondAdmin, id, confirm);
 
