@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
-using Growr.Actors.Lending;
 
 namespace Growr.Actors.Payments;
 

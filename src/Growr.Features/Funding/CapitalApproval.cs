@@ -1,7 +1,6 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Funding;
 

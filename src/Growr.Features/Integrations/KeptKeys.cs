@@ -1,7 +1,5 @@
-using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Integrations;

@@ -1,6 +1,5 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Loans;
 

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 
 namespace Growr.Features.Payments;

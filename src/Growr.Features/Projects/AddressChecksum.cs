@@ -1,6 +1,5 @@
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
-using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Projects;
 

@@ -1,7 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
-using Growr.Features.Core;
 
 namespace Growr.Features.Tenancy;
 

@@ -1,5 +1,4 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
 
 namespace Growr.Features.Tenancy;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Growr.Features.Core;
 
 namespace Growr.Web.Portals;
 

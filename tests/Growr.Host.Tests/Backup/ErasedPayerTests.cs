@@ -1,7 +1,5 @@
-using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Features.Core;
 using Growr.Features.Imports;
 using Growr.Features.Loans;
 using Growr.Features.Payments;

@@ -20,7 +20,6 @@ using Growr.Features.Rails.Providers;
 using Growr.Features.Rails.Watching;
 using Growr.Features.Sheets;
 using Growr.Host.Demo;
-using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Support;

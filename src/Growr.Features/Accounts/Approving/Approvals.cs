@@ -1,5 +1,4 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts.Delivery;
 
 namespace Growr.Features.Accounts.Approving;
 

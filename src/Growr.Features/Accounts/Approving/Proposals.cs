@@ -1,4 +1,3 @@
-using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;

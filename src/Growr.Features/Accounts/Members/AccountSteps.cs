@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;

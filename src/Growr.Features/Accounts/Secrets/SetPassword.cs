@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 
 namespace Growr.Features.Accounts;
 

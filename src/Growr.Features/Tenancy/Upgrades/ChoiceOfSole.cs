@@ -1,10 +1,7 @@
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Upgrades;
 using Growr.Node.Hosting;
-using Growr.Node.Running;
 
 namespace Growr.Features.Tenancy.Upgrades;
 

@@ -1,13 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
-using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Statements;
-using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Web.Portals;
 using static Growr.Actors.Accounting.LedgerAccount;
 using static Growr.Actors.Payments.CashEntryKind;

@@ -1,7 +1,6 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Rails;
 using Growr.Features.Accounting;
-using Growr.Features.Rails;
 using Growr.Features.Reports;
 using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;

@@ -9,7 +9,6 @@ using Growr.Features.Credentials;
 using Growr.Features.Loans;
 using Growr.Features.OpenId;
 using Growr.Features.Payments;
-using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network.Partners;
 using Growr.Host.Tests.Support;

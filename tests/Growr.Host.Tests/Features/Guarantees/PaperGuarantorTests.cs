@@ -1,7 +1,5 @@
-using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Funding;
 using Growr.Features.Guarantees;

@@ -6,7 +6,6 @@ using Growr.Actors.Investing;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Ledgers;

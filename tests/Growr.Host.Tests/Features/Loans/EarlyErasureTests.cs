@@ -1,4 +1,3 @@
-using System.Text;
 using Growr.Actors.Common;
 using Growr.Features.Erasures;
 using Growr.Features.Imports;

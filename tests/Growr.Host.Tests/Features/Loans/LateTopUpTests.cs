@@ -1,4 +1,3 @@
-using System.Text;
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;

@@ -4,7 +4,6 @@ using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
-using Growr.Features.Core;
 using Growr.Features.Imports;
 using Growr.Features.Loans;
 using Growr.Features.Payments;

@@ -1,7 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts.Approving;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Accounts.Approving;

@@ -1,4 +1,3 @@
-using Growr.Actors.Tenancy;
 using Growr.Features.Investing;
 using Growr.Node.Hosting;
 

@@ -1,5 +1,4 @@
 using Growr.Actors.Lending;
-using Growr.Actors.Tenancy;
 using Growr.Features.Core.Wording;
 using Growr.Features.Loans;
 using Growr.Node.Hosting;

@@ -1,6 +1,5 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
-using Growr.Actors.Tenancy;
 using Growr.Features.Core.Wording;
 using Growr.Features.Payments;
 using Growr.Features.Rails;

@@ -1,5 +1,4 @@
 using Growr.Actors.Funding;
-using Growr.Actors.Tenancy;
 using Growr.Features.Funding;
 using Growr.Features.Projects;
 using Growr.Node.Hosting;

@@ -1,5 +1,4 @@
 using Growr.Actors.Payments;
-using Growr.Actors.Tenancy;
 using Growr.Features.Core.Wording;
 using Growr.Features.Sheets;
 using Growr.Node.Hosting;

@@ -1,5 +1,4 @@
 using Growr.Actors.Rails;
-using Growr.Actors.Tenancy;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;

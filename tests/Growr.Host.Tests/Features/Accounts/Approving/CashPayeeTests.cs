@@ -5,7 +5,6 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
-using Growr.Features.Integrations;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Features.Rails.Watching;

@@ -1,8 +1,6 @@
-using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
-using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
@@ -182,9 +180,9 @@ public sealed class DishonestAdminTests(PayingHouse house) : IClassFixture<Payin
         var table = File.ReadAllText(
             Path.Combine(Sources.Root, "tests/Growr.Host.Tests/Features/Accounts/Approving/Decisions.cs"));
 
-        Assert.Empty(MoneyCommandTests.Simulated().Where(typeof(IApproving).IsAssignableFrom)
-            .Select(command => command.Name).Except(elsewhere)
-            .Where(name => !table.Contains($"new {name}(", StringComparison.Ordinal)));
+        var approving = MoneyCommandTests.Simulated().Where(typeof(IApproving).IsAssignableFrom);
+        Assert.All(approving.Select(command => command.Name).Except(elsewhere),
+            name => Assert.Contains($"new {name}(", table, StringComparison.Ordinal));
     }
 
     private async Task GatherAccountsAsync()

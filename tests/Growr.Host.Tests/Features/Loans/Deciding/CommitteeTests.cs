@@ -1,4 +1,3 @@
-using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Issuing;

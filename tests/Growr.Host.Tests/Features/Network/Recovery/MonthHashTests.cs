@@ -1,10 +1,8 @@
-using Growr.Actors.Common;
 using Growr.Actors.Marketplace;
 using Growr.Features.Accounting;
 using Growr.Features.Reports;
 using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Features.Network.Remote;
-using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Features.Network.Recovery;
 

@@ -2,7 +2,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Features.Investing;
-using Growr.Features.Tenancy;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 
