@@ -156,7 +156,7 @@ public sealed class TransferTests
         (await browser.PostAsync($"office/loans/{running}", "transfer", again)).Says("more than once");
         await browser.DoAsync($"office/loans/{running}", "transfer", [.. again, "reusesReference=yes"]);
         var colleague = await scene.JoinAsync(UserType.OriginatorAdmin, lender.Operator);
-        await scene.SendAsync(colleague, $"office/loans/{running}", "confirm");
+        await scene.SendAsync(colleague, $"office/loans/{running}", "confirm", "proof=FT2602");
         Assert.Equal(Kes("1500"), (await lender.LoanAsync(running)).RepaidAmount);
     }
 

@@ -47,13 +47,15 @@ internal static class ApprovalScenes
     private static async Task ChooseAfterUpgradeAsync(FormWalk walk, WalletHouse house)
     {
         var gate = (await house.StartAsync()).Api.Gate;
-        var upgraded = DemoCommand.Cooperative(new(Ids.NewOrdered()), Lender.NextNumber()) with { MayChooseSole = true };
+        var cooperative = DemoCommand.Cooperative(new(Ids.NewOrdered()), Lender.NextNumber());
+        var upgraded = cooperative with { MayChooseSole = true };
         await gate.Node.AddOrganizationAsync(upgraded);
         var lender = await Lender.OpenAsync(gate, upgraded, Lender.NextNumber(), hasProject: false);
         var scene = new Scene(walk, house.Portal, lender);
         var browser = await scene.BrowserAsync(await lender.AdminAsync(by: lender.Operator));
         (await browser.GetAsync("office/inbox")).Says("Choose your approval policy");
 
+        await walk.AtAsync(browser, Settings);
         await browser.DoAsync(Settings, "sole", "approval.reason=I work alone", $"password={WalletOffice.Password}");
 
         Assert.Equal(ApprovalPolicy.Sole, lender.Stored().ApprovalPolicy);

@@ -41,10 +41,9 @@ internal sealed class FormDefaults
     {
         var id = form.Inputs.Single(one => one.Name == FormTokens.Field).Value!.Split('.')[0];
         var (command, page) = await Commands.CatchAsync(id, () => person.SendAsync(place, form.Filled(Least)));
-        // A list that begins empty may be required too.
-        if (command is null && form.Inputs.Exists(one => one is { Value: "", FirstChoice: not null }))
-            (command, page) = await Commands.CatchAsync(id, () => person.SendAsync(
-                place, form.Filled(one => one.Value is "" ? one.FirstChoice ?? Least(one) : null)));
+        if (command is null && form.Inputs.Exists(one => Needed(one) is not null))
+            (command, page) = await Commands.CatchAsync(
+                id, () => person.SendAsync(place, form.Filled(one => Needed(one) ?? Least(one))));
         if (command is null)
         {
             _findings.TryAdd(name, $"sends no command: {page.Status} {FormWalk.ProblemIn(page)}");
@@ -55,6 +54,16 @@ internal sealed class FormDefaults
         foreach (var (path, difference) in Differences(info.Name, command, info.Read(RequiredOf(command))))
             _findings.TryAdd(path, $"{difference} ({name})");
     }
+
+    /// <summary>For a list that begins empty, and for a field that only some choices require.</summary>
+    private static string? Needed(ShownForm.Input input) => input.Value is not "" ? null : input.Name switch
+    {
+        "amount" or "total" => "6000",
+        "interestRate" => "9",
+        "reference" => "least",
+        "days" => "2027-06-30 100",
+        _ => input.FirstChoice,
+    };
 
     private static string? Least(ShownForm.Input input) =>
         input is not { IsTyped: true, IsRequired: true, Value: "" or null } ? null : input.Type switch
@@ -94,7 +103,7 @@ internal sealed class FormDefaults
         value is string or Money || IdAttribute.IsId(property) || property.Name is "ExpectedVersion" or "ValueDate";
 
     private static bool IsInput(object? value) =>
-        value?.GetType() is { IsClass: true } type && type.GetMethod("<Clone>$") is not null;
+        value is not Currency && value?.GetType().GetMethod("<Clone>$") is not null;
 
     private static IEnumerable<PropertyInfo> FieldsOf(object record) =>
         record.GetType().GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(one => one.CanWrite);

@@ -49,7 +49,8 @@ internal static class OutsideScenes
         await scene.SeeAsync("office/money/held");
 
         await lender.ChooseAsync(ApprovalPolicy.Strict);
-        await lender.ConnectAsync(MtnMomo.Kind, house.Sim.Url, MomoSim.MomoSettings);
+        await lender.DoAsync(new ConnectRail(MtnMomo.Kind.Name, $"{house.Sim.Url}",
+            [.. MomoSim.MomoSettings.Select(one => new RailSetting(one.Key, one.Value))]));
         await scene.SeeAsync("office/money/providers");
 
         house.Inbox.IsAway = true;
@@ -61,11 +62,11 @@ internal static class OutsideScenes
     {
         await using var house = new LendingHouse { Changed = usual => usual.In(TestNetwork.Usual) };
         await using var fund = await new TestNode(house.Clock).StartAsync(TestNetwork.Trusting(house.Node));
-        var office = new Office(await new Account(() => house.Public, "second@kisumu.example", house.Clock)
-            .SecureAsync(house.SecondAdmin), house.Organization);
+        var office = await Office.OpenAsync(house.Operator, () => house.Public, house.Clock);
         var deal = await office.OfferAsync(
             await Office.InvestorAsync(await fund.OperatorAsync(), () => fund.Public, house.Clock));
-        var (investor, admin) = (PageClient.Of(await deal.Investor.ClientAsync()), PageClient.Of(house.Admin));
+        var investor = PageClient.Of(await deal.Investor.ClientAsync());
+        var admin = PageClient.Of(await office.Admin.ClientAsync());
         await walk.AtAsync(investor, $"invest/remote/ask/{deal.Lender}/{deal.Project}");
         await deal.GoAsync(Move.Request, Move.Accept);
         await walk.AtAsync(investor, $"invest/remote/{deal.Id}");
@@ -77,7 +78,7 @@ internal static class OutsideScenes
         await walk.FromAsync(PageClient.Of(await fund.OperatorAsync()), "node");
         await fund.Gate.Get<Conflicts>().TakeAsync(
             (await fund.Gate.Get<KnownOrganizations>().FindAsync(deal.Lender))!,
-            DroppedBook.ProofAgainst(house.Node, new(house.Organization)));
+            DroppedBook.ProofAgainst(house.Node, new(office.Id)));
         await walk.AtAsync(PageClient.Of(await fund.OperatorAsync()), "node/network");
         var sandbox = await house.OrganizationAsync("Trial", isSandbox: true);
         await walk.AtAsync(PageClient.Of(sandbox.Admin), "office/month");

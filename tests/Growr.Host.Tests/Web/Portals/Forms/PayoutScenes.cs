@@ -53,7 +53,7 @@ internal static class PayoutScenes
         var page = $"office/money/payouts/{refund.Key}";
         (await browser.GetAsync("office/inbox")).Says("is to be sent");
         await scene.SendAsync(scene.Admin, page, "send");
-        (await browser.GetAsync(page)).Says(PayingOffice.Target);
+        (await browser.GetAsync(page)).Says(PayingOffice.WithChecksum());
         await browser.UploadAsync(page, "signed", (await browser.GetAsync($"{page}?as=psbt")).Html);
         await office.IsAsync(refund, PayoutStatus.Sending);
         await scene.SendAsync(scene.Admin, page, "raise", "feeRate=4");
