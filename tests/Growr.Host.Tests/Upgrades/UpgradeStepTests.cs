@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Tenancy;
 using Growr.Features.Upgrades;
@@ -34,6 +35,7 @@ public sealed class UpgradeStepTests(PostgresServer server) : IDisposable
         await using (var node = await ServeAsync(Settings))
         {
             var lender = new Lender(node.Get<Gate>(), MembershipRules.Node);
+            await node.Get<Operators>().GuestAsync("Kofi", Contact.Email("kofi@node.example")!);
             await lender.DoAsync(new CreateOrganization(new()
             {
                 Name = "New",

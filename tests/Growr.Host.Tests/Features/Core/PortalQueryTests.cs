@@ -75,7 +75,7 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
             (await house.ProjectAsync("Returns"), await house.MemberAsync("INVESTOR", "r@funds.example"));
         var intent = await house.ContractedAsync(investor, project);
         await house.PayInAsync(project, intent);
-        await house.PayBackAsync(project, intent, "1000");
+        await house.ConfirmFundingAsync(project, await house.PayBackAsync(project, intent, "1000"));
         Assert.Equal(["-5000.00", "1000.00"], await ListAsync(investor, "cashFlows(year: 2026)", "amount { amount }"));
         Assert.Empty(await ListAsync(investor, "cashFlows(year: 2025)", "key"));
         Assert.Empty(await ListAsync(house.Investor, "cashFlows", "key"));

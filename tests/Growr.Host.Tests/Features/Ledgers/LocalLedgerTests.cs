@@ -57,7 +57,7 @@ public sealed class LocalLedgerTests(LendingHouse house)
         var card = await _office.GetAsync(Investors);
         Assert.All((string[])["FT 78", "2026-01-05"], value => Assert.Contains($"value=\"{value}\"", card.Html));
         await _office.DoAsync(Investors, "noted:", "amount=5000", "proof=FT 78", "valueDate=2026-01-05");
-        await house.PayBackAsync(_project, _intent, "2000");
+        await house.ConfirmFundingAsync(_project, await house.PayBackAsync(_project, _intent, "2000"));
         (await _investor.GetAsync("invest/portfolio")).Says("that you have not confirmed");
 
         await _investor.DoAsync(Own, "dispute:", "reason=Nothing on our account");

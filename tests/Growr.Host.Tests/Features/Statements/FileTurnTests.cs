@@ -18,7 +18,7 @@ public sealed class FileTurnTests(LendingHouse house)
 
     [Theory]
     [InlineData("/statements")]
-    [InlineData("/imports/members")]
+    [InlineData("""/imports/members?columns={"amount":""}""")]
     public async Task Slow_uploads_hold_up_nobody(string path)
     {
         var (to, rest) = (new Uri(house.Admin.Endpoint, path), new TaskCompletionSource());

@@ -61,8 +61,9 @@ internal static class CommitteeMoves
             await office.DoAsync(new VoteAgainstLoan(loan, "Too much"), voters[1]);
             if (mistypes)
                 await office.DoAsync(offer with { Amount = (offered + 50).Kes() }, voters[1]);
-            Assert.Equal(LoanStatus.Draft, (await office.DoAsync(offer, voters[1])).Status);
-            Assert.Equal(LoanStatus.Approved, (await office.DoAsync(new ApproveLoan(loan), voters[2])).Status);
+            var corrected = offer with { OfferVersion = mistypes ? 1 : 0 };
+            Assert.Equal(LoanStatus.Draft, (await office.DoAsync(corrected, voters[1])).Status);
+            Assert.Equal(LoanStatus.Approved, (await office.DoAsync(offer, voters[2])).Status);
         });
         await office.AgreeAsync(new SetCreditCommittee(new([], [])));
         return key;

@@ -55,7 +55,8 @@ public sealed class ResetAccountTests(WalletHouse house) : IClassFixture<WalletH
         await lender.ChooseAsync(ApprovalPolicy.Strict);
         await lender.DoAsync(await lender.NewAccountAsync(investor, intent, "9900"), investor);
         await lender.DoAsync(new ResetSecondFactor(admin.User), lender.Admin);
-        await lender.DoAsync(new ConfirmAdmin(admin.User), lender.Operator);
+        var version = (int)(await lender.AskAsync(new GetUser(admin.User)))!.Version;
+        await lender.DoAsync(new ConfirmAdmin(admin.User, version), lender.Operator);
 
         await RefusesAsync(Held, lender.DoAsync(new ConfirmInvestorAccount(intent, "9900"), admin));
         var payout = await lender.DoAsync(new AddDisbursement(loan.Key), admin);

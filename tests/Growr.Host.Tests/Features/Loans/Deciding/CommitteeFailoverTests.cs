@@ -23,7 +23,7 @@ public sealed class CommitteeFailoverTests(PostgresServer server)
         await Wait.UntilAsync(() => second.Node.Serves(desk.Lender.Tenant));
         desk = desk with { Lender = new(second.Api.Gate, desk.Lender.Tenant) };
 
-        Assert.Equal(LoanStatus.Approved, await desk.VoteAsync(key, desk.Beth));
+        Assert.Equal(LoanStatus.Approved, await desk.VoteAsync(key, desk.Beth, "60000"));
         var on = (await desk.Lender.LoanAsync(key)).AppliedOn;
         var minutes = await desk.Lender.AskAsync(new ListMinutes(on, on.AddDays(1)));
         var minute = Assert.Single(minutes.Edges, edge => !edge.Node.Votes.IsEmpty).Node;

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace.Investing;
@@ -20,12 +21,14 @@ public sealed class RemoteInvestingTests(TwoNodes nodes) : IClassFixture<TwoNode
     {
         var deal = await nodes.UpToAsync(Move.Sign);
         Assert.Empty(nodes.Fund.Node.Organizations);
-        Assert.Equal(Office.BankAccount, deal.Seen.GetProperty("payTo").GetProperty("bank").Text("account"));
+        Assert.Equal(JsonValueKind.Null, deal.Seen.GetProperty("payTo").ValueKind);
         Assert.Contains("Heron Fund", (await deal.AtLenderAsync())[0].Text("investor"), StringComparison.Ordinal);
         var key = nodes.Fund.Node.Keys.Writer($"investor/{deal.Investor.Id}/{deal.Lender}").KeyPair;
         Assert.Equal(new Ed25519Signer(key).Did(), deal.Seen.Text("investorDid"));
 
-        await deal.GoAsync(Move.Countersign, Move.RepayRest);
+        await deal.GoAsync(Move.Countersign, Move.Countersign);
+        Assert.Equal(Office.BankAccount, deal.Seen.GetProperty("payTo").GetProperty("bank").Text("account"));
+        await deal.GoAsync(Move.Fund, Move.RepayRest);
         await deal.IsSettledOnceAsync();
         Assert.Null((await deal.Investor.ListAsync("returns(network: true)", "yearlyReturn"))[0].Text("yearlyReturn"));
         var (id, first) = (deal.Id, deal.Seen.Text("contractHash"));
