@@ -159,9 +159,16 @@ public sealed record Settlement(LoanKey LoanKey, ProjectKey ProjectKey, Money Am
 
 /// <summary>The other side of a payment that `moveToLoan` has made.</summary>
 /// <param name="HeldKey">Key of the entry of held money that it takes; null if it moves an overpayment.</param>
-/// <param name="LoanKey">Key of the borrower's other loan; null for held money.</param>
+/// <param name="LoanKey">Key of the loan on the other side; null for held money.</param>
 /// <param name="ProjectKey">Key of that loan's project.</param>
-public sealed record MoneyMove(string? HeldKey, LoanKey? LoanKey = null, ProjectKey? ProjectKey = null);
+public sealed record MoneyMove(string? HeldKey, LoanKey? LoanKey = null, ProjectKey? ProjectKey = null)
+{
+    /// <summary>Number of that loan's guarantee whose refund it takes; null for the borrower's money.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Guarantee { get; init; }
+
+    /// <summary>True if it takes that loan's risk deposit.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsDeposit { get; init; }
+}
 
 /// <summary>The second entry of cash whose first entry was reversed.</summary>
 /// <param name="Replaces">Key of the reversed payment.</param>

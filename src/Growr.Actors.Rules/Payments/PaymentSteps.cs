@@ -89,8 +89,9 @@ internal sealed record PaymentSteps(
     private static PaymentStep UseCredit => new(SourceEntry, "take the overpayment", p =>
         new PaymentCommands.AddSettlement(p.SettlementId, p.Id("source"), Node, p.Facts with
         {
-            Direction = PaymentDirection.Refund,
-            LoanKey = p.Facts.Move!.LoanKey!.Value,
+            Direction = p.Facts.Move!.IsDeposit ? PaymentDirection.DepositReturn : PaymentDirection.Refund,
+            Guarantee = p.Facts.Move.Guarantee,
+            LoanKey = p.Facts.Move.LoanKey!.Value,
             ProjectKey = p.Facts.Move.ProjectKey!.Value,
             Move = new(HeldKey: null, p.Facts.LoanKey, p.Facts.ProjectKey),
         }));

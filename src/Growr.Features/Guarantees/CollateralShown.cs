@@ -31,7 +31,7 @@ internal sealed record CollateralShown(LoanKey LoanKey, CollateralItem Item, str
         var uses = new List<(LoanKey, CollateralStatus)>();
         foreach (var loan in await call.Get<LoanLookup>().LoansOfAsync(call.Tenant, borrower))
             foreach (var (item, other) in await OpenAsync(call, loan))
-                if (CollateralRegister.Bare(other) == CollateralRegister.Bare(identifier))
+                if (other is not null && Reference.IsSame(other, identifier))
                     uses.Add((loan.Key, item.Status));
         return uses;
     }

@@ -1,3 +1,4 @@
+using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
@@ -11,7 +12,8 @@ namespace Growr.Features.Guarantees;
 /// <param name="Free">What is left of it after the member's `exposure`s; null without a limit or a member.</param>
 internal sealed record GuaranteeLimit(Money? Amount, bool IsOwn, Money? Free)
 {
-    public static async Task<GuaranteeLimit> OfAsync(Call call, ActorId? member, LoanKey? except = null)
+    /// <summary>For a new loan, what is free without that loan and the one that it settles.</summary>
+    public static async Task<GuaranteeLimit> OfAsync(Call call, ActorId? member, LoanView? loan = null)
     {
         var row = await call.Get<AccountsStore>().DoAsync(async db =>
             await db.FindAsync<GuaranteeLimitRow>(call.Tenant.Value, member?.Value ?? "")
@@ -20,7 +22,7 @@ internal sealed record GuaranteeLimit(Money? Amount, bool IsOwn, Money? Free)
             return new(row?.Amount(), IsOwn: false, Free: null);
         var used = (await call.Get<Guarantors>().GivenAsync(call.Tenant, member.Value))
             .Where(given => given.IsBinding && given.Loan.ContractAmount.Currency == limit.Currency
-                && given.Loan.Key != except)
+                && given.Loan.Key != loan?.Key && given.Loan.Key != loan?.Settles?.LoanKey)
             .Aggregate(Money.Zero(limit.Currency), (sum, given) => sum + given.Guarantee.Figures.Exposure);
         return new(limit, row.UserId != "", limit - Money.Min(limit, used));
     }

@@ -40,7 +40,7 @@ internal sealed record GuaranteeShown(
     /// </summary>
     public bool IsOnPaper { get; init; }
 
-    /// <summary>True once the guarantor was asked to pay, so that repayments can name this guarantee.</summary>
+    /// <summary>True once the guarantor was asked to pay. Repayments can then name it even if nothing is due.</summary>
     public bool WasDemanded { get; init; }
 
     /// <summary>True if it was taken from the guarantor's pledge for a group.</summary>
@@ -64,6 +64,10 @@ internal sealed record GuaranteeShown(
     /// <summary>For admins and auditors, in `loanSecurity`: true if the borrower guarantees for this guarantor, too.
     /// </summary>
     public bool IsMutual { get; init; }
+
+    /// <summary>For admins and auditors, before the payout: the most days that an own loan of the guarantor is late.
+    /// </summary>
+    public int? OwnDaysPastDue { get; init; }
 
     public override string ToString() => $"guarantee {Number} of {LoanKey}";
 
@@ -90,6 +94,9 @@ internal sealed record GuaranteeShown(
             CanBeReplaced = guarantee.CanBeReplaced,
             IsGivingUp = guarantee.IsGivingUp,
             Untold = guarantee.Untold,
+            OwnDaysPastDue = person is not null && loan.StartDate is null && SeesAll(call)
+                ? (await call.Get<LoanLookup>().LoansOfAsync(call.Tenant, person.Id)).Max(own => (int?)own.DaysPastDue)
+                : null,
         };
     }
 
@@ -119,7 +126,7 @@ internal sealed record LoanSecurity(
         var shown = await Task.WhenAll(
             security.Guarantees.Select(guarantee => GuaranteeShown.OfAsync(call, new(loan, guarantee))));
         return new([.. shown.Select(found => found with { IsMutual = backed.Contains(found.Guarantor?.Id) })],
-            security.Shortfall, security.DemandObstacle)
+            await guarantors.LapseAsync(loan) ?? security.Shortfall, security.DemandObstacle)
         {
             HasPledges = loan is { Security: not null, StartDate: null }
                 && await call.Get<IPledges>().ApplyToAsync(call, loan),

@@ -23,10 +23,7 @@ internal static class GuarantorChecks
             return new(Codes.Duplicate, "You have already signed a guarantee for this loan.");
         if (person.IsRestricted)
             return new(Codes.NotEligible, "You have asked to be erased, so no new guarantee can begin.");
-        return await guarantors.DebtAsync(call.Tenant, person.Id) is not null
-            || (await lookup.LoansOfAsync(call.Tenant, person.Id)).Any(other =>
-                other is { Status: LoanStatus.Defaulted }
-                    or { Status: LoanStatus.WrittenOff, OutstandingAmount.IsPositive: true })
+        return await guarantors.IsInDefaultAsync(call.Tenant, person.Id)
             ? new(Codes.NotEligible, "You cannot guarantee a loan while a loan or guarantee of yours is unpaid.")
             : null;
     }

@@ -32,9 +32,14 @@ internal sealed class HandBackProposal() : ProposalKind<LoanItem>(ApprovalRule.H
             && await call.Get<RecentRepayments>().CanBounceAsync(loan);
     }
 
-    public override Task CarryOutAsync(Call call, Agreed<LoanItem> agreed) => call.ChangeAsync(
-        new CollateralCommands.HandBackCollateral(
-            call.IdOf(agreed.Change.Loan), call.Command, call.User, agreed.Change.Number));
+    public override async Task CarryOutAsync(Call call, Agreed<LoanItem> agreed)
+    {
+        var loan = await call.LoanAsync(agreed.Change.Loan);
+        if (agreed.Change.In(loan)?.Status == CollateralStatus.ToHandBack)
+            await call.Get<Guarantors>().RequireNoClaimsAsync(loan);
+        await call.ChangeAsync(new CollateralCommands.HandBackCollateral(
+            call.IdOf(loan.Key), call.Command, call.User, agreed.Change.Number));
+    }
 
     public override LoanKey? LoanOf(LoanItem change) => change.Loan;
 }

@@ -37,6 +37,8 @@ internal sealed record ApproveLoan(
         if (await hearing.IsAnsweredByLoanAsync())
             return await call.ChangeAsync(approve);
 
+        if (await call.Get<Guarantors>().LapseAsync(hearing.Loan) is { } lapse)
+            throw new RefusedError(lapse);
         var offer = await OfferAsync(call, hearing);
         var tally = await hearing.TallyAsync(offer) ?? (Reason is null ? null : new Tally(1, [call.User]));
         var checks = await hearing.ChecksAsync(offer);

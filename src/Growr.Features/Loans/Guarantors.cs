@@ -1,6 +1,7 @@
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Origination;
+using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 
@@ -81,6 +82,37 @@ internal sealed class Guarantors(
             : null;
     }
 
+    /// <summary>Whether a loan of the person is in default or lost, or money is owed for a guarantee.</summary>
+    public async Task<bool> IsInDefaultAsync(TenantId tenant, ActorId person) =>
+        await DebtAsync(tenant, person) is not null
+        || (await lookup.LoansOfAsync(tenant, person)).Any(own =>
+            own is { Status: LoanStatus.Defaulted }
+                or { Status: LoanStatus.WrittenOff, OutstandingAmount.IsPositive: true });
+
+    /// <summary>Why a loan must wait: somebody who has signed for it could not sign today. Null if all could.</summary>
+    public async Task<Refusal?> LapseAsync(LoanView loan)
+    {
+        if (loan is not { Security: not null, Status: LoanStatus.Draft or LoanStatus.Approved, MisenteredPayout: null })
+            return null;
+        var tenant = loan.OrganizationId;
+        foreach (var guarantee in (await OfAsync(tenant, loan.Key))!.Guarantees)
+            if (guarantee.Status == GuaranteeStatus.Signed
+                && (await FindAsync(tenant, guarantee) is not { Status: UserStatus.Active, IsRestricted: false } person
+                    || await IsInDefaultAsync(tenant, person.Id)))
+                return new(Codes.IllegalState,
+                    $"Guarantor {guarantee.Number} can no longer stand for this loan. Remove that guarantor.");
+        return null;
+    }
+
+    /// <summary>What the office holds for a borrower serves the guarantors of any of her loans first.</summary>
+    /// <exception cref="RefusedError">ILLEGAL_STATE.</exception>
+    public async Task RequireNoClaimsAsync(LoanView loan)
+    {
+        if (await lookup.BorrowerOfAsync(loan.OrganizationId, loan) is { } borrower
+            && await DebtAsync(loan.OrganizationId, borrower.Id) == GuaranteeDebt.ToGuarantors)
+            throw new RefusedError(Demanding.OwesGuarantor);
+    }
+
     /// <summary>Whether a guarantee of the person could still bind her, or money is owed for one either way.</summary>
     public async Task<bool> IsAnyOpenAsync(TenantId tenant, ActorId person)
     {
@@ -145,12 +177,13 @@ internal sealed record GivenGuarantee(LoanView Loan, GuaranteeView Guarantee)
 
 internal static class GuaranteeDues
 {
-    /// <summary>No code asks a guarantor for more than a demand does.</summary>
-    public static RefusedError? RefusalOf(this GuaranteeView guarantee, Money amount) => guarantee.Figures.Due switch
-    {
-        { IsZero: true } => new(Demanding.NotDemanded),
-        var due when amount.Currency != due.Currency || !amount.IsPositive || amount > due =>
-            RefusedError.Invalid("amount", $"Give an amount above zero, up to the {due} that the guarantor owes."),
-        _ => null,
-    };
+    /// <summary>No code asks a guarantor for more than is due.</summary>
+    public static RefusedError? RefusalOf(this GuaranteeView guarantee, Money amount) =>
+        guarantee.Figures.Payable switch
+        {
+            { IsZero: true } => new(Demanding.NothingDue),
+            var most when amount.Currency != most.Currency || !amount.IsPositive || amount > most =>
+                RefusedError.Invalid("amount", $"Give an amount above zero, up to {most}."),
+            _ => null,
+        };
 }

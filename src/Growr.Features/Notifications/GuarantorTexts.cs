@@ -98,8 +98,8 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
         {
             (GuarantorNews.Pledged, _) => ("sms.guarantee.pledged", loan.ContractAmount, null),
             (GuarantorNews.PaidOut, _) => ("sms.guarantee.paidout", null, loan.EndDate),
-            (GuarantorNews.Late or GuarantorNews.Demanded, { DueSince: { } since } figures) =>
-                ("sms.guarantee.demand", figures.Due, since.AddDays(Demanding.PayWithinDays)),
+            (GuarantorNews.Late or GuarantorNews.Demanded, { PayBy: { } payBy } figures) =>
+                ("sms.guarantee.demand", figures.Due, payBy),
             (GuarantorNews.Late or GuarantorNews.Demanded, { Overdue.IsZero: true }) => (NothingDue, null, null),
             (GuarantorNews.Late or GuarantorNews.Demanded, var figures) =>
                 ("sms.guarantee.late", figures.Overdue, null),

@@ -24,7 +24,7 @@ internal sealed record CheckRepayment(
     {
         var today = await call.TodayAsync();
         var due = Guarantee is { } number
-            ? (await call.Get<Guarantors>().OfAsync(await LoanAsync(call), number)).Figures.Due
+            ? (await call.Get<Guarantors>().OfAsync(await LoanAsync(call), number)).Figures.Payable
             : (Money?)null;
         // The payoff is read first: if a repeat of this entry has lowered it, the loan shows that payment.
         var owed = await call.Node.Lending.PayoffOn(call.Tenant, LoanKey, today);

@@ -72,7 +72,7 @@ internal sealed class PayoutObstacles(
         && await guarantors.DebtAsync(loan.OrganizationId, borrower.Id) is not null
             ? new Refusal(Codes.IllegalState,
                 "The borrower owes money to a guarantor, or as one. No loan is paid out until that is paid.")
-            : null;
+            : await guarantors.LapseAsync(loan);
 
     private async Task<Refusal?> OfBorrowerAsync(LoanView loan) =>
         await lookup.BorrowerOfAsync(loan.OrganizationId, loan) is { Status: UserStatus.Blocked }

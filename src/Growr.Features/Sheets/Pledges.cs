@@ -76,7 +76,9 @@ internal sealed class Pledges(AccountsStore store, UserAccounts users, LoanLooku
         .Where(given => given.Guarantee.IsPledged && given.Loan.ContractAmount.Currency == pledge.Total.Currency
             && (given.IsBinding || given.Guarantee.RevivesUntil > now
                 || (given.Guarantee.WasDemanded && given.Loan.StartDate >= pledge.SignedOn)))
-        .Aggregate(pledge.Total, (free, given) => free - Money.Min(free, given.Guarantee.Figures.Amount));
+        .Select(given => given.Guarantee)
+        .Select(taken => taken.Status == GuaranteeStatus.Signed ? taken.Figures.Exposure : taken.Figures.Amount)
+        .Aggregate(pledge.Total, (free, taken) => free - Money.Min(free, taken));
 
     public static T? Read<T>(string? json) => json is null ? default : JsonSerializer.Deserialize<T>(json, Json);
 
@@ -100,7 +102,7 @@ internal sealed class Pledges(AccountsStore store, UserAccounts users, LoanLooku
             || await users.FindAsync(member.UserId) is not { Status: UserStatus.Active } person
             || await GuarantorChecks.FaultAsync(call, person, loan, number) is not null)
             return null;
-        if ((await GuaranteeLimit.OfAsync(call, person.Id, except: loan.Key)).Free is { } free)
+        if ((await GuaranteeLimit.OfAsync(call, person.Id, loan)).Free is { } free)
             room = free.Currency == room.Currency ? Money.Min(room, free) : Money.Zero(room.Currency);
         return await guarantors.NoteAsync(call.Tenant, person.Id, loan.Key) is { } box
             ? new(box, member.Signed!.PaperHash, room, number)

@@ -44,7 +44,7 @@ internal static class GuaranteeWords
         GuarantorNews.Demanded => T["The guarantor is asked to pay."],
         GuarantorNews.Lapsed => T["The guarantor is no longer asked to pay."],
         GuarantorNews.NewPlan => T["The new schedule waits for this guarantor's signature."],
-        GuarantorNews.Revived => T["A payment was reversed, so the guarantee is in force again."],
+        GuarantorNews.Revived => T["An entry was taken back, so the guarantee is in force again."],
         GuarantorNews.Ended => T["The guarantee has ended."],
         _ => throw new UnreachableException($"{news}"),
     };

@@ -42,6 +42,7 @@ internal static class Undoing
         [
             .. paused,
             new PlanUndone(meta, loan.Key, proposal.By, account.NewPlan!.On, proposal.Reason, after.Outstanding),
+            .. Demanding.Revived(loan, meta),
             .. Correcting.Consequences(loan, after, after.AsOf, meta),
         ];
     }

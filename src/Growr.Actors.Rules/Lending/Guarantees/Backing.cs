@@ -14,8 +14,7 @@ internal static class Backing
     {
         if (account.BackedOn is null)
             return null;
-        var backed = PaymentsOf(account).SelectMany(payment => account.Allocations[payment.Payment].Lines)
-            .Select(line => line.Instalment).ToHashSet();
+        var backed = InstalmentsOf(account);
         var inRow = 0;
         foreach (var row in account.Instalments.Where(row => row.Total.IsPositive && row.DueOn > account.BackedOn))
         {
@@ -26,6 +25,13 @@ internal static class Backing
         }
         return null;
     }
+
+    /// <summary>The numbers of the instalments that have money of a guarantor.</summary>
+    public static HashSet<int> InstalmentsOf(LoanAccount account) =>
+    [
+        .. PaymentsOf(account).SelectMany(payment => account.Allocations[payment.Payment].Lines)
+            .Select(line => line.Instalment),
+    ];
 
     /// <summary>The loan on the day of the last guarantor's payment, had no guarantor paid.</summary>
     public static LoanAccount Without(LoanAccount account) => PaymentsOf(account)

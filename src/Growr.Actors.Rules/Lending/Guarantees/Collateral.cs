@@ -36,6 +36,8 @@ internal sealed record Collateral(CollateralAdded Added)
             null => NotFound,
             CollateralStatus.HandedBack => AlreadyDone<ILoanEvent>(),
             CollateralStatus.Sold => NotPledged,
+            CollateralStatus.Pledged when loan.Status == LoanStatus.Approved => AwaitsPayout,
+            CollateralStatus.Pledged when GuaranteeViews.IsInDebt(loan) => Demanding.OwesGuarantor,
             CollateralStatus.Pledged when loan.Status != LoanStatus.Draft =>
                 Refuse(Codes.IllegalState, "This item still secures the loan. Two admins must release it first."),
             _ => Accept<ILoanEvent>(new CollateralHandedBack(meta, loan.Key, back.Number)),
@@ -48,6 +50,8 @@ internal sealed record Collateral(CollateralAdded Added)
     {
         if (Find(loan, number) is not { } item)
             return NotFound;
+        if (loan.Status == LoanStatus.Approved)
+            return AwaitsPayout;
         if (loan.Account is null)
             return Refuse(Codes.IllegalState, "Collateral can be released or sold only after the payout.");
         var status = item.In(loan).Status;
@@ -56,6 +60,8 @@ internal sealed record Collateral(CollateralAdded Added)
             && proceeds is not null && item.Release is not { Proceeds: null });
         if (!isHeld)
             return NotPledged;
+        if (proceeds is null && GuaranteeViews.IsInDebt(loan))
+            return Demanding.OwesGuarantor;
         return proceeds is null || LoanViews.Of(loan).Payments.Any(payment =>
             payment is { IsReversed: false, IsRefinanced: false, Guarantee: null } && payment.PaymentKey == proceeds)
             ? null
@@ -76,7 +82,9 @@ internal sealed record Collateral(CollateralAdded Added)
         var proceeds = Release?.Proceeds is { } key && loan.Receipts[key].Payment is { IsReversed: false } payment
             ? payment.Amount
             : (Money?)null;
-        var isOwed = loan.Account?.Sum(row => row.Outstanding).IsPositive ?? loan.Status != LoanStatus.Cancelled;
+        var isOwed = loan.Account is { } account
+            ? account.Sum(row => row.Outstanding).IsPositive || GuaranteeViews.IsInDebt(loan)
+            : loan.Status != LoanStatus.Cancelled;
         var status = IsHandedBack ? CollateralStatus.HandedBack
             : proceeds is not null ? CollateralStatus.Sold
             : isOwed && Release is not { Proceeds: null } ? CollateralStatus.Pledged
@@ -106,6 +114,9 @@ internal sealed record Collateral(CollateralAdded Added)
         loan with { Collateral = loan.Collateral.SetItem(number - 1, change(loan.Collateral[number - 1])) };
 
     private static Refusal NotFound => Refuse(Codes.NotFound, "This loan has no such collateral.");
+
+    private static Refusal AwaitsPayout => Refuse(Codes.IllegalState,
+        "The loan was approved with this item. Cancel the loan, or release the item after the payout.");
 
     private static Refusal NotPledged => Refuse(Codes.IllegalState, "This item no longer secures the loan.");
 

@@ -10,8 +10,11 @@ public static class Demanding
     /// <summary>A demand that is unpaid for so long stops the guarantor's own new loans and guarantees.</summary>
     public const int PayWithinDays = 30;
 
-    public static Refusal NotDemanded =>
-        Refuse(Codes.IllegalState, "This guarantor has not been asked to pay.") with { Field = "guarantee" };
+    public static Refusal NothingDue =>
+        Refuse(Codes.IllegalState, "Nothing is due that this guarantor could pay.") with { Field = "guarantee" };
+
+    public static Refusal OwesGuarantor => Refuse(Codes.IllegalState,
+        "The borrower owes money to a guarantor. What we hold for the borrower pays that first.");
 
     /// <summary>Why an amount cannot be a guarantor's payment; null if it can.</summary>
     /// <param name="amount">The payment.</param>
@@ -19,11 +22,11 @@ public static class Demanding
     public static Refusal? AmountFault(Money amount, Money? room)
     {
         if (room is not { } most)
-            return NotDemanded;
+            return NothingDue;
         if (amount.Currency != most.Currency || amount <= most)
             return null;
-        var refusal = Refuse(Codes.LimitExceeded, $"Only {most} is left of what this guarantor has signed for. Give "
-            + $"the rest back, or enter it as the borrower's payment if the guarantor agrees.");
+        var refusal = Refuse(Codes.LimitExceeded, $"This guarantor can pay at most {most}. Give the rest back, or "
+            + $"enter it as the borrower's payment if the guarantor agrees.");
         return refusal with { Field = "amount" };
     }
 
@@ -62,6 +65,13 @@ public static class Demanding
         (numbers ?? []).Distinct()
             .Select(number => new GuaranteeEnded(meta, loan.Key, number, GuaranteeStatus.Released));
 
+    /// <summary>Those whom the present plan has released, unless another guarantor has taken their place.</summary>
+    internal static IEnumerable<ILoanEvent> Revived(Loan loan, EventMeta meta) =>
+        from guarantee in loan.Guarantees
+        where guarantee.ReleasedByPlan == loan.Account!.ScheduleVersion
+            && !loan.Guarantees.Exists(other => other.Named.Replaces == guarantee.Number && other.Base is not null)
+        select new GuaranteeRevived(meta, loan.Key, guarantee.Number);
+
     internal static Refusal? WriteOffFault(Loan loan, int number, Money amount)
     {
         if (Guaranteeing.Find(loan, number) is null)
@@ -82,11 +92,12 @@ public static class Demanding
             yield return new GuaranteeEnded(meta, loan.Key, number, GuaranteeStatus.Released);
     }
 
-    /// <summary>Money that has arrived is taken whatever is due by now, up to what she has signed.</summary>
-    internal static Refusal? PaymentFault(Loan loan, int? number, Money amount) =>
+    /// <summary>After a demand, money that has arrived is taken whatever is due by now, up to what she has signed.
+    /// </summary>
+    internal static Refusal? PaymentFault(Loan loan, int? number, Money amount, DateOnly on) =>
         number is null ? null
         : Guaranteeing.Find(loan, number) is not { } guarantee ? Guaranteeing.NotFound
-        : AmountFault(amount, guarantee.RoomIn(loan));
+        : AmountFault(amount, guarantee.RoomIn(GuaranteeViews.On(loan, on)));
 
     /// <summary>Credit goes to guarantors first, and only the rest to the borrower.</summary>
     internal static Refusal? RefundFault(Loan loan, int? number, Money amount)

@@ -28,8 +28,10 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     /// <summary>The days on which she has learned that the loan is late.</summary>
     public ImmutableList<DateOnly> ToldOn { get; private init; } = [];
 
-    /// <summary>Each has the sum that her payments must reach.</summary>
-    public ImmutableList<(DateOnly On, Money Total)> Demands { get; private init; } = [];
+    public ImmutableList<Demand> Demands { get; private init; } = [];
+
+    /// <summary>The version of the schedule whose proposal has released her; null if none has.</summary>
+    public int? ReleasedByPlan { get; private init; }
     public DateTimeOffset? RevivesUntil { get; private init; }
     public DateTimeOffset? EndedAt { get; private init; }
 
@@ -55,6 +57,11 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     public Money AmountIn(Loan loan) =>
         Liability.Part(Named.Amount, Money.Min(loan.Contract!.Amount, NamedFor), NamedFor);
 
+    /// <summary>Until the approval, the offer can go back up to the loan that she has signed for.</summary>
+    public Money SignedAmountIn(Loan loan) => loan.Status == LoanStatus.Draft && Signature is { Plan: var signed }
+        ? Money.Max(AmountIn(loan), Liability.Part(Named.Amount, Money.Min(signed.LoanAmount, NamedFor), NamedFor))
+        : AmountIn(loan);
+
     public Money PaidIn(Loan loan) =>
         PaymentsIn(loan).Aggregate(Money.Zero(NamedFor.Currency), (sum, payment) => sum + payment.Amount);
 
@@ -62,9 +69,20 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     public Money StakeIn(Loan loan) => PaidIn(loan) - UnearnedRefunds.Of(loan.Account!, Number).Restored;
 
     /// <inheritdoc cref="GuaranteeView.Room"/>
-    public Money? RoomIn(Loan loan) => Demands.IsEmpty || loan.Account is not { } account
-        ? null
-        : Money.Max(account.Zero, AmountIn(loan) - StakeIn(loan)) + UnearnedRefunds.Of(account, Number).Owed;
+    public Money? RoomIn(Loan loan)
+    {
+        if (loan.Account is not { } account)
+            return null;
+        var owedBack = UnearnedRefunds.Of(account, Number).Owed;
+        if (!Demands.IsEmpty)
+            return LeftIn(loan) + owedBack;
+        return VoluntaryIn(loan) + owedBack is { IsPositive: true } room ? room : null;
+    }
+
+    /// <summary>What she can pay unasked: what the loan is due until today, as far as her amount reaches.</summary>
+    public Money VoluntaryIn(Loan loan) => Status == GuaranteeStatus.Running
+        ? Money.Min(LeftIn(loan), GuaranteedDebt.DueOf(loan.Account!))
+        : loan.Account!.Zero;
 
     public IEnumerable<LoanPayment> PaymentsIn(Loan loan) => loan.Receipts.Values.Select(receipt => receipt.Payment)
         .Where(payment => payment.Guarantee == Number && !payment.IsReversed);
@@ -89,6 +107,8 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
         guarantee.Status == GuaranteeStatus.Running
             ? guarantee with { Status = GuaranteeStatus.Signed, Untold = null, AwaitsConfirmation = false }
             : guarantee);
+
+    private Money LeftIn(Loan loan) => Money.Max(loan.Account!.Zero, AmountIn(loan) - StakeIn(loan));
 
     private Guarantee After(IGuaranteeEvent @event, Loan loan) => @event switch
     {
@@ -124,14 +144,19 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             Untold = null,
             ToldOn = Untold!.News is GuarantorNews.Late or GuarantorNews.Demanded ? ToldOn.Add(e.On) : ToldOn,
         },
-        GuaranteeDemanded e =>
-            Telling(GuarantorNews.Demanded, e) with { Demands = Demands.Add((e.On, StakeIn(loan) + e.Amount)) },
+        GuaranteeDemanded e => Telling(GuarantorNews.Demanded, e) with
+        {
+            Demands = Demands.Add(new(e.On, StakeIn(loan) + e.Amount, loan.Account!.WriteOff?.On)),
+        },
         DemandLapsed e => Telling(GuarantorNews.Lapsed, e),
         GuaranteeEnded e => this with
         {
             Status = e.Status,
             AwaitsConfirmation = false,
             EndedAt = e.Meta.At,
+            ReleasedByPlan = e.Status == GuaranteeStatus.Released && loan.Proposal?.Correction?.Guarantee != Number
+                ? loan.Account?.ScheduleVersion
+                : null,
             RevivesUntil = e.Status == GuaranteeStatus.Ended ? e.Meta.At + RevivesWithin : null,
             Untold = e.Status == GuaranteeStatus.Released || (Signature is null && Base is null)
                 || e.Meta.By == Guaranteeing.Guarantor
@@ -140,8 +165,12 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
         },
         GuarantorListed => this with { Status = GuaranteeStatus.Listed, IsOnPaper = true },
         GuarantorLateNoted e => this with { IsLate = e.IsLate },
-        GuaranteeRevived e =>
-            Telling(GuarantorNews.Revived, e) with { Status = GuaranteeStatus.Running, RevivesUntil = null },
+        GuaranteeRevived e => Telling(GuarantorNews.Revived, e) with
+        {
+            Status = GuaranteeStatus.Running,
+            RevivesUntil = null,
+            ReleasedByPlan = null,
+        },
         ClaimEndSigned e => this with { GivenUp = e.Amount },
         ClaimEnded e => this with { ForgivenMinorUnits = ForgivenMinorUnits + e.Amount.MinorUnits, GivenUp = null },
         _ => throw new UnreachableException(@event.GetType().Name),

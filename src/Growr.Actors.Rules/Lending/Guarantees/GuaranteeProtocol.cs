@@ -52,7 +52,7 @@ public enum GuarantorNews
     /// <summary>A new plan needs the guarantor's signature.</summary>
     NewPlan,
 
-    /// <summary>A payment was reversed, so the guarantee runs again.</summary>
+    /// <summary>A payment or a new plan was taken back, so the guarantee runs again.</summary>
     Revived,
 
     /// <summary>The guarantee has ended.</summary>
@@ -252,7 +252,8 @@ public sealed record GuaranteeView(
 
     public bool WasDemanded { get; init; }
 
-    /// <summary>The most that she can still pay by her signature; null before a demand.</summary>
+    /// <summary>The most that is taken from her: what is due, or after a demand all that she has signed for. Null for
+    /// nothing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? Room { get; init; }
 
     /// <inheritdoc cref="GuaranteeCommands.NoteGuarantorLate"/>
@@ -300,5 +301,11 @@ public sealed record GuaranteeFigures(
     /// <summary>The part of `due` that returns a refund, because the guarantor's own payment was reversed.</summary>
     public Money OwedBack { get; init; } = Money.Zero(Amount.Currency);
 
-    public bool IsUnpaidOn(DateOnly day) => DueSince?.AddDays(Demanding.PayWithinDays) <= day;
+    /// <summary>From this day on, the unpaid demand stops the guarantor's own loans; null without one.</summary>
+    public DateOnly? PayBy { get; init; }
+
+    /// <summary>What the guarantor can pay today: `due`, or voluntarily all that the loan is due.</summary>
+    public Money Payable { get; init; } = Money.Zero(Amount.Currency);
+
+    public bool IsUnpaidOn(DateOnly day) => PayBy <= day;
 }

@@ -59,6 +59,9 @@ public static class GuaranteeViews
     /// </summary>
     internal static Money CreditLeft(Loan loan) => loan.Account!.CreditBalance - (ClaimsOf(loan) ?? loan.Account.Zero);
 
+    /// <summary>Whether the borrower still has to pay something for a guarantor.</summary>
+    internal static bool IsInDebt(Loan loan) => loan.Account is not null && (-CreditLeft(loan)).IsPositive;
+
     internal static Loan On(Loan loan, DateOnly? day) =>
         day is null ? loan : loan with { Account = loan.Account?.AdvanceTo(day.Value) };
 
@@ -71,9 +74,8 @@ public static class GuaranteeViews
             return
             [
                 .. from guarantee in loan.Guarantees
-                   let amount = guarantee.AmountIn(loan)
-                   select new GuaranteeFigures(
-                       amount, guarantee.IsBeforePayout ? amount : none, none, none, null, none, none, none),
+                   let exposure = guarantee.IsBeforePayout ? guarantee.SignedAmountIn(loan) : none
+                   select new GuaranteeFigures(guarantee.AmountIn(loan), exposure, none, none, null, none, none, none),
             ];
         var debt = GuaranteedDebt.Of(account);
         var stakes = loan.Guarantees.ConvertAll(guarantee => new Stake(
@@ -84,6 +86,7 @@ public static class GuaranteeViews
         // A meeting gives the borrower time. It holds a new demand back, and takes nothing from one that stands.
         var unexcused = account.Meetings.IsEmpty ? debt : GuaranteedDebt.Of(account with { Meetings = [] });
         var standing = Liability.PartsOf(unexcused.Overdue, stakes);
+        var lateSince = unexcused.BorrowerLateSince(account);
         var exposures = Liability.PartsOf(GuaranteedDebt.PayoffOf(account), stakes);
         var refunds = Liability.RefundsOf(account.CreditBalance, claims);
         return [.. loan.Guarantees.Select(Figures)];
@@ -91,17 +94,18 @@ public static class GuaranteeViews
         GuaranteeFigures Figures(Guarantee guarantee, int at)
         {
             var paid = stakes[at].Paid;
-            // A demand ends with the arrears that it was made for, and is back if the money for them bounces.
-            var unpaid = guarantee.Demands.FindAll(demand => unexcused.LateSince < demand.On && demand.Total > paid);
+            var unpaid = guarantee.Demands.FindAll(demand => demand.Stands(account, lateSince) && demand.Total > paid);
             var due = Money.Min(standing[at], unpaid.Select(demand => demand.Total - paid).Aggregate(none, Money.Max));
             var late = Money.Max(overdue[at], due);
             var unearned = UnearnedRefunds.Of(account, guarantee.Number).Asked;
-            DateOnly? since = due.IsPositive ? unpaid[0].On : unearned.IsPositive ? guarantee.Demands[^1].On : null;
+            var oldest = due.IsPositive ? unpaid[0] : unearned.IsPositive ? guarantee.Demands.LastOrDefault() : null;
             var amount = guarantee.AmountIn(loan);
             var exposure = guarantee.WaitsToReplace ? amount : Money.Max(exposures[at], late) + unearned;
-            return new(amount, exposure, late, due + unearned, since, guarantee.PaidIn(loan), claims[at].Open,
+            return new(amount, exposure, late, due + unearned, oldest?.On, guarantee.PaidIn(loan), claims[at].Open,
                 refunds[at])
             {
+                PayBy = oldest?.PayBy(account),
+                Payable = Money.Max(due, guarantee.VoluntaryIn(loan)) + unearned,
                 Demandable = overdue[at] > due && Demanding.MayAsk(guarantee, debt, account.AsOf) ? overdue[at] : none,
                 Refunded = claims[at].Refunded,
                 OwedBack = unearned,
@@ -120,27 +124,4 @@ public static class GuaranteeViews
             .Aggregate(account.Zero, (sum, refund) => sum + refund.Amount);
         return new(paid, Money.Min(paid, overpaid), refunded);
     }
-}
-
-/// <summary>What guarantors stand for. A refund that is owed again is the borrower's debt alone.</summary>
-/// <param name="Overdue">After a write-off, everything.</param>
-/// <param name="LateSince">The last day on which it was not late; null if it is not.</param>
-/// <param name="DaysLate">After a write-off, at least the days since it was decided.</param>
-internal sealed record GuaranteedDebt(Money Overdue, DateOnly? LateSince, int DaysLate)
-{
-    public static GuaranteedDebt Of(LoanAccount account)
-    {
-        var arrears = Arrears.Of(account, account.AsOf);
-        var payoff = PayoffOf(account);
-        var overdue = account.IsStopped ? payoff : Money.Min(payoff, arrears.Total - arrears.Overdrawn);
-        if (!overdue.IsPositive)
-            return new(overdue, null, 0);
-        if (account.WriteOff is not { } lost)
-            return new(overdue, arrears.OldestUnpaidDueOn, arrears.DaysPastDue);
-        return new(overdue, arrears.OldestUnpaidDueOn < lost.On ? arrears.OldestUnpaidDueOn : lost.On.AddDays(-1),
-            Math.Max(arrears.DaysPastDue, account.AsOf.DayNumber - (lost.DecidedOn ?? lost.On).DayNumber));
-    }
-
-    public static Money PayoffOf(LoanAccount account) =>
-        Money.Max(account.Zero, Payoff.Of(account, account.AsOf) - account.Overdrawn);
 }

@@ -14,13 +14,13 @@ public static class Liability
     {
         var none = Money.Zero(debt.Currency);
         var whole = stakes.Aggregate(debt, (sum, stake) => sum + stake.Paid);
-        var parts = stakes.Select(stake =>
-            Money.Min(stake.Amount, Part(whole, stake.Amount, stake.Base)) - stake.Paid - (stake.PaidBefore ?? none));
-        return
-        [
-            .. Within(debt, [.. parts.Select(part => Money.Max(none, part))])
-                .Select(part => part.Exact().RoundTo(debt.Currency, RoundingMode.Down, CashUnit.Of(debt.Currency))),
-        ];
+        var coin = CashUnit.Of(debt.Currency);
+        var shares = stakes.Select(stake => stake.Amount.IsZero
+            ? Rational.Zero
+            : Money.Min(whole, stake.Base).Exact() * stake.Amount.Exact() / stake.Base.Exact());
+        var parts = Rounded(whole, [.. shares], coin)
+            .Zip(stakes, (share, stake) => Money.Min(stake.Amount, share) - stake.Paid - (stake.PaidBefore ?? none));
+        return Within(debt, [.. parts.Select(part => Money.Max(none, part))], coin);
     }
 
     /// <summary>
@@ -34,15 +34,36 @@ public static class Liability
         var shared = claims.Aggregate(
             credit, (sum, claim) => sum + Money.Min(claim.Refunded, claim.Paid) - claim.Overpaid);
         shared = Money.Min(lent, Money.Max(none, shared));
-        var refunds = claims.Select(claim =>
-            claim.Overpaid + Part(shared, claim.Paid - claim.Overpaid, lent) - claim.Refunded);
-        return Within(credit, [.. refunds.Select(refund => Money.Max(none, refund))]);
+        var refunds = Divided(shared, [.. claims.Select(claim => claim.Paid - claim.Overpaid)], coin: 1)
+            .Zip(claims, (part, claim) => claim.Overpaid + part - claim.Refunded);
+        return Within(credit, [.. refunds.Select(refund => Money.Max(none, refund))], coin: 1);
     }
 
-    private static ImmutableArray<Money> Within(Money most, ImmutableArray<Money> parts)
+    private static ImmutableArray<Money> Within(Money most, ImmutableArray<Money> parts, long coin) =>
+        parts.Aggregate(most, (left, part) => left - part).MinorUnits >= 0 ? parts : Divided(most, parts, coin);
+
+    private static ImmutableArray<Money> Divided(Money whole, ImmutableArray<Money> weights, long coin)
     {
-        var sum = parts.Aggregate(Money.Zero(most.Currency), (total, part) => total + part);
-        return sum <= most ? parts : [.. parts.Select(part => Part(most, part, sum))];
+        var all = weights.Aggregate(Money.Zero(whole.Currency), (sum, weight) => sum + weight);
+        return all.IsZero
+            ? weights
+            : [.. Rounded(whole, [.. weights.Select(weight => whole.Exact() * weight.Exact() / all.Exact())], coin)];
+    }
+
+    /// <summary>Rounds down. If the shares make up the whole, those that lose most by it get the odd coins.</summary>
+    private static Money[] Rounded(Money whole, Rational[] shares, long coin)
+    {
+        var parts = Array.ConvertAll(shares, share => share.RoundTo(whole.Currency, RoundingMode.Down, coin));
+        if (shares.Aggregate(Rational.Zero, (sum, share) => sum + share) != whole.Exact())
+            return parts;
+        var odd = parts.Aggregate(whole, (left, part) => left - part);
+        foreach (var at in Enumerable.Range(0, parts.Length).OrderBy(at => parts[at].Exact() - shares[at]).ToList())
+        {
+            var more = Money.Min(odd, new(coin, whole.Currency));
+            parts[at] += more;
+            odd -= more;
+        }
+        return parts;
     }
 
     internal static Money Part(Money whole, Money share, Money all) => share.IsZero

@@ -21,11 +21,12 @@ public static class Pledging
         var takers = open.Take(known + Guaranteeing.NamedMax - loan.Guarantees.Count).ToList();
         while (takers.MinBy(pledge => pledge.Room.MinorUnits) is { } tightest)
         {
-            var part = PartOf(loan, takers);
-            if (!part.IsPositive)
+            var needed = NeededOf(loan, takers);
+            if (!needed.IsPositive)
                 return AlreadyDone<ILoanEvent>();
-            if (part <= tightest.Room)
-                return Events(loan, takers, part, meta) is [_, ..] events ? Accept(events) : AlreadyDone<ILoanEvent>();
+            var parts = PartsOf(needed, takers, loan.Contract!.Amount);
+            if (parts.TrueForAll(taken => taken.Part.IsPositive && taken.Part <= taken.Pledge.Room))
+                return Events(loan, parts, meta) is [_, ..] events ? Accept(events) : AlreadyDone<ILoanEvent>();
             takers.Remove(tightest);
         }
         return NoRoom;
@@ -38,7 +39,7 @@ public static class Pledging
                 + "them, and note that on the loan.")
             : null;
 
-    private static Money PartOf(Loan loan, List<OfferedPledge> takers)
+    private static Money NeededOf(Loan loan, List<OfferedPledge> takers)
     {
         var amount = loan.Contract!.Amount;
         var asked = loan.Application!.Security!.Cover;
@@ -46,15 +47,33 @@ public static class Pledging
             .Where(other => other.Status == GuaranteeStatus.Signed
                 && !takers.Exists(pledge => pledge.Number == other.Number))
             .Aggregate(asked.IsZero ? Rational.One : asked.Fraction, (left, other) => left - other.CoverOf(amount));
-        var part = amount.Exact() * rest * new Rational(1, takers.Count);
-        return Money.Min(amount, part.RoundTo(amount.Currency, RoundingMode.Up, CashUnit.Of(amount.Currency)));
+        return (amount.Exact() * rest).RoundTo(amount.Currency, RoundingMode.Up, CashUnit.Of(amount.Currency));
     }
 
-    private static ILoanEvent[] Events(Loan loan, List<OfferedPledge> takers, Money part, EventMeta meta)
+    // The odd coins go to the pledges with most room for each such part, so that a group can use all of its pledges.
+    private static List<(OfferedPledge Pledge, Money Part)> PartsOf(
+        Money needed, List<OfferedPledge> takers, Money most)
+    {
+        var coin = CashUnit.Of(needed.Currency);
+        var (coins, odd) = Math.DivRem(needed.MinorUnits / coin, takers.Count);
+        var part = Math.Max(1, coins * coin);
+        var larger = takers.Index()
+            .OrderByDescending(taker => new Rational(
+                taker.Item.Room.MinorUnits, Math.Max(1, taker.Item.Room.MinorUnits / part)))
+            .Take((int)odd).Select(taker => taker.Index).ToList();
+        return
+        [
+            .. from taker in takers.Index()
+               let count = larger.Contains(taker.Index) ? coins + 1 : coins
+               select (taker.Item, Money.Min(most, new(count * coin, needed.Currency))),
+        ];
+    }
+
+    private static ILoanEvent[] Events(Loan loan, List<(OfferedPledge Pledge, Money Part)> parts, EventMeta meta)
     {
         var events = new List<ILoanEvent>();
         var last = loan.Guarantees.Count;
-        foreach (var pledge in takers)
+        foreach (var (pledge, part) in parts)
         {
             if (Guaranteeing.Find(loan, pledge.Number) is { Status: GuaranteeStatus.Signed } known
                 && known.AmountIn(loan) == part)

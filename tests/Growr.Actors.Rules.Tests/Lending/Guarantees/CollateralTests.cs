@@ -26,8 +26,8 @@ public sealed class CollateralTests
     {
         var loan = Draft().By("18000").Agreed();
         Assert.Contains("only until the loan is approved", loan.Refusal(Motorbike(loan)));
-        Assert.Contains("still secures the loan", loan.Refusal(HandBack(loan)));
-        Assert.Contains("only after the payout", loan.Refusal(Release(loan)));
+        Assert.Contains("Cancel the loan", loan.Refusal(HandBack(loan)));
+        Assert.Contains("Cancel the loan", loan.Refusal(Release(loan)));
         Assert.Equal(ToHandBack, StatusOf(loan.Do(new LoanCommands.Cancel(Id, loan.NextId, Admin, "No need"))));
     }
 
@@ -55,6 +55,22 @@ public sealed class CollateralTests
 
         payoff = loan.Pay(loan.Payoff);
         Assert.Equal(HandedBack, StatusOf(loan.Do(HandBack(loan)).Bounce(payoff)));
+    }
+
+    [Fact]
+    public void An_item_stays_pledged_while_the_borrower_owes_a_guarantor_and_its_proceeds_are_hers()
+    {
+        var loan = Running().After(70);
+        loan.Agree(loan.Demand).Pay("3300", 1);
+        loan.Pay(loan.Payoff);
+        Assert.Equal(Pledged, StatusOf(loan));
+        Assert.Contains("owes money to a guarantor", loan.Refusal(HandBack(loan)));
+        Assert.Contains("owes money to a guarantor", loan.Refusal(Release(loan)));
+
+        var cheque = loan.Pay("3300");
+        Assert.Equal(ToHandBack, StatusOf(loan));
+        loan.Agree(Release(loan.Bounce(cheque), loan.Pay("40000")));
+        Assert.Equal((Kesh("3300"), Kesh("36700")), (loan[1].Figures.Refund, loan.View.OwnCredit()));
     }
 
     [Fact]

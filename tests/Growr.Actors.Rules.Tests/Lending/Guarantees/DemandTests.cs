@@ -42,7 +42,7 @@ public sealed class DemandTests
     {
         var loan = Demanded();
         var cheque = loan.Pay("15000", Beth);
-        Assert.Contains("Only 3000.00 KES is left", loan.Refusal(loan.Payment(Kesh("3001"), Beth)));
+        Assert.Contains("at most 3000.00 KES", loan.Refusal(loan.Payment(Kesh("3001"), Beth)));
         loan.Pay("3000", Beth);
         Assert.Equal(Kesh("0"), loan[Beth].Room);
         Assert.Equal(Kesh("15000"), loan.Bounce(cheque)[Beth].Room);

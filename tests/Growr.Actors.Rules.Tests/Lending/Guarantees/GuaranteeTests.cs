@@ -83,10 +83,10 @@ public sealed class GuaranteeTests
     }
 
     [Fact]
-    public void Money_names_a_guarantee_only_after_a_demand()
+    public void Money_names_only_a_guarantee_that_runs_or_was_asked()
     {
         var loan = Late();
-        Assert.Contains("has not been asked", loan.Refusal(loan.Payment(Kesh("100"), Amina)));
+        Assert.Contains("Nothing is due", loan.Agree(loan.Release(Amina)).Refusal(loan.Payment(Kesh("100"), Amina)));
         Assert.Contains("no such guarantee", loan.Refusal(loan.Payment(Kesh("100"), 3)));
     }
 

@@ -126,7 +126,7 @@ public sealed class LiabilityPropertyTests
         var debt = Sum(view.Schedule.Select(line => line.Total()));
         Assert.Equal(debt - view.OutstandingAmount, held + owedBack - view.CreditBalance);
         var promised = Sum(guarantees.Select(guarantee => guarantee.Figures.Refund)) + view.OwnCredit();
-        Assert.InRange((view.CreditBalance - promised).MinorUnits, 0, 10);
+        Assert.Equal(view.CreditBalance, promised);
     }
 
     private static void CheckAccounts(GuaranteedLoan loan, BookingCalendar calendar)

@@ -11,15 +11,38 @@ public sealed class PledgingTests
     private readonly GuaranteedLoan _loan = new(security: new(1, RateE4.FromPercent(100)));
 
     [Theory]
-    [InlineData(0, "8572")]
-    [InlineData(70, "6000")]
-    [InlineData(200, "17143")]
-    public void Seven_pledges_cover_equal_parts_of_what_the_project_asks_or_of_the_whole_loan(int cover, string part)
+    [InlineData(0, 8571, 3)]
+    [InlineData(70, 6000, 0)]
+    [InlineData(200, 17142, 6)]
+    public void Seven_pledges_cover_equal_parts_of_what_the_project_asks_or_of_the_whole_loan(
+        int cover, int part, int oddCoins)
     {
         var loan = new GuaranteedLoan(security: new(1, RateE4.FromPercent(cover)));
         loan.Do(Take(loan, [.. Enumerable.Repeat("20000", 7)]));
-        Assert.Equal(Enumerable.Repeat(Kesh(part), 7), Signed(loan));
+        Assert.Equal(Enumerable.Range(0, 7).Select(at => Kesh($"{part + (at < oddCoins ? 1 : 0)}")), Signed(loan));
         Assert.Null(loan.Security.Shortfall);
+    }
+
+    [Theory]
+    [InlineData(4, 100)]
+    [InlineData(8, 100)]
+    [InlineData(12, 70)]
+    public void A_group_can_borrow_all_that_it_has_pledged(int members, int cover)
+    {
+        var rooms = Enumerable.Repeat(Kesh($"{600 * cover}"), members).ToArray();
+        foreach (var borrower in Enumerable.Range(0, members))
+        {
+            var loan = new GuaranteedLoan(security: new(1, RateE4.FromPercent(cover)));
+            loan.Do(new TakePledges(Id, loan.NextId, Borrower,
+            [
+                .. from member in Enumerable.Range(0, members)
+                   where member != borrower
+                   select new OfferedPledge($"{member}", Hash, rooms[member], Number: null),
+            ]));
+            foreach (var guarantee in loan.Security.Guarantees)
+                rooms[int.Parse(guarantee.Guarantor!, provider: null)] -= guarantee.Figures.Amount;
+        }
+        Assert.All(rooms, room => Assert.True(room.IsZero));
     }
 
     [Fact]

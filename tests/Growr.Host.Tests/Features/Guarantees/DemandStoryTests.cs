@@ -102,7 +102,7 @@ public sealed class DemandStoryTests
         await DemandAsync(house);
         var code = await _lender.DoAsync(new AnnouncePayment(_loan, Kes("2060"), Guarantee: 1));
         var entry = new AddRepayment(_loan, Kes("3001"), PaymentRail.Bank, "AMINA1", Guarantee: 1);
-        Assert.Contains("Only 3000.00 KES is left", (await _lender.RefusalAsync(entry)).Message);
+        Assert.Contains("at most 3000.00 KES", (await _lender.RefusalAsync(entry)).Message);
         await _lender.DoAsync(entry with { Amount = Kes("1000") });
 
         var proof = await house.PayAsync(new { @ref = code.Code, amount = "2060", msisdn = _amina.Phone });

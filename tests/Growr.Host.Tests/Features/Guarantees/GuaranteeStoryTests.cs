@@ -81,8 +81,8 @@ public sealed partial class GuaranteeStoryTests(PhoneHouse house) : IClassFixtur
     private async Task PayCashAsync(LoanKey loan, Member beth)
     {
         var lender = house.Lender;
-        var tooMuch = new RequestPaymentCode(loan, Kes("1237"), Guarantee: 2);
-        Assert.Contains("up to the 1236.00 KES", (await lender.RefusalAsync(tooMuch)).Message);
+        var tooMuch = new RequestPaymentCode(loan, Kes("1801"), Guarantee: 2);
+        Assert.Contains("up to 1800.00 KES", (await lender.RefusalAsync(tooMuch)).Message);
         house.Inbox.Unread(beth.Phone);
         var cash = await lender.DoAsync(tooMuch with { Amount = Kes("1236") });
         await lender.DoAsync(new ConfirmRepayment(cash.Key, await house.Inbox.CodeAsync(beth.Phone)));

@@ -5,6 +5,7 @@ using Growr.Actors.Payments;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Credentials;
+using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Features.Origination;
 using Growr.Features.Payments;

@@ -113,6 +113,8 @@ internal static class GuaranteeMoves
             await PledgeMoves.MeetAsync(play, borrower, guarantors);
         else if (all.All(one => !(one.Figures.DueSince < play.Today)) && play.Dice.Next(16) == 0)
             await TopUpAsync(play, borrower, guarantors);
+        else if (borrower.Number % 2 == 0 && all[0] is { WasDemanded: false, Figures.Paid.IsZero: true } unasked)
+            await HelpAsync(play, borrower, guarantors[0], Math.Floor(unasked.Figures.Payable.Units() / 2));
         for (var turn = 0; turn < TurnsPerVisit && all.Any(one => one.WasDemanded); turn++)
         {
             await CheckAsync();
@@ -123,7 +125,7 @@ internal static class GuaranteeMoves
             else if (guarantee.Figures.OwedBack.IsPositive && play.Dice.Next(3) == 0)
                 await WriteOffRefundAsync(play, borrower, guarantor, guarantee.Figures.OwedBack);
             else if (guarantee.Figures.Due.IsPositive && play.Dice.Next(4) > 0)
-                await PayAsync(play, borrower, guarantor, guarantee.Figures.Due.Units());
+                await PayAsync(play, borrower, guarantor, guarantee.Figures.Due.Units(), play.Dice.Next(2) == 0);
             else if (guarantee.WasDemanded)
                 await TurnAsync(play, borrower, guarantor, guarantee);
         }
@@ -156,9 +158,11 @@ internal static class GuaranteeMoves
         await DecideAsync(play, borrower, loan => new DemandGuarantees(loan, "Does not answer"));
     }
 
-    private static async Task PayAsync(Play play, Borrower borrower, Guarantor guarantor, decimal amount)
+    private static Task HelpAsync(Play play, Borrower borrower, Guarantor guarantor, decimal amount) =>
+        amount > 0 ? PayAsync(play, borrower, guarantor, amount, isCash: true) : Task.CompletedTask;
+
+    private static async Task PayAsync(Play play, Borrower borrower, Guarantor guarantor, decimal amount, bool isCash)
     {
-        var isCash = play.Dice.Next(2) == 0;
         var slip = play.World.Receive(isCash ? borrower.Agent.Bag : Purse.Bank, amount, play.Today);
         play.Tell($"Guarantor {guarantor.Number} pays {amount:N2} for {borrower.Name}.");
         guarantor.Paid += amount;

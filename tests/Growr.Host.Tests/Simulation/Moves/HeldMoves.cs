@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
+using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 

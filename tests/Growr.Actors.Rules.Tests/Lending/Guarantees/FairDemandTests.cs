@@ -1,0 +1,147 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using static Growr.Actors.Lending.LoanCommands;
+using static Growr.Actors.Tests.Lending.GuaranteedLoan;
+using static Growr.Actors.Tests.Lending.LoanStories;
+
+namespace Growr.Actors.Tests.Lending;
+
+/// <summary>Neither the money of other guarantors nor a correction changes what one of them owes.</summary>
+public sealed class FairDemandTests
+{
+    private const int Carol = 3;
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Carols_demand_keeps_its_day_when_the_others_pay(bool isAskedAgain)
+    {
+        var loan = ThreeAreAsked();
+        var askedOn = loan.Today;
+        loan.After(27);
+        if (isAskedAgain)
+            loan.Agree(loan.Demand);
+        loan.After(6).Pay("6601", Amina);
+        loan.Pay("6601", Beth);
+
+        var carol = loan[Carol].Figures;
+        Assert.Equal((askedOn, Kesh(isAskedAgain ? "3301" : "2200")), (carol.DueSince, carol.Due));
+        Assert.True(carol.IsUnpaidOn(loan.Today));
+    }
+
+    [Fact]
+    public void Her_demand_keeps_its_day_when_the_others_pay_after_a_write_off()
+    {
+        var loan = ThreeAreAsked();
+        var askedOn = loan.Today;
+        loan.After(5).Agree(WriteOff(loan)).After(20).Agree(loan.Demand).Pay("24000", Amina);
+        Assert.Equal(askedOn, loan[Carol].Figures.DueSince);
+    }
+
+    [Fact]
+    public void A_demand_does_not_come_back_once_nothing_was_late()
+    {
+        var loan = Demanded();
+        loan.Pay("16503", Amina);
+        Assert.Equal((Kesh("0"), null), (loan.After(40)[Beth].Figures.Due, loan[Beth].Figures.DueSince));
+    }
+
+    [Fact]
+    public void Guarantors_of_the_whole_loan_are_asked_for_all_that_is_late()
+    {
+        var loan = new GuaranteedLoan().By("30000").By("30000").Agreed().PaidOut().Until(new(2026, 4, 20));
+        loan.Agree(loan.Demand);
+        Assert.Equal((Kesh("8252"), Kesh("8251")), (loan[Amina].Figures.Due, loan[Beth].Figures.Due));
+        loan.Pay("8251", Beth);
+        loan.Pay(loan[Amina].Figures.Due, Amina);
+        Assert.Equal(0, loan.View.DaysPastDue);
+    }
+
+    [Fact]
+    public void The_parts_of_a_covered_debt_and_of_a_refund_add_up() => Worlds.Play(500, seed =>
+    {
+        var random = new Random(seed);
+        var amounts = Enumerable.Range(0, random.Next(1, 8)).Select(_ => Kesh($"{random.Next(1, 60_000)}")).ToList();
+        var all = Sum(amounts);
+        var debt = all with { MinorUnits = random.NextInt64(all.MinorUnits) };
+        var stakes = amounts.ConvertAll(amount => new Stake(amount, all, Kesh("0")));
+        var parts = Liability.PartsOf(debt, stakes);
+        Assert.Equal(debt, Sum(parts));
+        Assert.All(parts.Zip(amounts), part => Assert.True(part.First <= part.Second));
+
+        var paid = Money.Min(amounts[0], debt);
+        stakes[0] = stakes[0] with { Paid = paid };
+        Assert.Equal(debt - paid, Sum(Liability.PartsOf(debt - paid, stakes)));
+
+        var claims = amounts.ConvertAll(amount => new Recourse(amount, Kesh("0"), Kesh("0")));
+        Assert.Equal(debt, Sum(Liability.RefundsOf(debt, claims)));
+    });
+
+    [Fact]
+    public void A_guarantor_can_pay_what_is_due_without_a_demand_and_has_a_claim()
+    {
+        var loan = Running().Until(new(2026, 2, 14));
+        Assert.Contains("Nothing is due", loan.Refusal(loan.Payment(Kesh("100"), Amina)));
+        Assert.Contains("at most 5501.00 KES", loan.After(1).Refusal(loan.Payment(Kesh("5502"), Amina)));
+        var cheque = loan.Pay("5501", Amina);
+        Assert.Equal((Kesh("5501"), 0), (loan[Amina].Figures.Claim, loan.After(3).View.DaysPastDue));
+
+        loan.Pay(loan.Payoff + Kesh("5501"));
+        loan.Do(loan.Refund(Kesh("5501"), Amina)).Bounce(cheque);
+        Assert.Equal(Kesh("5501"), loan[Amina].Figures.OwedBack);
+        loan.Pay("5501", Amina);
+        Assert.Equal(Kesh("0"), loan[Amina].Figures.Due);
+    }
+
+    [Fact]
+    public void Undoing_a_plan_revives_the_guarantors_whom_it_has_released_and_no_other()
+    {
+        var loan = ThreeAreAsked();
+        var cheaper = Declining with { InterestRate = RateE4.Zero };
+        loan.Agree(loan.Release(Carol)).Agree(loan.Story.Plan(cheaper, 24) with { Released = [Amina, Beth] });
+        loan.Agree(loan.Story.Correct(new(CorrectionKind.UndoPlan), loan.Today));
+        Assert.Equal([GuaranteeStatus.Running, GuaranteeStatus.Running, GuaranteeStatus.Released],
+            loan.Security.Guarantees.Select(guarantee => guarantee.Status));
+        Assert.Equal((Kesh("4400"), GuarantorNews.Revived), (loan[Amina].Figures.Due, loan[Amina].Untold?.News));
+    }
+
+    [Fact]
+    public void A_demand_for_a_write_off_goes_with_that_write_off()
+    {
+        var loan = ThreeAreAsked();
+        loan.Agree(WriteOff(loan)).Agree(loan.Demand);
+        Assert.Equal(Kesh("12000"), loan[Carol].Figures.Due);
+        loan.Agree(loan.Story.Correct(new(CorrectionKind.UndoWriteOff), loan.Today));
+        Assert.Equal(Kesh("2200"), loan.After(61)[Carol].Figures.Due);
+    }
+
+    [Fact]
+    public void Paused_days_do_not_count_among_her_thirty()
+    {
+        var loan = ThreeAreAsked();
+        var pause = new LoanCorrection(CorrectionKind.Pause) { FromOn = new(2026, 2, 15), UntilOn = new(2026, 7, 1) };
+        var carol = loan.Agree(loan.Story.Correct(pause, loan.Today))[Carol].Figures;
+        Assert.Equal((false, true), (carol.IsUnpaidOn(new(2026, 7, 30)), carol.IsUnpaidOn(new(2026, 7, 31))));
+    }
+
+    [Fact]
+    public void After_a_lower_offer_she_stands_for_what_she_has_signed_until_the_approval()
+    {
+        var loan = Signed();
+        loan.Do(loan.Approval with { Amount = Kesh("30000"), Tally = new(2, [Admin]) });
+        Assert.Equal((Kesh("15000"), Kesh("30000")), (loan[Amina].Figures.Amount, loan[Amina].Figures.Exposure));
+        Assert.Equal(Kesh("15000"), loan.Agreed()[Amina].Figures.Exposure);
+    }
+
+    /// <summary>Two instalments are missed: 4,401 for Amina and for Beth, and 2,200 for Carol.</summary>
+    private static GuaranteedLoan ThreeAreAsked()
+    {
+        var loan = new GuaranteedLoan().By("24000").By("24000").By("12000").Agreed().PaidOut().Until(new(2026, 3, 20));
+        return loan.Agree(loan.Demand).Tell();
+    }
+
+    private static ProposeWriteOff WriteOff(GuaranteedLoan loan) =>
+        new(Id, loan.NextId, Admin, loan.Today, "gone") { IsEarly = true };
+
+    private static Money Sum(IEnumerable<Money> amounts) => amounts.Aggregate(Kesh("0"), (sum, amount) => sum + amount);
+}

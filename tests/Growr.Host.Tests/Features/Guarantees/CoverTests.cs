@@ -1,0 +1,252 @@
+using Growr.Actors.Accounting;
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Projects;
+using Growr.Features.Accounts;
+using Growr.Features.Funding;
+using Growr.Features.Guarantees;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Projects;
+using Growr.Features.Reports;
+using Growr.Host.Tests.Features.Documents;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Payments;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Web.Portals;
+using static Growr.Host.Tests.Support.Lender;
+
+namespace Growr.Host.Tests.Features.Guarantees;
+
+/// <summary>Which guarantees count when money leaves, and whose the money of a guarantee is.</summary>
+public sealed class CoverTests : IAsyncLifetime
+{
+    private PortalNode _node = null!;
+    private Lender _lender = null!;
+    private Member _halima = null!, _amina = null!;
+
+    public async ValueTask InitializeAsync()
+    {
+        _node = await PortalNode.StartAsync(clock: new TestClock());
+        _lender = await (await FoundAsync(_node.Api.Gate, hasProject: false)).WithGuaranteesAsync();
+        _halima = await _lender.BorrowerAsync();
+        _amina = await _lender.BorrowerAsync("Amina Yusuf");
+    }
+
+    public ValueTask DisposeAsync() => _node.DisposeAsync();
+
+    [Fact]
+    public async Task A_guarantor_who_defaults_after_her_signature_does_not_count()
+    {
+        await _lender.LendAsync(_amina, await _lender.ProjectAsync("Plain"));
+        await _node.PassAsync(31 + 86);
+        var loan = await _lender.DraftAsync(_halima);
+        await _lender.GuaranteeAsync(loan, _amina);
+        Assert.Null((await SecurityAsync(loan)).Shortfall);
+        Assert.Equal(86, (await SecurityAsync(loan)).Guarantees[0].OwnDaysPastDue);
+        var borrowers = await _lender.AskAsync(new GetLoanSecurity(loan), _halima.Caller);
+        Assert.Null(borrowers!.Guarantees[0].OwnDaysPastDue);
+
+        await AgreeAsync(loan);
+        await _node.PassAsync(6);
+
+        var refusal = await _lender.RefusalAsync(new AddDisbursement(loan));
+        Assert.Contains("Guarantor 1 can no longer", refusal.Message);
+        Assert.Equal(refusal.Message, (await SecurityAsync(loan)).Shortfall!.Message);
+        await _lender.DoAsync(new WithdrawGuarantee(loan, 1));
+        await _lender.GuaranteeAsync(loan, await _lender.BorrowerAsync("Beth Akinyi"));
+        await _lender.DoAsync(new AddDisbursement(loan));
+    }
+
+    [Fact]
+    public async Task No_loan_is_approved_on_a_guarantor_who_is_blocked()
+    {
+        var loan = await _lender.DraftAsync(_halima);
+        await _lender.GuaranteeAsync(loan, _amina);
+        await _lender.DoAsync(new BlockUser(_amina.Id, "Her phone was stolen."));
+
+        Assert.Contains("Guarantor 1 can no longer", (await _lender.RefusalAsync(new ApproveLoan(loan))).Message);
+    }
+
+    [Fact]
+    public async Task No_payout_is_ordered_or_sent_while_a_guarantor_is_blocked()
+    {
+        var loan = await _lender.DraftAsync(_halima);
+        await _lender.GuaranteeAsync(loan, _amina);
+        await AgreeAsync(loan);
+        var payout = await _lender.DoAsync(new AddDisbursement(loan));
+
+        await _lender.DoAsync(new BlockUser(_amina.Id, "Her phone was stolen."));
+
+        Assert.Contains("Guarantor 1 can no longer", (await _lender.AskAsync(new CheckPayment(payout.Key))).Obstacle);
+        await _lender.DoAsync(new FailPayment(payout.Key, "Not sent"));
+        Assert.Contains("Guarantor 1 can no longer", (await _lender.RefusalAsync(new AddDisbursement(loan))).Message);
+    }
+
+    [Fact]
+    public async Task Land_titles_whose_numbers_are_divided_differently_are_two_items()
+    {
+        var item = new AddCollateral(await _lender.DraftAsync(_halima), CollateralKind.Land, "Nyeri/Gatitu/1/23",
+            Kes("90000"), _node.Clock.Today, RateE4.FromPercent(50));
+        await _lender.DoAsync(item);
+        item = item with { LoanKey = await _lender.DraftAsync(_amina) };
+
+        var same = await _lender.RefusalAsync(item with { Identifier = "nyeri gatitu 123" });
+        Assert.Equal(Codes.Duplicate, same.Code);
+        await _lender.DoAsync(item with { Identifier = "Nyeri/Gatitu/12/3" });
+    }
+
+    [Fact]
+    public async Task Her_limit_leaves_out_the_loan_that_a_top_up_settles()
+    {
+        await _lender.DoAsync(new SetGuaranteeLimit(Kes("4500")));
+        await _lender.GuaranteedAsync(_halima, _amina);
+        await _node.PassAsync(5);
+        var topUp = await _lender.ApplyAsync(_halima, _lender.Project, "8000", isTopUp: true);
+
+        var signed = await _lender.GuaranteeAsync(topUp.Key, _amina, "4000");
+
+        Assert.Equal(GuaranteeStatus.Signed, signed.Status);
+    }
+
+    [Fact]
+    public async Task Nothing_goes_back_to_a_borrower_who_owes_the_guarantor_of_another_loan()
+    {
+        var other = await _lender.LendAsync(_halima, await _lender.ProjectAsync("Plain"));
+        var loan = await _lender.GuaranteedAsync(_halima, _amina);
+        await _lender.PayOffAsync(other, more: "500");
+        await _lender.DemandAsync(loan, _node);
+        await _lender.DoAsync(new AddRepayment(loan, Kes("300"), PaymentRail.Bank, "QK1234", Guarantee: 1));
+        await _lender.PayOffAsync(loan);
+
+        var refund = new AddReturn(other, PaymentDirection.Refund, Kes("200"));
+        Assert.Contains("owes money to a guarantor", (await _lender.RefusalAsync(refund)).Message);
+        await _lender.DoAsync(new MoveToLoan(loan, Kes("300"), FromLoanKey: other));
+
+        Assert.Equal(Kes("300"), (await _lender.FiguresAsync(loan)).Refund);
+        await _lender.DoAsync(refund);
+    }
+
+    [Fact]
+    public async Task Her_refund_repays_her_own_loan_and_no_other()
+    {
+        var plain = await _lender.ProjectAsync("Plain");
+        var loan = await _lender.GuaranteedAsync(_halima, _amina);
+        await _lender.DemandAsync(loan, _node);
+        await _lender.DoAsync(new AddRepayment(loan, Kes("300"), PaymentRail.Bank, "QK1234", Guarantee: 1));
+        await _lender.PayOffAsync(loan, more: "300");
+        var own = await _lender.LendAsync(_amina, plain);
+        var strangers = await _lender.LendAsync(await _lender.BorrowerAsync("Beth Akinyi"), plain);
+
+        var move = new MoveToLoan(own, Kes("300"), FromLoanKey: loan);
+        Assert.Equal(Codes.Validation, (await _lender.RefusalAsync(move with { LoanKey = strangers })).Code);
+        Assert.Equal(Codes.LimitExceeded, (await _lender.RefusalAsync(move with { Amount = Kes("301") })).Code);
+        await _lender.DoAsync(move);
+
+        Assert.Equal(Kes("300"), (await _lender.LoanAsync(own)).RepaidAmount);
+        Assert.Equal(Kes("0"), (await _lender.FiguresAsync(loan)).Claim);
+    }
+
+    [Fact]
+    public async Task Her_savings_pay_a_late_instalment_as_hers_without_a_demand()
+    {
+        var loan = await _lender.GuaranteedAsync(_halima, _amina);
+        var savings = await _lender.DoAsync(new ProposeManualEntry(
+            CashEntryKind.Held, PaymentRail.Bank, Kes("20000"), "FT77", _node.Clock.Today, HeldFor: HeldFor.Savings));
+        await _lender.DoAsync(new ConfirmCashEntry(savings.Key), _lender.SecondAdmin);
+        var move = new MoveToLoan(loan, Kes("3000"), savings.Key, Guarantee: 1);
+        Assert.Equal(Codes.IllegalState, (await _lender.RefusalAsync(move)).Code);
+        await _node.PassAsync(34);
+        Assert.Equal(Codes.LimitExceeded, (await _lender.RefusalAsync(move)).Code);
+        var due = (await _lender.FiguresAsync(loan)).Payable;
+
+        var scene = await new Scene(new(), _node, _lender).OpenAsync();
+        var page = $"office/money/book/{savings.Key}?search=Halima";
+        (await (await scene.BrowserAsync()).GetAsync(page)).Says("paid by the guarantor Amina Yusuf");
+        await scene.SendAsync(scene.Admin, page, "move",
+            $"loanKey={loan} 1", $"amount={due.ToDecimalString()}", $"valueDate={scene.Today:O}");
+        var waiting = (await _lender.AskAsync(new ListPayments(Waiting: true))).Items().Single();
+        await _lender.DoAsync(new ConfirmRepayment(waiting.Key, Proof: "FT77"), _lender.SecondAdmin);
+
+        Assert.Equal((due, 0), ((await _lender.FiguresAsync(loan)).Claim, (await _lender.LoanAsync(loan)).DaysPastDue));
+    }
+
+    [Fact]
+    public async Task A_deposit_pays_her_claim_before_the_rest_goes_back()
+    {
+        var like = (await _lender.AskAsync(new GetProject(_lender.Project)))!.Offer;
+        _lender.Project = (await _lender.DoAsync(new CreateProject(like with
+        {
+            Name = "Community",
+            DebtSharing = DebtSharing.Community,
+            LoanTerms = like.LoanTerms with { RiskDepositRate = RateE4.FromPercent(10) },
+        }))).Key;
+        var own = OwnSource.For(like);
+        await _lender.DoAsync(new AddProjectFunding(_lender.Project, own));
+        await _lender.DoAsync(new ActivateProject(_lender.Project));
+        await _lender.DoAsync(new Fund(_lender.Project,
+            new() { SourceId = own.Id, Amount = Kes("9000"), Proof = "OWN123", ValueDate = _node.Clock.Today }));
+        var loan = await _lender.GuaranteedAsync(_halima, _amina);
+        await _node.PassAsync(34);
+        await _lender.DoAsync(new AddRepayment(loan, Kes("400"), PaymentRail.Bank, "QK1234", Guarantee: 1));
+        await _lender.PayOffAsync(loan);
+        var move = new MoveToLoan(loan, Kes("400"), FromLoanKey: loan, IsDeposit: true);
+        Assert.Contains("Close the project", (await _lender.RefusalAsync(move)).Message);
+        await _lender.DoAsync(new CloseProject(_lender.Project, "All is repaid"));
+
+        var rest = new AddReturn(loan, PaymentDirection.DepositReturn, Kes("200"));
+        Assert.Contains("owes money to a guarantor", (await _lender.RefusalAsync(rest)).Message);
+        var scene = await new Scene(new(), _node, _lender).OpenAsync();
+        await scene.SendAsync(scene.Admin, $"office/loans/{loan}", "returnDeposit");
+
+        Assert.Equal(Kes("400"), (await _lender.FiguresAsync(loan)).Refund);
+        Assert.Equal(Kes("-200"), await _lender.BalanceAsync(LedgerAccount.Deposits));
+        await _lender.DoAsync(rest);
+    }
+
+    [Fact]
+    public async Task The_statement_of_account_says_whose_each_payment_was_in_the_order_of_entry()
+    {
+        _lender.Project = await _lender.ProjectAsync("Charged", terms => terms with
+        {
+            CurrencyMultiple = 100,
+            DisbursementFeeRate = RateE4.FromPercent(2),
+            Charges = [ChargeTests.Tax, ChargeTests.Premium with { IsRefundable = false }],
+            Penalty = new() { LateFee = Kes("200"), BounceFee = Kes("300") },
+        }, security: new(1, RateE4.FromPercent(50)));
+        var loan = await _lender.GuaranteedAsync(_halima, _amina);
+        await _node.PassAsync(31);
+        var cheque = await _lender.DoAsync(new AddRepayment(loan, Kes("2000"), PaymentRail.Bank, "000977"));
+        await _node.PassAsync(5);
+        await _lender.ReverseAsync(cheque.Key, enteredWrongly: false);
+        await _lender.AgreeAsync(new ChargeBounceFee(loan, cheque.Key, "No funds"));
+        var typo = await _lender.DoAsync(new AddRepayment(loan, Kes("777"), PaymentRail.Bank, "TYPO12"));
+        await _lender.ReverseAsync(typo.Key, enteredWrongly: true);
+        await _lender.DoAsync(new AddRepayment(loan, Kes("2500"), PaymentRail.Bank, "QK1234", Guarantee: 1));
+        await _lender.PayOffAsync(loan, more: "2500");
+        var refund = await _lender.DoAsync(
+            new AddReturn(loan, PaymentDirection.Refund, Kes("2500"), Guarantee: 1, IsTransfer: true));
+        await _lender.DoAsync(new ConfirmReturn(refund.Key, Proof: "BACK99"), _lender.SecondAdmin);
+
+        var paper = (await _lender.AskAsync(new GetAccountStatement(loan), _halima.Caller))!;
+        var text = DocumentSamples.TextOf(new(paper.Title, Convert.FromBase64String(paper.Content)));
+
+        Assert.Contains("A fee of KES 120.00 was deducted", text);
+        Assert.Matches(@"Payout .* Repayment .* Late charge 200\.00 .* that bounced .* Bounce fee 300\.00 "
+            + ".* Paid by a guarantor .* Repayment .* Paid back to a guarantor", text);
+        Assert.DoesNotContain("777.00", text);
+    }
+
+    private async Task AgreeAsync(LoanKey loan)
+    {
+        await _lender.DoAsync(new ApproveLoan(loan));
+        var agreement = await _lender.AskAsync(new GetLoanAgreement(loan), _halima.Caller);
+        await _lender.DoAsync(new SignLoan(loan, agreement!.Hash, Pin), _halima.Caller);
+    }
+
+    private async Task<LoanSecurity> SecurityAsync(LoanKey loan) =>
+        (await _lender.AskAsync(new GetLoanSecurity(loan)))!;
+}
