@@ -7,6 +7,7 @@ namespace Growr.Features.Documents;
 internal enum MovementKind
 {
     Opening, Payout, Repayment, LateCharge, CashBack, DepositReturn, Refund, Lowered, Waived, Recounted,
+    Bounce, BounceFee, GuarantorPayment, GuarantorRefund,
 }
 
 /// <summary>Something that changed what a borrower owes or has.</summary>
@@ -19,6 +20,9 @@ internal sealed record AccountMovement(DateOnly On, MovementKind Kind, Money Amo
     /// <summary>The number of its receipt; null if no money moved.</summary>
     public string? Receipt { get; init; }
 
+    /// <summary>Its place among the loan's events, which orders one day. Late charges come first.</summary>
+    public int Order { get; init; }
+
     /// <summary>Of a payment, what went to the money that was borrowed.</summary>
     public Money? Principal { get; init; }
     public Money? Interest { get; init; }
@@ -26,14 +30,17 @@ internal sealed record AccountMovement(DateOnly On, MovementKind Kind, Money Amo
     /// <summary>Fees, and what being late cost.</summary>
     public Money? Charges { get; init; }
 
-    /// <summary>Deposit and credit, which stay the borrower's.</summary>
+    /// <summary>Deposit and credit, which are not the lender's.</summary>
     public Money? Other { get; init; }
 
     /// <summary>
     /// What being late has cost as the loan counts it now, one line for each instalment, from its first late day on.
+    /// The schedule counts bounce fees among these, so they are taken out, and get their own lines.
     /// </summary>
-    public static IEnumerable<AccountMovement> LateCharges(LoanView loan, DateOnly today)
+    public static IEnumerable<AccountMovement> LateCharges(
+        LoanView loan, DateOnly today, params IEnumerable<AccountMovement> bounceFees)
     {
+        var fees = new Queue<AccountMovement>(bounceFees);
         // Those from before an import are in its first line.
         var known = loan.Opening?.Penalty ?? Money.Zero(loan.ContractAmount.Currency);
         foreach (var line in loan.Schedule)
@@ -42,21 +49,29 @@ internal sealed record AccountMovement(DateOnly On, MovementKind Kind, Money Amo
             known -= before;
             DateOnly[] days = [line.Due.AddDays(1), line.SettledOn ?? today];
             var on = days.Min() < loan.Opening?.On ? loan.Opening!.On : days.Min();
-            if (line.Penalty - before is { IsPositive: true } cost)
+            var cost = line.Penalty - before;
+            while (fees.TryPeek(out var fee) && !(line.SettledOn < fee.On) && fee.Amount <= cost)
+            {
+                cost -= fee.Amount;
+                yield return fees.Dequeue();
+            }
+            if (cost.IsPositive)
                 yield return new AccountMovement(on, MovementKind.LateCharge, cost, cost) { Charges = cost };
         }
     }
 
     /// <summary>A payment; null for one that never counted.</summary>
-    public static AccountMovement? Of(LedgerPayment payment)
+    public static AccountMovement? Of(LedgerPayment payment, bool isGuarantors = false)
     {
         var none = Money.Zero(payment.Amount.Currency);
         var split = payment.Split;
         if (payment.Status != PaymentStatus.Confirmed)
             return null;
+        var paid = isGuarantors ? MovementKind.GuarantorPayment : MovementKind.Repayment;
+        var refund = isGuarantors ? MovementKind.GuarantorRefund : MovementKind.Refund;
         return payment.Direction switch
         {
-            PaymentDirection.Repayment => new(payment.On, MovementKind.Repayment, payment.Amount, -split.Allocated)
+            PaymentDirection.Repayment => new(payment.On, paid, payment.Amount, -split.Allocated)
             {
                 Principal = split.Principal,
                 Interest = split.Interest,
@@ -65,7 +80,7 @@ internal sealed record AccountMovement(DateOnly On, MovementKind Kind, Money Amo
             },
             PaymentDirection.CashBack => new(payment.On, MovementKind.CashBack, payment.Amount, none),
             PaymentDirection.DepositReturn => new(payment.On, MovementKind.DepositReturn, payment.Amount, none),
-            PaymentDirection.Refund => new(payment.On, MovementKind.Refund, payment.Amount, none),
+            PaymentDirection.Refund => new(payment.On, refund, payment.Amount, none),
             _ => null,
         };
     }

@@ -64,6 +64,10 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
             yield return words["Written off on {0}", on];
         if (loan.Lowered is { } lowered)
             yield return words["We have lowered your debt by {0}: it was more than your agreement allows.", lowered];
+        if (loan is { DisbursementFee.IsPositive: true, Disbursement: not null, Opening: null })
+            yield return loan.Terms.FeeMode == FeeMode.Deduct
+                ? words["A fee of {0} was deducted from the payout.", loan.DisbursementFee]
+                : words["A fee of {0} is part of the total to repay.", loan.DisbursementFee];
         if (loan is { Charges: { } charges, Disbursement: not null })
             yield return words["{0} of tax and {1} for insurance were deducted from the payout.",
                 charges.SumOf(loan.ContractAmount.Currency, ChargeKind.Tax),
@@ -103,12 +107,14 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
         string[] head =
         [
             words["Day and receipt"], words["Amount"], words["Principal"], words["Interest"], words["Fees"],
-            words["Kept for you"], words["Total to repay"],
+            words["Kept"], words["Total to repay"],
         ];
         pdf.Figures(head, rows, hasTotal: false);
         pdf.Paragraph(words["The total to repay includes the agreed interest and fees. Fees include late charges."]);
         if (Movements.Any(movement => movement.Other?.IsPositive == true))
-            pdf.Paragraph(words["Money that we keep for you is a deposit, or more than was owed."]);
+            pdf.Paragraph(Movements.Any(movement => movement.Kind == MovementKind.GuarantorPayment)
+                ? words["Money that we keep goes to your guarantors first. The rest is yours."]
+                : words["Money that we keep for you is a deposit, or more than was owed."]);
         if (!recounted.IsZero)
             pdf.Paragraph(words["Interest is recounted after an early or late payment, a new plan or a write-off."]);
     }
@@ -131,6 +137,10 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
         MovementKind.CashBack => words["Cash back"],
         MovementKind.DepositReturn => words["Deposit return"],
         MovementKind.Refund => words["Refund"],
+        MovementKind.Bounce => words["Payment that bounced"],
+        MovementKind.BounceFee => words["Bounce fee"],
+        MovementKind.GuarantorPayment => words["Paid by a guarantor"],
+        MovementKind.GuarantorRefund => words["Paid back to a guarantor"],
         MovementKind.Lowered => words["Lowered"],
         MovementKind.Waived => words["Waived"],
         _ => words["Recounted"],

@@ -1,6 +1,9 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
+using Growr.Actors.Accounting;
 using Growr.Actors.Books;
 using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 using Growr.Features.Accounting;
 using Growr.Features.Core.Wording;
 using Growr.Features.Documents;
@@ -21,12 +24,9 @@ internal static class AccountStatements
         var (books, lender) = (call.Books, call.Organization);
         await books.CaughtUpAsync();
         var events = books.Read("loans").Rows(BookKeys.LoanEvents(loan.Key)).Select(row => row.Value).ToList();
-        var payments =
-            from row in books.Read("payments").Rows(BookKeys.PaymentsOf(loan.Key))
-            let payment = LedgerRows.PaymentOf(row.Value)
-            let movement = AccountMovement.Of(payment)
-            where movement is not null
-            select movement with { Receipt = ShortNumber.Of(payment.Key.Value) };
+        var payments = new List<AccountMovement>();
+        foreach (var row in books.Read("payments").Rows(BookKeys.PaymentsOf(loan.Key)).ToList())
+            payments.AddRange(await MovementsAsync(call, loan, LedgerRows.PaymentOf(row.Value), events));
         var movements = new List<AccountMovement>();
         var topUp = loan.Disbursement is null
             ? null
@@ -54,9 +54,9 @@ internal static class AccountStatements
             });
         }
         var today = await call.Node.TodayAsync(lender.Id);
-        movements.AddRange([.. AccountMovement.LateCharges(loan, today), .. payments]);
+        movements.AddRange([.. AccountMovement.LateCharges(loan, today, BounceFees(loan, events)), .. payments]);
         if (loan.Disbursement is not null)
-            movements.AddRange(Reductions(loan, events));
+            movements.AddRange(Reductions(loan, events).Select(movement => movement with { Order = events.Count }));
         var project = await call.Node.Projects.Find(lender.Id, loan.ProjectKey);
         var borrower = await call.Get<LoanLookup>().BorrowerOfAsync(lender.Id, loan);
         var shown = await call.Get<FundedLoans>().WithDepositLeftAsync(loan);
@@ -67,9 +67,49 @@ internal static class AccountStatements
             LoanNumber = await call.Get<BorrowerTexts>().NumberAsync(loan),
             Project = project!.Offer.Name,
             Settled = topUp is null ? null : (topUp.Payoff, topUp.EarlierNumber, topUp.Rest),
-            Movements = [.. movements.OrderBy(movement => movement.On)],
+            Movements = [.. movements.OrderBy(movement => movement.On).ThenBy(movement => movement.Order)],
         }.Write(call.Now);
     }
+
+    /// <summary>A payment that bounced has two lines. One that was entered wrongly has none.</summary>
+    private static async Task<AccountMovement[]> MovementsAsync(
+        Call call, LoanView loan, LedgerPayment payment, List<JsonObject> events)
+    {
+        var hasBounced = payment.Status == PaymentStatus.Reversed
+            && ChargeBounceFee.HasBounced(await call.Node.Payments.Find(call.Tenant, payment.Key));
+        var isGuarantors = loan.Payments.Any(paid => paid.PaymentKey == payment.Key && paid.Guarantee is not null)
+            || loan.Returns.Any(back => back.PaymentKey == payment.Key && back.Guarantee is not null);
+        var counted = hasBounced
+            ? payment with { Status = PaymentStatus.Confirmed, Split = PaymentSplit.None(payment.Amount.Currency) }
+            : payment;
+        if (AccountMovement.Of(counted, isGuarantors) is not { } movement)
+            return [];
+        movement = movement with { Receipt = ShortNumber.Of(payment.Key.Value), Order = events.FindIndex(IsAboutIt) };
+        if (!hasBounced)
+            return [movement];
+        var last = events.FindLastIndex(row => row.Text("type") == "REVERSAL" && IsAboutIt(row));
+        var reversal = events[last]["data"]!.AsObject();
+        var dayOf = await call.Node.Dates.DaysOfAsync(call.Organization);
+        var enteredAt = DateTimeOffset.Parse(events[last].Text("at"), CultureInfo.InvariantCulture);
+        var on = reversal["on"] is null ? dayOf(enteredAt) : reversal.Day("on");
+        return
+        [
+            movement with { Change = -payment.Amount },
+            movement with { On = on, Kind = MovementKind.Bounce, Change = payment.Amount, Order = last },
+        ];
+
+        bool IsAboutIt(JsonObject row) => row["data"]!.AsObject().TextOrNull("paymentKey") == payment.Key.Value;
+    }
+
+    private static IEnumerable<AccountMovement> BounceFees(LoanView loan, List<JsonObject> events) =>
+        from payment in loan.Payments
+        where payment.BounceFee is not null
+        let fee = payment.BounceFee!.Value
+        let order = events.FindLastIndex(row => row.Text("type") == "BOUNCE_FEE"
+            && row["data"]!.AsObject().Text("bounced") == payment.PaymentKey.Value)
+        let day = events[order]["data"]!.AsObject().Day("on")
+        orderby order
+        select new AccountMovement(day, MovementKind.BounceFee, fee, fee) { Charges = fee, Order = order };
 
     /// <summary>What was taken off the debt. A late charge that is gone has no other line, so it gets both.</summary>
     private static IEnumerable<AccountMovement> Reductions(LoanView loan, List<JsonObject> events)
