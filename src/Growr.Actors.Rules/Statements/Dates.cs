@@ -46,7 +46,7 @@ internal sealed class Dates(DateOrder? told, DateOnly today, int? bornBy = null)
             _hasUnsure = true;
         else if (date.DayFirst.Value.Day > MonthsOfYear)
             _hasSureLate = true;
-        else
+        else if (CanBeTurned(date))
             _hasSure = true;
     }
 
@@ -92,7 +92,7 @@ internal sealed class Dates(DateOrder? told, DateOnly today, int? bornBy = null)
         if (!WrittenDate.TryParse(cell, out var date, bornBy))
             return false;
         var isTurned = told is null && _left is not null && _hasSure && !_hasSureLate && !_hasUnsure;
-        if (isTurned && date.DayFirst == date.MonthFirst)
+        if (isTurned && CanBeTurned(date))
             throw new StatementException(
                 $"Line {line}: a spreadsheet seems to have changed \"{cell}\", since other dates are still "
                     + $"written like \"{_left}\". Send the file as you downloaded it, without saving it in a "
@@ -113,6 +113,10 @@ internal sealed class Dates(DateOrder? told, DateOnly today, int? bornBy = null)
 
         FileAnswer Answer(DateOrder one) => new("dateOrder", $"{one}", date.In(one)!);
     }
+
+    /// <summary>The 1st of January is the same in either order.</summary>
+    private static bool CanBeTurned(WrittenDate date) =>
+        date.DayFirst is { } day && day == date.MonthFirst && day.Day != day.Month;
 
     private void LearnOrder(WrittenDate date)
     {
