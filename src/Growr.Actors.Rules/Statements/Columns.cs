@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Growr.Actors.Common;
 
 namespace Growr.Actors.Statements;
@@ -7,11 +8,12 @@ namespace Growr.Actors.Statements;
 internal sealed class Columns
 {
     private readonly int[][] _places;
-    private readonly string[] _headings;
+    private readonly Row _headings;
+    private readonly int _sheet;
 
-    private Columns(Row headings, IEnumerable<(StatementColumn Contains, int Place)> columns, StatementLayout? layout)
+    private Columns(Row headings, int sheet, IEnumerable<Told> columns, StatementLayout? layout)
     {
-        (Line, _headings, Layout) = (headings.Line, headings.Cells, layout);
+        (_headings, _sheet, Layout) = (headings, sheet, layout);
         var places = columns.ToLookup(column => column.Contains, column => column.Place);
         _places = [.. Enum.GetValues<StatementColumn>().Select(column => places[column].ToArray())];
         Dates = [.. All(StatementColumn.ValueDate), .. All(StatementColumn.Date)];
@@ -20,12 +22,12 @@ internal sealed class Columns
     }
 
     /// <summary>Of the headings.</summary>
-    public int Line { get; }
+    public int Line => _headings.Line;
 
     /// <summary>The organization's own, by which they were found; null when they speak for themselves.</summary>
     public StatementLayout? Layout { get; }
 
-    public int Count => _headings.Length;
+    public int Count => _headings.Cells.Length;
 
     /// <summary>The place of a column; -1 when there is none.</summary>
     public int this[StatementColumn column] => All(column) is [var first, ..] ? first : -1;
@@ -62,56 +64,57 @@ internal sealed class Columns
     public Currency? CurrencyOf(int place, Currency usual) => CurrencyNames.In(_headings[place], usual);
 
     /// <summary>Whether a row repeats the headings, as printed pages do.</summary>
-    public bool AreRepeatedBy(Row row) => row.Cells.SequenceEqual(_headings);
+    public bool AreRepeatedBy(Row row) => row.Cells.SequenceEqual(_headings.Cells);
+
+    /// <summary>Each with the name of its <see cref="StatementColumn"/>.</summary>
+    public ImmutableArray<SentColumn> Over(IReadOnlyCollection<Row> rows) => SentColumn.In(
+        _sheet, _headings, rows, place => Array.FindIndex(_places, places => places.Contains(place)) is var at and >= 0
+            ? new ListHeading("", $"{(StatementColumn)at}", "")
+            : ListHeading.Unused(""));
 
     /// <summary>What a row of headings says; null when this row is none.</summary>
     /// <exception cref="StatementException">Two columns can be the amount.</exception>
-    public static Columns? Of(Row row, ImmutableArray<StatementLayout> layouts)
+    public static Columns? Of(Row row, int sheet, StatementHints hints)
     {
-        if (row.Cells.Any(IsValue))
+        if (row.Cells.Any(IsValue) || In(row, sheet, hints) is not { Dates: [_, ..], Sums: [_, ..] } columns)
             return null;
-        var keys = row.Cells.Select(Headings.Key).ToList();
-        var layout = layouts
-            .Where(one => one.Columns.All(column => keys.Contains(Headings.Key(column.Heading))))
-            .MaxBy(one => one.Columns.Length);
-        var found = row
-            .Cells.Select(
-                (heading, place) =>
-                    (Contains: Told(layout, keys[place], heading, out var isPlain), Place: place, IsPlain: isPlain)
-            )
-            .Where(column => column.Contains is not null)
-            .ToList();
-        var columns = new Columns(row, found.Select(column => (column.Contains!.Value, column.Place)), layout);
-        if (columns[StatementColumn.Date] < 0 && columns[StatementColumn.ValueDate] < 0)
-            return null;
-        if (columns[StatementColumn.MoneyIn] >= 0 || columns[StatementColumn.MoneyOut] >= 0)
-            return columns;
-        var amounts = found.FindAll(column => column.Contains == StatementColumn.Amount);
-        if (amounts.Count == 0)
-            return null;
-        if (amounts.Count == 1)
-            return columns;
-        var plain = amounts.FindAll(column => column.IsPlain && !Vague.Contains(keys[column.Place]));
-        if (plain.Count != 1)
+        if (columns.All(StatementColumn.Amount) is [var first, var second, ..] amounts
+            && amounts.Length == columns.Sums.Length)
             throw new StatementException(
-                $"Line {row.Line}: \"{row[amounts[0].Place]}\" and \"{row[amounts[1].Place]}\" can both be "
-                    + "the amount. Save a layout that says which one counts: saveStatementLayout."
-            );
-        return new Columns(
-            row,
-            found
-                .Where(column => column.Contains != StatementColumn.Amount || column == plain[0])
-                .Select(column => (column.Contains!.Value, column.Place)),
-            layout
-        );
+                $"Line {row.Line}: \"{row[first]}\" and \"{row[second]}\" can both be "
+                    + "the amount. Save a layout that says which one counts: saveStatementLayout.")
+            {
+                Columns = columns.Over([]),
+            };
+        return columns;
     }
 
-    private static StatementColumn? Told(StatementLayout? layout, string key, string heading, out bool isPlain)
+    /// <summary>The same for any row, even if it lacks what a statement needs.</summary>
+    public static Columns In(Row row, int sheet, StatementHints hints)
     {
-        isPlain = true;
-        return layout?.Columns.FirstOrDefault(column => Headings.Key(column.Heading) == key)?.Contains
-            ?? Headings.Of(heading, out isPlain);
+        var keys = row.Cells.Select(Headings.Key).ToList();
+        var layout = hints.Layouts
+            .Where(one => one.Columns.All(column => keys.Contains(Headings.Key(column.Heading))))
+            .MaxBy(one => one.Columns.Length);
+        var told = Enumerable.Range(0, keys.Count).Select(TellAt).OfType<Told>().ToList();
+        return new(row, sheet, told.Where(one => !told.Exists(other => other.Displaces(one))), layout);
+
+        Told? TellAt(int place) =>
+            SentColumn.AnswerIn(hints, sheet, row, place) is { } answer ? new(place, MeaningOf(answer), Source.Sender)
+            : layout?.Columns.FirstOrDefault(column => Headings.Key(column.Heading) == keys[place]) is { } saved
+                ? new(place, saved.Contains, Source.Layout)
+            : Headings.Of(row[place], out var isPlain) is { } found
+                ? new(place, found, found == StatementColumn.Amount && isPlain && !Vague.Contains(keys[place])
+                    ? Source.PlainAmount
+                    : Source.Heading)
+            : null;
     }
+
+    private static StatementColumn MeaningOf(string answer) => Headings.Key(answer) is "" or "ignored"
+        ? StatementColumn.Ignored
+        : Headings.Of(answer, out _)
+            ?? throw SentColumn.Unknown(
+                answer, Enum.GetNames<StatementColumn>().Select(JsonNamingPolicy.SnakeCaseUpper.ConvertName));
 
     /// <summary>Dates and amounts are not headings.</summary>
     private static bool IsValue(string cell) =>
@@ -120,4 +123,21 @@ internal sealed class Columns
 
     // Names of an amount that are also names of something else.
     private static readonly string[] Vague = ["valor", "value", "total", "sum"];
+
+    /// <summary>Who says what a column contains. A later one overrules an earlier one.</summary>
+    private enum Source { Heading, PlainAmount, Layout, Sender }
+
+    private sealed record Told(int Place, StatementColumn Contains, Source By)
+    {
+        /// <summary>A table has either one amount, or money in and out. Texts and fees can have several columns.
+        /// </summary>
+        public bool Displaces(Told other) => By > other.By && (Contains, other.Contains) switch
+        {
+            (StatementColumn.Amount, StatementColumn.MoneyIn or StatementColumn.MoneyOut)
+                or (StatementColumn.MoneyIn or StatementColumn.MoneyOut, StatementColumn.Amount) => By >= Source.Layout,
+            (StatementColumn.Reference or StatementColumn.TransactionId or StatementColumn.Description
+                or StatementColumn.Fee or StatementColumn.Ignored, _) => false,
+            _ => Contains == other.Contains,
+        };
+    }
 }

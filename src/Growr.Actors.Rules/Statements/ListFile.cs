@@ -13,6 +13,9 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
     /// <summary>One for each column of figures that is not used or is a guess, until the sender has answered.</summary>
     public ImmutableArray<FileQuestion> Questions { get; init; } = [];
 
+    /// <summary>The columns of all tables, also those without a heading.</summary>
+    public ImmutableArray<SentColumn> Columns { get; init; } = [];
+
     /// <summary>Reads a list.</summary>
     /// <param name="file">Can be read again from its beginning.</param>
     /// <param name="form">What it contains.</param>
@@ -25,7 +28,7 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
         var tables =
             SheetRows.IsWorkbook(bytes) ? Workbook(bytes, form, hints, missing) : Text(bytes, form, hints, missing);
         var (headings, all) = (new List<ListHeading>(), new List<ListRow>());
-        var questions = new List<FileQuestion>();
+        var (questions, columns) = (new List<FileQuestion>(), new List<SentColumn>());
         foreach (var (table, below) in tables)
         {
             var rows = new List<Row>();
@@ -42,11 +45,12 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
             questions.AddRange(table.QuestionsAbout(rows, form));
             table.Learn(rows, form);
             headings.AddRange(table.Headings);
+            columns.AddRange(table.ColumnsOver(rows));
             all.AddRange(rows.Select(row => new ListRow(table, row)));
         }
         if (headings.Count == 0)
-            throw Wrong(missing.Message);
-        return new ListFile([.. headings.Distinct()], all) { Questions = [.. questions] };
+            throw new StatementException(missing.Message, "file") { Columns = missing.Columns };
+        return new ListFile([.. headings.Distinct()], all) { Questions = [.. questions], Columns = [.. columns] };
     }
 
     private static IEnumerable<(ListTable Table, IEnumerable<Row> Rows)> Workbook(

@@ -52,20 +52,37 @@ public sealed record ListForm(
     public Func<ListHeading[], Func<int, IEnumerable<string>>, Currency, ListHeading[]> ReviewValues { get; init; } =
         (headings, _, _) => headings;
 
-    /// <summary>What a sender can say that a column of figures is, if it was not understood.</summary>
-    public ImmutableArray<ListHeading> FigureReadings { get; init; } = [];
+    /// <summary>
+    /// All that a sender can say a column is, each with its plain heading. By default that is the first phrase of each
+    /// column, the general ones first.
+    /// </summary>
+    public ImmutableArray<ListHeading> Meanings { get; init; } =
+    [
+        .. from column in Columns.Reverse()
+           where column.Meaning.Length > 0
+           select new ListHeading(Capitalized(column.Headings.Split(',')[0].Trim('=')), column.Name, column.Meaning),
+    ];
 
     /// <summary>The plain headings that a sender can choose for a column that is in doubt.</summary>
     public Func<string, IEnumerable<ListHeading>> Readings { get; init; } = _ => [];
 
     /// <summary>The heading by which a refusal names a missing column.</summary>
-    public Func<string, string> HeadingOf { get; init; } = name => $"{char.ToUpperInvariant(name[0])}{name[1..]}";
+    public Func<string, string> HeadingOf { get; init; } = Capitalized;
 
     /// <summary>The reading that adds amounts to a column; null if the column takes only one.</summary>
     internal ListHeading? AdditionTo(string? column) =>
-        FigureReadings.FirstOrDefault(reading => reading.Heading == ListHeading.AddedTo(column ?? ""));
+        Meanings.FirstOrDefault(reading => reading.Heading == ListHeading.AddedTo(column ?? ""));
 
-    internal HeadingIndex<int> Index { get; } =
+    /// <summary>Takes a heading for the column whose phrase it has.</summary>
+    internal ListHeading Find(string heading) =>
+        Index.TryFind(heading.Replace("#", " no ", StringComparison.Ordinal), out var place, out _)
+        && Columns[place] is { Name: not null } column
+            ? new ListHeading(heading, column.Name, column.Meaning)
+            : ListHeading.Unused(heading);
+
+    private static string Capitalized(string text) => $"{char.ToUpperInvariant(text[0])}{text[1..]}";
+
+    private HeadingIndex<int> Index { get; } =
         new(Columns.Select((column, place) => (place, column.Headings)), place => place, WordsMax);
 
     // "Balance of the loan as at 31 December 2025" is a heading, too.

@@ -15,12 +15,12 @@ public sealed record ListHeading(string Heading, string? Contains, string Meanin
     internal string? ReasonForDisuse => Contains is null && Meaning != NotUsed ? Meaning : null;
 
     /// <summary>Asks which counts: this heading, or the one that was taken for a column.</summary>
-    public ListHeading RivalOf(string column, string taken) => this with
-    {
-        Rival = column,
-        Question = $"The columns {TypedText.Quoted(taken)} and {TypedText.Quoted(Heading)} can both be meant, and "
-            + "their values differ. Remove the one that does not count.",
-    };
+    public ListHeading RivalOf(string column, string taken) =>
+        this with { Rival = column, Question = BothMeant(taken, Heading) };
+
+    internal static string BothMeant(string first, string second) =>
+        $"The columns {TypedText.Quoted(first)} and {TypedText.Quoted(second)} can both be meant, and their values "
+        + "differ. Remove the one that does not count.";
 
     /// <summary>Refuses the list, unless the column has nothing but zeros, or the values of its rival.</summary>
     [JsonIgnore]

@@ -50,6 +50,9 @@ public sealed class ListRow
     /// <summary>Empty where there is no value, or no such column.</summary>
     public string this[string column] => _table.CellsOf(column, _row).FirstOrDefault() ?? "";
 
+    /// <summary>The values of all columns that have this meaning.</summary>
+    public IEnumerable<string> All(string column) => _table.CellsOf(column, _row);
+
     /// <summary>As the file has it; empty where there is no such column.</summary>
     public string HeadingOf(string column) => _table.HeadingOf(column);
 
@@ -94,6 +97,10 @@ public sealed class ListRow
         }
         return true;
     }
+
+    /// <summary>The same for an amount that is only a part of a column's cell.</summary>
+    public bool TryAmount(string column, string text, out Money amount) =>
+        _table.TryAmount(column, text, Line, out amount);
 
     // Without those that are also names of people, such as Suma.
     private static readonly string[] Sums =

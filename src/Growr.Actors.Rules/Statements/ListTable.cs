@@ -24,10 +24,10 @@ internal sealed class ListTable
         _found = found;
         _hints = hints;
         Sheet = sheet;
-        // Of two phones the first one counts.
         Take([.. reviewed.Select((one, place) =>
-            one.Contains is not null && reviewed.Take(place).Any(earlier => earlier.Contains == one.Contains)
-                ? ListHeading.Unused(headings[place])
+            Array.FindIndex(reviewed, other => other.Contains == one.Contains) is var first
+            && one.Contains is not null && first < place
+                ? ListHeading.Unused(headings[place]).RivalOf(one.Contains, headings[first])
                 : one)]);
         _amounts = new Amounts(hints.Currency, hints.DecimalSeparator, isCommaDecimal);
         _dates = new Dates(hints.DateOrder, Ever);
@@ -39,6 +39,9 @@ internal sealed class ListTable
 
     public IEnumerable<ListHeading> Headings =>
         _reviewed.Select((one, place) => one with { Heading = _headings[place] }).Where(one => one.Heading.Length > 0);
+
+    public ImmutableArray<SentColumn> ColumnsOver(IReadOnlyCollection<Row> rows) =>
+        SentColumn.In(Sheet, _headings, rows, place => _reviewed[place]);
 
     /// <summary>How many columns are known.</summary>
     public int KnownCount => _places.Count;
@@ -92,27 +95,32 @@ internal sealed class ListTable
         {
             if (rest.Current.Cells.Any(IsNumber))
                 continue;
-            var cells = rest.Current.Cells
-                .Select((cell, place) => AnswerIn(hints, sheet, rest.Current, place) switch
-                {
-                    null => cell,
-                    ['+', ..] => "",
-                    var renamed => renamed,
-                });
-            var found = Array.ConvertAll(cells.ToArray(), cell =>
-                form.Index.TryFind(cell.Replace("#", " no ", StringComparison.Ordinal), out var place, out _)
-                && form.Columns[place] is { Name: not null } column
-                    ? new ListHeading(cell, column.Name, column.Meaning)
-                    : ListHeading.Unused(cell));
+            var found = Found(rest.Current, form, sheet, hints);
             var reviewed = form.Review(found, hints.Currency);
             // With a heading that only looks right it is still the table, and the sender is told what is wrong with it.
             var names = found.Concat(reviewed).Select(one => one.Contains).ToHashSet();
             if (form.Needed.All(group => group.Any(names.Contains)))
                 return (new ListTable(rest.Current, found, reviewed, sheet, hints, isCommaDecimal), Rest(rest));
-            missing.Note(rest.Current.Line, names);
+            missing.Note(rest.Current.Line, names, SentColumn.In(sheet, rest.Current, [], place => reviewed[place]));
         }
         rest.Dispose();
         return null;
+    }
+
+    /// <summary>A column that the sender has given a meaning takes it from any other.</summary>
+    private static ListHeading[] Found(Row headings, ListForm form, int sheet, StatementHints hints)
+    {
+        var answers = headings.Cells.Select((_, place) => SentColumn.AnswerIn(hints, sheet, headings, place)).ToList();
+        var chosen = answers.OfType<string>().Where(answer => answer is [not '+', ..]).Select(Alone)
+            .Where(column => column is not null).ToList();
+        return [.. headings.Cells.Zip(answers, (cell, answer) => form.Find(answer switch
+        {
+            null => chosen.Count > 0 && chosen.Contains(Alone(cell)) ? "" : cell,
+            ['+', ..] => "",
+            _ => answer,
+        }))];
+
+        string? Alone(string heading) => form.Review([form.Find(heading)], hints.Currency)[0].Contains;
     }
 
     /// <summary>Takes further columns by their values and by the sender's answers, and notes those that stay open.
@@ -136,7 +144,7 @@ internal sealed class ListTable
     public IEnumerable<FileQuestion> QuestionsAbout(IReadOnlyCollection<Row> rows, ListForm form) =>
         from column in _open
         let first = rows.First(row => IsFigure(row[column.Place]))
-        let answers = AnswersAt(column.Place, [ListHeading.Unused(""), .. form.FigureReadings])
+        let answers = AnswersAt(column.Place, [ListHeading.Unused(""), .. form.Meanings])
         select new FileQuestion(first.Line, first[column.Place], answers)
         {
             Heading = column.Name,
@@ -147,6 +155,9 @@ internal sealed class ListTable
     /// <exception cref="StatementException">There is one, or a column that is needed cannot be used.</exception>
     public void RequireClear(IReadOnlyCollection<Row> rows, ListForm form)
     {
+        foreach (var (place, heading) in _reviewed.Index())
+            if (AnswerAt(place) is [_, ..] answer && (heading.Contains ?? _found[place].Contains) is null)
+                throw SentColumn.Unknown(answer, form.Meanings.Select(one => one.Heading));
         foreach (var (place, heading) in _reviewed.Index())
             if (heading.Question is { } question && rows.FirstOrDefault(row => heading.Rival is { } rival
                     ? row[place].Length > 0 && row[place] != row[PlaceOf(rival)]
@@ -159,7 +170,10 @@ internal sealed class ListTable
                 aside.Question
                     ?? $"The column {TypedText.Quoted(aside.Heading)} is not the one that is needed. {aside.Meaning} "
                         + $"A list has these columns: {form.Example}.",
-                "file");
+                "file")
+            {
+                Columns = ColumnsOver(rows),
+            };
         }
     }
 
@@ -232,17 +246,15 @@ internal sealed class ListTable
             : [];
 
         FileAnswer Only(int kept, int other) =>
-            new(HintOf(Sheet, _headings, other), "", $"{_headings[kept]}: {row[kept]}");
+            new(HintAt(other), "", $"{_headings[kept]}: {row[kept]}");
     }
 
     private ImmutableArray<FileAnswer> AnswersAt(int place, IEnumerable<ListHeading> readings) =>
-        [.. readings.Select(one => new FileAnswer(HintOf(Sheet, _headings, place), one.Heading, one.Meaning))];
+        [.. readings.Select(one => new FileAnswer(HintAt(place), one.Heading, one.Meaning))];
 
-    private string? AnswerAt(int place) => AnswerIn(_hints, Sheet, _headings, place);
+    private string? AnswerAt(int place) => SentColumn.AnswerIn(_hints, Sheet, _headings, place);
 
-    private static string? AnswerIn(StatementHints hints, int sheet, Row headings, int place) =>
-        hints.Renamed.GetValueOrDefault(HintOf(sheet, headings, place))
-        ?? hints.Renamed.GetValueOrDefault(OpenColumn.NameOf(headings[place], place));
+    private string HintAt(int place) => SentColumn.HintOf(Sheet, _headings, place);
 
     [MemberNotNull(nameof(_reviewed), nameof(_places))]
     private void Take(ListHeading[] reviewed)
@@ -251,8 +263,6 @@ internal sealed class ListTable
         _places = reviewed.Index().Where(one => one.Item.Contains is not null)
             .ToLookup(one => one.Item.Contains!, one => one.Index);
     }
-
-    private static string HintOf(int sheet, Row headings, int place) => $"{sheet}.{headings.Line}.{place}";
 
     private static IEnumerable<Row> Rest(IEnumerator<Row> rows)
     {

@@ -50,7 +50,7 @@ public static class StatementFile
     {
         var found = TextRows
             .Separators.Select(separator =>
-                (Separator: separator, Table: Table.In(TextRows.Read(text, separator, isBroken: false), hints.Layouts))
+                (Separator: separator, Table: Table.In(TextRows.Read(text, separator, isBroken: false), 1, hints))
             )
             .Where(one => one.Table is not null)
             .ToList();
@@ -58,11 +58,12 @@ public static class StatementFile
             throw Unknown(
                 TextRows
                     .Separators.Select(separator => TextRows.Read(text, separator, isBroken: false))
-                    .SelectMany(rows => rows.Take(TitlesMax))
+                    .SelectMany(rows => rows.Take(TitlesMax), (_, row) => (1, row)),
+                hints
             );
         var separator = found.MaxBy(one => one.Table!.Columns.KnownCount).Separator;
         return Checked(
-            Table.In(TextRows.Read(text, separator, TextRows.IsBroken(text, separator)), hints.Layouts)!,
+            Table.In(TextRows.Read(text, separator, TextRows.IsBroken(text, separator)), 1, hints)!,
             hints,
             separator == ';'
         );
@@ -70,22 +71,22 @@ public static class StatementFile
 
     private static Statement Workbook(WatchedFile file, StatementHints hints)
     {
-        var (parts, titles) = (new List<Statement>(), new List<Row>());
-        foreach (var rows in SheetRows.Read(file))
+        var (parts, titles) = (new List<Statement>(), new List<(int, Row)>());
+        foreach (var (place, rows) in SheetRows.Read(file).Index())
         {
             var seen = rows.Select(row =>
             {
                 if (parts.Count == 0 && titles.Count < TitlesMax)
-                    titles.Add(row);
+                    titles.Add((place + 1, row));
                 return row;
             });
-            if (Table.In(seen, hints.Layouts) is { } table)
+            if (Table.In(seen, place + 1, hints) is { } table)
                 parts.Add(Checked(table, hints, isCommaDecimal: false));
             if (parts.Sum(part => part.Entries.Length + part.Skipped.Length) > hints.EntriesMax)
                 throw StatementException.TooMany(hints);
         }
         if (parts.Count == 0)
-            throw Unknown(titles);
+            throw Unknown(titles, hints);
         var entries = parts
             .SelectMany(part => part.Entries)
             .Select((entry, place) => entry with { Number = place + 1 })
@@ -97,22 +98,34 @@ public static class StatementFile
         )
         {
             Balances = StatementBalances.Joined(parts.SelectMany(part => part.Balances)),
+            Columns = [.. parts.SelectMany(part => part.Columns)],
         };
     }
 
-    private static Statement Checked(Table table, StatementHints hints, bool isCommaDecimal) =>
-        table.Columns.HaveReferences
-            ? TableStatement.Read(table, hints, isCommaDecimal)
-            : throw new StatementException(
-                $"Line {table.Columns.Line} names no column with a reference, a transaction id or a "
-                    + "description, so no payment could be found by it. Export the statement with one of them."
-            );
-
-    /// <summary>The row that looks most like headings is shown, since a layout needs its words.</summary>
-    private static StatementException Unknown(IEnumerable<Row> rows)
+    private static Statement Checked(Table table, StatementHints hints, bool isCommaDecimal)
     {
-        var likely = rows.Where(row => row.Cells.Count(cell => cell.Any(char.IsLetter)) > 2)
-            .MaxBy(row => row.Cells.Count(cell => cell.Length > 0 && !cell.Any(char.IsAsciiDigit)));
+        try
+        {
+            return table.Columns.HaveReferences
+                ? TableStatement.Read(table, hints, isCommaDecimal)
+                : throw new StatementException(
+                    $"Line {table.Columns.Line} names no column with a reference, a transaction id or a "
+                        + "description, so no payment could be found by it. Export the statement with one of them."
+                );
+        }
+        catch (StatementException wrong)
+        {
+            wrong.Columns = table.Columns.Over([]);
+            throw;
+        }
+    }
+
+    /// <summary>The row that looks most like headings is shown, so that the sender can explain its words.</summary>
+    private static StatementException Unknown(IEnumerable<(int Sheet, Row Row)> rows, StatementHints hints)
+    {
+        var (sheet, likely) = rows.Where(one => one.Row.Cells.Count(cell => cell.Any(char.IsLetter)) > 2)
+            .OrderByDescending(one => one.Row.Cells.Count(cell => cell.Length > 0 && !cell.Any(char.IsAsciiDigit)))
+            .FirstOrDefault();
         return new StatementException(
             "No line of this file names a date column and an amount column. It needs a line with headings, "
                 + "such as Date, Amount, Reference."
@@ -123,7 +136,10 @@ public static class StatementFile
                             + $"({string.Join(", ", likely.Cells.Where(cell => cell.Length > 0).Take(HeadingsMax))}), "
                             + "save once what its columns contain: saveStatementLayout."
                 )
-        );
+        )
+        {
+            Columns = likely is null ? [] : Columns.In(likely, sheet, hints).Over([]),
+        };
     }
 
     private const int TitlesMax = 100;

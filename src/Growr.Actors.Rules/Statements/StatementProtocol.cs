@@ -226,6 +226,9 @@ public sealed record Statement(
 {
     /// <summary>The balances of each account and period for which the file states any.</summary>
     public ImmutableArray<StatementBalances> Balances { get; init; } = [];
+
+    /// <summary>The columns of its tables; none for a format without columns.</summary>
+    public ImmutableArray<SentColumn> Columns { get; init; } = [];
 }
 
 /// <summary>What is known of a file besides its content.</summary>
@@ -239,8 +242,8 @@ public sealed record StatementHints(Currency Currency, DateOnly Today)
     /// <summary>What the sender says of its amounts.</summary>
     public DecimalSeparator? DecimalSeparator { get; init; }
 
-    /// <summary>Other headings for columns of a list, by the hints of answers or by their own headings; empty for
-    /// a column left out.</summary>
+    /// <summary>The plain headings that the sender gives columns, by their hints, headings or letters; empty for a
+    /// column left out. In a statement they are the names of <see cref="StatementColumn"/>.</summary>
     public ImmutableDictionary<string, string> Renamed { get; init; } = [];
 
     /// <summary>The organization's, to whose day a time with another zone belongs; null to keep the day.</summary>
@@ -270,6 +273,9 @@ public sealed class StatementException(string message, string argument = Stateme
 
     /// <summary>The same as a question with answers; null if only another file helps.</summary>
     public FileQuestion? Question { get; init; }
+
+    /// <summary>The columns as far as they were read, so that the sender can give them other meanings.</summary>
+    public ImmutableArray<SentColumn> Columns { get; internal set; } = [];
 
     internal static StatementException TooMany(StatementHints hints) =>
         new(

@@ -6,7 +6,7 @@ namespace Growr.Actors.Statements;
 internal sealed record Table(ImmutableArray<Row> Titles, Columns Columns, IEnumerable<Row> Rows)
 {
     /// <summary>The first table in these rows; null when no row has headings.</summary>
-    public static Table? In(IEnumerable<Row> rows, ImmutableArray<StatementLayout> layouts)
+    public static Table? In(IEnumerable<Row> rows, int sheet, StatementHints hints)
     {
         var titles = ImmutableArray.CreateBuilder<Row>();
         var rest = rows.GetEnumerator();
@@ -15,7 +15,7 @@ internal sealed record Table(ImmutableArray<Row> Titles, Columns Columns, IEnume
         {
             if (rest.Current.IsBlank)
                 continue;
-            if (Columns.Of(rest.Current, layouts) is { } columns)
+            if (Columns.Of(rest.Current, sheet, hints) is { } columns)
                 return new Table(titles.ToImmutable(), columns, Rest(rest));
             count++;
             if (rest.Current.Cells.Sum(cell => cell.Length) <= TitleLengthMax)

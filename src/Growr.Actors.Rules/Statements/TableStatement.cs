@@ -43,6 +43,7 @@ internal sealed class TableStatement
     {
         var statement = new TableStatement(table, hints, isCommaDecimal);
         statement.Learn();
+        statement.RequireClear();
         statement.ReadRows();
         return statement.Result();
     }
@@ -83,6 +84,24 @@ internal sealed class TableStatement
         _dates.Settle();
         if (_amounts.IsOpen && _columns[StatementColumn.Balance] >= 0)
             SettleAmounts();
+    }
+
+    /// <summary>Of two columns for the same money or day, only the sender knows which one counts.</summary>
+    private void RequireClear()
+    {
+        var day = _columns[StatementColumn.ValueDate] >= 0 ? StatementColumn.ValueDate : StatementColumn.Date;
+        foreach (var column in (StatementColumn[])[StatementColumn.MoneyIn, StatementColumn.MoneyOut, day])
+            foreach (var place in _columns.All(column).Skip(1))
+                if (_rows.Exists(row => column == day ? IsOtherDay(row, place) : IsOtherAmount(row, place, column)))
+                    throw new StatementException(
+                        ListHeading.BothMeant(_columns.HeadingOf(_columns[column]), _columns.HeadingOf(place)));
+
+        bool IsOtherDay(Row row, int place) => _dates.TryRead(row[_columns[day]], row.Line, out var first)
+            && _dates.TryRead(row[place], row.Line, out var other) && first != other;
+
+        bool IsOtherAmount(Row row, int place, StatementColumn column) =>
+            LooseFigure.SizeOf(row[place], _currency) is > 0 and var size
+            && size != LooseFigure.SizeOf(row[_columns[column]], _currency);
     }
 
     private void RequireRoom()
@@ -247,5 +266,6 @@ internal sealed class TableStatement
         )
         {
             Balances = StatementPeriod.Of(_dates.Period, _entries) is [var days] ? _ends.Of(days) : [],
+            Columns = _columns.Over(_rows),
         };
 }

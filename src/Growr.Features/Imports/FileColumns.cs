@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Growr.Actors.Statements;
 using Growr.Features.Accounts;
 using Growr.Features.MemberFiles;
@@ -5,7 +6,7 @@ using Growr.Features.MemberFiles;
 namespace Growr.Features.Imports;
 
 /// <summary>Reads the details of members' files from the rows of one list.</summary>
-internal sealed class FileColumns(string country, DateOnly today)
+internal sealed partial class FileColumns(string country, DateOnly today)
 {
     // Only whole headings count, so that "Spouse ID number" and "Business address" are not taken for the member's.
     public static readonly ListForm Form = new(
@@ -57,7 +58,7 @@ internal sealed class FileColumns(string country, DateOnly today)
         }
         var details = new FileDetails
         {
-            IdNumber = Given("idNumber") is { } typed ? MemberList.Plain(typed) : null,
+            IdNumber = Given("idNumber") is { } typed && !IsNote(typed) ? MemberList.Plain(typed) : null,
             BirthDate = born,
             Address = Given("address"),
             NextOfKin = Given("nextOfKin"),
@@ -79,4 +80,16 @@ internal sealed class FileColumns(string country, DateOnly today)
 
         string? Given(string column) => MemberList.Given(row, column);
     }
+
+    /// <summary>Null unless a row has a note in place of its ID number.</summary>
+    public static string? WarningOf(ListRow row) => MemberList.Given(row, "idNumber") is { } typed && IsNote(typed)
+        ? $"{TypedText.Quoted(typed)} is not an ID number, so it is left out."
+        : null;
+
+    private static bool IsNote(string typed) =>
+        !typed.Any(c => char.GetNumericValue(c) > 0) || Word().IsMatch(typed);
+
+    // The letters of an ID number are capitals, or are joined to its digits.
+    [GeneratedRegex(@"(?<!\S)\p{L}\p{Ll}{3,}(?!\S)")]
+    private static partial Regex Word();
 }

@@ -5,8 +5,8 @@ using static Growr.Features.Imports.LoanWord;
 namespace Growr.Features.Imports;
 
 /// <summary>
-/// A second look at the columns of a list of loans, with their values and with rarer words. It only gives a meaning
-/// that no other column has, so a further word never makes a list ambiguous.
+/// A second look at the columns of a list of loans, with their values and with rarer words. It only gives a figure
+/// a meaning that no other column has, so a further word never makes a list ambiguous.
 /// </summary>
 internal sealed partial class FurtherColumns(
     ListHeading[] headings, Func<int, IEnumerable<string>> cellsAt, Currency currency)
@@ -29,8 +29,21 @@ internal sealed partial class FurtherColumns(
                 headings[place] = LoanColumns.Taken(headings[place].Heading, column, WordsAt(place));
         if (PlaceOf("interest") is var interest and >= 0 && MayBeRate(interest))
             headings[interest] = headings[interest] with { IsGuessed = true };
+        if (PlaceOf("term") is var term and >= 0 && PlaceOf("duration") is var counted and >= 0 && !HasUnit(term))
+            headings[term] = ListHeading.Unused(headings[term].Heading).RivalOf("duration", headings[counted].Heading);
+        foreach (var place in Enumerable.Range(0, headings.Length))
+            if (headings[place] is { Contains: null, Question: null, Heading: var heading }
+                && ListedGuarantors.AreIn(heading, cellsAt(place)))
+                headings[place] = LoanColumns.Taken(heading, ListedGuarantors.Column);
         return headings;
     }
+
+    /// <summary>Without a unit, a term may be the number of instalments as well.</summary>
+    private bool HasUnit(int term) => WordsAt(term).HasAny(Units) || cellsAt(term).Any(cell => cell.Any(char.IsLetter))
+        || (headings.ElementAtOrDefault(term + 1) is { Heading: "" } && NamesUnit(term + 1))
+        || (PlaceOf("termUnit") is var unit and >= 0 && NamesUnit(unit));
+
+    private bool NamesUnit(int place) => cellsAt(place).Any(cell => LoanWords.In(cell, currency).HasAny(Units));
 
     private string? ColumnAt(int place)
     {

@@ -23,6 +23,9 @@ public sealed record ImportAnswer(
     /// <summary>What a person must answer before any row is read.</summary>
     public ImmutableArray<FileQuestion> Questions { get; private init; } = [];
 
+    /// <inheritdoc cref="ListFile.Columns"/>
+    public ImmutableArray<SentColumn> Sent { get; init; } = [];
+
     internal static ImportAnswer Asking(ListFile list) =>
         new(IsDone: false, list.Headings, ImmutableDictionary<string, int>.Empty, []) { Questions = list.Questions };
 
@@ -66,12 +69,17 @@ public sealed record ImportAnswer(
 
     private static object In(Translation language, object row) => row switch
     {
-        MemberImportRow member => member with { Reason = member.Reason?.In(language) },
+        MemberImportRow member => member with
+        {
+            Reason = member.Reason?.In(language),
+            Warning = member.Warning is null ? null : language.Say(member.Warning),
+        },
         LoanImportRow loan => loan with
         {
             Reason = loan.Reason?.In(language),
             Warning = loan.Warning is null ? null : language.Say(loan.Warning),
             InstalmentNote = loan.InstalmentNote is null ? null : language.Say(loan.InstalmentNote),
+            GuarantorNote = loan.GuarantorNote is null ? null : language.Say(loan.GuarantorNote),
         },
         _ => row,
     };

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using Growr.Actors.Statements;
 using Growr.Features.Accounts;
 using Growr.Features.Statements;
@@ -52,7 +51,7 @@ internal sealed record ImportForm
             DecimalSeparator = fields("decimalSeparator") is { } separator
                 ? StatementForm.Code<DecimalSeparator>("decimalSeparator", separator)
                 : null,
-            Renamed = fields("columns") is { } columns ? ColumnsIn(columns) : [],
+            Renamed = StatementForm.ColumnsIn(fields),
             ProjectKey = fields("projectKey") is { } key
                 ? Ids.IsValid(key)
                     ? new ProjectKey(key)
@@ -85,18 +84,6 @@ internal sealed record ImportForm
         var open = string.Join(", ", list.Questions.Select(question => TypedText.Quoted(question.Heading!)).Distinct());
         throw RefusedError.Invalid("columns", $"The meaning of these columns of figures is open: {open}. Give each of "
             + $"them a plain heading in `columns`, or an empty one to leave it out.");
-    }
-
-    private static ImmutableDictionary<string, string> ColumnsIn(string json)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize<ImmutableDictionary<string, string>>(json) ?? [];
-        }
-        catch (JsonException)
-        {
-            throw RefusedError.Invalid("columns", "Send a JSON object that gives a new heading for each old one.");
-        }
     }
 
     private static bool Flag(Func<string, string?> fields, string name, bool usual = false) =>

@@ -18,7 +18,8 @@ internal sealed class LoanColumns
         (_found, _read) = (found, Array.ConvertAll(found, one => LoanHeading.Of(one, currency)));
         Demote("interest", "interestLate", one => one.Words.HasAny(LoanWord.Late));
         Demote("termUnit", "frequency", one => !one.Words.HasAny(LoanWord.Term));
-        if (_read.Any(one => one.Column == "duration" && one.Words.HasAny(LoanWord.Count)))
+        if (_read.Any(one => one.Column == "duration" && one.Words.HasAny(LoanWord.Count)
+            && one.Words.HasAny(LoanWord.Instalments | LoanWord.Payment)))
             Demote("duration", "term", one => one.Words.HasAny(LoanWord.Term) && !one.Words.HasAny(LoanWord.Count));
         _places = _read.Index().Where(one => one.Item is { Column: not null, IsUnclear: false })
             .GroupBy(one => one.Item.Column!)
@@ -56,14 +57,24 @@ internal sealed class LoanColumns
         _ => [new(PlainHeadingOf(column), column, PlainMeaningOf(column))],
     };
 
-    /// <inheritdoc cref="ListForm.FigureReadings"/>
-    public static ImmutableArray<ListHeading> FigureReadings =>
+    /// <inheritdoc cref="ListForm.Meanings"/>
+    public static ImmutableArray<ListHeading> Meanings =>
     [
+        Taken("Member number", "member"), Taken("Phone", "phone"), Taken("Name", "name"),
+        Taken("Loan number", "number"), Taken("Loan amount", "amount"), Taken("Paid out on", "paidOutOn"),
+        Taken("Number of instalments", "duration"),
+        new("Term in months", "duration", "How long the loan runs, in months."),
+        new("Term in weeks", "duration", "How long the loan runs, in weeks."),
+        Taken("Instalments left", "left"), Taken("Maturity date", "endsOn"), Taken("Frequency", "termUnit"),
         new("Instalment amount", "instalment", "The amount of one instalment."),
-        .. ((string[])["interest", "fee", "penalty"]).Select(part => Taken(ListHeading.AddedTo(part), part)),
         .. Readings("principal"),
-        .. Readings("total"),
-        .. Readings("rate"),
+        .. ((string[])["interest", "fee", "penalty"]).Select(part => Taken(ListHeading.AddedTo(part), part)),
+        .. Readings("total"), Taken("Principal paid", "paid"), Taken("Interest paid", "interestPaid"),
+        Taken("Penalties paid", "penaltiesPaid"), .. Readings("rate"), .. Readings("rateUnit"),
+        Taken("Next due date", "nextDueOn"), Taken("Days late", "daysLate"), Taken("Arrears", "arrears"),
+        Taken("Principal overdue", "principalLate"), Taken("Status", "status"), Taken("Currency", "currency"),
+        Taken("Interest method", "method"),
+        Taken(ListHeading.AddedTo(ListedGuarantors.Column), ListedGuarantors.Column),
     ];
 
     public static ListHeading Taken(string heading, string column, LoanWord words = LoanWord.None) =>
@@ -91,8 +102,7 @@ internal sealed class LoanColumns
         {
             if (taken == place)
                 return new ListHeading(heading, column, MeaningOf(column, read.Words));
-            var isText = column is "number" or "member" or "phone" or "name" or "status" or "method";
-            return isText || read.IsUnclear || read.Rank < _read[taken].Rank
+            return read.IsUnclear || read.Rank < _read[taken].Rank
                 ? unused
                 : unused.RivalOf(column, _found[taken].Heading);
         }
@@ -187,13 +197,15 @@ internal sealed class LoanColumns
         "left" => "The number of instalments that are not paid yet.",
         "termUnit" or "frequency" => "The unit of the term, or how often instalments are due.",
         "status" => "The status. Only running loans are imported.",
-        "currency" or "method" => "It must agree with the terms of the project.",
+        "currency" => "The currency. It must be that of the project.",
+        "method" => "The interest method. It must be that of the project.",
         ListedGuarantors.Column => "The members who have guaranteed the loan on paper.",
         "instalment" => "The loan keeps this instalment.",
         "term" => "It is compared with the schedule of the loan.",
         "endsOn" => "The due date of the last instalment.",
-        "daysLate" or "arrears" or "principalLate" or "interestLate" =>
-            "The arrears. They show which instalment is the oldest unpaid one.",
+        "daysLate" => "The number of days that the loan is late.",
+        "principalLate" => "The principal that is overdue.",
+        "arrears" or "interestLate" => "The arrears. They show which instalment is the oldest unpaid one.",
         _ => throw new UnreachableException(column),
     };
 }

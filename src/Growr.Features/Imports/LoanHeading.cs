@@ -100,7 +100,7 @@ internal sealed partial record LoanHeading(string? Column, int Rank = 0)
         var isNamed = words.HasAny(Instalments | Term) || IsCountOfPayments(words);
         // "Monthly instalment" is an amount.
         if (words.HasAny(Late | Due) || (words.HasAny(Each) && !words.HasAny(Count | Term))
-            || !(isNamed || words.HasAny(Month | Week)))
+            || !(isNamed || (words.HasAny(Month | Week) && !Initial().IsMatch(heading))))
             return Unused;
         var rank = OneInstalment().IsMatch(heading) ? 0 : !isNamed ? 1 : words.HasAny(Count) ? 3 : 2;
         return new(words.HasAny(Owed) ? "left" : "duration", rank) { IsUnclear = IsMultiple(words) };
@@ -146,6 +146,10 @@ internal sealed partial record LoanHeading(string? Column, int Rank = 0)
     private static LoanHeading Unused => new(Column: null);
 
     private const int OwedRank = 2;
+
+    // "M/No." is not a number of months.
+    [GeneratedRegex(@"\b(?:m|mo|w|p[mw])\b", RegexOptions.IgnoreCase)]
+    private static partial Regex Initial();
 
     // In the singular it is mostly what is paid each time.
     [GeneratedRegex(@"(?:instal+ment|[eé]ch[eé]ance|mensualit[eé]|cuota|parcela|presta[cç][aã]o)\b",

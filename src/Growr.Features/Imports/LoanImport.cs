@@ -77,7 +77,10 @@ internal sealed class LoanImport(
             list.Headings,
             ImportAnswer.Count(rows.ConvertAll(row => row.Shown.Outcome)),
             rows.Select(row => row.Shown)
-        );
+        )
+        {
+            Sent = list.Columns,
+        };
     }
 
     private async Task<ProjectView> ProjectAsync(TenantId tenant, ImportForm form)
@@ -202,6 +205,12 @@ internal sealed class LoanImport(
             LoanKey = view.Key,
             Reference = loan.Number,
             Borrower = borrower,
+            Amount = loan.Amount,
+            PaidOutOn = loan.PaidOutOn,
+            Duration = loan.Duration,
+            InterestRate = loan.Terms.InterestRate,
+            InterestPaid = loan.InterestPaid,
+            PenaltiesPaid = loan.PenaltiesPaid,
             Opening = loan.Opening,
             Payoff = loan.Opening.Total,
             Outstanding = view.OutstandingAmount,

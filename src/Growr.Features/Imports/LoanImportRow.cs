@@ -35,6 +35,21 @@ internal sealed record LoanImportRow(int Line, int Sheet, LoanOutcomeOfImport Ou
 
     public BorrowerName? Borrower { get; init; }
 
+    /// <summary>What was lent.</summary>
+    public Money? Amount { get; init; }
+
+    public DateOnly? PaidOutOn { get; init; }
+
+    /// <summary>Instalments in all.</summary>
+    public int? Duration { get; init; }
+
+    /// <summary>In percent a year.</summary>
+    public RateE4? InterestRate { get; init; }
+
+    public Money? InterestPaid { get; init; }
+
+    public Money? PenaltiesPaid { get; init; }
+
     /// <summary>What is owed on the day of the balances, as the list has it.</summary>
     public LoanOpening? Opening { get; init; }
 
@@ -72,6 +87,10 @@ internal sealed record LoanImportRow(int Line, int Sheet, LoanOutcomeOfImport Ou
     /// <summary>Who has guaranteed it on paper, as the list has it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ImportedGuarantor>? Guarantors { get; init; }
+
+    /// <summary>Names a column of guarantors that was not read.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? GuarantorNote { get; init; }
 
     /// <summary>Why it is not taken.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -208,7 +208,7 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
         Review = LoanColumns.Review,
         ReviewValues = FurtherColumns.Review,
         Readings = LoanColumns.Readings,
-        FigureReadings = LoanColumns.FigureReadings,
+        Meanings = LoanColumns.Meanings,
         HeadingOf = LoanColumns.PlainHeadingOf,
     };
 
@@ -274,7 +274,7 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
         if (faults.Count > 0)
             return (null, faults[0]);
         var (loan, fault) = schedule.Complete(new ListedLoan(
-            row["number"] is { Length: > 0 } number ? number : null, lent, Duration: 0, terms, paidOutOn!.Value,
+            MemberList.Given(row, "number"), lent, Duration: 0, terms, paidOutOn!.Value,
             new LoanOpening(on, owed, interest, fee, penalty, NextDueOn: on, Instalments: 0))
         {
             HasEnd = schedule.EndsOn is not null,

@@ -32,6 +32,10 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
 
     public Membership? Membership { get; init; }
 
+    /// <summary>What the row adds to the member's file.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public FileDetails? Details { get; init; }
+
     /// <summary>Whether a code goes to the phone.</summary>
     public bool IsInvited { get; init; }
 
@@ -43,7 +47,7 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportFault? Reason { get; init; }
 
-    /// <summary>The figures of the row that are not used.</summary>
+    /// <summary>What is left out of a row that is taken.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Warning { get; init; }
 
@@ -55,6 +59,8 @@ internal sealed class MemberImport(
     GrowrNode node, MemberImports memberImports, People people, Groups groups, FileStore files)
 {
     public static readonly FileUse Use = new("importMembers", Access.To(Act.ManageUsers)) { IsChange = true };
+
+    public static ListForm FormOf(bool keepsFiles) => keepsFiles ? FileColumns.Form : MemberList.Form;
 
     /// <exception cref="RefusedError">FORBIDDEN for others than admins of an organization; VALIDATION: the list cannot
     /// be read, or not before the caller says more.</exception>
@@ -73,7 +79,7 @@ internal sealed class MemberImport(
         var organization = node.Organizations.First(one => one.Id == caller.Tenant);
         var today = DateOnly.FromDateTime(node.Settings.Clock.GetUtcNow().UtcDateTime);
         var list = await file.ReadListAsync(
-            organization.FileRules is { AreKept: true } ? FileColumns.Form : MemberList.Form,
+            FormOf(organization.FileRules is { AreKept: true }),
             form.Hints(organization.Currency, today, organization.TimeZone));
         if (form.IsAskedAbout(list))
             return ImportAnswer.Asking(list);
@@ -98,7 +104,10 @@ internal sealed class MemberImport(
             list.Headings,
             ImportAnswer.Count(rows.ConvertAll(row => row.Shown!.Outcome)),
             rows.Select(row => row.Shown!)
-        );
+        )
+        {
+            Sent = list.Columns,
+        };
     }
 
     /// <summary>Everybody who can be taken by what the list says alone.</summary>
@@ -211,9 +220,11 @@ internal sealed class MemberImport(
                 caller.Tenant, caller.User, members, form.Locale, form.Invites, isDryRun);
             foreach (var (row, fate) in some.Zip(fates))
             {
-                var isCompleted = row.Details is { } details && fate is { Refusal: null, User: { } user }
-                    && await files.CompleteAsync(user, details, isDryRun) && fate.Outcome == MemberOutcome.Known;
-                row.Shown = Shown(row, isCompleted ? fate with { Outcome = MemberOutcome.Completed } : fate);
+                var added = fate.Refusal is null ? row.Details : null;
+                if (added is not null && fate.User is { } user)
+                    added = await files.CompleteAsync(user, added, isDryRun);
+                var isCompleted = added is not null && fate.Outcome == MemberOutcome.Known;
+                row.Shown = Shown(row, isCompleted ? fate with { Outcome = MemberOutcome.Completed } : fate, added);
             }
         }
     }
@@ -230,7 +241,7 @@ internal sealed class MemberImport(
         }
     }
 
-    private static MemberImportRow Shown(ReadRow row, MemberFate fate) =>
+    private static MemberImportRow Shown(ReadRow row, MemberFate fate, FileDetails? added) =>
         new(row.Row.Line, row.Row.Sheet, fate.Outcome)
         {
             UserId = fate.User?.Id,
@@ -239,6 +250,8 @@ internal sealed class MemberImport(
             CardNumber = fate.User?.CardNumber,
             HasNoPhone = fate.HasNoPhone,
             Membership = fate.User?.Membership ?? row.Member!.Membership,
+            Details = added,
+            Warning = fate.Refusal is null ? FileColumns.WarningOf(row.Row) : null,
             IsInvited = fate.IsInvited,
             Group = fate.Refusal is null ? MemberList.GroupOf(row.Row) : null,
             Reason = fate.Refusal is { } refusal

@@ -182,8 +182,10 @@ internal sealed partial class MemberList(string? country)
     public static string Plain(string typed) => Decimals().Replace(typed, "");
 
     /// <summary>Null where a row says that there is nothing.</summary>
-    public static string? Given(ListRow row, string column) =>
-        row[column] is var text && Nothing().IsMatch(text) ? null : text;
+    public static string? Given(ListRow row, string column) => IsGiven(row[column]) ? row[column] : null;
+
+    /// <summary>False for an empty cell, and for words such as "none" or "not provided".</summary>
+    public static bool IsGiven(string cell) => !Nothing().IsMatch(TypedText.WithoutAccents(TypedText.Visible(cell)));
 
     private static (ImportedMember?, ImportFault?) Fault(string field, string value, string message) =>
         (null, ImportFault.Invalid(field, value, message));
@@ -225,6 +227,11 @@ internal sealed partial class MemberList(string? country)
     [GeneratedRegex(@"(?<=^\+?\d{7,})[.,]0+$")]
     private static partial Regex Decimals();
 
-    [GeneratedRegex(@"^(\W*|n/?a|none|nil|null|0)$", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"^\W*$|^0$|^(n[/.]?a|no|none|nil|null|unknown|pending|missing|tb[acd]|aucune?|neant|inconnue?|en attente"
+            + @"|not\s(provided|given|known|available|applicable|yet)|non\s(fourni|renseigne)e?|ningun[oa]"
+            + @"|desconocid[oa]|pendiente|no\s(tiene|aplica)|sin datos|nenhuma?|desconhecid[oa]|pendente|keine?"
+            + @"|unbekannt|hakuna|haijulikani)\.?$",
+        RegexOptions.IgnoreCase)]
     private static partial Regex Nothing();
 }

@@ -64,10 +64,21 @@ public sealed record FileDetails
                 : null),
     };
 
+    /// <summary>Those of these details that others lack.</summary>
+    public FileDetails Beyond(FileDetails other) => new()
+    {
+        IdNumber = other.IdNumber is null ? IdNumber : null,
+        BirthDate = other.BirthDate is null ? BirthDate : null,
+        Address = other.Address is null ? Address : null,
+        NextOfKin = other.NextOfKin is null ? NextOfKin : null,
+        NextOfKinPhone = other.NextOfKinPhone is null ? NextOfKinPhone : null,
+    };
+
     public override string ToString() => "details of a file";
 
-    // A plus sign shows that a spreadsheet has shortened the number.
+    // A plus sign shows that a spreadsheet has shortened the number, and a text without a digit is a note.
     private static bool IsIdNumber(string text) => text.Length <= 40 && text.Count(char.IsAsciiLetterOrDigit) >= 4
+        && text.Any(char.IsAsciiDigit)
         && text.All(c => char.IsLetterOrDigit(c) || c is ' ' or '-' or '.' or '/' or '(' or ')');
 
     // The identity credential takes no longer place name.

@@ -48,15 +48,18 @@ internal sealed class FileStore(GrowrNode node, AccountsStore store, AccountKeys
             .Select(row => row.UserId).FirstOrDefaultAsync()) is { } owner ? new ActorId(owner) : null;
     }
 
-    /// <summary>Fills the gaps in a member's details, and says whether there were any.</summary>
-    public Task<bool> CompleteAsync(User member, FileDetails more, bool isDryRun) => InTurnAsync(member.Id, async () =>
-    {
-        var file = await OpenAsync(FileRow.OwnId(member.Id)) ?? FileContent.Empty;
-        var details = file.Details.Or(more);
-        if (details != file.Details && !isDryRun)
-            await WriteAsync(member, file with { Details = details, Version = file.Version + 1 });
-        return details != file.Details;
-    });
+    /// <summary>Fills the gaps in a member's details, and returns what it has added; null for nothing.</summary>
+    public Task<FileDetails?> CompleteAsync(User member, FileDetails more, bool isDryRun) =>
+        InTurnAsync<FileDetails?>(member.Id, async () =>
+        {
+            var file = await OpenAsync(FileRow.OwnId(member.Id)) ?? FileContent.Empty;
+            var details = file.Details.Or(more);
+            if (details == file.Details)
+                return null;
+            if (!isDryRun)
+                await WriteAsync(member, file with { Details = details, Version = file.Version + 1 });
+            return details.Beyond(file.Details);
+        });
 
     /// <summary>Stores a file in its member's turn.</summary>
     /// <param name="member">Whose it is.</param>

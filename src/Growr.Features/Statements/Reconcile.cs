@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 
@@ -16,10 +17,13 @@ namespace Growr.Features.Statements;
 /// <param name="Currency">Currency of amounts that name none; by default the organization's.</param>
 /// <param name="Account">The account that the statement is of. With it, `balances` are compared, and `missing` has only
 /// the movements of that account.</param>
+/// <param name="Columns">What columns of this table contain, each by its exact heading or its letter. This overrules
+/// the usual headings and saved layouts.</param>
 [Needs(Act.MoveLoans), ForKeys(ApiRight.ReadAccounts), Costly]
 internal sealed record Reconcile(
     string Statement, StatementFormat? Format = null, DateOrder? DateOrder = null,
-    DecimalSeparator? DecimalSeparator = null, Currency? Currency = null, PaymentRail? Account = null)
+    DecimalSeparator? DecimalSeparator = null, Currency? Currency = null, PaymentRail? Account = null,
+    IReadOnlyList<LayoutColumn>? Columns = null)
     : Query<Reconciliation>
 {
     protected override Task<Reconciliation> RunAsync(Call call)
@@ -31,6 +35,8 @@ internal sealed record Reconcile(
         {
             DateOrder = DateOrder,
             DecimalSeparator = DecimalSeparator,
+            Renamed = ImmutableDictionary<string, string>.Empty
+                .SetItems((Columns ?? []).Select(one => KeyValuePair.Create(one.Heading, $"{one.Contains}"))),
             Currency = Currency,
             Account = Account,
             EntriesMax = EntriesMax,

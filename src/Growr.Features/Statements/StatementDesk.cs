@@ -42,6 +42,7 @@ internal sealed class StatementDesk(GrowrNode node)
         {
             DateOrder = wishes.DateOrder,
             DecimalSeparator = wishes.DecimalSeparator,
+            Renamed = wishes.Renamed,
             EntriesMax = wishes.EntriesMax,
             Layouts = organization.StatementLayouts ?? [],
             Zone = TimeZoneInfo.FindSystemTimeZoneById(organization.TimeZone),

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using Growr.Actors.Statements;
@@ -20,6 +21,7 @@ internal sealed record StatementForm(StatementWishes Wishes, int First, int Afte
                 DecimalSeparator = fields("decimalSeparator") is { } separator
                     ? Code<DecimalSeparator>("decimalSeparator", separator)
                     : null,
+                Renamed = ColumnsIn(fields),
                 Account = fields("account") is { } account ? Code<PaymentRail>("account", account) : null,
                 Currency = fields("currency") is { } currency ? StatementWishes.CurrencyOf(currency) : null,
             },
@@ -38,6 +40,18 @@ internal sealed record StatementForm(StatementWishes Wishes, int First, int Afte
         && number <= StatementHints.FileEntriesMax
             ? number
         : throw RefusedError.Invalid(name, $"{name} is a number from {least} to {StatementHints.FileEntriesMax}.");
+
+    internal static ImmutableDictionary<string, string> ColumnsIn(Func<string, string?> fields)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<ImmutableDictionary<string, string>>(fields("columns") ?? "{}") ?? [];
+        }
+        catch (JsonException)
+        {
+            throw RefusedError.Invalid("columns", "Send a JSON object that gives a new heading for each old one.");
+        }
+    }
 
     internal static T Code<T>(string name, string text)
         where T : struct, Enum

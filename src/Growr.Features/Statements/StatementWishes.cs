@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Statements;
 
 namespace Growr.Features.Statements;
@@ -7,6 +8,9 @@ internal sealed record StatementWishes
 {
     public DateOrder? DateOrder { get; init; }
     public DecimalSeparator? DecimalSeparator { get; init; }
+
+    /// <inheritdoc cref="StatementHints.Renamed"/>
+    public ImmutableDictionary<string, string> Renamed { get; init; } = [];
 
     /// <summary>Of amounts that name none; null for the organization's.</summary>
     public Currency? Currency { get; init; }

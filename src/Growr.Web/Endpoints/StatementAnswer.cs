@@ -10,7 +10,7 @@ namespace Growr.Web.Endpoints;
 /// items as were asked for. <c>next</c> is what to send as <c>after</c>, with the same file, for the entries that
 /// follow.
 /// </summary>
-internal sealed record StatementAnswer(Reconciliation Found, StatementForm Form)
+internal sealed record StatementAnswer(Reconciliation Found, StatementForm Form, IEnumerable<SentColumn> Columns)
 {
     public async Task WriteAsync(HttpContext http)
     {
@@ -38,6 +38,11 @@ internal sealed record StatementAnswer(Reconciliation Found, StatementForm Form)
         await ListAsync(http, json, "missing", Found.Missing.Take(Form.First));
         await ListAsync(http, json, "skipped", Found.Skipped.Take(Form.First));
         await ListAsync(http, json, "balances", Found.Balances);
+        await ListAsync(http, json, "columns", Columns.Select(one => one.Read).Distinct().Select(one => new
+        {
+            heading = one.Heading,
+            contains = one.Contains is null ? null : JsonNamingPolicy.SnakeCaseUpper.ConvertName(one.Contains),
+        }));
         if (rest.Count > Form.First)
             json.WriteNumber("next", shown[^1].Entry.Number);
         else

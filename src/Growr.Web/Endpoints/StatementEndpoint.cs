@@ -39,9 +39,10 @@ internal sealed class StatementEndpoint(Gate gate, CallerReader callers, FileTur
             {
                 await using var sent = await UploadedFile.ReadAsync(http, StatementException.File, BytesMax);
                 var (form, desk) = (StatementForm.Of(sent.Field), new StatementDesk(gate.Node));
-                var found = await files.WorkAsync(caller.Tenant, sent.Content,
-                    file => desk.ReconcileAsync(caller, file.ReadStatementAsync, form.Wishes, stop), stop);
-                return new StatementAnswer(found, form);
+                Statement? read = null;
+                var found = await files.WorkAsync(caller.Tenant, sent.Content, file => desk.ReconcileAsync(
+                    caller, async hints => read = await file.ReadStatementAsync(hints), form.Wishes, stop), stop);
+                return new StatementAnswer(found, form, read!.Columns);
             }, stop);
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)

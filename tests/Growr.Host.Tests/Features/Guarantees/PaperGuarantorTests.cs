@@ -117,6 +117,27 @@ public sealed class PaperGuarantorTests : IAsyncLifetime
         Assert.Empty((await Office.AskAsync(new ListLoans())).Edges);
     }
 
+    [Fact]
+    public async Task Guarantors_are_read_as_people_write_them_or_the_row_says_that_they_were_not()
+    {
+        var (amina, beth) = (_amina.Phone, (await Office.BorrowerAsync("Beth Akinyi")).Phone);
+        foreach (var between in (string[])["\n", "\r\n", ", ", ",", " and ", " / "])
+            Assert.Equal([Kes("3000"), Kes("2000")],
+                (await CheckAsync("Guarantors", $"\"{amina}: 3,000{between}{beth}: Ksh 2,000/=\""))
+                .Guarantors?.Select(one => one.Amount));
+        Assert.Equal(2, (await CheckAsync("Guarantor 1,Guarantor 2", $"{amina}: 30,{beth}: 20")).Guarantors?.Count);
+        Assert.NotNull((await CheckAsync("Guarantors", $"\"{amina}: 3,000 {beth}: 2,000\"")).Reason);
+        foreach (var nobody in (string[])["None", "n/a", "Aucun"])
+            Assert.True(await CheckAsync("Guarantors on paper", nobody) is { Reason: null, Guarantors: null }, nobody);
+        var browser = await (await new Scene(new(), _house.Portal, Office).OpenAsync()).BrowserAsync();
+        (await browser.UploadAsync($"office/projects/{Office.Project}/import", "import",
+            ListOf("Amina Yusuf").Replace(" on paper", ""), $"on={_on:O}")).Says("is imported without guarantors");
+
+        async Task<LoanImportRow> CheckAsync(string heading, string cell) => (LoanImportRow)Assert.Single(
+            (await Office.ImportLoansAsync(ListOf(cell).Replace("Guarantors on paper", heading),
+                ImportForm.Of(_ => null) with { ProjectKey = Office.Project, On = _on })).Rows);
+    }
+
     private string ListOf(string guarantors) =>
         "Phone,Loan amount,Paid out on,Instalments,Principal owed,Interest owed,Next due date,Guarantors on paper\n"
         + $"{_halima.Phone},6000,{_on.AddMonths(-3):O},6,6000,0,{_on.AddMonths(-2):O},{guarantors}";

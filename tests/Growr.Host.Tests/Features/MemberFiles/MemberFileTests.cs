@@ -14,6 +14,7 @@ using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Custody;
+using Growr.Node.Running;
 using static Growr.Host.Tests.Features.MemberFiles.FileSteps;
 
 namespace Growr.Host.Tests.Features.MemberFiles;
@@ -201,6 +202,22 @@ public sealed class MemberFileTests(ApiNode api)
         var lender = await FoundAsync();
         var row = Assert.Single(await ImportAsync(lender, $"Name,Phone,DOB\nAmina Otieno,0799400201,{written}\n"));
         Assert.Equal(new DateOnly(1954, 7, 19), (await lender.FileAsync(row.UserId!.Value)).Details.BirthDate);
+    }
+
+    [Fact]
+    public async Task A_dry_run_shows_what_each_row_adds_to_a_file_and_which_notes_it_leaves_out()
+    {
+        const string Head = "Name,Phone,ID No,DOB,Address\n";
+        var lender = await FoundAsync();
+        var amina = (await ImportAsync(lender, Head + "Amina Otieno,0799400301,,,Kanyagwal"))[0].UserId!.Value;
+        var rows = await ImportAsync(lender, isDryRun: true, list:
+            Head + "Amina Otieno,0799400301,A1234567,25/12/1975,Ahero\nBeth Akinyi,0799400302,to follow,,Awasi");
+        var told = JsonSerializer.Serialize(rows, WireTypes.JsonOptions());
+        Assert.All(["A1234567", "1975-12-25", "Awasi", "is not an ID number"], text => Assert.Contains(text, told));
+        Assert.All(["Ahero", "Kanyagwal"], text => Assert.DoesNotContain(text, told));
+        var typed = await Assert.ThrowsAsync<RefusedError>(
+            () => lender.DoAsync(new UpdateMemberFile(amina, new() { IdNumber = "pending" }, 1)));
+        Assert.Equal(Codes.Validation, typed.Refusal.Code);
     }
 
     private static UpdateMemberFile Update(Member member, FileDetails details, int version) =>

@@ -49,6 +49,23 @@ public sealed class StatementUploadTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task A_program_says_what_the_columns_of_one_file_contain()
+    {
+        const string statement = "Wann,Amount,Netto,Wofuer\n2026-01-12,900,880,up-9";
+        var columns = Uri.EscapeDataString("""{"Wann": "DATE", "Netto": "MONEY_OUT", "Wofuer": "REFERENCE"}""");
+        var (status, told) = await SendAsync(house.Admin, new StringContent(statement), $"?columns={columns}");
+        Assert.Equal(HttpStatusCode.OK, status);
+        Assert.Equal("880.00", LendingHouse.TextOf(told.GetProperty("entries")[0], "entry", "amount", "amount"));
+        Assert.Equal(["DATE", null, "MONEY_OUT", "REFERENCE"],
+            told.GetProperty("columns").EnumerateArray().Select(one => one.GetProperty("contains").GetString()));
+        var asked = await house.Admin.DataAsync("""
+            query($statement: String!) { reconcile(statement: $statement, columns: [{heading: "Wann", contains: DATE},
+                {heading: "Wofuer", contains: REFERENCE}]) { entries { entry { references } } } }
+            """, new { statement });
+        Assert.Equal(["up-9"], References(asked.GetProperty("reconcile")));
+    }
+
+    [Fact]
     public async Task An_entry_has_the_day_of_the_organization()
     {
         var (_, told) = await SendAsync(

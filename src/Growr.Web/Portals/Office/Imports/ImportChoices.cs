@@ -1,15 +1,16 @@
 using System.Collections.Immutable;
 using Growr.Actors.Statements;
+using Growr.Features.Core.Wording;
 using Growr.Features.Imports;
 
 namespace Growr.Web.Portals.Office;
 
 /// <summary>
-/// What was chosen and answered about a list. Each step of the import hands it to the next in hidden fields, so the
+/// What was chosen and answered about a file. Each step of an upload hands it to the next in hidden fields, so the
 /// button below a preview imports what that preview has shown.
 /// </summary>
 /// <param name="Kept">The ID of the file in <see cref="KeptFiles"/>.</param>
-/// <param name="Project">Null for a list of members.</param>
+/// <param name="Project">Null unless it is a list of loans.</param>
 /// <param name="On">The day of the balances; null as above.</param>
 /// <param name="Answers">By the hint of each <see cref="FileAnswer"/>.</param>
 internal sealed record ImportChoices(
@@ -24,7 +25,21 @@ internal sealed record ImportChoices(
             from answer in form[name].Split('|')
             let parts = answer.Split('=')
             where parts.Length == 2
-            select KeyValuePair.Create(parts[0], parts[1])));
+            select KeyValuePair.Create(parts[0], parts[1])).SetItems(
+            from name in form.Fields
+            where name.Split('-') is ["meaning", _] && form[name] is not ""
+            from hint in form[$"column-{name.Split('-')[1]}"].Split(',')
+            select KeyValuePair.Create(hint, form[name] is LeftOut ? "" : form[name])));
+
+    /// <summary>The same with the file that came with the form.</summary>
+    public async Task<ImportChoices> KeepAsync(Call call, SentForm form, CancellationToken stop)
+    {
+        await using var sent = form.OpenFile();
+        return this with { Kept = await call.Get<KeptFiles>().KeepAsync(call.Tenant, call.User, sent, stop) };
+    }
+
+    public Stream Open(Call call, Words words) => call.Get<KeptFiles>().Open(call.User, Kept) ?? throw new RefusedError(
+        Codes.NotFound, words["This file is no longer here. Choose it again; nothing is imported twice."]);
 
     public IEnumerable<(string Name, string Value)> Fields =>
     [
@@ -49,4 +64,7 @@ internal sealed record ImportChoices(
 
     private T? Answered<T>(string hint) where T : struct, Enum =>
         Enum.GetValues<T>().Cast<T?>().FirstOrDefault(one => $"{one}" == Answers.GetValueOrDefault(hint));
+
+    /// <summary>The value of a column's field that leaves it out. An empty one changes nothing.</summary>
+    public const string LeftOut = "-";
 }
