@@ -1,5 +1,4 @@
 using Growr.Actors.Tenancy;
-using Growr.Node.Running;
 
 namespace Growr.Features.Accounts;
 

@@ -1,7 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
-using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Payments;

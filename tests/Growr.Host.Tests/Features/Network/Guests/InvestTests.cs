@@ -143,7 +143,7 @@ public sealed class InvestTests(OpenHouse open) : IClassFixture<OpenHouse>
         var intent = await guest.FundedAsync(project);
         Assert.Equal(Codes.IllegalState,
             await House.Admin.CodeAsync(Mutation("eraseGuest", $"intentId: \"{intent}\"")));
-        await House.PayBackAsync(project, intent, "5000");
+        await House.ConfirmFundingAsync(project, await House.PayBackAsync(project, intent, "5000"));
         (await office.GetAsync(page)).Says("desk@heron.example");
         await office.PostAsync(page, "erase:");
         await guest.AskAsync(project, "ask");
