@@ -5,8 +5,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Integrations;
 
 /// <summary>
-/// Whoever had the old password may have made an API key. Revoking all could stop a bank's feed, so the owner of the new
-/// password says which stay.
+/// Whoever had the old password may have made an API key. Revoking all could stop a bank's feed, so the owner of the
+/// new password says which stay.
 /// </summary>
 internal static class KeptKeys
 {

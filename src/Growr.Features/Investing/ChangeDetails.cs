@@ -15,7 +15,8 @@ namespace Growr.Features.Investing;
 /// <param name="SecondFactor">A code of your authenticator, which must be a day old, or a recovery code.</param>
 [Needs(Act.HandleIntents), OnRepeat(Repeat.RunAgain)]
 internal sealed record ChangeDetails(
-    IntentId IntentId, string InvestorAddress, string? Password = null, string? SecondFactor = null) : Command<IntentView>
+    IntentId IntentId, string InvestorAddress, string? Password = null, string? SecondFactor = null)
+    : Command<IntentView>
 {
     protected override async Task<IntentView> RunAsync(Call call)
     {

@@ -76,7 +76,8 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
     {
         var client = call.GetProperty("by").GetString() is { } name ? await SessionAsync(name) : new(api.Endpoint);
         if (call.TryGetProperty("query", out var query))
-            return await client.AskAsync(Upgraded($"{query}").Replace(" hasSafeguards ", " ", StringComparison.Ordinal));
+            return await client.AskAsync(
+                Upgraded($"{query}").Replace(" hasSafeguards ", " ", StringComparison.Ordinal));
         var path = $"{call.GetProperty("path")}";
         if (call.TryGetProperty("form", out var form))
             return await UploadAsync(client, new(api.Endpoint, path), form);

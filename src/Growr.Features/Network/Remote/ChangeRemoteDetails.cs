@@ -39,7 +39,8 @@ internal sealed record ChangeRemoteDetails(
                 "The lender's node is too old for this. Tell the lender your new details in another way.");
         (await call.Get<Logins>().ProveAsync(call.User, Password)).OrThrow();
         // A fund's admins have signed in with a second factor.
-        if (account is not null && !call.Caller.IsOfFund && !await call.Node.Entities.HasDone(deal.Entity, call.Command))
+        if (account is not null && !call.Caller.IsOfFund
+            && !await call.Node.Entities.HasDone(deal.Entity, call.Command))
             await call.ProveSettledFactorAsync(SecondFactor);
         var step = new RemoteIntentCommands.Change(deal.Entity, call.Command, call.User,
             call.Get<RemoteIntents>().Seal(Id, new { InvestorAddress = account, Contact = contact }));

@@ -194,7 +194,8 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output) : IAsy
         var entry = Assert.Single(await EntriesAsync(project));
         await house.Gate.Get<GiftReceipts>().HearAsync(new(project.Tenant, project.Key, hash, entry.RecordedAt, entry),
             default);
-        await project.Lender.PostAsync(new RevertFunding(project.Key, entry.Row.Key, "Sent back", EnteredWrongly: false));
+        await project.Lender.PostAsync(
+            new RevertFunding(project.Key, entry.Row.Key, "Sent back", EnteredWrongly: false));
         await project.RestAsync();
 
         Assert.Empty(await MessagesAsync());

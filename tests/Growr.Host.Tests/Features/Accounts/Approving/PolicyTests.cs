@@ -63,7 +63,8 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
 
         Assert.Equal(Sole, Policy);
         Assert.NotNull(_lender.Stored().ForInvestors().RelaxedAt);
-        Assert.Equal("I work alone.", Assert.Single((await _lender.AskAsync(new ListSoleDecisions())).Edges).Node.Reason);
+        var decision = Assert.Single((await _lender.AskAsync(new ListSoleDecisions())).Edges).Node;
+        Assert.Equal("I work alone.", decision.Reason);
         await _lender.WishAsync(Strict, _admin);
         await RefusesAsync(Codes.IllegalState, _lender.DoAsync(choice, _admin));
     }
