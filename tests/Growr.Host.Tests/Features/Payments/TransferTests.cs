@@ -3,7 +3,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
-using Growr.Actors.Tenancy;
 using Growr.Features.Credentials;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
@@ -16,6 +15,7 @@ using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
 using Growr.Host.Tests.Web.Portals.Lending;
+using Growr.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Payments;
@@ -156,8 +156,9 @@ public sealed class TransferTests
         string[] again = ["rail=Bank", "amount=300", "proof=FT2602", $"valueDate={scene.Today:O}"];
         (await browser.PostAsync($"office/loans/{running}", "transfer", again)).Says("more than once");
         await browser.DoAsync($"office/loans/{running}", "transfer", [.. again, "reusesReference=yes"]);
-        var colleague = await scene.JoinAsync(UserType.OriginatorAdmin, lender.Operator);
-        await scene.SendAsync(colleague, $"office/loans/{running}", "confirm", "proof=FT2602");
+        var waiting = (await lender.AskAsync(new ListPayments(Waiting: true))).Items();
+        var reused = waiting.Single(payment => payment.Facts.Amount == Kes("300"));
+        await lender.DoAsync(new ConfirmRepayment(reused.Key, Proof: "FT2602"), lender.SecondAdmin);
         Assert.Equal(Kes("1500"), (await lender.LoanAsync(running)).RepaidAmount);
     }
 
