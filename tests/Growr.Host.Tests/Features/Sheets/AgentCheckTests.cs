@@ -29,6 +29,8 @@ public sealed class AgentCheckTests(CashPhoneHouse house) : SheetStory(house), I
         var waiting = await Meeting.DoAsync(new CorrectSheet(sheet.Id, Meeting.Loans[2], Kes("550"), "She called."));
         Assert.Equal(SheetStatus.Waiting, waiting.Status);
         Assert.Equal(Codes.Forbidden, await CodeOfAsync(Lender.DoAsync(await Lender.ApprovalAsync(sheet.Id))));
+        var unread = Lender.DoAsync(new ApproveSheet(sheet.Id), Lender.SecondAdmin);
+        Assert.Equal(Codes.Validation, await CodeOfAsync(unread));
         await Meeting.DoAsync(await Lender.ApprovalAsync(sheet.Id), Lender.SecondAdmin);
         sheet = await Meeting.CorrectAsync(sheet, 1, 550);
 
