@@ -74,7 +74,7 @@ public sealed class OfficeMonthTests(Chromium chromium) : IAsyncLifetime
             "adminName=Grace", "email=grace@ahero.example", "isSandbox=yes");
         await JoinAsync(_admin, _operator, "grace@ahero.example", Password);
         await _admin.ProtectAsync(_node.Clock);
-        await _admin.SeesAsync("{0} of {1} are done", 0, 7);
+        await _admin.SeesAsync("{0} of {1} are done", 0, 6);
     }
 
     private async Task ImportMembersAsync()
@@ -145,6 +145,8 @@ public sealed class OfficeMonthTests(Chromium chromium) : IAsyncLifetime
         await _operator.GoAsync("node/organizations");
         await _operator.FollowAsync("Ahero Growers");
         await _operator.SendAsync("confirm:", "spoken=yes");
+        await _admin.GoAsync("office/settings/approvals");
+        await _admin.SendAsync("policy", "approvalPolicy=Strict");
     }
 
     private async Task WaiveAsync()
@@ -183,7 +185,7 @@ public sealed class OfficeMonthTests(Chromium chromium) : IAsyncLifetime
         await _borrower.GoAsync("my");
         await _second.SendAsync("confirm:", $"code={await _borrower.ReadAsync("[data-code]")}");
         // 10,074 were left, and 8 of 28 days at 1.5 % make 43.
-        await _second.SeesAsync("{0} was paid to {1}.", Kes("883"), "Halima Njeri");
+        await _second.SeesAsync("{0} was paid back from the cash box of the office.", Kes("883"));
     }
 
     private async Task CloseAsync()
