@@ -124,6 +124,10 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _operator.GoAsync("node/organizations");
         await _operator.FollowAsync("Ahero Growers");
         await _operator.SendAsync("confirm:", "spoken=yes");
+        // Grace has seen the codes of the agent and of the member, so neither is her second person for cash yet.
+        await _secondAdmin.GoAsync("office/people?role=OriginatorAgent");
+        await _secondAdmin.FollowAsync("Wanjiru");
+        await _secondAdmin.SendAsync("confirm:", "spoken=yes");
     }
 
     private async Task OpenProjectAsync()

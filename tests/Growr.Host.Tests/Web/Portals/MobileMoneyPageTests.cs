@@ -2,6 +2,7 @@ using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Rails;
+using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
@@ -45,6 +46,8 @@ public sealed class MobileMoneyPageTests(Chromium chromium)
         await admin.IsRefusedAsync("callers");
         Assert.DoesNotContain("collection-secret", await admin.Page.ContentAsync());
         await admin.SendAsync("connect:MTN_MOMO", [.. settings, "callers="]);
+        var proposed = (await lender.AskAsync(new ListRails())).Single(rail => rail.Proposal is not null);
+        await lender.DoAsync(new ConfirmRail("MTN_MOMO", proposed.Proposal!.Id), lender.SecondAdmin);
         Assert.Equal(2, (await lender.AskAsync(new ListPaymentWays())).Count);
 
         await admin.GoAsync($"office/loans/{payout.Facts.LoanKey}");

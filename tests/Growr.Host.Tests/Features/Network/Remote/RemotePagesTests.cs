@@ -1,8 +1,11 @@
 using System.Diagnostics;
 using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
 using Growr.Features.Network;
+using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Microsoft.Playwright;
@@ -24,6 +27,7 @@ public sealed class RemotePagesTests(Chromium chromium, ITestOutputHelper output
         await _fund.StartAsync(TestNetwork.Trusting(_house.Node));
         var admin = await new Account(() => _house.Public, "second@kisumu.example", _house.Clock)
             .SecureAsync(_house.SecondAdmin);
+        await new Lender(_house.Gate, new(_house.Organization)).ChooseAsync(ApprovalPolicy.Sole);
         await using var visitor = await JoinAsync();
         var deal = await new Office(admin, _house.Organization)
             .OfferAsync(new Account(() => _fund.Public, Email, _house.Clock));
