@@ -154,9 +154,7 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             Status = e.Status,
             AwaitsConfirmation = false,
             EndedAt = e.Meta.At,
-            ReleasedByPlan = e.Status == GuaranteeStatus.Released && loan.Proposal?.Correction?.Guarantee != Number
-                ? loan.Account?.ScheduleVersion
-                : null,
+            ReleasedByPlan = e.Status == GuaranteeStatus.Released ? ReleasingPlanOf(loan) : null,
             RevivesUntil = e.Status == GuaranteeStatus.Ended ? e.Meta.At + RevivesWithin : null,
             Untold = e.Status == GuaranteeStatus.Released || (Signature is null && Base is null)
                 || e.Meta.By == Guaranteeing.Guarantor
@@ -175,6 +173,13 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
         ClaimEnded e => this with { ForgivenMinorUnits = ForgivenMinorUnits + e.Amount.MinorUnits, GivenUp = null },
         _ => throw new UnreachableException(@event.GetType().Name),
     };
+
+    // A plan releases right after it has begun. Any other release has a proposal of its own, or follows a write-off.
+    private int? ReleasingPlanOf(Loan loan) =>
+        loan.Account is { Facts: [.., AccountFact.Rescheduled] } account
+        && loan.Proposal?.Correction?.Guarantee != Number
+            ? account.ScheduleVersion
+            : null;
 
     private Guarantee Telling(GuarantorNews news, IGuaranteeEvent cause) =>
         this with { Untold = new(news, cause.Meta.At) };

@@ -106,6 +106,20 @@ public sealed class FairDemandTests
     }
 
     [Fact]
+    public void Undoing_a_plan_does_not_revive_her_whose_refund_was_written_off_since()
+    {
+        var loan = Demanded();
+        var cheque = loan.Pay("8251", Amina);
+        loan.Pay(loan.Payoff + Kesh("2000"));
+        loan.Do(loan.Refund(Kesh("2000"), Amina)).Bounce(cheque);
+        var plan = loan.Story.Plan(Declining with { InterestRate = RateE4.Zero }, 1);
+        loan.Agree(plan with { DueDates = new() { FirstOn = loan.View.EndDate } });
+        loan.Agree(loan.Release(Amina, Kesh("2000")));
+        loan.Agree(loan.Story.Correct(new(CorrectionKind.UndoPlan), loan.Today));
+        Assert.Equal(GuaranteeStatus.Released, loan[Amina].Status);
+    }
+
+    [Fact]
     public void A_demand_for_a_write_off_goes_with_that_write_off()
     {
         var loan = ThreeAreAsked();
