@@ -53,7 +53,7 @@ internal static class Repaying
             return Refuse(Codes.Validation, $"{register.Amount} cannot be a repayment. Give an amount above zero "
                 + $"in {account.Currency}.") with { Field = "amount" };
         if (register.On < account.BeganOn) return TooEarly(register.On, account.BeganOn, account.IsImported);
-        if (Demanding.PaymentFault(loan, register.Guarantee, register.Amount, register.On) is { } fault) return fault;
+        if (Demanding.PaymentFault(loan, register.Guarantee, register.Amount) is { } fault) return fault;
         var topUp = Refinancing.LinkOf(account, register) is { } link ? link with { TellsArrears = true } : null;
         var paid = new AccountFact.Repaid(topUp?.QuotedOn ?? register.On, register.PaymentKey, register.Amount)
         {

@@ -9,8 +9,8 @@ namespace Growr.Features.Funding;
 /// <summary>
 /// Gives cash-back, a deposit or credit back to the borrower, in the way the loan was paid out. If that was to somebody
 /// else, or to a phone that the borrower may have lost since, or if the borrower is blocked, it is given in cash.
-/// An erased borrower gets it by bank instead of cash, unless `isCash` is set. ILLEGAL_STATE while the borrower owes
-/// money to a guarantor; `moveToLoan` pays that.
+/// An erased borrower gets it by bank instead of cash, unless `isCash` is set. Credit and deposits get ILLEGAL_STATE
+/// while the borrower owes money to a guarantor; `moveToLoan` pays that.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Direction">CASHBACK, DEPOSIT_RETURN or REFUND.</param>
@@ -40,7 +40,8 @@ internal sealed record AddReturn(
     private async Task<PaymentView> SendAsync(Call call, PaymentKey key, LoanView loan, DateOnly today)
     {
         var payments = call.Node.Payments;
-        if (Guarantee is null && await payments.Find(call.Tenant, key) is null)
+        if (Guarantee is null && Direction != PaymentDirection.CashBack
+            && await payments.Find(call.Tenant, key) is null)
             await call.Get<Guarantors>().RequireNoClaimsAsync(loan);
         if (Direction == PaymentDirection.DepositReturn && await payments.Find(call.Tenant, key) is null)
             await call.CheckDepositReturnAsync(loan, Amount);

@@ -16,7 +16,8 @@ namespace Growr.Features.Funding;
 /// <param name="HeldKey">Key of an entry in `heldMoney`. Give either this or `fromLoanKey`.</param>
 /// <param name="FromLoanKey">Key of the loan whose `creditBalance` or deposit is moved.</param>
 /// <param name="ValueDate">Only for held money: the day from which it counts. By default it is the day on which the
-/// money came, or on which the loan began if that is later. An overpayment counts from the business date.</param>
+/// money came, or on which the loan began if that is later. An overpayment, and by default a guarantor's money, counts
+/// from the business date.</param>
 /// <param name="Guarantee">Only for held money: number of the guarantee whose guarantor pays with it.</param>
 /// <param name="IsDeposit">True moves the risk deposit of `fromLoanKey`, once its project is closed. That can be the
 /// loan itself, whose guarantors then get the money.</param>
@@ -59,18 +60,20 @@ internal sealed record MoveToLoan(
         var book = await CashBook.OfAsync(call.Node, call.FloatOf(null));
         var held = book.FirstOrDefault(entry => entry.Key == HeldKey)?.Facts
             ?? throw new RefusedError(HeldMoney.NotFound);
+        var cameOn = loan.StartDate > held.On ? loan.StartDate.Value : held.On;
         var facts = repayment with
         {
             Rail = held.Account,
-            On = ValueDate ?? (loan.StartDate > held.On ? loan.StartDate.Value : held.On),
+            On = ValueDate ?? (Guarantee is null ? cameOn : repayment.On),
             Proof = held.Reference,
             NeedsChecker = true,
             Move = new(HeldKey),
             Guarantee = Guarantee,
         };
         var fault = ValueDates.Fault(facts.On, repayment.On) ?? HeldMoney.UseFault(book, HeldMoney.UseBy(facts));
-        if (Guarantee is { } number)
-            fault ??= Demanding.AmountFault(Amount, (await call.Get<Guarantors>().OfAsync(loan, number)).Room);
+        if (fault is null && Guarantee is { } number
+            && (await call.Get<Guarantors>().OfAsync(loan, number)).RefusalOf(Amount) is { } notDue)
+            throw notDue;
         return fault is null ? facts : throw new RefusedError(fault);
     }
 

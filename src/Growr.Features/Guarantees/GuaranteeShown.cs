@@ -123,10 +123,14 @@ internal sealed record LoanSecurity(
             foreach (var given in await guarantors.GivenAsync(call.Tenant, borrower.Id))
                 if (given.IsBinding && await lookup.BorrowerOfAsync(call.Tenant, given.Loan) is { } other)
                     backed.Add(other.Id);
+        var lapse = await guarantors.LapseAsync(loan);
+        // The borrower must not learn of a guarantor's debts.
+        if (lapse is not null && !GuaranteeShown.SeesAll(call))
+            lapse = new(Codes.IllegalState, "The office must check the guarantees of this loan.");
         var shown = await Task.WhenAll(
             security.Guarantees.Select(guarantee => GuaranteeShown.OfAsync(call, new(loan, guarantee))));
         return new([.. shown.Select(found => found with { IsMutual = backed.Contains(found.Guarantor?.Id) })],
-            await guarantors.LapseAsync(loan) ?? security.Shortfall, security.DemandObstacle)
+            lapse ?? security.Shortfall, security.DemandObstacle)
         {
             HasPledges = loan is { Security: not null, StartDate: null }
                 && await call.Get<IPledges>().ApplyToAsync(call, loan),

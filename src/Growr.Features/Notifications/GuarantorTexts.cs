@@ -1,5 +1,6 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Origination;
+using Growr.Actors.Payments;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Loans;
@@ -121,7 +122,8 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
                 ("sms.guarantee.asked", loan.ContractAmount, null),
             RepaymentRegistered paid when paid.Guarantee == guarantee.Number => Receipt(paid.Amount, paid.Allocation),
             RecoveryReceived paid when paid.Guarantee == guarantee.Number => Receipt(paid.Amount, paid.Allocation),
-            MoneyReturned refund when refund.Guarantee == guarantee.Number =>
+            // A refund that repays her own loan gets that loan's receipt.
+            MoneyReturned refund when refund.Guarantee == guarantee.Number && !Settlement.IsOfMove(refund.PaymentKey) =>
                 ("sms.guarantee.refunded", refund.Amount, null),
             RepaymentReversed back when back.Guarantee == guarantee.Number =>
                 (guarantee.Figures.OwedBack.IsPositive ? OwedBack : "sms.guarantee.reversed", back.Amount, null),

@@ -25,8 +25,8 @@ namespace Growr.Features.Payments;
 /// parts share one proof, rail and day, and together cannot exceed this.</param>
 /// <param name="ReusesReference">True if other money by bank rightly has this reference, as with a standing order or a
 /// cheque that is presented again. It needs `valueDate`. The same amount on the same day is still refused.</param>
-/// <param name="Guarantee">Number of the guarantee whose guarantor has paid this. LIMIT_EXCEEDED beyond what is
-/// `payable`, or after a demand beyond the amount that the guarantor has signed for.</param>
+/// <param name="Guarantee">Number of the guarantee whose guarantor has paid this. LIMIT_EXCEEDED beyond
+/// the amount that the guarantor has signed for.</param>
 /// <param name="IsUnusual">True if the amount is meant, even if `repaymentCheck` finds it unusual.</param>
 [Needs(Act.MoveLoans), ForKeys(ApiRight.RecordRepayments), Essential, Undated, WithoutReceipt]
 internal sealed record AddRepayment(

@@ -9,7 +9,7 @@ internal sealed class SettlementGuard : IEntryGuard
     {
         HandEntry.PaymentReversal { Payment.Method: ConfirmationMethod.TopUp } =>
             new RefusedError(Codes.IllegalState, "This was kept back from a new loan. Reverse that payout instead."),
-        HandEntry.PaymentReversal { Payment.Facts: { Move: not null, Direction: PaymentDirection.Refund } } =>
+        HandEntry.PaymentReversal { Payment.Facts: { Move: not null, Direction: not PaymentDirection.Repayment } } =>
             new RefusedError(Codes.IllegalState, "This money has repaid a loan. Reverse that payment instead."),
         _ => null,
     });

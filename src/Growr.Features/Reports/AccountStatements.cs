@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
 using Growr.Actors.Accounting;
 using Growr.Actors.Books;
@@ -75,7 +74,12 @@ internal static class AccountStatements
     private static async Task<AccountMovement[]> MovementsAsync(
         Call call, LoanView loan, LedgerPayment payment, List<JsonObject> events)
     {
-        var hasBounced = payment.Status == PaymentStatus.Reversed
+        var last = events.FindLastIndex(row => row.Text("type") == "REVERSAL" && IsAboutIt(row));
+        var reversal = last < 0 ? null : events[last]["data"]!.AsObject();
+        var reversedOn = reversal?["on"] is null ? payment.On : reversal.Day("on");
+        // Earlier releases have not stored why a payment was reversed. Their mistakes end on the payment's own day.
+        var hasBounced = (reversedOn > payment.On
+                || loan.Payments.Any(paid => paid.PaymentKey == payment.Key && paid.BounceFee is not null))
             && ChargeBounceFee.HasBounced(await call.Node.Payments.Find(call.Tenant, payment.Key));
         var isGuarantors = loan.Payments.Any(paid => paid.PaymentKey == payment.Key && paid.Guarantee is not null)
             || loan.Returns.Any(back => back.PaymentKey == payment.Key && back.Guarantee is not null);
@@ -87,15 +91,10 @@ internal static class AccountStatements
         movement = movement with { Receipt = ShortNumber.Of(payment.Key.Value), Order = events.FindIndex(IsAboutIt) };
         if (!hasBounced)
             return [movement];
-        var last = events.FindLastIndex(row => row.Text("type") == "REVERSAL" && IsAboutIt(row));
-        var reversal = events[last]["data"]!.AsObject();
-        var dayOf = await call.Node.Dates.DaysOfAsync(call.Organization);
-        var enteredAt = DateTimeOffset.Parse(events[last].Text("at"), CultureInfo.InvariantCulture);
-        var on = reversal["on"] is null ? dayOf(enteredAt) : reversal.Day("on");
         return
         [
             movement with { Change = -payment.Amount },
-            movement with { On = on, Kind = MovementKind.Bounce, Change = payment.Amount, Order = last },
+            movement with { On = reversedOn, Kind = MovementKind.Bounce, Change = payment.Amount, Order = last },
         ];
 
         bool IsAboutIt(JsonObject row) => row["data"]!.AsObject().TextOrNull("paymentKey") == payment.Key.Value;

@@ -68,7 +68,7 @@ public static class Demanding
     /// <summary>Those whom the present plan has released, unless another guarantor has taken their place.</summary>
     internal static IEnumerable<ILoanEvent> Revived(Loan loan, EventMeta meta) =>
         from guarantee in loan.Guarantees
-        where guarantee.ReleasedByPlan == loan.Account!.ScheduleVersion
+        where guarantee.ReleasedByPlan is { } plan && plan == loan.Account!.NewPlan
             && !loan.Guarantees.Exists(other => other.Named.Replaces == guarantee.Number && other.Base is not null)
         select new GuaranteeRevived(meta, loan.Key, guarantee.Number);
 
@@ -92,12 +92,11 @@ public static class Demanding
             yield return new GuaranteeEnded(meta, loan.Key, number, GuaranteeStatus.Released);
     }
 
-    /// <summary>After a demand, money that has arrived is taken whatever is due by now, up to what she has signed.
-    /// </summary>
-    internal static Refusal? PaymentFault(Loan loan, int? number, Money amount, DateOnly on) =>
+    /// <summary>Money that has arrived is taken whatever is due by now, up to what she has signed.</summary>
+    internal static Refusal? PaymentFault(Loan loan, int? number, Money amount) =>
         number is null ? null
         : Guaranteeing.Find(loan, number) is not { } guarantee ? Guaranteeing.NotFound
-        : AmountFault(amount, guarantee.RoomIn(GuaranteeViews.On(loan, on)));
+        : AmountFault(amount, guarantee.RoomIn(loan));
 
     /// <summary>Credit goes to guarantors first, and only the rest to the borrower.</summary>
     internal static Refusal? RefundFault(Loan loan, int? number, Money amount)

@@ -30,8 +30,8 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
 
     public ImmutableList<Demand> Demands { get; private init; } = [];
 
-    /// <summary>The version of the schedule whose proposal has released her; null if none has.</summary>
-    public int? ReleasedByPlan { get; private init; }
+    /// <summary>The new plan whose proposal has released her; null if none has.</summary>
+    public AccountFact.Rescheduled? ReleasedByPlan { get; private init; }
     public DateTimeOffset? RevivesUntil { get; private init; }
     public DateTimeOffset? EndedAt { get; private init; }
 
@@ -69,15 +69,10 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     public Money StakeIn(Loan loan) => PaidIn(loan) - UnearnedRefunds.Of(loan.Account!, Number).Restored;
 
     /// <inheritdoc cref="GuaranteeView.Room"/>
-    public Money? RoomIn(Loan loan)
-    {
-        if (loan.Account is not { } account)
-            return null;
-        var owedBack = UnearnedRefunds.Of(account, Number).Owed;
-        if (!Demands.IsEmpty)
-            return LeftIn(loan) + owedBack;
-        return VoluntaryIn(loan) + owedBack is { IsPositive: true } room ? room : null;
-    }
+    public Money? RoomIn(Loan loan) =>
+        loan.Account is { } account && (Status == GuaranteeStatus.Running || !Demands.IsEmpty || HasEverPaid(loan))
+            ? LeftIn(loan) + UnearnedRefunds.Of(account, Number).Owed
+            : null;
 
     /// <summary>What she can pay unasked: what the loan is due until today, as far as her amount reaches.</summary>
     public Money VoluntaryIn(Loan loan) => Status == GuaranteeStatus.Running
@@ -107,6 +102,8 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
         guarantee.Status == GuaranteeStatus.Running
             ? guarantee with { Status = GuaranteeStatus.Signed, Untold = null, AwaitsConfirmation = false }
             : guarantee);
+
+    private bool HasEverPaid(Loan loan) => loan.Receipts.Values.Any(receipt => receipt.Payment.Guarantee == Number);
 
     private Money LeftIn(Loan loan) => Money.Max(loan.Account!.Zero, AmountIn(loan) - StakeIn(loan));
 
@@ -154,8 +151,10 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             Status = e.Status,
             AwaitsConfirmation = false,
             EndedAt = e.Meta.At,
-            ReleasedByPlan = e.Status == GuaranteeStatus.Released ? ReleasingPlanOf(loan) : null,
-            RevivesUntil = e.Status == GuaranteeStatus.Ended ? e.Meta.At + RevivesWithin : null,
+            ReleasedByPlan = ReleasingPlanOf(e, loan),
+            RevivesUntil = e.Status == GuaranteeStatus.Ended ? e.Meta.At + RevivesWithin
+                : ReleasingPlanOf(e, loan) is not null ? e.Meta.At.AddDays(Undoing.PlanDaysMax + 1)
+                : null,
             Untold = e.Status == GuaranteeStatus.Released || (Signature is null && Base is null)
                 || e.Meta.By == Guaranteeing.Guarantor
                 ? null
@@ -175,10 +174,9 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     };
 
     // A plan releases right after it has begun. Any other release has a proposal of its own, or follows a write-off.
-    private int? ReleasingPlanOf(Loan loan) =>
-        loan.Account is { Facts: [.., AccountFact.Rescheduled] } account
-        && loan.Proposal?.Correction?.Guarantee != Number
-            ? account.ScheduleVersion
+    private AccountFact.Rescheduled? ReleasingPlanOf(GuaranteeEnded end, Loan loan) =>
+        end.Status == GuaranteeStatus.Released && loan.Proposal?.Correction?.Guarantee != Number
+            ? loan.Account?.Facts.LastOrDefault() as AccountFact.Rescheduled
             : null;
 
     private Guarantee Telling(GuarantorNews news, IGuaranteeEvent cause) =>

@@ -252,8 +252,7 @@ public sealed record GuaranteeView(
 
     public bool WasDemanded { get; init; }
 
-    /// <summary>The most that is taken from her: what is due, or after a demand all that she has signed for. Null for
-    /// nothing.</summary>
+    /// <summary>The most that she can still pay by her signature; null if she is free, and was never asked.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? Room { get; init; }
 
     /// <inheritdoc cref="GuaranteeCommands.NoteGuarantorLate"/>

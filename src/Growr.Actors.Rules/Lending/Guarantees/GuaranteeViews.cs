@@ -98,7 +98,7 @@ public static class GuaranteeViews
             var due = Money.Min(standing[at], unpaid.Select(demand => demand.Total - paid).Aggregate(none, Money.Max));
             var late = Money.Max(overdue[at], due);
             var unearned = UnearnedRefunds.Of(account, guarantee.Number).Asked;
-            var oldest = due.IsPositive ? unpaid[0] : unearned.IsPositive ? guarantee.Demands.LastOrDefault() : null;
+            var oldest = due.IsPositive ? unpaid[0] : unearned.IsPositive ? RefundDemand(loan, guarantee) : null;
             var amount = guarantee.AmountIn(loan);
             var exposure = guarantee.WaitsToReplace ? amount : Money.Max(exposures[at], late) + unearned;
             return new(amount, exposure, late, due + unearned, oldest?.On, guarantee.PaidIn(loan), claims[at].Open,
@@ -112,6 +112,11 @@ public static class GuaranteeViews
             };
         }
     }
+
+    /// <summary>She owes a refund back since her last demand, or if she had paid unasked, since that refund.</summary>
+    private static Demand RefundDemand(Loan loan, Guarantee guarantee) => guarantee.Demands.LastOrDefault() ?? new(
+        loan.Returns.Values.Where(refund => refund.Guarantee == guarantee.Number).Max(refund => refund.On),
+        loan.Account!.Zero, WrittenOffOn: null);
 
     private static Recourse RecourseOf(Loan loan, Guarantee guarantee)
     {

@@ -81,16 +81,26 @@ public sealed class FairDemandTests
     public void A_guarantor_can_pay_what_is_due_without_a_demand_and_has_a_claim()
     {
         var loan = Running().Until(new(2026, 2, 14));
-        Assert.Contains("Nothing is due", loan.Refusal(loan.Payment(Kesh("100"), Amina)));
-        Assert.Contains("at most 5501.00 KES", loan.After(1).Refusal(loan.Payment(Kesh("5502"), Amina)));
+        Assert.Equal(Kesh("0"), loan[Amina].Figures.Payable);
+        Assert.Equal(Kesh("5501"), loan.After(1)[Amina].Figures.Payable);
         var cheque = loan.Pay("5501", Amina);
         Assert.Equal((Kesh("5501"), 0), (loan[Amina].Figures.Claim, loan.After(3).View.DaysPastDue));
 
         loan.Pay(loan.Payoff + Kesh("5501"));
         loan.Do(loan.Refund(Kesh("5501"), Amina)).Bounce(cheque);
         Assert.Equal(Kesh("5501"), loan[Amina].Figures.OwedBack);
+        Assert.True(loan[Amina].Figures.IsUnpaidOn(loan.Today.AddDays(30)));
         loan.Pay("5501", Amina);
         Assert.Equal(Kesh("0"), loan[Amina].Figures.Due);
+    }
+
+    [Fact]
+    public void Her_transfer_stays_hers_if_the_borrower_has_paid_before_it_is_entered()
+    {
+        var loan = Running().Until(new(2026, 2, 16));
+        var transfer = loan.Payment(Kesh("5501"), Amina);
+        loan.After(1).Pay("5501");
+        Assert.Equal(Kesh("5501"), loan.After(1).Do(transfer)[Amina].Figures.Claim);
     }
 
     [Fact]
@@ -99,6 +109,7 @@ public sealed class FairDemandTests
         var loan = ThreeAreAsked();
         var cheaper = Declining with { InterestRate = RateE4.Zero };
         loan.Agree(loan.Release(Carol)).Agree(loan.Story.Plan(cheaper, 24) with { Released = [Amina, Beth] });
+        Assert.Equal((true, false), (loan[Amina].RevivesUntil is not null, loan[Carol].RevivesUntil is not null));
         loan.Agree(loan.Story.Correct(new(CorrectionKind.UndoPlan), loan.Today));
         Assert.Equal([GuaranteeStatus.Running, GuaranteeStatus.Running, GuaranteeStatus.Released],
             loan.Security.Guarantees.Select(guarantee => guarantee.Status));

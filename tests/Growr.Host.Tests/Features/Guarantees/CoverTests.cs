@@ -56,6 +56,8 @@ public sealed class CoverTests : IAsyncLifetime
         var refusal = await _lender.RefusalAsync(new AddDisbursement(loan));
         Assert.Contains("Guarantor 1 can no longer", refusal.Message);
         Assert.Equal(refusal.Message, (await SecurityAsync(loan)).Shortfall!.Message);
+        borrowers = await _lender.AskAsync(new GetLoanSecurity(loan), _halima.Caller);
+        Assert.Equal("The office must check the guarantees of this loan.", borrowers!.Shortfall!.Message);
         await _lender.DoAsync(new WithdrawGuarantee(loan, 1));
         await _lender.GuaranteeAsync(loan, await _lender.BorrowerAsync("Beth Akinyi"));
         await _lender.DoAsync(new AddDisbursement(loan));
@@ -160,15 +162,15 @@ public sealed class CoverTests : IAsyncLifetime
         var move = new MoveToLoan(loan, Kes("3000"), savings.Key, Guarantee: 1);
         Assert.Equal(Codes.IllegalState, (await _lender.RefusalAsync(move)).Code);
         await _node.PassAsync(34);
-        Assert.Equal(Codes.LimitExceeded, (await _lender.RefusalAsync(move)).Code);
+        Assert.Equal(Codes.Validation, (await _lender.RefusalAsync(move)).Code);
         var due = (await _lender.FiguresAsync(loan)).Payable;
 
         var scene = await new Scene(new(), _node, _lender).OpenAsync();
         var page = $"office/money/book/{savings.Key}?search=Halima";
         (await (await scene.BrowserAsync()).GetAsync(page)).Says("paid by the guarantor Amina Yusuf");
-        await scene.SendAsync(scene.Admin, page, "move",
-            $"loanKey={loan} 1", $"amount={due.ToDecimalString()}", $"valueDate={scene.Today:O}");
+        await scene.SendAsync(scene.Admin, page, "move", $"loanKey={loan} 1", $"amount={due.ToDecimalString()}");
         var waiting = (await _lender.AskAsync(new ListPayments(Waiting: true))).Items().Single();
+        Assert.Equal(scene.Today, waiting.Facts.On);
         await _lender.DoAsync(new ConfirmRepayment(waiting.Key, Proof: "FT77"), _lender.SecondAdmin);
 
         Assert.Equal((due, 0), ((await _lender.FiguresAsync(loan)).Claim, (await _lender.LoanAsync(loan)).DaysPastDue));
@@ -204,6 +206,8 @@ public sealed class CoverTests : IAsyncLifetime
 
         Assert.Equal(Kes("400"), (await _lender.FiguresAsync(loan)).Refund);
         Assert.Equal(Kes("-200"), await _lender.BalanceAsync(LedgerAccount.Deposits));
+        var half = new ReversePayment((await _lender.LoanAsync(loan)).Returns[0].PaymentKey, "No", true);
+        Assert.Contains("has repaid a loan", (await _lender.RefusalAsync(half)).Message);
         await _lender.DoAsync(rest);
     }
 

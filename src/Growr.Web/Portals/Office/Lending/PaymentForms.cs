@@ -34,8 +34,8 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
         "moveCredit" => DoAsync(
             new MoveToLoan(new(form.Id("loanKey")), Amount, FromLoanKey: Key), T["The overpayment is moved."]),
         "cashBack" => ReturnAsync(PaymentDirection.CashBack),
-        "returnDeposit" when form.Has("toGuarantors") => DoAsync(
-            new MoveToLoan(Key, Amount, FromLoanKey: Key, IsDeposit: true),
+        "returnDeposit" when form.Has("loanKey") => DoAsync(
+            new MoveToLoan(new(form.Id("loanKey")), Amount, FromLoanKey: Key, IsDeposit: true),
             T["The deposit is kept for the guarantors."]),
         "returnDeposit" => ReturnAsync(PaymentDirection.DepositReturn),
         "confirm" => ConfirmAsync(),
