@@ -62,7 +62,7 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
         return
         [
             .. recorded.Except(present).Select(value => $"had {value}"),
-            .. present.Except(recorded).Select(value => $"has {value}"),
+            .. present.Except(recorded).Where(value => !IsNewInImportedRow(value)).Select(value => $"has {value}"),
         ];
     }
 
@@ -71,6 +71,10 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
         await api.DisposeAsync();
         await node.DisposeAsync();
     }
+
+    // The answer to an import has gained these fields since the recordings.
+    private static bool IsNewInImportedRow(string value) => value.Split('.', ':', '[') is ["", "rows", _, var name, ..]
+        && name is "amount" or "paidOutOn" or "duration" or "interestRate" or "interestPaid" or "penaltiesPaid";
 
     private async Task<JsonElement> AnswerAsync(JsonElement call)
     {
