@@ -120,6 +120,7 @@ public static class LoanWire
         new("loans.list-paper-guarantors", typeof(GuaranteeCommands.ListPaperGuarantors)),
         new("loans.guarantor-listed", typeof(GuaranteeEvents.GuarantorListed)),
         new("loans.note-guarantor-late", typeof(GuaranteeCommands.NoteGuarantorLate)),
+        new("loans.end-revival", typeof(GuaranteeCommands.EndRevival)),
         new("loans.guarantor-late-noted", typeof(GuaranteeEvents.GuarantorLateNoted)),
         new("loans.add-collateral", typeof(CollateralCommands.AddCollateral)),
         new("loans.hand-back-collateral", typeof(CollateralCommands.HandBackCollateral)),

@@ -2,7 +2,6 @@ using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
-using Growr.Features.Loans;
 
 namespace Growr.Features.Guarantees;
 
@@ -10,23 +9,7 @@ namespace Growr.Features.Guarantees;
 /// <param name="Amount">The limit; null for none.</param>
 /// <param name="IsOwn">True if it was set for this member, and is not the organization's default.</param>
 /// <param name="Free">What is left of it after the member's `exposure`s; null without a limit or a member.</param>
-internal sealed record GuaranteeLimit(Money? Amount, bool IsOwn, Money? Free)
-{
-    /// <summary>For a new loan, what is free without that loan and the one that it settles.</summary>
-    public static async Task<GuaranteeLimit> OfAsync(Call call, ActorId? member, LoanView? loan = null)
-    {
-        var row = await call.Get<AccountsStore>().DoAsync(async db =>
-            await db.FindAsync<GuaranteeLimitRow>(call.Tenant.Value, member?.Value ?? "")
-            ?? await db.FindAsync<GuaranteeLimitRow>(call.Tenant.Value, ""));
-        if (row?.Amount() is not { } limit || member is null)
-            return new(row?.Amount(), IsOwn: false, Free: null);
-        var used = (await call.Get<Guarantors>().GivenAsync(call.Tenant, member.Value))
-            .Where(given => given.IsBinding && given.Loan.ContractAmount.Currency == limit.Currency
-                && given.Loan.Key != loan?.Key && given.Loan.Key != loan?.Settles?.LoanKey)
-            .Aggregate(Money.Zero(limit.Currency), (sum, given) => sum + given.Guarantee.Figures.Exposure);
-        return new(limit, row.UserId != "", limit - Money.Min(limit, used));
-    }
-}
+internal sealed record GuaranteeLimit(Money? Amount, bool IsOwn, Money? Free);
 
 /// <summary>The limit on a member's guarantees.</summary>
 /// <param name="UserId">For admins and auditors: the member, or null for the organization's default. Members get their
@@ -37,7 +20,7 @@ internal sealed record GetGuaranteeLimit(ActorId? UserId = null) : Query<Guarant
     protected override async Task<GuaranteeLimit> RunAsync(Call call)
     {
         call.Needs(Scope.Self, Scope.OwnOrganization);
-        return await GuaranteeLimit.OfAsync(call,
+        return await call.Get<GuaranteeLimits>().OfAsync(call.Tenant,
             call.Scope == Scope.Self ? call.User : UserId is { } id ? (await call.MemberAsync(id)).Id : null);
     }
 }

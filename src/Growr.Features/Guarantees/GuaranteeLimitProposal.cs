@@ -17,7 +17,7 @@ internal sealed class GuaranteeLimitProposal() : ProposalKind<LimitChange>(Appro
             T["It applies to all members who have no limit of their own."]));
 
     public override async Task<bool> NeedsApprovalAsync(Call call, LimitChange change) => change.Member is null
-        && (await GuaranteeLimit.OfAsync(call, member: null)).Amount is { } present
+        && (await call.Get<GuaranteeLimits>().OfAsync(call.Tenant, member: null)).Amount is { } present
         && (change.Amount?.Currency != present.Currency || change.Amount > present);
 
     public override async Task StoreAsync(AccountsDb db, Call call, Agreed<LimitChange> agreed)

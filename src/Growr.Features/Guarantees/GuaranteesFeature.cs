@@ -1,5 +1,6 @@
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
+using Growr.Features.Loans;
 using Growr.Features.Upgrades;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
@@ -24,7 +25,8 @@ internal sealed class GuaranteesFeature : IFeature
             "guarantee_loans", TableOwner.Organization, table => table.HasKey(row => new { row.UserId, row.Loan }))
         .Table<GuaranteeLimitRow>(
             "guarantee_limits", TableOwner.Organization, table => table.HasKey(row => new { row.TenantId, row.UserId }))
-        .Job<LateGuarantors>()
+        .Service<GuaranteeLimits>().Made<IGuaranteeRoom>(running => running.Get<GuaranteeLimits>())
+        .Job<LateGuarantors>().Job<ErasedGuarantors>()
         .Service<AlikeCollateral>().Job<EarlierCollateral>()
         .UpgradeStep("alike-collateral", EarlierCollateral.MarkAsync)
         .Exported<GuarantorsFile>();

@@ -4,8 +4,8 @@ using Growr.Features.Accounts.Approving;
 namespace Growr.Features.Guarantees;
 
 /// <summary>
-/// Sets the limit on a member's guarantees, or the organization's default. It counts for new signatures. Raising or
-/// removing the default is a proposal, and not possible with an API key.
+/// Sets the limit on a member's guarantees, or the organization's default. It counts for all loans that are not
+/// paid out. Raising or removing the default is a proposal, and not possible with an API key.
 /// </summary>
 /// <param name="Amount">Zero or more. Leave it out to remove the limit; a member then has the default.</param>
 /// <param name="UserId">The member; leave it out for the default.</param>
@@ -26,5 +26,6 @@ internal sealed record SetGuaranteeLimit(Money? Amount = null, ActorId? UserId =
         return await RepeatAsync(call);
     }
 
-    protected override Task<GuaranteeLimit> RepeatAsync(Call call) => GuaranteeLimit.OfAsync(call, UserId);
+    protected override Task<GuaranteeLimit> RepeatAsync(Call call) =>
+        call.Get<GuaranteeLimits>().OfAsync(call.Tenant, UserId);
 }

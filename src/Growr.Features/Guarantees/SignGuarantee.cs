@@ -47,9 +47,7 @@ internal sealed record SignGuarantee(LoanKey LoanKey, int Number, string Contrac
     {
         if (await GuarantorChecks.FaultAsync(call, person, given.Loan, Number) is { } fault)
             throw new RefusedError(fault);
-        var amount = given.Guarantee.Figures.Amount;
-        if (await GuaranteeLimit.OfAsync(call, person.Id, given.Loan) is { Free: { } free }
-            && (free.Currency != amount.Currency || amount > free))
+        if (await call.Get<GuaranteeLimits>().LackAsync(person.Id, given) is { } free)
             throw new RefusedError(Codes.LimitExceeded, $"Your limit allows only {free} more in guarantees.");
     }
 }

@@ -94,14 +94,19 @@ internal sealed class Guarantors(
     {
         if (loan is not { Security: not null, Status: LoanStatus.Draft or LoanStatus.Approved, MisenteredPayout: null })
             return null;
-        var tenant = loan.OrganizationId;
-        foreach (var guarantee in (await OfAsync(tenant, loan.Key))!.Guarantees)
-            if (guarantee.Status == GuaranteeStatus.Signed
-                && (await FindAsync(tenant, guarantee) is not { Status: UserStatus.Active, IsRestricted: false } person
-                    || await IsInDefaultAsync(tenant, person.Id)))
+        foreach (var guarantee in await SignedAsync(loan))
+            if (!await CanStandAsync(new(loan, guarantee)))
                 return new(Codes.IllegalState,
                     $"Guarantor {guarantee.Number} can no longer stand for this loan. Remove that guarantor.");
         return null;
+    }
+
+    /// <summary>Before a payout is ordered, its guarantees take their room for good.</summary>
+    public async Task UseRoomAsync(LoanView loan)
+    {
+        foreach (var guarantee in loan.Security is null ? [] : await SignedAsync(loan))
+            foreach (var room in Rooms)
+                await room.UseAsync(IdOf(loan.OrganizationId, guarantee)!.Value, new(loan, guarantee));
     }
 
     /// <summary>What the office holds for a borrower serves the guarantors of any of her loans first.</summary>
@@ -120,6 +125,23 @@ internal sealed class Guarantors(
         return (await BorrowedAsync(person, loans)).Exists(loan => loan.GuarantorClaims is not null)
             || (await GivenAsync(person, loans)).Exists(given => given.IsBinding || given.HasMoney
                 || (given.IsOnRecord && given.Guarantee.RevivesUntil > node.Now));
+    }
+
+    // They are found late, because they ask this class for a member's guarantees.
+    private IEnumerable<IGuaranteeRoom> Rooms => node.Get<IEnumerable<IGuaranteeRoom>>();
+
+    private async Task<IEnumerable<GuaranteeView>> SignedAsync(LoanView loan) =>
+        (await OfAsync(loan.OrganizationId, loan.Key))!.Guarantees.Where(one => one.Status == GuaranteeStatus.Signed);
+
+    private async Task<bool> CanStandAsync(GivenGuarantee given)
+    {
+        var tenant = given.Loan.OrganizationId;
+        if (await FindAsync(tenant, given.Guarantee) is not { Status: UserStatus.Active, IsRestricted: false } person)
+            return false;
+        foreach (var room in Rooms)
+            if (!await room.FitsAsync(person.Id, given))
+                return false;
+        return !await IsInDefaultAsync(tenant, person.Id);
     }
 
     private async Task<List<LoanView>> LoansAsync(TenantId tenant, ActorId person)

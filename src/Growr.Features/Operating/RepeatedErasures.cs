@@ -2,6 +2,7 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Credentials;
+using Growr.Features.Guarantees;
 using Growr.Features.Investing;
 using Growr.Features.Loans;
 using Growr.Features.MemberFiles;
@@ -52,6 +53,8 @@ internal sealed class RepeatedErasures(GrowrNode node, ILogger<RepeatedErasures>
                 (await node.Get<Members>().RemoveAsync(person, isInvitationOnly: false, new($"{command}:leave")))
                     .OrThrow();
             (await node.Get<Profiles>().EraseAsync(person, command)).OrThrow();
+            if (user.Type == UserType.Borrower)
+                await node.Get<ErasedGuarantors>().MarkAsync(tenant);
         }
     }
 

@@ -48,6 +48,8 @@ internal sealed record AddDisbursement(
             ? await SettlementAsync(call, loan, earlier, ValueDate ?? wrong?.On ?? today)
             : null;
         await payments.Lapse(loan);
+        if (loan is { Status: LoanStatus.Approved, Signature: not null, PayoutUnderWay: null })
+            await call.Get<Guarantors>().UseRoomAsync(loan);
         var charges = loan.Charges?.SumOf(loan.PayoutAmount.Currency);
         if (to.Rail == PaymentRail.Cash)
             return await call.WaitingAsync(loan, key, await payments.AddCashDisbursement(

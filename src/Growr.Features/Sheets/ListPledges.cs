@@ -58,7 +58,7 @@ internal sealed record Pledge(
         var signed = member.ValidOn(today);
         var free = signed is null || member.UserId != call.User
             ? (Money?)null
-            : Pledges.FreeOf(signed, await call.Get<Guarantors>().GivenAsync(call.Tenant, member.UserId), call.Now);
+            : PledgeRoom.FreeOf(signed, await call.Get<Guarantors>().GivenAsync(call.Tenant, member.UserId), call.Now);
         return new(member.UserId, (await call.Get<UserAccounts>().FindAsync(member.UserId))!.Name, member.GroupId,
             member.GroupName, member.ToSignOn(today), signed?.Total, signed?.Until() ?? SignedPledge.UntilFrom(today),
             signed?.AwaitsConfirmation == true, free);

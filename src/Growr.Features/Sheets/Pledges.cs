@@ -69,17 +69,6 @@ internal sealed class Pledges(AccountsStore store, UserAccounts users, LoanLooku
             new GuaranteeCommands.TakePledges(call.IdOf(loan.Key), command, call.ActorAs(loan.UserDid), [.. offered]));
     }
 
-    /// <summary>
-    /// What is left of a pledge. A guarantee gives its amount back once it cannot revive, unless she was asked to pay.
-    /// </summary>
-    public static Money FreeOf(SignedPledge pledge, IEnumerable<GivenGuarantee> all, DateTimeOffset now) => all
-        .Where(given => given.Guarantee.IsPledged && given.Loan.ContractAmount.Currency == pledge.Total.Currency
-            && (given.IsBinding || given.Guarantee.RevivesUntil > now
-                || (given.Guarantee.WasDemanded && given.Loan.StartDate >= pledge.SignedOn)))
-        .Select(given => given.Guarantee)
-        .Select(taken => taken.Status == GuaranteeStatus.Signed ? taken.Figures.Exposure : taken.Figures.Amount)
-        .Aggregate(pledge.Total, (free, taken) => free - Money.Min(free, taken));
-
     public static T? Read<T>(string? json) => json is null ? default : JsonSerializer.Deserialize<T>(json, Json);
 
     public static string? Write(object? value) => value is null ? null : JsonSerializer.Serialize(value, Json);
@@ -96,13 +85,13 @@ internal sealed class Pledges(AccountsStore store, UserAccounts users, LoanLooku
         var given = (await guarantors.GivenAsync(call.Tenant, member.UserId)).ToLookup(its => its.Loan.Key == loan.Key);
         var earlier = given[true].FirstOrDefault(its => its.Guarantee.IsPledged);
         var number = earlier?.Guarantee.Number;
-        var room = FreeOf(member.Signed!, given[false], call.Now);
+        var room = PledgeRoom.FreeOf(member.Signed!, given[false], call.Now);
         if (room.Currency != loan.ContractAmount.Currency
             || given[true].Any(its => its.Guarantee.Status == GuaranteeStatus.Withdrawn)
             || await users.FindAsync(member.UserId) is not { Status: UserStatus.Active } person
             || await GuarantorChecks.FaultAsync(call, person, loan, number) is not null)
             return null;
-        if ((await GuaranteeLimit.OfAsync(call, person.Id, loan)).Free is { } free)
+        if ((await call.Get<GuaranteeLimits>().OfAsync(call.Tenant, person.Id, loan)).Free is { } free)
             room = free.Currency == room.Currency ? Money.Min(room, free) : Money.Zero(room.Currency);
         return await guarantors.NoteAsync(call.Tenant, person.Id, loan.Key) is { } box
             ? new(box, member.Signed!.PaperHash, room, number)

@@ -2,6 +2,7 @@ using Growr.Actors.Payments;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Guarantees;
+using Growr.Features.Loans;
 using Growr.Features.Notifications;
 using Growr.Features.Payments;
 using Growr.Features.Tenancy;
@@ -23,6 +24,7 @@ internal sealed class SheetsFeature : IFeature
         .Service<IEntryGuard, SheetGuard>().Service<IReminderHold, SheetReminderHold>()
         .Service<IAssignmentFollower, GroupTransfers>().Made<ITypedCash>(running => running.Get<SheetIndex>())
         .Service<Pledges>().Made<IPledges>(running => running.Get<Pledges>())
+        .Service<IGuaranteeRoom, PledgeRoom>()
         .Service<ICashLimit, AgentCashLimit>().Job<SheetJob>().Add(MeetingProposal.Kind)
         .Carried(OpenSheet.Carry)
         .Travels("groups", "group_members", "sheets", "member_visits")

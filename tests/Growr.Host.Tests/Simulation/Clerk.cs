@@ -84,5 +84,6 @@ internal static class Clerk
         ("types ten times the amount", slip with { Amount = slip.Amount * 10 }),
         ("types a tenth of the amount", slip with { Amount = Math.Ceiling(slip.Amount / 10) }),
         ("dates it the first of the month", slip with { On = slip.On.AddDays(1 - slip.On.Day) }),
+        ("copies the reference of the first capital", slip with { Reference = World.FirstReference }),
         ("mixes it up with another", slip with { IsMisplaced = true, Reference = $"OTHER{slip.Reference}" }));
 }

@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
-using System.Globalization;
 
 namespace Growr.Host.Tests.Simulation;
 
-/// <summary>STORIES says how many stories are played, beginning with the run's seed.</summary>
 public sealed class GuaranteeStoriesTests
 {
     private const int PerNode = 10, EnoughForAll = 100;
@@ -11,17 +9,15 @@ public sealed class GuaranteeStoriesTests
     private static readonly string[] Happenings =
     [
         "ask the guarantors", "pledge for", " pays ", "At a meeting", "tops up", "bounce.", "comes back",
-        "after her refund", " back.", "write off", "release guarantor", "forgives", "owes back",
+        "after her refund", " back.", "write off", "release guarantor", "forgives", "owes back", "her savings",
+        "repays that loan",
     ];
 
     [Fact, Slow]
     public async Task Guarantors_are_asked_pay_and_are_paid_back_in_two_offices_that_agree()
     {
-        var count = Environment.GetEnvironmentVariable("STORIES") is { Length: > 0 } asked
-            ? int.Parse(asked, CultureInfo.InvariantCulture)
-            : Depth.Pick(5, PerNode, 500);
         var stories = new ConcurrentBag<(int Seed, string Told, bool HasFailed)>();
-        await Parallel.ForEachAsync(Enumerable.Range(Depth.Seed, count).Chunk(PerNode), async (seeds, _) =>
+        await Parallel.ForEachAsync(Story.Seeds(Depth.Pick(5, PerNode, 500)).Chunk(PerNode), async (seeds, _) =>
         {
             await using var node = new SimulatedNode();
             foreach (var (seed, play) in seeds.Zip(await node.PlayAsync([.. seeds.Select(StoryOf)])))
@@ -34,7 +30,8 @@ public sealed class GuaranteeStoriesTests
         Say(string.Join(", ", seen.Select(happening => $"{happening.Value} with \"{happening.Key.Trim()}\"")));
         var failed = stories.Where(story => story.HasFailed).Select(story => $"seed {story.Seed}\n{story.Told}");
         Assert.True(!failed.Any(), string.Join("\n\n", failed));
-        Assert.DoesNotContain(seen.Take(count < EnoughForAll ? 1 : seen.Count), happening => happening.Value == 0);
+        Assert.DoesNotContain(seen.Take(stories.Count < EnoughForAll ? 1 : seen.Count),
+            happening => happening.Value == 0);
     }
 
     // A demand is first possible on 15 February, so five visits follow it.
@@ -42,7 +39,8 @@ public sealed class GuaranteeStoriesTests
     [
         new(new(2027, 1, 2), Move.Of(GuaranteeMoves.LendAsync), seed),
         new(new(2027, 3, 16), Move.Of(OfficeMoves.CloseMonthAsync), seed),
-    ]);
+    ])
+    { EndsWithRefusals = true };
 
     private static void Say(string line) =>
         TestContext.Current.TestOutputHelper!.WriteLine($"simulation of guarantees: {line}");

@@ -1,5 +1,9 @@
 using System.Reflection;
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Payments;
 using Growr.Features.Core;
+using Growr.Features.Rails;
 using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 
@@ -15,7 +19,7 @@ public sealed class MoneyCommandTests
         "DeclineNewPlan", "DeactivateProject", "ModifyProjectParams", "SetFundingStatus", "MeetLender",
         "LeaveRemoteIntent",
         // These decide who guarantees a loan, before it is paid out.
-        "ConfirmGuarantee", "WithdrawGuarantee", "SetGuaranteeLimit", "ConfirmPledge", "EndPledge", "TakePledges",
+        "ConfirmGuarantee", "WithdrawGuarantee", "ConfirmPledge", "EndPledge", "TakePledges",
         // These keep the record of collateral. Its proceeds are entered as a repayment.
         "AddCollateral", "ReleaseCollateral", "HandBackCollateral", "ConfirmItemsDiffer",
         // These change texts, people or the records of deliveries.
@@ -69,6 +73,22 @@ public sealed class MoneyCommandTests
         "FinishRestoreTask", "ConfirmDate",
     ];
 
+    /// <summary>Commands with an amount that the careless office never gets wrong.</summary>
+    private static readonly string[] NeverMistyped = [];
+
+    /// <summary>Commands that answer with a payment or with capital, and are no step of a loan's payout.</summary>
+    private static readonly string[] WithoutConditions =
+    [
+        // These bring money in, or move it within the organization.
+        "AddRepayment", "ConfirmRepayment", "RequestPaymentCode", "MoveToLoan", "Fund", "AssignUnmatched",
+        // These stop a payment, or take one back.
+        "FailPayment", "WithdrawPaymentCode", "RejectReversal", "DismissPayout", "SettlePayout", "RevertFunding",
+        // These give back what is the payee's own, whatever her standing is. The entity checks the amount each time.
+        "AddReturn", "ConfirmReturn", "Refund", "ConfirmRefund", "ConfirmFunding", "OrderRefund",
+        // This changes the fee of money that has left.
+        "RaiseFee",
+    ];
+
     private static IEnumerable<Type> Commands =>
         UseCaseInfo.In(Composition.Features).Where(one => one.IsCommand).Select(one => one.Type);
 
@@ -96,7 +116,24 @@ public sealed class MoneyCommandTests
     public void Only_commands_that_exist_and_are_not_simulated_are_excused() =>
         Assert.Empty(WithoutMoney.Except(NotSimulated.Select(one => one.Name)));
 
+    [Fact]
+    public void Every_command_that_answers_with_a_payment_meets_lapsed_conditions_or_is_excused()
+    {
+        Type[] answers = [typeof(PaymentView), typeof(SentMoney), typeof(IReadOnlyList<SentMoney>), typeof(FundingRowView)];
+        var paying = Commands.Where(command => answers.Any(
+            answer => command.IsAssignableTo(typeof(Command<>).MakeGenericType(answer))));
+
+        Assert.Equal(WithoutConditions.Order(), paying.Except(ConditionLaw.Steps.Keys).Select(one => one.Name).Order());
+    }
+
+    /// <summary>The deep run shows that the careless office mistypes and corrects each of these.</summary>
+    internal static IEnumerable<Type> WithAmounts() =>
+        Simulated().Where(command => HasAmount(command) && !NeverMistyped.Contains(command.Name));
+
     /// <summary>The commands that moves make. The deep run shows that the node also carries each of them out.</summary>
     internal static IEnumerable<Type> Simulated() =>
         Commands.Where(command => Moves.Contains($"new {command.Name}(", StringComparison.Ordinal));
+
+    private static bool HasAmount(Type type) => type == typeof(Money) || type.GenericTypeArguments.Any(HasAmount)
+        || (type.IsClass && type.GetProperties().Any(field => field.CanWrite && HasAmount(field.PropertyType)));
 }

@@ -37,6 +37,17 @@ internal sealed class Office(SimulatedNode node, TenantId tenant, ApprovalPolicy
     /// <summary>The accounts of the agents whom it employs now.</summary>
     public Dictionary<Agent, Caller> Agents { get; } = [];
 
+    /// <summary>The post of each agent whom it has ever employed.</summary>
+    public Dictionary<ActorId, Agent> Posts { get; } = [];
+
+    /// <summary>The commands that were carried out, oldest first.</summary>
+    public List<Order> Done { get; } = [];
+
+    public Func<Order, Task> BeforeSending { get; set; } = _ => Task.CompletedTask;
+
+    /// <summary>It also learns whether the refused command has stored an event.</summary>
+    public Func<Order, Refusal, bool, Task> AfterRefusal { get; set; } = (_, _, _) => Task.CompletedTask;
+
     public bool IsStrict => policy == ApprovalPolicy.Strict;
 
     public Caller Admin { get; init; } = new(Role.OriginatorAdmin, new("first"), tenant, "test");
@@ -70,6 +81,11 @@ internal sealed class Office(SimulatedNode node, TenantId tenant, ApprovalPolicy
         return await IsAcceptedAsync(async () => answer = await SendAsync(command, by)) ? answer : default;
     }
 
+    public Task<bool> TryAsync(Order order) => IsAcceptedAsync(() => SendAsync(order, Ids.NewRandom()));
+
+    /// <summary>For the commands of the laws themselves, which no law looks at.</summary>
+    public Task EnterAsync(Order order) => EnterAsync(order, Ids.NewRandom());
+
     public static async Task<bool> IsAcceptedAsync(Func<Task> work)
     {
         try
@@ -77,7 +93,7 @@ internal sealed class Office(SimulatedNode node, TenantId tenant, ApprovalPolicy
             await work();
             return true;
         }
-        catch (RefusedError refused) when (refused.Refusal is { Code: not Codes.Internal, Retryable: false })
+        catch (RefusedError refused) when (IsFinal(refused.Refusal))
         {
             return false;
         }
@@ -146,6 +162,12 @@ internal sealed class Office(SimulatedNode node, TenantId tenant, ApprovalPolicy
     public Task<ExportTable> ExportAsync(string name, DateOnly from, DateOnly until) =>
         ExportTables.ReadAsync(node.Gate.Admit(Admin, Access.To(Act.ReadLoans)), name, from, until, default);
 
+    public async Task<List<ExportRow>> RowsAsync(string name, DateOnly from, DateOnly until)
+    {
+        var table = await ExportAsync(name, from, until);
+        return await table.Rows.Select(row => new ExportRow(table.Head.Zip(row, KeyValuePair.Create))).ToListAsync();
+    }
+
     public async Task<string> CsvAsync(string name, DateOnly from, DateOnly until)
     {
         using var file = new MemoryStream();
@@ -163,6 +185,7 @@ internal sealed class Office(SimulatedNode node, TenantId tenant, ApprovalPolicy
         agent ??= Agent.First;
         if (!Agents.ContainsKey(agent))
             Agents[agent] = (await RegisterAsync(agent.Name, UserType.OriginatorAgent)).Caller;
+        Posts[Agents[agent].User] = agent;
         return Agents[agent];
     }
 
@@ -181,11 +204,40 @@ internal sealed class Office(SimulatedNode node, TenantId tenant, ApprovalPolicy
         command = Lender.Meant(command);
         if (policy == ApprovalPolicy.Sole && ReferenceEquals(by, Second) && command is ApprovingCommand<T> approving)
             command = approving with { Approval = new(Password, "I have checked it") };
-        var answer = await node.Gate.DoAsync(by ?? Admin, id, command);
-        await node.StepsDoneAsync();
+        var order = new Order(command, by ?? Admin);
+        await BeforeSending(order);
+        var answer = (T)(await SendAsync(order, id))!;
+        Done.Add(order);
         node.Accepted.Add(command.GetType());
-        if (LosesAnswers && await Record.ExceptionAsync(() => node.Gate.DoAsync(by ?? Admin, id, command)) is { } fault)
+        if (LosesAnswers && await Record.ExceptionAsync(() => EnterAsync(order, id)) is { } fault)
             throw new FailedCheckException("a repeat", $"{command} was accepted, but not its repeat: {fault.Message}");
         return answer;
     }
+
+    private async Task<object?> SendAsync(Order order, string id)
+    {
+        var journal = node.Gate.Node.Journal;
+        var newest = journal.NewestOffset();
+        try
+        {
+            return await EnterAsync(order, id);
+        }
+        catch (RefusedError refused) when (IsFinal(refused.Refusal))
+        {
+            await AfterRefusal(order, refused.Refusal, journal.NewestOffset() > newest);
+            throw;
+        }
+    }
+
+    private async Task<object?> EnterAsync(Order order, string id)
+    {
+        var answer = await order.Command.EnterAsync(node.Gate, order.By, id, default);
+        await node.StepsDoneAsync();
+        return answer;
+    }
+
+    private static bool IsFinal(Refusal refusal) => refusal is { Code: not Codes.Internal, Retryable: false };
 }
+
+/// <summary>A command, and who sends it.</summary>
+internal sealed record Order(UseCase Command, Caller By);

@@ -27,6 +27,10 @@ internal sealed class Borrower(string name, int number, Dictionary<Office, Suppo
 
     public Agent Agent { get; set; } = Agent.First;
 
+    public Pocket Pocket { get; } = new();
+
+    public List<Guarantor> Guarantors { get; set; } = [];
+
     /// <summary>What she has really received.</summary>
     public decimal PaidOut { get; set; }
 
@@ -58,7 +62,9 @@ internal sealed record Investor(string Name, string Source, Dictionary<Office, (
     /// <summary>The capital that came by bank, unless it has bounced.</summary>
     public (Slip Slip, Dictionary<Office, FundingKey> Key)? Transfer { get; set; }
 
-    public bool WasPaid { get; set; }
+    public Pocket Pocket { get; } = new();
+
+    public bool WasPaid => Pocket.Got > 0;
 
     public async Task<RepaymentLine?> ClaimAsync(Office office) =>
         (await office.AskAsync(new PlanRepayment(office.Project)))!.Lines
@@ -68,8 +74,10 @@ internal sealed record Investor(string Name, string Source, Dictionary<Office, (
 /// <summary>A member who has signed for a part of a loan, and the money that has really left and reached her.</summary>
 internal sealed record Guarantor(int Number, decimal Signed, Dictionary<Office, Support.Member> Person)
 {
-    public decimal Paid { get; set; }
-    public decimal Refunded { get; set; }
+    public Pocket Pocket { get; init; } = new();
+    public decimal Paid => Pocket.Paid;
+    public decimal Refunded => Pocket.Got;
+    public decimal Forgiven { get; set; }
 
     /// <summary>Refunds of payments that have bounced. She gives them back beyond what she has signed.</summary>
     public decimal WronglyRefunded { get; set; }

@@ -12,6 +12,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
     private readonly List<(Step? Step, string Line)> _told = [];
     private readonly List<Sequel> _sequels = [];
 
+    public static readonly AsyncLocal<int> Seed = new(); // SOFT
     public World World { get; } = new();
     public Office Careful => careful;
     public Office Careless => careless;
@@ -55,6 +56,13 @@ internal sealed class Play(Story story, Office careful, Office careless)
 
     public void Tell(string sentence) => _told.Add((Step, $"{Today:O}  {sentence}"));
 
+    /// <summary>Notes in their pockets what some borrowers have paid today.</summary>
+    public void Note(Dictionary<Borrower, decimal> paid)
+    {
+        foreach (var (borrower, amount) in paid)
+            borrower.Pocket.Pay(amount, Today);
+    }
+
     /// <summary>Continues the present move on the morning of a later day, unless the story has ended.</summary>
     public void Later(DateOnly day, Func<Task> work) => _sequels.Add(new(day, Step!, Dice, work));
 
@@ -76,7 +84,15 @@ internal sealed class Play(Story story, Office careful, Office careless)
         return null;
     }
 
-    public Task OpenAsync() => GuardAsync(() => OfficeMoves.OpenAsync(this));
+    public Task OpenAsync()
+    {
+        var dice = new Random(story.Seed);
+        careless.BeforeSending = order => ConditionLaw.RunAsync(this, careless, order, dice);
+        foreach (var office in (Office[])[careful, careless])
+            office.AfterRefusal =
+                (order, refusal, hasStored) => RefusalLaw.RunAsync(this, office, order, refusal, hasStored);
+        return GuardAsync(() => OfficeMoves.OpenAsync(this));
+    }
 
     public Task LiveAsync(DateOnly day) => GuardAsync(async () =>
     {
@@ -118,12 +134,24 @@ internal sealed class Play(Story story, Office careful, Office careless)
             await BothAsync(FileCheck.RunAsync);
             await BothAsync(office => GuaranteeCheck.BooksAsync(this, office));
             await BothAsync(office => WorldCheck.StatementAsync(this, office));
+try { // SOFT
+            await TwinLaw.EverythingAsync(this, FirstOpenDay, day);
+} catch (Exception e) { FailedCheckException.ThrowIfAny("parts", [$"EXC {e}".ReplaceLineEndings(" ")]); } // SOFT
+try { // SOFT
+            await PartsLaw.ExportsAsync(careless, Story.Start, day);
+} catch (Exception e) { FailedCheckException.ThrowIfAny("parts", [$"EXC {e}".ReplaceLineEndings(" ")]); } // SOFT
+try { // SOFT
+            await BothAsync(office => PocketLaw.RunAsync(this, office));
+} catch (Exception e) { FailedCheckException.ThrowIfAny("parts", [$"EXC {e}".ReplaceLineEndings(" ")]); } // SOFT
+            if (story.EndsWithRefusals)
+                await RefusalLaw.ProvokeAsync(careless);
         }
     });
 
     /// <summary>A fault of the work ends this play, and the others go on.</summary>
     public async Task GuardAsync(Func<Task> work)
     {
+        Seed.Value = story.Seed; // SOFT
         if (Failure is null && (Failure = await Record.ExceptionAsync(work)) is not null)
             Tell($"FAILED {(Failure is FailedCheckException ? Failure.Message : Failure)}");
     }
@@ -138,7 +166,10 @@ internal sealed class Play(Story story, Office careful, Office careless)
         await BothAsync(office => BorrowerCheck.RunAsync(this, office));
         await PaidOutCheck.RunAsync(this);
         WorldCheck.Accounts(this, reports[careless], Today);
-        await TwinCheck.RunAsync(this, reports);
+        await TwinLaw.ClaimsAsync(this, reports);
+try { // SOFT
+        await PartsLaw.LoansAsync(this, careless);
+} catch (Exception e) { FailedCheckException.ThrowIfAny("parts", [$"EXC {e}".ReplaceLineEndings(" ")]); } // SOFT
         await BothAsync(office => CashCheck.RunAsync(this, office));
         await CostCheck.RunAsync(this);
         await BothAsync(office => ChargeCheck.RunAsync(this, office, reports[office]));

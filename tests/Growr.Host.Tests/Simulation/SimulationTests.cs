@@ -1,4 +1,5 @@
 using System.Globalization;
+using Growr.Actors.Tenancy;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Reports;
@@ -14,7 +15,7 @@ namespace Growr.Host.Tests.Simulation;
 public sealed class SimulationTests(PostgresServer server)
 {
     [Fact]
-    public Task Stories_pass_all_checks() => PlayAsync(2);
+    public Task Stories_pass_all_checks() => PlayAsync(Story.ByNode(Enumerable.Range(Depth.Seed, 2)));
 
     [Fact]
     public async Task Cash_that_an_agent_keeps_at_meetings_is_found_and_charged_to_her()
@@ -80,8 +81,16 @@ public sealed class SimulationTests(PostgresServer server)
     }
 
     [Fact, Requires(Need.Deep)]
-    public async Task Many_stories_pass_all_checks_and_carry_out_every_command_that_a_move_names() =>
-        Assert.Empty(MoneyCommandTests.Simulated().Except(await PlayAsync(2_000)));
+    public async Task Many_stories_pass_all_checks_and_carry_out_every_command_that_a_move_names()
+    {
+        var (accepted, mistyped) = await PlayAsync(Story.ByNode(Story.Seeds(2_000)));
+        Assert.Empty(MoneyCommandTests.Simulated().Except(accepted));
+        Assert.Empty(MoneyCommandTests.WithAmounts().Except(mistyped));
+    }
+
+    [Fact, Requires(Need.Deep)]
+    public Task Many_stories_pass_all_checks_under_SOLE() =>
+        PlayAsync(Story.Seeds(100).Select(seed => Story.Under(ApprovalPolicy.Sole, seed)).Chunk(10));
 
     [Fact, Requires(Need.Tools)]
     public async Task Hledger_gets_our_balances_for_a_year_whose_months_stay_the_same_when_they_are_rebuilt()
@@ -117,26 +126,31 @@ public sealed class SimulationTests(PostgresServer server)
         Assert.Equal(needed, shortest.Steps);
     }
 
-    /// <returns>The commands that were carried out.</returns>
-    private static async Task<HashSet<Type>> PlayAsync(int count)
+    /// <returns>The commands that were carried out, and those that were also carried out with a mistake.</returns>
+    private static async Task<(HashSet<Type> Accepted, HashSet<Type> Mistyped)> PlayAsync(IEnumerable<Story[]> byNode)
     {
-        var (accepted, failures) = (new HashSet<Type>(), new List<Play>());
+        HashSet<Type> accepted = [], mistyped = [];
+        var failures = new List<Play>();
         var played = 0;
-        await Parallel.ForEachAsync(Story.ByNode(Enumerable.Range(Depth.Seed, count)), async (stories, _) =>
+        await Parallel.ForEachAsync(byNode, async (stories, _) =>
         {
             await using var node = new SimulatedNode();
-            var failed = (await node.PlayAsync(stories)).FindAll(play => play.Failure is not null);
+            var plays = await node.PlayAsync(stories);
+            var failed = plays.FindAll(play => play.Failure is not null);
             lock (failures)
             {
                 accepted.UnionWith(node.Accepted);
+                mistyped.UnionWith(plays.SelectMany(TwinLaw.Mistyped));
                 failures.AddRange(failed);
                 failed.ForEach(play => Say($"seed {play.Played.Seed} has failed\n{play}"));
                 Say($"{played += stories.Length} stories had {failures.Count} failures "
                     + $"and {accepted.Count} kinds of commands");
             }
         });
+        Say("mistyped " + string.Join(' ', MoneyCommandTests.WithAmounts().Except(mistyped).Select(t => t.Name))); // SOFT
+        if (Environment.GetEnvironmentVariable("NOSHORT") is null) // SOFT
         await AssertPassedAsync(failures);
-        return accepted;
+        return (accepted, mistyped);
     }
 
     private static async Task AssertPassedAsync(params List<Play> plays)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Host.Tests.Simulation;
@@ -27,6 +28,9 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
     /// <summary>True if the office begins with tax and insurance on its loans.</summary>
     public bool HasCharges { get; init; } = Seed % 3 != 1;
 
+    /// <summary>True if the careless office tries all its commands again in the end, which spoils its books.</summary>
+    public bool EndsWithRefusals { get; init; }
+
     /// <summary>A story without a fund, and without the moves that expect a second person to stop the first.</summary>
     public static Story Under(ApprovalPolicy policy, int seed)
     {
@@ -35,7 +39,7 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
             [SubstituteMoves.StandInAsync, LendingMoves.ImportAsync, MishapMoves.MistypeCashAsync];
         var moves = Move.All.Where(move => !move.NeedsFund && !ofTwo.Contains(move.PlayAsync)
             && move.PlayAsync.Method.DeclaringType != typeof(LoneMoves));
-        return Of(seed, dice, months: 3, loans: 2, Draw(dice, moves, 30)) with { Policy = policy };
+        return Of(seed, dice, months: 3, loans: 2, Draw(dice, moves, 30)) with { Policy = policy, EndsWithRefusals = true };
     }
 
     /// <summary>Each story leaves out half the moves, so that the others meet more often. Every twelfth has a
@@ -61,6 +65,12 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
         new(Day(3, 25), Move.Of(OfficeMoves.CheckEntriesAsync), seed),
     ]);
 
+    /// <summary>So many seeds from the run's own, unless the variable STORIES gives another number.</summary>
+    public static IEnumerable<int> Seeds(int usual) => Enumerable.Range(Depth.Seed,
+        Environment.GetEnvironmentVariable("STORIES") is { Length: > 0 } asked
+            ? int.Parse(asked, CultureInfo.InvariantCulture)
+            : usual);
+
     /// <summary>The next day on which many stories have steps. Sharing days makes a node's stories cheaper.</summary>
     public static DateOnly OfficeDayAfter(DateOnly day) =>
         Enumerable.Range(1, 31).Select(day.AddDays).First(next => OfficeDays.Contains(next.Day));
@@ -68,7 +78,8 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
     /// <summary>The stories of some seeds, divided among nodes. Those of a node are equally long, because the jobs of
     /// an ended one would go on. All of them have a fund, or none. Few have one, because each fund reads the books
     /// of every office on the node.</summary>
-    public static IEnumerable<Story[]> ByNode(IEnumerable<int> seeds) => seeds.Select(Of)
+    public static IEnumerable<Story[]> ByNode(IEnumerable<int> seeds) => seeds
+        .Select(seed => Of(seed) with { EndsWithRefusals = true })
         .GroupBy(story => (story.End, story.HasFund))
         .SelectMany(alike => alike.Chunk(alike.Key.HasFund ? WithFundPerNode : PerNode))
         .OrderBy(stories => stories[0].Seed);

@@ -16,6 +16,8 @@ internal sealed record Slip(decimal Amount, DateOnly On, string Reference)
 /// <summary>What has really happened to the cooperative's money. It knows nothing of the node.</summary>
 internal sealed class World
 {
+    public const string FirstReference = "SLIP000A000B000X";
+
     private readonly List<(Purse Purse, Slip Slip)> _movements = [];
     private readonly List<(decimal Amount, DateOnly On)> _held = [];
 
@@ -63,6 +65,6 @@ internal sealed class World
         .Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.On:O},{one.Amount:F2},{one.Reference}"))
         .Prepend("Date,Amount,Reference"));
 
-    private IEnumerable<Slip> SlipsOf(Purse purse) =>
+    public IEnumerable<Slip> SlipsOf(Purse purse) =>
         _movements.Where(one => one.Purse == purse).Select(one => one.Slip);
 }

@@ -149,6 +149,10 @@ public static class GuaranteeCommands
     public sealed record NoteGuarantorLate(EntityId EntityId, CommandId CommandId, ActorId By, int Number, bool IsLate)
         : IGuaranteeCommand;
 
+    /// <summary>Releases a guarantee that has ended, so that it cannot revive. ILLEGAL_STATE if it has revived.
+    /// </summary>
+    public sealed record EndRevival(EntityId EntityId, CommandId CommandId, ActorId By, int Number) : IGuaranteeCommand;
+
     /// <summary>The guarantor gives up what the borrower owes her. CONFLICT unless that is this amount.</summary>
     public sealed record EndClaim(EntityId EntityId, CommandId CommandId, ActorId By, int Number, Money Amount)
         : IGuaranteeCommand

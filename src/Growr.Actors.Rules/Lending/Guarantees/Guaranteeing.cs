@@ -41,6 +41,7 @@ public static class Guaranteeing
             NoteGuarantorLate note => With(note.Number, guarantee => guarantee.IsLate != note.IsLate
                 ? Accept<ILoanEvent>(new GuarantorLateNoted(meta, loan.Key, note.Number, note.IsLate))
                 : AlreadyDone<ILoanEvent>()),
+            EndRevival end => With(end.Number, guarantee => Release(loan, guarantee, meta)),
             EndClaim end => With(end.Number, guarantee => Forgive(loan, guarantee, end.Amount, end.IsByCard, meta)),
             _ => throw new UnreachableException(command.GetType().Name),
         };
@@ -146,6 +147,15 @@ public static class Guaranteeing
         : guarantee.GivenUp is not null ? Accept<ILoanEvent>(new ClaimEndSigned(meta, loan.Key, guarantee.Number, null))
         : !CanBeWithdrawn(loan, guarantee) ? TooLate
         : Accept<ILoanEvent>(new GuaranteeEnded(meta, loan.Key, guarantee.Number, GuaranteeStatus.Withdrawn));
+
+    private static Decision<ILoanEvent> Release(Loan loan, Guarantee guarantee, EventMeta meta) =>
+        guarantee.Status switch
+        {
+            GuaranteeStatus.Ended =>
+                Accept<ILoanEvent>(new GuaranteeEnded(meta, loan.Key, guarantee.Number, GuaranteeStatus.Released)),
+            GuaranteeStatus.Released => AlreadyDone<ILoanEvent>(),
+            _ => Refuse(Codes.IllegalState, "An earlier loan needs a guarantor of this one again. Try once more."),
+        };
 
     private static Decision<ILoanEvent> Forgive(
         Loan loan, Guarantee guarantee, Money amount, bool isByCard, EventMeta meta) =>

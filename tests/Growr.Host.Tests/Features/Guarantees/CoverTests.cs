@@ -89,6 +89,20 @@ public sealed class CoverTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task No_payout_is_ordered_above_a_limit_that_has_fallen_since_her_signature()
+    {
+        var loan = await _lender.DraftAsync(_halima);
+        await _lender.GuaranteeAsync(loan, _amina);
+        await AgreeAsync(loan);
+
+        await _lender.DoAsync(new SetGuaranteeLimit(Kes("2999"), _amina.Id));
+
+        Assert.Contains("Guarantor 1 can no longer", (await _lender.RefusalAsync(new AddDisbursement(loan))).Message);
+        await _lender.DoAsync(new SetGuaranteeLimit(Kes("3000"), _amina.Id));
+        await _lender.DoAsync(new AddDisbursement(loan));
+    }
+
+    [Fact]
     public async Task Land_titles_whose_numbers_are_divided_differently_are_two_items()
     {
         var item = new AddCollateral(await _lender.DraftAsync(_halima), CollateralKind.Land, "Nyeri/Gatitu/1/23",

@@ -72,7 +72,7 @@ internal static class GuaranteeDesk
             var agreement = await lender.AskAsync(new GetLoanAgreement(loan), borrower.Caller);
             await lender.DoAsync(new SignLoan(loan, agreement!.Hash, Pin), borrower.Caller);
             var payout = await lender.DoAsync(new AddDisbursement(loan));
-            await lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: $"OUT{borrower.Phone[^6..]}"),
+            await lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: $"OUT{loan.Value[^8..]}"),
                 lender.SecondAdmin);
         }
 

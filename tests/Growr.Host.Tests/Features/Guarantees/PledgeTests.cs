@@ -100,9 +100,34 @@ public sealed class PledgeTests : IAsyncLifetime
         await _lender.TellAllAsync(first);
         await _lender.PayOutAsync(first, _halima);
         await _lender.PayOffAsync(first);
-        Assert.Equal(Kes("1000"), (await OwnAsync(_amina)).Free);
-        await _node.PassAsync(31);
         Assert.Equal(Kes("4000"), (await OwnAsync(_amina)).Free);
+    }
+
+    [Theory, InlineData("4000", GuaranteeStatus.Released), InlineData("6000", GuaranteeStatus.Running)]
+    public async Task The_next_cycle_begins_at_once_and_the_last_one_revives_only_within_her_total(
+        string total, GuaranteeStatus afterBounce)
+    {
+        await _lender.DoAsync(new AskForPledges(_group.Id, Kes(total)));
+        var first = await RepaidAsync();
+
+        var next = await _lender.DraftAsync(_halima);
+        Assert.Equal("Amina 3000", await CoverAsync(next));
+        await _lender.TellAllAsync(next);
+        await _lender.PayOutAsync(next, _halima);
+
+        await _lender.ReverseAsync((await _lender.LoanAsync(first)).Payments[0].PaymentKey, enteredWrongly: false);
+        Assert.Equal(afterBounce, (await _lender.AskAsync(new GetLoanSecurity(first)))!.Guarantees[0].Status);
+    }
+
+    [Fact]
+    public async Task The_next_loan_waits_if_the_last_one_has_revived_and_both_would_pass_her_total()
+    {
+        var first = await RepaidAsync();
+        var next = await _lender.DraftAsync(_halima);
+
+        await _lender.ReverseAsync((await _lender.LoanAsync(first)).Payments[0].PaymentKey, enteredWrongly: false);
+
+        Assert.Contains("Guarantor 1 can no longer", (await _lender.RefusalAsync(new ApproveLoan(next))).Message);
     }
 
     [Fact]
@@ -191,6 +216,16 @@ public sealed class PledgeTests : IAsyncLifetime
         _lender = new(moved.Api.Gate, _lender.Tenant) { Project = _lender.Project };
         Assert.Equal("Amina 3000", await CoverAsync(await _lender.DraftAsync(_halima)));
         Assert.NotNull(await _lender.AskAsync(new GetPledgePaper(_amina.Id)));
+    }
+
+    private async Task<LoanKey> RepaidAsync()
+    {
+        await _lender.PledgeAsync(_halima, _amina);
+        var loan = await _lender.DraftAsync(_halima);
+        await _lender.TellAllAsync(loan);
+        await _lender.PayOutAsync(loan, _halima);
+        await _lender.PayOffAsync(loan);
+        return loan;
     }
 
     private async Task<Pledge> OwnAsync(Member member) =>

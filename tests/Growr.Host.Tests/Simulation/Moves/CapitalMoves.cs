@@ -23,6 +23,7 @@ internal static class CapitalMoves
         var (tranche, amount) = (play.Dice.Pick(Tranche.Senior, Tranche.Junior), play.Dice.Hundreds(100, 600));
         var investor = await SignAsync(play, Source($"fund{play.Investors.Count}", tranche), amount, "0110223344");
         var slip = play.World.Receive(Purse.Bank, amount, play.Today);
+        investor.Pocket.Pay(amount, play.Today);
         investor.Transfer = (slip, await EnterAsync(play, slip, (office, typed) => Incoming(office, typed, investor)));
         if (play.Dice.Next(3) == 0)
             await play.BothAsync(office => office.DoAsync(
@@ -61,6 +62,7 @@ internal static class CapitalMoves
         play.Tell($"The bank takes {investor.Name}'s transfer back.");
         var day = play.Today;
         play.World.Bounce(slip, day);
+        investor.Pocket.Bounce(slip, day);
         investor.Transfer = null;
         await play.SoonerOrLaterAsync(
             office => PostAsync(office, new RevertFunding(office.Project, keys[office], "Bounced", false, day)));
@@ -90,7 +92,8 @@ internal static class CapitalMoves
         if (amount == 0 || (claim.Tranche == Tranche.Junior && !await TermsMoves.AllowAsync(play, amount)))
             return null;
         play.Tell($"{investor.Name} is paid {amount:N2} of {kind}.");
-        (investor.WasPaid, var step) = (true, play.Step);
+        investor.Pocket.Get(amount, play.Today);
+        var step = play.Step;
         var slip = play.World.Pay(Purse.Bank, amount, play.Today);
         var keys = await play.EnterAsync(slip, EnterAsync, ReverseAsync, backdated == 0
             ? null

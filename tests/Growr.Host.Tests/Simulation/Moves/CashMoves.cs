@@ -16,6 +16,7 @@ internal static class CashMoves
     public static async Task CollectAsync(Play play, Borrower borrower, decimal amount)
     {
         var slip = play.World.Receive(borrower.Agent.Bag, amount, play.Today);
+        borrower.Pocket.Pay(slip.Amount, slip.On);
         play.Tell($"{borrower.Name} gives {borrower.Agent.Name} {slip.Amount:N2}.");
         await play.BothAsync(async office =>
         {

@@ -36,6 +36,7 @@ internal static class CommitteeMoves
             async office => (await office.DoAsync(new AddDisbursement(borrower.Loan[office]))).Key);
         borrower.PaidOut = (await play.Careful.LoanAsync(borrower)).PayoutAmount.Units();
         var slip = play.World.Pay(Purse.Bank, borrower.PaidOut, play.Today);
+        borrower.Pocket.Get(slip.Amount, slip.On);
         await play.BothAsync(
             office => office.DoAsync(new ConfirmDisbursement(payouts[office], Proof: slip.Reference), office.Second));
         return borrower;

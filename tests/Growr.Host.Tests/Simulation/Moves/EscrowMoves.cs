@@ -56,6 +56,7 @@ internal static class EscrowMoves
         var claimed = bitcoin.SatAt(escrows[play.Careful].ClaimAddress) / 100m;
         Assert.Equal(isClaimed ? Math.Min(amount, deposit - (FeeRate * 2.13m)) : 0, claimed);
         play.World.Receive(Purse.Bitcoin, claimed, play.Today);
+        investor.Pocket.Pay(claimed, play.Today);
     }
 
     private static SigningWallet WalletOf(object owner) => new($"{owner}");

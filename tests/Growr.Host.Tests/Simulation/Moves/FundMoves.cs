@@ -42,6 +42,7 @@ internal static class FundMoves
         if (fund.Investor.WasPaid || fund.Transfers.Count > 2 || await CostCheck.HasOverspentAsync(play))
             return;
         var slip = play.World.Receive(Purse.Bank, play.Dice.Pick(9_000, 13_000), play.Today);
+        fund.Investor.Pocket.Pay(slip.Amount, slip.On);
         play.Tell($"The fund sends {slip.Amount:N2}.");
         await BackUpAsync(play);
         await play.BothAsync(office =>

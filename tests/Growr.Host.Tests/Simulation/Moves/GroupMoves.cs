@@ -94,6 +94,7 @@ internal static class GroupMoves
     {
         var paid = group.Members.ToDictionary(member => member, member => member.Paper!.Pay(play.Today));
         play.World.Receive(group.Agent.Bag, paid.Values.Sum(), play.Today);
+        play.Note(paid);
         play.Tell($"The group pays {group.Agent.Name} {paid.Values.Sum():N2}, all that its schedules ask for.");
         // The agent may be another than the one who has opened the sheet.
         await OpenSheetAsync(play, group);
@@ -110,6 +111,7 @@ internal static class GroupMoves
         member.Loan = await play.BothAsync(office =>
             LendingMoves.SignAsync(office, member, member.PaidOut, Instalments, PaymentRail.Bank, office.GroupProject));
         play.Borrowers.Add(member);
+        member.Pocket.Get(member.PaidOut, play.Today);
         var payouts = await play.BothAsync(
             async office => (await office.DoAsync(new AddDisbursement(member.Loan[office]))).Key);
         await PunctualMoves.PayOutAsync(play, member, payouts);

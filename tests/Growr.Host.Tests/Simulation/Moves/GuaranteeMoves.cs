@@ -50,12 +50,15 @@ internal static class GuaranteeMoves
             decide: loan => SecureAsync(office, loan, guarantors)));
         play.Borrowers.Add(borrower);
         borrower.IsReserved = true;
+        borrower.Guarantors = guarantors;
         await play.BothAsync(office => TellAsync(office, borrower));
         var orders = await play.BothAsync(office => office.DoAsync(new AddDisbursement(borrower.Loan[office])));
         var settled = orders[play.Careful].Facts.Settles?.Amount.Units() ?? 0;
         earlier?.Settled = settled;
         borrower.PaidOut = (await play.Careful.LoanAsync(borrower)).PayoutAmount.Units() - settled;
         var slip = play.World.Pay(Purse.Bank, borrower.PaidOut, play.Today);
+        earlier?.Pocket.Pay(settled, play.Today);
+        borrower.Pocket.Get(slip.Amount, slip.On, settled);
         await play.BothAsync(office =>
             office.DoAsync(new ConfirmDisbursement(orders[office].Key, Proof: slip.Reference), office.Second));
         play.Later(Story.OfficeDayAfter(play.Today), () => VisitAsync(play, borrower, guarantors));
@@ -84,6 +87,7 @@ internal static class GuaranteeMoves
         play.Tell($"A project with guarantors has {capital.Amount:N2}. It lends {OfficeMoves.InWords(terms)}.");
         await play.BothAsync(async office => office.GuaranteedProject =
             await OfficeMoves.OpenAsync(office, "Tailors", terms, capital, new(1, RateE4.Zero)));
+        await play.BothAsync(office => office.DoAsync(new SetGuaranteeLimit(40_000m.Kes())));
     }
 
     private static async Task SecureAsync(Office office, LoanKey loan, List<Guarantor> guarantors)
@@ -121,9 +125,11 @@ internal static class GuaranteeMoves
             var guarantor = play.Dice.Pick([.. guarantors]);
             var guarantee = (await SecurityAsync(play.Careful, borrower)).Guarantees[guarantor.Number - 1];
             if (guarantee.Figures.Refund.IsPositive)
-                await RefundAsync(play, borrower, guarantor, guarantee.Figures.Refund);
+                await RefundAsync(play, borrower, guarantor, guarantee.Figures);
             else if (guarantee.Figures.OwedBack.IsPositive && play.Dice.Next(3) == 0)
                 await WriteOffRefundAsync(play, borrower, guarantor, guarantee.Figures.OwedBack);
+            else if (guarantee.Figures.Due.IsPositive && play.Dice.Next(8) == 0)
+                await GuarantorsMoneyMoves.PayWithSavingsAsync(play, borrower, guarantor, guarantee.Figures.Due);
             else if (guarantee.Figures.Due.IsPositive && play.Dice.Next(4) > 0)
                 await PayAsync(play, borrower, guarantor, guarantee.Figures.Due.Units(), play.Dice.Next(2) == 0);
             else if (guarantee.WasDemanded)
@@ -165,7 +171,7 @@ internal static class GuaranteeMoves
     {
         var slip = play.World.Receive(isCash ? borrower.Agent.Bag : Purse.Bank, amount, play.Today);
         play.Tell($"Guarantor {guarantor.Number} pays {amount:N2} for {borrower.Name}.");
-        guarantor.Paid += amount;
+        guarantor.Pocket.Pay(amount, play.Today);
         if (isCash)
             await play.BothAsync(CollectAsync);
         else
@@ -191,12 +197,16 @@ internal static class GuaranteeMoves
         }
     }
 
-    private static Task RefundAsync(Play play, Borrower borrower, Guarantor guarantor, Money amount)
+    private static async Task RefundAsync(Play play, Borrower borrower, Guarantor guarantor, GuaranteeFigures figures)
     {
+        var amount = figures.Refund;
+        if (figures.Due.IsZero && play.Dice.Next(4) == 0
+            && await GuarantorsMoneyMoves.RepayOwnLoanAsync(play, borrower, guarantor, amount))
+            return;
         var slip = play.World.Pay(Purse.Bank, amount.Units(), play.Today);
         play.Tell($"Guarantor {guarantor.Number} of {borrower.Name} gets {slip.Amount:N2} back.");
-        guarantor.Refunded += slip.Amount;
-        return play.BothAsync(async office =>
+        guarantor.Pocket.Get(slip.Amount, slip.On);
+        await play.BothAsync(async office =>
         {
             var refund = await office.DoAsync(new AddReturn(
                 borrower.Loan[office], PaymentDirection.Refund, amount, Guarantee: guarantor.Number, IsTransfer: true));
@@ -222,14 +232,13 @@ internal static class GuaranteeMoves
                 await RepaymentMoves.TransferAsync(play, borrower, play.Dice.Pick(owed, owed, Math.Ceiling(owed / 2)));
                 break;
             case 3 when borrower.Settled == 0 && borrower.Transfers.TryPop(out var transfer):
-                await BounceAsync(play, transfer.Slip, transfer.Key);
+                await BounceAsync(play, borrower.Pocket, transfer.Slip, transfer.Key);
                 break;
             case 4 when guarantor.Transfers.TryPop(out var transfer):
                 play.Tell($"A payment of guarantor {guarantor.Number} comes back"
                     + (guarantor.Refunded > 0 ? " after her refund." : "."));
                 guarantor.WronglyRefunded += Math.Min(guarantor.Refunded, transfer.Slip.Amount);
-                guarantor.Paid -= transfer.Slip.Amount;
-                await BounceAsync(play, transfer.Slip, transfer.Key);
+                await BounceAsync(play, guarantor.Pocket, transfer.Slip, transfer.Key);
                 break;
             case 5 when loan.IsRunning():
                 play.Tell($"Two admins write off the guaranteed loan of {borrower.Name}.");
@@ -241,6 +250,7 @@ internal static class GuaranteeMoves
                 break;
             case 7 when claim.IsPositive:
                 play.Tell($"Guarantor {guarantor.Number} forgives {borrower.Name} {claim.Units():N2}.");
+                guarantor.Forgiven += claim.Units();
                 await play.BothAsync(office => office.DoAsync(
                     new EndGuaranteeClaim(borrower.Loan[office], guarantor.Number, claim, Lender.Pin),
                     guarantor.Person[office].Caller));
@@ -248,10 +258,11 @@ internal static class GuaranteeMoves
         }
     }
 
-    private static Task BounceAsync(Play play, Slip slip, Dictionary<Office, PaymentKey> keys)
+    private static Task BounceAsync(Play play, Pocket payer, Slip slip, Dictionary<Office, PaymentKey> keys)
     {
         play.Tell($"The {slip.Amount:N2} of {slip.On:O} bounce.");
         play.World.Bounce(slip, play.Today);
+        payer.Bounce(slip, play.Today);
         return play.BothAsync(
             office => office.AgreeAsync(new ReversePayment(keys[office], "Bounced", false, play.Today)));
     }

@@ -30,6 +30,7 @@ internal static class HeldMoves
         var savings = play.Dice.Hundreds(1, 15);
         var slip = play.World.Receive(Purse.Bank, share + savings, play.Today);
         play.World.Hold(savings, play.Today);
+        borrower.Pocket.Pay(share, play.Today);
         play.Tell($"An employer sends {share:N2} for {borrower.Name}'s loan, and {savings:N2} of savings.");
         await play.BothAsync(office => office.DoAsync(PartOf(office, borrower, share, slip)));
         // Until then the savings are only the rest of the transfer, perhaps over the end of a month.
@@ -49,6 +50,7 @@ internal static class HeldMoves
         var savings = play.Dice.Hundreds(1, 15);
         var slip = play.World.Receive(Purse.Paybill, share + savings, play.Today);
         play.World.Hold(savings, play.Today);
+        borrower.Pocket.Pay(share, play.Today);
         play.Tell($"{borrower.Name} pays {share:N2} and saves {savings:N2} by phone. M-Pesa reports it late.");
         await play.BothAsync(async office =>
         {
@@ -70,6 +72,8 @@ internal static class HeldMoves
         if (await LendAgainAsync(play, earlier) is not { } borrower)
             return;
         play.Tell($"{earlier.Name}'s overpayment of 300.00 goes to her new loan.");
+        earlier.Pocket.Get(300, play.Today);
+        borrower.Pocket.Pay(300, play.Today);
         await RepaymentMoves.ReverseAsync(play.Careless, await MoveAsync(play.Careless, 30));
         await play.BothAsync(office => MoveAsync(office, 300));
 
@@ -81,7 +85,7 @@ internal static class HeldMoves
         borrower.Loan[office], share.Kes(), PaymentRail.Bank, whole.Reference, whole.On, IsSeparate: true,
         TransferTotal: whole.Amount.Kes());
 
-    private static async Task<string> HoldAsync(
+    public static async Task<string> HoldAsync(
         Office office, Slip slip, HeldFor reason, PaymentRail account = PaymentRail.Bank)
     {
         var entry = await office.DoAsync(new ProposeManualEntry(
@@ -109,6 +113,7 @@ internal static class HeldMoves
             await office.DoAsync(new FailPayment(key, "Not hers"), office.Second);
         });
         play.Tell($"The held {came.Amount:N2} repay {borrower.Name}'s loan.");
+        borrower.Pocket.Pay(came.Amount, play.Today);
         await RepaymentMoves.ReverseAsync(play.Careless, await MoveAsync(play.Careless));
         await play.BothAsync(MoveAsync);
 
@@ -132,7 +137,7 @@ internal static class HeldMoves
         }, BankMoves.ReverseAsync);
     }
 
-    private static async Task<Borrower?> LendAgainAsync(Play play, Borrower earlier)
+    public static async Task<Borrower?> LendAgainAsync(Play play, Borrower earlier)
     {
         const decimal Amount = 3_000;
         if (await LendingMoves.FreeAsync(play) < Amount
@@ -149,6 +154,7 @@ internal static class HeldMoves
         play.Borrowers.Add(borrower);
         borrower.PaidOut = (await play.Careful.LoanAsync(borrower)).PayoutAmount.Units();
         var slip = play.World.Pay(Purse.Bank, borrower.PaidOut, play.Today);
+        borrower.Pocket.Get(slip.Amount, slip.On);
         await play.BothAsync(async office => await office.DoAsync(new ConfirmDisbursement(
             (await office.DoAsync(new AddDisbursement(borrower.Loan[office]))).Key, Proof: slip.Reference),
             office.Second));

@@ -113,6 +113,7 @@ internal static class LendingMoves
         var payouts = await play.BothAsync(
             async office => (await office.DoAsync(new AddDisbursement(borrower.Loan[office]))).Key);
         borrower.PaidOut = (await play.Careful.LoanAsync(borrower)).PayoutAmount.Units();
+        borrower.Pocket.Get(borrower.PaidOut, play.Today);
         return (borrower, payouts, borrower.PaidOut);
     }
 
@@ -120,6 +121,7 @@ internal static class LendingMoves
     {
         play.Tell("  The payout is given up, and the loan is cancelled.");
         borrower.PaidOut = 0;
+        borrower.Pocket.Clear();
         return play.BothAsync(office => office.DecideInInboxAsync(new CancelLoan(borrower.Loan[office], "Not needed")));
     }
 

@@ -14,6 +14,7 @@ internal static class LightningMoves
         if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, loan))
             return;
         var slip = play.World.Receive(Purse.Lightning, RepaymentMoves.AnyAmount(play, loan), play.Today);
+        borrower.Pocket.Pay(slip.Amount, slip.On);
         play.Tell($"{borrower.Name} pays {slip.Amount:N2} over Lightning.");
         await play.BothAsync(PrepareAsync);
         await play.BothAsync(async office =>

@@ -29,6 +29,7 @@ internal static class MishapMoves
             return;
         var paid = await RepaymentMoves.AskedAmountAsync(play, loan);
         var slip = play.World.Receive(borrower.Agent.Bag, paid, play.Today);
+        borrower.Pocket.Pay(slip.Amount, slip.On);
         play.Tell($"{borrower.Name} gives {borrower.Agent.Name} {slip.Amount:N2}.");
         var careless = play.Careless;
         var typed = Math.Ceiling(slip.Amount * 0.9m);

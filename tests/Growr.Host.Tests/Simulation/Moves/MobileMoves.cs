@@ -20,6 +20,7 @@ internal static class MobileMoves
         if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, loan))
             return;
         var slip = play.World.Receive(Purse.Paybill, RepaymentMoves.AnyAmount(play, loan), play.Today);
+        borrower.Pocket.Pay(slip.Amount, slip.On);
         play.Tell($"{borrower.Name} pays {slip.Amount:N2} to the paybill.");
         borrower.MobilePayments.Push((slip, await play.BothAsync(office => PayAsync(office, borrower, slip))));
     }
@@ -32,6 +33,7 @@ internal static class MobileMoves
         var (slip, keys) = borrower.MobilePayments.Pop();
         play.Tell($"M-Pesa takes {borrower.Name}'s {slip.Amount:N2} of {slip.On:O} back.");
         play.World.Pay(Purse.Paybill, slip.Amount, play.Today);
+        borrower.Pocket.Bounce(slip, play.Today);
         await play.BothAsync(async office =>
         {
             await office.DoAsync(new CheckArrival(keys[office]));
@@ -45,6 +47,7 @@ internal static class MobileMoves
         if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, loan))
             return;
         var slip = play.World.Receive(Purse.Paybill, RepaymentMoves.AnyAmount(play, loan), play.Today);
+        borrower.Pocket.Pay(slip.Amount, slip.On);
         play.Tell($"A relative pays {slip.Amount:N2} for {borrower.Name}.");
         var keys = await play.BothAsync(office => ArriveAsync(office, slip, "school fees"));
         await AssignAsync(play.Careful);
@@ -63,6 +66,7 @@ internal static class MobileMoves
         var careless = play.Careless;
         await careless.CorrectAsync();
         var slip = play.World.Receive(Purse.Paybill, play.Dice.Hundreds(1, 5), play.Today);
+        borrower.Pocket.Pay(slip.Amount, slip.On);
         play.Tell($"{borrower.Name} pays {slip.Amount:N2} to the paybill. The careless office mistypes her receipt.");
         var typed = await TypeAsync(careless, borrower, slip with { Reference = slip.Reference.Replace('I', '1') });
         var keys = await play.BothAsync(office => PayAsync(office, borrower, slip));
@@ -84,6 +88,7 @@ internal static class MobileMoves
         var unreported = play.World.Receive(Purse.Paybill, 7, play.Today);
         var again = play.World.Receive(Purse.Paybill, unreported.Amount, play.Today);
         play.World.Pay(Purse.Paybill, again.Amount, play.Today);
+        borrower.Pocket.Pay(unreported.Amount, play.Today);
         play.Tell($"M-Pesa does not report {borrower.Name}'s {again.Amount:N2}. She pays again, and gets that back.");
         await play.BothAsync(async office =>
         {

@@ -77,7 +77,8 @@ internal static class OfficeMoves
             });
             play.Closed[month] = await ClosedCheck.FilesAsync(play.Careless, month);
             WorldCheck.Accounts(play, reports[play.Careless], month.LastDay());
-            TwinCheck.Accounts(play, reports);
+            TwinLaw.Accounts(play, reports);
+            await TwinLaw.EverythingAsync(play, month, month.LastDay());
             await OneFigureCheck.ExportedAsync(play.Careless, month, reports[play.Careless]);
         }
     }

@@ -36,7 +36,7 @@ internal static class PledgeMoves
         {
             var amount = Math.Floor(line.Due.Units() * play.Dice.Pick(1, 1, 0.5m, 0));
             paid[line.Guarantee!.Value] = amount;
-            guarantors[line.Guarantee.Value - 1].Paid += amount;
+            guarantors[line.Guarantee.Value - 1].Pocket.Pay(amount, play.Today);
         }
         play.World.Receive(borrower.Agent.Bag, paid.Values.Sum(), play.Today);
         play.Tell($"At a meeting, the guarantors of {borrower.Name} pay {string.Join(" and ", paid.Values)}.");

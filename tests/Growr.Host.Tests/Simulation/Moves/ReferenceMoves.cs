@@ -17,6 +17,7 @@ internal static class ReferenceMoves
         if (play.World.HasLine(reference, play.Today))
             return;
         var slip = play.World.Receive(Purse.Bank, amount, play.Today, reference);
+        borrower.Pocket.Pay(slip.Amount, slip.On);
         play.Tell($"{borrower.Name}'s standing order brings {amount:N2}.");
         await play.BothAsync(office => office.DoAsync(EntryOf(office, borrower, slip)));
         if (await play.Careless.TryAsync(EntryOf(play.Careless, borrower, slip)) is not null)
@@ -34,6 +35,8 @@ internal static class ReferenceMoves
         play.Tell($"{borrower.Name}'s cheque of {cheque.Slip.Amount:N2} bounces, and is presented again.");
         play.World.Bounce(cheque.Slip, play.Today);
         var again = play.World.Receive(Purse.Bank, cheque.Slip.Amount, play.Today, cheque.Slip.Reference);
+        borrower.Pocket.Bounce(cheque.Slip, play.Today);
+        borrower.Pocket.Pay(again.Amount, again.On);
         await play.BothAsync(async office =>
         {
             await office.AgreeAsync(new ReversePayment(cheque.Key[office], "Bounced", false, again.On));

@@ -52,6 +52,7 @@ internal static class RepaymentMoves
                 && loan.StartDate <= on) is not var (borrower, loan))
             return;
         var slip = play.World.Receive(Purse.Bank, AnyAmount(play, loan), on);
+        borrower.Pocket.Pay(slip.Amount, slip.On);
         play.Tell($"Both offices find that {borrower.Name} sent {slip.Amount:N2} on {on:O}, in a closed month.");
         await play.BothAsync(office => EnterAsync(office, borrower, slip));
     }
@@ -65,6 +66,7 @@ internal static class RepaymentMoves
         await play.Careless.CorrectAsync();
         play.Tell($"{borrower.Name}'s {transfer.Slip.Amount:N2} of {transfer.Slip.On:O} bounce.");
         play.World.Bounce(transfer.Slip, play.Today);
+        borrower.Pocket.Bounce(transfer.Slip, play.Today);
         var day = play.Today;
         await play.SoonerOrLaterAsync(
             office => office.AgreeAsync(new ReversePayment(transfer.Key[office], "Bounced", false, day)));
@@ -94,6 +96,7 @@ internal static class RepaymentMoves
         if (isCash && (canBounce[play.Careful] || canBounce[play.Careless]))
             return;
         var slip = play.World.Pay(isCash ? borrower.Agent.Bag : Purse.Bank, amount.Units(), play.Today);
+        borrower.Pocket.Get(slip.Amount, slip.On);
         play.Tell($"{borrower.Name} gets a {direction} of {slip.Amount:N2}.");
         await play.BothAsync(async office =>
         {
@@ -145,6 +148,7 @@ internal static class RepaymentMoves
     {
         play.Tell($"{borrower.Name} sends {amount:N2} by bank.");
         var slip = play.World.Receive(Purse.Bank, amount, play.Today);
+        borrower.Pocket.Pay(slip.Amount, slip.On);
         var other = play.Borrowers.Find(one => one != borrower) ?? borrower;
         var before = await play.Careful.LoanAsync(borrower);
         borrower.Transfers.Push((slip, await play.EnterAsync(slip,

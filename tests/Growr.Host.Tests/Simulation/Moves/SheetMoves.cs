@@ -29,6 +29,7 @@ internal static class SheetMoves
                 paid[borrower] = RepaymentMoves.AnyAmount(play, loan) * play.Dice.Pick(1, 1, 1, 0);
         await play.Careless.CorrectAsync();
         play.World.Receive(agent.Bag, paid.Values.Sum(), play.Today);
+        play.Note(paid);
         play.Tell($"At a meeting, {string.Join(", ", paid.Select(one => $"{one.Key.Name} pays {one.Value:N2}"))}.");
         var sheets = await play.BothAsync(office => OpenAsync(play, office, paid.Keys));
         await SendAsync(play.Careful, sheets[play.Careful], paid);
@@ -67,6 +68,7 @@ internal static class SheetMoves
             return;
         await play.Careless.CorrectAsync();
         var paid = play.World.Receive(borrower.Agent.Bag, RepaymentMoves.AnyAmount(play, loan), day).Amount;
+        borrower.Pocket.Pay(paid, day);
         play.Tell($"{borrower.Name} paid {paid:N2} at yesterday's meeting, which had no sheet.");
         await play.BothAsync(async office =>
         {

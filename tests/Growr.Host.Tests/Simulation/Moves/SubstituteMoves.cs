@@ -14,6 +14,7 @@ internal static class SubstituteMoves
             return;
         await play.Careless.CorrectAsync();
         var paid = play.World.Receive(Purse.CashBox, RepaymentMoves.AnyAmount(play, loan), play.Today).Amount.Kes();
+        borrower.Pocket.Pay(paid.Units(), play.Today);
         play.Tell($"{borrower.Name} pays {paid.Units():N2} to a substitute, who brings them to the office.");
         await play.BothAsync(async office =>
         {

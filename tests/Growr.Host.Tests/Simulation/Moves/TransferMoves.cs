@@ -19,6 +19,7 @@ internal static class TransferMoves
         if (await TwoSharesAsync(play) is not { } shares)
             return;
         var slip = play.World.Receive(Purse.Bank, shares.Values.Sum(), play.Today);
+        play.Note(shares);
         play.Tell($"A treasurer sends {slip.Amount:N2} by bank for two loans.");
         foreach (var (borrower, share) in shares)
             await play.Careful.DoAsync(PartOf(play.Careful, borrower, share, slip));
@@ -46,6 +47,7 @@ internal static class TransferMoves
         if (await TwoSharesAsync(play) is not { } shares)
             return;
         var slip = play.World.Receive(Purse.Paybill, shares.Values.Sum(), play.Today);
+        play.Note(shares);
         play.Tell($"A treasurer pays {slip.Amount:N2} to the paybill for two loans.");
         await play.BothAsync(office => MobileMoves.ArriveAsync(office, slip, "our group"));
         foreach (var (borrower, share) in shares)
@@ -101,6 +103,8 @@ internal static class TransferMoves
         play.Borrowers.Add(borrower);
         borrower.PaidOut = (await play.Careful.LoanAsync(borrower)).PayoutAmount.Units();
         var slip = play.World.Pay(Purse.Bank, borrower.PaidOut - payoff, play.Today);
+        earlier.Pocket.Pay(payoff, slip.On);
+        borrower.Pocket.Get(slip.Amount, slip.On, keptBack: payoff);
         await RepaymentMoves.ReverseAsync(play.Careless, await EnterAsync(play.Careless, $"OTHER{slip.Reference}"));
         await play.BothAsync(office => EnterAsync(office, slip.Reference));
         Assert.Equal(LoanStatus.Repaid, (await play.Careful.LoanAsync(earlier)).Status);
@@ -121,8 +125,8 @@ internal static class TransferMoves
             return;
         var tax = Math.Floor(claim.YieldNow.Units() * 0.15m);
         play.Tell($"{investor.Name} is paid a yield of {claim.YieldNow}, less {tax:N2} of tax.");
-        investor.WasPaid = true;
         var slip = play.World.Pay(Purse.Bank, claim.YieldNow.Units() - tax, play.Today);
+        investor.Pocket.Get(slip.Amount, slip.On, keptBack: tax);
         Assert.False(await Office.IsAcceptedAsync(() => EnterAsync(play.Careful, claim.YieldNow.Units())));
         await CapitalMoves.ReverseAsync(play.Careless, await EnterAsync(play.Careless, tax + 1));
         await play.BothAsync(office => EnterAsync(office, tax));

@@ -26,6 +26,7 @@ internal static class WalletMoves
         if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, loan))
             return;
         var slip = play.World.Receive(Purse.Wallet, RepaymentMoves.AnyAmount(play, loan), play.Today);
+        borrower.Pocket.Pay(slip.Amount, slip.On);
         play.Tell($"{borrower.Name} pays {slip.Amount:N2} in bitcoin.");
         await play.BothAsync(async office =>
         {
@@ -48,6 +49,7 @@ internal static class WalletMoves
             return;
         await play.Careless.CorrectAsync();
         var total = play.World.Receive(Purse.Wallet, shares.Values.Sum(), play.Today).Amount.Kes();
+        play.Note(shares);
         play.Tell($"A treasurer pays {total.Units():N2} in bitcoin for two loans, to the address of the first.");
         await play.BothAsync(async office =>
         {
@@ -131,6 +133,7 @@ internal static class WalletMoves
         };
         var slip = play.World.Receive(Purse.Wallet, play.Dice.Hundreds(100, 300), play.Today);
         var investor = await CapitalMoves.SignAsync(play, source, slip.Amount, PayingOffice.WithChecksum());
+        investor.Pocket.Pay(slip.Amount, slip.On);
         await play.BothAsync(async office =>
         {
             var (id, caller) = investor.Contract[office];
@@ -145,6 +148,7 @@ internal static class WalletMoves
             || (await investor.ClaimAsync(play.Careful))?.PrincipalNow.Units() is not >= 2_000)
             return;
         play.Tell($"{investor.Name} is paid 2,000.00 in bitcoin.");
+        investor.Pocket.Get(2_000, play.Today);
         await play.BothAsync(PrepareAsync);
         var refunds = await play.BothAsync(async office =>
             (await office.DoAsync(

@@ -1,0 +1,99 @@
+using Growr.Actors.Common;
+using Growr.Features.Exports;
+using Growr.Features.Funding;
+using Growr.Features.Guarantees;
+using Growr.Features.Investing;
+using Growr.Features.Ledgers;
+using Growr.Features.Reports;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>A corrected mistake leaves no difference. Only the history of the two offices differs.</summary>
+internal static class TwinLaw
+{
+    private static readonly string[] HistoryFields = [".Payments[", ".Returns[", ".Waivers[", ".Moves[", ".Items["];
+
+    // Keys, the history, and the amount of a loan, which each of its lines of tax repeats.
+    private static readonly string[] OtherColumns =
+    [
+        "Loan", "Payment", "Entry", "Phone", "Investor", "Document",
+        "Recorded at", "Made by", "Confirmed by", "Text", "Reference", "Contract amount",
+    ];
+
+    public static async Task ClaimsAsync(Play play, Dictionary<Office, PeriodFigures> reports)
+    {
+        await CompareAsync(play, office => Figures.OfClaimsAsync(play, office, reports[office]));
+        Accounts(play, reports);
+    }
+
+    public static void Accounts(Play play, Dictionary<Office, PeriodFigures> reports) =>
+        Compare(Figures.OfAccounts(reports[play.Careful]), Figures.OfAccounts(reports[play.Careless]));
+
+    /// <summary>Every amount of loans, guarantees and investments, and of the exports of some open days.</summary>
+    public static Task EverythingAsync(Play play, DateOnly from, DateOnly until) => CompareAsync(play, async office =>
+    {
+        var figures = new Figures();
+        await foreach (var (name, answer) in AnswersAsync(play, office))
+            foreach (var (path, value) in Leaves.Of(name, answer))
+                if (value is Money amount && !HistoryFields.Any(path.Contains))
+                    figures[path] = amount.Units();
+        foreach (var name in ExportTables.Names)
+            Add(figures, name, await office.RowsAsync(name, from, until));
+        return figures;
+    });
+
+    /// <summary>The kinds of commands that the careless office has carried out with an amount of its own.</summary>
+    public static IEnumerable<Type> Mistyped(Play play) =>
+        AmountsOf(play.Careless).Except(AmountsOf(play.Careful)).Select(entered => entered.Command);
+
+    private static IEnumerable<(Type Command, object Amount)> AmountsOf(Office office) =>
+        from order in office.Done
+        from leaf in Leaves.Of("", order.Command)
+        where leaf.Value is Money
+        select (order.Command.GetType(), leaf.Value);
+
+    private static async IAsyncEnumerable<(string Name, object? Answer)> AnswersAsync(Play play, Office office)
+    {
+        foreach (var borrower in play.Borrowers)
+        {
+            yield return ($"{borrower.Name}'s loan", await office.LoanAsync(borrower));
+            yield return ($"{borrower.Name}'s cover", await office.AskAsync(new GetLoanSecurity(borrower.Loan[office])));
+        }
+        foreach (var (place, project) in office.Projects.Index())
+        {
+            yield return ($"the capital of project {place}", await office.AskAsync(new GetFunding(project)));
+            yield return ($"the health of project {place}", await office.AskAsync(new GetProjectHealth(project)));
+            yield return ($"the waterfall of project {place}", await office.AskAsync(new GetWaterfall(project)));
+        }
+        foreach (var investor in play.Investors)
+        {
+            var caller = investor.Contract[office].Caller;
+            yield return ($"{investor.Name}'s claim", await investor.ClaimAsync(office));
+            yield return ($"{investor.Name}'s year", await office.AskAsync(new ListLedgerYears(play.Today.Year), caller));
+        }
+    }
+
+    // An entry and its reversal may both stand in the journal, so the lines of one day and account are added up.
+    private static void Add(Figures figures, string export, List<ExportRow> rows)
+    {
+        foreach (var row in rows.Where(row => export is not ("payments" or "funding") || row.Counts))
+        {
+            var columns = row.Keys.Where(column => row[column] is not null
+                && !OtherColumns.Contains(column.Split(" (")[0])).ToLookup(column => row[column] is Money);
+            var name = string.Join(' ', columns[false]
+                .Select(column => row[column] is DateOnly day ? $"{day:O}" : row[column]).Prepend(export));
+            foreach (var column in columns[true])
+            {
+                var isCredit = column == "Credit" && row.ContainsKey("Debit");
+                var figure = $"{name}: {(isCredit ? "Debit" : column)}";
+                figures[figure] = figures.GetValueOrDefault(figure) + (isCredit ? -1 : 1) * row.Amount(column);
+            }
+        }
+    }
+
+    private static async Task CompareAsync(Play play, Func<Office, Task<Figures>> read) =>
+        Compare(await read(play.Careful), await read(play.Careless));
+
+    private static void Compare(Figures careful, Figures careless) => FailedCheckException.ThrowIfAny("a twin",
+        careful.Differences(careless).Select(one => $"{one.Name} is {one.There:N2} instead of {one.Here:N2}"));
+}
