@@ -13,8 +13,11 @@ public sealed record BookedEvent(DateOnly On, ILoanEvent Event)
     /// <summary>Gives events their days by the rules of <see cref="BookingDays"/>.</summary>
     /// <param name="stored">The events of one loan, as the journal has them.</param>
     /// <param name="calendar">Of its organization.</param>
+    /// <param name="hasBounced">Tells a payment that went back on its own day from a mistake.</param>
     /// <returns>Those that matter to reports, in the order of their days.</returns>
-    public static List<BookedEvent> Of(IEnumerable<(long Offset, ILoanEvent Event)> stored, BookingCalendar calendar)
+    public static List<BookedEvent> Of(
+        IEnumerable<(long Offset, ILoanEvent Event)> stored, BookingCalendar calendar,
+        Func<PaymentKey, bool>? hasBounced = null)
     {
         var days = new BookingDays(calendar);
         foreach (var (offset, @event) in stored)
@@ -23,8 +26,9 @@ public sealed record BookedEvent(DateOnly On, ILoanEvent Event)
                 return [import with { IsVoid = true }, new(import.On, @event) { IsVoid = true }];
             else
                 days.Add(@event, offset);
+        var mistakes = MistakesIn(days.Booked, calendar, hasBounced).ToHashSet(ReferenceEqualityComparer.Instance);
         // OrderBy is stable: events of one day keep their order.
-        return [.. days.Booked.OrderBy(one => one.On)];
+        return [.. days.Booked.Where(one => !mistakes.Contains(one)).OrderBy(one => one.On)];
     }
 
     /// <summary>The payment that an event enters or reverses; null if it moves no money.</summary>
@@ -64,5 +68,25 @@ public sealed record BookedEvent(DateOnly On, ILoanEvent Event)
         LoanCured e => e.On,
         LoanRepaid e => e.On,
         _ => null,
+    };
+
+    /// <summary>The entries that were taken back before their month was closed, each with its reversal.</summary>
+    private static IEnumerable<BookedEvent> MistakesIn(
+        List<BookedEvent> booked, BookingCalendar calendar, Func<PaymentKey, bool>? hasBounced) =>
+        from end in booked
+        where end.On >= calendar.PresentJournalFrom && end.Event is RepaymentReversed or ReturnReversed or WaiverUndone
+        from entry in booked
+        where entry.On == end.On && Cancels(end.Event, entry.Event)
+            && !(PaymentOf(entry.Event) is { } payment && hasBounced?.Invoke(payment) == true)
+        from one in (BookedEvent[])[entry, end]
+        select one;
+
+    private static bool Cancels(ILoanEvent end, ILoanEvent entry) => entry switch
+    {
+        ChargeWaived waived => end is WaiverUndone undone && undone.Number == waived.Number,
+        // A payment that has changed the rules of its loan must stay.
+        RepaymentRegistered { IsCorrected: false } or RecoveryReceived or MoneyReturned =>
+            PaymentOf(end) == PaymentOf(entry) && ValueDateOf(end) == ValueDateOf(entry),
+        _ => false,
     };
 }

@@ -20,6 +20,12 @@ public sealed record BookingCalendar(
     public DateOnly PresentRulesFrom =>
         Closings.LastOrDefault(closing => closing.HasEarlierRules)?.Until.AddDays(1) ?? DateOnly.MinValue;
 
+    /// <summary>
+    /// A release before 2.0.0 closed the days before this one. Their files show corrected mistakes, and no guarantors.
+    /// </summary>
+    public DateOnly PresentJournalFrom =>
+        Closings.LastOrDefault(closing => closing.HasEarlierJournal)?.Until.AddDays(1) ?? DateOnly.MinValue;
+
     public static DateOnly EndOfMonth(DateOnly day) =>
         new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month));
 
@@ -59,7 +65,8 @@ public sealed record BookingCalendar(
         var shared = Closings.Zip(closings, (own, other) => own.IsSameAs(other)).TakeWhile(isSame => isSame).Count();
         ClosedPeriod[] differing = [.. Closings[shared..], .. closings[shared..]];
         var isValuedAlike = Table.IsSameAs(table)
-            && differing.All(closing => closing.RetainsEarnings && closing.Table.IsSameAs(table));
+            && differing.All(closing =>
+                closing is { RetainsEarnings: true, HasEarlierJournal: false } && closing.Table.IsSameAs(table));
         return isValuedAlike ? differing.Select(closing => closing.Offset).Append(long.MaxValue).Min() : null;
     }
 
@@ -79,6 +86,9 @@ public sealed record ClosedPeriod(DateOnly Until, long Offset, long FundingBlock
 
     /// <summary>False if a release before 1.4.0 has fixed its figures.</summary>
     public bool RetainsEarnings { get; init; }
+
+    /// <summary>True if a release before 2.0.0 has fixed its figures.</summary>
+    public bool HasEarlierJournal { get; init; }
 
     internal bool IsSameAs(ClosedPeriod other) => Table.IsSameAs(other.Table) && this == other with { Table = Table };
 }

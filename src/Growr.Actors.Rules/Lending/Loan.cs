@@ -56,6 +56,9 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     /// <summary>The payout that was reversed last, if it was entered wrongly.</summary>
     public LoanPayout? MisenteredPayout { get; init; }
 
+    /// <summary>The account of that payout, until the next one has taken its <see cref="KeptDecisions"/>.</summary>
+    internal LoanAccount? MisenteredAccount { get; init; }
+
     /// <summary>The payment that hands money to the borrower now.</summary>
     public PaymentKey? PayoutUnderWay { get; init; }
 

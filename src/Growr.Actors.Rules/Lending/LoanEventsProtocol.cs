@@ -120,6 +120,9 @@ public static partial class LoanEvents
 
         /// <summary>The interest of the signed table, where a payout on this day would have cost much more.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? InterestLimit { get; init; }
+
+        /// <summary>It replaces a wrongly entered payout, and keeps its fees, waivers and pauses.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool KeepsDecisions { get; init; }
     }
 
     public sealed record DisbursementReversed(

@@ -54,6 +54,7 @@ internal static class LoanHistory
             // The days an approval may wait count from the payout that failed.
             ApprovedOn = loan.Disbursement!.On,
             MisenteredPayout = e.EnteredWrongly ? loan.Disbursement : null,
+            MisenteredAccount = e.EnteredWrongly ? loan.Account : null,
             Guarantees = Guarantee.Suspended(loan),
         }).Tell(NoticeKind.Reserved),
         RepaymentRegistered e => Repay(
@@ -216,9 +217,9 @@ internal static class LoanHistory
         };
         var account = LoanAccount.Open(contract, e.On);
         MustBe(loan, account.Commitment == e.CommitmentAmount, e.PaymentKey);
-        return (loan with
+        return (KeptDecisions.Opened(loan, account, e) with
         {
-            Status = LoanStatus.Disbursed, Account = account, Disbursement = new(e.PaymentKey, loan.Application!.PayoutTo, e.Amount, e.On, e.Meta.At),
+            Status = LoanStatus.Disbursed, Disbursement = new(e.PaymentKey, loan.Application!.PayoutTo, e.Amount, e.On, e.Meta.At),
         }).Tell(NoticeKind.Disbursed);
     }
 

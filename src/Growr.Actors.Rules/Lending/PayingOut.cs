@@ -27,8 +27,17 @@ internal static class PayingOut
         // The money has moved and nobody can sign first, so the lender bears what the other day would add.
         var limit = SignedTable.InterestIfExceeded(loan, register.On);
         var schedule = RepaymentSchedule.Of(SignedTable.Within(loan.Contract!, limit), register.On);
-        return Accept<ILoanEvent>(new LoanDisbursed(meta, loan.Key, register.PaymentKey, register.Amount, register.On, schedule.EndsOn,
-            schedule.Interest, schedule.Total) { InterestLimit = limit, Refinanced = register.Refinanced });
+        var paidOut = new LoanDisbursed(meta, loan.Key, register.PaymentKey, register.Amount, register.On,
+            schedule.EndsOn, schedule.Interest, schedule.Total)
+        {
+            InterestLimit = limit,
+            Refinanced = register.Refinanced,
+            KeepsDecisions = KeptDecisions.AreAny(loan, register.On),
+        };
+        // The waivers that it keeps may leave nothing to pay.
+        return paidOut.KeepsDecisions && loan.Apply(paidOut).Account is { IsRepaid: true } account
+            ? Accept<ILoanEvent>(paidOut, new LoanRepaid(meta, loan.Key, account.AsOf, account.CashBack))
+            : Accept<ILoanEvent>(paidOut);
     }
 
     /// <summary>Why a payment cannot pay the loan out.</summary>

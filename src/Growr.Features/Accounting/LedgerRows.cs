@@ -51,6 +51,22 @@ internal static class LedgerRows
             row.Value.Amount("amount", Currency.Parse(row.Value.Text("currency")))
         );
 
+    /// <summary>Rows of capital without the entries that were reversed as of their own day, and those reversals.
+    /// </summary>
+    /// <param name="capital">Rows of the book.</param>
+    /// <param name="mayGo">Whether such an entry and its reversal can still be left out.</param>
+    public static IEnumerable<JsonObject> WithoutMistakes(
+        List<JsonObject> capital, Func<JsonObject, JsonObject, bool> mayGo)
+    {
+        var mistakes =
+            from reversal in capital
+            join entry in capital on reversal.TextOrNull("reverts") equals entry.Text("key")
+            where entry.Day("valueDate") == reversal.Day("valueDate") && mayGo(entry, reversal)
+            from row in (JsonObject[])[entry, reversal]
+            select row;
+        return capital.Except(mistakes);
+    }
+
     public static FundingRowView CapitalOf(JsonObject row) =>
         new(
             new FundingRow

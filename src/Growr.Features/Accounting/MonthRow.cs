@@ -5,8 +5,11 @@ internal sealed class MonthRow
 {
     public required string TenantId { get; init; }
 
-    /// <summary>Stored values of <see cref="Rules"/>. Months of release 1.3.0 show no retained earnings.</summary>
-    public const string RulesWithoutEarnings = "1.3.0", PresentRules = "1.4.0";
+    /// <summary>
+    /// Stored values of <see cref="Rules"/>. Months of release 1.3.0 show no retained earnings, and all months before
+    /// 2.0.0 show mistakes that were corrected.
+    /// </summary>
+    public const string RulesWithoutEarnings = "1.3.0", RulesWithMistakes = "1.4.0", PresentRules = "2.0.0";
 
     /// <summary>Counts the organization's months from 0. As part of the key it lets one of two proposals win.</summary>
     public required int Number { get; init; }

@@ -32,6 +32,7 @@ internal sealed class Months(AccountsStore store)
            {
                HasEarlierRules = row.Rules is null,
                RetainsEarnings = row.Rules is not (null or MonthRow.RulesWithoutEarnings),
+               HasEarlierJournal = row.Rules is null or MonthRow.RulesWithoutEarnings or MonthRow.RulesWithMistakes,
            },
     ];
 

@@ -87,12 +87,19 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
            from posting in OfficePostings.Of(entry)
            select entry.Facts.Kind == CashEntryKind.Withdrawal ? new(posting, Drawn) : PlacedPosting.Of(posting),
         .. Rows(BookKeys.AllDepositsUsed).Select(LedgerRows.DepositsUsedOf)
-            .Concat(Capital.GroupBy(row => row.Text("projectKey"), LedgerRows.CapitalOf)
+            .Concat(CapitalWithoutMistakes().GroupBy(row => row.Text("projectKey"), LedgerRows.CapitalOf)
                 .SelectMany(project =>
                     CapitalPostings.Of(new ProjectKey(project.Key), [.. project], loans.Calendar.PresentRulesFrom)))
             .Concat(Fees).Concat(Transfers.SelectMany(OfficePostings.Of)).Select(PlacedPosting.Of),
         .. Waiting.Values.SelectMany(one => one.Postings()).Select(posting => new PlacedPosting(posting, Waits)),
     ];
+
+    /// <summary>An entry that a closed month has stored needs its reversal.</summary>
+    private IEnumerable<JsonObject> CapitalWithoutMistakes()
+    {
+        var stored = Closed.Select(one => one.Posting.Document).ToHashSet();
+        return LedgerRows.WithoutMistakes(Capital, (entry, _) => !stored.Contains(entry.Text("key")));
+    }
 
     private DateOnly ChangedOn(PlacedPosting one)
     {

@@ -99,7 +99,7 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
             foreach (var id in ids.Where(events.Contains))
             {
                 replayed();
-                yield return new(id, BookedEvent.Of(events[id], calendar));
+                yield return new(id, BookedEvent.Of(events[id], calendar, HasBounced));
             }
         }
     }
@@ -109,12 +109,21 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
         .OrderBy(row => row.Id, StringComparer.Ordinal).Select(row => row.Key);
 
     /// <summary>A loan takes a payment a moment before the book has its row.</summary>
-    private PaymentRail? RailOf(PaymentKey payment)
+    private PaymentRail? RailOf(PaymentKey payment) =>
+        PaymentOf(payment).Facts is { Move: null } facts ? facts.Rail : null;
+
+    /// <summary>Whether the money of a reversed payment has really come and gone. Cash does not bounce.</summary>
+    private bool HasBounced(PaymentKey payment) => PaymentOf(payment) is
+    {
+        WasEnteredWrongly: false,
+        Method: not (ConfirmationMethod.TopUp or ConfirmationMethod.Moved),
+        Facts.Rail: not PaymentRail.Cash,
+    };
+
+    private Payment PaymentOf(PaymentKey payment)
     {
         var id = PaymentGateway.IdOf(Tenant, payment);
-        var facts = EventsOf(id).Aggregate(Payment.Empty(id), (state, one) => state.Apply((IPaymentEvent)one.Event))
-            .Facts!;
-        return facts.Move is null ? facts.Rail : null;
+        return EventsOf(id).Aggregate(Payment.Empty(id), (state, one) => state.Apply((IPaymentEvent)one.Event));
     }
 
     private static IEnumerable<(long, DateOnly)> DayBegunBy(StoredEvent stored) => stored.Event switch

@@ -2,8 +2,10 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Accounting;
 using Growr.Actors.Books;
 using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 using Growr.Features.Accounting;
 using Growr.Features.Registers;
+using static Growr.Actors.Lending.LoanEvents;
 
 namespace Growr.Features.Exports;
 
@@ -23,7 +25,7 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
     /// <summary>Those that were applied for, were running or have changed in the period.</summary>
     public IEnumerable<ExportedLoan> Loans() => from > _last ? [] : loans.All(stop)
         .Where(loan => loan.GoTo(_last).State is { Status: not null } state
-            && (loan.IsRunning || IsIn(state.Application!.On) || loan.Events.Any(one => IsIn(one.On))))
+            && (loan.IsRunning || IsIn(state.Application!.On) || loan.Events.Any(IsChange)))
         .Select(loan => loan.State)
         .Select(loan => new ExportedLoan(
             LoanEntry.Of(loan, _last)!, loan.Disbursement?.On, loan.Disbursement?.Amount, loan.WrittenOffOn,
@@ -50,13 +52,16 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
             .OrderBy(one => one.Key.Project is null).Select(one => (one.Key.Project, one.Value));
     }
 
-    /// <summary>Those booked or taken back in the period; for open days also those that never counted.</summary>
+    /// <summary>
+    /// Those booked or taken back in the period; for open days also those that never counted. Mistakes that the journal
+    /// leaves out are left out here too.
+    /// </summary>
     public IEnumerable<ExportedPayment> Payments()
     {
         var rows = loans.PaymentPrefixes(from, until).SelectMany(prefix => loans.Payments(prefix))
             .Select(row => ExportedPayment.Of(row.Value));
         return IsAsOfToday
-            ? rows.Where(row => IsIn(row.Entry.On))
+            ? rows.Where(row => IsIn(row.Entry.On)).Chunk(PastLoans.LoansPerRead).SelectMany(WithoutMistakes)
             : rows.Where(row => row.Entry.On <= until).Chunk(PastLoans.LoansPerRead).SelectMany(AsTheyStood);
     }
 
@@ -64,14 +69,30 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
     public IEnumerable<JsonObject> Funding(BookReader book)
     {
         var closings = loans.Calendar.Closings
-            .Select(one => (one.Until, Keys: RowsAt(one).Select(row => row.Key).ToHashSet())).ToList();
-        return RowsAt(loans.Calendar.ClosingOf(until))
-            .Where(row => IsIn(closings.Aggregate(row.Value!.Day("valueDate"), (day, closed) =>
-                day <= closed.Until && !closed.Keys.Contains(row.Key) ? closed.Until.AddDays(1) : day)))
+            .Select(one => (one.Until, Keys: RowsAt(one).Select(KeyOf).ToHashSet())).ToList();
+        var rows = RowsAt(loans.Calendar.ClosingOf(until)).Where(row => IsIn(DayOf(row))).ToList();
+        return LedgerRows.WithoutMistakes(rows, (entry, reversal) =>
+            DayOf(entry) == DayOf(reversal) && DayOf(entry) >= loans.Calendar.PresentJournalFrom);
+
+        DateOnly DayOf(JsonObject row) => closings.Aggregate(row.Day("valueDate"), (day, closed) =>
+            day <= closed.Until && !closed.Keys.Contains(KeyOf(row)) ? closed.Until.AddDays(1) : day);
+
+        IEnumerable<JsonObject> RowsAt(ClosedPeriod? closing) => book
+            .Changes(BookKeys.AllFunding, 0, (ulong?)closing?.FundingBlocks ?? book.LengthBlocks)
             .Select(row => row.Value!);
 
-        IEnumerable<(string Key, JsonObject? Value)> RowsAt(ClosedPeriod? closing) =>
-            book.Changes(BookKeys.AllFunding, 0, (ulong?)closing?.FundingBlocks ?? book.LengthBlocks);
+        static (string, string) KeyOf(JsonObject row) => (row.Text("projectKey"), row.Text("key"));
+    }
+
+    /// <summary>A new status follows from another change, or is what a mistake has left behind.</summary>
+    private bool IsChange(BookedEvent booked) => IsIn(booked.On) && (booked.On < loans.Calendar.PresentJournalFrom
+        || booked.Event is not (LoanRepaid or LoanReopened or LoanDefaulted or LoanCured or WriteOffUndone));
+
+    private IEnumerable<ExportedPayment> WithoutMistakes(ExportedPayment[] rows)
+    {
+        var booked = loans.Of(rows.Where(row => row.IsReversed).Select(row => row.Entry.LoanKey).Distinct(), stop)
+            .SelectMany(loan => loan.Events).Select(one => BookedEvent.PaymentOf(one.Event)).ToHashSet();
+        return rows.Where(row => !row.IsReversed || booked.Contains(row.Entry.Key));
     }
 
     private IEnumerable<ExportedPayment> AsTheyStood(ExportedPayment[] rows)
@@ -83,7 +104,7 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
             foreach (var row in ofLoan[loan.State.Key])
                 if (booked[row.Entry.Key].ToList() is not [var day, .. var takenBack])
                 {
-                    if (IsIn(row.Entry.On) && row.Entry.On >= loans.Calendar.FirstOpenOn)
+                    if (!row.IsReversed && IsIn(row.Entry.On) && row.Entry.On >= loans.Calendar.FirstOpenOn)
                         yield return row;
                 }
                 else if (IsIn(day) || takenBack.Exists(IsIn))
@@ -122,6 +143,8 @@ internal sealed record ExportedLoan(
 
 internal sealed record ExportedPayment(JsonObject Value, PaymentEntry Entry, string Status, PaymentSplit? Split)
 {
+    public bool IsReversed => Entry.Status == PaymentStatus.Reversed;
+
     /// <summary>As it stands today.</summary>
     public static ExportedPayment Of(JsonObject row)
     {

@@ -55,6 +55,13 @@ internal sealed class BookedLoan(DateOnly first)
         Closings = Calendar.Closings.Add(new(until, Offset, 0, Calendar.Table) { RetainsEarnings = !isEarlierRelease }),
     };
 
+    public void CloseBeforeUpgrade(DateOnly until)
+    {
+        Close(until);
+        var closing = Calendar.Closings[^1] with { HasEarlierJournal = true };
+        Calendar = Calendar with { Closings = [.. Calendar.Closings[..^1], closing] };
+    }
+
     public void Pay(string key, string amount, DateOnly? on = null) =>
         Loan = Story.Do(Loan, Story.Repay(key, amount, on ?? Today));
 

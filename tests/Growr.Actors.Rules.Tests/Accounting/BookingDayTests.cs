@@ -89,6 +89,9 @@ public sealed class BookingDayTests
         foreach (var loan in (BookedLoan[])[punctual, late])
             loan.Loan = loan.Story.WriteOff(loan.Loan, loan.Today);
         punctual.On(Day(10, 25)).Pay("found", "4400", Day(month, day));
+        // While September is open, the write-off would leave no trace.
+        foreach (var loan in month == 10 ? (BookedLoan[])[punctual, late.On(Day(10, 25))] : [])
+            loan.Close(Day(9, 30));
         foreach (var loan in (BookedLoan[])[punctual, late])
             Assert.True(loan.On(Day(11, 2)).Try(loan.Story.Correct(new(CorrectionKind.UndoWriteOff), loan.Today)));
 
@@ -105,6 +108,7 @@ public sealed class BookingDayTests
         var loan = ThreeMonths().On(Day(9, 15));
         loan.Loan = loan.Story.WriteOff(loan.Loan, loan.Today);
         loan.Story.Storing<LoanEvents.WriteOffUndone>(undone => undone with { KeepsRecoveries = false });
+        loan.On(Day(10, 2)).Close(Day(9, 30));
         Assert.True(loan.On(Day(11, 2)).Try(loan.Story.Correct(new(CorrectionKind.UndoWriteOff), loan.Today)));
         loan.Pay("found", "4400", Day(10, 25));
         Assert.Equal(0, loan.Of(Recoveries, Day(10, 31)));

@@ -57,13 +57,15 @@ public static class BounceFees
                 loan.Account.WithoutFee(charged.Payment).Outstanding)
             : null;
 
-    internal static Loan Noted(Loan loan, PaymentKey payment, Money? fee) => loan with
+    /// <summary>The accounts lack a payment that dates from before the corrected payout, but keep its fee.</summary>
+    internal static Loan Noted(Loan loan, PaymentKey payment, Money? fee)
     {
-        Receipts = loan.Receipts.SetItem(payment, loan.Receipts[payment] with
-        {
-            Payment = loan.Receipts[payment].Payment with { BounceFee = fee },
-        }),
-    };
+        if (loan.IsReordered && !loan.Receipts.ContainsKey(payment))
+            return loan;
+        var receipt = loan.Receipts[payment];
+        var noted = receipt with { Payment = receipt.Payment with { BounceFee = fee } };
+        return loan with { Receipts = loan.Receipts.SetItem(payment, noted) };
+    }
 
     internal static LoanAccount Apply(LoanAccount account, AccountFact.Charged fee)
     {
