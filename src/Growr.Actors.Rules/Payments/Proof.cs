@@ -13,7 +13,7 @@ namespace Growr.Actors.Payments;
 /// </summary>
 public sealed record Proof(EntityId Id, ImmutableList<string> Holders) : IAggregate<Proof, IProofCommand, IProofEvent>
 {
-    internal static readonly Refusal Used = Refuse(Codes.Duplicate, "Another payment already has this reference. Check "
+    public static readonly Refusal Used = Refuse(Codes.Duplicate, "Another payment already has this reference. Check "
         + "the reference on the receipt or statement.");
 
     public string? Holder => Holders.FirstOrDefault();

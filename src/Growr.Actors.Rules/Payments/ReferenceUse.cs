@@ -15,6 +15,9 @@ public sealed record ReferenceUse(string Reference, Money Amount, DateOnly On, b
     /// <summary>True once it has failed or was reversed.</summary>
     public bool IsVoid { get; init; }
 
+    /// <summary>True for a payment that never counted. It does not keep other money from its reference.</summary>
+    public bool HasFailed { get; init; }
+
     /// <summary>True for a part of a <see cref="JointTransfer"/>, which has rules of its own.</summary>
     public bool IsPart { get; init; }
 

@@ -42,7 +42,7 @@ public sealed class ProofGuard(Database journal)
                 return await entities.Send(claim);
             var reference = await referenceOf(holders);
             foreach (var (_, holder) in others)
-                if (reference is null || !IsApart(reference, await holders.UsesAsync(holder)))
+                if (!MayShare(reference, await holders.UsesAsync(holder)))
                     return new Replies.Refused(claim.CommandId, Proof.Used);
             return await entities.Send(claim with { IsApart = others.Exists(one => one.Proof == claim.EntityId) });
         }
@@ -77,6 +77,10 @@ public sealed class ProofGuard(Database journal)
             ? []
             : all.FindAll(one => one.Holder != claim.Holder && !transfers.Exists(transfer => transfer.Has(one.Holder)));
     }
+
+    // A loan can refuse a payment after that has claimed its proof.
+    private static bool MayShare(string? reference, List<ReferenceUse> uses) =>
+        uses is [{ HasFailed: true }] || (reference is not null && IsApart(reference, uses));
 
     // A holder that does not show the reference yet may have the same.
     private static bool IsApart(string reference, List<ReferenceUse> uses) =>

@@ -26,6 +26,21 @@ public sealed class ProofHolders(EntityGateway entities, Database journal)
         return uses.FindAll(use => Reference.Canonical(use.Reference) == Reference.Canonical(reference));
     }
 
+    /// <summary>Whether other money has a reference that this holder has not been given.</summary>
+    public async Task<bool> IsTakenAsync(TenantId tenant, string reference, string holder)
+    {
+        var holders = await OfAsync(ProofIds.Of(tenant, $"{PaymentRail.Bank}", reference));
+        if (holders.Exists(one => one.Holder == holder))
+            return false;
+        foreach (var (_, other) in holders)
+            if ((await UsesAsync(other)).Exists(use => !use.HasFailed && Reference.IsSame(use.Reference, reference)))
+                return true;
+        return false;
+    }
+
+    /// <summary>Whether a payment or an entry of capital has money under a reference, or has had it.</summary>
+    public async Task<bool> HasMoneyAsync(string holder) => (await UsesAsync(holder)).Exists(use => !use.HasFailed);
+
     /// <summary>False once an entry was reversed as a mistake. Money that has bounced keeps its proof.</summary>
     public async Task<bool> HoldsAsync(EntityId proof, string holder) =>
         await entities.Query<ProofView>(new GetProof(proof)) is { } held
@@ -77,6 +92,7 @@ public sealed class ProofHolders(EntityGateway entities, Database journal)
     {
         Counts = payment.Status == PaymentStatus.Confirmed,
         IsVoid = payment.Status is not (PaymentStatus.Confirmed or PaymentStatus.Pending),
+        HasFailed = payment.Status == PaymentStatus.Failed,
         IsPart = payment.Facts.TransferTotal is not null,
     };
 

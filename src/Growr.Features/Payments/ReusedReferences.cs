@@ -6,8 +6,6 @@ namespace Growr.Features.Payments;
 /// Admits money under a reference that other money has, once a person has stated that the bank repeated it. The entry
 /// becomes a holder of the proof beforehand, so its own claim is granted unless an equal entry has come meanwhile.
 /// </summary>
-/// <remarks>An entry that is refused afterwards stays a holder. It has no money, and at worst makes a person state the
-/// reuse once more.</remarks>
 internal sealed class ReusedReferences(GrowrNode node)
 {
     private readonly KeyedLock _turns = new();
@@ -28,12 +26,31 @@ internal sealed class ReusedReferences(GrowrNode node)
         // A float has other entries, and any other holder is this entry itself.
         var own = reuse.Rail == ProofIds.CashDeposit ? null : reuse.Holder;
         await CompareAsync(call.Tenant, reuse.Use, own);
+        // A float gives up a slip by itself, and a proposal keeps its share while it waits.
+        var isNewHolder = own is not null && !await node.ProofHolders.HoldsAsync(proof, own);
         var share = new ProofCommands.ClaimProof(proof, new(Ids.NewRandom()), call.User, reuse.Holder);
         (await node.Entities.Send(share with { IsApart = true })).OrThrow();
         // Until now, money that states no reuse could take the reference. A slip has no later claim that would notice.
         if (own is null)
             await CompareAsync(call.Tenant, reuse.Use, own);
-        return await send();
+        try
+        {
+            return await send();
+        }
+        catch (RefusedError) when (isNewHolder)
+        {
+            await ReleaseIfUnusedAsync(call, reuse);
+            throw;
+        }
+    }
+
+    private async Task ReleaseIfUnusedAsync(Call call, Reuse reuse)
+    {
+        if (await node.ProofHolders.HasMoneyAsync(reuse.Holder))
+            return;
+        var proof = ProofIds.Of(call.OwnTenant, reuse.Rail, reuse.Use.Reference);
+        (await node.Entities.Send(new ProofCommands.ReleaseProof(proof, new(Ids.NewRandom()), call.User, reuse.Holder)))
+            .OrThrow();
     }
 
     private async Task CompareAsync(TenantId tenant, ReferenceUse use, string? except)
