@@ -22,6 +22,9 @@ internal sealed record AddDisbursement(
     LoanKey LoanKey, DateOnly? ValueDate = null, LoanKey? Settles = null, bool WasNeverPaid = false)
     : Command<PaymentView>
 {
+    /// <summary>A withdrawal that a page enters next. The payout is refused if that would be.</summary>
+    internal WithdrawCash? CashFrom { get; init; }
+
     protected override async Task<PaymentView> RunAsync(Call call)
     {
         var (loan, today, key) = (await call.LoanAsync(LoanKey), await call.TodayAsync(), call.NewPayment());
@@ -38,6 +41,8 @@ internal sealed record AddDisbursement(
             && await payments.Find(call.Tenant, key) is null
             && await call.Get<PayoutObstacles>().OfLoanAsync(loan) is { } obstacle)
             throw new RefusedError(obstacle);
+        if (CashFrom is not null && await payments.Find(call.Tenant, key) is null)
+            await CashFrom.RequirePossibleAsync(call);
         var wrong = WasNeverPaid ? null : loan.MisenteredPayout;
         var named = wrong is not null && IsOmitted("settles")
             ? (await payments.Find(call.Tenant, wrong.PaymentKey))!.Facts.Settles?.LoanKey

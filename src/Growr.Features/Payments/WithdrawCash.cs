@@ -21,13 +21,26 @@ internal sealed record WithdrawCash(
         var reference = Input.Words(Reference);
         Money? reusing = ReusesReference ? Amount : null;
         var isDoubted = !IsUnusual && await new CheckWithdrawal(Amount).FindAsync(call) is not null;
-        var proposal = await call.EnterDatedAsync(reference, ValueDate, reusing, (today, needsApproval) =>
-            new CashFloatCommands.WithdrawCash(call.FloatOf(null), call.Command, call.User, call.NewId("withdrawal"),
-                Amount, reference, today, ValueDate)
-            {
-                NeedsApproval = needsApproval,
-                SharesReference = ReusesReference,
-            }, isDoubted);
+        var proposal = await call.EnterDatedAsync(reference, ValueDate, reusing,
+            (today, needsApproval) => EntryOn(call, today) with { NeedsApproval = needsApproval }, isDoubted);
         return await OfficeCash.ReadAsync(call, Amount.Currency) with { ProposalId = proposal };
     }
+
+    /// <summary>Checks it without entering it.</summary>
+    /// <exception cref="RefusedError">VALIDATION, DUPLICATE.</exception>
+    internal async Task RequirePossibleAsync(Call call)
+    {
+        var entry = EntryOn(call, await call.TodayAsync());
+        var office = new CashFloat(entry.EntityId, [.. await CashBook.OfAsync(call.Node, entry.EntityId)]);
+        if (office.Decide(entry, EventMeta.OfStep(office.Id, 0, call.Now)) is Decision<ICashFloatEvent>.Refused refused)
+            throw new RefusedError(refused.Refusal);
+        if (!ReusesReference && await call.Node.ProofHolders.IsTakenAsync(call.Tenant, entry.Reference, $"{office.Id}"))
+            throw new RefusedError(Proof.Used);
+    }
+
+    private CashFloatCommands.WithdrawCash EntryOn(Call call, DateOnly today) => new(call.FloatOf(null), call.Command,
+        call.User, call.NewId("withdrawal"), Amount, Input.Words(Reference), today, ValueDate)
+    {
+        SharesReference = ReusesReference,
+    };
 }

@@ -69,8 +69,11 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
         var payout = form["wasNeverPaid"] == "yes"
             ? new AddDisbursement(Key, Settles: Settles, WasNeverPaid: true)
             : new AddDisbursement(Key, form.Has("valueDate") ? form.Day("valueDate") : null, Settles);
-        await CashSource.SendAsync(Visit, form, row.Loan.PayoutAmount);
-        await DoAsync(payout);
+        var withdrawal = CashSource.WithdrawalIn(Visit, form, row.Loan.PayoutAmount);
+        var payment = await Visit.DoAsync(payout with { CashFrom = withdrawal });
+        if (withdrawal is not null)
+            await Visit.DoAsync(withdrawal);
+        await TellAsync(payment);
     }
 
     private Task ReturnAsync(PaymentDirection direction) => DoAsync(
