@@ -24,6 +24,12 @@ public sealed record ProjectInvestor(EntityId Id, ImmutableArray<Intent> Intents
     /// <summary>Stands for an intent in lines about capital without a contract. Intents count from 1.</summary>
     public static IntentId WithoutContract(EntityId id) => new($"{id.Key}.0");
 
+    /// <summary>Why an investor with these intents cannot be invited; null if they can.</summary>
+    public static Refusal? InvitationFault(IEnumerable<Intent> intents) =>
+        intents.FirstOrDefault(one => one.IsActive) is { Status: not IntentStatus.Requested }
+            ? Refuse(Codes.Duplicate, "This investor has already been invited to this project.")
+            : null;
+
     public Decision<IIntentEvent> Decide(IIntentCommand command, EventMeta meta) => command switch
     {
         RequestInvitation request => Intents.Any(one => one.IsActive)
@@ -70,10 +76,11 @@ public sealed record ProjectInvestor(EntityId Id, ImmutableArray<Intent> Intents
             WithoutContractIn = note.WithoutContractIn,
         });
 
-    private Decision<IIntentEvent> Invite(InviteInvestor invite, EventMeta meta) => Intents.FirstOrDefault(one => one.IsActive) switch
+    private Decision<IIntentEvent> Invite(InviteInvestor invite, EventMeta meta)
     {
-        null => Accept<IIntentEvent>(new InvestorInvited(meta, Next, invite.ProjectKey, invite.Investor, invite.Note)),
-        { Status: IntentStatus.Requested } asked => Accept<IIntentEvent>(new InvestorInvited(meta, asked.Id, asked.ProjectKey, asked.Investor, invite.Note)),
-        _ => Refuse(Codes.Duplicate, "This investor has already been invited to this project."),
-    };
+        if (InvitationFault(Intents) is { } fault)
+            return fault;
+        var id = Intents.FirstOrDefault(one => one.IsActive)?.Id ?? Next;
+        return Accept<IIntentEvent>(new InvestorInvited(meta, id, invite.ProjectKey, invite.Investor, invite.Note));
+    }
 }

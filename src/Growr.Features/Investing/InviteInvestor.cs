@@ -32,9 +32,10 @@ internal sealed record InviteInvestor(
             Input.Either(InvestorDid, InvestorId?.Value ?? Email, otherName: Email is null ? "investorId" : "email");
         else if (InvestorId is null == Email is null)
             throw RefusedError.Invalid("email", "Give either `investorId` or `email`.");
+        var words = Note is null ? null : Input.Words(Note);
         var (desk, (investor, invited)) = (call.Get<IntentDesk>(), await InvestorAsync(call));
         var id = desk.Between(investor, call.Tenant, ProjectKey);
-        var note = Note is null ? null : desk.Sealed(id, Input.Words(Note));
+        var note = words is null ? null : desk.Sealed(id, words);
         if (Email is not null && Name is not null && !await call.Node.Intents.HasDone(id, call.Command))
             await call.Get<Invitees>().KeepAsync(call.Tenant, investor, NewMember.Checked(Name));
         var intent = await desk.DoAsync(
@@ -66,7 +67,7 @@ internal sealed record InviteInvestor(
         return (invited.User.Id, invited);
     }
 
-    private Task<ActorId> GuestAsync(Call call, string did)
+    private async Task<ActorId> GuestAsync(Call call, string did)
     {
         if (call.Node.Settings.Find<NetworkSettings>() is null || call.Organization.IsSandbox)
             throw new RefusedError(Codes.IllegalState,
@@ -75,15 +76,26 @@ internal sealed record InviteInvestor(
             throw RefusedError.Invalid(
                 "investorDid", "This is not an investor's DID. Copy it whole; it begins with did:key:z6Mk.");
         var name = Name is null ? null : NewMember.Checked(Name);
-        return call.Get<GuestAccounts>().KeepAsync(call.Tenant, new Guest(did, name));
+        await RequireUninvitedAsync(call, call.Get<GuestAccounts>().IdOf(call.Tenant, did));
+        return await call.Get<GuestAccounts>().KeepAsync(call.Tenant, new Guest(did, name));
+    }
+
+    /// <summary>Refuses before the investor gets another name or code.</summary>
+    private async Task RequireUninvitedAsync(Call call, ActorId investor)
+    {
+        var id = call.Get<IntentDesk>().Between(investor, call.Tenant, ProjectKey);
+        if (ProjectInvestor.InvitationFault((await call.Node.Intents.Find(id))?.Intents ?? []) is { } fault
+            && !await call.Node.Intents.HasDone(id, call.Command))
+            throw new RefusedError(fault);
     }
 
     /// <summary>
     /// Somebody who was invited before and never came gets another code, or would be forgotten before hearing of this.
     /// It is for that person alone: where this node sends no mail, the one that was handed over stays.
     /// </summary>
-    private static async Task<ActorId> RenewedAsync(Call call, User investor)
+    private async Task<ActorId> RenewedAsync(Call call, User investor)
     {
+        await RequireUninvitedAsync(call, investor.Id);
         // Refused after three in a day, of which the last is good.
         if (investor.Status == UserStatus.Invited
             && call.Get<ForgottenSecrets>().Reaches(Contact.Email(investor.Email!)!))
