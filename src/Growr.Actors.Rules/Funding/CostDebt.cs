@@ -32,6 +32,17 @@ public static class CostDebt
     public static Money Of(FundingView account, LoanSums loans) =>
         PlanOf(account, RepaymentPlan.LastDay(account, loans.On), loans).CostDebt;
 
+    /// <summary>The costs that the organization's own capital and income have borne. People read only the rest of
+    /// <see cref="MissingCash.Total"/> as missing.</summary>
+    public static Money BorneByLender(FundingView account, LoanSums loans)
+    {
+        var none = Money.Zero(account.Currency);
+        if (account.Missing is not { Costs: { } costs } missing)
+            return none;
+        var borneByInvestors = Of(account with { CostWriteOffs = null }, loans);
+        return Money.Max(none, Money.Min(costs, missing.Total() - borneByInvestors));
+    }
+
     /// <summary>The part of the debt that becomes a loss if lost cash is written off up to an amount.</summary>
     public static Money ToWriteOff(FundingView account, LoanSums loans, Money lostCash)
     {

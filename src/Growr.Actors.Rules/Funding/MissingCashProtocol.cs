@@ -26,6 +26,10 @@ public sealed record MissingCash(ImmutableArray<DatedAmount> Changes, Money Used
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<DatedAmount>? Uses { get; init; }
 
+    /// <summary>The part of its total that has paid costs, and is no shortage; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? Costs { get; init; }
+
     public static MissingCash None(Currency currency) => new([], Money.Zero(currency));
 
     public Money Lost() => Changes.Aggregate(Money.Zero(UsedByOthers.Currency), (sum, change) => sum + change.Amount);
@@ -57,7 +61,7 @@ public sealed record MissingCash(ImmutableArray<DatedAmount> Changes, Money Used
     {
         var difference = Plus(earlier.Changes.Select(Undone)).PlusUses((earlier.Uses ?? []).Select(Undone));
         var isSame = difference is { Changes.IsEmpty: true, Uses: null }
-            && UsedByOthers == earlier.UsedByOthers && OwedFrom == earlier.OwedFrom;
+            && UsedByOthers == earlier.UsedByOthers && OwedFrom == earlier.OwedFrom && Costs == earlier.Costs;
         return isSame ? null : difference;
     }
 

@@ -58,6 +58,27 @@ public static class MissingCashShares
         return [.. tallies.Zip(usedToday, (tally, used) => tally.Result(used, owedFrom))];
     }
 
+    /// <summary>
+    /// Says how much of each share has paid costs. A shortage stays with the projects that had the cash on its day, as
+    /// far as they still bear anything.
+    /// </summary>
+    /// <param name="projects">As for <see cref="Of"/>.</param>
+    /// <param name="shares">What that has returned.</param>
+    /// <param name="shortages">The changes of the money that was stolen or lost, and not made good.</param>
+    public static List<MissingCash> WithCosts(
+        List<Project> projects, List<MissingCash> shares, IEnumerable<DatedAmount> shortages)
+    {
+        var untouched = projects.ConvertAll(one => one with { Account = one.Account with { Missing = null } });
+        var byDay = Of(untouched, shortages, DateOnly.MinValue).ConvertAll(share => share.Lost());
+        var stolen = Sum(byDay);
+        var unexplained = shares.Zip(byDay, (share, shortage) => AtLeastZero(share.Lost() - shortage)).ToList();
+        var placed = Sum(shares.Zip(unexplained, (share, rest) => share.Lost() - rest));
+        var costs = unexplained.Zip(SplitUpTo(AtLeastZero(stolen - placed), unexplained), (rest, more) => rest - more);
+        // Cash that other projects have used may stand in for any shortage.
+        var withUsed = shares.Zip(costs, (share, own) => own + AtLeastZero(share.UsedByOthers - stolen));
+        return [.. shares.Zip(withUsed, (share, all) => share with { Costs = all.IsPositive ? all : null })];
+    }
+
     private static Money Bear(List<Tally> tallies, DateOnly day, IReadOnlyList<Money> parts)
     {
         foreach (var (tally, part) in tallies.Zip(parts))

@@ -66,12 +66,16 @@ internal sealed class CashSharing(GrowrNode node, Months months, FundedLoans loa
                 {
                     Stakes = shortfall is [] && account.Missing is null ? null : await StakesAsync(tenant, account),
                 });
-            var shares = MissingCashShares.Of(projects, shortfall, firstOpenOn);
+            var shares = MissingCashShares.WithCosts(projects, MissingCashShares.Of(projects, shortfall, firstOpenOn),
+                CashShortfall.ChangesOf(postings.Where(IsCashDifference), alike.Key));
             foreach (var (account, missing) in alike.Zip(shares))
                 if (missing.Since(account.MissingOrNone()) is not null)
                     await NoteAsync(FundingGateway.IdOf(tenant, account.ProjectKey), missing);
         }
     }
+
+    private static bool IsCashDifference(Posting posting) =>
+        posting.Lines.Any(line => line.Account == LedgerAccount.CashDifferences);
 
     private async Task<InvestorStakes?> StakesAsync(TenantId tenant, FundingView account) =>
         InvestorStakes.AreIn(account) ? InvestorStakes.Of(account, await loans.SumsAsync(tenant, account)) : null;

@@ -26,11 +26,15 @@ public sealed record ProjectHealth(
     /// <summary>The last day of your own waiver; null unless one is in force.</summary>
     public DateOnly? WaivedUntil { get; init; }
 
-    /// <summary>Cash of the project that the lender has lost, spent or used for other projects; null for none. It is
-    /// already taken off the other figures.</summary>
+    /// <summary>The project's share of shortages, and costs that investors bear; null for none. It is already taken
+    /// off the other figures.</summary>
     public Money? MissingCash { get; init; }
 
-    /// <summary>Missing cash that was paid out all the same, and is taken off the cover; null for none.</summary>
+    /// <summary>Costs that the lender's own capital and income in the project have borne; null for none. They are
+    /// already taken off the other figures.</summary>
+    public Money? Costs { get; init; }
+
+    /// <summary>What was paid out beyond the cash that is left, and is taken off the cover; null for none.</summary>
     public Money? Overdraft { get; init; }
 
     /// <summary>As investors are told it. The project must have terms.</summary>
@@ -38,6 +42,7 @@ public sealed record ProjectHealth(
     {
         WaivedUntil = WaivedUntil,
         MissingCash = MissingCash,
+        Costs = Costs,
         Overdraft = Overdraft,
     };
 
@@ -50,12 +55,17 @@ public sealed record ProjectHealth(
         var sums = loans.SumsIn(account.Currency, today);
         var cash = SeniorRules.CashOf(account, sums);
         var overdraft = SeniorRules.OverdraftOf(account, sums);
+        var costs = account.Missing?.Costs is null
+            ? Money.Zero(account.Currency)
+            : CostDebt.BorneByLender(account, await node.Get<FundedLoans>().SumsAsync(tenant, account, today));
+        var missing = account.MissingOrNone().Total() - costs;
         return new(senior?.Terms, senior?.State ?? HealthState.Good, senior?.Breach.Reasons ?? [], senior?.Since,
             risk.AtRiskPercent, Breaches.CoverPercent(cash - overdraft, risk.Sound(), account.SeniorInPlace),
             senior?.LeastRoom(), cash, account.SeniorInPlace, CapitalDues.Of(account, today))
         {
             WaivedUntil = own.Max(intent => senior?.WaivedUntil(intent.Value)),
-            MissingCash = account.Missing?.Total() is { IsPositive: true } missing ? missing : null,
+            MissingCash = missing.IsPositive ? missing : null,
+            Costs = costs.IsPositive ? costs : null,
             Overdraft = overdraft.IsPositive ? overdraft : null,
         };
     }

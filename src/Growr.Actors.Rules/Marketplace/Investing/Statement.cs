@@ -153,6 +153,7 @@ public sealed record Statement
         .Concat(Intents.Select(intent => intent.Quote?.Amount))
         .Concat([Returns?.Owed, Returns?.Lost, Returns?.OwedThen, Returns?.Impairment, Risk?.Provision, Risk?.Cash])
         .Concat([Health?.Cash, Health?.SeniorPrincipal, Health?.MissingCash, Health?.Overdraft, Returns?.Covered])
+        .Append(Health?.Costs)
         .OfType<Money>()
         .Concat(Entries.Select(entry => entry.Amount))
         .Concat(Returns?.PaidToOthers.Select(payment => payment.Amount) ?? []);

@@ -79,6 +79,13 @@ public sealed record StatedEntry(
 
     /// <summary>A <c>growr-receipt+jwt</c>. Reading a statement does not verify it.</summary>
     public string? Receipt { get; init; }
+
+    /// <summary>
+    /// For one that is REVERTED: true if it never counted, because the lender's node refused its reference. Releases
+    /// before 2.0.0 stated such entries without saying so.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? WasRefused { get; init; }
 }
 
 /// <summary>What only the lender can compute of an investor's returns. It changes with each business day.</summary>
@@ -136,11 +143,15 @@ public sealed record StatedHealth(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateOnly? WaivedUntil { get; init; }
 
-    /// <summary>The project's share of money that the lender has lost or spent; null for none.</summary>
+    /// <summary>Shortages, and costs that investors bear; null for none. Before release 2.0.0, all costs.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? MissingCash { get; init; }
 
-    /// <summary>The part of it that exceeds the project's cash, which is never stated below zero.</summary>
+    /// <summary>Costs that the lender's own capital and income in the project have borne; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? Costs { get; init; }
+
+    /// <summary>The part of both that exceeds the project's cash, which is never stated below zero.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? Overdraft { get; init; }
 }

@@ -71,6 +71,7 @@ internal sealed class RemoteHoldings(
                 kept!.Health?.SeniorPrincipal ?? Money.Zero(cash.Currency), ledger.Dues)
             {
                 MissingCash = kept.Health?.MissingCash,
+                Costs = kept.Health?.Costs,
                 Overdraft = kept.Health?.Overdraft,
                 WaivedUntil = facts.WaivedUntil >= facts.Today ? facts.WaivedUntil : null,
             }
@@ -89,7 +90,7 @@ internal sealed class RemoteHoldings(
 
     private static IEnumerable<Position> PositionsOf(RemoteDeal deal, Statement statement)
     {
-        var sources = statement.Entries.GroupBy(entry =>
+        var sources = statement.Entries.Where(entry => entry.WasRefused != true).GroupBy(entry =>
             entry.SourceId ?? statement.Intents.FirstOrDefault(intent => intent.Id == entry.IntentId)?.SourceId);
         foreach (var source in sources)
         {

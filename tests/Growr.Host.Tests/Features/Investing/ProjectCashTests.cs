@@ -99,7 +99,7 @@ public sealed class ProjectCashTests : IAsyncLifetime
         await _node.Node.IdleAsync();
 
         await ShowsAsync(cash: "124900", cover: 124);
-        Assert.Equal(Kes("300"), (await Lender.AskAsync(new GetFunding(Lender.Project)))!.MissingCash);
+        Assert.Equal(Kes("300"), (await Lender.AskAsync(new GetFunding(Lender.Project)))!.Costs);
     }
 
     [Theory]
