@@ -13,5 +13,5 @@ internal sealed record ListLedgers(bool Network = false) : ListQuery<Page<Invest
     protected override async Task<Page<InvestorLedger>> RunAsync(Call call) => this.PageOf(
         await InvestorLedger.OfAsync(call, Network, OrganizationDid), "ledger/",
         ledger => ledger.RemoteId ?? ledger.ProjectKey.Value,
-        ledger => ledger with { WarningHistory = call.Get<WarningPost>().HistoryOf(ledger.InvestmentId) });
+        ledger => ledger with { WarningHistory = call.Get<WarningPost>().HistoryOf(ledger) });
 }

@@ -27,8 +27,10 @@ internal sealed class WarningPost(GrowrNode node, EntityGateway entities)
     }
 
     /// <summary>What the investor was warned of, also if it is over.</summary>
-    public ImmutableArray<WarningPeriod> HistoryOf(string investment) => WarningPeriod.Of(
-        node.Journal.ReadSome(IdOf(investment), WarningWire.Types).Select(stored => (IWarningEvent)stored.Event));
+    public ImmutableArray<WarningPeriod> HistoryOf(InvestorLedger investment) => WarningPeriod.Of(
+        from stored in node.Journal.ReadSome(IdOf(investment.InvestmentId), WarningWire.Types)
+        where stored.Event is not WarningRaised raised || !investment.Ledger.IsUnfounded(raised.Warning)
+        select (IWarningEvent)stored.Event);
 
     private static EntityId IdOf(string investment) => EntityId.Of(MembershipRules.Node, ToldWarnings.Kind, investment);
 

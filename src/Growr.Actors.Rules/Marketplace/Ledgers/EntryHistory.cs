@@ -37,25 +37,16 @@ public sealed record EntryHistory(StatedEntry Entry, bool IsMissing, IReadOnlyLi
         .Where(entry => entry.Status is not (FundingRowStatus.Detected or FundingRowStatus.Proposed))
         .Select(entry => entry with { Receipt = null, SourceId = null });
 
-    public static List<EntryHistory> Of(IEnumerable<StatedEntry> earlier, IEnumerable<StatedEntry> newest)
-    {
-        var now = VersionsIn(newest).ToDictionary(entry => entry.Key);
-        var all = VersionsIn(earlier).Concat(now.Values).GroupBy(entry => entry.Key).Select(versions =>
-            new EntryHistory(versions.Last(), !now.ContainsKey(versions.Key), [.. versions])).ToList();
-        // Of the entries with one reference, the live one or else the last stands for those that are gone.
-        return
-        [
-            .. from same in all.GroupBy(one => (one.Entry.PaymentType, TransferOf(one.Entry) ?? $"/{one.Entry.Key}"))
-               let live = same.Where(one => !one.IsGone).DefaultIfEmpty(same.Last()).ToList()
-               let heirs = same.Where(one => one.IsGone).ToLookup(gone =>
-                   (live.Find(one => one.Entry.Amount == gone.Entry.Amount) ?? live[^1]).Entry.Key)
-               from one in live
-               select one with
-               {
-                   Versions = [.. heirs[one.Entry.Key].SelectMany(gone => gone.Versions), .. one.Versions],
-               },
-        ];
-    }
+    /// <summary>All transfers, without the entries that were refused.</summary>
+    public static List<EntryHistory> Of(IEnumerable<StatedEntry> earlier, IEnumerable<StatedEntry> newest) =>
+    [
+        .. ByReference(earlier, newest).SelectMany(same => Joined([.. same.Where((one, at) => !one.IsRefused(at))])),
+    ];
+
+    /// <summary>What releases before 2.0.0 have stated as reverted, although the lender's node had refused it.
+    /// </summary>
+    public static List<EntryHistory> RefusedOf(IEnumerable<StatedEntry> earlier, IEnumerable<StatedEntry> newest) =>
+        [.. ByReference(earlier, newest).SelectMany(same => same.Where((one, at) => one.IsRefused(at)))];
 
     public bool HasReference(string? reference) =>
         TransferOf(reference) is { } transfer && transfer == TransferOf(Entry);
@@ -66,6 +57,47 @@ public sealed record EntryHistory(StatedEntry Entry, bool IsMissing, IReadOnlyLi
         Reference.Canonical((proof?.Split(':') is [{ Length: >= 64 } hash, _] ? hash : proof) ?? "") is [_, ..] text
             ? text
             : null;
+
+    /// <summary>One history for each key, in the order in which they were first stated.</summary>
+    private static IEnumerable<IEnumerable<EntryHistory>> ByReference(
+        IEnumerable<StatedEntry> earlier, IEnumerable<StatedEntry> newest)
+    {
+        var now = VersionsIn(newest).ToDictionary(entry => entry.Key);
+        return from version in VersionsIn(earlier).Concat(now.Values)
+               group version by version.Key into versions
+               let history = new EntryHistory(versions.Last(), !now.ContainsKey(versions.Key), [.. versions])
+               group history by TransferOf(history.Entry) ?? $"/{history.Entry.Key}";
+    }
+
+    // Where the lender does not say it, an entry was refused if another had its reference first, or if it has gone
+    // again. One that was ever seen to count was not, whatever the lender says.
+    private bool IsRefused(int earlierWithReference) => Versions.All(one => one.Status == FundingRowStatus.Reverted)
+        && (Entry.WasRefused ?? (IsMissing || earlierWithReference > 0));
+
+    /// <summary>
+    /// Of the entries with one reference, a live one or else the last stands for those that are gone and were the same
+    /// money. One transfer can also pay several things, such as yield and principal.
+    /// </summary>
+    private static IEnumerable<EntryHistory> Joined(List<EntryHistory> same)
+    {
+        var standing = same.FindAll(one => !one.IsGone);
+        foreach (var gone in same.Where(one => one.IsGone).Reverse())
+            if (HeirOf(gone.Entry, standing) is >= 0 and var at)
+                standing[at] = standing[at] with { Versions = [.. gone.Versions, .. standing[at].Versions] };
+            else
+                standing.Insert(0, gone);
+        return standing;
+    }
+
+    /// <returns>The place of the entry with its amount, or else of the last for its purpose; -1 for none.</returns>
+    private static int HeirOf(StatedEntry gone, List<EntryHistory> standing)
+    {
+        var equal = standing.FindIndex(one =>
+            one.Entry.PaymentType == gone.PaymentType && one.Entry.Amount == gone.Amount);
+        return equal >= 0 ? equal : standing.FindLastIndex(one =>
+            (one.Entry.PaymentType, one.Entry.Kind) == (gone.PaymentType, gone.Kind)
+            && (gone.IntentId is null || one.Entry.IntentId == gone.IntentId));
+    }
 
     private static string? TransferOf(StatedEntry entry) => TransferOf(entry.Proof);
 

@@ -83,6 +83,7 @@ public sealed record Ledger
             LatePayments = dues.LatePayments,
             AtRiskPercent = atRisk,
             Health = LedgerHealth.Of(facts, dues, atRisk),
+            Unfounded = [.. LedgerWarnings.CausedBy(EntryHistory.RefusedOf(facts.Earlier, facts.Entries), entries)],
         };
         ledger = ledger with
         {
@@ -91,6 +92,9 @@ public sealed record Ledger
         };
         return ledger with { Warnings = [.. LedgerWarnings.Of(ledger, facts)] };
     }
+
+    /// <summary>Whether an earlier release has raised a warning only because of an entry that was refused.</summary>
+    public bool IsUnfounded(LedgerWarning warning) => Unfounded.Contains(warning);
 
     /// <summary>What has changed the investment, on the investor's days where they are known. Gifts do not.</summary>
     public IEnumerable<LedgerMove> Moves() =>
@@ -120,6 +124,8 @@ public sealed record Ledger
             ? Money.Max(None, Moves().Where(move => move.On > valued.On && move.On <= day)
                 .Aggregate(valued.Amount, (sum, move) => sum + move.Change))
             : null;
+
+    private ImmutableHashSet<LedgerWarning> Unfounded { get; init; } = [];
 
     private Money None => Money.Zero(Currency);
 

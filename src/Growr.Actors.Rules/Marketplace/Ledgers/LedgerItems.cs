@@ -1,4 +1,6 @@
+using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Marketplace.Investing;
 
 namespace Growr.Actors.Marketplace.Ledgers;
 
@@ -25,6 +27,7 @@ internal static class LedgerItems
             else if (line.Kind != LineKind.Disputed && line.Gross().IsPositive)
                 open.Add(line);
         Match((line, one) => one.HasReference(line.Reference) && line.Gross() == one.Entry.Amount);
+        open.RemoveAll(MatchWhole);
         Match((line, one) => line.Gross() == one.Entry.Amount && IsNear(line, one) && !IsMistyped(line, one));
         Match((line, one) => one.HasReference(line.Reference));
         var order = lines.Index().ToDictionary(one => one.Item.Id, one => one.Index);
@@ -38,15 +41,48 @@ internal static class LedgerItems
 
         static bool IsPaid(LedgerLine line) => line.Kind == LineKind.Paid;
 
+        bool IsFreeFor(LedgerLine line, EntryHistory one) =>
+            (line.Kind == LineKind.Paid ? one.IsPayment : !one.IsPayment || !one.Counts)
+            && !said[one.Entry.Key].Exists(other => other.Kind == line.Kind);
+
+        bool MatchWhole(LedgerLine line)
+        {
+            var parts = entries.Where(one => !one.IsGone && IsFreeFor(line, one) && one.HasReference(line.Reference))
+                .Select(one => one.Entry).ToList();
+            if (parts.Aggregate(line.Gross(), (rest, part) => rest - part.Amount) is not { IsZero: true })
+                return false;
+            foreach (var (key, share) in Divided(line, parts))
+                said[key].Add(share);
+            return true;
+        }
+
         void Match(Func<LedgerLine, EntryHistory, bool> fits) => open.RemoveAll(line =>
         {
-            var found = entries
-                .Where(one => (line.Kind == LineKind.Paid ? one.IsPayment : !one.IsPayment || !one.Counts)
-                    && !said[one.Entry.Key].Exists(other => other.Kind == line.Kind) && fits(line, one))
+            var found = entries.Where(one => IsFreeFor(line, one) && fits(line, one))
                 .OrderBy(one => (one.IsGone, Math.Abs(DaysAfter(line, one)))).FirstOrDefault();
             if (found is not null) said[found.Entry.Key].Add(line);
             return found is not null;
         });
+    }
+
+    /// <summary>A line about a whole transfer as one for each of its entries. Tax and charges lower the yield first.
+    /// </summary>
+    private static IEnumerable<(FundingKey Key, LedgerLine Share)> Divided(LedgerLine line, List<StatedEntry> parts)
+    {
+        var none = Money.Zero(line.Amount.Currency);
+        var (taxLeft, chargesLeft) = (line.Tax ?? none, line.Charges ?? none);
+        foreach (var part in parts.OrderByDescending(part => part.Kind == FundingKind.Yield))
+        {
+            var tax = Money.Min(taxLeft, part.Amount);
+            var charges = Money.Min(chargesLeft, part.Amount - tax);
+            (taxLeft, chargesLeft) = (taxLeft - tax, chargesLeft - charges);
+            yield return (part.Key, line with
+            {
+                Amount = part.Amount - tax - charges,
+                Tax = tax.IsZero ? null : tax,
+                Charges = charges.IsZero ? null : charges,
+            });
+        }
     }
 
     // A payment arrives after it was sent, but the lender's day may be a day behind. Its return comes later still.

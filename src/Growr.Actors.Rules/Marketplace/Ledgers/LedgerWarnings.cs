@@ -23,6 +23,25 @@ public static class LedgerWarnings
     /// <summary>A loan that was approved before a stop can be paid out for this long.</summary>
     public const int ApprovalDays = 30;
 
+    /// <summary>
+    /// Releases before 2.0.0 took a refused entry for a reversed one, or for an earlier version of the entry that has
+    /// its reference.
+    /// </summary>
+    internal static IEnumerable<LedgerWarning> CausedBy(List<EntryHistory> refused, List<EntryHistory> entries)
+    {
+        var references = refused.Select(one => EntryHistory.TransferOf(one.Entry.Proof)).OfType<string>().ToHashSet();
+        var unchanged = entries.Where(one => references.Contains(EntryHistory.TransferOf(one.Entry.Proof) ?? "")
+            && one is { IsGone: false, IsAltered: false, HasOtherAmount: false }
+            && one.Versions.All(version => version.Key == one.Entry.Key));
+        return
+        [
+            .. from one in refused
+               from code in (string[])[TakenBack, EntryChanged, Disputed]
+               select new LedgerWarning(code, one.Entry.Key.Value),
+            .. unchanged.Select(one => new LedgerWarning(EntryChanged, one.Entry.Key.Value)),
+        ];
+    }
+
     internal static IEnumerable<LedgerWarning> Of(Ledger ledger, LedgerFacts facts)
     {
         var health = ledger.IsOut ? ledger.Health : null;

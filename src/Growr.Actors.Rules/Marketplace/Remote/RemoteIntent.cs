@@ -191,7 +191,7 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
     private IEnumerable<IRemoteIntentEvent> Note(Hear heard, EventMeta meta)
     {
         if (heard.Facts != Latest)
-            yield return new StatementHeard(meta, heard.Facts, KnowsLess(heard.Facts));
+            yield return new StatementHeard(meta, heard.Facts, KnowsLess(heard.Facts, heard.Refused));
         if (Step is not null && Step.Id == heard.Answers)
             yield return new StepEnded(meta, null);
     }
@@ -207,8 +207,8 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
     private bool Knows(SealedLine line) => Lines?.Any(known => known.Id == line.Id) == true;
 
     // The version alone would miss a restored lender whose entity has grown again, and one who drops a payment.
-    private bool KnowsLess(StatementFacts? facts) =>
-        Kept is not null && (facts is null || facts.Version < Kept.Version || facts.Acknowledged < Kept.Acknowledged);
+    private bool KnowsLess(StatementFacts? facts, Money? refused) => Kept is not null && (facts is null
+        || facts.Version < Kept.Version || facts.Acknowledged < (Kept.Acknowledged - refused ?? Kept.Acknowledged));
 
     private bool ShowsDone(RemoteStep step) => Latest?.Intent is { } now && step.Action switch
     {

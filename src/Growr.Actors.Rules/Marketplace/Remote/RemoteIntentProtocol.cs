@@ -132,6 +132,11 @@ public static class RemoteIntentCommands
     {
         /// <summary>The step that this statement answers, and that ends with it.</summary>
         public CommandId? Answers { get; init; }
+
+        /// <summary>Payments that the kept statement has acknowledged although they were refused, and this one lacks.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Money? Refused { get; init; }
     }
 
     /// <summary>The lender has refused a step. The refusal is encrypted, because it may quote the step.</summary>

@@ -81,6 +81,16 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
         return true;
     }
 
+    /// <inheritdoc cref="RemoteIntentCommands.Hear.Refused"/>
+    public async Task<Money?> RefusedPaymentsAsync(RemoteDeal deal, Statement statement)
+    {
+        if (await papers.StatementAsync(deal, deal.State.Kept) is not { } kept)
+            return null;
+        var lacking = EntryHistory.RefusedOf([.. VersionsOf(deal), .. kept.Entries], statement.Entries)
+            .Where(one => one is { IsPayment: true, IsMissing: true }).Select(one => one.Entry.Key).ToHashSet();
+        return kept.Sum(entry => entry.Receipt is null && lacking.Contains(entry.Key));
+    }
+
     /// <summary>The lines that the lender takes and its newest statement does not repeat, oldest first.</summary>
     public async Task<List<LedgerLine>> UnsentAsync(RemoteDeal deal) =>
         deal.State.Lines is null || await papers.StatementAsync(deal, deal.State.Latest) is not { } latest ? [] :

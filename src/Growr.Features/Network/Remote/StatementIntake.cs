@@ -78,7 +78,8 @@ internal sealed class StatementIntake(
             if (statement.HasNewLoanTermsAfter(before))
                 await TellAsync(Notice.RemoteLoanTermsChanged, "new loan terms", deal, facts);
         }
-        await intents.SendAsync(Heard(deal, facts) with { Answers = step });
+        var refused = isNew ? await lines.RefusedPaymentsAsync(deal, statement) : null;
+        await intents.SendAsync(Heard(deal, facts) with { Answers = step, Refused = refused });
         if (isNew) warnings.Wake(MembershipRules.Node);
         return isNew ? intake | Intake.News : intake;
     }
