@@ -43,7 +43,28 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
 
     public static FundingAccount Empty(EntityId id) => new(id);
 
-    public Decision<IFundingEvent> Decide(IFundingCommand command, EventMeta meta) => command switch
+    /// <summary>Deposits that cover losses become cash together with a refund, and only if that is granted.</summary>
+    public Decision<IFundingEvent> Decide(IFundingCommand command, EventMeta meta)
+    {
+        if (Capital is null || LoansOfRefund(command) is not { } loans || loans.DepositsUsed == Balance.DepositsUsed)
+            return Judge(command, meta);
+        var used = new DepositsUsed(meta, Key, Balance.DepositsUsed, loans.DepositsUsed, loans.On);
+        var decision = Apply(used).Judge(command, meta);
+        return decision is Decision<IFundingEvent>.Accepted granted
+            ? Accept<IFundingEvent>([used, .. granted.Events])
+            : decision;
+    }
+
+    private static LoanSums? LoansOfRefund(IFundingCommand command) => command switch
+    {
+        Refund refund => refund.Loans,
+        ProposeRefund proposal => proposal.Loans,
+        ConfirmRefund confirmation => confirmation.Loans,
+        HeldRefundCommands.HoldRefund hold => hold.Loans,
+        _ => null,
+    };
+
+    private Decision<IFundingEvent> Judge(IFundingCommand command, EventMeta meta) => command switch
     {
         RegisterFundingSource register => Register(register, meta),
         _ when Capital is null =>
@@ -75,7 +96,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         get
         {
             if (Rows.Pending.IsEmpty) return null;
-            var row = Rows.Find(Rows.Pending[0].Key)!.Row;
+            var row = Rows.Pending[0].Entry.Row;
             return new ProcessStep("claim a proof", new ProofCommands.ClaimProof(
                 ProofIds.Of(Id.Tenant, row.FundingNetwork.ToString(), row.Proof!), new CommandId($"{row.Key}:proof"), ActorId.System, $"{Id}/{row.Key}"));
         }
@@ -123,6 +144,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         Senior = Senior,
         Missing = Missing,
         CostWriteOffs = CostWriteOffs,
+        Refused = Rows.Refused.IsEmpty ? null : Rows.Refused.Select(key => Rows.Find(key)!).ToImmutableArray(),
     };
 
     /// <summary>

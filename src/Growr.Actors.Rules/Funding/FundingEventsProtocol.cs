@@ -21,6 +21,11 @@ public static class FundingEvents
     {
         /// <summary>Why it will wait as unmatched, where its contract or lost loans are the reason.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Refusal? Misfit { get; init; }
+
+        /// <summary>
+        /// True if the row enters the books only once its proof is claimed. Before release 2.0.0 it did so at once.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsTentative { get; init; }
     }
 
     public sealed record RefundProposed(EventMeta Meta, ProjectKey ProjectKey, FundingRow Row, string Reason)

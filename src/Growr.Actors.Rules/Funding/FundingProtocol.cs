@@ -43,7 +43,7 @@ public enum FundingRowStatus
     /// <summary>Not yet: the money is here but fits no open source. Assign it to one (`assignUnmatched`).</summary>
     Unmatched,
 
-    /// <summary>No: another entry took it back, or its proof belongs to another entry.</summary>
+    /// <summary>No: another entry took it back.</summary>
     Reverted,
 
     /// <summary>Not yet: it waits for `confirmFunding`.</summary>
@@ -180,7 +180,13 @@ public static class FundingCommands
     /// it.</summary>
     public sealed record ProposeRefund(EntityId EntityId, CommandId CommandId, ActorId By, FundingRow Row,
         string Reason)
-        : IFundingCommand;
+        : IFundingCommand
+    {
+        /// <summary>How the project's loans stand.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanSums? Loans { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { Loans = null };
+    }
 
     /// <summary>FORBIDDEN for whoever proposed it. Answered with <see cref="FundingReplies.Recorded"/>.</summary>
     public sealed record ConfirmRefund(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey)
@@ -217,7 +223,7 @@ public static class FundingCommands
     }
 
     /// <summary>Gives unmatched money to a source. LIMIT_EXCEEDED while it does not fit; DUPLICATE when its proof
-    /// was used on that source's network, and the row is void then.</summary>
+    /// was used on that source's network.</summary>
     public sealed record AssignUnmatched(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey, string FundingId,
         string? IntentId) : IFundingCommand
     {
@@ -361,6 +367,10 @@ public sealed record FundingView(ProjectKey ProjectKey, Currency Currency, Money
     /// <summary>Each write-off with all lost cash that it covers, oldest first; null without any.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<DatedAmount>? CostWriteOffs { get; init; }
+
+    /// <summary>As in <see cref="FundingRows.Refused"/>; null for none. <c>Rows</c> does not have them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<FundingRowView>? Refused { get; init; }
 }
 
 /// <summary>A movement of capital, and whether it counts.</summary>

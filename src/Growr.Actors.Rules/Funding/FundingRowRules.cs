@@ -23,11 +23,11 @@ internal static class FundingRowRules
 
     public static FundingAccount Apply(FundingAccount account, IFundingEvent @event) => @event switch
     {
-        FundingAnnounced e => Held(account, e.Row, +1) with { Rows = account.Rows.Announce(e.Row, e.Meta, e.Misfit) },
+        FundingAnnounced e => Held(account, e.Row, +1) with { Rows = account.Rows.Announce(e) },
         FundingReceived e => Counted(account, e.Row, e.Row.Amount) with { Rows = account.Rows.Put(e.Row, FundingRowStatus.Confirmed, e.Meta.At) },
         FundingUnmatched e => account with { Rows = account.Rows.Put(e.Row, FundingRowStatus.Unmatched, e.Meta.At, e.Reason) },
         FundingRepaid e => Repaid(account, e.Row) with { Rows = account.Rows.Put(e.Row, FundingRowStatus.Confirmed, e.Meta.At) },
-        FundingRejected e => Held(account, account.Rows.Find(e.FundingKey)!.Row, -1) with { Rows = account.Rows.Drop(e.FundingKey) },
+        FundingRejected e => Rejected(account, e.FundingKey),
         FundingReverted e => Reverted(account, e),
         ReceiptAttached e => account with { Rows = account.Rows.WithReceipt(e.FundingKey, e.Receipt) },
         _ => throw new UnreachableException(@event.GetType().Name),
@@ -55,7 +55,10 @@ internal static class FundingRowRules
     /// <summary>The event by which a new row begins to count, or to claim its proof.</summary>
     public static IFundingEvent Entered(FundingAccount account, FundingRow row, EventMeta meta) => row.Proof is null
         ? new FundingRepaid(meta, account.Key, row)
-        : new FundingAnnounced(meta, account.Key, row);
+        : Announced(account, row, meta);
+
+    private static FundingAnnounced Announced(FundingAccount account, FundingRow row, EventMeta meta) =>
+        new(meta, account.Key, row) { IsTentative = true };
 
     public static Refusal KeyIsTaken =>
         Refuse(Codes.Conflict, "This funding key belongs to another entry. Send a new key.");
@@ -66,7 +69,7 @@ internal static class FundingRowRules
         if (Unfit(account, capital, row) is { } answer) return answer;
         if (fund.Proposal is { } note) return ProposedEntries.Propose(account, row, note, meta);
         row = JuniorShares.Mark(row, fund.Loans);
-        return Accept<IFundingEvent>(new FundingAnnounced(meta, account.Key, row)
+        return Accept<IFundingEvent>(Announced(account, row, meta) with
         {
             Misfit = IncomingRules.Misfit(account, row, fund.Agreed, fund.Loans),
         });
@@ -154,7 +157,7 @@ internal static class FundingRowRules
         // Its proof was claimed on the network that it had until now.
         return row.FundingNetwork == unmatched.Row.FundingNetwork
             ? Accept<IFundingEvent>(new FundingReceived(meta, account.Key, row))
-            : Accept<IFundingEvent>(new FundingAnnounced(meta, account.Key, row));
+            : Accept<IFundingEvent>(Announced(account, row, meta));
     }
 
     private static Decision<IFundingEvent> Revert(FundingAccount account, Revert revert, EventMeta meta)
@@ -201,6 +204,15 @@ internal static class FundingRowRules
                 Balance = account.Balance with { HeldForRefunds = account.Balance.HeldForRefunds + amount },
                 Capital = Moved(account, row, -amount),
             };
+    }
+
+    // A proposal goes on waiting, unless an earlier release has used up its key.
+    private static FundingAccount Rejected(FundingAccount account, FundingKey key)
+    {
+        var after = Held(account, account.Rows.Find(key)!.Row, -1) with { Rows = account.Rows.Reject(key) };
+        return after.Rows.Find(key) is null
+            ? after with { OutOfOrder = OutOfOrderRefunds.Unconfirmed(after.OutOfOrder, key) }
+            : after with { Proposed = after.Proposed.RemoveAll(proposal => proposal.Row.Key == key) };
     }
 
     private static FundingAccount Repaid(FundingAccount account, FundingRow row)

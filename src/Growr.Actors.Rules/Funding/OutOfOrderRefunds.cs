@@ -36,6 +36,9 @@ internal static class OutOfOrderRefunds
             _ => throw new UnreachableException(@event.GetType().Name),
         };
 
+    public static ImmutableList<OutOfOrderRefund> Unconfirmed(ImmutableList<OutOfOrderRefund> all, FundingKey key) =>
+        all.ConvertAll(one => one.Row.Key == key ? one with { ConfirmedBy = null, Losses = [] } : one);
+
     private static Decision<IFundingEvent> Propose(FundingAccount account, ProposeRefund propose, EventMeta meta)
     {
         var row = FundingRowRules.Described(propose.Row with { IsOutOfOrder = true }, account.Capital!);

@@ -40,12 +40,14 @@ internal static class SeniorHistory
                     StayingOut = account.StayingOut.Remove(e.LoanKey),
                 },
             (FundsDisbursed e, _) => account with { StayingOut = account.StayingOut.Remove(e.LoanKey) },
-            (FundingAnnounced or FundingReceived or FundingRepaid or FundingRejected or FundingReverted
+            // What can still be refused begins no new state.
+            (FundingAnnounced, var senior) =>
+                account with { Senior = Recounted(account, Moved(before, account, senior)) },
+            (FundingReceived or FundingRepaid or FundingRejected or FundingReverted
                 or HeldRefundEvents.RefundHeld or HeldRefundEvents.RefundReleased
                 or MissingCashEvents.MissingCashNoted, var senior) =>
-                Counted(account, senior with
+                Counted(account, Moved(before, account, senior) with
                 {
-                    Means = [.. senior.Means.Select(means => means + FreeCash(account) - FreeCash(before))],
                     Bounced = BouncedAfter(account, senior.Bounced, @event),
                 }),
             _ => account,
@@ -66,10 +68,16 @@ internal static class SeniorHistory
             _ => bounced,
         };
 
-    private static FundingAccount Counted(FundingAccount account, SeniorStanding senior)
+    private static SeniorStanding Moved(FundingAccount before, FundingAccount account, SeniorStanding senior) =>
+        senior with { Means = [.. senior.Means.Select(means => means + FreeCash(account) - FreeCash(before))] };
+
+    private static FundingAccount Counted(FundingAccount account, SeniorStanding senior) =>
+        Stated(account, Recounted(account, senior));
+
+    private static SeniorStanding Recounted(FundingAccount account, SeniorStanding senior)
     {
         var view = account.View() with { Senior = senior };
-        return Stated(account, senior with
+        return senior with
         {
             Unpaid = [.. CapitalDues.Of(view, senior.Today).Select(due => due.Unpaid)],
             Holdings =
@@ -79,7 +87,7 @@ internal static class SeniorHistory
                        && claim.Entries.Any(row => row.ContractHash is not null)
                    select new SeniorHolding(claim.IntentId!, claim.Principal),
             ],
-        });
+        };
     }
 
     private static FundingAccount Stated(FundingAccount account, SeniorStanding senior) => account with

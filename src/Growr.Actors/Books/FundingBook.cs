@@ -78,25 +78,22 @@ public sealed class FundingBook : IBook
     /// <summary>The rows an event wrote or changed.</summary>
     internal static IEnumerable<TouchedRow> Touched(JournalEntry entry)
     {
+        var account = (FundingAccount)entry.State;
         FundingKey[] keys = entry.Event switch
         {
-            FundingEvents.FundingAnnounced announced => [announced.Row.Key],
+            FundingEvents.FundingAnnounced { IsTentative: false } announced => [announced.Row.Key],
             FundingEvents.FundingReceived received => [received.Row.Key],
             FundingEvents.FundingUnmatched unmatched => [unmatched.Row.Key],
             FundingEvents.FundingRepaid repaid => [repaid.Row.Key],
-            FundingEvents.FundingRejected rejected => [rejected.FundingKey],
+            FundingEvents.FundingRejected { FundingKey: var key } when account.Rows.Refused.Contains(key) => [key],
             FundingEvents.FundingReverted reverted => [reverted.Row.Key, reverted.Row.Reverts!.Value],
             FundingEvents.ReceiptAttached receipt => [receipt.FundingKey],
             _ => [],
         };
-        if (keys.Length == 0) return [];
-        var view = (FundingView)((FundingAccount)entry.State).Answer(new FundingQueries.GetFunding(entry.EntityId));
-        return view.Rows.Select((row, place) => new TouchedRow(place + 1L, row, SourceOf(view, row)))
-            .Where(touched => keys.Contains(touched.View.Row.Key));
+        return from place in keys.Select(key => account.Rows.Places[key]).Order()
+               let view = account.Rows.Booked[place]
+               select new TouchedRow(place + 1L, view, account.Capital!.Find(view.Row.FundingId)?.Terms);
     }
-
-    private static FundingSource? SourceOf(FundingView account, FundingRowView row) =>
-        account.Sources.FirstOrDefault(source => source.Source.Id == row.Row.FundingId)?.Source;
 
     /// <param name="Seq">Place in the account, from 1.</param>
     /// <param name="View">The row as it stands.</param>

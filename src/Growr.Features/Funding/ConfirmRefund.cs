@@ -14,15 +14,18 @@ internal sealed record ConfirmRefund(ProjectKey ProjectKey, FundingKey FundingKe
     protected override async Task<FundingRowView> RunAsync(Call call)
     {
         var account = await call.AccountAsync(ProjectKey);
-        var entry = new HandEntry.FundingConfirmation(call.FundsOf(ProjectKey), FundingKey);
-        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account));
+        var proposal = (account.OutOfOrder ?? []).FirstOrDefault(one => one.Row.Key == FundingKey)
+            ?? throw RefusedError.NotFound("No such refund waits for a second admin.");
+        var entry = new HandEntry.FundingConfirmation(call.FundsOf(ProjectKey), FundingKey)
+        {
+            Reuse = call.ReuseOf(account, proposal.Row),
+        };
+        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, proposal));
     }
 
-    private async Task<FundingRowView> SendAsync(Call call, FundingView account)
+    private async Task<FundingRowView> SendAsync(Call call, FundingView account, OutOfOrderRefund proposal)
     {
-        var proposal = (account.OutOfOrder ?? []).FirstOrDefault(one => one.Row.Key == FundingKey);
-        if (proposal is null)
-            throw RefusedError.NotFound("No such refund waits for a second admin.");
+        await call.RequireFreeReferenceAsync(account, FundingKey, proposal.Row.Proof);
         if (proposal.ConfirmedBy is null)
             await call.RequireNoCostDebtAsync(account, proposal.Row);
         var first = FirstAct.Last<FundingEvents.RefundProposed>(

@@ -46,8 +46,14 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
                     entry.EntityId, key, Funding.SourceId, Funding.Proof, Funding.Amount, Funding.ValueDate)
                 : null,
         };
-        (await call.Get<HandEntries>().EnterAsync(call, money, () => call.Node.Funding.Fund(entry))).Reply.OrThrow();
+        await call.Get<HandEntries>().EnterAsync(call, money, () => SendAsync(call, account, entry));
         return await call.ShownAsync(ProjectKey, key, Funding.IntentId);
+    }
+
+    private static async Task<CommandReply> SendAsync(Call call, FundingView account, FundingCommands.Fund entry)
+    {
+        await call.RequireFreeReferenceAsync(account, entry.FundingKey, entry.Proof);
+        return (await call.Node.Funding.Fund(entry)).Reply.OrThrow();
     }
 
     private async Task<DateOnly?> LaterSigningDayAsync(Call call, Intent? intent)

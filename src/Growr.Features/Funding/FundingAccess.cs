@@ -117,10 +117,10 @@ internal static class FundingAccess
             ? (await call.Get<FundedLoans>().RiskAsync(call.Tenant, account)).Impaired()
             : await call.Get<JuniorSharing>().SumsAsync(call.Tenant, account, source, intent);
 
-    /// <summary>How the loans stand for a refund. The account first gets the deposits that cover its losses.</summary>
+    /// <summary>How the loans stand for a refund.</summary>
     public static async Task<LoanSums> RefundSumsAsync(this Call call, FundingView account, string? source)
     {
-        var loans = await call.UseDepositsAsync(account);
+        var loans = await call.Get<FundedLoans>().SumsAsync(call.Tenant, account);
         loans = await call.Get<JuniorSharing>().SumsAsync(call.Tenant, account, source, intent: null) ?? loans;
         return account.IsSenior(source) ? loans : await call.WithIncomeClauseAsync(account, loans);
     }

@@ -1,5 +1,4 @@
 using Growr.Actors.Funding;
-using Growr.Features.Payments;
 
 namespace Growr.Features.Funding;
 
@@ -74,17 +73,11 @@ internal sealed record OutgoingFunding
     /// </summary>
     public Money? WithheldTax { get; init; }
 
-    /// <summary>True if other money by bank rightly has this reference, as when one transfer repays two sources.
+    /// <summary>
+    /// True if other money by bank rightly has this reference, as when one transfer repays two sources. Yield and
+    /// principal of one source, intent and day share their reference without it.
     /// </summary>
     public bool ReusesReference { get; init; }
-
-    /// <summary>What guards see of it as an entry of a funding account.</summary>
-    internal HandEntry AsEntry(EntityId funds, FundingKey key) => new HandEntry.Refund(funds, Proof)
-    {
-        Reuse = ReusesReference && Proof is not null
-            ? Reuse.OfCapital(funds, key, SourceId, Proof, Amount, ValueDate)
-            : null,
-    };
 
     internal FundingRow AsRow(FundingKey key) => new()
     {

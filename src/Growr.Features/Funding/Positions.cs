@@ -17,11 +17,16 @@ internal static class Positions
         };
 
     /// <summary>By project. Reversals are left out, because a reversed entry says so itself.</summary>
-    public static Task<(Organization Lender, ProjectKey Key, List<FundingRowView> Entries)[]> EntriesAsync(Call call) =>
-        Task.WhenAll(Projects(call).Select(async one => (one.Lender, one.Key,
-            await call.Node.Funding.Find(one.Lender.Id, one.Key) is { } account
+    public static async Task<(Organization Lender, ProjectKey Key, List<FundingRowView> Entries)[]> EntriesAsync(
+        Call call)
+    {
+        var projects = await Task.WhenAll(Projects(call).Select(async one => (one.Lender, one.Key,
+            Entries: await call.Node.Funding.Find(one.Lender.Id, one.Key) is { } account
                 ? InvestorEntries.Of(account, call.User.Value).FindAll(entry => entry.Row.Reverts is null)
                 : [])));
+        // An old book can have a row that was refused.
+        return Array.FindAll(projects, project => project.Entries is not []);
+    }
 
     /// <summary>LIMIT: reads every movement of capital on the node; many of these need an index by investor.</summary>
     private static IEnumerable<(Organization Lender, ProjectKey Key)> Projects(Call call) =>

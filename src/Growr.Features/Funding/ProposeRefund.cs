@@ -23,16 +23,20 @@ internal sealed record ProposeRefund(ProjectKey ProjectKey, OutgoingFunding Fund
         await call.CheckValueDateAsync(Funding.ValueDate);
         if ((account.OutOfOrder ?? []).All(refund => refund.Row.Key != key))
             await call.RequireNoCostDebtAsync(account, Funding.AsRow(key));
-        var entry = Funding.AsEntry(call.FundsOf(ProjectKey), key);
+        var entry = new HandEntry.Refund(call.FundsOf(ProjectKey), Funding.Proof)
+        {
+            Reuse = call.ReuseOf(account, Funding.AsRow(key), Funding.ReusesReference),
+        };
         return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, key));
     }
 
     private async Task<OutOfOrderRefund> SendAsync(Call call, FundingView account, FundingKey key)
     {
-        await call.UseDepositsAsync(account);
-        var row = Funding.AsRow(key);
-        (await call.Node.Funding.Send(new FundingCommands.ProposeRefund(
-            call.FundsOf(ProjectKey), call.Command, call.User, row, Input.Words(Reason)))).OrThrow();
+        await call.RequireFreeReferenceAsync(account, key, Funding.Proof);
+        var proposal = new FundingCommands.ProposeRefund(
+            call.FundsOf(ProjectKey), call.Command, call.User, Funding.AsRow(key), Input.Words(Reason));
+        var loans = await call.Get<FundedLoans>().SumsAsync(call.Tenant, account);
+        (await call.Node.Funding.Send(proposal with { Loans = loans })).OrThrow();
         return ((await call.AccountAsync(ProjectKey)).OutOfOrder ?? []).FirstOrDefault(one => one.Row.Key == key)
             ?? throw RefusedError.NotFound("No such refund waits for a second admin.");
     }

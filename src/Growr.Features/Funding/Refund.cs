@@ -26,7 +26,10 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
         if (account.Rows.All(entry => entry.Row.Key != row.Key))
             await call.RequireNoCostDebtAsync(account, row);
         var needsApproval = approved is null && await NeedsApprovalAsync(call, account, row, intent);
-        var entry = Funding.AsEntry(call.FundsOf(ProjectKey), row.Key);
+        var entry = new HandEntry.Refund(call.FundsOf(ProjectKey), Funding.Proof)
+        {
+            Reuse = call.ReuseOf(account, row, Funding.ReusesReference),
+        };
         return await call.Get<HandEntries>()
             .EnterAsync(call, entry, () => SendAsync(call, account, row, needsApproval));
     }
@@ -51,6 +54,7 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
 
     private async Task<FundingRowView> SendAsync(Call call, FundingView account, FundingRow row, bool needsApproval)
     {
+        await call.RequireFreeReferenceAsync(account, row.Key, row.Proof);
         (await call.Node.Funding.Send(new FundingCommands.Refund(
             call.FundsOf(ProjectKey), call.Command, call.User, row.Key, Funding.SourceId, Funding.Amount, Funding.Kind,
             Funding.IntentId, Funding.Proof, Funding.ValueDate)

@@ -11,9 +11,10 @@ internal sealed record RejectFunding(ProjectKey ProjectKey, FundingKey FundingKe
 {
     protected override async Task<CapitalView> RunAsync(Call call)
     {
-        await call.AccountAsync(ProjectKey);
+        var proposal = (await call.AccountAsync(ProjectKey)).Waiting().FirstOrDefault(one => one.Row.Key == FundingKey);
         (await call.Node.Funding.Send(new ProposedEntryCommands.RejectEntry(
             call.FundsOf(ProjectKey), call.Command, call.User, FundingKey))).OrThrow();
+        await call.ReleaseReferenceAsync(ProjectKey, proposal?.Row);
         return await CapitalView.OfAsync(call, await call.AccountAsync(ProjectKey));
     }
 }

@@ -11,9 +11,11 @@ internal sealed record RejectRefund(ProjectKey ProjectKey, FundingKey FundingKey
 {
     protected override async Task<CapitalView> RunAsync(Call call)
     {
-        await call.AccountAsync(ProjectKey);
+        var account = await call.AccountAsync(ProjectKey);
+        var proposal = account.OutOfOrder?.FirstOrDefault(one => one.Row.Key == FundingKey);
         (await call.Node.Funding.Send(
             new FundingCommands.RejectRefund(call.FundsOf(ProjectKey), call.Command, call.User, FundingKey))).OrThrow();
+        await call.ReleaseReferenceAsync(ProjectKey, proposal?.Row);
         return await CapitalView.OfAsync(call, await call.AccountAsync(ProjectKey));
     }
 }

@@ -101,6 +101,19 @@ internal sealed class LocalLedgers(
         return Earned.Of(EntriesOf(then, call.User), share.Of(line => line.Expected), share.Of(line => line.Lost));
     }
 
+    /// <summary>
+    /// The entries, and those that an earlier release has stated although they were refused. Without these, a fund's
+    /// node of release 1.5.0 would find that the lender states less than before.
+    /// </summary>
+    public static List<StatedEntry> StatedTo(FundingView account, ActorId investor)
+    {
+        var refused = (account.Refused ?? []).Select(entry => entry.Row.Key).ToHashSet();
+        return EntriesOf(account with { Rows = account.Rows.AddRange(account.Refused ?? []) }, investor).ConvertAll(
+            entry => entry.Status == FundingRowStatus.Reverted
+                ? entry with { WasRefused = refused.Contains(entry.Key) }
+                : entry);
+    }
+
     /// <summary>Money in another currency never counts, and would make a statement unreadable.</summary>
     public static List<StatedEntry> EntriesOf(FundingView account, ActorId investor) =>
     [
@@ -145,7 +158,7 @@ internal sealed class LocalLedgers(
         var health = isFunded ? await ProjectHealth.OfAsync(node, tenant, account!) : null;
         return new(
             account?.Currency ?? (await node.Projects.Find(tenant, project))!.Offer.Amount.Currency,
-            NotesOf(place, view).ConvertAll(note => note.Line), account is null ? [] : EntriesOf(account, investor),
+            NotesOf(place, view).ConvertAll(note => note.Line), account is null ? [] : StatedTo(account, investor),
             await node.TodayAsync(tenant))
         {
             SignedOn = intents.SelectMany(one => one.Contracts).Min(one => one.Investor?.At) is { } first

@@ -48,14 +48,15 @@ public sealed class FundingAccountTests
     }
 
     [Fact]
-    public void A_proof_used_elsewhere_makes_the_row_void_and_the_answer_a_duplicate()
+    public void A_proof_used_elsewhere_leaves_no_row_and_makes_the_answer_a_duplicate()
     {
         var fund = Fund("j", 10_000);
         var announced = Open().After(fund);
         var settled = announced.Hear(new Replies.Refused(Next(), new Refusal(Codes.Duplicate, "Used.")));
         var rejected = Assert.IsType<FundingEvents.FundingRejected>(Assert.Single(Decisions.EventsOf(settled)));
         Assert.Equal(fund.CommandId, rejected.Verdict!.CommandId);
-        Assert.Equal((Kes(0), FundingRowStatus.Reverted), (announced.Apply(rejected).Balance.Available, Row(announced.Apply(rejected), "j").Status));
+        Assert.Equal(Kes(0), announced.Apply(rejected).Balance.Available);
+        Assert.Empty(announced.Apply(rejected).Rows.All);
     }
 
     [Fact]

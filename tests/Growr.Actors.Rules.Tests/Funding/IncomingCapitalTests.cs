@@ -67,7 +67,7 @@ public sealed class IncomingCapitalTests
         Assert.Equal(ProofIds.Of(Account.Tenant, "Bitcoin", "BANK-u"), assigned.PendingStep!.Message.EntityId);
         Assert.Equal(Kes(40_000), assigned.Run().Capital!.Junior);
         var used = assigned.Run(_ => new Replies.Refused(Next(), new Refusal(Codes.Duplicate, "Used.")));
-        Assert.Equal((Kes(0), FundingRowStatus.Reverted), (used.Capital!.Junior, Last(used)));
+        Assert.Equal((Kes(0), FundingRowStatus.Unmatched), (used.Capital!.Junior, Last(used)));
     }
 
     private static FundingRowStatus Last(FundingAccount account) => account.Rows.All[^1].Status;

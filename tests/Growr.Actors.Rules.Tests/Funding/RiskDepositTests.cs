@@ -61,7 +61,6 @@ public sealed class RiskDepositTests
     {
         var (account, loans) = (Pool.Of(("j", 10_000)).Lend(6_000), Pool.Loans(lost: 6_000, deposits: 1_800));
         Assert.Equal(Kes(5_800), account.LineOf("j", loans).PrincipalNow);
-        account.Refuses(Pool.Back("j", 4_001, loans));
         account = account.After(Use(1_800)).After(Pool.Back("j", 5_800, loans));
         account.Refuses(Pool.Back("j", 1, loans));
         var recovered = account.After(Collect("c1", "l1", 6_000));

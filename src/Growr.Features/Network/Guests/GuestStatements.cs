@@ -27,7 +27,7 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
             var place = desk.Between(call.User, call.Tenant, project);
             var view = (await node.Intents.Find(place))!;
             var account = await node.Funding.Find(call.Tenant, project);
-            var entries = account is null ? [] : LocalLedgers.EntriesOf(account, call.User);
+            var entries = account is null ? [] : LocalLedgers.StatedTo(account, call.User);
             if (entries.Count > 0) returns ??= await ReturnsAsync(call);
             var shown = await Task.WhenAll(view.Intents.Select(async one =>
                 Stated(await desk.ShownAsync(call.Caller.User, call.Tenant, one),
