@@ -18,20 +18,25 @@ public sealed record Bounce(BookedMovement Movement, DateOnly BackOn)
         var kept = bounces.Where(bounce => bounce.KeepsReference).ToList();
         var known = new KnownMovements([.. counting, .. kept.Select(bounce => bounce.Movement)]);
         var lines = statement.Entries.ToLookup(line => (line.IsCredit, line.Amount));
+        var naming = new Lazy<ILookup<string, StatementEntry>>(() => statement.Entries
+            .SelectMany(KnownMovements.NamedBy, (line, name) => (Line: line, Name: name))
+            .ToLookup(one => one.Name, one => one.Line));
         // The others have given up their reference, so at most one of each has moved.
         return bounces.Where(HasMoved).GroupBy(one => one.Movement.Proof)
             .Select(same => same.MaxBy(one => (one.BackOn > one.Movement.On, one.BackOn))!)
             .Concat(kept.Where(WentBack))
             .SelectMany(one => (BookedMovement[])
-                [one.Movement, one.Movement with { IsIncoming = !one.Movement.IsIncoming, On = one.BackOn }]);
+                [one.Movement, one.Movement with { IsIncoming = !one.Movement.IsIncoming, On = one.BackOn }])
+            .Select(movement => movement with { IsReversed = true });
 
         // A part goes back in a line that has the amount of several.
-        bool WentBack(Bounce bounce) => bounce.BackOn > bounce.Movement.On || statement.Entries.Any(line =>
-            line.IsCredit != bounce.Movement.IsIncoming && line.Amount.MinorUnits >= bounce.Movement.Amount.MinorUnits
-            && line.References.Any(reference => Reference.IsSame(reference, bounce.Movement.Proof!)));
+        bool WentBack(Bounce bounce) => bounce.BackOn > bounce.Movement.On
+            || KnownMovements.IsNamedIn(bounce.Movement, naming.Value[Reference.Canonical(bounce.Movement.Proof!)]
+                .Where(line => line.IsCredit != bounce.Movement.IsIncoming
+                    && line.Amount.MinorUnits >= bounce.Movement.Amount.MinorUnits));
 
         bool HasMoved(Bounce bounce) => bounce.Movement is { Proof: { } proof } movement && known.By([proof]) is []
-            && (bounce.BackOn > movement.On || lines[(!movement.IsIncoming, movement.Amount)]
-                .Any(line => line.References.Any(reference => Reference.IsSame(reference, proof))));
+            && (bounce.BackOn > movement.On
+                || KnownMovements.IsNamedIn(movement, lines[(!movement.IsIncoming, movement.Amount)]));
     }
 }

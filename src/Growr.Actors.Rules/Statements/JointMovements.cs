@@ -24,15 +24,16 @@ internal static class JointMovements
         {
             if (parts is [_] || !parts.TrueForAll(part => Reference.IsSame(part.Proof!, parts[0].Proof!)))
                 return parts;
-            var whole = parts[0] with { Amount = parts.Select(part => part.Amount).Aggregate((sum, add) => sum + add) };
+            var whole = parts[0] with
+            {
+                Amount = parts.Select(part => part.Amount).Aggregate((sum, add) => sum + add),
+                IsPending = parts.Exists(part => part.IsPending),
+                IsReversed = parts.TrueForAll(part => part.IsReversed),
+            };
             return !HasLine(whole) && parts.Exists(HasLine) ? parts : [whole];
         }
 
-        bool HasLine(BookedMovement movement)
-        {
-            var known = new KnownMovements([movement]);
-            return lines[(movement.IsIncoming, movement.Amount)]
-                .Any(line => known.By(line.References) is not [] || known.In(line) is not []);
-        }
+        bool HasLine(BookedMovement movement) =>
+            KnownMovements.IsNamedIn(movement, lines[(movement.IsIncoming, movement.Amount)]);
     }
 }

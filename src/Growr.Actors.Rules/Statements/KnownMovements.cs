@@ -35,7 +35,18 @@ internal sealed partial class KnownMovements(IReadOnlyCollection<BookedMovement>
             _byProof[phrase.Canonical].Where(one => Reference.IsSame(one.Proof!, phrase.Written))),
     ];
 
-    public static IEnumerable<(string Canonical, string Written)> PhrasesIn(StatementEntry entry)
+    /// <summary>Whether one of some lines names a movement, in either way.</summary>
+    public static bool IsNamedIn(BookedMovement movement, IEnumerable<StatementEntry> lines)
+    {
+        var known = new KnownMovements([movement]);
+        return lines.Any(line => known.By(line.Names()) is not [] || known.In(line) is not []);
+    }
+
+    /// <summary>The canonical proofs and keys that a line may name.</summary>
+    public static IEnumerable<string> NamedBy(StatementEntry entry) => entry.Names().Select(Reference.Canonical)
+        .Where(name => name.Length > 0).Union(PhrasesIn(entry).Select(phrase => phrase.Canonical));
+
+    private static IEnumerable<(string Canonical, string Written)> PhrasesIn(StatementEntry entry)
     {
         var text = string.Join(' ', entry.References.Append(entry.Text));
         var places = Word().Matches(text).Take(WordsMax).ToList();

@@ -31,7 +31,9 @@ public enum ReconciledAs
     /// <summary>They contain it.</summary>
     Matched,
 
-    /// <summary>A payment waits for it. Confirm the payment with one of the entry's references as proof.</summary>
+    /// <summary>
+    /// A payment waits for it, or for approval. Confirm the payment with one of the entry's references as proof.
+    /// </summary>
     Awaited,
 
     /// <summary>They contain its reference, but with another amount or in the other direction.</summary>
@@ -70,6 +72,18 @@ public sealed record BookedMovement(
 {
     /// <summary>The account in which the books have it; null for Liquid.</summary>
     public PaymentRail? Account { get; init; }
+
+    /// <summary>The project of an entry of capital.</summary>
+    [JsonIgnore]
+    public ProjectKey? Project { get; init; }
+
+    /// <summary>True for a payment that does not count yet, whether or not it has a proof.</summary>
+    [JsonIgnore]
+    public bool IsPending { get; init; }
+
+    /// <summary>True for both movements of a <see cref="Bounce"/>.</summary>
+    [JsonIgnore]
+    public bool IsReversed { get; init; }
 }
 
 /// <summary>An entry of a statement, compared with the books.</summary>
@@ -83,12 +97,22 @@ public sealed record ReconciledEntry(StatementEntry Entry, ReconciledAs Outcome,
     /// 0, a late fee or a month's balance can be wrong.
     /// </summary>
     public int DaysApart => Outcome == ReconciledAs.Matched ? Booked!.On.DayNumber - Entry.On.DayNumber : 0;
+
+    /// <summary>
+    /// True for an AMOUNT_MISMATCH that takes back the whole of `booked`, as a bounced cheque does. Reverse that.
+    /// </summary>
+    public bool HasBounced => Outcome == ReconciledAs.AmountMismatch && Reconciliation.TakesBack(Entry, Booked!);
+
+    /// <summary>True if the bank itself names the movement. Anybody could guess an amount and a day.</summary>
+    public bool IsProven() => Outcome == ReconciledAs.Matched
+        && KnownMovements.IsNamedIn(Booked!, [Entry with { MadeReference = null }]);
 }
 
 /// <summary>
 /// A statement, compared with the books. This changes nothing. An entry is matched by its references: one of them is
 /// the proof or the key of a payment. Spaces, punctuation and capitals make no difference, and a reference can be part
-/// of a longer text. An equal amount alone is not a match, except for a manual entry of the same account and day.
+/// of a longer text. An equal amount alone is not a match, except on the same account and day, for a manual entry or
+/// for an entry without references.
 /// </summary>
 /// <param name="Entries">All entries, in the order of the statement.</param>
 /// <param name="Missing">Movements that the books contain with a proof for the days of the statement, but that are not
@@ -104,9 +128,8 @@ public sealed record Reconciliation(
     public ImmutableArray<BalanceCheck> Balances { get; init; } = [];
 
     /// <summary>A movement of another day matters only if its canonical proof or key is one of these.</summary>
-    public static IEnumerable<string> NamedIn(Statement statement) => statement.Entries.SelectMany(entry => entry
-        .References.Select(Reference.Canonical).Where(name => name.Length > 0)
-        .Union(KnownMovements.PhrasesIn(entry).Select(phrase => phrase.Canonical)));
+    public static IEnumerable<string> NamedIn(Statement statement) =>
+        statement.Entries.SelectMany(KnownMovements.NamedBy);
 
     public static Reconciliation Of(
         Statement statement, IReadOnlyCollection<BookedMovement> booked, PaymentRail? account = null)
@@ -119,7 +142,7 @@ public sealed record Reconciliation(
         var entries = statement.Entries.Select(entry => new ReconciledEntry(entry, ReconciledAs.Unmatched, null))
             .ToArray();
         // What is named outright goes first: a text may mention a payment that is not its own.
-        Match(entries, entry => known.By(entry.References), taken, statement);
+        Match(entries, entry => known.By(entry.Names()), taken, statement);
         var named = Array.ConvertAll(entries, one => one.Booked is not null);
         Match(entries, known.In, taken, statement);
         for (var i = 0; i < entries.Length; i++)
@@ -127,15 +150,17 @@ public sealed record Reconciliation(
                 entries[i] = entries[i] with { Outcome = ReconciledAs.Charge };
         var ofAccount = booked.Where(one => account is null || one.Account == account).ToList();
         if (account is not null)
-            MatchManual(entries, ofAccount.FindAll(one =>
-                one.Kind is MovementKind.Manual or MovementKind.Held
-                && statement.Periods.Any(period => period.Has(one.On))), taken);
+        {
+            var ofDays = ofAccount.FindAll(one => statement.Periods.Any(period => period.Has(one.On)));
+            MatchManual(entries, ofDays.FindAll(one => one.Kind is MovementKind.Manual or MovementKind.Held), taken);
+            MatchNameless(entries, ofDays, taken);
+        }
         return new Reconciliation(
             [.. entries],
             [
                 .. ofAccount
                     .Where(one =>
-                        one.Proof is not null
+                        one is { Proof: not null, IsPending: false }
                         && statement.Periods.Any(period => period.Has(one.On))
                         && !taken.Contains(one)
                     )
@@ -163,6 +188,11 @@ public sealed record Reconciliation(
         return [.. going.Concat(unread).ExceptBy(except.Select(Reference.Canonical), Reference.Canonical)];
     }
 
+    /// <summary>Whether a line is the opposite of a movement that still counts.</summary>
+    internal static bool TakesBack(StatementEntry entry, BookedMovement movement) =>
+        movement is { Proof: not null, IsPending: false, IsReversed: false }
+        && movement.IsIncoming != entry.IsCredit && movement.Amount == entry.Amount;
+
     /// <summary>
     /// A charge often has no reference, and a transfer has another one in each of its accounts. One entry can also
     /// stand for all the fees of a statement's payments.
@@ -180,6 +210,17 @@ public sealed record Reconciliation(
         if (manual.Find(one => one is { Kind: MovementKind.Manual, IsIncoming: false }
             && one.Amount.MinorUnits == fees && !taken.Contains(one)) is { } sum)
             taken.Add(sum);
+    }
+
+    /// <summary>Every entry of the books needs a reference, so the office has made one up for such a line.</summary>
+    private static void MatchNameless(
+        ReconciledEntry[] entries, List<BookedMovement> booked, HashSet<BookedMovement> taken)
+    {
+        var alike = booked.Where(one => one.Proof is not null).ToLookup(one => (one.On, one.IsIncoming, one.Amount));
+        for (var i = 0; i < entries.Length; i++)
+            if (entries[i] is { Outcome: ReconciledAs.Unmatched, Entry: { References: [] } entry }
+                && alike[(entry.On, entry.IsCredit, entry.Amount)].FirstOrDefault(taken.Add) is { } same)
+                entries[i] = Matching(entry, same);
     }
 
     /// <summary>Where a reference is repeated, a movement belongs to the entry that is nearest to its day.</summary>
@@ -216,13 +257,21 @@ public sealed record Reconciliation(
         if (known.Count == 0)
             return new ReconciledEntry(entry, ReconciledAs.Unmatched, null);
         var fitting = known.FindAll(one => Fits(one, entry));
-        if (fitting.Count == 0)
-            return new ReconciledEntry(entry, ReconciledAs.AmountMismatch, known[0]);
-        if (fitting.Find(one => !taken.Contains(one) && !IsOfEarlierStatement(one, entry, statement)) is not { } free)
-            return new ReconciledEntry(entry, ReconciledAs.Repeated, fitting[0]);
-        taken.Add(free);
-        return new ReconciledEntry(entry, free.Proof is null ? ReconciledAs.Awaited : ReconciledAs.Matched, free);
+        if (fitting.Find(one => !taken.Contains(one) && !IsOfEarlierStatement(one, entry, statement)) is { } free)
+        {
+            taken.Add(free);
+            return Matching(entry, free);
+        }
+        // Of a cheque that was presented twice, the earlier payment has bounced, however near the later one is.
+        if (known.Where(one => TakesBack(entry, one)).OrderBy(one => one.On > entry.On).FirstOrDefault() is { } bounced)
+            return new ReconciledEntry(entry, ReconciledAs.AmountMismatch, bounced);
+        return fitting is [var repeated, ..]
+            ? new ReconciledEntry(entry, ReconciledAs.Repeated, repeated)
+            : new ReconciledEntry(entry, ReconciledAs.AmountMismatch, known[0]);
     }
+
+    private static ReconciledEntry Matching(StatementEntry entry, BookedMovement booked) =>
+        new(entry, booked.Proof is null || booked.IsPending ? ReconciledAs.Awaited : ReconciledAs.Matched, booked);
 
     // Only banks repeat references. A payment that still waits has none yet.
     private static bool IsOfEarlierStatement(BookedMovement movement, StatementEntry entry, Statement statement) =>

@@ -151,6 +151,13 @@ public sealed record StatementEntry(
     [JsonIgnore]
     public string? BankReference { get; init; }
 
+    /// <summary>The reference with which a line is entered that has none.</summary>
+    [JsonIgnore]
+    public string? MadeReference { get; init; }
+
+    /// <summary>The references by which the books may know it.</summary>
+    public ImmutableArray<string> Names() => MadeReference is { } made ? [made] : References;
+
     /// <summary>The amount, with a minus if it went out.</summary>
     internal Money Signed() => IsCredit ? Amount : -Amount;
 }
@@ -229,6 +236,25 @@ public sealed record Statement(
 
     /// <summary>The columns of its tables; none for a format without columns.</summary>
     public ImmutableArray<SentColumn> Columns { get; init; } = [];
+
+    /// <summary>
+    /// Makes a reference for each credit without one. Every file that has the whole day gives the same, so that the
+    /// money is never entered twice.
+    /// </summary>
+    public Statement WithMadeReferences(PaymentRail account)
+    {
+        var counts = new Dictionary<(DateOnly, Money), int>();
+        return this with { Entries = [.. Entries.Select(Named)] };
+
+        StatementEntry Named(StatementEntry entry)
+        {
+            if (entry is not { IsCredit: true, References: [], On: var on, Amount: var amount })
+                return entry;
+            var number = counts[(on, amount)] = counts.GetValueOrDefault((on, amount)) + 1;
+            var made = $"{account} {on:O} {amount.Currency} {amount.ToDecimalString()} No {number}";
+            return entry with { MadeReference = made };
+        }
+    }
 }
 
 /// <summary>What is known of a file besides its content.</summary>

@@ -39,6 +39,7 @@ internal sealed record Reconcile(
                 .SetItems((Columns ?? []).Select(one => KeyValuePair.Create(one.Heading, $"{one.Contains}"))),
             Currency = Currency,
             Account = Account,
+            ExpectsBounces = true,
             EntriesMax = EntriesMax,
         };
         return new StatementDesk(call.Node).ReconcileAsync(call.Caller,

@@ -50,12 +50,13 @@ internal sealed class StatementDesk(GrowrNode node)
         try
         {
             var statement = await read(hints);
+            if (wishes.Account is { } named)
+                statement = statement.WithMadeReferences(named);
             var skipped = statement.Skipped.Select(line => line with { Reason = caller.Language.Say(line.Reason) });
             var cash = await CashBook.AllAsync(node, caller.Tenant);
             var transfers = await node.Get<UndividedTransfers>().IncomingAsync(caller.Tenant, cash);
             var booked = await BookedAsync(caller.Tenant, statement, cash, transfers);
-            // The check after a restore names no account, and must not take a reversed payout for a known one.
-            var bounces = wishes.Account is null ? [] : await BouncesAsync(organization, transfers);
+            var bounces = wishes.ExpectsBounces ? await BouncesAsync(organization, transfers) : [];
             booked = [.. booked, .. Bounce.MovementsOf(bounces, booked, statement)];
             var found = Reconciliation.Of(statement with { Skipped = [.. skipped] }, booked, wishes.Account);
             var mayConfirm = caller.Key is null && !Rights.OnlyReads(caller.Role, Act.MoveLoans);
@@ -78,8 +79,8 @@ internal sealed class StatementDesk(GrowrNode node)
     /// </summary>
     private async Task ConfirmDepositsAsync(Caller caller, Reconciliation found)
     {
-        var matched = found.Entries.Where(one => one.Outcome == ReconciledAs.Matched).Select(one => one.Booked!.Key)
-            .ToHashSet();
+        var matched = found.Entries.Where(one => one.Booked?.Kind == MovementKind.Cash && one.IsProven())
+            .Select(one => one.Booked!.Key).ToHashSet();
         var book = await CashBook.AllAsync(node, caller.Tenant);
         foreach (var entry in book.Where(one => one.IsUnseen() && one.By != caller.User && matched.Contains(one.Key)))
         {
@@ -211,6 +212,7 @@ internal sealed class StatementDesk(GrowrNode node)
         MovementKind.Payment, one.Key.Value, one.Direction == PaymentDirection.Repayment, one.Amount, one.On, one.Proof)
     {
         Account = one.Rail,
+        IsPending = one.Status == PaymentStatus.Pending,
     };
 
     private static BookedMovement Of(JsonObject row) =>
@@ -224,6 +226,7 @@ internal sealed class StatementDesk(GrowrNode node)
         )
         {
             Account = Enum.TryParse(Text(row, "fundingNetwork"), ignoreCase: true, out PaymentRail rail) ? rail : null,
+            Project = new(Text(row, "projectKey")!),
         };
 
     private static Money AmountOf(JsonObject row, string name) =>

@@ -23,6 +23,7 @@ internal sealed record StatementForm(StatementWishes Wishes, int First, int Afte
                     : null,
                 Renamed = ColumnsIn(fields),
                 Account = fields("account") is { } account ? Code<PaymentRail>("account", account) : null,
+                ExpectsBounces = true,
                 Currency = fields("currency") is { } currency ? StatementWishes.CurrencyOf(currency) : null,
             },
             Number(fields, "first", FirstDefault, 1),

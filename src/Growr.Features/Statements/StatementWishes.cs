@@ -18,6 +18,12 @@ internal sealed record StatementWishes
     /// <summary>The account that the statement is of. Without it, no balance is compared.</summary>
     public PaymentRail? Account { get; init; }
 
+    /// <summary>
+    /// True if money that has bounced is looked for on both of its days. The check after a restore must not take a
+    /// reversed payout for a known one.
+    /// </summary>
+    public bool ExpectsBounces { get; init; }
+
     public int EntriesMax { get; init; } = StatementHints.FileEntriesMax;
 
     /// <exception cref="RefusedError">VALIDATION: no such currency.</exception>

@@ -18,17 +18,20 @@ internal sealed record OpenEntry(int Number, Money Amount, DateOnly On, string P
     /// <summary>Null for an entry that is settled, or needs more than a tick.</summary>
     public static OpenEntry? Of(ReconciledEntry found, IReadOnlyList<CashDeposit> deposits) => found switch
     {
-        { Entry.IsReversal: true } or { Entry.References: [] } => null,
-        { Outcome: ReconciledAs.Awaited, Booked: { Kind: MovementKind.Payment, Key: var key } } => Of(found.Entry, key),
-        { Outcome: ReconciledAs.Unmatched, Entry.IsCredit: true } when !IsDeposit(found, deposits) =>
+        { Entry.IsReversal: true } => null,
+        // One that has its proof waits for somebody who reads why it is doubted.
+        { Outcome: ReconciledAs.Awaited, Booked: { Kind: MovementKind.Payment, Proof: null, Key: var key } } =>
+            Of(found.Entry, key),
+        { Outcome: ReconciledAs.Unmatched, Entry.IsCredit: true } when DepositOf(found, deposits) is null =>
             Of(found.Entry, payment: null),
         _ => null,
     };
 
     /// <summary>Repayments in cash are booked already when an agent brings them to the bank.</summary>
-    public static bool IsDeposit(ReconciledEntry found, IReadOnlyList<CashDeposit> deposits) =>
-        found is { Outcome: ReconciledAs.Unmatched, Entry: { IsCredit: true } entry } && deposits.Any(deposit =>
-            deposit.Amount == entry.Amount && IsNear(deposit.On, entry.On));
+    public static CashDeposit? DepositOf(ReconciledEntry found, IReadOnlyList<CashDeposit> deposits) =>
+        found is { Outcome: ReconciledAs.Unmatched, Entry: { IsCredit: true } entry }
+            ? deposits.FirstOrDefault(deposit => deposit.Amount == entry.Amount && IsNear(deposit.On, entry.On))
+            : null;
 
     public static IEnumerable<OpenEntry> In(SentForm form) =>
         from number in form.Numbers("entries").Distinct().Take(FormMax)
@@ -47,7 +50,7 @@ internal sealed record OpenEntry(int Number, Money Amount, DateOnly On, string P
     public override string ToString() => $"entry {Number}";
 
     private static OpenEntry Of(StatementEntry entry, string? payment) => new(
-        entry.Number, entry.Amount, entry.On, entry.BankReference ?? entry.References[0],
+        entry.Number, entry.Amount, entry.On, entry.BankReference ?? entry.Names()[0],
         entry.Text.Length > TextLengthMax ? entry.Text[..TextLengthMax] : entry.Text, payment);
 
     private static bool IsNear(DateOnly one, DateOnly other) => Math.Abs(one.DayNumber - other.DayNumber) <= 4;
