@@ -10,18 +10,21 @@ namespace Growr.Features.Payments;
 [Named("reversalRequests"), Needs(Act.MoveLoans)]
 internal sealed record ListReversalRequests(LoanKey? LoanKey = null) : ListQuery<Page<ReversalRequest>>
 {
-    protected override async Task<Page<ReversalRequest>> RunAsync(Call call)
+    public static async Task<List<ReversalRequest>> OpenAsync(Call call, LoanKey? loan = null)
     {
         var tenant = call.OwnTenant;
         var waiting = new List<ReversalRequest>();
         var open = await call.Get<Proposals>().ListAsync<AskedReversal>(tenant, ApprovalRule.ReversingPayment.Name);
         foreach (var (key, asked, by, at, id) in open)
             if (await call.Node.Payments.Find(tenant, new(key)) is { Status: PaymentStatus.Confirmed } payment
-                && (LoanKey is null || payment.Facts.LoanKey == LoanKey) && await call.Get<Approvals>().CountsAsync(by))
+                && (loan is null || payment.Facts.LoanKey == loan) && await call.Get<Approvals>().CountsAsync(by))
                 waiting.Add(new(id!, payment, by, at, await call.Get<BorrowerTexts>().OpenedAsync(tenant, asked.Reason),
                     asked.EnteredWrongly == true, asked.ValueDate));
-        return this.PageOf(waiting, "reversal/", one => $"{one.At.UtcTicks:D20}/{one.Payment.Key}");
+        return waiting;
     }
+
+    protected override async Task<Page<ReversalRequest>> RunAsync(Call call) =>
+        this.PageOf(await OpenAsync(call, LoanKey), "reversal/", one => $"{one.At.UtcTicks:D20}/{one.Payment.Key}");
 }
 
 /// <summary>An admin's request to take a payment back. A second admin agrees with `reversePayment`.</summary>

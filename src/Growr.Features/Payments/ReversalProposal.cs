@@ -5,6 +5,7 @@ using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
+using Growr.Features.Loans;
 
 namespace Growr.Features.Payments;
 
@@ -22,7 +23,12 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
     public override Task<bool> NeedsApprovalAsync(Call call, AskedReversal change) =>
         Task.FromResult(payment.Status == PaymentStatus.Confirmed);
 
-    public override Task CheckAsync(Call call, AskedReversal change) => DayAsync(call, change);
+    public override async Task CheckAsync(Call call, AskedReversal change)
+    {
+        var day = await DayAsync(call, change);
+        if (payment.Status == PaymentStatus.Confirmed)
+            call.RequireAccepted(ReversalAtLoan(call, change, day));
+    }
 
     public override AskedReversal Combine(AskedReversal proposed, AskedReversal sent)
     {
@@ -55,6 +61,24 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
             await DropRestAsync(call, day);
     }
 
+    /// <summary>What the payment will ask of its loan, which alone can refuse a reversal.</summary>
+    private ILoanCommand ReversalAtLoan(Call call, AskedReversal change, DateOnly day)
+    {
+        var (id, key, reason) = (call.IdOf(loan.Key), payment.Key, change.Reason);
+        return payment.Facts.Direction switch
+        {
+            PaymentDirection.Disbursement =>
+                new LoanCommands.ReverseDisbursement(id, call.Command, call.User, key, reason)
+                {
+                    On = day,
+                    EnteredWrongly = change.EnteredWrongly == true,
+                },
+            PaymentDirection.Repayment =>
+                new LoanCommands.ReverseRepayment(id, call.Command, call.User, key, reason) { On = day },
+            _ => new LoanCommands.ReverseReturn(id, call.Command, call.User, key, reason) { On = day },
+        };
+    }
+
     // The rest of a transfer has bounced with its part, so the office must not be asked to post it.
     private async Task DropRestAsync(Call call, DateOnly day)
     {
@@ -70,14 +94,20 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
     {
         var today = await call.TodayAsync();
         var wasWrong = reversal.EnteredWrongly == true;
+        return ValueDate.ReversalFault(payment.Facts.On, today, wasWrong, reversal.ValueDate) is { } fault
+            ? throw new RefusedError(fault)
+            : DayOf(call, payment, wasWrong, reversal.ValueDate, today);
+    }
+
+    /// <summary>The day as of which a payment is reversed.</summary>
+    public static DateOnly DayOf(Call call, PaymentView payment, bool wasWrong, DateOnly? named, DateOnly today)
+    {
         // Cash does not bounce, and money that was reported stays where it is until it is assigned again.
-        var stays = reversal.ValueDate is null
+        var stays = named is null
             && (payment.Facts is { Rail: PaymentRail.Cash } or { Move: not null }
                 || Arrival.Behind(call.IdOf(payment.Key)) is not null
                 || payment.Facts is { Rail: not PaymentRail.Bank, Proof: not null, TransferTotal: not null });
-        return ValueDate.ReversalFault(payment.Facts.On, today, wasWrong, reversal.ValueDate) is { } fault
-            ? throw new RefusedError(fault)
-            : ValueDate.OfReversal(payment.Facts.On, today, wasWrong || stays, reversal.ValueDate);
+        return ValueDate.OfReversal(payment.Facts.On, today, wasWrong || stays, named);
     }
 }
 
