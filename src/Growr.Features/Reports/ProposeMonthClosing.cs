@@ -10,7 +10,7 @@ namespace Growr.Features.Reports;
 /// <summary>
 /// Fixes the figures of a month that is over, for another admin to confirm with `confirmMonthClosing`. What is entered
 /// for it from now on is posted in the first open month. Months are closed in order, and the first one closes all days
-/// before it too. After a TIMEOUT, send the same request again.
+/// before it too. ILLEGAL_STATE while `entriesToApprove` has any. After a TIMEOUT, send the same request again.
 /// </summary>
 /// <param name="Month">Any day of the month.</param>
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
@@ -25,6 +25,9 @@ internal sealed record ProposeMonthClosing(DateOnly Month) : Command<MonthClosin
         if (!Calendar.IsBusinessDate(first) || last >= await call.TodayAsync())
             throw RefusedError.Invalid("month", "Only a month that is over can be closed.");
         RequireNext(before, first);
+        if (await new ListEntriesToApprove(first).FindAsync(call) is [_, ..])
+            throw new RefusedError(
+                Codes.IllegalState, "An entry of this month waits for approval. Confirm or reject it first.");
         await call.Get<ICashSharing>().ShareAsync(call.Tenant);
         var count = await call.Get<PeriodCounts>().CountAsync(call, first, last, isToClose: true);
         var proposal = await call.Get<AccountsStore>().DoAsync(async db =>
