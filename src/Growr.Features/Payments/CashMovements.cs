@@ -35,7 +35,7 @@ internal sealed class CashMovements(Call call, ILookup<ActorId, Money> moved)
         var (deposits, handovers) = (book.Deposits, book.Handovers ?? []);
         return
         [
-            .. own.Concat(deposits.Select(deposit => deposit.Amount)).Concat(book.Differences ?? [])
+            .. own.Concat(deposits.Concat(handovers).Select(slip => slip.Amount)).Concat(book.Differences ?? [])
                 .Select(amount => amount.Currency).Distinct()
                 .Select(currency => CashFloatOf.Of(
                     person, Sum(own.Where(one => one.IsPositive), currency),

@@ -1,0 +1,76 @@
+using Growr.Actors.Common;
+
+namespace Growr.Actors.Payments;
+
+/// <summary>
+/// An entry that was reversed with the word that it will be entered again. Nothing links it to the right entry, and any
+/// of its facts may be the wrong one, so the right entry is recognized by what the two share.
+/// </summary>
+/// <param name="Entry">What was entered.</param>
+/// <param name="ReversedAt">The place of its reversal, as in <see cref="EnteredMoney.EnteredAt"/>.</param>
+/// <param name="MovedBy">The last day that the right entry can have. Money of a later day is other money.</param>
+public sealed record Mistake(EnteredMoney Entry, long ReversedAt, DateOnly MovedBy)
+{
+    /// <summary>Those that no entry has replaced. Only by its reference can an entry replace several.</summary>
+    public static List<Mistake> Uncorrected(IEnumerable<Mistake> mistakes, IReadOnlyCollection<EnteredMoney> entries)
+    {
+        var byProof = entries.ToLookup(entry => entry.Sought);
+        var byOwner = entries.ToLookup(entry => entry.Owner);
+        var byMoney = entries.ToLookup(entry => (entry.Amount, entry.On));
+        var byReplaced = entries.ToLookup(entry => entry.Replaces);
+        var (open, used) = (new List<Mistake>(), new HashSet<EnteredMoney>());
+        foreach (var mistake in mistakes)
+        {
+            var alike = mistake.Entry.Sought is { } proof ? byProof[proof] : [];
+            List<EnteredMoney> naming = [.. byReplaced[mistake.Entry.Key], .. alike.Where(mistake.HasLeftProofTo)];
+            used.UnionWith(naming);
+            if (naming is [])
+                open.Add(mistake);
+        }
+        // The reference was wrong, or the money was entered twice.
+        Replace(wrong => byMoney[(wrong.Entry.Amount, wrong.Entry.On)].Where(one => one.Owner == wrong.Entry.Owner));
+        // The amount or the day was wrong.
+        Replace(wrong => byOwner[wrong.Entry.Owner].Where(one => wrong.Precedes(one) && one.On <= wrong.MovedBy));
+        // The owner was wrong.
+        Replace(wrong => byMoney[(wrong.Entry.Amount, wrong.Entry.On)].Where(wrong.Precedes));
+        return open;
+
+        void Replace(Func<Mistake, IEnumerable<EnteredMoney>> fitting) =>
+            open.RemoveAll(wrong => fitting(wrong).Where(wrong.MayBe).Any(used.Add));
+    }
+
+    private bool HasLeftProofTo(EnteredMoney other) =>
+        MayBe(other) && Precedes(other) && Entry.HasReference(other.Proof);
+
+    private bool Precedes(EnteredMoney other) => ReversedAt < other.EnteredAt;
+
+    // Two equal mistakes must not replace each other.
+    private bool MayBe(EnteredMoney other) => other.Key != Entry.Key && other.IsIncoming == Entry.IsIncoming
+        && (!other.IsReversed || other.EnteredAt > Entry.EnteredAt);
+}
+
+/// <summary>A payment or an entry of capital that counts, waits for approval, or has counted.</summary>
+/// <param name="Key">Its key.</param>
+/// <param name="Owner">Its loan, or its source of capital.</param>
+/// <param name="IsIncoming">True if money came in.</param>
+/// <param name="Amount">The amount.</param>
+/// <param name="On">The value date.</param>
+/// <param name="Proof">Its reference; null for cash.</param>
+/// <param name="EnteredAt">Its place in the order in which things were entered.</param>
+public sealed record EnteredMoney(
+    string Key, string Owner, bool IsIncoming, Money Amount, DateOnly On, string? Proof, long EnteredAt)
+{
+    public bool IsReversed { get; init; }
+
+    internal string? Sought => Proof is null ? null : Reference.Canonical(Proof);
+
+    /// <summary>The key of the reversed payment whose cash it enters again.</summary>
+    public string? Replaces { get; init; }
+
+    /// <summary>Whether an entry of another book is this money, such as a repayment that turns out to be savings.
+    /// </summary>
+    public bool IsSameMoney(string? reference, Money amount) => amount == Amount && HasReference(reference);
+
+    internal bool HasReference(string? reference) =>
+        Proof is not null && reference is not null && Reference.IsSame(Proof, reference);
+}
