@@ -82,7 +82,7 @@ public sealed class InboxTests(LendingHouse house)
         await SeesAsync("Wrong loan", "we will enter it again", "KES 1,500.00 → KES 0.00");
         (await pages.GetAsync("office")).Says("A payment of Chebet is to be reversed");
         await second.DataAsync(Change("reversePayment", reversal));
-        await SeesAsync("Nothing waits for you.");
+        await SeesAsync("Waits for you 1", "Enter the KES 1,500.00 of Chebet again");
 
         async Task SeesAsync(params string[] texts) => Assert.All(texts, (await pages.GetAsync(Inbox)).Says);
     }
