@@ -67,7 +67,7 @@ public sealed class CapitalAccruals(
     {
         // Yield accrues even before the first loan.
         foreach (var (project, account) in invested)
-            Add((project, account.Currency, account.Rows.Min(one => one.Row.ValueDate)));
+            Add((project, account.Currency, account.Rows.Concat(account.Refused ?? []).Min(one => one.Row.ValueDate)));
         var all = sums.Funds.Select(one => KeyValuePair.Create(one.Key, new Change(one.Value, 0, 0))).Concat(_changes);
         foreach (var changes in all.GroupBy(change => (change.Key.Project, change.Key.Currency)))
         {

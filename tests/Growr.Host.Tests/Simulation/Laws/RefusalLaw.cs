@@ -7,6 +7,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Documents;
+using Growr.Features.Loans;
 using Growr.Host.Run;
 
 namespace Growr.Host.Tests.Simulation;
