@@ -34,7 +34,9 @@ internal static class ConditionLaw
     {
         if (Steps.GetValueOrDefault(order.Command.GetType())?.Invoke(order.Command) is not { } key
             || await BorrowerAsync(play, office, key) is not { } borrower
-            || await office.LoanAsync(borrower) is not { Status: LoanStatus.Approved, MisenteredPayout: null })
+            || await office.LoanAsync(borrower) is not { Status: LoanStatus.Approved, MisenteredPayout: null }
+            // A second signature only raises the fee of money that has left.
+            || office.Done.Exists(done => done.Command is SubmitSigned signed && key.Equals(signed.Key)))
             return;
         var (lapse, begin, end) = dice.Pick([.. await LapsesAsync(office, borrower)]);
         await office.EnterAsync(new(begin, office.Admin));

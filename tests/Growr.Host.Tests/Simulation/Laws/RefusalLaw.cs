@@ -33,7 +33,8 @@ internal static class RefusalLaw
     public static async Task RunAsync(Play play, Office office, Order order, Refusal refusal, bool hasStored)
     {
         var kind = (order.Command.GetType(), string.Concat(refusal.Message.Take(40).Where(char.IsLetter)), hasStored);
-        if (Passed.ContainsKey(kind))
+        // An erasure that waits has no receipt to answer with, so a refusal tells of its proposal.
+        if (Passed.ContainsKey(kind) || refusal.Message.Contains("waits for approval", StringComparison.Ordinal))
             return;
         var sw = System.Diagnostics.Stopwatch.StartNew(); // SOFT
         var before = await ReadAsync(play, office);
@@ -80,23 +81,24 @@ internal static class RefusalLaw
     {
         var admin = office.IsStrict ? await office.PuppetAsync() : office.Admin;
         await office.Host.IdleAsync();
-        var books = office.Host.Gate.Node.BooksOf(office.Tenant);
-        await books.CaughtUpAsync();
-        var read = books.Handles.GroupBy(book => $"the length of the books {book.Kind.Name}")
-            .ToDictionary(kind => kind.Key, string? (kind) => $"{kind.Sum(book => (long)book.Read().LengthBlocks)}");
+        var read = new Dictionary<string, string?>();
         foreach (var (reader, subjects) in ReadersOf(play, office, admin))
             foreach (var query in Queries.Where(one => one.Access.Act is not { } act || reader.RightTo(act) != Scope.None))
                 foreach (var arguments in ArgumentsOf(query, subjects))
                 {
                     var name = $"{query.Name}{arguments.ToJsonString()} for {reader.Role} {reader.User}";
                     object? answer = null;
-                    try { // SOFT
+                    var sw = System.Diagnostics.Stopwatch.StartNew(); try { // SOFT
                     await Office.IsAcceptedAsync(
                         async () => answer = await office.Host.Gate.RunAsync(reader, query, arguments, null, default));
                     foreach (var (path, value) in Leaves.Of(name, answer))
                         read[path] = $"{value}";
-                    } catch (Exception e) { FailedCheckException.ThrowIfAny("a refusal", [$"EXC {query.Name} {reader.Role} {e.GetType().Name} {e.Message}"]); } // SOFT
+                    } catch (Exception e) { FailedCheckException.ThrowIfAny("a refusal", [$"EXC {query.Name} {reader.Role} {e.GetType().Name} {e.Message}"]); } if (Environment.GetEnvironmentVariable("SOFT") is not null) lock (Passed) File.AppendAllText("/tmp/queries", $"{sw.Elapsed.TotalMilliseconds} {query.Name} {answer is null}\n"); // SOFT
                 }
+        var books = office.Host.Gate.Node.BooksOf(office.Tenant);
+        await books.CaughtUpAsync();
+        foreach (var kind in books.Handles.GroupBy(book => book.Kind.Name))
+            read[$"the length of the books {kind.Key}"] = $"{kind.Sum(book => (long)book.Read().LengthBlocks)}";
         return read;
     }
 

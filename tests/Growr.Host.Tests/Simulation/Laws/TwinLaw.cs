@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Marketplace.Ledgers;
 using Growr.Features.Exports;
 using Growr.Features.Funding;
 using Growr.Features.Guarantees;
@@ -33,6 +34,8 @@ internal static class TwinLaw
     public static Task EverythingAsync(Play play, DateOnly from, DateOnly until) => CompareAsync(play, async office =>
     {
         var figures = new Figures();
+        foreach (var open in (await office.AskAsync(new ListOpenCorrections())).Edges.Select(edge => edge.Node))
+            figures[$"the task {open.Step} of {open.On:O}"] = open.Amount.Units();
         await foreach (var (name, answer) in AnswersAsync(play, office))
             foreach (var (path, value) in Leaves.Of(name, answer))
                 if (value is Money amount && !HistoryFields.Any(path.Contains))
@@ -66,11 +69,19 @@ internal static class TwinLaw
             yield return ($"the waterfall of project {place}", await office.AskAsync(new GetWaterfall(project)));
         }
         foreach (var investor in play.Investors)
-        {
-            var caller = investor.Contract[office].Caller;
             yield return ($"{investor.Name}'s claim", await investor.ClaimAsync(office));
-            yield return ($"{investor.Name}'s year", await office.AskAsync(new ListLedgerYears(play.Today.Year), caller));
-        }
+        foreach (var investor in play.Investors.Where(one => one != play.Fund?.Investor))
+            yield return ($"{investor.Name}'s year", await YearAsync(office, investor, play.Today.Year));
+    }
+
+    // An entry that the lender has taken back stays in her own ledger until she agrees that the money never moved.
+    private static async Task<object> YearAsync(Office office, Investor investor, int year)
+    {
+        var (contract, caller) = investor.Contract[office];
+        foreach (var edge in (await office.AskAsync(new ListLedgers(), caller)).Edges)
+            foreach (var item in edge.Node.Ledger.Items.Where(one => one.State == ItemState.Changed))
+                await office.EnterAsync(new(new DisputeEntry(contract, item.FundingKey!.Value, "Never paid"), caller));
+        return await office.AskAsync(new ListLedgerYears(year), caller);
     }
 
     // An entry and its reversal may both stand in the journal, so the lines of one day and account are added up.

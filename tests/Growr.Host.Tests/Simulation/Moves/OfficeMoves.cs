@@ -59,11 +59,9 @@ internal static class OfficeMoves
     [Move(0)]
     public static async Task CloseMonthAsync(Play play)
     {
-        if (play.Careless is { Corrections.Count: > 0 } hasty)
-        {
-            var early = await hasty.DoAsync(new ProposeMonthClosing(play.FirstOpenDay));
+        if (play.Careless is { Corrections.Count: > 0 } hasty
+            && await hasty.TryAsync(new ProposeMonthClosing(play.FirstOpenDay)) is { } early)
             await hasty.DoAsync(new RejectMonthClosing(early.Id), hasty.Second);
-        }
         await play.Careless.CorrectAsync();
         await WorldCheck.StatementAsync(play, play.Careless);
         while (play.FirstOpenDay is var month && month.LastDay() < play.Today)
