@@ -114,6 +114,11 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     /// <summary>On the day the account stands at.</summary>
     public int DaysPastDue => Account is { } account ? account.ArrearsOn(account.AsOf).DaysPastDue : 0;
 
+    /// <summary>The late charges and bounce fees that stand or were waived; null before the payout.</summary>
+    public Money? Charged => (Account ?? MisenteredAccount) is { } account
+        ? account.Penalties + account.WaivedOf(WaivedCharge.Penalty)
+        : null;
+
     internal bool IsPyramiding => Status != LoanStatus.Repaid && Account is { IsPyramiding: true };
 
     internal bool HasMissedRebate => Status != LoanStatus.Repaid && Account is { HasMissedRebate: true };

@@ -219,7 +219,8 @@ internal static class LoanHistory
         MustBe(loan, account.Commitment == e.CommitmentAmount, e.PaymentKey);
         return (KeptDecisions.Opened(loan, account, e) with
         {
-            Status = LoanStatus.Disbursed, Disbursement = new(e.PaymentKey, loan.Application!.PayoutTo, e.Amount, e.On, e.Meta.At),
+            Status = LoanStatus.Disbursed,
+            Disbursement = new(e.PaymentKey, loan.Application!.PayoutTo, e.Amount, e.On, e.Meta.At),
         }).Tell(NoticeKind.Disbursed);
     }
 

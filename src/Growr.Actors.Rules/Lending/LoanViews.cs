@@ -106,6 +106,16 @@ public static class LoanViews
         ? Of(loan with { Account = account }) with { OutstandingPrincipal = account.PrincipalOn(account.AsOf) }
         : Of(loan);
 
+    /// <summary>What was due at the end of a past day, and the next instalment then; null unless it was running.
+    /// </summary>
+    public static (Money Due, Money? Next)? DueOn(Loan loan, DateOnly day)
+    {
+        if (!(loan.Account?.BeganOn <= day)
+            || loan.Account.AsItWasOn(day).AdvanceTo(day) is not { IsStopped: false, IsRepaid: false } then)
+            return null;
+        return (DueToday(then), then.Instalments.FirstOrDefault(one => one.Outstanding.IsPositive)?.Outstanding);
+    }
+
     /// <summary>How a loan went that was paid out.</summary>
     public static LoanOutcome OutcomeOf(Loan loan, LoanAccount account)
     {

@@ -66,9 +66,7 @@ internal sealed record ShownSheet(
             if (line.Loan.Guarantee is { } guarantee)
                 lines[at] = await OfGuarantorAsync(call, lines[at], guarantee,
                     isOpen || (sheet.Status == SheetStatus.Waiting && line.PaymentKey is null));
-        var owing = sheet.Lines.Where(line => line.Loan.Guarantee is null).Select(line => line.LoanKey).ToHashSet();
-        var due = lines.Where(line => line.Guarantee is null || !owing.Contains(line.LoanKey))
-            .Aggregate(Money.Zero(sheet.Currency), (sum, line) => sum + line.Due);
+        var due = Counted(lines).Aggregate(Money.Zero(sheet.Currency), (sum, line) => sum + line.Due);
         return new(sheet.Id, sheet.GroupId, await call.Get<Groups>().NameAsync(call.Tenant, sheet.GroupId),
             sheet.AgentId, sheet.On, sheet.Status, due, isOpen ? null : sheet.Sum(line => line.Paid),
             [.. lines.OrderBy(line => SearchText.Folded(line.Name ?? ""), StringComparer.Ordinal)])
@@ -86,6 +84,13 @@ internal sealed record ShownSheet(
         };
 
         static string RowOf(SheetLine line) => BookKeys.Loan(line.Loan.ProjectKey, line.LoanKey.Value);
+    }
+
+    /// <summary>The lines whose dues add up. A guarantor's part is within that of the loan's own line.</summary>
+    internal static IEnumerable<ShownLine> Counted(IReadOnlyList<ShownLine> lines)
+    {
+        var owing = lines.Where(line => line.Guarantee is null).Select(line => line.LoanKey).ToHashSet();
+        return lines.Where(line => line.Guarantee is null || !owing.Contains(line.LoanKey));
     }
 
     private static async Task<ShownLine> OfGuarantorAsync(Call call, ShownLine line, int guarantee, bool isUnpaid)

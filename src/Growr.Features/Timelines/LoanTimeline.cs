@@ -17,6 +17,7 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
         events.Select(one => one.Event).OfType<IPaymentEvent>().ToLookup(one => one.PaymentKey);
 
     private ActorId? _applicant, _approver;
+    private Money? _loss;
 
     public static PaymentKey? PaymentOf(IDomainEvent happened) => happened switch
     {
@@ -31,27 +32,62 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
     public List<TimelineEntry> Entries()
     {
         var entries = new List<TimelineEntry>();
+        var loan = Loan.Empty(events[0].Entity);
         foreach (var stored in events)
         {
             if (stored.Event is not ILoanEvent happened)
                 continue;
-            var entry = EntryOf(happened, stored.Offset);
-            Remember(happened);
+            var after = loan.Apply(happened);
+            Add(ChargesOf(happened, stored.Offset, loan, after));
+            Add(EntryOf(happened, stored.Offset));
+            Remember(happened, after);
+            loan = after;
+        }
+        // Payments that are entered later for the day of a write-off, or an earlier day, lower it.
+        if (loan.Status == LoanStatus.WrittenOff && entries.FindLastIndex(one => one.Kind == WrittenOff) is var at)
+            entries[at] = entries[at] with { Amount = entries[at].Amount + LossOf(loan) - _loss };
+        return entries;
+
+        void Add(TimelineEntry? entry)
+        {
             if (entry?.Kind == LateCharges && entries is [.., { Kind: LateCharges } last]
                 && last.On.AddDays(1) == entry.On)
                 entries[^1] = entry with { Amount = last.Amount + entry.Amount, FromOn = last.FromOn ?? last.On };
             else if (entry is not null)
                 entries.Add(entry);
         }
-        return entries;
     }
 
-    private void Remember(ILoanEvent happened)
+    /// <summary>How an event has changed the loan's charges, beyond what its own entry says.</summary>
+    private static TimelineEntry? ChargesOf(ILoanEvent happened, long offset, Loan before, Loan after)
+    {
+        var change = happened switch
+        {
+            LoanAged or LoanRecounted or RestWaived => null,
+            BounceFeeCharged fee => after.Charged - before.Charged - fee.Amount,
+            BounceFeeRemoved fee => after.Charged - before.Charged + fee.Amount,
+            _ => after.Charged - before.Charged,
+        };
+        if (change is not { IsZero: false } amount)
+            return null;
+        return new(amount.IsPositive ? LateCharges : ChargesRemoved, after.Account!.AsOf, happened.Meta.At)
+        {
+            Key = $"{long.MaxValue - offset}/charges",
+            LoanKey = happened.LoanKey,
+            Amount = amount.IsPositive ? amount : -amount,
+        };
+    }
+
+    private static Money? LossOf(Loan loan) => LoanViews.Of(loan).WrittenOffPrincipal;
+
+    private void Remember(ILoanEvent happened, Loan after)
     {
         if (happened is ApplicationReceived)
             _applicant = happened.Meta.By;
         else if (happened is ApprovalBegun)
             _approver = happened.Meta.By;
+        else if (happened is LoanWrittenOff)
+            _loss = LossOf(after);
     }
 
     private TimelineEntry? EntryOf(ILoanEvent happened, long offset)

@@ -164,4 +164,7 @@ internal enum TimelineKind
 
     /// <summary>An item was handed back.</summary>
     CollateralReturned,
+
+    /// <summary>A correction or a backdated payment has removed late charges or a bounce fee.</summary>
+    ChargesRemoved,
 }

@@ -39,6 +39,7 @@ internal static class TimelineWords
         Repaid => T["Repaid"],
         LateCharges when entry.FromOn is { } since => T["{0} charged for lateness since {1}", entry.Amount, since],
         LateCharges => T["{0} charged for lateness", entry.Amount],
+        ChargesRemoved => T["Charges of {0} removed after a correction", entry.Amount],
         Waived => T["{0} waived", entry.Amount],
         OwedAgain => T["Waiver of {0} undone", entry.Amount],
         FeeCharged => T["{0} charged for a bounced payment", entry.Amount],

@@ -26,6 +26,10 @@ internal sealed class PeriodTables(Words T, PeriodReport period, PeriodFigures f
         ((ReportTable[])[Ageing(), Income(), CashFlow(), Assets(), Liabilities(), TrialBalance()])
         .Where(table => table.Rows.Count > 0).Select(table => table.Summed());
 
+    public static string OverpaidCharges(Words T) =>
+        T["Tax or premiums below zero were passed on for a payout that was reversed, or were refunded later."]
+        + " " + T["They count against the next ones that you owe."];
+
     private ReportTable Ageing() => new(
         T["Loans by days late on {0}, {1}", period.Until, figures.Currency],
         [T["Class"], T["Loans"], T["Unpaid interest"], T["Set aside"], T["Provision"], T["Principal"]],
@@ -79,7 +83,13 @@ internal sealed class PeriodTables(Words T, PeriodReport period, PeriodFigures f
             .. Lines(Between(LedgerAccount.Capital.Number, LedgerAccount.Interest.Number), account => -account.Closing),
             [T["Result of earlier periods"], -Sum(Results, account => account.Opening)],
             [T["Result of this period"], Result],
-        ]);
+        ])
+    {
+        Note = figures.Accounts.Any(IsOverpaidCharge) ? OverpaidCharges(T) : null,
+    };
+
+    private static bool IsOverpaidCharge(AccountBalance account) => account.Closing.IsPositive
+        && (account.Account == LedgerAccount.LoanTax.Number || account.Account == LedgerAccount.Premiums.Number);
 
     private ReportTable TrialBalance() => new(
         T["Trial balance, {0}", figures.Currency],
