@@ -39,6 +39,8 @@ public sealed class LoanPostings(
     private IEnumerable<Posting> Of(ILoanEvent? @event)
     {
         var state = loan.State;
+        var guarantee = GuaranteeOf(@event, state);
+        var text = TextOf(@event, state, isGuarantors: guarantee is not null && loan.On >= calendar.PresentJournalFrom);
         (var before, _balances) = (_balances, LoanBalances.Of(state, loan.On));
         var lines = LoanBalances.Change(before, _balances).ToList();
         if (MoneyOf(@event) is var (payment, amount))
@@ -46,10 +48,10 @@ public sealed class LoanPostings(
             var (rail, proof) = wayOf(payment);
             var account = rail is { } way ? LedgerAccount.Of(way) : LedgerAccount.Held;
             lines.Insert(amount.IsPositive ? 0 : Math.Min(1, lines.Count), new(account, amount));
-            yield return Posted(TextOf(@event, state), payment.Value, lines) with { Reference = proof };
+            yield return Posted(text, payment.Value, lines) with { Reference = proof, Guarantee = guarantee };
         }
         else if (lines is not [])
-            yield return Posted(TextOf(@event, state), state.Key.Value, lines);
+            yield return Posted(text, state.Key.Value, lines) with { Guarantee = guarantee };
         if (NeverEarned(state.Account) is { IsZero: false } interest)
             yield return Posted(interest.IsPositive ? Unearned : Back + Unearned, state.Key.Value,
                 [new(LedgerAccount.Interest, interest), new(LedgerAccount.Losses, -interest)]);
@@ -98,18 +100,29 @@ public sealed class LoanPostings(
         _ => null,
     };
 
-    private static string TextOf(ILoanEvent? @event, Loan after) => @event switch
+    private static int? GuaranteeOf(ILoanEvent? @event, Loan after) => @event switch
+    {
+        RepaymentRegistered e => e.Guarantee,
+        RecoveryReceived e => e.Guarantee,
+        RepaymentReversed e => e.Guarantee,
+        MoneyReturned e => e.Guarantee,
+        ReturnReversed e => after.Returns[e.PaymentKey].Guarantee,
+        GuaranteeEvents.RefundWrittenOff e => e.Number,
+        _ => null,
+    };
+
+    private static string TextOf(ILoanEvent? @event, Loan after, bool isGuarantors) => @event switch
     {
         null => "Interest that became principal",
         LoanImported => Imported,
         ImportTakenBack => Back + Imported,
         LoanDisbursed => PaidOut,
         DisbursementReversed => Back + PaidOut,
-        RepaymentRegistered e => TextOf(e.PaymentKey, after),
-        RecoveryReceived e => TextOf(e.PaymentKey, after),
-        RepaymentReversed e => Back + TextOf(e.PaymentKey, after),
-        MoneyReturned e => TextOf(e.Direction),
-        ReturnReversed e => Back + TextOf(e.Direction),
+        RepaymentRegistered e => TextOf(e.PaymentKey, after, isGuarantors),
+        RecoveryReceived e => TextOf(e.PaymentKey, after, isGuarantors),
+        RepaymentReversed e => Back + TextOf(e.PaymentKey, after, isGuarantors),
+        MoneyReturned e => TextOf(e.Direction, isGuarantors),
+        ReturnReversed e => Back + TextOf(e.Direction, isGuarantors),
         RestWaived => "Rest that was waived",
         ChargeWaived { Number: not null } => Waived,
         WaiverUndone => Back + Waived,
@@ -121,13 +134,14 @@ public sealed class LoanPostings(
         _ => "Loan counted again",
     };
 
-    private static string TextOf(PaymentKey payment, Loan loan) =>
+    private static string TextOf(PaymentKey payment, Loan loan, bool isGuarantors) =>
         loan.Account!.IsStopped && loan.Receipts[payment].Payment.IsRecovery
-            ? "Recovery of a loan that was written off"
-            : "Repayment";
+            ? isGuarantors ? "Recovery from a guarantor" : "Recovery of a loan that was written off"
+            : isGuarantors ? "Repayment by a guarantor" : "Repayment";
 
-    private static string TextOf(PaymentDirection returned) => returned switch
+    private static string TextOf(PaymentDirection returned, bool isGuarantors) => returned switch
     {
+        _ when isGuarantors => "Refund to a guarantor",
         PaymentDirection.CashBack => "Cash-back to the borrower",
         PaymentDirection.DepositReturn => "Risk deposit returned",
         _ => "Credit returned",

@@ -30,6 +30,9 @@ public sealed record Posting
 
     public LoanKey? LoanKey { get; init; }
 
+    /// <summary>Number of the guarantee whose guarantor has paid or got the money; null for the borrower's.</summary>
+    public int? Guarantee { get; init; }
+
     /// <summary>The provider's transaction or the bank's reference.</summary>
     public string? Reference { get; init; }
 
@@ -62,6 +65,7 @@ public sealed record Posting
         {
             ProjectKey = ProjectKey,
             LoanKey = LoanKey,
+            Guarantee = Guarantee,
             Reference = Reference,
         };
 
@@ -71,6 +75,7 @@ public sealed record Posting
         {
             ProjectKey = ProjectKey,
             LoanKey = LoanKey,
+            Guarantee = Guarantee,
             Reference = Reference,
         };
 }

@@ -77,6 +77,12 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
 
     public IReadOnlyList<StoredEvent> EventsOf(EntityId entity) => journal.ReadOf([entity], offset);
 
+    /// <summary>For each payment, the number of its guarantee; null for the borrower's money.</summary>
+    public Dictionary<PaymentKey, int?> GuaranteesOf(IEnumerable<PaymentKey> payments) => journal
+        .ReadOf(payments.Select(key => PaymentGateway.IdOf(Tenant, key)), long.MaxValue)
+        .Select(stored => stored.Event).OfType<PaymentEvents.PaymentAdded>()
+        .ToDictionary(added => added.PaymentKey, added => added.Facts.Guarantee);
+
     /// <summary>How each payment of a loan travelled, and its reference.</summary>
     public Func<PaymentKey, (PaymentRail?, string?)> WaysOf(LoanKey loan)
     {

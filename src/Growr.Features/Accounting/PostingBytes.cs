@@ -23,6 +23,8 @@ internal static class PostingBytes
         writer.Write(posting.ProjectKey?.Value ?? "");
         writer.Write(posting.LoanKey?.Value ?? "");
         writer.Write(posting.Reference ?? "");
+        if (posting.Guarantee is { } guarantee)
+            writer.Write(guarantee);
         return bytes.ToArray();
     }
 
@@ -38,6 +40,7 @@ internal static class PostingBytes
             ProjectKey = Text() is not "" and var project ? new ProjectKey(project) : null,
             LoanKey = Text() is not "" and var loan ? new LoanKey(loan) : null,
             Reference = Text() is not "" and var reference ? reference : null,
+            Guarantee = reader.BaseStream.Position < bytes.Length ? reader.ReadInt32() : null,
         };
 
         string Text() => reader.ReadString();

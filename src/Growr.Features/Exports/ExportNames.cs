@@ -1,17 +1,21 @@
+using Growr.Features.Loans;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Exports;
 
 /// <summary>The loans and people of the part of an export that is being written.</summary>
-internal sealed class ExportNames(GrowrNode node, ListReader lists, People people, bool showsPeople)
+internal sealed class ExportNames(
+    GrowrNode node, ListReader lists, People people, Guarantors guarantors, bool showsPeople)
 {
+    private readonly Dictionary<(LoanKey Loan, int Guarantee), string?> _guarantors = [];
     private Dictionary<LoanKey, LoanEntry> _loans = [];
     private IReadOnlyDictionary<string, PersonEntry> _borrowers = new Dictionary<string, PersonEntry>();
     private IReadOnlyDictionary<ActorId, PersonEntry> _people = new Dictionary<ActorId, PersonEntry>();
 
     /// <summary>Passes rows on, and knows the loan and the people of each until the next one is asked for.</summary>
     public async IAsyncEnumerable<T> AlongAsync<T>(
-        IAsyncEnumerable<T> rows, Func<T, LoanKey?> loanOf, Func<T, ActorId?[]>? peopleOf = null)
+        IAsyncEnumerable<T> rows, Func<T, LoanKey?> loanOf, Func<T, ActorId?[]>? peopleOf = null,
+        Func<T, int?>? guaranteeOf = null)
     {
         await foreach (var part in rows.Chunk(PartMax))
         {
@@ -21,8 +25,13 @@ internal sealed class ExportNames(GrowrNode node, ListReader lists, People peopl
                 _loans = (await node.ListsAsync(lists.Tenant)).LoansOf(keys);
             if (showsPeople)
                 await ReadPeopleAsync(part.SelectMany(row => peopleOf?.Invoke(row) ?? []));
+            _guarantors.Clear();
             foreach (var row in part)
+            {
+                if (showsPeople && guaranteeOf?.Invoke(row) is { } number)
+                    await ReadGuarantorAsync(loanOf(row)!.Value, number);
                 yield return row;
+            }
         }
     }
 
@@ -30,6 +39,10 @@ internal sealed class ExportNames(GrowrNode node, ListReader lists, People peopl
 
     public PersonEntry? BorrowerOf(LoanKey key) =>
         _loans.TryGetValue(key, out var loan) ? _borrowers.GetValueOrDefault(loan.UserDid) : null;
+
+    /// <summary>Null for the borrower's money, and after an erasure.</summary>
+    public string? GuarantorOf(LoanKey? loan, int? guarantee) =>
+        (loan, guarantee) is ({ } key, { } number) ? _guarantors.GetValueOrDefault((key, number)) : null;
 
     /// <summary>
     /// Borrowers who confirm payments themselves are there by their names in projects, and the node by its own.
@@ -46,6 +59,14 @@ internal sealed class ExportNames(GrowrNode node, ListReader lists, People peopl
         _borrowers = await people.BorrowersAsync(lists.Tenant, _loans.Values.Select(loan => loan.UserDid));
         _people = await people.FindAsync(
             lists.Tenant, actors.Concat(_borrowers.Values.Select(borrower => borrower.AgentId)).OfType<ActorId>());
+    }
+
+    private async Task ReadGuarantorAsync(LoanKey loan, int number)
+    {
+        if (_guarantors.ContainsKey((loan, number)))
+            return;
+        var guarantee = (await guarantors.OfAsync(lists.Tenant, loan))!.Guarantees.First(one => one.Number == number);
+        _guarantors[(loan, number)] = (await guarantors.FindAsync(lists.Tenant, guarantee))?.Name;
     }
 
     private const int PartMax = 250;

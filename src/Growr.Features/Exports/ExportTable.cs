@@ -17,6 +17,9 @@ internal sealed record ExportTable(
     /// <summary>Begins the file's name, and the sheet's.</summary>
     public const string SandboxMark = "TEST";
 
+    public ExportTable WithoutLast(int columns) =>
+        new(Name, Head[..^columns], Rows.Select(row => (IReadOnlyList<object?>)[.. row.SkipLast(columns)]));
+
     /// <summary>The same from a sandbox: each row says so in a last column, as rows are copied into other
     /// sheets.</summary>
     public ExportTable Marked() =>

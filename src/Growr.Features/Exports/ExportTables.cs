@@ -6,6 +6,7 @@ using Growr.Actors.Books;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
+using Growr.Features.Loans;
 using Growr.Features.Registers;
 using Growr.Features.Reports;
 
@@ -20,6 +21,8 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
     public static readonly ImmutableArray<string> Names =
         ["loans", "payments", "funding", "journal", "balances", "risk", "charges"];
 
+    private static readonly ImmutableArray<string> GuarantorColumns = ["Guarantee", "Guarantor"];
+
     private readonly TimeZoneInfo _zone = TimeZoneInfo.FindSystemTimeZoneById(organization.TimeZone);
     private readonly Dictionary<ProjectKey, string> _projects = node.BooksOf(organization.Id).Read("projects")
         .Rows(BookKeys.AllProjects)
@@ -30,16 +33,18 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
         Call call, string name, DateOnly from, DateOnly until, CancellationToken stop, LedgerView view = default)
     {
         var lists = await (await call.Node.ListsAsync(call.Tenant)).AgedAsync();
-        var names = new ExportNames(call.Node, lists, call.Get<People>(), call.Caller.KnowsPeople);
+        var names = new ExportNames(
+            call.Node, lists, call.Get<People>(), call.Get<Guarantors>(), call.Caller.KnowsPeople);
         var tables = new ExportTables(call.Node, call.Organization, names);
         var ledger = call.Get<Ledger>();
         return name switch
         {
             "loans" => tables.Loans(await RowsAsync()),
-            "payments" => tables.Payments(await RowsAsync()),
+            "payments" => await AsClosedAsync(tables.Payments(await RowsAsync())),
             "funding" => tables.Funding(await RowsAsync()),
             "risk" => tables.Risk(await RowsAsync()),
-            "journal" => tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop, view)),
+            "journal" =>
+                await AsClosedAsync(tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop, view))),
             "charges" => tables.Charges(ledger.ReadAsync(call.Organization, from, until, stop)),
             _ => Balances(await BalancesAsync()),
         };
@@ -49,6 +54,12 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
             view == default && until.Year >= 2000 && from <= until && from <= await call.TodayAsync()
                 ? (await call.Get<PeriodCounts>().FinishAsync(call.Organization, from, until).WaitAsync(stop)).Accounts
                 : (await OpenAsync()).Balances(from, until, stop);
+
+        // Months that were closed before release 2.0.0 keep their files.
+        async Task<ExportTable> AsClosedAsync(ExportTable table) => (await call.Get<Months>().PeriodsAsync(call.Tenant))
+            .Any(closing => closing.HasEarlierJournal && until <= closing.Until)
+            ? table.WithoutLast(GuarantorColumns.Length)
+            : table;
 
         async Task<PastRows> RowsAsync() => new((await OpenAsync()).Loans, from, until, stop);
 
@@ -132,10 +143,11 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Project",
                 "Made by",
                 "Confirmed by",
+                .. GuarantorColumns,
             ],
             from row in names.AlongAsync(
                 rows.Payments().ToAsyncEnumerable(),
-                row => row.Entry.LoanKey, row => [row.Entry.By, row.Entry.ConfirmedBy])
+                row => row.Entry.LoanKey, row => [row.Entry.By, row.Entry.ConfirmedBy], row => row.Guarantee)
             let entry = row.Entry
             let borrower = names.BorrowerOf(entry.LoanKey)
             let split = row.Split
@@ -162,6 +174,8 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     ProjectOf(entry.ProjectKey),
                     names.NameOf(entry.By),
                     names.NameOf(entry.ConfirmedBy),
+                    row.Guarantee,
+                    names.GuarantorOf(entry.LoanKey, row.Guarantee),
                 ]
         );
 
@@ -221,8 +235,10 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Loan",
                 "Reference",
                 "Document",
+                .. GuarantorColumns,
             ],
-            from one in names.AlongAsync(postings, posting => posting.LoanKey)
+            from one in names
+                .AlongAsync(postings, posting => posting.LoanKey, guaranteeOf: posting => posting.Guarantee)
                 .Select((Posting posting, int place) => (Posting: posting, Number: place + 1))
             let posting = one.Posting
             from line in posting.Lines
@@ -241,6 +257,8 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     posting.LoanKey?.Value,
                     posting.Reference,
                     posting.Document,
+                    posting.Guarantee,
+                    names.GuarantorOf(posting.LoanKey, posting.Guarantee),
                 ]
         );
 

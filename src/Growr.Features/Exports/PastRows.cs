@@ -60,9 +60,10 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
     {
         var rows = loans.PaymentPrefixes(from, until).SelectMany(prefix => loans.Payments(prefix))
             .Select(row => ExportedPayment.Of(row.Value));
-        return IsAsOfToday
+        var listed = IsAsOfToday
             ? rows.Where(row => IsIn(row.Entry.On)).Chunk(PastLoans.LoansPerRead).SelectMany(WithoutMistakes)
             : rows.Where(row => row.Entry.On <= until).Chunk(PastLoans.LoansPerRead).SelectMany(AsTheyStood);
+        return listed.Chunk(PastLoans.LoansPerRead).SelectMany(WithGuarantees);
     }
 
     /// <summary>By value date; what was entered for a closed month, in the first month that was open.</summary>
@@ -87,6 +88,13 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
     /// <summary>A new status follows from another change, or is what a mistake has left behind.</summary>
     private bool IsChange(BookedEvent booked) => IsIn(booked.On) && (booked.On < loans.Calendar.PresentJournalFrom
         || booked.Event is not (LoanRepaid or LoanReopened or LoanDefaulted or LoanCured or WriteOffUndone));
+
+    // The book of payments does not say whose money it was.
+    private IEnumerable<ExportedPayment> WithGuarantees(ExportedPayment[] rows)
+    {
+        var guarantees = loans.GuaranteesOf(rows.Select(row => row.Entry.Key));
+        return rows.Select(row => row with { Guarantee = guarantees.GetValueOrDefault(row.Entry.Key) });
+    }
 
     private IEnumerable<ExportedPayment> WithoutMistakes(ExportedPayment[] rows)
     {
@@ -143,6 +151,9 @@ internal sealed record ExportedLoan(
 
 internal sealed record ExportedPayment(JsonObject Value, PaymentEntry Entry, string Status, PaymentSplit? Split)
 {
+    /// <summary>Number of the guarantee whose guarantor has paid or got the money; null for the borrower's.</summary>
+    public int? Guarantee { get; init; }
+
     public bool IsReversed => Entry.Status == PaymentStatus.Reversed;
 
     /// <summary>As it stands today.</summary>

@@ -7,7 +7,7 @@ namespace Growr.Host.Tests.Upgrades;
 
 /// <summary>
 /// Makes the files that releases before 2.0.0 gave without <c>chart=full</c> from today's exports. They had only the
-/// accounts of 1.2.0, no retained earnings, and no columns for waivers.
+/// accounts of 1.2.0, no retained earnings, and no columns for waivers or guarantors.
 /// </summary>
 internal static class BasicChart
 {
@@ -45,7 +45,7 @@ internal static class BasicChart
         var query = HttpUtility.ParseQueryString(address.Query);
         var shown = (address.Segments[^1], query["chart"]) switch
         {
-            ("loans.csv", null) => WithoutWaivers(rows),
+            ("loans.csv", null) => WithoutLastTwo(rows),
             ("journal.csv", null) => Journal(rows).Prepend(rows[0]),
             ("balances.csv", null) => await BalancesAsync(admin, rows[0], address.Query, query["from"]),
             _ => rows,
@@ -56,11 +56,12 @@ internal static class BasicChart
     private static async Task<string[]> RowsAsync(ApiClient admin, string path)
     {
         using var file = await admin.SendAsync(null, method: HttpMethod.Get, to: new Uri(admin.Endpoint, path));
-        return (await file.EnsureSuccessStatusCode().Content.ReadAsStringAsync()).Split("\r\n")[..^1];
+        var rows = (await file.EnsureSuccessStatusCode().Content.ReadAsStringAsync()).Split("\r\n")[..^1];
+        return rows[0].Contains(",Guarantor", StringComparison.Ordinal) ? [.. WithoutLastTwo(rows)] : rows;
     }
 
     // Names can contain commas, so the two columns are counted from the end.
-    private static IEnumerable<string> WithoutWaivers(string[] rows)
+    private static IEnumerable<string> WithoutLastTwo(string[] rows)
     {
         var fromEnd = IsOfSandbox(rows[0]) ? 3 : 2;
         return rows.Select(row => row.Split(','))

@@ -46,7 +46,7 @@ public sealed class CorrectedExportTests(LedgerHouse house)
         var report = await Lender.AskAsync(new GetPeriodReport(began.AddDays(1 - began.Day), house.MonthEnd));
         var bank = report.Currencies[0].Accounts.Single(account => account.Account == LedgerAccount.Bank.Number);
         Assert.Equal(Kes("100000000"), bank.Debit);
-        Assert.Empty(await house.ExportAsync("journal", house.MonthEnd.AddDays(1), house.MonthEnd.AddDays(1), default));
+        Assert.DoesNotContain(await Lender.JournalAsync(), posting => posting.Reference is "QK1" or "C1" or "INT1");
     }
 
     [Fact]
