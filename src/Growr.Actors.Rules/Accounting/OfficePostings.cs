@@ -7,12 +7,11 @@ namespace Growr.Actors.Accounting;
 /// <summary>The postings of money that belongs to no project yet.</summary>
 public static class OfficePostings
 {
-    /// <summary>An entry of the cash book that counts. A reversal takes it out of its day.</summary>
+    /// <summary>An entry of the cash book and, on the same day, its reversal.</summary>
     public static IEnumerable<Posting> Of(CashEntry entry)
     {
         // Agents and the office share the account of cash, and a repayment is posted by its loan.
-        if (entry is not { Status: CashEntryStatus.Posted }
-            or { Facts.Kind: CashEntryKind.Handover or CashEntryKind.HeldRepayment })
+        if (entry.Facts.Kind is CashEntryKind.Handover or CashEntryKind.HeldRepayment)
             return [];
         var (text, against) = entry.Facts.Kind switch
         {
@@ -38,7 +37,13 @@ public static class OfficePostings
         // It takes the place of a transfer's rest, so under one document a closed month needs no correction.
         var document =
             entry.Facts.IsOfTransfer ? ProofIds.KeyOf(entry.Facts.Account, entry.Facts.Reference) : entry.Key;
-        return [Posting.Of(entry.Facts.On, text, document, lines) with { Reference = entry.Facts.Reference }];
+        var posting = Posting.Of(entry.Facts.On, text, document, lines) with { Reference = entry.Facts.Reference };
+        return entry.Status switch
+        {
+            CashEntryStatus.Posted => [posting],
+            CashEntryStatus.Reversed => [posting, posting.Reversed(posting.On, $"Taken back: {text}")],
+            _ => [],
+        };
     }
 
     /// <summary>The money of an incoming transfer that is not divided yet, and that which has bounced undivided.

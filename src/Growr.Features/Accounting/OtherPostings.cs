@@ -80,10 +80,11 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
     /// <summary>The rows of capital as they are now.</summary>
     public List<JsonObject> Capital => field ??= [.. Rows(BookKeys.AllFunding).Select(row => row.Value)];
 
-    /// <summary>All of them as their sources have them now.</summary>
+    /// <summary>All of them as their sources have them now, without corrected mistakes.</summary>
     public IEnumerable<PlacedPosting> Present() =>
     [
         .. from entry in Cash
+           where entry.Status != CashEntryStatus.Reversed
            from posting in OfficePostings.Of(entry)
            select entry.Facts.Kind == CashEntryKind.Withdrawal ? new(posting, Drawn) : PlacedPosting.Of(posting),
         .. Rows(BookKeys.AllDepositsUsed).Select(LedgerRows.DepositsUsedOf)
