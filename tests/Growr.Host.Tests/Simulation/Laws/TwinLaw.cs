@@ -71,17 +71,18 @@ internal static class TwinLaw
         foreach (var investor in play.Investors)
             yield return ($"{investor.Name}'s claim", await investor.ClaimAsync(office));
         foreach (var investor in play.Investors.Where(one => one != play.Fund?.Investor))
-            yield return ($"{investor.Name}'s year", await YearAsync(office, investor, play.Today.Year));
+            yield return ($"{investor.Name}'s year", await YearAsync(office, investor, play.Today));
     }
 
     // An entry that the lender has taken back stays in her own ledger until she agrees that the money never moved.
-    private static async Task<object> YearAsync(Office office, Investor investor, int year)
+    private static async Task<object> YearAsync(Office office, Investor investor, DateOnly today)
     {
         var (contract, caller) = investor.Contract[office];
         foreach (var edge in (await office.AskAsync(new ListLedgers(), caller)).Edges)
             foreach (var item in edge.Node.Ledger.Items.Where(one => one.State == ItemState.Changed))
-                await office.EnterAsync(new(new DisputeEntry(contract, item.FundingKey!.Value, "Never paid"), caller));
-        return await office.AskAsync(new ListLedgerYears(year), caller);
+                await office.EnterAsync(
+                    new(new ConfirmRefundReceived(contract, 0m.Kes(), today, item.FundingKey), caller));
+        return await office.AskAsync(new ListLedgerYears(today.Year), caller);
     }
 
     // An entry and its reversal may both stand in the journal, so the lines of one day and account are added up.
