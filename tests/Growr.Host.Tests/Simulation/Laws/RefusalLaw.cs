@@ -93,7 +93,7 @@ internal static class RefusalLaw
                         async () => answer = await office.Host.Gate.RunAsync(reader, query, arguments, null, default));
                     foreach (var (path, value) in Leaves.Of(name, answer))
                         read[path] = $"{value}";
-                    } catch (Exception e) { FailedCheckException.ThrowIfAny("a refusal", [$"EXC {query.Name} {reader.Role} {e.GetType().Name} {e.Message}"]); } if (Environment.GetEnvironmentVariable("SOFT") is not null) lock (Passed) File.AppendAllText("/tmp/queries", $"{sw.Elapsed.TotalMilliseconds} {query.Name} {answer is null}\n"); // SOFT
+                    } catch (Exception e) { FailedCheckException.ThrowIfAny("a refusal", [$"EXC {query.Name} {reader.Role} {e.GetType().Name} {e.Message}"]); } // SOFT
                 }
         var books = office.Host.Gate.Node.BooksOf(office.Tenant);
         await books.CaughtUpAsync();
