@@ -1,3 +1,4 @@
+using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using static Growr.Actors.Payments.PaymentCommands;
@@ -5,14 +6,20 @@ using static Growr.Actors.Payments.PaymentCommands;
 namespace Growr.Actors.Payments;
 
 /// <summary>The door to payments for the API: one Ask with a deadline each. Codes are made and hashed here and go no further in.</summary>
-public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, TimeSpan deadline)
+public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, PaymentTrial trial, TimeSpan deadline)
 {
     private readonly EntityGateway _gateway = new(router, deadline);
     private readonly OneTimeCodes _codes = new(keys, "payment-code");
 
     public static EntityId IdOf(TenantId tenant, PaymentKey key) => EntityId.Of(tenant, EntityKinds.Payments, key.Value);
 
-    public Task<CommandReply> Send(IPaymentCommand command) => _gateway.Send(command);
+    /// <summary>A payment is added or confirmed only after its trial, so that a refusal changes nothing.</summary>
+    public async Task<CommandReply> Send(IPaymentCommand command) =>
+        command is AddRepayment or RequestPaymentCode or AddDisbursement or AddReturn or AddMove
+            or ConfirmByCode or ConfirmByProof
+        && await TryAsync(command) is { } refusal
+            ? new Replies.Refused(command.CommandId, refusal)
+            : await _gateway.Send(command);
 
     /// <summary>A cash payout, waiting for its code.</summary>
     public Task<CodeSent> AddCashDisbursement(EntityId payment, CommandId command, ActorId by, LoanKey loan, ProjectKey project, Money amount,
@@ -71,6 +78,12 @@ public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, TimeS
     /// <summary>Null when there is no such payment.</summary>
     public Task<PaymentView?> Find(TenantId tenant, PaymentKey key) =>
         _gateway.Query<PaymentView>(new PaymentQueries.GetPayment(IdOf(tenant, key)));
+
+    private async Task<Refusal?> TryAsync(IPaymentCommand command)
+    {
+        try { return await trial.RefusalAsync(command); }
+        catch (AskTimeoutException) { return EntityGateway.TooLate; }
+    }
 
     private Task<CodeSent> SendCode(EntityId payment, CommandId command, Func<string, IPaymentCommand> build) =>
         _codes.Send(payment, command, hash => Send(build(hash)));

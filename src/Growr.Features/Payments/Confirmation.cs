@@ -47,9 +47,10 @@ internal sealed record Confirmation(
                     TransferTotal, ValueDate ?? today)
                 : null,
         };
-        (await call.Get<HandEntries>().EnterAsync(call, entry, () => Code is null
-            ? ByProofAsync(call, today, isAlone, isCashReceipt)
-            : ByCodeAsync(call, payment.Facts, loan, today, isAlone))).OrThrow();
+        // A refusal is thrown inside, so that a reference which was shared for this entry is given back.
+        await call.Get<HandEntries>().EnterAsync(call, entry, async () => Code is null
+            ? (await ByProofAsync(call, today, isAlone, isCashReceipt)).OrThrow()
+            : (await ByCodeAsync(call, payment.Facts, loan, today, isAlone)).OrThrow());
         call.Get<PendingCodes>().Forget(Key.Value);
         if (payee is { SetUpBy.IsEmpty: false })
             await call.Get<AdminAccounts>().ConfirmBorrowerAsync(payee);

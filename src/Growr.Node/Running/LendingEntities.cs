@@ -32,5 +32,7 @@ internal sealed class LendingEntities : IFeature
         .Entity<Payment, IPaymentCommand, IPaymentEvent>(EntityKinds.Payments).Messages(PaymentWire.Types)
         .Entity<Proof, IProofCommand, IProofEvent>(EntityKinds.Proofs).Messages(ProofWire.Types)
         .Entity<CashFloat, ICashFloatCommand, ICashFloatEvent>(EntityKinds.Floats).Messages(CashFloatWire.Types)
-        .Made(on => new PaymentGateway(on.Router, new TenantKeys(on), GrowrNode.Deadline));
+        .Made(on => new PaymentTrial(
+            on.Router, AwakeEntities.In(on.Actors), on.ProofHolders, on.Get<TimeProvider>(), GrowrNode.Deadline))
+        .Made(on => new PaymentGateway(on.Router, new TenantKeys(on), on.Get<PaymentTrial>(), GrowrNode.Deadline));
 }

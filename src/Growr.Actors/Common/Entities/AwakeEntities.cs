@@ -87,6 +87,9 @@ public sealed class AwakeEntities : IExtension
         catch (CheckpointException) { return null; }     // the entity knows a newer checkpoint, or mends this one
     }
 
+    /// <returns>Null if the entity is not in this process, or is storing events.</returns>
+    internal IEntityState? StateOf(EntityId id) => _windows.GetValueOrDefault(id)?.Shown;
+
     /// <summary>Keeps an event that is durable, until another one takes its place.</summary>
     internal void Remember(Stored stored)
     {

@@ -5,6 +5,9 @@ namespace Growr.Actors.Common;
 /// <summary>The one Ask with a deadline in front of an entity. A room's gateway adds its typed commands.</summary>
 public sealed class EntityGateway(IEntityRouter router, TimeSpan deadline)
 {
+    internal static readonly Refusal TooLate =
+        new(Codes.Timeout, "There was no answer in time. Send the same request again.") { Retryable = true };
+
     /// <summary>Carries a command out. TIMEOUT is retryable: the same command id finds out what happened.</summary>
     public async Task<CommandReply> Send(IEntityCommand command)
     {
@@ -22,9 +25,7 @@ public sealed class EntityGateway(IEntityRouter router, TimeSpan deadline)
         }
         catch (AskTimeoutException)
         {
-            return new Replies.Refused(command.CommandId,
-                new Refusal(Codes.Timeout, "There was no answer in time. Send the same request "
-                    + "again.") { Retryable = true });
+            return new Replies.Refused(command.CommandId, TooLate);
         }
     }
 

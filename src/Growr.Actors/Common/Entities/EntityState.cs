@@ -1,3 +1,4 @@
+using Akka.Event;
 using Growr.Actors.Common.Checkpoints;
 
 namespace Growr.Actors.Common;
@@ -46,9 +47,43 @@ internal sealed class EntityState<TState, TCommand, TEvent>(TState state, Comman
         { Refusal: { } refusal } => new Replies.Refused(command.CommandId, refusal),
         var known => state.Reply(command, new Replies.Done(command.CommandId, known?.Version ?? version)),
     };
+
+    public Refusal? RefusalOf(IEntityCommand command, DateTimeOffset now)
+    {
+        try { return Try((TCommand)command, now, out _); }
+        catch (CheckpointException) { return null; }     // the entity knows a newer checkpoint, or mends this one
+    }
+
+    /// <summary>Decides a command, and stores nothing. <paramref name="after"/> is null without events.</summary>
+    /// <returns>Its refusal, unless time can heal that.</returns>
+    public Refusal? Try(TCommand command, DateTimeOffset now, out EntityState<TState, TCommand, TEvent>? after)
+    {
+        var meta = new EventMeta(command.EntityId.Tenant, command.CommandId, CommandDigest: "", command.By, now);
+        var decision = Unlogged(command.EntityId)
+            .Decide(this, command, rules => rules.Decide(command, meta), out var applied);
+        after = applied.LastOrDefault()?.After;
+        return decision is Decision<TEvent>.Refused { Refusal: { Retryable: false } refusal } ? refusal : null;
+    }
+
+    /// <summary>The same for the answer to the open step.</summary>
+    /// <returns>The refusal that the command behind the step would get.</returns>
+    public Refusal? TrySettle(
+        EntityId id, object reply, DateTimeOffset now, out EntityState<TState, TCommand, TEvent>? after)
+    {
+        var meta = EventMeta.OfStep(id, version, now);
+        Unlogged(id).Decide(this, reply, rules => rules.Settle(reply, meta), out var applied);
+        after = applied.LastOrDefault()?.After;
+        return applied.LastOrDefault()?.Event.Verdict?.Refusal;
+    }
+
+    // A fault of the rules is logged when the entity itself meets it.
+    private static Decider<TState, TCommand, TEvent> Unlogged(EntityId id) => new(id, NoLogger.Instance);
 }
 
 internal interface IEntityState
 {
     IWire Answer(IEntityQuery query, DateTimeOffset now);
+
+    /// <summary>How the rules would refuse a new command for good; null if they would not.</summary>
+    Refusal? RefusalOf(IEntityCommand command, DateTimeOffset now);
 }

@@ -115,7 +115,7 @@ public sealed class RefusedCapitalTests : IAsyncLifetime
         var ofNobody = new PaymentCommands.AddRepayment(
             PaymentGateway.IdOf(Lender.Tenant, new PaymentKey("first")), new("first"), ActorId.System, loan,
             _project.Key, PaymentRail.Bank, Kes("700"), _project.Scene.Today, "FT-10");
-        Assert.IsType<Replies.Refused>(await _node.Node.Payments.Send(ofNobody with { Guarantee = 1 }));
+        Assert.IsType<Replies.Refused>(await _node.Node.Entities.Send(ofNobody with { Guarantee = 1 }));
 
         await Lender.DoAsync(new AddRepayment(loan, Kes("700"), PaymentRail.Bank, "FT-10"));
 

@@ -55,7 +55,7 @@ public sealed class ReusedReferenceTests(LedgerHouse house)
         await lender.DoAsync(
             new AddRepayment(loan, late.Amount, late.Rail, late.Proof, house.Today) { ReusesReference = true });
 
-        var reply = await node.Payments.Send(late);
+        var reply = await node.Entities.Send(late);
 
         Assert.Equal(Codes.Duplicate, Assert.IsType<Replies.Refused>(reply).Refusal.Code);
         Assert.Equal(Kes("700"), (await lender.LoanAsync(loan)).RepaidAmount);
