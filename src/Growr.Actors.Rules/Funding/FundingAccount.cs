@@ -43,17 +43,22 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
 
     public static FundingAccount Empty(EntityId id) => new(id);
 
-    /// <summary>Deposits that cover losses become cash together with a refund, and only if that is granted.</summary>
+    /// <summary>Deposits that cover losses become cash with a refund or the closing, if that is granted.</summary>
     public Decision<IFundingEvent> Decide(IFundingCommand command, EventMeta meta)
     {
-        if (Capital is null || LoansOfRefund(command) is not { } loans || loans.DepositsUsed == Balance.DepositsUsed)
+        if (Capital is null || DepositsOf(command) is not var (amount, on) || amount == Balance.DepositsUsed)
             return Judge(command, meta);
-        var used = new DepositsUsed(meta, Key, Balance.DepositsUsed, loans.DepositsUsed, loans.On);
+        var used = new DepositsUsed(meta, Key, Balance.DepositsUsed, amount, on);
         var decision = Apply(used).Judge(command, meta);
         return decision is Decision<IFundingEvent>.Accepted granted
             ? Accept<IFundingEvent>([used, .. granted.Events])
             : decision;
     }
+
+    private static (Money Used, DateOnly On)? DepositsOf(IFundingCommand command) =>
+        command is CloseAccount { DepositsUsed: { } used, On: { } on } ? (used, on)
+        : LoansOfRefund(command) is { } loans ? (loans.DepositsUsed, loans.On)
+        : null;
 
     private static LoanSums? LoansOfRefund(IFundingCommand command) => command switch
     {

@@ -314,6 +314,9 @@ public static class FundingCommands
     {
         /// <summary>The business date, up to which yield is owed; the day in UTC when null.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
+
+        /// <summary>The risk deposits that cover losses on that day; null leaves them as they are.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? DepositsUsed { get; init; }
     }
 }
 

@@ -70,7 +70,11 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
     public ProcessStep? PendingStep => Sources.PendingStep(this) ?? (Closing is null
         ? null
         : new ProcessStep("close the funding account",
-            new FundingCommands.CloseAccount(Account, new CommandId($"{Id.Key}:close:{Sources.Steps}"), ActorId.System, Closing.AcceptLoss) { On = Closing.On }));
+            new FundingCommands.CloseAccount(Account, new CommandId($"{Id.Key}:close:{Sources.Steps}"), ActorId.System, Closing.AcceptLoss)
+            {
+                On = Closing.On,
+                DepositsUsed = Closing.DepositsUsed,
+            }));
 
     public Decision<IProjectEvent> Settle(object reply, EventMeta meta) => (reply, Sources.Pending) switch
     {
@@ -190,7 +194,11 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
                 + $"open {(Loans.OpenCount == 1 ? "loan" : "loans")}. It can be closed when all are repaid, cancelled "
                 + "or written off.");
         return Sources.HaveAccount
-            ? Accept<IProjectEvent>(new ClosingBegun(meta, Key, close.Reason, close.AcceptLoss) { On = close.On })
+            ? Accept<IProjectEvent>(new ClosingBegun(meta, Key, close.Reason, close.AcceptLoss)
+            {
+                On = close.On,
+                DepositsUsed = close.DepositsUsed,
+            })
             : Accept<IProjectEvent>(new ProjectClosed(meta, Key, close.Reason));
     }
 

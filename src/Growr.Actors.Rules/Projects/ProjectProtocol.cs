@@ -93,7 +93,10 @@ public static class ProjectCommands
         /// <summary>The business date, up to which investors are owed their yield; the day in UTC when null.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { On = null };
+        /// <inheritdoc cref="ProjectEvents.ClosingBegun.DepositsUsed"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? DepositsUsed { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { On = null, DepositsUsed = null };
     }
 
     /// <summary>The business date <paramref name="On"/> is over.</summary>
@@ -173,6 +176,9 @@ public static class ProjectEvents
     {
         /// <summary>The business date; null in events of before.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
+
+        /// <summary>The risk deposits that cover losses, if the funding account has another amount.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? DepositsUsed { get; init; }
     }
 
     public sealed record ClosingFailed(EventMeta Meta, ProjectKey ProjectKey, CommandId Began, Refusal Refusal) : IProjectEvent

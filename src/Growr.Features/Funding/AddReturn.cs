@@ -34,7 +34,10 @@ internal sealed record AddReturn(
     {
         var (loan, today, key) = (await call.LoanAsync(LoanKey), await call.TodayAsync(), call.NewPayment());
         var entry = new HandEntry.Outgoing(call.IdOf(key), loan, Direction);
-        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, key, loan, today));
+        var payment = await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, key, loan, today));
+        if (Direction == PaymentDirection.DepositReturn)
+            await call.UseDepositsAsync(loan.ProjectKey);
+        return payment;
     }
 
     private async Task<PaymentView> SendAsync(Call call, PaymentKey key, LoanView loan, DateOnly today)

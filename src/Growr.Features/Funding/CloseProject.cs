@@ -17,11 +17,14 @@ internal sealed record CloseProject(ProjectKey Key, string Reason, bool AcceptLo
     protected override async Task<ProjectShown> RunAsync(Call call)
     {
         var today = await call.Node.Dates.OfAsync(call.Tenant);
-        if (await call.Node.Funding.Find(call.Tenant, Key) is { } account)
-            await call.UseDepositsAsync(account);
+        var loans = await call.Node.Funding.Find(call.Tenant, Key) is { } account
+            ? await call.SumsIfDepositsDifferAsync(account)
+            : null;
         return await call.ChangeAsync(Key, id =>
-            new ProjectCommands.CloseProject(id, call.Command, call.User, Input.Words(Reason),
-                AcceptLoss)
-            { On = today });
+            new ProjectCommands.CloseProject(id, call.Command, call.User, Input.Words(Reason), AcceptLoss)
+            {
+                On = today,
+                DepositsUsed = loans?.DepositsUsed,
+            });
     }
 }

@@ -6,14 +6,22 @@ namespace Growr.Features.Funding;
 /// <summary>How risk deposits cover the losses of a project, and what is left to return.</summary>
 internal static class DepositUse
 {
-    /// <summary>Gives the account the deposits that cover its losses now. A refund does this by itself.</summary>
-    public static async Task UseDepositsAsync(this Call call, FundingView account)
+    /// <summary>Null if the account has the deposits that cover its losses now.</summary>
+    public static async Task<LoanSums?> SumsIfDepositsDifferAsync(this Call call, FundingView account)
     {
         var loans = await call.Get<FundedLoans>().SumsAsync(call.Tenant, account);
+        return loans.DepositsUsed == (account.DepositsUsed ?? Money.Zero(account.Currency)) ? null : loans;
+    }
+
+    /// <summary>Gives them to the account, once the return of a deposit is granted.</summary>
+    public static async Task UseDepositsAsync(this Call call, ProjectKey project)
+    {
+        var account = (await call.Node.Funding.Find(call.Tenant, project))!;
+        if (RepeatedCommand.IsRunning || await call.SumsIfDepositsDifferAsync(account) is not { } loans)
+            return;
         var id = new CommandId($"deposits:{account.Version}:{loans.DepositsUsed.MinorUnits}:{loans.On.DayNumber}");
-        if (loans.DepositsUsed != (account.DepositsUsed ?? Money.Zero(account.Currency)))
-            (await call.Node.Funding.Send(new FundingCommands.UseDeposits(
-                call.FundsOf(account.ProjectKey), id, ActorId.System, loans.DepositsUsed, loans.On))).OrThrow();
+        (await call.Node.Funding.Send(new FundingCommands.UseDeposits(
+            call.FundsOf(project), id, ActorId.System, loans.DepositsUsed, loans.On))).OrThrow();
     }
 
     /// <exception cref="RefusedError">The project has not ended, or its losses have left less.</exception>
@@ -24,6 +32,5 @@ internal static class DepositUse
         var loans = await call.Get<FundedLoans>().SharingWithAsync(loan);
         if (RiskDeposits.ReturnFault(loans, loan.Key, amount, account.IsClosed) is { } fault)
             throw new RefusedError(fault);
-        await call.UseDepositsAsync(account);
     }
 }

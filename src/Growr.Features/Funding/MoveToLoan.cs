@@ -34,6 +34,8 @@ internal sealed record MoveToLoan(
         var facts = (await call.Node.Payments.Find(call.Tenant, key))?.Facts ?? await FactsAsync(call, loan);
         (await call.Node.Payments.Send(new PaymentCommands.AddMove(call.IdOf(key), call.Command, call.User, facts)))
             .OrThrow();
+        if (facts.Move is { IsDeposit: true, ProjectKey: { } project })
+            await call.UseDepositsAsync(project);
         await call.ShownAsync(LoanKey);
         if (facts.Move?.LoanKey is { } source)
         {
