@@ -32,13 +32,19 @@ internal sealed class HandBackProposal() : ProposalKind<LoanItem>(ApprovalRule.H
             && await call.Get<RecentRepayments>().CanBounceAsync(loan);
     }
 
+    public override async Task CheckAsync(Call call, LoanItem change)
+    {
+        var loan = await call.LoanAsync(change.Loan);
+        if (change.In(loan)?.Status == CollateralStatus.ToHandBack)
+            await call.Get<Guarantors>().RequireNoClaimsAsync(loan);
+    }
+
     public override async Task CarryOutAsync(Call call, Agreed<LoanItem> agreed)
     {
-        var loan = await call.LoanAsync(agreed.Change.Loan);
-        if (agreed.Change.In(loan)?.Status == CollateralStatus.ToHandBack)
-            await call.Get<Guarantors>().RequireNoClaimsAsync(loan);
+        // A repeat after a crash comes here unchecked, and a guarantor may have paid since.
+        await CheckAsync(call, agreed.Change);
         await call.ChangeAsync(new CollateralCommands.HandBackCollateral(
-            call.IdOf(loan.Key), call.Command, call.User, agreed.Change.Number));
+            call.IdOf(agreed.Change.Loan), call.Command, call.User, agreed.Change.Number));
     }
 
     public override LoanKey? LoanOf(LoanItem change) => change.Loan;

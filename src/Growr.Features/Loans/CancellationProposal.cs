@@ -31,12 +31,16 @@ internal sealed class CancellationProposal() : ProposalKind<LoanCancellation>(Ap
         var loan = await call.LoanAsync(change.Loan);
         if (loan.MisenteredPayout?.PaymentKey != change.Payout)
             throw new RefusedError(Codes.IllegalState, "The payout has been entered again. Reject this proposal.");
+        call.RequireAccepted(CommandOf(call, change));
     }
 
-    public override Task CarryOutAsync(Call call, Agreed<LoanCancellation> agreed) => call.ChangeAsync(
-        new LoanCommands.Cancel(call.IdOf(agreed.Change.Loan), call.Command, call.User, agreed.Change.Reason));
+    public override Task CarryOutAsync(Call call, Agreed<LoanCancellation> agreed) =>
+        call.ChangeAsync(CommandOf(call, agreed.Change));
 
     public override LoanKey? LoanOf(LoanCancellation change) => change.Loan;
+
+    private static LoanCommands.Cancel CommandOf(Call call, LoanCancellation change) =>
+        new(call.IdOf(change.Loan), call.Command, call.User, change.Reason);
 }
 
 internal sealed record LoanCancellation(

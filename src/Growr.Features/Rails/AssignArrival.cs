@@ -8,8 +8,9 @@ using Growr.Features.Rails.Watching;
 namespace Growr.Features.Rails;
 
 /// <summary>
-/// Books unmatched money as a repayment of a loan. If the loan cannot take it, it stays unmatched, and `doubt` says
-/// why. Mobile money for another loan than its `loanKey` suggests stays unmatched until approved under `proposals`.
+/// Books unmatched money as a repayment of a loan. If the loan cannot take it, it stays unmatched: mobile money is
+/// refused, and for other money `doubt` says why.
+/// Mobile money for another loan than its `loanKey` suggests stays unmatched until approved under `proposals`.
 /// Money from a chain or Lightning can also become capital; if it was dismissed, two admins must ask for the same.
 /// So must they for a repayment with money at a typed address, or from the organization's own.
 /// </summary>

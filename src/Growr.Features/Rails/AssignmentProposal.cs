@@ -1,8 +1,10 @@
+using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Wording;
 using Growr.Features.Loans;
+using Growr.Features.Payments;
 
 namespace Growr.Features.Rails;
 
@@ -32,6 +34,15 @@ internal sealed class AssignmentProposal() : ProposalKind<Assignment>(ApprovalRu
         await call.RequireNotEnteredAsync(money);
         if (money.Status is not (ArrivalStatus.Unmatched or ArrivalStatus.Dismissed))
             throw new RefusedError(Codes.IllegalState, "This money does not wait for a decision. Read the list again.");
+        var repayment = new PaymentCommands.AddRepayment(
+            call.IdOf(call.NewPayment()), call.Command, ActorId.System, change.Loan, change.Project,
+            PaymentRail.MobileMoney, money.Amount, await call.TodayAsync(), money.Proof)
+        {
+            ValueDate = change.ValueDate,
+            Guarantee = change.Guarantee,
+        };
+        if (await call.Get<PaymentTrial>().RefusalAsync(repayment) is { } refusal)
+            throw new RefusedError(refusal);
     }
 
     public override async Task CarryOutAsync(Call call, Agreed<Assignment> agreed)
