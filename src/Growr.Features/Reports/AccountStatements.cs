@@ -77,8 +77,8 @@ internal static class AccountStatements
         var last = events.FindLastIndex(row => row.Text("type") == "REVERSAL" && IsAboutIt(row));
         var reversal = last < 0 ? null : events[last]["data"]!.AsObject();
         var reversedOn = reversal?["on"] is null ? payment.On : reversal.Day("on");
-        // Earlier releases have not stored why a payment was reversed. Their mistakes end on the payment's own day.
-        var hasBounced = (reversedOn > payment.On
+        // Releases that have not stored the day of a reversal have not always stored its cause either.
+        var hasBounced = (reversal?["on"] is not null
                 || loan.Payments.Any(paid => paid.PaymentKey == payment.Key && paid.BounceFee is not null))
             && ChargeBounceFee.HasBounced(await call.Node.Payments.Find(call.Tenant, payment.Key));
         var isGuarantors = loan.Payments.Any(paid => paid.PaymentKey == payment.Key && paid.Guarantee is not null)

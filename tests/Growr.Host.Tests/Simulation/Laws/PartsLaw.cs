@@ -15,7 +15,8 @@ internal static class PartsLaw
         foreach (var borrower in play.Borrowers)
         {
             var loan = await office.LoanAsync(borrower);
-            if (loan.IsRunning())
+            // A refund of money that has bounced since is owed beside the instalments.
+            if (loan.IsRunning() && loan.Returns.IsEmpty)
                 Same($"{borrower.Name}'s instalments", loan.OutstandingAmount.Units(),
                     loan.Schedule.Select(line => line.Unpaid().Units()));
             if (loan is { Opening: null, Disbursement: not null })

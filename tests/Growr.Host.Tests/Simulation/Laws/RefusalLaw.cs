@@ -56,7 +56,9 @@ internal static class RefusalLaw
     /// </summary>
     public static async Task ProvokeAsync(Office office)
     {
-        foreach (var order in office.Done.AsEnumerable().Reverse().DistinctBy(one => one.Command.GetType()).ToList())
+        // Wrong codes of strangers would lock the other stories of the node out.
+        var signedIn = office.Done.Where(order => order.By.IsSignedIn);
+        foreach (var order in signedIn.Reverse().DistinctBy(one => one.Command.GetType()).ToList())
         {
             await office.TryAsync(order);
             await office.TryAsync(order with { Command = (UseCase)Inflated(order.Command) });

@@ -17,7 +17,7 @@ internal static class TwinLaw
     // Keys, the history, and the amount of a loan, which each of its lines of tax repeats.
     private static readonly string[] OtherColumns =
     [
-        "Loan", "Payment", "Entry", "Phone", "Investor", "Document",
+        "Loan", "Payment", "Entry", "Phone", "Investor", "Guarantor", "Document",
         "Recorded at", "Made by", "Confirmed by", "Text", "Reference", "Contract amount",
     ];
 
