@@ -1,0 +1,70 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using static Growr.Actors.Lending.GuaranteeCommands;
+using static Growr.Actors.Tests.Lending.GuaranteedLoan;
+using static Growr.Actors.Tests.Lending.LoanStories;
+
+namespace Growr.Actors.Tests.Lending;
+
+/// <summary>Which loans the office and the daily check must look at because of a guarantor.</summary>
+public sealed class GuaranteeAttentionTests
+{
+    private readonly GuaranteedLoan _loan = Running();
+
+    private bool NeedsOffice => GuaranteeViews.NeedsOffice(_loan.Loan);
+    private bool IsDoubtful => GuaranteeViews.HasDoubtfulGuarantor(_loan.Loan);
+    private NoteGuarantorLate AminaIsLate => new(Id, _loan.NextId, ActorId.System, Amina, IsLate: true);
+
+    [Fact]
+    public void The_office_is_needed_until_the_guarantors_are_told()
+    {
+        Assert.True(NeedsOffice);
+        _loan.Tell();
+        Assert.False(NeedsOffice);
+    }
+
+    [Fact]
+    public void A_claim_needs_the_office_once_her_card_has_given_it_up()
+    {
+        _loan.Tell().Pay("8000", Amina);
+        Assert.Equal((false, false), (NeedsOffice, _loan[Amina].IsGivingUp));
+        _loan.Do(_loan.EndClaim(Amina, "8000") with { IsByCard = true });
+        Assert.Equal((true, true), (NeedsOffice, _loan[Amina].IsGivingUp));
+    }
+
+    [Fact]
+    public void The_office_is_needed_while_a_refund_waits_for_her_or_is_owed_back()
+    {
+        var cheque = _loan.Pay("8000", Amina);
+        _loan.Pay("60000");
+        _loan.Tell();
+        Assert.True(NeedsOffice);
+        _loan.Do(_loan.Refund(Kesh("8000"), Amina));
+        Assert.False(NeedsOffice);
+        _loan.Bounce(cheque).Tell();
+        Assert.True(NeedsOffice);
+    }
+
+    [Fact]
+    public void A_guarantor_who_is_late_herself_is_doubtful_until_her_release()
+    {
+        Assert.False(IsDoubtful);
+        _loan.Do(AminaIsLate);
+        Assert.True(IsDoubtful);
+        _loan.Agree(_loan.Release(Amina));
+        Assert.False(IsDoubtful);
+    }
+
+    [Fact]
+    public void Noting_again_that_she_is_late_changes_nothing() =>
+        _loan.Story.Unchanged(_loan.Do(AminaIsLate).Loan, AminaIsLate);
+
+    [Fact]
+    public void A_guarantor_is_doubtful_from_her_first_demand()
+    {
+        _loan.Until(new(2026, 3, 17));
+        Assert.Equal((false, false), (IsDoubtful, _loan[Amina].WasDemanded));
+        _loan.Agree(_loan.Demand);
+        Assert.Equal((true, true), (IsDoubtful, _loan[Amina].WasDemanded));
+    }
+}

@@ -1,0 +1,46 @@
+using static Growr.Actors.Tests.Lending.GuaranteedLoan;
+using static Growr.Actors.Tests.Lending.LoanStories;
+
+namespace Growr.Actors.Tests.Lending;
+
+/// <summary>How long a demand stands, for how much, and since when.</summary>
+public sealed class StandingDemandTests
+{
+    [Fact]
+    public void A_demand_on_a_due_date_does_not_cover_the_instalment_of_that_day()
+    {
+        var loan = Running().Until(new(2026, 4, 15));
+        loan.Agree(loan.Demand).Pay("11002");
+        var amina = loan.After(1)[Amina].Figures;
+        Assert.Equal((Kesh("2750"), Kesh("0")), (amina.Overdue, amina.Due));
+    }
+
+    [Fact]
+    public void What_is_left_of_a_demand_does_not_grow_with_the_next_missed_instalment()
+    {
+        var loan = Running().Until(new(2026, 3, 17));
+        loan.Agree(loan.Demand).Pay("2000", Amina);
+        var amina = loan.Until(new(2026, 4, 16))[Amina].Figures;
+        Assert.Equal((Kesh("6251"), Kesh("3501")), (amina.Overdue, amina.Due));
+    }
+
+    [Fact]
+    public void Once_she_has_paid_a_demand_the_next_one_gives_her_thirty_new_days()
+    {
+        var loan = Running().Until(new(2026, 3, 17));
+        loan.Agree(loan.Demand).Pay("5501", Amina);
+        var amina = loan.Until(new(2026, 4, 16)).Agree(loan.Demand)[Amina].Figures;
+        Assert.Equal((Kesh("2750"), new DateOnly(2026, 5, 16)), (amina.Due, amina.PayBy));
+    }
+
+    [Theory]
+    [InlineData(15, "0")]
+    [InlineData(16, "3300")]
+    public void Aminas_money_ends_Beths_demand_only_if_it_comes_before_the_next_instalment_is_late(int day, string due)
+    {
+        var loan = Running().Until(new(2026, 2, 15));
+        loan.Pay("5501");
+        loan.Until(new(2026, 4, 20)).Agree(loan.Demand).Until(new(2026, 5, day)).Pay("11002", Amina);
+        Assert.Equal(Kesh(due), loan.After(1)[Beth].Figures.Due);
+    }
+}
