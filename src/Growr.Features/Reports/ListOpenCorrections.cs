@@ -1,13 +1,15 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounting;
 using Growr.Features.Payments;
 
 namespace Growr.Features.Reports;
 
 /// <summary>
-/// Corrections that are half done, oldest first. Each is listed until the books show its last step. Payouts are in
-/// `misenteredPayouts` instead, and the parts of a transfer that is divided again in `undividedTransfers`.
+/// Corrections that are half done, oldest first. Each is listed until the books show its last step, and a mistake
+/// at most until the month of its reversal is closed. Payouts are in `misenteredPayouts` instead, and the parts of a
+/// transfer that is divided again in `undividedTransfers`.
 /// </summary>
 [Named("openCorrections"), Needs(Act.MoveLoans), Costly]
 internal sealed record ListOpenCorrections : ListQuery<Page<OpenCorrection>>
@@ -15,8 +17,10 @@ internal sealed record ListOpenCorrections : ListQuery<Page<OpenCorrection>>
     protected override async Task<Page<OpenCorrection>> RunAsync(Call call)
     {
         var book = await CashBook.AllAsync(call.Node, call.OwnTenant);
+        var closed = (await call.Get<Months>().AllAsync(call.Tenant)).Where(month => month.ClosedAt is not null);
+        var firstOpenOn = closed.Select(one => one.Month.AddMonths(1)).DefaultIfEmpty().Max();
         var reversals = new Reversals(call, await call.Node.ListsAsync(call.Tenant), book,
-            await CapitalAccounts.OfAsync(call), await call.Node.Dates.DaysOfAsync(call.Organization));
+            await CapitalAccounts.OfAsync(call), await call.Node.Dates.DaysOfAsync(call.Organization), firstOpenOn);
         List<OpenCorrection> open = [.. await reversals.OpenAsync(), .. await OverdrawnAsync(call, book)];
         return this.PageOf(open, "correction/", one => $"{one.On:O}/{one.Key}/{one.Amount.Currency}");
     }

@@ -7,10 +7,12 @@ namespace Growr.Features.Reports;
 
 /// <summary>
 /// Finds what the reversals of an organization have left to do. Money that a provider or a wallet has reported is left
-/// out, because its reversal puts it on the list of unmatched money.
+/// out, because its reversal puts it on the list of unmatched money. A mistake may have no right entry at all, so its
+/// task ends when the month of its reversal is closed.
 /// </summary>
 internal sealed class Reversals(
-    Call call, ListReader lists, List<CashEntry> book, List<FundingView> accounts, Func<DateTimeOffset, DateOnly> dayOf)
+    Call call, ListReader lists, List<CashEntry> book, List<FundingView> accounts, Func<DateTimeOffset, DateOnly> dayOf,
+    DateOnly firstOpenOn)
 {
     private readonly List<EnteredMoney> _capital = [.. accounts.SelectMany(EntriesOf)];
 
@@ -20,7 +22,7 @@ internal sealed class Reversals(
         var byCause = call.WithLast<PaymentEvents.ReversalBegun>(reversed).ToLookup(one => one.Event.EnteredWrongly);
         var open = new List<OpenCorrection>(CapitalToEnter());
         // A part that was a mistake is in the rest of its transfer, which has a task of its own.
-        foreach (var payment in PaymentsToEnter([.. byCause[true]]))
+        foreach (var payment in PaymentsToEnter([.. byCause[true].Where(one => IsRecent(one.Event.Meta.At))]))
             if (payment.Direction != PaymentDirection.Repayment)
                 open.Add(StepOf(payment, CorrectionStep.EnterReturn));
             else if (await TransferOfAsync(payment) is null)
@@ -29,6 +31,8 @@ internal sealed class Reversals(
             .Where(payment => payment is { Direction: PaymentDirection.Repayment, Proof: not null }).ToList();
         return [.. open, .. await PartsToReverseAsync(bounced), .. HeldToReverse(bounced)];
     }
+
+    private bool IsRecent(DateTimeOffset reversedAt) => dayOf(reversedAt) >= firstOpenOn;
 
     private bool IsEnteredByHand(PaymentEntry payment) => payment.Direction != PaymentDirection.Disbursement
         && payment.Method is not (ConfirmationMethod.Sheet or ConfirmationMethod.TopUp or ConfirmationMethod.Moved)
@@ -86,7 +90,7 @@ internal sealed class Reversals(
         join reversal in account.Rows.Index() on proposal.Row.Key equals reversal.Item.Row.Key
         join wrong in account.Rows.Index() on reversal.Item.Row.Reverts equals wrong.Item.Row.Key
         let row = wrong.Item.Row
-        where Arrival.Behind(call.Tenant, row.Key) is null
+        where IsRecent(reversal.Item.RecordedAt) && Arrival.Behind(call.Tenant, row.Key) is null
         select (
             new Mistake(EntryOf(account, row, PlaceOf(wrong)), PlaceOf(reversal), dayOf(reversal.Item.RecordedAt)),
             new OpenCorrection(CorrectionStep.EnterCapital, row.Key.Value, row.Amount, row.ValueDate, row.Proof)

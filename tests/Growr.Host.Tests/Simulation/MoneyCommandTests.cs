@@ -74,7 +74,21 @@ public sealed class MoneyCommandTests
     ];
 
     /// <summary>Commands with an amount that the careless office never gets wrong.</summary>
-    private static readonly string[] NeverMistyped = [];
+    private static readonly string[] NeverMistyped =
+    [
+        // These set rules and limits, and enter no money.
+        "SetCreditCommittee", "UpdateOrganization", "AskForPledges", "ConnectRail", "AddProjectFunding",
+        "ChangeProjectTerms", "CreateProject", "SetGuaranteeLimit", "RescheduleLoan",
+        // These ask for money or promise it. The amount that then moves is the true one.
+        "AnnouncePayment", "AnnounceFunding", "CreatePayLink", "OrderRefund", "ApplyForLoan", "RequestApplicationOtp",
+        "AcceptInvitation", "AcceptRemoteInvitation", "RequestRemoteInvitation", "NameGuarantor",
+        // These repeat an amount that the node or the bank has shown.
+        "EndGuaranteeClaim", "ReleaseGuarantor", "ConfirmDisbursement", "ConfirmReturn",
+        // These are investors' own lines.
+        "NotePayment", "NoteRemotePayment", "ConfirmRefundReceived", "ConfirmRemoteRefund", "ValueRemoteInvestment",
+        // LIMIT: no story corrects a miscounted handover.
+        "ReceiveCash",
+    ];
 
     /// <summary>Commands that answer with a payment or with capital, and are no step of a loan's payout.</summary>
     private static readonly string[] WithoutConditions =
@@ -119,7 +133,8 @@ public sealed class MoneyCommandTests
     [Fact]
     public void Every_command_that_answers_with_a_payment_meets_lapsed_conditions_or_is_excused()
     {
-        Type[] answers = [typeof(PaymentView), typeof(SentMoney), typeof(IReadOnlyList<SentMoney>), typeof(FundingRowView)];
+        Type[] answers =
+            [typeof(PaymentView), typeof(SentMoney), typeof(IReadOnlyList<SentMoney>), typeof(FundingRowView)];
         var paying = Commands.Where(command => answers.Any(
             answer => command.IsAssignableTo(typeof(Command<>).MakeGenericType(answer))));
 

@@ -127,7 +127,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
         if (_told.Count > before && Fund is not null)
             await FundCheck.RunAsync(this);
         if ((isLast || _told.Count > before) && careless.Corrections.Count == 0)
-            await CheckAsync();
+            await CheckAsync(isThorough: isLast || day == FirstOpenDay.AddDays(1));
         if (isLast)
         {
             await ClosedCheck.RunAsync(this);
@@ -135,7 +135,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
             await BothAsync(office => GuaranteeCheck.BooksAsync(this, office));
             await BothAsync(office => WorldCheck.StatementAsync(this, office));
 try { // SOFT
-            await TwinLaw.EverythingAsync(this, FirstOpenDay, day);
+            await TwinLaw.ExportsAsync(this, FirstOpenDay, day);
 } catch (Exception e) { FailedCheckException.ThrowIfAny("parts", [$"EXC {e}".ReplaceLineEndings(" ")]); } // SOFT
 try { // SOFT
             await PartsLaw.ExportsAsync(careless, Story.Start, day);
@@ -158,7 +158,7 @@ try { // SOFT
 
     public override string ToString() => string.Join('\n', _told.Select(one => one.Line));
 
-    private async Task CheckAsync()
+    private async Task CheckAsync(bool isThorough)
     {
         // A loan that a reversal has reopened may fall into default only when the day ends.
         await TurnToAsync(Today.AddDays(1));
@@ -175,6 +175,8 @@ try { // SOFT
         await BothAsync(office => ChargeCheck.RunAsync(this, office, reports[office]));
         await BothAsync(office => LoanCashCheck.RunAsync(office, Today));
         await OneFigureCheck.TodayAsync(this, reports[careless]);
+        if (isThorough)
+            await TwinLaw.AmountsAsync(this);
     }
 
     // The end of one day makes up for the days before it, but public figures need the last day of their month,

@@ -82,6 +82,21 @@ public sealed class HalfCorrectionTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_mistake_without_a_right_entry_is_a_task_until_its_month_is_closed()
+    {
+        var month = _scene.Today;
+        var invented = await Lender.DoAsync(new AddRepayment(_loan, Kes("700"), PaymentRail.Bank, "FT1"));
+        await Lender.ReverseAsync(invented.Key);
+        await _node.PassAsync(days: 31);
+        (await InboxAsync()).Says("Enter the KES 700.00 of Halima Njeri again");
+
+        var closing = await Lender.DoAsync(new ProposeMonthClosing(month));
+        await Lender.DoAsync(new ConfirmMonthClosing(closing.Id), Lender.SecondAdmin);
+
+        (await InboxAsync()).Omits("Halima Njeri again");
+    }
+
+    [Fact]
     public async Task Cash_is_a_task_until_it_is_entered_again_and_so_is_money_that_is_held_instead()
     {
         var cash = await Lender.ConfirmCashAsync(

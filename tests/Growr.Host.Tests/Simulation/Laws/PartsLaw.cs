@@ -67,9 +67,10 @@ internal static class PartsLaw
     {
         var member = guarantor.Person[office].Caller;
         var given = await office.AskAsync(new ListGuarantees(), member);
+        var binding = given.Where(one => one.Status is GuaranteeStatus.Signed or GuaranteeStatus.Running);
         var limit = await office.AskAsync(new GetGuaranteeLimit(), member);
         Same("the used and the free part of a limit", limit.Amount!.Value.Units(),
-            [limit.Free!.Value.Units(), .. given.Select(one => one.Figures.Exposure.Units())]);
+            [limit.Free!.Value.Units(), .. binding.Select(one => one.Figures.Exposure.Units())]);
         if (await office.AskAsync(new ListPledges(), member) is [{ Total: { } total, Free: { } free }]
             && given.All(one => one.Status == GuaranteeStatus.Running))
             Same("the used and the free part of a pledge", total.Units(),

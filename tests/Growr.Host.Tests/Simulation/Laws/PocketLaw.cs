@@ -53,6 +53,7 @@ internal static partial class PocketLaw
         var moved = borrower.Guarantors.Select(one => one.Pocket).Append(borrower.Pocket).SelectMany(pocket =>
             pocket.Lines.Select(line => Line(line.On, line.Amount, pocket != borrower.Pocket)).Concat(
                 from line in pocket.Lines where line.BouncedOn is not null select Line(line.BouncedOn!.Value, -line.Amount)));
+        if (Environment.GetEnvironmentVariable("SOFT") is not null) File.WriteAllText($"/tmp/st-{Play.Seed.Value}-{borrower.Name}", text); // SOFT
         Same($"{borrower.Name}'s statement", moved, shown);
     }
 

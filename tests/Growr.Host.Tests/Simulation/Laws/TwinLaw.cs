@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Marketplace.Ledgers;
 using Growr.Features.Exports;
 using Growr.Features.Funding;
@@ -12,13 +13,18 @@ namespace Growr.Host.Tests.Simulation;
 /// <summary>A corrected mistake leaves no difference. Only the history of the two offices differs.</summary>
 internal static class TwinLaw
 {
-    private static readonly string[] HistoryFields = [".Payments[", ".Returns[", ".Waivers[", ".Moves[", ".Items["];
+    private static readonly string[] HistoryFields = [".Payments[", ".Returns[", ".Waivers[", ".Moves[", ".OutOfOrder"];
 
-    // Keys, the history, and the amount of a loan, which each of its lines of tax repeats.
     private static readonly string[] OtherColumns =
     [
+        // Each office has its own keys, and its own order of pledges.
         "Loan", "Payment", "Entry", "Phone", "Investor", "Guarantor", "Document",
-        "Recorded at", "Made by", "Confirmed by", "Text", "Reference", "Contract amount",
+        // These tell the history.
+        "Recorded at", "Made by", "Confirmed by", "Text", "Reference",
+        // Payments of one day share its interest in the order of their entry. The purses compare them one by one.
+        "Rail", "Guarantee",
+        // Each line of tax repeats it.
+        "Contract amount",
     ];
 
     public static async Task ClaimsAsync(Play play, Dictionary<Office, PeriodFigures> reports)
@@ -30,16 +36,24 @@ internal static class TwinLaw
     public static void Accounts(Play play, Dictionary<Office, PeriodFigures> reports) =>
         Compare(Figures.OfAccounts(reports[play.Careful]), Figures.OfAccounts(reports[play.Careless]));
 
-    /// <summary>Every amount of loans, guarantees and investments, and of the exports of some open days.</summary>
-    public static Task EverythingAsync(Play play, DateOnly from, DateOnly until) => CompareAsync(play, async office =>
+    /// <summary>Every amount of loans, guarantees and investments. Some follow a correction when its day ends.
+    /// </summary>
+    public static Task AmountsAsync(Play play) => CompareAsync(play, async office =>
     {
         var figures = new Figures();
         foreach (var open in (await office.AskAsync(new ListOpenCorrections())).Edges.Select(edge => edge.Node))
-            figures[$"the task {open.Step} of {open.On:O}"] = open.Amount.Units();
+            if (open.Proof?.StartsWith(LoneMoves.Invented, StringComparison.Ordinal) != true)
+                figures[$"the task {open.Step} of {open.On:O}"] = open.Amount.Units();
         await foreach (var (name, answer) in AnswersAsync(play, office))
             foreach (var (path, value) in Leaves.Of(name, answer))
                 if (value is Money amount && !HistoryFields.Any(path.Contains))
                     figures[path] = amount.Units();
+        return figures;
+    });
+
+    public static Task ExportsAsync(Play play, DateOnly from, DateOnly until) => CompareAsync(play, async office =>
+    {
+        var figures = new Figures();
         foreach (var name in ExportTables.Names)
             Add(figures, name, await office.RowsAsync(name, from, until));
         return figures;
@@ -74,15 +88,18 @@ internal static class TwinLaw
             yield return ($"{investor.Name}'s year", await YearAsync(office, investor, play.Today));
     }
 
-    // An entry that the lender has taken back stays in her own ledger until she agrees that the money never moved.
+    // What the lender has changed stays in her own ledger as it was, until she confirms what has really moved.
     private static async Task<object> YearAsync(Office office, Investor investor, DateOnly today)
     {
         var (contract, caller) = investor.Contract[office];
         foreach (var edge in (await office.AskAsync(new ListLedgers(), caller)).Edges)
             foreach (var item in edge.Node.Ledger.Items.Where(one => one.State == ItemState.Changed))
+            {
+                var arrived = item is { Counts: true, PaymentType: FundingDirection.Outgoing } ? item.Amount : 0m.Kes();
                 await office.EnterAsync(
-                    new(new ConfirmRefundReceived(contract, 0m.Kes(), today, item.FundingKey), caller));
-        return await office.AskAsync(new ListLedgerYears(today.Year), caller);
+                    new(new ConfirmRefundReceived(contract, arrived, item.On, item.FundingKey), caller));
+            }
+        return (await office.AskAsync(new ListLedgerYears(today.Year), caller)).Edges.Select(edge => edge.Node.Figures);
     }
 
     // An entry and its reversal may both stand in the journal, so the lines of one day and account are added up.

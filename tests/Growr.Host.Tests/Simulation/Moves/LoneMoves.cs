@@ -13,6 +13,8 @@ namespace Growr.Host.Tests.Simulation;
 /// <summary>The first admin of the careless office tries things that the second would never agree to.</summary>
 internal static class LoneMoves
 {
+    public const string Invented = "INVENTED";
+
     [Move(2)]
     public static async Task EndClaimAsync(Play play)
     {
@@ -101,6 +103,6 @@ internal static class LoneMoves
         await CashMoves.DrawAsync(play, 100);
         await play.Careless.CorrectAsync();
         play.Tell($"One admin invents {what}. It is reversed after the reconciliation.");
-        return new(777, play.Today, $"INVENTED{play.Dice.Next()}");
+        return new(777, play.Today, $"{Invented}{play.Dice.Next()}");
     }
 }

@@ -74,7 +74,7 @@ internal static class MishapMoves
         if (await LendingMoves.OrderPayoutAsync(play, PaymentRail.Bank) is not var (borrower, payouts, amount))
             return;
         var slip = play.World.Pay(Purse.Bank, amount, play.Today);
-        await play.BothAsync(office => ConfirmAsync(office, payouts[office]));
+        await play.BothAsync(office => ConfirmAsync(office, payouts[office], slip));
         borrower.IsReserved = true;
         var careless = play.Careless;
         play.Later(Story.OfficeDayAfter(play.Today.AddDays(31)), async () =>
@@ -83,17 +83,38 @@ internal static class MishapMoves
             play.Err($"reverses {borrower.Name}'s payout to enter it again, and is interrupted", async () =>
             {
                 var again = await careless.DoAsync(new AddDisbursement(borrower.Loan[careless], slip.On));
-                await ConfirmAsync(careless, again.Key);
+                await ConfirmAsync(careless, again.Key, slip);
                 borrower.IsReserved = false;
             });
         });
+    }
 
-        // A late payout proposes the holidays that were entered late.
-        async Task ConfirmAsync(Office office, PaymentKey payout)
+    /// <summary>The careless office confirms a payout on a later day, perhaps in the next month, and with that day.
+    /// </summary>
+    [Move]
+    public static async Task MisdatePayoutAsync(Play play)
+    {
+        if (await LendingMoves.OrderPayoutAsync(play, PaymentRail.Bank) is not var (borrower, payouts, amount))
+            return;
+        var slip = play.World.Pay(Purse.Bank, amount, play.Today);
+        await ConfirmAsync(play.Careful, payouts[play.Careful], slip);
+        borrower.IsReserved = true;
+        var careless = play.Careless;
+        play.Err("leaves the payout unconfirmed, and later gives it a wrong day", async () =>
         {
-            var confirm = new ConfirmDisbursement(payout, Proof: slip.Reference);
-            foreach (var id in await office.ProposeAsync(confirm, office.Second))
-                await office.DoAsync(new ConfirmProposal(id));
-        }
+            await ConfirmAsync(careless, payouts[careless], slip);
+            await RepaymentMoves.ReverseAsync(careless, payouts[careless]);
+            var again = await careless.DoAsync(new AddDisbursement(borrower.Loan[careless], slip.On));
+            await ConfirmAsync(careless, again.Key, slip);
+            borrower.IsReserved = false;
+        });
+    }
+
+    // A late payout proposes the holidays that were entered late.
+    private static async Task ConfirmAsync(Office office, PaymentKey payout, Slip slip)
+    {
+        var confirm = new ConfirmDisbursement(payout, Proof: slip.Reference);
+        foreach (var id in await office.ProposeAsync(confirm, office.Second))
+            await office.DoAsync(new ConfirmProposal(id));
     }
 }

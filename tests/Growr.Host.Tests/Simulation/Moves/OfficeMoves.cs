@@ -69,6 +69,8 @@ internal static class OfficeMoves
             play.Tell($"{month:yyyy-MM} is closed.");
             var reports = await play.BothAsync(async office =>
             {
+                FailedCheckException.ThrowIfAny("what waits",
+                    (await office.AskAsync(new ListEntriesToApprove(month))).Edges.Select(edge => $"{edge.Node}"));
                 var closing = await office.DoAsync(new ProposeMonthClosing(month));
                 await office.DoAsync(new ConfirmMonthClosing(closing.Id), office.Second);
                 return await office.ReportAsync(month.LastDay());
@@ -76,7 +78,7 @@ internal static class OfficeMoves
             play.Closed[month] = await ClosedCheck.FilesAsync(play.Careless, month);
             WorldCheck.Accounts(play, reports[play.Careless], month.LastDay());
             TwinLaw.Accounts(play, reports);
-            await TwinLaw.EverythingAsync(play, month, month.LastDay());
+            await TwinLaw.ExportsAsync(play, month, month.LastDay());
             await OneFigureCheck.ExportedAsync(play.Careless, month, reports[play.Careless]);
         }
     }

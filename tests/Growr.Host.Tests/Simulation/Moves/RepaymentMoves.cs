@@ -98,14 +98,19 @@ internal static class RepaymentMoves
         var slip = play.World.Pay(isCash ? borrower.Agent.Bag : Purse.Bank, amount.Units(), play.Today);
         borrower.Pocket.Get(slip.Amount, slip.On);
         play.Tell($"{borrower.Name} gets a {direction} of {slip.Amount:N2}.");
-        await play.BothAsync(async office =>
+        if (!isCash && slip.Amount > 10 && play.Dice.Next(2) == 0)
+            await ReverseAsync(play.Careless, await GiveAsync(play.Careless, Math.Floor(slip.Amount / 10).Kes()));
+        await play.BothAsync(office => GiveAsync(office, amount));
+
+        async Task<PaymentKey> GiveAsync(Office office, Money typed)
         {
-            var key = (await office.DoAsync(new AddReturn(borrower.Loan[office], direction, amount))).Key;
+            var key = (await office.DoAsync(new AddReturn(borrower.Loan[office], direction, typed))).Key;
             await (isCash
                 ? office.DoAsync(new ConfirmReturn(key, await office.CodeAsync(borrower, key.Value)),
                     await office.AgentAsync(borrower.Agent))
                 : office.DoAsync(new ConfirmReturn(key, Proof: slip.Reference), office.Second));
-        });
+            return key;
+        }
     }
 
     /// <summary>Mostly an instalment, or all that is due, in whole shillings.</summary>
