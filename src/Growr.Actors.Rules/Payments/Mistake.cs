@@ -30,7 +30,7 @@ public sealed record Mistake(EnteredMoney Entry, long ReversedAt, DateOnly Moved
         // The reference was wrong, or the money was entered twice.
         Replace(wrong => byMoney[(wrong.Entry.Amount, wrong.Entry.On)].Where(one => one.Owner == wrong.Entry.Owner));
         // The amount or the day was wrong.
-        Replace(wrong => byOwner[wrong.Entry.Owner].Where(one => wrong.Precedes(one) && one.On <= wrong.MovedBy));
+        Replace(wrong => byOwner[wrong.Entry.Owner].Where(wrong.IsRetypedAs));
         // The owner was wrong.
         Replace(wrong => byMoney[(wrong.Entry.Amount, wrong.Entry.On)].Where(wrong.Precedes));
         return open;
@@ -41,6 +41,10 @@ public sealed record Mistake(EnteredMoney Entry, long ReversedAt, DateOnly Moved
 
     private bool HasLeftProofTo(EnteredMoney other) =>
         MayBe(other) && Precedes(other) && Entry.HasReference(other.Proof);
+
+    // Money that comes in with another amount and another reference is the owner's own next payment.
+    private bool IsRetypedAs(EnteredMoney other) => Precedes(other) && other.On <= MovedBy
+        && (other.Amount == Entry.Amount || !other.IsIncoming || (other.Proof ?? Entry.Proof) is null);
 
     private bool Precedes(EnteredMoney other) => ReversedAt < other.EnteredAt;
 

@@ -16,7 +16,9 @@ public sealed class MistakeTests
     [InlineData("ann", 550, -30, "FT1", 5, false)]
     [InlineData("ann", 550, 0, "FTI", 5, true)]
     [InlineData("ann", 900, 0, "FT2", 15, false)]
-    [InlineData("ann", 900, 2, null, 30, true)]
+    [InlineData("ann", 900, 0, "FT2", 30, false)]
+    [InlineData("ann", 900, 2, null, 30, false)]
+    [InlineData("ann", 550, 2, null, 30, true)]
     [InlineData("ann", 550, 3, null, 30, false)]
     [InlineData("ben", 550, 0, null, 30, true)]
     [InlineData("ben", 550, 0, null, 15, false)]
@@ -28,6 +30,19 @@ public sealed class MistakeTests
         var entry = new EnteredMoney("right", owner, true, Kes(amount), Today.AddDays(daysLater), proof, enteredAt);
 
         Assert.Equal(replaces, Mistake.Uncorrected([Reversed], [Wrong, entry]) is []);
+    }
+
+    [Theory]
+    [InlineData(true, null, null, true)]
+    [InlineData(true, null, "FT2", false)]
+    [InlineData(false, "FT1", null, true)]
+    public void Only_cash_and_money_that_goes_out_can_be_entered_again_with_another_amount_and_no_reference(
+        bool isIncoming, string? wrongProof, string? proof, bool replaces)
+    {
+        var wrong = Wrong with { IsIncoming = isIncoming, Proof = wrongProof };
+        var entry = new EnteredMoney("right", "ann", isIncoming, Kes(900), Today.AddDays(2), proof, EnteredAt: 30);
+
+        Assert.Equal(replaces, Mistake.Uncorrected([Reversed with { Entry = wrong }], [wrong, entry]) is []);
     }
 
     [Fact]
