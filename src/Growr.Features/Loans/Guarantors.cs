@@ -101,7 +101,7 @@ internal sealed class Guarantors(
         return null;
     }
 
-    /// <summary>Before a payout is ordered, its guarantees take their room for good.</summary>
+    /// <summary>Once a payout is ordered, its guarantees take their room for good.</summary>
     public async Task UseRoomAsync(LoanView loan)
     {
         foreach (var guarantee in loan.Security is null ? [] : await SignedAsync(loan))

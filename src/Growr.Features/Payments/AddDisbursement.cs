@@ -29,7 +29,10 @@ internal sealed record AddDisbursement(
     {
         var (loan, today, key) = (await call.LoanAsync(LoanKey), await call.TodayAsync(), call.NewPayment());
         var entry = new HandEntry.Outgoing(call.IdOf(key), loan, PaymentDirection.Disbursement);
-        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, key, loan, today));
+        var payout = await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, key, loan, today));
+        if (payout.Status == PaymentStatus.Pending)
+            await call.Get<Guarantors>().UseRoomAsync(loan);
+        return payout;
     }
 
     private async Task<PaymentView> SendAsync(Call call, PaymentKey key, LoanView loan, DateOnly today)
@@ -53,8 +56,6 @@ internal sealed record AddDisbursement(
             ? await SettlementAsync(call, loan, earlier, ValueDate ?? wrong?.On ?? today)
             : null;
         await payments.Lapse(loan);
-        if (loan is { Status: LoanStatus.Approved, Signature: not null, PayoutUnderWay: null })
-            await call.Get<Guarantors>().UseRoomAsync(loan);
         var charges = loan.Charges?.SumOf(loan.PayoutAmount.Currency);
         if (to.Rail == PaymentRail.Cash)
             return await call.WaitingAsync(loan, key, await payments.AddCashDisbursement(

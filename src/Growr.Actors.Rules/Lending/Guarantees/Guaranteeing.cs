@@ -148,14 +148,11 @@ public static class Guaranteeing
         : !CanBeWithdrawn(loan, guarantee) ? TooLate
         : Accept<ILoanEvent>(new GuaranteeEnded(meta, loan.Key, guarantee.Number, GuaranteeStatus.Withdrawn));
 
+    // A guarantee that has revived meanwhile stays, and stops the other loan's payout instead.
     private static Decision<ILoanEvent> Release(Loan loan, Guarantee guarantee, EventMeta meta) =>
-        guarantee.Status switch
-        {
-            GuaranteeStatus.Ended =>
-                Accept<ILoanEvent>(new GuaranteeEnded(meta, loan.Key, guarantee.Number, GuaranteeStatus.Released)),
-            GuaranteeStatus.Released => AlreadyDone<ILoanEvent>(),
-            _ => Refuse(Codes.IllegalState, "An earlier loan needs a guarantor of this one again. Try once more."),
-        };
+        guarantee.Status == GuaranteeStatus.Ended
+            ? Accept<ILoanEvent>(new GuaranteeEnded(meta, loan.Key, guarantee.Number, GuaranteeStatus.Released))
+            : AlreadyDone<ILoanEvent>();
 
     private static Decision<ILoanEvent> Forgive(
         Loan loan, Guarantee guarantee, Money amount, bool isByCard, EventMeta meta) =>

@@ -48,9 +48,9 @@ public sealed class RevivalTests
     [Fact]
     public void A_guarantee_that_runs_or_has_revived_is_not_released_that_way()
     {
-        Assert.Contains("needs a guarantor of this one again", _loan.Refusal(End(Amina)));
+        _loan.Story.Unchanged(_loan.Loan, End(Amina));
         _loan.Bounce(_loan.Pay("60000"));
-        Assert.Contains("needs a guarantor of this one again", _loan.Refusal(End(Amina)));
+        _loan.Story.Unchanged(_loan.Loan, End(Amina));
     }
 
     [Fact]

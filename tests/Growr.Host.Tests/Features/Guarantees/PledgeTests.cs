@@ -120,6 +120,22 @@ public sealed class PledgeTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_refused_payout_releases_no_guarantee_of_the_last_cycle()
+    {
+        await _lender.DoAsync(new AskForPledges(_group.Id, Kes("4000")));
+        var first = await RepaidAsync();
+        var next = await _lender.DraftAsync(_halima);
+        await _lender.TellAllAsync(next);
+        await _lender.DoAsync(new ApproveLoan(next));
+        var agreement = await _lender.AskAsync(new GetLoanAgreement(next), _halima.Caller);
+        await _lender.DoAsync(new SignLoan(next, agreement!.Hash, Pin), _halima.Caller);
+
+        await _lender.RefusalAsync(new AddDisbursement(next, _node.Clock.Today.AddDays(9)));
+
+        Assert.Equal(GuaranteeStatus.Ended, (await _lender.AskAsync(new GetLoanSecurity(first)))!.Guarantees[0].Status);
+    }
+
+    [Fact]
     public async Task The_next_loan_waits_if_the_last_one_has_revived_and_both_would_pass_her_total()
     {
         var first = await RepaidAsync();
