@@ -78,9 +78,9 @@ internal sealed record ListEntriesToApprove(DateOnly Month) : ListQuery<Page<Ent
     {
         var dated = new List<EntryToApprove>();
         foreach (var row in lists.Rows(Tables.Loans, GuaranteeAccess.Waiting(LoanWaits.SecondAdmin)))
-            if ((await call.FindAnyLoanAsync(row.Key))?.Proposal?.Correction is { } change
-                && (change.ValueDate ?? change.FromOn) is { } on)
-                dated.Add(new(WaitingKind.LoanChange, row.Key.Value, on, change.Amount) { LoanKey = row.Key });
+            if ((await call.FindAnyLoanAsync(row.Key))?.Proposal is { Correction: var change } proposal
+                && (proposal.ValueDate ?? change?.ValueDate ?? change?.FromOn) is { } on)
+                dated.Add(new(WaitingKind.LoanChange, row.Key.Value, on, change?.Amount) { LoanKey = row.Key });
         return dated;
     }
 }
@@ -89,7 +89,7 @@ internal sealed record ListEntriesToApprove(DateOnly Month) : ListQuery<Page<Ent
 /// <param name="Kind">What it is.</param>
 /// <param name="Key">Key of the payment, the entry, the sheet or the loan.</param>
 /// <param name="On">The day from which it would count.</param>
-/// <param name="Amount">The amount; null for a pause.</param>
+/// <param name="Amount">The amount; null for a pause or a write-off.</param>
 internal sealed record EntryToApprove(WaitingKind Kind, string Key, DateOnly On, Money? Amount)
 {
     /// <summary>Key of its loan; null if it is not about one loan.</summary>
@@ -118,6 +118,6 @@ internal enum WaitingKind
     /// <summary>A collection sheet, or its correction.</summary>
     Sheet,
 
-    /// <summary>A waiver or a pause that names its day.</summary>
+    /// <summary>A waiver, a pause or a write-off that names its day.</summary>
     LoanChange,
 }

@@ -89,6 +89,7 @@ public sealed class HalfCorrectionTests : IAsyncLifetime
         await Lender.ReverseAsync(invented.Key);
         await _node.PassAsync(days: 31);
         (await InboxAsync()).Says("Enter the KES 700.00 of Halima Njeri again");
+        (await PageAsync($"office/month?month={month:yyyy-MM}")).Says("A correction in this month is half done.");
 
         var closing = await Lender.DoAsync(new ProposeMonthClosing(month));
         await Lender.DoAsync(new ConfirmMonthClosing(closing.Id), Lender.SecondAdmin);
@@ -216,6 +217,17 @@ public sealed class HalfCorrectionTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_month_is_not_closed_while_a_write_off_of_it_waits()
+    {
+        var day = _scene.Today;
+        await _node.PassAsync(days: 31);
+
+        await Lender.DoAsync(new WriteOffLoan(_loan, "Deceased", IsEarly: true, ValueDate: day));
+
+        await RequireOpenAsync(day, "A change to a loan");
+    }
+
+    [Fact]
     public async Task The_first_admin_cannot_propose_to_reverse_a_payout_that_has_repayments()
     {
         var paid = await Lender.DoAsync(new AddRepayment(_loan, Kes("700"), PaymentRail.Bank, "FT7"));
@@ -229,11 +241,11 @@ public sealed class HalfCorrectionTests : IAsyncLifetime
         Assert.True((await Lender.DoAsync(reversal)).WaitsForSecondPerson);
     }
 
-    private async Task RequireOpenAsync(DateOnly month, string waitingAmount)
+    private async Task RequireOpenAsync(DateOnly month, string entry)
     {
         Assert.Contains("waits for approval", (await Lender.RefusalAsync(new ProposeMonthClosing(month))).Message);
         var page = await PageAsync($"office/month?month={month:yyyy-MM}");
-        page.Reads("These entries of the month wait for approval", waitingAmount);
+        page.Reads("These entries of the month wait for approval", entry);
         page.Omits("Propose to close");
     }
 
