@@ -101,8 +101,9 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
         }
         // Paying early lowers the interest, and paying late raises it. The loan counts it again at each payment.
         var recounted = loan.OutstandingAmount - balance;
+        var recountedOn = loan.Status == LoanStatus.Repaid && Movements is [.., var last] ? last.On : today;
         if (!recounted.IsZero)
-            rows.Add(RowOf(new(today, MovementKind.Recounted, recounted, recounted), loan.OutstandingAmount));
+            rows.Add(RowOf(new(recountedOn, MovementKind.Recounted, recounted, recounted), loan.OutstandingAmount));
         pdf.Heading(words["What happened, in {0}", balance.Currency]);
         string[] head =
         [

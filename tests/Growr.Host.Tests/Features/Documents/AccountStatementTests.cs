@@ -46,6 +46,19 @@ public sealed class AccountStatementTests
     }
 
     [Fact]
+    public void A_loan_that_was_repaid_early_owes_nothing_from_that_day()
+    {
+        var text = TextOf(
+            Loan(12) with { Status = LoanStatus.Repaid, Disbursement = PaidOut, OutstandingAmount = Shillings(0) },
+            [
+                new(new DateOnly(2026, 3, 2), MovementKind.Payout, Shillings(800_00), Shillings(1_100_00)),
+                AccountMovement.Of(Payment(PaymentStatus.Confirmed))!,
+            ]);
+
+        Assert.Contains("1 Apr 2026 · Recounted -100.00 0", text);
+    }
+
+    [Fact]
     public void What_never_counted_is_no_movement_and_a_loan_that_was_not_paid_out_owes_nothing()
     {
         Assert.Null(AccountMovement.Of(Payment(PaymentStatus.Failed)));
