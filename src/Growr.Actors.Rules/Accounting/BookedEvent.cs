@@ -14,12 +14,13 @@ public sealed record BookedEvent(DateOnly On, ILoanEvent Event)
     /// <param name="stored">The events of one loan, as the journal has them.</param>
     /// <param name="calendar">Of its organization.</param>
     /// <param name="hasBounced">Tells a payment that went back on its own day from a mistake.</param>
+    /// <param name="transferOf">A payment's rail and reference, which tell it from others of its amount.</param>
     /// <returns>Those that matter to reports, in the order of their days.</returns>
     public static List<BookedEvent> Of(
         IEnumerable<(long Offset, ILoanEvent Event)> stored, BookingCalendar calendar,
-        Func<PaymentKey, bool>? hasBounced = null)
+        Func<PaymentKey, bool>? hasBounced = null, Func<PaymentKey, (PaymentRail, string?)>? transferOf = null)
     {
-        var days = new BookingDays(calendar);
+        var days = new BookingDays(calendar, transferOf);
         foreach (var (offset, @event) in stored)
             if (@event is ImportTakenBack && days.Booked is [var import, ..] && !calendar.WasClosed(import.On, offset)
                 && !days.Booked.Exists(one => one.Event is RepaymentRegistered or RecoveryReceived))

@@ -11,7 +11,7 @@ namespace Growr.Actors.Accounting;
 /// that is open, and otherwise from the day on which it is made, or the end of the first open month. A mistake
 /// that is corrected while its day is open leaves no trace.
 /// </summary>
-internal sealed class BookingDays(BookingCalendar calendar)
+internal sealed class BookingDays(BookingCalendar calendar, Func<PaymentKey, (PaymentRail, string?)>? transferOf)
 {
     // For the value date of each reversed payment, the day until which that payment counts.
     private readonly Dictionary<DateOnly, DateOnly> _countedUntil = [];
@@ -247,8 +247,8 @@ internal sealed class BookingDays(BookingCalendar calendar)
     private static bool IsDecision(ILoanEvent @event) => @event
         is BounceFeeCharged or BounceFeeRemoved or ChargeWaived or WaiverUndone or DelinquencyPaused or PauseUndone;
 
-    private static bool IsSameMoney(ILoanEvent one, ILoanEvent other) =>
-        MoneyOf(one) is { } money && money == MoneyOf(other);
+    private bool IsSameMoney(ILoanEvent one, ILoanEvent other) => MoneyOf(one) is { } money && money == MoneyOf(other)
+        && transferOf?.Invoke(PaymentOf(one)!.Value) == transferOf?.Invoke(PaymentOf(other)!.Value);
 
     /// <summary>The amount, day and guarantee of a payment. One that has changed the loan's rules has none.</summary>
     private static (Money, DateOnly, int?)? MoneyOf(ILoanEvent @event) => @event switch

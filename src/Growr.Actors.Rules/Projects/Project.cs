@@ -70,7 +70,8 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
     public ProcessStep? PendingStep => Sources.PendingStep(this) ?? (Closing is null
         ? null
         : new ProcessStep("close the funding account",
-            new FundingCommands.CloseAccount(Account, new CommandId($"{Id.Key}:close:{Sources.Steps}"), ActorId.System, Closing.AcceptLoss)
+            new FundingCommands.CloseAccount(
+                Account, new CommandId($"{Id.Key}:close:{Sources.Steps}"), ActorId.System, Closing.AcceptLoss)
             {
                 On = Closing.On,
                 DepositsUsed = Closing.DepositsUsed,

@@ -67,6 +67,11 @@ internal static class LedgerRows
         return capital.Except(mistakes);
     }
 
+    /// <summary>The entries that release 1.5.0 has stored although it refused them. No reversal names them.</summary>
+    public static IEnumerable<JsonObject> Refused(List<JsonObject> capital) => capital
+        .Where(row => row.Code<FundingRowStatus>("status") == FundingRowStatus.Reverted)
+        .ExceptBy(capital.Select(row => row.TextOrNull("reverts")), row => row.Text("key"));
+
     public static FundingRowView CapitalOf(JsonObject row) =>
         new(
             new FundingRow

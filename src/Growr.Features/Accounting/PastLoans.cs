@@ -105,7 +105,7 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
             foreach (var id in ids.Where(events.Contains))
             {
                 replayed();
-                yield return new(id, BookedEvent.Of(events[id], calendar, HasBounced));
+                yield return new(id, BookedEvent.Of(events[id], calendar, HasBounced, TransferOf));
             }
         }
     }
@@ -125,6 +125,13 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
         Method: not (ConfirmationMethod.TopUp or ConfirmationMethod.Moved),
         Facts.Rail: not PaymentRail.Cash,
     };
+
+    private (PaymentRail, string?) TransferOf(PaymentKey key)
+    {
+        var payment = PaymentOf(key);
+        var facts = payment.Facts!;
+        return (facts.Rail, (payment.Proof ?? facts.Proof) is { } proof ? Reference.Canonical(proof) : null);
+    }
 
     private Payment PaymentOf(PaymentKey payment)
     {

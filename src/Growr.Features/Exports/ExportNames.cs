@@ -65,8 +65,11 @@ internal sealed class ExportNames(
     {
         if (_guarantors.ContainsKey((loan, number)))
             return;
-        var guarantee = (await guarantors.OfAsync(lists.Tenant, loan))!.Guarantees.First(one => one.Number == number);
-        _guarantors[(loan, number)] = (await guarantors.FindAsync(lists.Tenant, guarantee))?.Name;
+        // A failed payment of release 1.5.0 can name a guarantee that does not exist.
+        var all = (await guarantors.OfAsync(lists.Tenant, loan))!.Guarantees;
+        _guarantors[(loan, number)] = all.FirstOrDefault(one => one.Number == number) is { } guarantee
+            ? (await guarantors.FindAsync(lists.Tenant, guarantee))?.Name
+            : null;
     }
 
     private const int PartMax = 250;

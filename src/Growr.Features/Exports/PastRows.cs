@@ -71,7 +71,9 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
     {
         var closings = loans.Calendar.Closings
             .Select(one => (one.Until, Keys: RowsAt(one).Select(KeyOf).ToHashSet())).ToList();
-        var rows = RowsAt(loans.Calendar.ClosingOf(until)).Where(row => IsIn(DayOf(row))).ToList();
+        var all = RowsAt(loans.Calendar.ClosingOf(until)).ToList();
+        var refused = LedgerRows.Refused(all).Where(row => DayOf(row) >= loans.Calendar.PresentJournalFrom);
+        var rows = all.Except(refused).Where(row => IsIn(DayOf(row))).ToList();
         return LedgerRows.WithoutMistakes(rows, (entry, reversal) =>
             DayOf(entry) == DayOf(reversal) && DayOf(entry) >= loans.Calendar.PresentJournalFrom);
 
@@ -85,9 +87,11 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
         static (string, string) KeyOf(JsonObject row) => (row.Text("projectKey"), row.Text("key"));
     }
 
-    /// <summary>A new status follows from another change, or is what a mistake has left behind.</summary>
+    /// <summary>A new status follows from another change, or is what a mistake has left behind. A meeting changes only
+    /// running loans, which are listed anyway.</summary>
     private bool IsChange(BookedEvent booked) => IsIn(booked.On) && (booked.On < loans.Calendar.PresentJournalFrom
-        || booked.Event is not (LoanRepaid or LoanReopened or LoanDefaulted or LoanCured or WriteOffUndone));
+        || booked.Event is not (LoanRepaid or LoanReopened or LoanDefaulted or LoanCured or WriteOffUndone
+            or MeetingNoted or MeetingStatusSet));
 
     // The book of payments does not say whose money it was.
     private IEnumerable<ExportedPayment> WithGuarantees(ExportedPayment[] rows)

@@ -164,6 +164,19 @@ public sealed class CorrectedAccountsTests
     }
 
     [Fact]
+    public void A_bounce_stays_if_other_money_of_its_amount_is_entered_for_the_same_day()
+    {
+        Lend();
+        Bounce(_careless);
+        _careless.On(Day("04-02")).Pay("phone", "6373", Day("03-11"));
+
+        var booked = BookedEvent.Of(_careless.Story.Events.Select(one => (1L, one)), _careless.Calendar,
+            transferOf: payment => (PaymentRail.Bank, payment.Value));
+
+        Assert.Single(booked, one => one.Event is LoanEvents.RepaymentReversed);
+    }
+
+    [Fact]
     public void A_mistyped_refund_leaves_no_posting()
     {
         Lend();
