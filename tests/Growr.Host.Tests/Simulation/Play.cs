@@ -12,7 +12,6 @@ internal sealed class Play(Story story, Office careful, Office careless)
     private readonly List<(Step? Step, string Line)> _told = [];
     private readonly List<Sequel> _sequels = [];
 
-    public static readonly AsyncLocal<int> Seed = new(); // SOFT
     public World World { get; } = new();
     public Office Careful => careful;
     public Office Careless => careless;
@@ -134,15 +133,9 @@ internal sealed class Play(Story story, Office careful, Office careless)
             await BothAsync(FileCheck.RunAsync);
             await BothAsync(office => GuaranteeCheck.BooksAsync(this, office));
             await BothAsync(office => WorldCheck.StatementAsync(this, office));
-try { // SOFT
             await TwinLaw.ExportsAsync(this, FirstOpenDay, day);
-} catch (Exception e) { FailedCheckException.ThrowIfAny("parts", [$"EXC {e}".ReplaceLineEndings(" ")]); } // SOFT
-try { // SOFT
             await PartsLaw.ExportsAsync(careless, Story.Start, day);
-} catch (Exception e) { FailedCheckException.ThrowIfAny("parts", [$"EXC {e}".ReplaceLineEndings(" ")]); } // SOFT
-try { // SOFT
             await BothAsync(office => PocketLaw.RunAsync(this, office));
-} catch (Exception e) { FailedCheckException.ThrowIfAny("parts", [$"EXC {e}".ReplaceLineEndings(" ")]); } // SOFT
             if (story.EndsWithRefusals)
                 await RefusalLaw.ProvokeAsync(careless);
         }
@@ -151,7 +144,6 @@ try { // SOFT
     /// <summary>A fault of the work ends this play, and the others go on.</summary>
     public async Task GuardAsync(Func<Task> work)
     {
-        Seed.Value = story.Seed; // SOFT
         if (Failure is null && (Failure = await Record.ExceptionAsync(work)) is not null)
             Tell($"FAILED {(Failure is FailedCheckException ? Failure.Message : Failure)}");
     }
@@ -167,9 +159,7 @@ try { // SOFT
         await PaidOutCheck.RunAsync(this);
         WorldCheck.Accounts(this, reports[careless], Today);
         await TwinLaw.ClaimsAsync(this, reports);
-try { // SOFT
         await PartsLaw.LoansAsync(this, careless);
-} catch (Exception e) { FailedCheckException.ThrowIfAny("parts", [$"EXC {e}".ReplaceLineEndings(" ")]); } // SOFT
         await BothAsync(office => CashCheck.RunAsync(this, office));
         await CostCheck.RunAsync(this);
         await BothAsync(office => ChargeCheck.RunAsync(this, office, reports[office]));

@@ -147,8 +147,6 @@ public sealed class SimulationTests(PostgresServer server)
                     + $"and {accepted.Count} kinds of commands");
             }
         });
-        Say("mistyped " + string.Join(' ', MoneyCommandTests.WithAmounts().Except(mistyped).Select(t => t.Name))); // SOFT
-        if (Environment.GetEnvironmentVariable("NOSHORT") is null) // SOFT
         await AssertPassedAsync(failures);
         return (accepted, mistyped);
     }

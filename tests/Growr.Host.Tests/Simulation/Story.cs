@@ -39,7 +39,8 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
             [SubstituteMoves.StandInAsync, LendingMoves.ImportAsync, MishapMoves.MistypeCashAsync];
         var moves = Move.All.Where(move => !move.NeedsFund && !ofTwo.Contains(move.PlayAsync)
             && move.PlayAsync.Method.DeclaringType != typeof(LoneMoves));
-        return Of(seed, dice, months: 3, loans: 2, Draw(dice, moves, 30)) with { Policy = policy, EndsWithRefusals = true };
+        var story = Of(seed, dice, months: 3, loans: 2, Draw(dice, moves, 30));
+        return story with { Policy = policy, EndsWithRefusals = true };
     }
 
     /// <summary>Each story leaves out half the moves, so that the others meet more often. Every twelfth has a

@@ -52,8 +52,9 @@ internal static partial class PocketLaw
             line.Value.Contains("guarantor", StringComparison.Ordinal)));
         var moved = borrower.Guarantors.Select(one => one.Pocket).Append(borrower.Pocket).SelectMany(pocket =>
             pocket.Lines.Select(line => Line(line.On, line.Amount, pocket != borrower.Pocket)).Concat(
-                from line in pocket.Lines where line.BouncedOn is not null select Line(line.BouncedOn!.Value, -line.Amount)));
-        if (Environment.GetEnvironmentVariable("SOFT") is not null) File.WriteAllText($"/tmp/st-{Play.Seed.Value}-{borrower.Name}", text); // SOFT
+                from line in pocket.Lines
+                where line.BouncedOn is not null
+                select Line(line.BouncedOn!.Value, -line.Amount)));
         Same($"{borrower.Name}'s statement", moved, shown);
     }
 
@@ -77,7 +78,8 @@ internal static partial class PocketLaw
         var bag = play.World.SlipsOf(agent.Bag).Where(slip => slip.Amount != 0).ToList();
         var taken = payments.Where(row => row["Rail"] is "CASH" && row["Direction"] is "REPAYMENT"
             && Equals(row["Made by"], agent.Name));
-        Same($"{agent.Name}'s takings", ByDay(bag.Where(slip => slip.Amount > 0).Select(slip => (slip.On, slip.Amount))),
+        Same($"{agent.Name}'s takings",
+            ByDay(bag.Where(slip => slip.Amount > 0).Select(slip => (slip.On, slip.Amount))),
             ByDay(taken.Select(row => (row.On, row.Amount()))));
         var shown = new List<string>();
         foreach (var holder in office.Posts.Where(post => post.Value == agent))
@@ -122,7 +124,7 @@ internal static partial class PocketLaw
             [.. missing.Select(line => $"{what} lacks {line}"), .. extra.Select(line => $"{what} has {line}")]);
     }
 
-    [GeneratedRegex(@"(?<day>\d+ \w+ \d{4}) · \S+ (?:(?<paid>Repayment|Paid by a guarantor)|Payout|Cash back"
+    [GeneratedRegex(@"(?<day>\d+ \w+ \d{4}) · \S+ (?:(?<paid>Repayment|Paid by a guarantor)|Payout|Cash-back"
         + @"|Deposit return|Refund|Payment that bounced|Paid back to a guarantor) (?<amount>[\d,.]+)")]
     private static partial Regex StatementLine();
 }

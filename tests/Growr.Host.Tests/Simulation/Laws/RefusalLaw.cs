@@ -36,7 +36,6 @@ internal static class RefusalLaw
         // An erasure that waits has no receipt to answer with, so a refusal tells of its proposal.
         if (Passed.ContainsKey(kind) || refusal.Message.Contains("waits for approval", StringComparison.Ordinal))
             return;
-        var sw = System.Diagnostics.Stopwatch.StartNew(); // SOFT
         var before = await ReadAsync(play, office);
         if (await Office.IsAcceptedAsync(() => office.EnterAsync(order)))
             throw new FailedCheckException("a refusal", $"{order.Command} got \"{refusal.Message}\", but only once");
@@ -47,7 +46,6 @@ internal static class RefusalLaw
             select $"{order.Command} got \"{refusal.Message}\", and {path} went from "
                 + $"{before.GetValueOrDefault(path)} to {after.GetValueOrDefault(path)}");
         Passed[kind] = true;
-        if (Environment.GetEnvironmentVariable("SOFT") is not null) lock (Passed) File.AppendAllText("/tmp/kinds", $"{sw.ElapsedMilliseconds} {hasStored} {order.Command} {refusal.Message}\n"); // SOFT
     }
 
     /// <summary>
@@ -85,17 +83,15 @@ internal static class RefusalLaw
         await office.Host.IdleAsync();
         var read = new Dictionary<string, string?>();
         foreach (var (reader, subjects) in ReadersOf(play, office, admin))
-            foreach (var query in Queries.Where(one => one.Access.Act is not { } act || reader.RightTo(act) != Scope.None))
+            foreach (var query in QueriesOf(reader))
                 foreach (var arguments in ArgumentsOf(query, subjects))
                 {
                     var name = $"{query.Name}{arguments.ToJsonString()} for {reader.Role} {reader.User}";
                     object? answer = null;
-                    var sw = System.Diagnostics.Stopwatch.StartNew(); try { // SOFT
                     await Office.IsAcceptedAsync(
                         async () => answer = await office.Host.Gate.RunAsync(reader, query, arguments, null, default));
                     foreach (var (path, value) in Leaves.Of(name, answer))
                         read[path] = $"{value}";
-                    } catch (Exception e) { FailedCheckException.ThrowIfAny("a refusal", [$"EXC {query.Name} {reader.Role} {e.GetType().Name} {e.Message}"]); } // SOFT
                 }
         var books = office.Host.Gate.Node.BooksOf(office.Tenant);
         await books.CaughtUpAsync();
@@ -114,6 +110,9 @@ internal static class RefusalLaw
         .. play.Investors.Take(1).Select(one => one.Contract[office])
             .Select(contract => (contract.Caller, (object[])[office.Project, contract.Id])),
     ];
+
+    private static IEnumerable<UseCaseInfo> QueriesOf(Caller reader) =>
+        Queries.Where(query => query.Access.Act is not { } act || reader.RightTo(act) != Scope.None);
 
     /// <summary>A query is asked if it needs no argument, or only the key of a loan, project or contract.</summary>
     private static IEnumerable<JsonObject> ArgumentsOf(UseCaseInfo query, object[] subjects) =>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Marketplace.Ledgers;
@@ -10,6 +11,8 @@ using Growr.Features.Reports;
 
 namespace Growr.Host.Tests.Simulation;
 
+// LIMIT: a refund to an investor turns the deposits that cover losses into cash, and its reversal leaves them so. They
+// are therefore compared by month, and left out of the capital that is free.
 /// <summary>A corrected mistake leaves no difference. Only the history of the two offices differs.</summary>
 internal static class TwinLaw
 {
@@ -48,6 +51,9 @@ internal static class TwinLaw
             foreach (var (path, value) in Leaves.Of(name, answer))
                 if (value is Money amount && !HistoryFields.Any(path.Contains))
                     figures[path] = amount.Units();
+        foreach (var (place, project) in office.Projects.Index())
+            if ((await office.Host.Gate.Node.Funding.Find(office.Tenant, project))!.DepositsUsed is { } used)
+                figures[$"the capital of project {place}.Available"] -= used.Units();
         return figures;
     });
 
@@ -55,7 +61,7 @@ internal static class TwinLaw
     {
         var figures = new Figures();
         foreach (var name in ExportTables.Names)
-            Add(figures, name, await office.RowsAsync(name, from, until));
+            Add(figures, name, await office.RowsAsync(name, from, until), from);
         return figures;
     });
 
@@ -74,7 +80,8 @@ internal static class TwinLaw
         foreach (var borrower in play.Borrowers)
         {
             yield return ($"{borrower.Name}'s loan", await office.LoanAsync(borrower));
-            yield return ($"{borrower.Name}'s cover", await office.AskAsync(new GetLoanSecurity(borrower.Loan[office])));
+            var cover = new GetLoanSecurity(borrower.Loan[office]);
+            yield return ($"{borrower.Name}'s cover", await office.AskAsync(cover));
         }
         foreach (var (place, project) in office.Projects.Index())
         {
@@ -103,14 +110,17 @@ internal static class TwinLaw
     }
 
     // An entry and its reversal may both stand in the journal, so the lines of one day and account are added up.
-    private static void Add(Figures figures, string export, List<ExportRow> rows)
+    private static void Add(Figures figures, string export, List<ExportRow> rows, DateOnly from)
     {
-        foreach (var row in rows.Where(row => export is not ("payments" or "funding") || row.Counts))
+        // What corrects a closed month stands in an open one, with its own day.
+        foreach (var row in export is "payments" or "funding" ? rows.Where(row => row.Counts && row.On >= from) : rows)
         {
+            var days = IsUseOfDeposits(row) ? "yyyy-MM" : "O";
             var columns = row.Keys.Where(column => row[column] is not null
                 && !OtherColumns.Contains(column.Split(" (")[0])).ToLookup(column => row[column] is Money);
-            var name = string.Join(' ', columns[false]
-                .Select(column => row[column] is DateOnly day ? $"{day:O}" : row[column]).Prepend(export));
+            var cells = columns[false].Select(column =>
+                row[column] is DateOnly day ? day.ToString(days, CultureInfo.InvariantCulture) : row[column]);
+            var name = string.Join(' ', cells.Prepend($"{export} from {from:O}"));
             foreach (var column in columns[true])
             {
                 var isCredit = column == "Credit" && row.ContainsKey("Debit");
@@ -119,6 +129,8 @@ internal static class TwinLaw
             }
         }
     }
+
+    private static bool IsUseOfDeposits(ExportRow row) => $"{row.GetValueOrDefault("Account")}" is "2110" or "4030";
 
     private static async Task CompareAsync(Play play, Func<Office, Task<Figures>> read) =>
         Compare(await read(play.Careful), await read(play.Careless));

@@ -32,7 +32,8 @@ internal static class GuarantorsMoneyMoves
     public static async Task<bool> RepayOwnLoanAsync(Play play, Borrower borrower, Guarantor guarantor, Money refund)
     {
         var person = new Borrower($"Guarantor {guarantor.Number} of {borrower.Name}", 0, guarantor.Person);
-        if (refund.Units() > 2_000 || guarantor.Refunded > 0 || await HeldMoves.LendAgainAsync(play, person) is not { } own)
+        if (refund.Units() > 2_000 || guarantor.Refunded > 0
+            || await HeldMoves.LendAgainAsync(play, person) is not { } own)
             return false;
         own.IsReserved = true;
         play.Tell($"Guarantor {guarantor.Number} borrows, and her refund of {refund.Units():N2} repays that loan.");

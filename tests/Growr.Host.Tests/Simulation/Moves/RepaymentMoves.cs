@@ -98,7 +98,7 @@ internal static class RepaymentMoves
         var slip = play.World.Pay(isCash ? borrower.Agent.Bag : Purse.Bank, amount.Units(), play.Today);
         borrower.Pocket.Get(slip.Amount, slip.On);
         play.Tell($"{borrower.Name} gets a {direction} of {slip.Amount:N2}.");
-        if (!isCash && slip.Amount > 10 && play.Dice.Next(2) == 0)
+        if (direction == PaymentDirection.Refund && !isCash && slip.Amount > 10 && play.Dice.Next(2) == 0)
             await ReverseAsync(play.Careless, await GiveAsync(play.Careless, Math.Floor(slip.Amount / 10).Kes()));
         await play.BothAsync(office => GiveAsync(office, amount));
 

@@ -35,9 +35,7 @@ internal static class TransferMoves
             await RepaymentMoves.ReverseAsync(careless, wrong.Key);
             Assert.Contains((await careless.AskAsync(new ListUndividedTransfers())).Edges,
                 edge => edge.Node.Proof == slip.Reference && edge.Node.Rest == secondShare.Kes());
-            var part = await careless.DoAsync(PartOf(careless, second, secondShare, slip));
-            if (part.Status == PaymentStatus.Pending)
-                await careless.DoAsync(new ConfirmRepayment(part.Key, Proof: slip.Reference), careless.Second);
+            await PostAsync(careless, PartOf(careless, second, secondShare, slip));
         });
     }
 
@@ -53,7 +51,7 @@ internal static class TransferMoves
         foreach (var (borrower, share) in shares)
             await play.SoonerOrLaterAsync(async office =>
             {
-                await office.DoAsync(PartOf(office, borrower, share, slip) with { Rail = PaymentRail.MobileMoney });
+                await PostAsync(office, PartOf(office, borrower, share, slip) with { Rail = PaymentRail.MobileMoney });
                 await office.Host.IdleAsync();
             });
     }
@@ -150,6 +148,12 @@ internal static class TransferMoves
         && await play.AnyLoanAsync(loan => loan.IsRunning() && loan.Key != own.Key) is var (second, other)
             ? new() { [first] = RepaymentMoves.AnyAmount(play, own), [second] = RepaymentMoves.AnyAmount(play, other) }
             : null;
+
+    private static async Task PostAsync(Office office, AddRepayment part)
+    {
+        if (await office.DoAsync(part) is { Status: PaymentStatus.Pending, Key: var key })
+            await office.DoAsync(new ConfirmRepayment(key, Proof: part.Proof), office.Second);
+    }
 
     private static AddRepayment PartOf(Office office, Borrower borrower, decimal share, Slip whole) => new(
         borrower.Loan[office], share.Kes(), PaymentRail.Bank, whole.Reference, whole.On, IsSeparate: true,
