@@ -1,8 +1,10 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using Growr.Actors.Accounting;
 using Growr.Actors.Books;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
+using Growr.Actors.Rails;
 using Growr.Features.Accounting;
 using Growr.Features.Core.Wording;
 using Growr.Features.Documents;
@@ -75,10 +77,9 @@ internal static class AccountStatements
         Call call, LoanView loan, LedgerPayment payment, List<JsonObject> events)
     {
         var last = events.FindLastIndex(row => row.Text("type") == "REVERSAL" && IsAboutIt(row));
-        var reversal = last < 0 ? null : events[last]["data"]!.AsObject();
-        var reversedOn = reversal?["on"] is null ? payment.On : reversal.Day("on");
+        var reversedOn = last < 0 ? null : await DayOfReversalAsync(call, events[last]);
         // Releases that have not stored the day of a reversal have not always stored its cause either.
-        var hasBounced = (reversal?["on"] is not null
+        var hasBounced = (reversedOn is not null
                 || loan.Payments.Any(paid => paid.PaymentKey == payment.Key && paid.BounceFee is not null))
             && ChargeBounceFee.HasBounced(await call.Node.Payments.Find(call.Tenant, payment.Key));
         var isGuarantors = loan.Payments.Any(paid => paid.PaymentKey == payment.Key && paid.Guarantee is not null)
@@ -94,10 +95,25 @@ internal static class AccountStatements
         return
         [
             movement with { Change = -payment.Amount },
-            movement with { On = reversedOn, Kind = MovementKind.Bounce, Change = payment.Amount, Order = last },
+            movement with
+            {
+                On = reversedOn ?? payment.On, Kind = MovementKind.Bounce, Change = payment.Amount, Order = last,
+            },
         ];
 
         bool IsAboutIt(JsonObject row) => row["data"]!.AsObject().TextOrNull("paymentKey") == payment.Key.Value;
+    }
+
+    /// <summary>Money that a provider takes back leaves on the day of that news.</summary>
+    private static async Task<DateOnly?> DayOfReversalAsync(Call call, JsonObject row)
+    {
+        var reversal = row["data"]!.AsObject();
+        if (reversal["on"] is not null)
+            return reversal.Day("on");
+        if (reversal.TextOrNull("reason") != Arrival.TakenBackReason)
+            return null;
+        var dayOf = await call.Node.Dates.DaysOfAsync(call.Organization);
+        return dayOf(DateTimeOffset.Parse(row.Text("at"), CultureInfo.InvariantCulture));
     }
 
     private static IEnumerable<AccountMovement> BounceFees(LoanView loan, List<JsonObject> events) =>

@@ -59,6 +59,16 @@ public sealed class SimulationTests(PostgresServer server)
     }
 
     [Fact, Slow]
+    public async Task Money_that_a_provider_takes_back_has_two_lines_in_the_statement_of_account()
+    {
+        await using var node = new SimulatedNode();
+        var plays = await node.PlayAsync(Story.Of(Depth.Seed,
+            (1, 15, LendingMoves.LendAsync), (1, 25, MobileMoves.RepayAsync), (2, 2, MobileMoves.TakeBackAsync)));
+        await AssertPassedAsync(plays);
+        Assert.Contains("M-Pesa takes", $"{plays[0]}", StringComparison.Ordinal);
+    }
+
+    [Fact, Slow]
     public async Task Loans_that_a_committee_has_lowered_are_paid_out_repaid_and_booked()
     {
         await using var node = new SimulatedNode();

@@ -5,6 +5,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Documents;
 using Growr.Features.Loans;
@@ -90,7 +91,7 @@ internal static class RefusalLaw
                     object? answer = null;
                     await Office.IsAcceptedAsync(
                         async () => answer = await office.Host.Gate.RunAsync(reader, query, arguments, null, default));
-                    foreach (var (path, value) in Leaves.Of(name, answer))
+                    foreach (var (path, value) in Leaves.Of(name, WithoutAttempts(answer)))
                         read[path] = $"{value}";
                 }
         var books = office.Host.Gate.Node.BooksOf(office.Tenant);
@@ -99,6 +100,11 @@ internal static class RefusalLaw
             read[$"the length of the books {kind.Key}"] = $"{kind.Sum(book => (long)book.Read().LengthBlocks)}";
         return read;
     }
+
+    // The reason of an admin who has tried to decide alone belongs to the audit log, which cannot hold typed text.
+    private static object? WithoutAttempts(object? answer) => answer is Page<SoleDecision> decisions
+        ? decisions.Edges.Select(edge => edge.Node).Where(decision => decision.IsDone)
+        : answer;
 
     /// <summary>One person of each role, with the keys that she asks about. The borrower is first, because her look
     /// at her record can renew a credential.</summary>

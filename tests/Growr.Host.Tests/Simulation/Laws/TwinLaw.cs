@@ -118,8 +118,13 @@ internal static class TwinLaw
             var days = IsUseOfDeposits(row) ? "yyyy-MM" : "O";
             var columns = row.Keys.Where(column => row[column] is not null
                 && !OtherColumns.Contains(column.Split(" (")[0])).ToLookup(column => row[column] is Money);
-            var cells = columns[false].Select(column =>
-                row[column] is DateOnly day ? day.ToString(days, CultureInfo.InvariantCulture) : row[column]);
+            var cells = columns[false].Select(column => row[column] switch
+            {
+                DateOnly day => day.ToString(days, CultureInfo.InvariantCulture),
+                // A guarantor who borrows can be another of the group in each office.
+                string text when text.StartsWith(GuaranteeMoves.Name, StringComparison.Ordinal) => GuaranteeMoves.Name,
+                var other => other,
+            });
             var name = string.Join(' ', cells.Prepend($"{export} from {from:O}"));
             foreach (var column in columns[true])
             {
