@@ -41,6 +41,9 @@ internal sealed class Play(Story story, Office careful, Office careless)
     /// <summary>The exports of each closed month, as they were when it was closed.</summary>
     public SortedDictionary<DateOnly, string> Closed { get; } = [];
 
+    /// <summary>Such a correction counts from the day of its entry, so the journals then agree only by month.</summary>
+    public bool HasCorrectedClosedMonth { get; set; }
+
     public DateOnly FirstOpenDay => Story.Start.AddMonths(Closed.Count);
     public DateOnly Today { get; private set; } = Story.Start;
     public DateOnly LastMistakeOn { get; set; }

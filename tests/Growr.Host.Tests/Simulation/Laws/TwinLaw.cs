@@ -1,6 +1,7 @@
 using System.Globalization;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Lending;
 using Growr.Actors.Marketplace.Ledgers;
 using Growr.Features.Exports;
 using Growr.Features.Funding;
@@ -61,7 +62,7 @@ internal static class TwinLaw
     {
         var figures = new Figures();
         foreach (var name in ExportTables.Names)
-            Add(figures, name, await office.RowsAsync(name, from, until), from);
+            Add(figures, name, await office.RowsAsync(name, from, until), from, play.HasCorrectedClosedMonth);
         return figures;
     });
 
@@ -79,7 +80,10 @@ internal static class TwinLaw
     {
         foreach (var borrower in play.Borrowers)
         {
-            yield return ($"{borrower.Name}'s loan", await office.LoanAsync(borrower));
+            var loan = await office.LoanAsync(borrower);
+            // Which instalment a payoff has paid depends on the order in which that day's payments were entered.
+            yield return ($"{borrower.Name}'s loan",
+                loan.Status == LoanStatus.Repaid ? loan with { Schedule = [] } : loan);
             var cover = new GetLoanSecurity(borrower.Loan[office]);
             yield return ($"{borrower.Name}'s cover", await office.AskAsync(cover));
         }
@@ -110,12 +114,12 @@ internal static class TwinLaw
     }
 
     // An entry and its reversal may both stand in the journal, so the lines of one day and account are added up.
-    private static void Add(Figures figures, string export, List<ExportRow> rows, DateOnly from)
+    private static void Add(Figures figures, string export, List<ExportRow> rows, DateOnly from, bool isByMonth)
     {
         // What corrects a closed month stands in an open one, with its own day.
         foreach (var row in export is "payments" or "funding" ? rows.Where(row => row.Counts && row.On >= from) : rows)
         {
-            var days = IsUseOfDeposits(row) ? "yyyy-MM" : "O";
+            var days = (isByMonth && export == "journal") || IsUseOfDeposits(row) ? "yyyy-MM" : "O";
             var columns = row.Keys.Where(column => row[column] is not null
                 && !OtherColumns.Contains(column.Split(" (")[0])).ToLookup(column => row[column] is Money);
             var cells = columns[false].Select(column => row[column] switch

@@ -91,9 +91,11 @@ internal static class FundMoves
         await office.CorrectAsync();
         // The fund knows the entry that is taken away.
         await play.Fund.HearAsync(office);
-        if (await Office.IsAcceptedAsync(() => CapitalMoves.ReverseAsync(office, last.Keys[office])))
-            play.Err($"reverts the fund's real transfer {last.Slip.Reference}",
-                async () => last.Keys[office] = await last.EnterAsync(office, last.Slip));
+        if (!await Office.IsAcceptedAsync(() => CapitalMoves.ReverseAsync(office, last.Keys[office])))
+            return;
+        play.HasCorrectedClosedMonth |= last.Slip.On < play.FirstOpenDay;
+        play.Err($"reverts the fund's real transfer {last.Slip.Reference}",
+            async () => last.Keys[office] = await last.EnterAsync(office, last.Slip));
     }
 
     [Move(2)]
