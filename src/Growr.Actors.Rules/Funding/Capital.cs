@@ -51,7 +51,7 @@ public sealed record Capital(Currency Currency, ImmutableDictionary<string, Capi
                 + $"most {SeniorMax(cover, fundingId)} of senior capital, and {Senior} is in place.") : null;
     }
 
-    /// <summary>Whether senior capital would still be covered after junior capital left (I5).</summary>
+    /// <summary>Whether senior capital would still be covered after junior capital left.</summary>
     public bool CoversSenior(Money juniorLeaving) =>
         Senior.IsZero || Senior <= SeniorMax(Junior - Money.Min(Junior, juniorLeaving), also: null);
 

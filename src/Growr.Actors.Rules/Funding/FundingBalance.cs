@@ -4,7 +4,7 @@ namespace Growr.Actors.Funding;
 
 /// <summary>
 /// The sums of one account. Whatever spends money is checked against <see cref="Available"/> and <see cref="Income"/> before it
-/// becomes an event (I2). Money that bounces, and a loan that counts an old repayment otherwise, may still take principal or income away
+/// becomes an event. Money that bounces, and a loan that counts an old repayment otherwise, may still take principal or income away
 /// after it was spent: then the one covers what the other lacks, and nothing is free until both suffice again.
 /// </summary>
 /// <param name="Incoming">Confirmed capital and donations, less what was reverted.</param>

@@ -7,7 +7,7 @@ namespace Growr.Actors.Payments;
 
 /// <summary>
 /// One external proof of payment on one rail: a bank reference, a transaction. Payments and funding rows claim it
-/// before they count, so it is used once in the whole tenant (I4), unless what it proved was entered wrongly. The parts
+/// before they count, so it is used once in the whole tenant, unless what it proved was entered wrongly. The parts
 /// of a <see cref="JointTransfer"/> use it together, and a person can state that a bank has repeated it.
 /// <c>ProofGuard</c> looks at the other rails.
 /// </summary>

@@ -10,7 +10,7 @@ namespace Growr.Actors.Tests.Funding;
 
 public sealed class FundingInvariantTests
 {
-    /// <summary>I2, I5 and the ledger: whatever is asked in whatever order, and however proofs are answered.</summary>
+    /// <summary>Whatever is asked in whatever order, and however proofs are answered.</summary>
     [Fact]
     public void Money_is_never_lent_twice_lost_or_levered_too_far() => Moves.Array[1, 80].ForAll(moves =>
     {

@@ -4,7 +4,7 @@ using Growr.Actors.Lending;
 
 namespace Growr.Actors.Tests.Lending;
 
-/// <summary>Invariant I8: the stored bytes of the events give the record, byte for byte.</summary>
+/// <summary>The stored bytes of the events give the record, byte for byte.</summary>
 public sealed class LoanReplayTests
 {
     private static readonly WireTypes Wire = WireTypes.Of(CommonWire.Types, LoanWire.Types);

@@ -35,23 +35,23 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
         ReplayGivesTheSame();
     }
 
-    /// <summary>I1, and no amount is held for a loan that is not there.</summary>
+    /// <summary>A project lends within its limits, and no amount is held for a loan that is not there.</summary>
     private void ProjectLimitsHold()
     {
         var lent = Sum(Loans.Where(loan => Lent.Contains(loan.Status!.Value) && !HasEndedBefore(loan)), loan =>
             loan.Contract!.Amount);
-        Assert.True(lent <= Project.Offer!.Amount, $"I1: {lent} lent of {Project.Offer.Amount}.");
+        Assert.True(lent <= Project.Offer!.Amount, $"{lent} lent of {Project.Offer.Amount}.");
         Assert.Equal(Sum(Loans.Where(loan => loan.Status != LoanStatus.Cancelled), loan => loan.Contract!.Amount), Project.Loans.Used);
     }
 
     private bool HasEndedBefore(Loan loan) => node.Entities.Single(one => one.Key == loan.Id).Value.Events
         .Any(@event => @event is LoanEvents.LoanRepaid or LoanEvents.LoanWrittenOff);
 
-    /// <summary>I2, and funds are held for approved loans only, each payout and collection is there once.</summary>
+    /// <summary>No balance is negative, only approved loans hold funds, and each payment counts once.</summary>
     private void FundsMatchLoans()
     {
-        Assert.False(Funds.Balance.Available.IsNegative, $"I2: {Funds.Balance.Available} available.");
-        Assert.False(Funds.Balance.Income.IsNegative, $"I2: {Funds.Balance.Income} income.");
+        Assert.False(Funds.Balance.Available.IsNegative, $"{Funds.Balance.Available} available.");
+        Assert.False(Funds.Balance.Income.IsNegative, $"{Funds.Balance.Income} income.");
         AssertSame(Loans.Where(loan => loan.Status == LoanStatus.Approved).Select(loan => $"{loan.Key} {loan.Contract!.Payout}"),
             Funds.Loans.Held.Select(held => $"{held.Key} {held.Value}"), "held");
         Assert.Equal(Sum(Funds.Loans.Held.Values, held => held), Funds.Balance.Reserved);
@@ -61,7 +61,7 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
             Confirmed(PaymentDirection.Disbursement).Select(payment => payment.Id.Key), "payouts");
     }
 
-    /// <summary>I3 and I12: money in is allocated or credited, in loans and in funds alike.</summary>
+    /// <summary>Money in is allocated or credited, in loans and in funds alike.</summary>
     private void RepaymentsMatchPayments()
     {
         var confirmed = Confirmed(PaymentDirection.Repayment).ToList();
@@ -136,7 +136,6 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
         Assert.Equal(Money.Max(Kes(0), cash), balance.Available + balance.Income);
     }
 
-    /// <summary>I4.</summary>
     private void ProofsAreUsedOnce()
     {
         var used = Payments.Where(payment => payment.Status == PaymentStatus.Confirmed && (payment.Proof ?? payment.Facts!.Proof) is not null)
@@ -170,7 +169,6 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
         }
     }
 
-    /// <summary>I8.</summary>
     private void ReplayGivesTheSame()
     {
         foreach (var (id, entity) in node.Entities) Assert.Equal(Print(id, entity.State), Print(id, entity.Replayed()));

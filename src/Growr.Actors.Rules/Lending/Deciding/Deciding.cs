@@ -88,7 +88,7 @@ public static class Deciding
 
     private static LoanSize Asked(Loan loan) => new(loan.Application!.Amount, loan.Application.Duration);
 
-    // Invariant I6: an approval relies on a verification that is valid now, or that the organization has repeated.
+    // An approval relies on a verification that is valid now, or that the organization has repeated.
     private static Refusal? TimeFault(Loan loan, DateOnly on, EventMeta meta) => loan.Application! switch
     {
         { DecideUntil: null } application when meta.At >= application.Verification.ExpiresAt =>
