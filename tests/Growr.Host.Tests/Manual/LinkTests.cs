@@ -10,7 +10,10 @@ public sealed partial class LinkTests
     public void Every_link_leads_to_a_file_and_its_heading()
     {
         string[] others =
-            ["ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "src/Growr.Hypercore/README.md"];
+        [
+            "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "deploy/README.md",
+            "src/Growr.Hypercore/README.md",
+        ];
         var links = ManualPage.Paths.Concat(others).SelectMany(LinksOf).ToList();
         Assert.NotEmpty(links);
         Assert.All(links, link => Assert.True(Exists(link.Target, link.Anchor)));
