@@ -92,4 +92,7 @@ public enum AmountDoubt
 
     /// <summary>It is a withdrawal of more than the projects have for payouts.</summary>
     AboveCapital,
+
+    /// <summary>It is a cost of more than its account holds.</summary>
+    AboveBalance,
 }

@@ -20,10 +20,13 @@ namespace Growr.Features.Payments;
 /// <param name="HeldKey">Only for HELD_PAYOUT: key of the entry in `heldMoney` whose money has left.</param>
 /// <param name="ReusesReference">Only for TRANSFER and HELD: true if other money by bank rightly has this reference.
 /// The same amount on the same day is still refused.</param>
+/// <param name="IsUnusual">Only for EXPENSE: true if the amount is meant, even if `expenseCheck` finds it unusual.
+/// Otherwise such an amount is refused.</param>
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ProposeManualEntry(
     CashEntryKind Kind, PaymentRail Account, Money Amount, string Reference, DateOnly ValueDate, PaymentRail? To = null,
-    ActorId? HolderId = null, HeldFor? HeldFor = null, string? HeldKey = null, bool ReusesReference = false)
+    ActorId? HolderId = null, HeldFor? HeldFor = null, string? HeldKey = null, bool ReusesReference = false,
+    bool IsUnusual = false)
     : Command<CashEntry>
 {
     protected override async Task<CashEntry> RunAsync(Call call)
@@ -42,6 +45,11 @@ internal sealed record ProposeManualEntry(
         };
         if (!await call.Node.Entities.HasDone(propose.EntityId, call.Command))
             await Shortages.RequireHeldAsync(call, facts, HolderId);
+        if (Kind == CashEntryKind.Expense && !IsUnusual
+            && await new CheckExpense(Account, Amount).FindAsync(call) is { Compared: var held }
+            && !await call.Node.Entities.HasDone(propose.EntityId, call.Command))
+            throw RefusedError.Invalid(
+                "amount", $"This account has only {held}. Correct the amount, or state that it is meant.");
         if (Kind == CashEntryKind.TaxPayment && !await call.Node.Entities.HasDone(propose.EntityId, call.Command))
             await WithheldTax.RequireOwedAsync(call, Amount);
         if (facts.Remits() is not null && !await call.Node.Entities.HasDone(propose.EntityId, call.Command))

@@ -95,6 +95,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         AddRepayment entry => entry with { IsUnusual = true },
         RequestPaymentCode request => request with { IsUnusual = true },
         WithdrawCash withdrawal => withdrawal with { IsUnusual = true },
+        ProposeManualEntry entry => entry with { IsUnusual = true },
         var other => other,
     });
 

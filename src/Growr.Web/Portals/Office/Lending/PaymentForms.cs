@@ -116,6 +116,9 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
         AmountDoubt.AboveCapital => T[
             "{0} is more than the {1} that we have for payouts. Correct the amount, or tick the box.",
             amount, unusual.Compared],
+        AmountDoubt.AboveBalance => T[
+            "{0} is more than the {1} in this account. Correct the amount, or tick the box.",
+            amount, unusual.Compared],
         _ => T[
             "{0} is much more than the {1} that we expect. Correct the amount, or tick the box.",
             amount, unusual.Compared],
