@@ -1,5 +1,4 @@
 using Growr.Actors.Investing;
-using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Projects;
@@ -37,9 +36,8 @@ internal sealed record RequestInvitation(ProjectKey ProjectKey, string Message, 
             return known;
         var seen = await OpenProjects.FindAsync(call with { Scope = Scope.PublicOrInvited }, ProjectKey);
         // The same is said of a project that is not there, not public, takes no money now, or invites by itself.
-        return seen?.OrganizationId is { } tenant && await call.Node.Projects.Find(tenant, ProjectKey)
-            is { Status: ProjectStatus.Activated, Offer.IsInviteOnly: false }
-            ? tenant
+        return seen?.TakesRequests() == true
+            ? seen.OrganizationId
             : throw new RefusedError(Codes.Forbidden, "This project does not take requests from investors.");
     }
 }

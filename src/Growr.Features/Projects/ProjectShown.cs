@@ -44,6 +44,9 @@ public sealed record ProjectShown(ProjectKey Key, TenantId OrganizationId, strin
     /// <summary>When `changeProjectTerms` last changed the conditions of new loans; null if it never did.</summary>
     public DateTimeOffset? TermsChangedAt { get; init; }
 
+    /// <summary>Whether an investor who sees it can ask for an invitation.</summary>
+    public bool TakesRequests() => Status == ProjectStatus.Activated && !Offer.IsInviteOnly;
+
     /// <summary>What people of the organization see.</summary>
     public static ProjectShown Of(GrowrNode node, TenantId tenant, ProjectView project)
     {

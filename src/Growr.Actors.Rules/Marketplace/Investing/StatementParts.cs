@@ -77,6 +77,10 @@ public sealed record StatedEntry(
     /// <summary>The reference of the transfer.</summary>
     public string? Proof { get; init; }
 
+    /// <summary>The part of a yield that went to the tax authority instead; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? WithheldTax { get; init; }
+
     /// <summary>A <c>growr-receipt+jwt</c>. Reading a statement does not verify it.</summary>
     public string? Receipt { get; init; }
 

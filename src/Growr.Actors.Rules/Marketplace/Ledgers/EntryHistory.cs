@@ -35,7 +35,7 @@ public sealed record EntryHistory(StatedEntry Entry, bool IsMissing, IReadOnlyLi
     /// <summary>What is worth remembering of a statement's entries.</summary>
     public static IEnumerable<StatedEntry> VersionsIn(IEnumerable<StatedEntry> entries) => entries
         .Where(entry => entry.Status is not (FundingRowStatus.Detected or FundingRowStatus.Proposed))
-        .Select(entry => entry with { Receipt = null, SourceId = null });
+        .Select(entry => entry with { Receipt = null, SourceId = null, WithheldTax = null });
 
     /// <summary>All transfers, without the entries that were refused.</summary>
     public static List<EntryHistory> Of(IEnumerable<StatedEntry> earlier, IEnumerable<StatedEntry> newest) =>

@@ -71,7 +71,7 @@ public sealed record Ledger
         var replaced = facts.Lines.Select(line => line.Replaces).ToHashSet();
         var lines = facts.Lines.Where(line => !replaced.Contains(line.Id)).DistinctBy(line => line.Id).ToList();
         var entries = EntryHistory.Of(facts.Earlier, facts.Entries);
-        ImmutableArray<LedgerItem> items = [.. LedgerItems.Of(lines, entries)];
+        ImmutableArray<LedgerItem> items = [.. WithTax(LedgerItems.Of(lines, entries), facts)];
         var dues = LedgerDues.Of(facts, items, entries);
         var atRisk = new[] { facts.AtRiskPercent, facts.Loans?.Risk.AtRiskPercent }.Max();
         var ledger = new Ledger
@@ -95,6 +95,13 @@ public sealed record Ledger
 
     /// <summary>Whether an earlier release has raised a warning only because of an entry that was refused.</summary>
     public bool IsUnfounded(LedgerWarning warning) => Unfounded.Contains(warning);
+
+    /// <summary>The transfers that the warnings of one kind are about, oldest first.</summary>
+    public IEnumerable<LedgerItem> ItemsWarnedOf(string code)
+    {
+        var about = Warnings.Where(warning => warning.Code == code).Select(warning => warning.About).ToHashSet();
+        return Items.Where(item => about.Contains(LedgerWarnings.NameOf(item)));
+    }
 
     /// <summary>What has changed the investment, on the investor's days where they are known. Gifts do not.</summary>
     public IEnumerable<LedgerMove> Moves() =>
@@ -124,6 +131,16 @@ public sealed record Ledger
             ? Money.Max(None, Moves().Where(move => move.On > valued.On && move.On <= day)
                 .Aggregate(valued.Amount, (sum, move) => sum + move.Change))
             : null;
+
+    // The tax only explains an entry, so it is in none of its versions, and one that cannot be true is ignored.
+    private static IEnumerable<LedgerItem> WithTax(IEnumerable<LedgerItem> items, LedgerFacts facts)
+    {
+        var taxed = facts.Entries
+            .Where(entry => entry is { Kind: FundingKind.Yield, WithheldTax: { IsPositive: true } tax }
+                && tax.Currency == entry.Amount.Currency && tax < entry.Amount)
+            .ToLookup(entry => (FundingKey?)entry.Key, entry => entry.WithheldTax);
+        return items.Select(item => item with { WithheldTax = taxed[item.FundingKey].LastOrDefault() });
+    }
 
     private ImmutableHashSet<LedgerWarning> Unfounded { get; init; } = [];
 

@@ -54,6 +54,9 @@ public sealed record LedgerItem
     /// <summary>The amount of the entry, or else of the investor's line.</summary>
     public required Money Amount { get; init; }
 
+    /// <summary>The part of that amount that the lender says it has withheld as tax; null for none.</summary>
+    public Money? WithheldTax { get; init; }
+
     /// <summary>The day of the entry, or else of the investor's line.</summary>
     public required DateOnly On { get; init; }
 
@@ -84,6 +87,9 @@ public sealed record LedgerItem
     /// <summary>What has left the investor.</summary>
     public Money Paid() => PaymentType == FundingDirection.Outgoing || State == ItemState.Void ? None
         : Payment?.Amount ?? Amount;
+
+    /// <summary>What the lender says that it has sent, after tax.</summary>
+    public Money Transferred() => Amount - (WithheldTax ?? None);
 
     /// <summary>What the investor has confirmed, with tax and charges.</summary>
     public Money Confirmed() => Arrival?.Gross() ?? None;

@@ -42,6 +42,9 @@ public static class LedgerWarnings
         ];
     }
 
+    /// <summary>What a warning about a transfer has as <see cref="LedgerWarning.About"/>.</summary>
+    internal static string NameOf(LedgerItem item) => item.FundingKey?.Value ?? (item.Payment ?? item.Arrival)!.Id;
+
     internal static IEnumerable<LedgerWarning> Of(Ledger ledger, LedgerFacts facts)
     {
         var health = ledger.IsOut ? ledger.Health : null;
@@ -68,8 +71,8 @@ public static class LedgerWarnings
             .. LedgerLimits.NearIn(facts).SelectMany(limit => When(NearLimit, ledger.IsOut, limit)),
         ];
 
-        IEnumerable<LedgerWarning> Each(string code, Func<LedgerItem, bool> holds) => ledger.Items.Where(holds)
-            .Select(item => new LedgerWarning(code, item.FundingKey?.Value ?? (item.Payment ?? item.Arrival)!.Id));
+        IEnumerable<LedgerWarning> Each(string code, Func<LedgerItem, bool> holds) =>
+            ledger.Items.Where(holds).Select(item => new LedgerWarning(code, NameOf(item)));
 
         static IEnumerable<LedgerWarning> When(string code, bool holds, string? about = null) =>
             holds ? [new(code, about)] : [];

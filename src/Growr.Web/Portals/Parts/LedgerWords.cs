@@ -37,9 +37,14 @@ internal static class LedgerWords
         _ => Health.Said(words, state),
     };
 
-    public static string ReasonOf(this Words words, BreachReason reason) => reason switch
+    /// <summary>A project is judged when a day ends, so a reason can outlast the payment that ends it.</summary>
+    public static string ReasonsOf(this Words words, IEnumerable<BreachReason> reasons, IEnumerable<CapitalDue> dues) =>
+        string.Join(' ', reasons.Select(reason => words.ReasonOf(reason, dues.Any(due => due.DaysLate > 0))));
+
+    private static string ReasonOf(this Words words, BreachReason reason, bool isOverdue) => reason switch
     {
-        BreachReason.Overdue => words["A payment is overdue."],
+        BreachReason.Overdue when isOverdue => words["A payment is overdue."],
+        BreachReason.Overdue => words["A payment was overdue when the last day ended. This is checked again tonight."],
         BreachReason.AtRisk => words["The share at risk is above its covenant."],
         _ => words["The cover of senior capital is below its covenant."],
     };
@@ -78,7 +83,7 @@ internal static class LedgerWords
         ],
         LedgerWarnings.Breach when ledger.Health is { } health =>
         [
-            $"{words.StateOf(health.State)}.", string.Join(' ', health.Reasons.Select(words.ReasonOf)),
+            $"{words.StateOf(health.State)}.", words.ReasonsOf(health.Reasons, ledger.Dues),
         ],
         LedgerWarnings.LendsInBreach =>
         [

@@ -22,6 +22,25 @@ public sealed class LedgerTests
         Assert.Equal(("", Kes(0), Kes(4_000)), (whole.Warns(), Ledger.Of(whole).Stated, Ledger.Of(whole).Confirmed));
     }
 
+    [Theory]
+    [InlineData(FundingKind.Yield, 600, 3_400)]
+    [InlineData(FundingKind.Yield, -600, 4_000)]
+    [InlineData(FundingKind.Yield, 4_000, 4_000)]
+    [InlineData(FundingKind.Principal, 600, 4_000)]
+    public void Stated_tax_lowers_the_transfer_unless_it_cannot_be_true(FundingKind kind, long tax, long transferred)
+    {
+        var taxed = Nothing.States(Refund("r", 4_000) with { Kind = kind, WithheldTax = Kes(tax) });
+        Assert.Equal(Kes(transferred), Assert.Single(Ledger.Of(taxed).Items).Transferred());
+    }
+
+    [Fact]
+    public void A_lender_who_begins_to_state_the_tax_has_changed_no_entry()
+    {
+        var paid = Refund("r", 4_000) with { Kind = FundingKind.Yield };
+        var confirmed = Nothing.States(paid).Writes(Received("r", 3_400) with { Tax = Kes(600) });
+        Assert.Equal("", confirmed.States(paid with { WithheldTax = Kes(600) }).Warns());
+    }
+
     [Fact]
     public void A_dispute_lasts_until_the_entry_is_reverted_or_confirmed()
     {
