@@ -13,6 +13,9 @@ internal readonly record struct Sender(string Name, bool IsSandbox = false)
     /// <summary>What people dial for the USSD menu; null where there is none.</summary>
     public string? DialCode { get; init; }
 
+    /// <summary>Where people sign in, without a slash at the end; null if the node has no public address.</summary>
+    public string? Site { get; init; }
+
     public static Sender Of(Organization organization) => new(organization.Name, organization.IsSandbox);
 
     public static implicit operator Sender(string name) => new(name);

@@ -42,10 +42,14 @@ internal sealed class DeliveryFeature : IFeature
     private static object[] OutboxOf(GrowrNode node)
     {
         var settings = node.Settings.Find<DeliverySettings>() ?? DeliverySettings.None;
+        var site = node.Settings.PublicUrl is not NodeSettings.PublicUrlDefault and var url ? url : null;
         Func<TenantId, Sender> nameOf = tenant => node.FindOrganization(tenant) is { } known
-            ? Sender.Of(known) with { DialCode = settings.DialCode }
-            : "This node";
-        return [AccountsFeature.CodesOf(node, AccountsFeature.Invitation), Posts(node, settings), nameOf];
+            ? Sender.Of(known) with { DialCode = settings.DialCode, Site = site }
+            : new Sender("This node") { Site = site };
+        Func<Notice, NoticeReader, Task<string>> detailsOf = (notice, reader) =>
+            node.Features.All<NoticeDetails>().FirstOrDefault(one => one.Notice == notice)?.WriteAsync(node, reader)
+            ?? Task.FromResult("");
+        return [AccountsFeature.CodesOf(node, AccountsFeature.Invitation), Posts(node, settings), nameOf, detailsOf];
     }
 
     private static IEnumerable<IPost> Posts(GrowrNode node, DeliverySettings settings)

@@ -11,6 +11,11 @@ internal sealed record Letter(string Subject, string Text)
 
     private const int AmountLengthMax = 24;
 
+    /// <summary>A longer address would leave an invitation by text message no room for the organization.</summary>
+    private const int SiteLengthMax = 40;
+
+    private const string JoinPage = "join", SignInPage = "sign-in?by=email";
+
     /// <summary>
     /// The files under <c>Letters/</c>. A text message follows the name of the organization and leaves room for it. It
     /// is written in letters of seven bits, without accents.
@@ -26,16 +31,19 @@ internal sealed record Letter(string Subject, string Text)
     /// <summary>An invitation, as it is said by mail or in one text message.</summary>
     public static Letter Invitation(Channel channel, string locale, Sender organization, string person, string code) => channel switch
     {
-        Channel.Email => Mail("mail.invited", locale, organization, ("person", OneLine(person)), ("code", code)),
+        Channel.Email =>
+            Mail("mail.invited", JoinPage, locale, organization, ("person", OneLine(person)), ("code", code)),
         _ when organization.DialCode is not null =>
             new("", PhoneTexts.Of(locale).Message("sms.invite", organization, [("otp", code)])),
+        _ when organization.Site is { Length: <= SiteLengthMax } site && Gsm.Plain(site) == site =>
+            Sms("sms.invitedAt", locale, organization, ("site", $"{site}/{JoinPage}"), ("code", code)),
         _ => Sms("sms.invited", locale, organization, ("code", code)),
     };
 
     /// <summary>Tells somebody who is invited, and nobody else, that the contact belongs to an account with another organization.</summary>
     public static Letter TakenContact(Channel channel, string locale, Sender organization, string person) => channel switch
     {
-        Channel.Email => Mail("mail.taken", locale, organization, ("person", OneLine(person))),
+        Channel.Email => Mail("mail.taken", SignInPage, locale, organization, ("person", OneLine(person))),
         _ => Sms("sms.taken", locale, organization),
     };
 
@@ -62,18 +70,18 @@ internal sealed record Letter(string Subject, string Text)
     /// <summary>With this somebody who forgot the PIN, or by mail the password, chooses another one.</summary>
     public static Letter NewSecret(Channel channel, string locale, Sender organization, string code) =>
         channel == Channel.Email
-            ? Mail("mail.newPassword", locale, organization, ("code", code))
+            ? Mail("mail.newPassword", "forgot", locale, organization, ("code", code))
             : Sms("sms.newPin", locale, organization, ("code", code));
 
     /// <summary>With this somebody takes the number or address it goes to for her own.</summary>
     public static Letter NewContact(Channel channel, string locale, Sender organization, string code) =>
         channel == Channel.Email
-            ? Mail("mail.newAddress", locale, organization, ("code", code))
+            ? Mail("mail.newAddress", SignInPage, locale, organization, ("code", code))
             : Sms("sms.newNumber", locale, organization, ("code", code));
 
     /// <summary>Warns who still reads a contact that is to be replaced.</summary>
     public static Letter FormerContact(Channel channel, string locale, Sender organization) =>
-        channel == Channel.Email ? Mail("mail.formerAddress", locale, organization)
+        channel == Channel.Email ? Mail("mail.formerAddress", SignInPage, locale, organization)
             : Sms("sms.formerNumber", locale, organization);
 
     /// <summary>With this somebody signs in who knows the PIN.</summary>
@@ -83,20 +91,26 @@ internal sealed record Letter(string Subject, string Text)
     /// <summary>That something waits behind the sign-in, or that there is none for a while.</summary>
     public static Letter Of(Notice notice, string locale, Sender organization) => notice == Notice.AccessPaused
         ? Sms("sms.paused", locale, organization)
-        : Mail($"notice.{notice}", locale, organization);
+        : Mail($"notice.{notice}", SignInPage, locale, organization);
 
     /// <summary>The operator's test, which fits both channels.</summary>
     public static Letter Test(string locale) => new("Growr", Catalog.In(locale).Say("test"));
+
+    /// <summary>With a further paragraph, if there is one.</summary>
+    public Letter Adding(string? paragraph) =>
+        paragraph is null or "" ? this : this with { Text = $"{Text}\n\n{paragraph}" };
 
     public override string ToString() => "letter";
 
     private static (string, string) Amount(string amount) => ("amount", Gsm.Plain(amount, AmountLengthMax));
 
-    private static Letter Mail(string id, string locale, Sender organization, params (string, string)[] values)
+    private static Letter Mail(
+        string id, string page, string locale, Sender organization, params (string, string)[] values)
     {
         var (texts, mark) = (Catalog.In(locale), organization.IsSandbox ? Sender.Mark : "");
         values = [("organization", OneLine(organization.Name)), .. values];
-        return new Letter(mark + texts.Say($"{id}.subject", values), mark + texts.Say(id, values));
+        return new Letter(mark + texts.Say($"{id}.subject", values), mark + texts.Say(id, values))
+            .Adding(organization.Site is { } site ? $"{site}/{page}" : null);
     }
 
     private static Letter Sms(string id, string locale, Sender organization, params (string, string)[] values)

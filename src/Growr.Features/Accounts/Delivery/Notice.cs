@@ -2,7 +2,10 @@ using System.Text.Json.Serialization;
 
 namespace Growr.Features.Accounts.Delivery;
 
-/// <summary>That something waits for somebody who has an account. What it is stands behind the sign-in, never in a letter.</summary>
+/// <summary>
+/// That something waits for somebody who has an account. What it is stands behind the sign-in, unless a feature has
+/// added <see cref="NoticeDetails"/>.
+/// </summary>
 [JsonConverter(typeof(CodeEnumConverter<Notice>))]
 internal enum Notice
 {

@@ -24,6 +24,7 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     private readonly OneTimeCodes _codes;
     private readonly Dictionary<Channel, IPost> _posts;
     private readonly Func<TenantId, Sender> _nameOf;
+    private readonly Func<Notice, NoticeReader, Task<string>>? _detailsOf;
     private readonly TimeProvider _clock;
     private readonly ILogger _log;
     private readonly UsageMeter _usage;
@@ -35,10 +36,12 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     private readonly ConcurrentDictionary<Channel, List<string>> _hadTurn = [];
 
     public Outbox(AccountsStore store, UserAccounts users, OneTimeCodes codes, SmsMetrics metrics,
-        IEnumerable<IPost> posts, Func<TenantId, Sender> nameOf, TimeProvider clock, ILogger<Outbox> log)
+        IEnumerable<IPost> posts, Func<TenantId, Sender> nameOf, TimeProvider clock, ILogger<Outbox> log,
+        Func<Notice, NoticeReader, Task<string>>? detailsOf = null)
         : base("letters", batchMax: 1, store, clock)
     {
         (_users, _codes, _nameOf, _clock, _log, Metrics) = (users, codes, nameOf, clock, log, metrics);
+        _detailsOf = detailsOf;
         _posts = posts.ToDictionary(post => post.Channel);
         _usage = new UsageMeter(store, clock);
     }
@@ -266,7 +269,10 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         {
             if (await LetterAsync(row) is { } ready)
             {
-                var letter = ready.Letter with { From = await SenderOfAsync(ready.Payer, row.Channel) };
+                var letter = ready.Letter.Adding(await DetailsAsync(row, ready.Reader, stop)) with
+                {
+                    From = await SenderOfAsync(ready.Payer, row.Channel),
+                };
                 isTried = true;
                 gatewayId = await _posts[row.Channel].SendAsync(ready.To, letter, ready.Id, stop);
                 await CountUsageAsync(ready.Payer, row.Channel, ready.Letter, ready.Id);
@@ -292,6 +298,20 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         });
         var kind = row.Notice is null ? MessageKind.CodeToComeIn : MessageKind.News;
         if (isTried) await NoteAsync(row.Receiver(), row.Command, kind, fault?.Problem, gatewayId);
+    }
+
+    private async Task<string?> DetailsAsync(DispatchRow row, NoticeReader reader, CancellationToken stop)
+    {
+        try
+        {
+            return row.Notice is { } notice && _detailsOf is not null ? await _detailsOf(notice, reader) : null;
+        }
+        // A warning without its details is better than none.
+        catch (Exception fault) when (!stop.IsCancellationRequested)
+        {
+            _log.LogWarning(fault, "a letter to user {User} goes without its details", row.Receiver());
+            return null;
+        }
     }
 
     private void Count(Channel channel, MessageProblem? problem)
@@ -323,24 +343,26 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         var found = isAsked ? await _users.RenewAsync(db, row.UserId, new CommandId(row.Command)) : await db.Users.AsNoTracking().SingleOrDefaultAsync(user => user.Id == row.Receiver());
         if (found is not { } user || !IsStillTrue(row.Notice, user.Status)) return null;
         var payer = new TenantId(isAsked ? user.TenantId : row.FromTenant);
-        var from = _nameOf(payer);
+        var sender = _nameOf(payer);
+        if (sender.Site is { } usual && await db.Names.FindAsync(user.TenantId) is { HostName: { } own })
+            sender = sender with { Site = new UriBuilder(usual) { Host = own }.Uri.GetLeftPart(UriPartial.Authority) };
+        var shown = _users.Shown(user);
         if (row.Notice is { } notice)
-            return new(
-                _users.ContactOf(user), Letter.Of(notice, user.Locale, from), $"{user.Id}-{row.Command[^16..]}", payer);
+            return new(_users.ContactOf(user), Letter.Of(notice, user.Locale, sender),
+                $"{user.Id}-{row.Command[^16..]}", payer, new(shown, sender.Site));
         var subject = EntityId.Of(new TenantId(user.TenantId), "users", user.Id);
         var code = isAsked || row.Channel == Channel.Email
             ? _users.AskedCode(user, new CommandId(row.Command))
             : _codes.Make(subject, new CommandId(row.Command));
         if (user.InvitationHash is not { } hash || !OneTimeCodes.IsSame(hash, _codes.Hash(subject, code)) || user.InvitationExpiresAt <= _clock.GetUtcNow()) return null;
-        var shown = _users.Shown(user);
         var to = Contact.Stored(shown.SignsInWith!);
-        var letter = user.Status == UserStatus.Active ? Letter.NewSecret(row.Channel, user.Locale, from, code)
-            : _users.Waits(user, to) ? Letter.TakenContact(row.Channel, user.Locale, from, shown.Name)
-            : Letter.Invitation(row.Channel, user.Locale, from, shown.Name, code);
-        return new(to, letter, $"{user.Id}-{hash[..16]}", payer);
+        var letter = user.Status == UserStatus.Active ? Letter.NewSecret(row.Channel, user.Locale, sender, code)
+            : _users.Waits(user, to) ? Letter.TakenContact(row.Channel, user.Locale, sender, shown.Name)
+            : Letter.Invitation(row.Channel, user.Locale, sender, shown.Name, code);
+        return new(to, letter, $"{user.Id}-{hash[..16]}", payer, new(shown, sender.Site));
     });
 
-    private sealed record ReadyLetter(Contact To, Letter Letter, string Id, TenantId Payer);
+    private sealed record ReadyLetter(Contact To, Letter Letter, string Id, TenantId Payer, NoticeReader Reader);
 
     private static bool IsStillTrue(Notice? notice, UserStatus status) => notice switch
     {

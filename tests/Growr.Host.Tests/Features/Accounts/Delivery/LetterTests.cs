@@ -45,6 +45,30 @@ public sealed class LetterTests
 
     [Theory]
     [MemberData(nameof(Locales))]
+    public void Each_mail_and_invitation_has_the_web_address_of_its_next_step(string locale)
+    {
+        var site = $"https://{new string('w', 24)}.example";
+        var ahero = new Sender("Ahero Growers") { Site = site };
+        Letter[] toSignIn =
+        [
+            .. Enum.GetValues<Notice>().Except([Notice.AccessPaused]).Select(one => Letter.Of(one, locale, ahero)),
+            Letter.TakenContact(Channel.Email, locale, ahero, "Ruth"),
+            Letter.NewContact(Channel.Email, locale, ahero, "123456"),
+            Letter.FormerContact(Channel.Email, locale, ahero),
+        ];
+        Assert.All(toSignIn, mail => Assert.EndsWith($"\n{site}/sign-in?by=email", mail.Text));
+        Assert.EndsWith($"\n{site}/forgot", Letter.NewSecret(Channel.Email, locale, ahero, "123456").Text);
+        Assert.EndsWith($"\n{site}/join", Letter.Invitation(Channel.Email, locale, ahero, "Ruth", "123456").Text);
+
+        var text = Letter.Invitation(Channel.Sms, locale, ahero, "Ruth", "123456").Text;
+        Assert.All(["Ahero Growers ", $" {site}/join ", "123456"], part => Assert.Contains(part, text));
+        var tooLong = ahero with { Site = $"https://{new string('w', 150)}.example" };
+        Assert.All([text, Letter.Invitation(Channel.Sms, locale, tooLong, "Ruth", "123456").Text],
+            one => Assert.Equal(1, Gsm.PartsOf(one)));
+    }
+
+    [Theory]
+    [MemberData(nameof(Locales))]
     public void What_a_sandbox_sends_begins_with_a_mark(string locale)
     {
         var sandbox = new Sender(new string('w', 120), IsSandbox: true);

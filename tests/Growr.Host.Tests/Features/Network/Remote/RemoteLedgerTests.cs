@@ -196,7 +196,9 @@ public sealed class RemoteLedgerTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await DoAsync(new DisputeRemoteEntry(_deal.Id, await KeyAsync("5000"), "We paid a week earlier."));
         Assert.Contains("An investor disputes an entry", await atLender.NextAsync(), StringComparison.Ordinal);
         Assert.Equal(["DISPUTED"], await ToldAsync());
-        await atFund.NextAsync();
+        var warning = await atFund.NextAsync();
+        Assert.All(["Dairy goats, Lakeside Growers", "You and the lender disagree about an entry.", "KES 5,000.00"],
+            part => Assert.Contains(part, warning, StringComparison.Ordinal));
 
         await _nodes.Lender.StopAsync();
         _nodes.Clock.Advance(TimeSpan.FromDays(6));
