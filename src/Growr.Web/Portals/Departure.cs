@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Newcomers;
 
 namespace Growr.Web.Portals;
 
@@ -15,6 +16,19 @@ public sealed record Departure(OrganizationMove Move, Organization? Lender)
         var moved = organizations.Where(one => one.Move?.ToRefusal().Message == refusal.Message).ToList();
         return moved is [var first, ..]
             ? new(first.Move!, moved.Count == 1 ? first : moved.Find(one => one.Id == own))
+            : null;
+    }
+
+    /// <summary>For a page that was not found: the move of the lender or public project in its address.</summary>
+    internal static Departure? OfMissing(GrowrNode node, string? lenderId, string? projectKey)
+    {
+        var lender = projectKey is not null ? node.MovedLenderOf(new(projectKey))
+            : lenderId is not null ? node.FindOrganization(new(lenderId))
+            : null;
+        if (lender is { Move: { } move })
+            return new(move, lender);
+        return lenderId is not null && node.DeletedAfterMove().FirstOrDefault(one => one.Id == lenderId) is { } left
+            ? new(left.Move, null)
             : null;
     }
 }

@@ -44,13 +44,18 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         var visit = new Visit(gate, browsers, http, Caller.Public, _tokens);
         // The addresses of programs are no pages, whatever else is wrong with the request.
         var isNoPage = problem.Status is >= StatusCodes.Status401Unauthorized and <= StatusCodes.Status406NotAcceptable;
-        visit.Refuse(new RefusedError(
-            problem.Code, isNoPage ? visit.Words["There is no such page."] : problem.Message));
+        // The admin who has approved going back is led here, and nothing has failed unless a form was sent.
+        var goesBack = problem.Code == Codes.OrgStopped && problem.Message == GoingBack.Busy.Message;
+        if (!goesBack || HttpMethods.IsPost(http.Request.Method))
+            visit.Refuse(new RefusedError(
+                problem.Code, isNoPage ? visit.Words["There is no such page."] : problem.Message));
         visit.Status = isNoPage ? StatusCodes.Status404NotFound : problem.Status;
         http.Response.Headers.ContentSecurityPolicy = Policy;
         http.Response.Headers.Remove("Content-Disposition");
-        await WriteAsync(http, visit, await RenderAsync(visit, typeof(Trouble),
-            new() { [nameof(Trouble.TraceId)] = problem.Code == Codes.Internal ? http.TraceIdentifier : null }));
+        var traceId = problem.Code == Codes.Internal ? http.TraceIdentifier : null;
+        await WriteAsync(http, visit, goesBack
+            ? await RenderAsync(visit, typeof(GoesBack), [])
+            : await RenderAsync(visit, typeof(Trouble), new() { [nameof(Trouble.TraceId)] = traceId }));
     }
 
     private async Task<TenantId?> OrganizationOfLinkAsync(HttpContext http) =>
@@ -130,15 +135,25 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         }
         catch (Exception fault) when (visit.RefusalOf(fault) is { } refusal)
         {
-            var departure = Departure.Of(refusal, visit.Caller.Tenant, gate.Node.Organizations);
-            if (departure is null)
-                visit.Refuse(fault);
+            if (DepartureOf(refusal, visit, route, values) is { } departure)
+            {
+                visit.Status = StatusCodes.Status410Gone;
+                return await RenderAsync(visit, typeof(Departed), new() { [nameof(Departed.Departure)] = departure });
+            }
+            var goesBack = gate.Node.Guard.IsGoingBack(visit.Caller.Tenant);
+            if (!goesBack || HttpMethods.IsPost(http.Request.Method))
+                visit.Refuse(route.OwnRefusalOf(refusal, http.Request.ContentLength) ?? fault);
             visit.Status = HttpProblem.Of(refusal).Status;
-            return departure is null
-                ? await RenderAsync(visit, typeof(Trouble), [])
-                : await RenderAsync(visit, typeof(Departed), new() { [nameof(Departed.Departure)] = departure });
+            return await RenderAsync(visit, goesBack ? typeof(GoesBack) : typeof(Trouble), []);
         }
     }
+
+    private Departure? DepartureOf(
+        Refusal refusal, Visit visit, PortalRoute route, Dictionary<string, object?> values) =>
+        refusal.Code == Codes.NotFound && route.IsForOutsiders
+            ? Departure.OfMissing(
+                gate.Node, (string?)values.GetValueOrDefault("Id"), (string?)values.GetValueOrDefault("Key"))
+            : Departure.Of(refusal, visit.Caller.Tenant, gate.Node.Organizations);
 
     private static async Task<string> RenderAsync(Visit visit, Type component, Dictionary<string, object?> values)
     {

@@ -1,5 +1,7 @@
 using System.Reflection;
+using Growr.Features.MemberFiles;
 using Growr.Node.Hosting;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Components;
 
 namespace Growr.Web.Portals;
@@ -27,6 +29,9 @@ internal sealed record PortalRoute(string Template, Type Page)
 
     public bool IsOpen => Page.IsDefined(typeof(OpenToAllAttribute));
 
+    /// <summary>Whether guests or investors come here to look at a lender.</summary>
+    public bool IsForOutsiders => IsOpen || Page.IsSubclassOf(typeof(Investing.InvestorPage));
+
     /// <summary>Its code leads to the organization, and it looks the same whoever is signed in.</summary>
     public bool IsPayLink => Page == typeof(Access.PayLinkPage);
 
@@ -42,6 +47,13 @@ internal sealed record PortalRoute(string Template, Type Page)
 
     /// <summary>Null if the page takes no file.</summary>
     public int? FileMegabytesMax => Page.GetCustomAttribute<TakesFileAttribute>()?.MegabytesMax;
+
+    /// <summary>A scan that is too large to be read may be a picture or a PDF, so it is told both limits.</summary>
+    public RefusedError? OwnRefusalOf(Refusal refusal, long? requestBytes) =>
+        Page == typeof(Office.FilePage) && refusal.Code == Codes.Validation
+        && requestBytes > UploadedFile.RequestBytesFor(FileMegabytesMax!.Value)
+            ? Upload.TooLarge
+            : null;
 }
 
 /// <summary>Marks a page that is shown without a session, too.</summary>

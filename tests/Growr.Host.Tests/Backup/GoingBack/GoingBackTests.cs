@@ -201,6 +201,29 @@ public sealed class GoingBackTests(PostgresServer server)
     [Fact]
     public Task The_pages_ask_the_admins_and_show_the_operator_each_step() => PlayAsync(new());
 
+    [Fact]
+    public async Task While_it_goes_back_its_people_get_a_page_that_says_so_and_what_to_do()
+    {
+        await using var portal = await PortalNode.StartAsync(clock: new TestClock());
+        var lender = await Lender.FoundAsync(portal.Api.Gate, hasProject: false);
+        var admin = await (await new Scene(new(), portal, lender).OpenAsync()).BrowserAsync();
+        admin.Accept = "application/xhtml+xml";
+        GoingBackStep[] steps =
+        [
+            new GoingBackStep.Ask("a", portal.Node.Now) { Command = new("ask") },
+            new GoingBackStep.Allow("a") { Command = new("allow") },
+            new GoingBackStep.Stop("a") { Command = new("stop") },
+        ];
+        await portal.Node.IdleAsync();
+        foreach (var step in steps)
+            portal.Node.Folder.Organizations.Change(lender.Tenant, step, portal.Node.Now).OrThrow();
+
+        var page = await admin.GetAsync("office/settings/backups");
+
+        Assert.All(["Your organization is going back to a backup", "Sign in again in a few minutes"], page.Says);
+        Assert.DoesNotContain("cannot be shown", page.Text);
+    }
+
     internal static async Task PlayAsync(FormWalk walk)
     {
         await using var portal = await PortalNode.StartAsync(clock: new TestClock());

@@ -71,7 +71,7 @@ public sealed class FileBrowserTests(Chromium chromium)
             film.SetLength(200_000_000);
         await agent.Page.SetInputFilesAsync("[name=file]", photo);
         await agent.SendAsync("attach");
-        await agent.SeesAsync("This is too large. A file can have {0} MB.", 30);
+        await agent.SeesAsync("PDF haiwezi kuzidi MB 5.");
     }
 
     // The inspector needs scripts.

@@ -45,6 +45,7 @@ public sealed class SchemaTests
             "moneyBalances", "monthClosings",
             "monthEnds", // twelve for each currency
             "monthsToConfirm",
+            "movedLenders", // at most 20
             "myCodes", "myOrganizations", "namesakes", "nearLimits", "partners", "pauses",
             "paymentWays", "payoutRails",
             "pledges", // those of one group, or that wait for an admin
