@@ -27,7 +27,8 @@ internal sealed record AddCollateral(
         var loan = await call.LoanAsync(LoanKey);
         var today = await call.TodayAsync();
         if (ValuedOn > today)
-            throw RefusedError.Invalid("valuedOn", ValueDate.ToCome(ValuedOn, today).Message);
+            throw RefusedError.Invalid("valuedOn", $"{ValuedOn:yyyy-MM-dd} is still to come. Give the day of the "
+                + $"valuation: {today:yyyy-MM-dd} or earlier.");
         var identifier = Input.Words(Identifier);
         var borrower = await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) ?? throw Borrowers.Erased;
         var register = call.Get<CollateralRegister>();

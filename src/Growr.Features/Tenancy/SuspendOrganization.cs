@@ -2,6 +2,7 @@ using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Loans;
+using Growr.Features.Projects;
 
 namespace Growr.Features.Tenancy;
 
@@ -36,9 +37,8 @@ internal sealed record SuspendOrganization(TenantId Id, string Reason) : Command
             if (await projects.Find(Id, key) is not { Status: ProjectStatus.Activated })
                 continue;
             var id = ProjectGateway.IdOf(Id, key);
-            (await projects.Send(
-                new ProjectCommands.DeactivateProject(id, command, call.User, "The organization is suspended.")))
-                    .OrThrow();
+            var pause = new ProjectCommands.DeactivateProject(id, command, call.User, SuspendedProjects.Reason);
+            (await projects.Send(pause)).OrThrow();
             var version = (await projects.Find(Id, key))!.Version;
             if (call.Node.Gossip is { } cluster)
                 await cluster.Books.ShowAsync(id, version);

@@ -130,6 +130,7 @@ public sealed class SetupTests(ITestOutputHelper output)
         await SendAsync(owner, "setup?for=invest", "setup", Founder(node));
 
         Assert.Equal(OrganizationKind.Investor, Assert.Single(node.Node.Organizations).Kind);
+        Assert.Equal("/invest", (await owner.GetAsync("")).Location);
         Assert.Equal((200, 200), ((await OpenAsync(owner, "")).Status, (await owner.GetAsync("node/network")).Status));
     }
 
