@@ -7,8 +7,8 @@ namespace Growr.Features.Core.Wording;
 
 /// <summary>
 /// The words of the pages in one language, and how it writes numbers and days. Pages write English, which is the key
-/// in the files under <c>Pages/</c>; en.json has only better names for some codes. <c>Formats/</c> has each
-/// language's own name and its way to write amounts.
+/// in the files under <c>Pages/</c>; en.json has only better names for some codes and labels. <c>Formats/</c> has
+/// each language's own name and its way to write amounts.
 /// </summary>
 internal sealed class Words
 {

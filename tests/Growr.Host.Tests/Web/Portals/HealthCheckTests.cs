@@ -23,7 +23,7 @@ public sealed class HealthCheckTests
 
         health.Reads("Checks", "Backups", "There is no automatic backup yet.", "Missing", "Disk", "GB are free.",
             "UTC", "In order", "Database", "In order", "Cluster", "In order", "Messages", "No message waits.");
-        health.Omits("Waits for you");
+        health.Omits("To do");
         health.Omits("Nothing is wrong.");
     }
 

@@ -51,7 +51,7 @@ public sealed class InboxTests(LendingHouse house)
         var project = await office.ProjectAsync("interestRate=0", "open=yes", "capital=50000", "proof=OWN 1");
         await office.AdmitAsync(borrower);
         var (loan, payout) = await office.OrderAsync(borrower, project);
-        await SeesAsync("Waits for you 1", "Payout: Chebet", "Asked by Some Admin", "KES 0.00 → KES 20,000.00");
+        await SeesAsync("To do 1", "Payout: Chebet", "Asked by Some Admin", "KES 0.00 → KES 20,000.00");
         await office.DoAsync("office/money/withdrawal", "withdraw", "amount=20000", "reference=CASH-1");
         await HandOverAsync(second, borrower, payout);
         await SeesAsync("Nothing waits for you.");
@@ -61,7 +61,7 @@ public sealed class InboxTests(LendingHouse house)
             """));
         await office.DoAsync(
             $"{project}/capital", "refund", "kind=Principal", "amount=4000", "proof=OUT 1", "reason=Roof");
-        await SeesAsync("Waits for you 2", "Drought", "→ KES 2,000.00", "Roof", "KES 30,000.00 → KES 26,000.00");
+        await SeesAsync("To do 2", "Drought", "→ KES 2,000.00", "Roof", "KES 30,000.00 → KES 26,000.00");
         (await pages.GetAsync("office")).Says("An investor repayment of KES 4,000.00 from Goats is proposed");
         var own = await office.Pages.GetAsync(Inbox);
         own.Says("Nothing waits for you.");
@@ -82,7 +82,7 @@ public sealed class InboxTests(LendingHouse house)
         await SeesAsync("Wrong loan", "we will enter it again", "KES 1,500.00 → KES 0.00");
         (await pages.GetAsync("office")).Says("A payment of Chebet is to be reversed");
         await second.DataAsync(Change("reversePayment", reversal));
-        await SeesAsync("Waits for you 1", "Enter the KES 1,500.00 of Chebet again");
+        await SeesAsync("To do 1", "Enter the KES 1,500.00 of Chebet again");
 
         async Task SeesAsync(params string[] texts) => Assert.All(texts, (await pages.GetAsync(Inbox)).Says);
     }

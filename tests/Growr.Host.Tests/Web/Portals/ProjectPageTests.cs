@@ -46,7 +46,7 @@ public sealed class ProjectPageTests(LendingHouse house)
     public async Task An_office_without_loans_has_no_share_at_risk_and_no_empty_chart()
     {
         var page = await (await NewOffice.OpenAsync(house, "Unused")).Pages.GetAsync("office/reports");
-        Assert.Matches(@"Share at risk\s*(Share:\s*)?–", page.Text);
+        Assert.Matches(@"Principal at risk\s*(Share:\s*)?–", page.Text);
         Assert.DoesNotContain("class=\"chart", page.Html);
     }
 

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Rails;
 using Growr.Features.Core.Wording;
 
 namespace Growr.Host.Tests.Web.Portals;
@@ -19,6 +20,26 @@ public sealed class WordsTests
 
     [Fact]
     public void English_renames_only_what_the_pages_show() => Assert.Empty(In("en").Texts.Keys.Except(PortalTexts.All));
+
+    // Without an entry, English shows the bare name of the code.
+    [Fact]
+    public void English_explains_each_doubt_about_money() => Assert.Empty(
+        Enum.GetNames<ArrivalDoubt>().Concat(Enum.GetNames<PayoutDoubt>()).Select(Words.KeyOf)
+            .Except(In("en").Texts.Keys));
+
+    [Fact]
+    public void English_says_as_much_as_the_other_languages() => Assert.Empty(
+        from key in PortalTexts.All
+        let english = In("en").Texts.GetValueOrDefault(key, key)
+        // A translation may repeat a provider's own name for a setting.
+        where Words.All.Except([In("en")]).All(other =>
+            other.Texts[key].Replace($"({key})", "", StringComparison.Ordinal).Length > 2 * english.Length + 10)
+        select key);
+
+    [Fact]
+    public void English_labels_use_the_words_that_a_manager_knows() => Assert.All(PortalTexts.All, key =>
+        Assert.DoesNotMatch("(?i)share at risk|^(fewest|most) payments|^waits for you$|capital has arrived$",
+            In("en").Texts.GetValueOrDefault(key, key)));
 
     [Theory]
     [InlineData("en", "KES 1,234,567.50|5 Aug 2026|12.5 %|0 loans|1 loan|2 loans|Kenya")]

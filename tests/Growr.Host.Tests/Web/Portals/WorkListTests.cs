@@ -37,9 +37,9 @@ public sealed class WorkListTests(LendingHouse house)
 
         static async Task HasAsync(PageClient person, params string[] work)
         {
-            (await person.GetAsync(Inbox)).Reads([$"Waits for you {work.Length}", .. work]);
+            (await person.GetAsync(Inbox)).Reads([$"To do {work.Length}", .. work]);
             var today = await person.GetAsync("office");
-            today.Reads(["Waits for you", .. work]);
+            today.Reads(["To do", .. work]);
             Assert.Equal(work.Length, Regex.Count(Regex.Match(today.Html, "(?s)tasks work.*?</ul>").Value, "<li"));
             Assert.Equal(work.Length, CountIn(await person.GetAsync("office/people"), Inbox));
         }
@@ -70,7 +70,7 @@ public sealed class WorkListTests(LendingHouse house)
 
         (await office.Pages.GetAsync("office")).Reads("0 of 7 are done", "The operator must still confirm");
         var health = await owner.GetAsync("node");
-        health.Reads("Waits for you", $"{task} Seconded", "There is no automatic backup yet.");
+        health.Reads("To do", $"{task} Seconded", "There is no automatic backup yet.");
         health.Omits("Nothing is wrong.");
         Assert.True(CountIn(health, "node") > 0);
 
