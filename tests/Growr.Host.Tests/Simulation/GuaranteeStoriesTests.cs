@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Host.Tests.Simulation;
 
@@ -21,15 +22,18 @@ public sealed class GuaranteeStoriesTests
         {
             await using var node = new SimulatedNode();
             foreach (var (seed, play) in seeds.Zip(await node.PlayAsync([.. seeds.Select(StoryOf)])))
+            {
                 stories.Add((seed, $"{play}", play.Failure is not null));
+                if (play.Failure is not null)
+                    Say($"seed {seed} has failed\n{play}");
+            }
             Say($"{stories.Count} stories had {stories.Count(story => story.HasFailed)} failures");
         });
 
         var seen = Happenings.ToDictionary(words => words,
             words => stories.Count(story => story.Told.Contains(words, StringComparison.Ordinal)));
         Say(string.Join(", ", seen.Select(happening => $"{happening.Value} with \"{happening.Key.Trim()}\"")));
-        var failed = stories.Where(story => story.HasFailed).Select(story => $"seed {story.Seed}\n{story.Told}");
-        Assert.True(!failed.Any(), string.Join("\n\n", failed));
+        Assert.Empty(stories.Where(story => story.HasFailed).Select(story => story.Seed));
         Assert.DoesNotContain(seen.Take(stories.Count < EnoughForAll ? 1 : seen.Count),
             happening => happening.Value == 0);
     }
@@ -40,7 +44,7 @@ public sealed class GuaranteeStoriesTests
         new(new(2027, 1, 2), Move.Of(GuaranteeMoves.LendAsync), seed),
         new(new(2027, 3, 16), Move.Of(OfficeMoves.CloseMonthAsync), seed),
     ])
-    { EndsWithRefusals = true };
+    { EndsWithRefusals = true, Policy = seed % 2 == 0 ? ApprovalPolicy.Sole : ApprovalPolicy.Strict };
 
     private static void Say(string line) =>
         TestContext.Current.TestOutputHelper!.WriteLine($"simulation of guarantees: {line}");
