@@ -69,6 +69,8 @@ internal sealed record GuaranteeShown(
     /// </summary>
     public int? OwnDaysPastDue { get; init; }
 
+    internal ImmutableArray<GuaranteeTask> Tasks { get; init; } = [];
+
     public override string ToString() => $"guarantee {Number} of {LoanKey}";
 
     public static async Task<GuaranteeShown> OfAsync(Call call, GivenGuarantee given)
@@ -94,6 +96,7 @@ internal sealed record GuaranteeShown(
             CanBeReplaced = guarantee.CanBeReplaced,
             IsGivingUp = guarantee.IsGivingUp,
             Untold = guarantee.Untold,
+            Tasks = given.Tasks(),
             OwnDaysPastDue = person is not null && loan.StartDate is null && SeesAll(call)
                 ? (await call.Get<LoanLookup>().LoansOfAsync(call.Tenant, person.Id)).Max(own => (int?)own.DaysPastDue)
                 : null,

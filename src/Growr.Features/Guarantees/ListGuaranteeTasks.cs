@@ -6,27 +6,30 @@ using Growr.Features.Notifications;
 namespace Growr.Features.Guarantees;
 
 /// <summary>
-/// The guarantees of up to 100 loans that wait for the office: for news that no text message has brought within a day,
-/// for the confirmation of a card, for a refund, or for one that must come back.
+/// The guarantees that wait for the office: those of up to 100 loans for the confirmation of a card, for a refund, or
+/// for one that must come back, and as many for news that no text message has brought within a day.
 /// </summary>
 [Named("guaranteeTasks"), Needs(Act.MoveLoans)]
 internal sealed record ListGuaranteeTasks : Query<IReadOnlyList<GuaranteeShown>>
 {
     protected override async Task<IReadOnlyList<GuaranteeShown>> RunAsync(Call call)
     {
-        var waiting = GuaranteeAccess.Waiting(LoanWaits.Guarantor) with { Limit = LoansMax };
+        var lists = await call.Node.ListsAsync(call.OwnTenant);
+        var waiting =
+            from what in (LoanWaits[])[LoanWaits.GuarantorAction, LoanWaits.Guarantor]
+            from entry in lists.Rows(Tables.Loans, GuaranteeAccess.Waiting(what) with { Limit = LoansMax })
+            select entry.Key;
         var guarantors = call.Get<Guarantors>();
         var tasks = new List<GuaranteeShown>();
-        foreach (var entry in (await call.Node.ListsAsync(call.OwnTenant)).Rows(Tables.Loans, waiting).ToList())
+        foreach (var key in waiting.Distinct().ToList())
         {
-            var loan = await call.LoanAsync(entry.Key);
+            var loan = await call.LoanAsync(key);
             foreach (var guarantee in (await guarantors.OfAsync(call.Tenant, loan.Key))!.Guarantees)
             {
                 var untold = await IsLeftToOfficeAsync(call, guarantee) ? guarantee.Untold : null;
-                if (untold is not null || guarantee.AwaitsConfirmation || guarantee.IsGivingUp
-                    || (guarantee.Figures.Due.IsPositive && guarantee.Status != GuaranteeStatus.Running)
-                    || (guarantee.Figures.Refund.IsPositive && loan.PayoutUnderWay is null))
-                    tasks.Add(await GuaranteeShown.OfAsync(call, new(loan, guarantee with { Untold = untold })));
+                var given = new GivenGuarantee(loan, guarantee with { Untold = untold });
+                if (given.Tasks() is not [])
+                    tasks.Add(await GuaranteeShown.OfAsync(call, given));
             }
         }
         return tasks;

@@ -71,6 +71,7 @@ public sealed record LoanEntry(
             IsMarkedLate = state.DaysPastDue > 30,
             Position = LoanPosition.Of(loan),
             Waits = WaitsOf(loan) | (GuaranteeViews.NeedsOffice(state) ? LoanWaits.Guarantor : 0)
+                | (GuaranteeViews.NeedsMoreThanNews(state) ? LoanWaits.GuarantorAction : 0)
                 | (GuaranteeViews.HasDoubtfulGuarantor(state) ? LoanWaits.GuarantorCheck : 0),
             Version = loan.Version,
             AgesOn = ChangesAfter(state, on).Append(lateOn).Min(),
@@ -160,5 +161,5 @@ public sealed record LoanEntry(
 public enum LoanWaits
 {
     None = 0, Signature = 1, Payout = 2, SecondAdmin = 4, Refund = 8, PayoutEntry = 16, Guarantor = 64,
-    HandingBack = 256, GuarantorCheck = 512,
+    HandingBack = 256, GuarantorCheck = 512, GuarantorAction = 1024,
 }

@@ -41,6 +41,8 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     /// <inheritdoc cref="GuaranteeCommands.NoteGuarantorLate"/>
     public bool IsLate { get; private init; }
     public long ForgivenMinorUnits { get; private init; }
+
+    /// <summary>It may be outdated, so ask <see cref="GuaranteeViews.NewsOf"/>.</summary>
     public UntoldNews? Untold { get; init; }
 
     /// <summary>The claim that her card has given up, until an admin confirms it.</summary>

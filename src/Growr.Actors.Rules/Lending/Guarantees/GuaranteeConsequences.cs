@@ -39,7 +39,7 @@ internal static class GuaranteeConsequences
     /// <summary>When each guarantor of a written-off loan is next warned, as long as she has a part to pay.</summary>
     public static IEnumerable<(int Number, DateOnly On)> MonthlyWarnings(Loan loan) =>
         from guarantee in loan.Guarantees
-        where guarantee.WarnedOn is not null && MayRemind(guarantee)
+        where guarantee.WarnedOn is not null && MayRemind(loan, guarantee)
             && GuaranteeViews.FiguresOf(loan, guarantee.Number).Overdue.IsPositive
         select (guarantee.Number, guarantee.WarnedOn!.Value.AddMonths(1));
 
@@ -63,7 +63,8 @@ internal static class GuaranteeConsequences
         {
             var at = old.Number - 1;
             var guarantee = after.Guarantees[at];
-            if (guarantee is not { Status: GuaranteeStatus.Running, Untold: not { News: GuarantorNews.NewPlan } }
+            if (guarantee.Status != GuaranteeStatus.Running
+                || GuaranteeViews.NewsOf(after, guarantee, now[at])?.News == GuarantorNews.NewPlan
                 || guarantee.Demands.Count != old.Demands.Count || now[at].Paid != then[at].Paid)
                 continue;
             if (then[at].Due.IsPositive && now[at].Due.IsZero)
@@ -92,7 +93,7 @@ internal static class GuaranteeConsequences
             GuaranteeStatus.Running when loan.Offer?.Plan is { } plan && guarantee.AskedFor != plan.Number
                 && Guaranteeing.IsBound(guarantee, plan) =>
                 new GuarantorAskedAgain(meta, loan.Key, number, plan.Number),
-            GuaranteeStatus.Running when NeedsWarning(guarantee, account) && MayRemind(guarantee) =>
+            GuaranteeStatus.Running when NeedsWarning(guarantee, account) && MayRemind(loan, guarantee) =>
                 new GuarantorWarned(meta, loan.Key, number, account.AsOf),
             GuaranteeStatus.Ended when isOwed && (meta.At < guarantee.RevivesUntil
                 || events.OfType<RepaymentReversed>().Any(reversed => reversed.Guarantee == number)) =>
@@ -121,8 +122,8 @@ internal static class GuaranteeConsequences
             .Aggregate(loan.Account!.Zero, (sum, other) => sum + other.AmountIn(loan)));
 
     // News that waits is not replaced by a reminder, unless it says less.
-    private static bool MayRemind(Guarantee guarantee) =>
-        guarantee.Untold?.News is null or GuarantorNews.PaidOut or GuarantorNews.Late;
+    private static bool MayRemind(Loan loan, Guarantee guarantee) => GuaranteeViews.NewsOf(loan, guarantee)?.News
+        is null or GuarantorNews.PaidOut or GuarantorNews.Late or GuarantorNews.Lapsed;
 
     private static bool NeedsWarning(Guarantee guarantee, LoanAccount account)
     {

@@ -16,7 +16,7 @@ public static class GuaranteeViews
             ToSign = Guaranteeing.ToSign(loan, guarantee),
             AwaitsConfirmation = Guaranteeing.AwaitsConfirmation(loan, guarantee),
             ContractHash = guarantee.Signature?.ContractHash,
-            Untold = guarantee.Untold,
+            Untold = NewsOf(loan, guarantee, figures),
             RevivesUntil = guarantee.RevivesUntil,
             IsOnPaper = guarantee.IsOnPaper,
             IsLate = guarantee.IsLate,
@@ -42,11 +42,29 @@ public static class GuaranteeViews
 
     /// <summary>Whether a guarantor may wait for news, for a confirmation or for money.</summary>
     public static bool NeedsOffice(Loan loan) =>
-        loan.Guarantees.Exists(guarantee =>
-            guarantee.Untold is not null || Guaranteeing.AwaitsConfirmation(loan, guarantee)
+        NeedsMoreThanNews(loan) || loan.Guarantees.Exists(guarantee => NewsOf(loan, guarantee) is not null);
+
+    /// <summary>The same without news, which can wait in hundreds of loans where no text messages are sent.</summary>
+    public static bool NeedsMoreThanNews(Loan loan) =>
+        loan.Guarantees.Exists(guarantee => Guaranteeing.AwaitsConfirmation(loan, guarantee)
             || (guarantee.GivenUp is not null && ClaimsOf(loan) is not null))
         || loan.Account?.Guarantors.Values.Any(refunds => refunds.Asked.IsPositive) == true
         || (ClaimsOf(loan) is not null && loan.Account!.CreditBalance.IsPositive);
+
+    /// <summary>What a guarantor has not been told, as long as it is true.</summary>
+    internal static UntoldNews? NewsOf(Loan loan, Guarantee guarantee, GuaranteeFigures? figures = null)
+    {
+        var isTrue = guarantee.Untold?.News switch
+        {
+            GuarantorNews.NewPlan => loan.Offer?.Plan is { } plan && Guaranteeing.IsBound(guarantee, plan),
+            GuarantorNews.Demanded => IsAskedToPay(),
+            GuarantorNews.Late => guarantee.WarnedOn >= GuaranteedDebt.Of(loan.Account!).LateSince || IsAskedToPay(),
+            _ => true,
+        };
+        return isTrue ? guarantee.Untold : null;
+
+        bool IsAskedToPay() => (figures ?? FiguresOf(loan, guarantee.Number)).Due.IsPositive;
+    }
 
     /// <summary>What guarantors have paid and not got back; null for nothing.</summary>
     internal static Money? ClaimsOf(Loan loan) => !loan.Guarantees.IsEmpty && loan.Account is { } account

@@ -13,6 +13,10 @@ internal sealed class InboxItems(Visit visit, IReadOnlyList<LendingFigures> figu
 
     public const string Path = "office/inbox";
 
+    private const string LoanPages = "office/loans/";
+
+    private readonly Dictionary<LoanKey, LoanRow?> _rows = [];
+
     /// <summary>Requests that wait for a decision, also those that somebody else must make.</summary>
     public List<InboxItem> Found { get; } = [];
 
@@ -77,8 +81,10 @@ internal sealed class InboxItems(Visit visit, IReadOnlyList<LendingFigures> figu
         return first.Items();
     }
 
-    public async Task<LoanRow?> RowAsync(LoanKey key) =>
-        await Visit.AskAsync(new GetLoan(key)) is { } loan ? (await LoanRow.OfAsync(visit, [loan]))[0] : null;
+    public async Task<LoanRow?> RowAsync(LoanKey key) => _rows.TryGetValue(key, out var known) ? known
+        : _rows[key] = await Visit.AskAsync(new GetLoan(key)) is { } loan
+            ? (await LoanRow.OfAsync(visit, [loan]))[0]
+            : null;
 
     private async Task AskAsync(InboxSource source)
     {
@@ -86,9 +92,21 @@ internal sealed class InboxItems(Visit visit, IReadOnlyList<LendingFigures> figu
         var firstTask = Tasks.Count;
         await source.FindAsync(this);
         for (var at = firstRequest; at < Found.Count; at++)
-            Found[at] = Found[at] with { Kind = Found[at].Kind ?? source.Kind };
+            Found[at] = Found[at] with { Kind = Found[at].Kind ?? source.Kind, Note = await NoteAsync(Found[at]) };
         for (var at = firstTask; at < Tasks.Count; at++)
-            Tasks[at] = Tasks[at] with { Kind = Tasks[at].Kind ?? source.Kind };
+            Tasks[at] = Tasks[at] with { Kind = Tasks[at].Kind ?? source.Kind, Note = await NoteAsync(Tasks[at]) };
+    }
+
+    /// <summary>Whatever is done on a loan's page names that loan, and its borrower unless the title does.</summary>
+    private async Task<string?> NoteAsync(WorkItem item)
+    {
+        if (!item.Path.StartsWith(LoanPages, StringComparison.Ordinal)
+            || await RowAsync(new(item.Path[LoanPages.Length..].Split('/', '?', '#')[0])) is not { } row)
+            return item.Note;
+        var loan = item.Title.Contains(row.Borrower, StringComparison.Ordinal)
+            ? row.Number
+            : Visit.Words["Loan {0} of {1}", row.Number, row.Borrower];
+        return item.Note is null || item.Note == loan ? loan : $"{loan} · {item.Note}";
     }
 
     private DateTime LocalDayOf(DateTimeOffset at) => TimeZoneInfo.ConvertTime(at, visit.Zone).Date;

@@ -24,6 +24,25 @@ public sealed class GuaranteeAttentionTests
     }
 
     [Fact]
+    public void A_refund_is_found_apart_from_mere_news()
+    {
+        Assert.Equal((true, false), (NeedsOffice, GuaranteeViews.NeedsMoreThanNews(_loan.Loan)));
+        _loan.Pay("8000", Amina);
+        _loan.Pay("60000");
+        Assert.True(GuaranteeViews.NeedsMoreThanNews(_loan.Loan));
+    }
+
+    [Fact]
+    public void The_news_of_a_demand_ends_when_she_has_paid_it()
+    {
+        _loan.Until(new(2026, 3, 17));
+        _loan.Agree(_loan.Demand);
+        Assert.Equal(GuarantorNews.Demanded, _loan[Amina].Untold?.News);
+        _loan.Pay(_loan[Amina].Figures.Due.ToDecimalString(), Amina);
+        Assert.Equal((null, GuarantorNews.Demanded), (_loan[Amina].Untold, _loan[Beth].Untold?.News));
+    }
+
+    [Fact]
     public void A_claim_needs_the_office_once_her_card_has_given_it_up()
     {
         _loan.Tell().Pay("8000", Amina);

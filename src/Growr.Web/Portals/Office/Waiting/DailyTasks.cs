@@ -57,8 +57,7 @@ internal sealed class DailyTasks : IFeature
             inbox.Add(T.Count(signed, "{0} loan to pay out", "{0} loans to pay out"), "office/loans?show=approved");
         foreach (var key in inbox.Figures.SelectMany(figures => figures.MisenteredPayouts))
             if (await inbox.RowAsync(key) is { } row)
-                inbox.Tasks.Add(
-                    new(T["Enter the payout to {0} again", row.Borrower], $"office/loans/{key}") { Note = row.Number });
+                inbox.Add(T["Enter the payout to {0} again", row.Borrower], $"office/loans/{key}");
         foreach (var key in inbox.Figures.SelectMany(one => one.Overpaid))
             if (await inbox.RowAsync(key) is { } row)
                 inbox.Add(row.Loan.PremiumRefund is null

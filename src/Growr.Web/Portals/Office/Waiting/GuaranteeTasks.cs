@@ -1,3 +1,5 @@
+using System.Diagnostics;
+using Growr.Features.Core.Wording;
 using Growr.Features.Guarantees;
 using Growr.Features.Sheets;
 using Growr.Node.Hosting;
@@ -30,22 +32,30 @@ internal sealed class GuaranteeTasks : IFeature
     private static async Task FindAsync(InboxItems inbox)
     {
         var T = inbox.Visit.Words;
-        var tasks = await inbox.Visit.AskAsync(new ListGuaranteeTasks());
-        inbox.HasMore |= tasks.Count > InboxItems.KindMax;
-        foreach (var given in tasks.Take(InboxItems.KindMax))
+        var waiting = await inbox.Visit.AskAsync(new ListGuaranteeTasks());
+        foreach (var task in Enum.GetValues<GuaranteeTask>())
         {
-            var name = GuaranteeWords.NameOf(given);
-            inbox.Add(
-                given.AwaitsConfirmation ? T["Confirm the guarantee with {0}", name]
-                : given.IsGivingUp ? T["Ask {0} whether they give up {1}", name, given.Figures.Claim]
-                : given.Untold is { } untold
-                    ? $"{T["Tell the guarantor {0}:", name]} {GuaranteeWords.Of(T, untold.News)}"
-                : given.Figures.Refund.IsZero ? T["Collect {1} from the guarantor {0}", name, given.Figures.Due]
-                : T["Pay {1} back to the guarantor {0}", name, given.Figures.Refund],
-                $"office/loans/{given.LoanKey}");
+            var all = waiting.Where(given => given.Tasks.Contains(task)).ToList();
+            inbox.HasMore |= all.Count > InboxItems.KindMax;
+            foreach (var given in all.Take(InboxItems.KindMax))
+                inbox.Add(TitleOf(T, task, given), $"office/loans/{given.LoanKey}");
         }
         foreach (var pledge in (await inbox.Visit.AskAsync(new ListPledges())).Take(InboxItems.KindMax))
             if (pledge.AwaitsConfirmation)
                 inbox.Add(T["Confirm the pledge with {0}", pledge.Name], $"office/groups/{pledge.GroupId}");
+    }
+
+    private static string TitleOf(Words T, GuaranteeTask task, GuaranteeShown given)
+    {
+        var name = GuaranteeWords.NameOf(given);
+        return task switch
+        {
+            GuaranteeTask.ConfirmSignature => T["Confirm the guarantee with {0}", name],
+            GuaranteeTask.ConfirmGivingUp => T["Ask {0} whether they give up {1}", name, given.Figures.Claim],
+            GuaranteeTask.PayBack => T["Pay {1} back to the guarantor {0}", name, given.Figures.Refund],
+            GuaranteeTask.Collect => T["Collect {1} from the guarantor {0}", name, given.Figures.Due],
+            GuaranteeTask.Tell => $"{T["Tell the guarantor {0}:", name]} {GuaranteeWords.Of(T, given.Untold!.News)}",
+            _ => throw new UnreachableException($"{task}"),
+        };
     }
 }
