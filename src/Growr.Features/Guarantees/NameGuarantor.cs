@@ -7,7 +7,8 @@ using Growr.Features.Loans;
 namespace Growr.Features.Guarantees;
 
 /// <summary>
-/// Asks a member to guarantee a part of a loan. The answer is the same if the number is not a member's.
+/// Asks a member to guarantee a part of a loan. The answer is the same if the number is not a member's. DUPLICATE if
+/// that member guarantees it already, or a number with the same last three digits has yet to sign.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Phone">The guarantor's phone or card number.</param>
@@ -23,17 +24,36 @@ internal sealed record NameGuarantor(LoanKey LoanKey, string Phone, Money Amount
         var loan = await call.LoanAsync(LoanKey);
         var contact = await call.Get<UserAccounts>().KnownAsync(Phone, call.Node.CountryOf(call.Tenant))
             ?? throw RefusedError.Invalid("phone", "Give the guarantor's phone or card number.");
-        var guarantor = loan.Security is null ? null : await NoteAsync(call, loan, contact);
+        var hint = contact.Value[^3..];
+        var member = await call.Get<UserAccounts>().FindAsync(call.Tenant, contact);
+        if (!await call.Node.Entities.HasDone(call.IdOf(LoanKey), call.Command))
+            await RequireNewAsync(call, member, hint);
+        var guarantor = loan.Security is null ? null : await NoteAsync(call, loan, member);
         var name = new GuaranteeCommands.NameGuarantor(
-            call.IdOf(LoanKey), call.Command, call.ActorAs(loan.UserDid), guarantor, contact.Value[^3..], Amount);
+            call.IdOf(LoanKey), call.Command, call.ActorAs(loan.UserDid), guarantor, hint, Amount);
         return await LoanSecurity.OfAsync(call, await call.ChangeAsync(name with { Replaces = Replaces }));
     }
 
-    private static async Task<string?> NoteAsync(Call call, LoanView loan, Contact contact)
+    // Before a signature only the digits are compared, so that the answer is the same for a stranger's number.
+    private async Task RequireNewAsync(Call call, User? member, string hint)
+    {
+        var guarantors = call.Get<Guarantors>();
+        var open = (await guarantors.OfAsync(call.Tenant, LoanKey))!.Guarantees
+            .Where(known => known.Status is not (GuaranteeStatus.Withdrawn or GuaranteeStatus.Released)).ToList();
+        if (open.Exists(known => known is { Status: GuaranteeStatus.Asked, ContractHash: null } && known.Hint == hint))
+            throw Twice(new Refusal(Codes.Duplicate,
+                $"A number that ends in {hint} is asked already. Let it sign, or remove it first."));
+        if (member is not null
+            && open.Exists(known => known.ContractHash is not null && guarantors.IdOf(call.Tenant, known) == member.Id))
+            throw Twice(new Refusal(Codes.Duplicate, "This member guarantees this loan already. Ask another one."));
+
+        static RefusedError Twice(Refusal refusal) => new(refusal with { Field = "phone" });
+    }
+
+    private static async Task<string?> NoteAsync(Call call, LoanView loan, User? member)
     {
         var guarantors = call.Get<Guarantors>();
         var borrower = await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) ?? throw Borrowers.Erased;
-        var member = await call.Get<UserAccounts>().FindAsync(call.Tenant, contact);
         if (member?.Id == borrower.Id)
             throw RefusedError.Invalid("phone", "Nobody can guarantee their own loan.");
         await guarantors.NoteAsync(call.Tenant, borrower.Id, loan.Key);

@@ -49,14 +49,15 @@ public sealed class GuaranteeTests : IAsyncLifetime
     public async Task The_borrower_learns_nothing_about_a_number_until_its_owner_signs()
     {
         var loan = await _lender.DraftAsync(_halima);
-        foreach (var phone in (string[])[_amina.Phone, $"+254799999{_amina.Phone[^3..]}"])
-            await _lender.DoAsync(new NameGuarantor(loan, phone, Kes("3000")), _halima.Caller);
-        var named = (await _lender.AskAsync(new GetLoanSecurity(loan), _halima.Caller))!.Guarantees;
-        Assert.Equal(named[0] with { Number = 2 }, named[1]);
+        var name = new NameGuarantor(loan, $"+254799999{_amina.Phone[^3..]}", Kes("3000"));
+        var stranger = (await _lender.DoAsync(name, _halima.Caller)).Guarantees[0];
+        await _lender.DoAsync(new WithdrawGuarantee(loan, 1), _halima.Caller);
+        var member = (await _lender.DoAsync(name with { Phone = _amina.Phone }, _halima.Caller)).Guarantees[1];
+        Assert.Equal(stranger with { Number = 2 }, member);
 
-        await _lender.DoAsync(await _lender.SignatureAsync(loan, 1, _amina), _amina.Caller);
-        named = (await _lender.AskAsync(new GetLoanSecurity(loan), _halima.Caller))!.Guarantees;
-        Assert.Equal("Amina Yusuf", named[0].Guarantor!.Name);
+        await _lender.DoAsync(await _lender.SignatureAsync(loan, 2, _amina), _amina.Caller);
+        var named = (await _lender.AskAsync(new GetLoanSecurity(loan), _halima.Caller))!.Guarantees;
+        Assert.Equal("Amina Yusuf", named[1].Guarantor!.Name);
     }
 
     [Fact]
@@ -118,7 +119,8 @@ public sealed class GuaranteeTests : IAsyncLifetime
         Assert.Equal(Kes("2999"), (await _lender.AskAsync(new GetGuaranteeLimit(), _amina.Caller)).Free);
 
         await _lender.DoAsync(new SetGuaranteeLimit(Kes("6000"), _amina.Id));
-        Assert.Equal(GuaranteeStatus.Signed, (await _lender.GuaranteeAsync(loan, _amina)).Status);
+        var signed = await _lender.DoAsync(await _lender.SignatureAsync(loan, 1, _amina), _amina.Caller);
+        Assert.Equal(GuaranteeStatus.Signed, signed.Status);
     }
 
     [Fact]
@@ -162,7 +164,7 @@ public sealed class GuaranteeTests : IAsyncLifetime
         Assert.Equal(Codes.NotEligible, await RefusedAsync(other, _amina));
         Assert.Equal(Codes.NotEligible, await RefusedAsync(other, _halima));
         await _lender.DoAsync(new AddRepayment(loan, Kes("2060"), PaymentRail.Bank, "AMINA1", Guarantee: 1));
-        await _lender.GuaranteeAsync(other, _amina);
+        await _lender.DoAsync(await _lender.SignatureAsync(other, 1, _amina), _amina.Caller);
     }
 
     [Fact]
