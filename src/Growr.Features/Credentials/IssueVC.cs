@@ -1,11 +1,9 @@
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
-using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Notifications;
-using Growr.Features.Texts;
 
 namespace Growr.Features.Credentials;
 
@@ -56,12 +54,7 @@ internal sealed record IssueVC(NewCredential Credential, bool WaitsForWallet = f
     private async Task TellAsync(Call call, IssuedCredential issued)
     {
         var borrower = (await call.Get<UserAccounts>().FindAsync(Credential.BorrowerId))!;
-        var texts = PhoneTexts.Of(borrower.Locale);
-        await call.Get<TextQueue>().AddAsync(borrower, issued.Id, MessageKind.NewCredential, texts.Message(
-            "sms.cred", call.Get<Outbox>().NameOf(call.Tenant),
-            [
-                ("cred", texts.Credential(CredentialCategory.VctOf(issued.Category))),
-                ("valid", DateOnly.FromDateTime(issued.ExpiresAt.UtcDateTime)),
-            ]));
+        await call.Get<TextQueue>()
+            .AddAsync(borrower, issued.Id, MessageKind.NewCredential, new CredentialText(issued.StatusIndex));
     }
 }

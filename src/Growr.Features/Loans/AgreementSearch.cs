@@ -3,7 +3,7 @@ using Growr.Actors.Lending;
 
 namespace Growr.Features.Loans;
 
-/// <summary>Finds a loan as text messages name it: by the first eight characters of its agreement's hash.</summary>
+/// <summary>Finds a loan as older texts name it: by the first eight characters of its agreement's hash.</summary>
 internal static partial class AgreementSearch
 {
     /// <summary>The rows of a query whose agreement has this beginning.</summary>

@@ -3,7 +3,6 @@ using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Wording;
-using Growr.Features.Registers;
 
 namespace Growr.Features.Loans;
 
@@ -15,15 +14,16 @@ internal sealed class ClockProposal() : ProposalKind<EarlyDays>(ApprovalRule.Cor
     // Borrowers owe the charges until somebody decides.
     public override TimeSpan? Lifetime => null;
 
-    public override Task<ProposalText> DescribeAsync(Call call, Words T, EarlyDays change)
+    public override async Task<ProposalText> DescribeAsync(Call call, Words T, EarlyDays change)
     {
-        var named = change.Loans.Take(NamedMax)
-            .Select(loan => $"{ShortNumber.Of(loan.Key.Value)} ({T.Of(loan.Charged)})");
+        var named = await Task.WhenAll(change.Loans.Take(NamedMax).Select(async loan =>
+            $"{await call.Get<BorrowerTexts>().NumberAsync((await call.FindAnyLoanAsync(loan.Key))!)} "
+            + $"({T.Of(loan.Charged)})"));
         var list = string.Join(", ", change.Loans.Length > NamedMax ? named.Append("…") : named);
-        return Task.FromResult(new ProposalText(
+        return new(
             T["Loans that were late on days that had not come: {0}", T.Of(change.Loans.Length)],
             T["On {0} the business date was already {1}. If the clock was ahead, confirm to take back these fees: {2}",
-                T.Of(change.Days.FromOn), T.Of(change.Days.UntilOn), list]));
+                T.Of(change.Days.FromOn), T.Of(change.Days.UntilOn), list]);
     }
 
     public override Task CarryOutAsync(Call call, Agreed<EarlyDays> agreed) => Parallel.ForEachAsync(

@@ -12,7 +12,7 @@ namespace Growr.Features.Notifications;
 /// <summary>What a borrower is told of their loan: for an event, or as a reminder.</summary>
 internal sealed class BorrowerNews(
     GrowrNode node, Outbox outbox, LoanLookup lookup, IPaybills paybills, DeliverySettings delivery,
-    TopUpQuotes topUps, Guarantors guarantors)
+    TopUpQuotes topUps, Guarantors guarantors, BorrowerTexts numbers)
 {
     public static bool IsTold(IDomainEvent happened) => happened is ApplicationDeclined or LoanApproved
         or LoanCancelled { Cause: CancelCause.Declined or CancelCause.Expired }
@@ -42,6 +42,7 @@ internal sealed class BorrowerNews(
             return null;
         var (texts, from) = (PhoneTexts.Of(to.Locale), outbox.NameOf(tenant));
         var topUp = stored.Event is LoanApproved or LoanDisbursed ? await topUps.OfAsync(loan!) : null;
+        var number = loan is null ? null : Gsm.Plain(await numbers.NumberAsync(loan), NumberMax);
         var text = stored.Event switch
         {
             ApplicationDeclined declined when GuarantorTexts.ReasonOf(declined.Refusal) is { } debt =>
@@ -61,7 +62,7 @@ internal sealed class BorrowerNews(
             LoanApproved when loan is { Status: LoanStatus.Approved, Signature: null } && topUp is not null =>
                 Say("sms.approved.topup", TermsOf(QuoteOf(loan), topUp), Dial("add.sign") ?? "add.sign.plain"),
             LoanApproved when loan is { Status: LoanStatus.Approved, Signature: null } => Say("sms.approved",
-                [.. TermsOf(loan), ("hash", await NumberAsync(tenant, loan))], Dial("add.sign") ?? "add.sign.plain"),
+                TermsOf(loan), Dial("add.sign") ?? "add.sign.plain"),
             AgreementRenewed when loan is { Status: LoanStatus.Approved, Signature: null } =>
                 Say("sms.renewed", TermsOf(loan), Dial("add.sign") ?? "add.sign.plain"),
             PlanOffered or IGuaranteeEvent when loan is { PlanOffer: { AwaitsGuarantors: false } offer } =>
@@ -71,33 +72,30 @@ internal sealed class BorrowerNews(
             PlanUndone or PauseUndone when loan is { NextDue: { } coming } =>
                 Say(stored.Event is PlanUndone ? "sms.plan.undone" : "sms.pause.undone",
                     [("bal", loan.OutstandingAmount), ("next", coming.Amount), ("due", coming.On)]),
-            ChargeWaived less => Say("sms.lowered", [("inst", less.Amount), ("bal", less.OutstandingAfter)]),
-            WaiverUndone back => Say("sms.waiver.undone", [("inst", back.Amount), ("bal", back.OutstandingAfter)]),
+            ChargeWaived less => Say("sms.lowered", [("inst", less.Amount), ("bal", loan!.OutstandingAmount)]),
+            WaiverUndone back => Say("sms.waiver.undone", [("inst", back.Amount), ("bal", loan!.OutstandingAmount)]),
             BounceFeeCharged fee when loan is { NextDue: { } coming } =>
                 Say("sms.bounce.fee", [("fee", fee.Amount), ("next", coming.Amount)]),
             BounceFeeRemoved fee => Say("sms.lowered", [("inst", fee.Amount), ("bal", loan!.OutstandingAmount)]),
-            LoanRecounted less => Say("sms.lowered", [("inst", less.Lowered), ("bal", less.OutstandingAfter)]),
+            LoanRecounted less => Say("sms.lowered", [("inst", less.Lowered), ("bal", loan!.OutstandingAmount)]),
             LoanDisbursed when loan is { NextDue: { } first } && topUp is not null =>
                 Say("sms.paidout.topup", [.. SplitOf(topUp), ("inst", first.Amount), ("due", first.On)]),
             LoanDisbursed paid when loan is { NextDue: { } first } => Say("sms.paidout",
-            [
-                ("amt", paid.Amount), ("inst", first.Amount), ("due", first.On), ("total", paid.CommitmentAmount),
-                ("hash", await NumberAsync(tenant, loan)),
-            ]),
+                [("amt", paid.Amount), ("inst", first.Amount), ("due", first.On), ("total", paid.CommitmentAmount)]),
             RepaymentRegistered { Guarantee: not null } paid => Backed(paid.Amount - paid.Allocation.Credited),
             RecoveryReceived { Guarantee: not null } paid => Backed(paid.Amount - paid.Allocation.Credited),
             RepaymentReversed { Guarantee: not null } back =>
-                Say("sms.unbacked", [("inst", back.Amount), ("bal", back.OutstandingAfter)]),
+                Say("sms.unbacked", [("inst", back.Amount), ("bal", loan!.OutstandingAmount)]),
+            LoanRepaid when loan!.OutstandingAmount.IsPositive => null,
             LoanRepaid when loan!.OwedToGuarantors().IsPositive =>
                 Say("sms.repaid.backed", [("bal", loan.OwedToGuarantors())]),
             RepaymentRegistered paid => await ReceiptAsync(paid.PaymentKey, paid.Amount, paid.OutstandingAfter),
             RecoveryReceived paid => await ReceiptAsync(paid.PaymentKey, paid.Amount, paid.OutstandingAfter),
-            RepaymentReversed back => Say("sms.reversed", [("inst", back.Amount), ("bal", back.OutstandingAfter)]),
+            RepaymentReversed back => Say("sms.reversed", [("inst", back.Amount), ("bal", loan!.OutstandingAmount)]),
             LoanRepaid repaid when loan is { PremiumRefund: not null } && loan.OwnCredit().IsPositive =>
-                Say("sms.repaid.premium",
-                    [("inst", loan.OwnCredit() + repaid.CashBack), ("hash", await NumberAsync(tenant, loan))]),
-            LoanRepaid repaid => Say(repaid.CashBack.IsPositive ? "sms.repaid.cashback" : "sms.repaid",
-                [("inst", repaid.CashBack), ("hash", await NumberAsync(tenant, loan!))]),
+                Say("sms.repaid.premium", [("inst", loan.OwnCredit() + repaid.CashBack)]),
+            LoanRepaid repaid =>
+                Say(repaid.CashBack.IsPositive ? "sms.repaid.cashback" : "sms.repaid", [("inst", repaid.CashBack)]),
             ExpectedEvents.Announced e
                 when await paybills.PaybillAsync(tenant, e.Facts.Provider) is { } paybill => Say("sms.mm.code",
                 [
@@ -109,7 +107,7 @@ internal sealed class BorrowerNews(
         return text is null ? null : (to, text, await IdAsync(stored, loan));
 
         string Say(string id, (string, object?)[] values, string? added = null) =>
-            texts.Message(id, from, values, added);
+            texts.Message(id, from, [.. values, ("loan", number)], added);
 
         string? Dial(string added) => from.DialCode is null ? null : added;
 
@@ -129,9 +127,9 @@ internal sealed class BorrowerNews(
     }
 
     /// <returns>Null if there is nothing to remind of, or the borrower wants no reminders.</returns>
-    public async Task<(User To, string Text)?> ReminderAsync(
-        TenantId tenant, LoanKey key, DateOnly remindedOn, DateOnly today, DateOnly lateSince)
+    public async Task<(User To, string Text)?> ReminderAsync(TenantId tenant, ReminderText reminder)
     {
+        var (key, remindedOn, today, lateSince) = reminder;
         if (await node.Lending.Find(tenant, key, today) is not { } loan
             || Reminders.Of(loan, remindedOn, today, lateSince) is not var (id, due, amount)
             || await lookup.BorrowerOfAsync(tenant, loan) is not { Phone: not null, WantsReminders: true } to)
@@ -168,7 +166,7 @@ internal sealed class BorrowerNews(
     ];
 
     public static (string, object?)[] SplitOf(TopUp topUp) =>
-        [("amt", topUp.Rest), ("bal", topUp.Payoff), ("ref", Gsm.Plain(topUp.EarlierNumber, 10))];
+        [("amt", topUp.Rest), ("bal", topUp.Payoff), ("earlier", Gsm.Plain(topUp.EarlierNumber, NumberMax))];
 
     // News of money is known by its receipt, so that it has the same ID when it is booked again after a restore. Other
     // news is known by its event, with the time: after a restore another event may get the same number.
@@ -194,7 +192,6 @@ internal sealed class BorrowerNews(
             loan!.Payments.Where(one => one.IsReversed).Select(one => ProofAsync(one.PaymentKey)))).Contains(receipt);
     }
 
-    /// <summary>By what a borrower knows a loan: the beginning of its agreement's hash.</summary>
-    private async Task<string> NumberAsync(TenantId tenant, LoanView loan) => (loan.Signature?.ContractHash
-        ?? (loan.Opening is null ? (await lookup.AgreementAsync(tenant, loan)).Hash : loan.Key.Value))[..8];
+    // An imported loan keeps its number, which can be of any length.
+    private const int NumberMax = 16;
 }

@@ -41,26 +41,14 @@ internal sealed class TextQueue(
 
     public bool Reaches(User person) => AreSent && person.Phone is not null;
 
-    /// <summary>
-    /// Has a message sent that no event leads to; one with the same ID is sent once. One that nobody awaits does not
-    /// go out at night.
+    /// <summary>Answers what somebody has just done, also at night. A message with the same ID is sent once.
     /// </summary>
-    public async Task AddAsync(User to, string id, MessageKind kind, string text, bool isAwaited = true)
-    {
-        if (!Reaches(to))
-            return;
-        var row = RowOf(to, id, kind, text);
-        if (!isAwaited)
-            row.DueAt = Reminders.NextDecent(Now, node.FindOrganization(to.Tenant)!.TimeZone);
-        await Store.DoAsync(async db =>
-        {
-            if (await db.Texts.FindAsync(row.Id) is null
-                && await db.SentMessages.FindAsync($"{to.Id}/{row.Id}") is null)
-                db.Texts.Add(row);
-            return true;
-        });
-        Wake(to.Tenant);
-    }
+    public Task AddAsync(User to, string id, MessageKind kind, string text) =>
+        Reaches(to) ? AddAsync(to, RowOf(to, id, kind, text)) : Task.CompletedTask;
+
+    /// <summary>The same for a message that nobody awaits. It does not go out at night.</summary>
+    public Task AddAsync(User to, string id, MessageKind kind, TextCause cause) =>
+        Reaches(to) ? AddAsync(to, RowOf(to, id, kind, cause, isAwaited: false)) : Task.CompletedTask;
 
     protected override IEnumerable<TenantId> WokenBy(TenantId tenant, IEnumerable<TenantId> waiting) => [tenant];
 
@@ -79,31 +67,42 @@ internal sealed class TextQueue(
     protected override Task WorkAsync(TenantId tenant, List<TextRow> due, CancellationToken stop) =>
         Task.WhenAll(due.DistinctBy(row => row.UserId).Select(SendAsync));
 
+    private async Task AddAsync(User to, TextRow row)
+    {
+        await Store.DoAsync(async db =>
+        {
+            if (await db.Texts.FindAsync(row.Id) is null
+                && await db.SentMessages.FindAsync($"{to.Id}/{row.Id}") is null)
+                db.Texts.Add(row);
+            return true;
+        });
+        Wake(to.Tenant);
+    }
+
     private async Task<Func<AccountsDb, Task>?> NewsAsync(IReadOnlyList<StoredEvent> events)
     {
         var rows = new List<TextRow>();
         foreach (var stored in events.Where(stored => Now < stored.Event.Meta.At + NewsFor))
         {
-            if ((BorrowerNews.IsTold(stored.Event) ? await news.OfAsync(stored)
-                : AgentNews.IsTold(stored.Event) ? await agents.OfAsync(stored) : null) is { } own)
-                Add(own, MessageKind.News, BorrowerNews.IsAwaited(stored.Event));
-            foreach (var message in GuarantorTexts.IsTold(stored.Event) ? await guarantors.OfAsync(stored) : [])
-                Add(message, MessageKind.Guarantee, GuarantorTexts.IsAwaited(stored.Event));
+            var happened = stored.Event;
+            if (BorrowerNews.IsTold(happened) && await news.OfAsync(stored) is { } own)
+                Add(RowOf(own.To, own.Id, MessageKind.News, new BorrowerText(stored.Offset),
+                    BorrowerNews.IsAwaited(happened)));
+            // An agent hears of each entry as it was made, whatever has followed.
+            if (AgentNews.IsTold(happened) && await agents.OfAsync(stored) is { } entry)
+                Add(RowOf(entry.To, entry.Id, MessageKind.News, entry.Text));
+            foreach (var (to, _, id) in GuarantorTexts.IsTold(happened) ? await guarantors.OfAsync(stored) : [])
+                Add(RowOf(to, id, MessageKind.Guarantee, new GuarantorText(stored.Offset, id),
+                    GuarantorTexts.IsAwaited(happened)));
 
-            void Add((User To, string Text, string Id) message, MessageKind kind, bool isAwaited)
+            void Add(TextRow row)
             {
-                rows.Add(RowOf(message.To, message.Id, kind, message.Text));
-                rows[^1].Order = stored.Offset;
-                if (!isAwaited)
-                    rows[^1].DueAt = Reminders.NextDecent(Now, node.FindOrganization(message.To.Tenant)!.TimeZone);
+                row.Order = stored.Offset;
+                rows.Add(row);
             }
         }
-        var told = rows.Where(row => row.Kind == MessageKind.News).Select(row => row.UserId).ToList();
         return rows.Count == 0 ? null : async db =>
         {
-            // A reminder that still waits may no longer be true.
-            db.AtStoring(() => db.Texts.Where(row => row.Kind == MessageKind.Reminder && told.Contains(row.UserId))
-                .ExecuteDeleteAsync());
             foreach (var row in rows)
                 if (await db.Texts.FindAsync(row.Id) is null)
                     db.Texts.Add(row);
@@ -132,8 +131,9 @@ internal sealed class TextQueue(
             {
                 stop.ThrowIfCancellationRequested();
                 var lateSince = held.Contains(loan) ? today : heldSince.GetValueOrDefault(loan.Value, since);
-                if (await news.ReminderAsync(tenant, loan, since, today, lateSince) is var (to, text))
-                    rows.Add(RowOf(to, $"{loan}:{today:O}", MessageKind.Reminder, text));
+                var reminder = new ReminderText(loan, since, today, lateSince);
+                if (await news.ReminderAsync(tenant, reminder) is var (to, _))
+                    rows.Add(RowOf(to, $"{loan}:{today:O}", MessageKind.Reminder, reminder, isAwaited: false));
             }
             await Store.DoAsync(async db =>
             {
@@ -156,7 +156,15 @@ internal sealed class TextQueue(
 
     private string KeyOf(User to, string id) => keys.MadeBy("text", to.Id, new(id));
 
-    private TextRow RowOf(User to, string id, MessageKind kind, string text)
+    private TextRow RowOf(User to, string id, MessageKind kind, TextCause cause, bool isAwaited)
+    {
+        var row = RowOf(to, id, kind, cause.ToJson(), cause.GetType().FullName);
+        if (!isAwaited)
+            row.DueAt = Reminders.NextDecent(Now, node.FindOrganization(to.Tenant)!.TimeZone);
+        return row;
+    }
+
+    private TextRow RowOf(User to, string id, MessageKind kind, string text, string? causeType = null)
     {
         var (key, now) = (KeyOf(to, id), Now);
         return new()
@@ -166,6 +174,7 @@ internal sealed class TextQueue(
             UserId = to.Id.Value,
             Kind = kind,
             Text = keys.SealAlike(key, "text", text),
+            CauseType = causeType,
             DueAt = now,
             // A reminder speaks of today.
             EndsAt = now + (kind != MessageKind.Reminder ? NewsFor : Reminders.Evening
@@ -184,8 +193,9 @@ internal sealed class TextQueue(
             && (to.WantsReminders || !isOptional) && node.FindOrganization(to.Tenant) is { } organization)
             again = !isAwaited && Reminders.NextDecent(now, organization.TimeZone) is var morning && morning > now
                 ? morning
+                : await WordsAsync(to, row) is not { } text ? null
                 : isOptional && await messages.StopAtQuotaAsync(organization.Quota, to, row.Id, row.Kind) ? null
-                : now + await TryAsync(to, row);
+                : now + await TryAsync(to, row, text);
         await Store.ChangeAsync(db => again is { } due
             ? db.Texts.Where(one => one.Id == row.Id).ExecuteUpdateAsync(set =>
                 set.SetProperty(one => one.DueAt, due).SetProperty(one => one.Tries, row.Tries)
@@ -193,11 +203,20 @@ internal sealed class TextQueue(
             : db.Texts.Where(one => one.Id == row.Id).ExecuteDeleteAsync());
     }
 
+    /// <returns>Null if the message is no longer true.</returns>
+    private async Task<string?> WordsAsync(User to, TextRow row)
+    {
+        var kept = keys.OpenAlike(row.Id, "text", row.Text);
+        return row.CauseType is null ? kept
+            : TextCause.Read(row.CauseType, kept) is { } cause ? await cause.WriteAsync(node, to)
+            : null;
+    }
+
     /// <summary>Whether a reply of STOP ends such messages.</summary>
     private static bool IsOptional(TextRow row) => row.Kind is MessageKind.Reminder or MessageKind.NewCredential;
 
     /// <returns>How long until the next try; null if there is none.</returns>
-    private async Task<TimeSpan?> TryAsync(User to, TextRow row)
+    private async Task<TimeSpan?> TryAsync(User to, TextRow row, string text)
     {
         // All reads come before the claim, because a fault after it can drop the message.
         if (await messages.IsSentAsync(to, row.Id))
@@ -212,7 +231,6 @@ internal sealed class TextQueue(
             set.SetProperty(one => one.DueAt, claimed).SetProperty(one => one.EndsAt, ends)));
         try
         {
-            var text = keys.OpenAlike(row.Id, "text", row.Text);
             var letter = new Letter("", text) { IsNews = true, From = SmsSettings.AsksForReply(text) ? null : sender };
             await messages.SendAsync(to, letter, row.Id, row.Kind);
             if (row.Kind == MessageKind.Guarantee)

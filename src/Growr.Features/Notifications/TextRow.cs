@@ -11,8 +11,11 @@ internal sealed class TextRow
     public required string UserId { get; init; }
     public required MessageKind Kind { get; init; }
 
-    /// <summary>Sealed.</summary>
+    /// <summary>Sealed: the words, or the JSON of a <see cref="TextCause"/>.</summary>
     public required string Text { get; init; }
+
+    /// <summary>Null where <see cref="Text"/> has the words.</summary>
+    public string? CauseType { get; init; }
 
     /// <summary>Among those that are due at the same time.</summary>
     public long Order { get; set; }

@@ -38,16 +38,10 @@ internal sealed record AskForPledges(string GroupId, Money? Total = null) : Comm
     private async Task TellAsync(Call call)
     {
         var today = await call.TodayAsync();
-        var from = call.Get<Outbox>().NameOf(call.Tenant);
         foreach (var member in await call.Get<Pledges>().OfGroupAsync(call.Tenant, GroupId))
-        {
-            if (member.ToSignOn(today) is not { } total
-                || await call.Get<UserAccounts>().FindAsync(member.UserId) is not { Status: UserStatus.Active } to)
-                continue;
-            var text = PhoneTexts.Of(to.Locale).Message(
-                "sms.pledge.asked", from, [("max", total)], from.DialCode is null ? null : "add.sign");
-            await call.Get<TextQueue>()
-                .AddAsync(to, $"pledge-asked:{call.Command}", MessageKind.News, text, isAwaited: false);
-        }
+            if (member.ToSignOn(today) is { } total
+                && await call.Get<UserAccounts>().FindAsync(member.UserId) is { Status: UserStatus.Active } to)
+                await call.Get<TextQueue>()
+                    .AddAsync(to, $"pledge-asked:{call.Command}", MessageKind.News, new PledgeRequestText(total));
     }
 }

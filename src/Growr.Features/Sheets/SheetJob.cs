@@ -41,6 +41,31 @@ internal sealed partial class SheetJob(
         return rows is [] ? Next.Done : Next.OnEvent;
     }
 
+    /// <summary>The words for a line's news; null if the sheet or the loan has overtaken it.</summary>
+    public async Task<string?> WriteAsync(User to, SheetText about)
+    {
+        var tenant = to.Tenant;
+        var today = await node.TodayAsync(tenant);
+        if (await index.FindAsync(tenant, about.Sheet) is not { } sheet || SheetNews.IsCalledOff(sheet, today)
+            || SheetNews.Of(sheet, today).FirstOrDefault(one => one.Id == about.News) is not { } news
+            || await PayerAsync(tenant, news.Line) is not var (loan, _) || await HasLapsedAsync(loan, sheet.On, news))
+            return null;
+        // A borrower who has paid in another way that day has its receipt, and would be misled.
+        var guarantee = news.Line.Loan.Guarantee;
+        if (news.Kind == SheetNewsKind.None
+            && loan.Payments.Any(paid => !paid.IsReversed && paid.On == sheet.On && paid.Guarantee == guarantee))
+            return null;
+        var words = PhoneTexts.Of(to.Locale);
+        var office = PhoneIn(node.FindOrganization(tenant)!.HelpContact) ?? words.Say("sheet.office");
+        var id = (guarantee is null ? "sms.sheet" : "sms.guarantee")
+            + (news.Kind == SheetNewsKind.None ? ".none" : ".noted");
+        var ofGuarantee = guarantee is null ? [] : GuarantorTexts.ValuesOf(
+            (await lookup.BorrowerOfAsync(tenant, loan))?.Name,
+            (await guarantors.OfAsync(loan, guarantee.Value)).Figures);
+        return words.Message(id, outbox.NameOf(tenant),
+            [("inst", news.Line.Paid), ("due", sheet.On), ("office", office), .. ofGuarantee]);
+    }
+
     /// <summary>The phone number in what an organization has written about where to get help.</summary>
     public static string? PhoneIn(string? contact) => Phone().Match(contact ?? "") is { Success: true } found
         ? found.Value
@@ -75,23 +100,9 @@ internal sealed partial class SheetJob(
         {
             if (news.Line.Paid < news.Line.Sent || !HasPaidOtherwise(loan, sheet.On, await node.TodayAsync(tenant)))
                 await visits.AddShortAsync(sheet, to, news.Turn, texts.Reaches(to));
-            return;
         }
-        // A borrower who has paid in another way that day has its receipt, and would be misled.
-        var guarantee = news.Line.Loan.Guarantee;
-        if (news.Kind == SheetNewsKind.None
-            && loan.Payments.Any(paid => !paid.IsReversed && paid.On == sheet.On && paid.Guarantee == guarantee))
-            return;
-        var words = PhoneTexts.Of(to.Locale);
-        var office = PhoneIn(node.FindOrganization(tenant)!.HelpContact) ?? words.Say("sheet.office");
-        var id = (guarantee is null ? "sms.sheet" : "sms.guarantee")
-            + (news.Kind == SheetNewsKind.None ? ".none" : ".noted");
-        var ofGuarantee = guarantee is null ? [] : GuarantorTexts.ValuesOf(
-            (await lookup.BorrowerOfAsync(tenant, loan))?.Name,
-            (await guarantors.OfAsync(loan, guarantee.Value)).Figures);
-        var text = words.Message(id, outbox.NameOf(tenant),
-            [("inst", news.Line.Paid), ("due", sheet.On), ("office", office), .. ofGuarantee]);
-        await texts.AddAsync(to, $"{sheet.Id}:{news.Id}", MessageKind.News, text, isAwaited: false);
+        else
+            await texts.AddAsync(to, $"{sheet.Id}:{news.Id}", MessageKind.News, new SheetText(sheet.Id, news.Id));
     }
 
     /// <summary>Whether a guarantor has left nothing unpaid at the meeting, whatever her line was opened with.
@@ -129,4 +140,10 @@ internal sealed partial class SheetJob(
     private static partial Regex Phone();
 
     private const string Drawn = "drawn";
+}
+
+/// <summary>The <see cref="SheetNews"/> of this ID, as a text message.</summary>
+internal sealed record SheetText(string Sheet, string News) : TextCause
+{
+    public override Task<string?> WriteAsync(GrowrNode node, User to) => node.Get<SheetJob>().WriteAsync(to, this);
 }

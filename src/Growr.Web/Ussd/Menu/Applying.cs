@@ -9,6 +9,7 @@ using Growr.Features.Notifications;
 using Growr.Features.Origination;
 using Growr.Features.Projects;
 using Growr.Features.Rails;
+using Growr.Features.Registers;
 using Growr.Features.Tenancy;
 using Growr.Features.Texts;
 using Growr.Web.Portals;
@@ -148,7 +149,7 @@ internal static class Applying
             return loan.Status != LoanStatus.Approved ? d.End(d.SendsNews ? "apply.wait" : "apply.wait.plain")
                 : d.End("apply.yes", ("amt", loan.PayoutAmount),
                     ("project", Gsm.Plain((await d.OfferAsync(wish.ProjectKey)).Name, PhoneTexts.ProjectMax)),
-                    ("hash", (await d.AskAsync(new GetLoanAgreement(loan.Key)))!.Hash[..8]));
+                    ("loan", ShortNumber.Of(loan.Key.Value)));
         }
         catch (RefusedError refused) when (!refused.Refusal.Retryable)
         {

@@ -104,12 +104,12 @@ public sealed class OfficeJobsTests(CashPhoneHouse house) : IClassFixture<CashPh
     }
 
     [Fact]
-    public async Task Search_finds_a_loan_as_its_texts_name_it_before_and_after_signing()
+    public async Task Search_finds_a_loan_as_old_texts_name_it_before_and_after_signing()
     {
         var admin = await AdminAsync();
         var member = await Lender.BorrowerAsync("Zuhura Mwende");
         var key = (await Lender.ApplyAsync(member, Lender.Project)).Key;
-        var named = Regex.Match(await house.TextAsync(member, "approved"), "Ref (\\w{8})").Groups[1].Value;
+        var named = (await Lender.AskAsync(new GetLoanAgreement(key)))!.Hash[..8];
         var place = $"office/search?q={named.ToUpperInvariant()}";
 
         Assert.Equal($"office/loans/{key}", (await admin.GetAsync(place)).LinkTo("office/loans/"));

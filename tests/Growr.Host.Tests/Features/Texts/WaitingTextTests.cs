@@ -1,0 +1,117 @@
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Issuing;
+using Growr.Features.Credentials;
+using Growr.Features.Guarantees;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Registers;
+using Growr.Features.Sheets;
+using Growr.Host.Tests.Features.Guarantees;
+using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Web.Portals;
+using static Growr.Host.Tests.Support.Lender;
+
+namespace Growr.Host.Tests.Features.Texts;
+
+/// <summary>A text that has waited for the morning says what is true then. The clock begins at noon.</summary>
+public sealed class WaitingTextTests : IAsyncLifetime
+{
+    private PhoneHouse _house = null!;
+    private Member _halima = null!;
+
+    private Lender Lender => _house.Lender;
+
+    public async ValueTask InitializeAsync()
+    {
+        _house = await PhoneHouse.StartAsync(new CashPhoneHouse());
+        _halima = await Lender.BorrowerAsync();
+    }
+
+    public ValueTask DisposeAsync() => _house.DisposeAsync();
+
+    [Fact]
+    public async Task Nobody_hears_of_a_request_guarantee_or_credential_that_has_ended_overnight()
+    {
+        await Lender.WithGuaranteesAsync();
+        var amina = await Lender.BorrowerAsync("Amina Yusuf");
+        var beth = await Lender.BorrowerAsync("Beth Akinyi");
+        await NightfallAsync(amina, beth);
+        await Lender.GroupAsync("6000", _halima, amina, beth);
+        await Lender.PledgeAsync(_halima, amina, beth);
+        var loan = await Lender.DraftAsync(_halima);
+        await Lender.IssueAsync(amina, "SUSPENDED");
+        await _house.IdleAsync();
+
+        var given = Assert.Single(await Lender.AskAsync(new ListGuarantees(amina.Id)));
+        await Lender.DoAsync(new WithdrawGuarantee(loan, given.Number), amina.Caller);
+        var issued = (await Lender.AskAsync(new ListIssued(amina.Id))).Items().MaxBy(one => one.IssuedAt)!;
+        await Lender.DoAsync(new RevokeVC(issued.Id, StatusReason.IssuedInError));
+
+        Assert.Empty(await MorningAsync(amina));
+        Assert.Contains("by your pledge you guarantee", string.Concat(_house.Inbox.Unread(beth.Phone)));
+    }
+
+    [Fact]
+    public async Task The_news_of_a_reversal_has_the_balance_of_the_morning()
+    {
+        var loan = await Lender.LendAsync(_halima);
+        var wrong = await Lender.DoAsync(new AddRepayment(loan, Kes("50"), PaymentRail.Bank, "WRONG1"));
+        await NightfallAsync(_halima);
+        var reversal = new ReversePayment(wrong.Key, "Mistyped", EnteredWrongly: true);
+        await Lender.DoAsync(reversal);
+        await Lender.DoAsync(reversal, Lender.SecondAdmin);
+        await _house.IdleAsync();
+        await Lender.DoAsync(new AddRepayment(loan, Kes("500"), PaymentRail.Bank, "RIGHT1"));
+
+        var text = Assert.Single(await MorningAsync(_halima));
+        var owed = (await Lender.LoanAsync(loan)).OutstandingAmount;
+        Assert.Contains($"was taken back. To pay KES {owed.ToDecimalString()}", text.Replace(",", ""));
+    }
+
+    [Fact]
+    public async Task A_member_is_not_told_that_nothing_was_recorded_once_her_sheet_has_come()
+    {
+        var loan = await Lender.LendAsync(_halima);
+        var group = await Lender.GroupAsync("", _halima);
+        await _house.Portal.PassAsync(31);
+        var sheet = await Lender.DoAsync(new OpenSheet(group.Id, _house.Portal.Clock.Today));
+        await NightfallAsync(_halima);
+        _house.Portal.Clock.Advance(TimeSpan.FromDays(8));
+        await new EndOfDay(_house.Portal.Node, Lender.Tenant).CloseAsync(_house.Portal.Clock.Today.AddDays(-1));
+        await _house.IdleAsync();
+        await Lender.DoAsync(new SubmitSheet(sheet.Id, [new(loan, Kes("2060"))], Kes("2060")), Lender.Agent.Caller);
+
+        Assert.DoesNotContain("No payment was recorded", string.Concat(await MorningAsync(_halima)));
+    }
+
+    [Fact]
+    public async Task Each_text_calls_a_loan_by_the_number_of_its_pages()
+    {
+        var loan = (await Lender.ApplyAsync(_halima, Lender.Project)).Key;
+        var number = ShortNumber.Of(loan.Value);
+        Assert.Contains(number, await _house.TextAsync(_halima, "approved"));
+        var agreement = await Lender.AskAsync(new GetLoanAgreement(loan));
+        await Lender.DoAsync(new SignLoan(loan, agreement!.Hash, Pin), _halima.Caller);
+        var payout = await Lender.DoAsync(new AddDisbursement(loan));
+        await Lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: "OUT0000001"), Lender.SecondAdmin);
+        Assert.Contains(number, await _house.TextAsync(_halima, "paid out"));
+        await Lender.PayOffAsync(loan);
+        Assert.Contains($"loan {number} is", await _house.TextAsync(_halima, "fully repaid"));
+    }
+
+    private async Task NightfallAsync(params Member[] members)
+    {
+        await _house.PassAsync(TimeSpan.FromHours(10));
+        foreach (var member in members)
+            _house.Inbox.Unread(member.Phone);
+    }
+
+    private async Task<List<string>> MorningAsync(Member member)
+    {
+        await _house.IdleAsync();
+        _house.Inbox.Unread(member.Phone);
+        await _house.PassAsync(TimeSpan.FromHours(9));
+        return _house.Inbox.Unread(member.Phone);
+    }
+}
