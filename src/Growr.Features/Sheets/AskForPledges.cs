@@ -3,13 +3,13 @@ using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
 using Growr.Features.Notifications;
-using Growr.Features.Texts;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Sheets;
 
 /// <summary>
 /// Asks each member of a group to pledge for the loans of the others. A pledge keeps its total until its member signs
-/// again. Only loans whose project asks for guarantors take pledges.
+/// again. Those who have declined are asked anew. Only loans whose project asks for guarantors take pledges.
 /// </summary>
 /// <param name="GroupId">ID of the group.</param>
 /// <param name="Total">The most that a member pays for all these loans. Without it, no new loan takes pledges.</param>
@@ -28,11 +28,19 @@ internal sealed record AskForPledges(string GroupId, Money? Total = null) : Comm
         {
             var taken = await call.Get<DoneCommands>().TakeAsync(db, call, GroupId, Pledges.Write(Total));
             if (taken is Answer<bool>.Granted { Value: false })
-                (await db.Groups.FindAsync(call.Tenant.Value, GroupId))!.PledgeTotal = Pledges.Write(Total);
+                await AskAsync(db, call.Tenant.Value);
             return taken;
         })).OrThrow();
         await TellAsync(call);
         return (await groups.OfAsync(call, GroupId))[0];
+    }
+
+    private async Task AskAsync(AccountsDb db, string tenant)
+    {
+        (await db.Groups.FindAsync(tenant, GroupId))!.PledgeTotal = Pledges.Write(Total);
+        var members = db.GroupMembers.Where(row => row.TenantId == tenant && row.GroupId == GroupId);
+        foreach (var row in await members.ToListAsync())
+            row.HasDeclined = false;
     }
 
     private async Task TellAsync(Call call)

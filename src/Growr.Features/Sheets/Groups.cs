@@ -100,4 +100,7 @@ internal sealed class GroupMemberRow
 
     /// <summary>A <see cref="SignedPledge"/> as JSON. It ends with the membership.</summary>
     public string? Pledge { get; set; }
+
+    /// <summary>True if she has declined the group's present request to pledge.</summary>
+    public bool HasDeclined { get; set; }
 }

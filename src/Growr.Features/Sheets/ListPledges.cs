@@ -15,7 +15,7 @@ internal sealed record ListPledges(string? GroupId = null) : Query<IReadOnlyList
         var shown = new List<Pledge>();
         foreach (var member in await MembersAsync(call, call.Get<Pledges>()))
             if (member is not { Asked: null, Signed: null } && await Pledge.OfAsync(call, member) is var pledge
-                && (pledge.ToSign ?? pledge.Total) is not null)
+                && ((pledge.ToSign ?? pledge.Total) is not null || (GroupId is not null && pledge.HasDeclined)))
                 shown.Add(pledge);
         return shown;
     }
@@ -47,6 +47,9 @@ internal sealed record Pledge(
     ActorId UserId, string Name, string GroupId, string GroupName, Money? ToSign, Money? Total, DateOnly Until,
     bool AwaitsConfirmation, Money? Free)
 {
+    /// <summary>True after `declinePledge`, until the office asks again.</summary>
+    public bool HasDeclined { get; init; }
+
     public override string ToString() => $"pledge of {UserId}";
 
     internal static async Task<Pledge> OfAsync(Call call, ActorId member) =>
@@ -61,6 +64,9 @@ internal sealed record Pledge(
             : PledgeRoom.FreeOf(signed, await call.Get<Guarantors>().GivenAsync(call.Tenant, member.UserId), call.Now);
         return new(member.UserId, (await call.Get<UserAccounts>().FindAsync(member.UserId))!.Name, member.GroupId,
             member.GroupName, member.ToSignOn(today), signed?.Total, signed?.Until() ?? SignedPledge.UntilFrom(today),
-            signed?.AwaitsConfirmation == true, free);
+            signed?.AwaitsConfirmation == true, free)
+        {
+            HasDeclined = member.HasDeclined,
+        };
     }
 }

@@ -30,7 +30,8 @@ internal sealed class Pledges(AccountsStore store, UserAccounts users, LoanLooku
 
     /// <summary>Changes a member's pledge once for this command. Her lock keeps loans from taking it meanwhile.
     /// </summary>
-    public async Task ChangeAsync(Call call, ActorId member, string content, Func<Pledger, Task<SignedPledge?>> change)
+    public async Task ChangeAsync(
+        Call call, ActorId member, string content, Func<Pledger, Task<SignedPledge?>> change, bool declines = false)
     {
         using var turn = await call.Get<ApplicantLocks>().AcquireAsync([member.Value]);
         var done = call.Get<DoneCommands>();
@@ -43,7 +44,10 @@ internal sealed class Pledges(AccountsStore store, UserAccounts users, LoanLooku
             var taken = await done.TakeAsync(db, call, member.Value, content);
             if (taken is Answer<bool>.Granted { Value: false }
                 && await db.GroupMembers.FindAsync(member.Value) is { } row && row.GroupId == before.GroupId)
+            {
                 row.Pledge = Write(after);
+                row.HasDeclined |= declines;
+            }
             return taken;
         })).OrThrow();
     }
@@ -101,24 +105,25 @@ internal sealed class Pledges(AccountsStore store, UserAccounts users, LoanLooku
     private async Task<List<Pledger>> ReadAsync(Sql query) => [.. await store.ReadAsync(query, row => new Pledger(
         new(row.GetString(0)), row.GetString(1), row.GetString(2),
         Read<Money?>(row.IsDBNull(3) ? null : row.GetString(3)),
-        Read<SignedPledge>(row.IsDBNull(4) ? null : row.GetString(4))))];
+        Read<SignedPledge>(row.IsDBNull(4) ? null : row.GetString(4)), row.GetBoolean(5)))];
 
     private static readonly JsonSerializerOptions Json = WireTypes.JsonOptions();
 
     private const string Select = """
-        SELECT m."UserId", m."GroupId", g."Name", g."PledgeTotal", m."Pledge" FROM group_members m
+        SELECT m."UserId", m."GroupId", g."Name", g."PledgeTotal", m."Pledge", m."HasDeclined" FROM group_members m
         JOIN groups g ON g."TenantId" = m."TenantId" AND g."Id" = m."GroupId" WHERE m."TenantId" = @p1
         """;
 }
 
 /// <summary>A member of a group, with what it asks her to pledge and what she has signed.</summary>
-internal sealed record Pledger(ActorId UserId, string GroupId, string GroupName, Money? Asked, SignedPledge? Signed)
+internal sealed record Pledger(
+    ActorId UserId, string GroupId, string GroupName, Money? Asked, SignedPledge? Signed, bool HasDeclined)
 {
     public SignedPledge? ValidOn(DateOnly day) => Signed?.Until() >= day ? Signed : null;
 
     public bool CountsOn(DateOnly day) => Asked is not null && ValidOn(day) is { AwaitsConfirmation: false };
 
-    public Money? ToSignOn(DateOnly day) => ValidOn(day)?.Total == Asked ? null : Asked;
+    public Money? ToSignOn(DateOnly day) => HasDeclined || ValidOn(day)?.Total == Asked ? null : Asked;
 }
 
 internal sealed record SignedPledge(Money Total, DateOnly SignedOn, string PaperHash, bool AwaitsConfirmation)

@@ -64,6 +64,7 @@ internal sealed record SaveGroup(GroupFields Group) : Command<GroupView>
             if (known.Find(row => row.UserId == user) is { } row)
             {
                 row.Pledge = row.GroupId == group.Id ? row.Pledge : null;
+                row.HasDeclined &= row.GroupId == group.Id;
                 row.GroupId = group.Id;
             }
             else

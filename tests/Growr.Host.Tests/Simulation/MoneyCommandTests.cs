@@ -19,7 +19,7 @@ public sealed class MoneyCommandTests
         "DeclineNewPlan", "DeactivateProject", "ModifyProjectParams", "SetFundingStatus", "MeetLender",
         "LeaveRemoteIntent",
         // These decide who guarantees a loan, before it is paid out.
-        "ConfirmGuarantee", "WithdrawGuarantee", "ConfirmPledge", "EndPledge", "TakePledges",
+        "ConfirmGuarantee", "WithdrawGuarantee", "ConfirmPledge", "DeclinePledge", "EndPledge", "TakePledges",
         // These keep the record of collateral. Its proceeds are entered as a repayment.
         "AddCollateral", "ReleaseCollateral", "HandBackCollateral", "ConfirmItemsDiffer",
         // These change texts, people or the records of deliveries.

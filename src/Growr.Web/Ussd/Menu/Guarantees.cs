@@ -94,10 +94,16 @@ internal static class Guarantees
         {
             "1" when hash is not null => d.Pin("pledge.pin", values,
                 pin => d.SignedAsync(new SignPledge(hash, pin), d.End("pledge.signed", values)), d.MainAsync),
-            "2" when pledge.Total is not null => EndAsync(),
+            "2" => hash is null ? EndAsync() : DeclineAsync(),
             "0" => d.MainAsync(),
             _ => Step.NotUnderstood,
-        }).Offering(2, pledge.Total is not null);
+        });
+
+        async Task<Step> DeclineAsync()
+        {
+            await d.DoAsync(new DeclinePledge());
+            return d.End("pledge.declined");
+        }
 
         async Task<Step> EndAsync()
         {

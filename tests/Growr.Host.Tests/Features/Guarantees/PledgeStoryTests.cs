@@ -103,7 +103,9 @@ public sealed class PledgeStoryTests
         Assert.Equal(Kes("0"), await Lender.BalanceAsync(LedgerAccount.Credit));
 
         await DialAsync(amina, "has ended", "7", "1", "2");
+        await DialAsync(amina, "You have refused", "7", "1", "2");
         await _scene.SendAsync(beth.Caller, Mine, "endPledge");
+        await _scene.SendAsync(beth.Caller, Mine, "declinePledge");
         await _scene.SendAsync(_scene.Admin, group, "endPledge", $"userId={dora.Id}");
         Assert.Equal("", house.Portal.Log.Errors);
 
