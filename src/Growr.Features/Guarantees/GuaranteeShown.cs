@@ -69,6 +69,13 @@ internal sealed record GuaranteeShown(
     /// </summary>
     public int? OwnDaysPastDue { get; init; }
 
+    /// <summary>The amount on the signed paper, if a lower offer has made the guarantee smaller; otherwise null.
+    /// </summary>
+    public Money? GivenFor { get; init; }
+
+    /// <summary>What the guarantor has paid and got back, newest first. `paymentReceipt` has the receipts.</summary>
+    public ImmutableArray<GuarantorPayment> Payments { get; init; } = [];
+
     internal ImmutableArray<GuaranteeTask> Tasks { get; init; } = [];
 
     public override string ToString() => $"guarantee {Number} of {LoanKey}";
@@ -96,6 +103,8 @@ internal sealed record GuaranteeShown(
             CanBeReplaced = guarantee.CanBeReplaced,
             IsGivingUp = guarantee.IsGivingUp,
             Untold = guarantee.Untold,
+            GivenFor = guarantee.GivenFor,
+            Payments = GuarantorPayment.AllOf(loan, guarantee.Number),
             Tasks = given.Tasks(),
             OwnDaysPastDue = person is not null && loan.StartDate is null && SeesAll(call)
                 ? (await call.Get<LoanLookup>().LoansOfAsync(call.Tenant, person.Id)).Max(own => (int?)own.DaysPastDue)

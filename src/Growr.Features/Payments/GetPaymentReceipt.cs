@@ -1,3 +1,4 @@
+using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
@@ -6,15 +7,31 @@ using Growr.Features.Registers;
 
 namespace Growr.Features.Payments;
 
-/// <summary>The receipt of a payment that counts or was taken back; null if there is none that you may see.</summary>
+/// <summary>
+/// The receipt of a payment that counts or was taken back; null if there is none that you may see. Guarantors get
+/// those of their own payments, without the borrower's balance and member number.
+/// </summary>
 /// <param name="Key">Key of the payment.</param>
 [Named("paymentReceipt"), Needs(Act.ReadLoans)]
 internal sealed record GetPaymentReceipt(PaymentKey Key) : Query<PaymentReceipt?>
 {
     protected override async Task<PaymentReceipt?> RunAsync(Call call)
     {
-        if (await call.FindPaymentAsync(Key) is not var (payment, loan)
-            || payment.Status is not (PaymentStatus.Confirmed or PaymentStatus.Reversed))
+        if (await call.FindPaymentAsync(Key) is var (payment, loan))
+            return await ReceiptAsync(call, payment, loan);
+        if (!call.Node.Has(call.Tenant)
+            || await call.Node.Payments.Find(call.Tenant, Key) is not { Facts.Guarantee: { } number } own)
+            return null;
+        var guaranteed = (await call.FindAnyLoanAsync(own.Facts.LoanKey))!;
+        if ((await call.Get<Guarantors>().PersonAsync(guaranteed, number))?.Id != call.User)
+            return null;
+        var receipt = await ReceiptAsync(call, own with { Allocation = null, OutstandingAfter = null }, guaranteed);
+        return receipt is null ? null : receipt with { MemberNumber = null, IsForGuarantor = true };
+    }
+
+    private async Task<PaymentReceipt?> ReceiptAsync(Call call, PaymentView payment, LoanView loan)
+    {
+        if (payment.Status is not (PaymentStatus.Confirmed or PaymentStatus.Reversed))
             return null;
         var borrower = await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan);
         return new(
@@ -45,6 +62,9 @@ internal sealed record PaymentReceipt(
 {
     /// <summary>Name of the guarantor who has paid or got it; null for the borrower, and after an erasure.</summary>
     public string? Guarantor { get; init; }
+
+    /// <summary>True if you are that guarantor, and so cannot open the loan.</summary>
+    public bool IsForGuarantor { get; init; }
 
     public override string ToString() => $"receipt of {Payment.Key}";
 }

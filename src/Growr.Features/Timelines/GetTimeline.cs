@@ -2,6 +2,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
+using Growr.Features.Guarantees;
 using Growr.Features.Help;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
@@ -40,6 +41,9 @@ internal sealed record GetTimeline(LoanKey? LoanKey = null, ActorId? BorrowerId 
         {
             By = NameOf(one.First),
             ConfirmedBy = one.Second == one.First ? null : NameOf(one.Second),
+            Guarantor = one.Guarantee is { } number
+                ? await GuarantorAsync(call, loans.First(loan => loan.Key == one.LoanKey), number)
+                : null,
             // An earlier release has stored reasons unsealed; these are not shown after an erasure either.
             Text = one.SealedReason is { } box && borrower is not null
                 ? await call.Get<BorrowerTexts>().OpenedAsync(call.Tenant, box)
@@ -52,6 +56,10 @@ internal sealed record GetTimeline(LoanKey? LoanKey = null, ActorId? BorrowerId 
                 && (person.Type != UserType.Borrower || id == borrower?.Id) ? person.Name
             : null;
     }
+
+    private static async Task<string?> GuarantorAsync(Call call, LoanView loan, int number) =>
+        (await GuaranteeShown.OfAsync(call, new(loan, await call.Get<Guarantors>().OfAsync(loan, number))))
+        .Guarantor?.Name;
 
     private async Task<(User? Borrower, IReadOnlyList<LoanView> Loans)> SubjectAsync(Call call)
     {

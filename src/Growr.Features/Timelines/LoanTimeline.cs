@@ -39,7 +39,7 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
                 continue;
             var after = loan.Apply(happened);
             Add(ChargesOf(happened, stored.Offset, loan, after));
-            Add(EntryOf(happened, stored.Offset));
+            Add(EntryOf(happened, stored.Offset, after));
             Remember(happened, after);
             loan = after;
         }
@@ -90,7 +90,7 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
             _loss = LossOf(after);
     }
 
-    private TimelineEntry? EntryOf(ILoanEvent happened, long offset)
+    private TimelineEntry? EntryOf(ILoanEvent happened, long offset, Loan after)
     {
         var meta = happened.Meta;
         return happened switch
@@ -109,6 +109,11 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
             RepaymentRegistered { Guarantee: not null } e => Paid(Of(GuarantorPaid, e.On), e.PaymentKey),
             RecoveryReceived { Guarantee: not null } e => Paid(Of(GuarantorPaid, e.On), e.PaymentKey),
             MoneyReturned { Guarantee: not null } e => Paid(Of(GuarantorRefunded, e.On), e.PaymentKey),
+            GuaranteeEvents.GuaranteeSigned e => Of(
+                meta.By == Guaranteeing.Guarantor ? GuarantorSigned : GuarantorPledged,
+                amount: GuaranteeOf(e).Figures.Amount),
+            GuaranteeEvents.GuaranteeEnded { Status: GuaranteeStatus.Withdrawn } e
+                when GuaranteeOf(e).ContractHash is not null => Of(GuaranteeWithdrawn),
             GuaranteeEvents.GuaranteeDemanded e => Of(GuarantorAsked, e.On, e.Amount, e.Reason, e.ProposedBy),
             GuaranteeEvents.GuaranteeEnded { Status: GuaranteeStatus.Released } => Of(GuarantorFreed),
             GuaranteeEvents.RefundWrittenOff e => Of(RefundWrittenOff, e.On, e.Amount, e.Reason, e.ProposedBy),
@@ -158,6 +163,8 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
             _ => null,
         };
 
+        GuaranteeView GuaranteeOf(IGuaranteeEvent about) => GuaranteeViews.Of(after, null).Guarantees[about.Number - 1];
+
         TimelineEntry Of(
             TimelineKind kind, DateOnly? on = null, Money? amount = null, string? reason = null,
             ActorId? first = null) => new(kind, on ?? dayOf(meta.At), meta.At)
@@ -166,6 +173,7 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
                 LoanKey = happened.LoanKey,
                 Amount = amount,
                 SealedReason = reason,
+                Guarantee = (happened as IGuaranteeEvent)?.Number,
                 First = first ?? meta.By,
                 Second = first is null ? null : meta.By,
                 IsForAdmins = kind is Proposed or NotConfirmed or OfferMade or VotedFor or VotedAgainst,
@@ -179,6 +187,7 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
         {
             PaymentKey = key,
             Amount = facts?.Amount,
+            Guarantee = facts?.Guarantee,
             Settled = facts?.Settles?.Amount,
             IsKeptBack = Last<PaymentEvents.ConfirmationBegun>(key)?.Method == ConfirmationMethod.TopUp,
             Rail = facts?.Rail,

@@ -35,6 +35,9 @@ internal sealed record TimelineEntry(TimelineKind Kind, DateOnly On, DateTimeOff
     /// <summary>Name of the second person; null if there was none, and after an erasure.</summary>
     public string? ConfirmedBy { get; init; }
 
+    /// <summary>Name of the guarantor whom it is about; null for other entries, and after an erasure.</summary>
+    public string? Guarantor { get; init; }
+
     /// <summary>The reason, the note, or what was delivered. Reasons are null once the borrower is erased.</summary>
     public string? Text { get; init; }
 
@@ -50,6 +53,7 @@ internal sealed record TimelineEntry(TimelineKind Kind, DateOnly On, DateTimeOff
     /// <summary>True for a repayment out of a top-up, by which no money came in.</summary>
     internal bool IsKeptBack { get; init; }
 
+    internal int? Guarantee { get; init; }
     internal ActorId? First { get; init; }
     internal ActorId? Second { get; init; }
     internal string? SealedReason { get; init; }

@@ -167,4 +167,13 @@ internal enum TimelineKind
 
     /// <summary>A correction or a backdated payment has removed late charges or a bounce fee.</summary>
     ChargesRemoved,
+
+    /// <summary>A guarantor signed for this amount, also again for another offer or a new plan.</summary>
+    GuarantorSigned,
+
+    /// <summary>A guarantee of this amount was taken from a member's pledge.</summary>
+    GuarantorPledged,
+
+    /// <summary>A signed guarantee was withdrawn.</summary>
+    GuaranteeWithdrawn,
 }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 using Growr.Features.Core.Wording;
 using Growr.Features.Guarantees;
 
@@ -16,6 +17,8 @@ internal static class GuaranteeWords
 
         public bool CanBeForgiven() =>
             given is { Figures: { Claim.IsPositive: true, Refund.IsZero: true }, IsGivingUp: false };
+
+        public bool MustSignAgain() => given is { Status: GuaranteeStatus.Asked, HasPaper: true };
     }
 
     public static string NameOf(GuaranteeShown given) => given.Guarantor?.Name ?? $"…{given.Hint}";
@@ -24,6 +27,7 @@ internal static class GuaranteeWords
     {
         GuaranteeStatus.Signed when given.Replaces is not null => T["Signed, and waits for the release of another"],
         GuaranteeStatus.Signed when given.IsPledged => T["Taken from the pledge, and the loan is not paid out yet"],
+        _ when given.MustSignAgain() => T["The offer has changed, so it must be signed again."],
         GuaranteeStatus.Asked => T["Not signed yet"],
         GuaranteeStatus.Unconfirmed => T["Signed with a card, and not confirmed by an admin yet"],
         GuaranteeStatus.Signed => T["Signed, and the loan is not paid out yet"],
@@ -34,6 +38,32 @@ internal static class GuaranteeWords
         GuaranteeStatus.Withdrawn => T["The guarantee is withdrawn."],
         _ => throw new UnreachableException($"{given.Status}"),
     };
+
+    /// <summary>Why the office may not want to rely on a guarantor.</summary>
+    public static IEnumerable<string> DoubtsOf(Words T, GuaranteeShown given)
+    {
+        if (given is { IsMutual: true, IsPledged: false })
+            yield return T["The borrower also guarantees a loan of this guarantor."];
+        if (given.OwnDaysPastDue is > 0 and var days)
+            yield return T["A loan of this guarantor is late by {0}.", T.Count(days, "{0} day", "{0} days")];
+    }
+
+    /// <summary>What somebody should know before withdrawing a guarantee.</summary>
+    public static string OfWithdrawal(Words T, GuaranteeShown given) => given.IsPledged
+        ? T["This cannot be undone. The pledge can then no longer cover this loan."]
+        : T["This cannot be undone. The loan may then need another guarantor."];
+
+    /// <summary>The guarantor who pays or gets this money; null if it is the borrower's.</summary>
+    public static async Task<string?> GuarantorAsync(Visit visit, PaymentFacts facts) =>
+        facts.Guarantee is { } number && await visit.AskAsync(new GetLoanSecurity(facts.LoanKey)) is { } security
+            ? NameOf(security.Guarantees[number - 1])
+            : null;
+
+    /// <summary>Under whose name a payment is listed.</summary>
+    public static async Task<string> PayerAsync(Visit visit, PaymentFacts facts, string borrower) =>
+        await GuarantorAsync(visit, facts) is { } guarantor
+            ? visit.Words["{0}, as guarantor for {1}", guarantor, borrower]
+            : borrower;
 
     public static string Of(Words T, GuarantorNews news) => news switch
     {

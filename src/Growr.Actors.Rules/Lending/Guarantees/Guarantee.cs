@@ -59,10 +59,14 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     public Money AmountIn(Loan loan) =>
         Liability.Part(Named.Amount, Money.Min(loan.Contract!.Amount, NamedFor), NamedFor);
 
+    /// <summary>Its amount when she signed; null until then.</summary>
+    public Money? GivenFor => Signature is { Plan: var signed }
+        ? Liability.Part(Named.Amount, Money.Min(signed.LoanAmount, NamedFor), NamedFor)
+        : null;
+
     /// <summary>Until the approval, the offer can go back up to the loan that she has signed for.</summary>
-    public Money SignedAmountIn(Loan loan) => loan.Status == LoanStatus.Draft && Signature is { Plan: var signed }
-        ? Money.Max(AmountIn(loan), Liability.Part(Named.Amount, Money.Min(signed.LoanAmount, NamedFor), NamedFor))
-        : AmountIn(loan);
+    public Money SignedAmountIn(Loan loan) =>
+        loan.Status == LoanStatus.Draft && GivenFor is { } signed ? Money.Max(AmountIn(loan), signed) : AmountIn(loan);
 
     public Money PaidIn(Loan loan) =>
         PaymentsIn(loan).Aggregate(Money.Zero(NamedFor.Currency), (sum, payment) => sum + payment.Amount);

@@ -252,6 +252,9 @@ public sealed record GuaranteeView(
 
     public UntoldNews? Untold { get; init; }
 
+    /// <summary>Its amount when she signed, if a lower offer has made it smaller since.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? GivenFor { get; init; }
+
     public DateTimeOffset? RevivesUntil { get; init; }
 
     public bool WasDemanded { get; init; }

@@ -17,6 +17,7 @@ public static class GuaranteeViews
             AwaitsConfirmation = Guaranteeing.AwaitsConfirmation(loan, guarantee),
             ContractHash = guarantee.Signature?.ContractHash,
             Untold = NewsOf(loan, guarantee, figures),
+            GivenFor = guarantee.GivenFor > figures.Amount ? guarantee.GivenFor : null,
             RevivesUntil = guarantee.RevivesUntil,
             IsOnPaper = guarantee.IsOnPaper,
             IsLate = guarantee.IsLate,

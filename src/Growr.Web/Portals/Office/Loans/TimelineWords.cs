@@ -44,6 +44,9 @@ internal static class TimelineWords
         OwedAgain => T["Waiver of {0} undone", entry.Amount],
         FeeCharged => T["{0} charged for a bounced payment", entry.Amount],
         FeeRemoved => T["Fee of {0} removed, because the payment counts again", entry.Amount],
+        GuarantorSigned => T["A guarantor signed for {0}", entry.Amount],
+        GuarantorPledged => T["A guarantee of {0} was taken from a pledge", entry.Amount],
+        GuaranteeWithdrawn => T["A guarantee was withdrawn"],
         GuarantorAsked => T["A guarantor was asked for {0}", entry.Amount],
         GuarantorPaid => T["{0} received from a guarantor", entry.Amount],
         GuarantorRefunded => T["{0} paid back to a guarantor", entry.Amount],
@@ -76,7 +79,8 @@ internal static class TimelineWords
     {
         string?[] parts =
         [
-            T.Of(entry.On), entry is { Rail: { } rail, IsKeptBack: false } ? T.Name(rail) : null, entry.By,
+            T.Of(entry.On), entry is { Rail: { } rail, IsKeptBack: false } ? T.Name(rail) : null,
+            entry.Guarantor is { } guarantor ? $"{T["Guarantor"]} {guarantor}" : null, entry.By,
             entry.ConfirmedBy is { } second ? T["confirmed by {0}", second] : null,
         ];
         return string.Join(" · ", parts.OfType<string>());

@@ -27,9 +27,10 @@ internal sealed class PaymentRequests : IFeature
                 ? AmountChange.Less(T["Paid so far"], Paid(row.Loan), facts.Amount)
                 : AmountChange.Less(T.Name(facts.Direction), facts.Amount, facts.Amount);
             var again = request.EnteredWrongly ? $". {new ReversalWords(T, isIncoming).Mistake}." : "";
+            var person = await GuaranteeWords.GuarantorAsync(visit, facts) ?? row.Borrower;
             var title = isIncoming
-                ? T["A payment of {0} is to be reversed", row.Borrower]
-                : T["A payment to {0} is to be reversed", row.Borrower];
+                ? T["A payment of {0} is to be reversed", person]
+                : T["A payment to {0} is to be reversed", person];
             await inbox.AddAsync(request.By, title, $"office/loans/{facts.LoanKey}",
                 new InboxDetails(Described(T, facts) + again, request.Reason, change), request.At);
         }
@@ -49,7 +50,8 @@ internal sealed class PaymentRequests : IFeature
                 continue;
             if (await inbox.RowAsync(facts.LoanKey) is { } row)
                 await inbox.AddAsync(facts.By,
-                    $"{T.Name(facts.Direction)}: {row.Borrower}", $"office/loans/{facts.LoanKey}",
+                    $"{T.Name(facts.Direction)}: {await GuaranteeWords.PayerAsync(visit, facts, row.Borrower)}",
+                    $"office/loans/{facts.LoanKey}",
                     new InboxDetails(Described(T, facts), null, Moved(T, row.Loan, facts)), addedAt);
         }
     }
