@@ -6,7 +6,8 @@ namespace Growr.Features.Loans;
 
 /// <summary>
 /// Approves a loan in status DRAFT. Its money is reserved from then on. Where the credit committee decides, this casts
-/// a vote, and the loan stays DRAFT until enough voters agree.
+/// a vote, and the loan stays DRAFT until enough voters agree. If its security is short then, one of them votes again
+/// once that is complete.
 /// </summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="Amount">
@@ -41,6 +42,9 @@ internal sealed record ApproveLoan(
             throw new RefusedError(lapse);
         var offer = await OfferAsync(call, hearing);
         var tally = await hearing.TallyAsync(offer) ?? (Reason is null ? null : new Tally(1, [call.User]));
+        // The loan would keep a lone admin's remark as a vote.
+        if (offer == hearing.Offer && hearing.VotesFor(offer) == 0 && await hearing.ShortfallAsync() is { } shortfall)
+            throw new RefusedError(shortfall);
         var checks = await hearing.ChecksAsync(offer);
         if (checks.FindAll(check => !DecisionChecks.IsDoubt(check)) is [_, ..] obstacles)
             throw new RefusedError(Refusal.Of("The loan cannot be approved like this.", [.. obstacles]));
@@ -54,9 +58,8 @@ internal sealed record ApproveLoan(
     {
         var present = hearing.Offer;
         var offer = new LoanSize(Amount ?? present.Amount, Duration ?? present.Duration);
-        if ((OfferVersion ?? 0) != hearing.OfferVersion && (Amount is null || offer != present))
-            throw new RefusedError(Codes.Conflict,
-                $"Somebody has changed the offer to {present.Amount} meanwhile. Look at it again.");
+        if (Amount is null || offer != present)
+            hearing.RequireVersion(OfferVersion);
         return offer != present && await hearing.FaultOfAsync(offer) is { } fault
             ? throw new RefusedError(fault)
             : offer;

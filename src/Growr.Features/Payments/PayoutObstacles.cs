@@ -72,7 +72,12 @@ internal sealed class PayoutObstacles(
         && await guarantors.DebtAsync(loan.OrganizationId, borrower.Id) is not null
             ? new Refusal(Codes.IllegalState,
                 "The borrower owes money to a guarantor, or as one. No loan is paid out until that is paid.")
-            : await guarantors.LapseAsync(loan);
+            : await guarantors.LapseAsync(loan) ?? await OfCoverAsync(loan);
+
+    private async Task<Refusal?> OfCoverAsync(LoanView loan) =>
+        loan.Security is not null && await guarantors.OfAsync(loan.OrganizationId, loan.Key) is { } security
+            ? Pledging.PayoutFault(security.Guarantees.Select(guarantee => guarantee.Untold)) ?? security.Shortfall
+            : null;
 
     private async Task<Refusal?> OfBorrowerAsync(LoanView loan) =>
         await lookup.BorrowerOfAsync(loan.OrganizationId, loan) is { Status: UserStatus.Blocked }

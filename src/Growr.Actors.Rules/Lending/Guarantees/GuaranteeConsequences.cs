@@ -25,13 +25,14 @@ internal static class GuaranteeConsequences
                 added.Add(next);
                 after = after.Apply(next);
             }
-        if (events.OfType<PayoutBegun>().Any() && Pledging.PayoutFault(after) is { } untold)
+        if (events.OfType<PayoutBegun>().Any()
+            && Pledging.PayoutFault(after.Guarantees.Select(guarantee => guarantee.Untold)) is { } untold)
             return untold;
         if (!events.Any(@event => @event is ApprovalBegun or PayoutBegun)
             || Guaranteeing.Shortfall(after) is not { } shortfall)
             return Decision.Accept<ILoanEvent>([.. events, .. added]);
-        // Another offer must stand, so that the guarantors can sign it.
-        return events.OfType<OfferChanged>().Any()
+        // Another offer must stand, so that the guarantors can sign it, and a vote for the minutes.
+        return events.Any(@event => @event is OfferChanged or VoteCast)
             ? Of(loan, Decision.Accept<ILoanEvent>([.. events.Where(@event => @event is not ApprovalBegun)]), meta)
             : shortfall;
     }

@@ -33,8 +33,8 @@ public static class Pledging
     }
 
     /// <summary>She can only withdraw from a guarantee that she knows of.</summary>
-    internal static Refusal? PayoutFault(Loan loan) =>
-        loan.Guarantees.Exists(guarantee => guarantee.Untold?.News == GuarantorNews.Pledged)
+    public static Refusal? PayoutFault(IEnumerable<UntoldNews?> untold) =>
+        untold.Any(news => news?.News == GuarantorNews.Pledged)
             ? Refuse(Codes.IllegalState, "A member has not been told yet that their pledge covers this loan. Tell "
                 + "them, and note that on the loan.")
             : null;

@@ -25,7 +25,11 @@ internal sealed record GetApplicationReview(LoanKey Key) : Query<ApplicationRevi
             .Select(same => same.Aggregate((sum, debt) => sum + debt));
         var votes = await Minute.VotesInAsync(call, [.. Minute.EventsOf(call, [Key])[Key]], counted);
         return new(hearing.OfferVersion, [.. debts], hearing.VotesFor(hearing.Offer), counted.Length, votes,
-            [.. checks[false]], [.. checks[true]], await hearing.BarAsync(hearing.Offer));
+            [.. checks[false]], [.. checks[true]], await hearing.BarAsync(hearing.Offer))
+        {
+            Shortfall = await hearing.ShortfallAsync(),
+            Lapse = SkipsChecks ? null : await call.Get<Guarantors>().LapseAsync(loan),
+        };
     }
 }
 
@@ -41,4 +45,12 @@ internal sealed record GetApplicationReview(LoanKey Key) : Query<ApplicationRevi
 internal sealed record ApplicationReview(
     int OfferVersion, ImmutableArray<Money> DebtAfter, int VotesNeeded, int VotesCounted,
     ImmutableArray<LoanVote> Votes, ImmutableArray<FailedCheck> Obstacles, ImmutableArray<FailedCheck> Doubts,
-    Refusal? Bar);
+    Refusal? Bar)
+{
+    /// <summary>What its guarantees and collateral lack; null if nothing. Votes and offers are still taken.</summary>
+    public Refusal? Shortfall { get; init; }
+
+    /// <summary>Names a guarantor who must be removed before anybody votes for the loan; null if there is none.
+    /// </summary>
+    public Refusal? Lapse { get; init; }
+}

@@ -87,6 +87,19 @@ internal sealed class Hearing(Call call, LoanView loan, ApplicationView applicat
     public LoanContract ContractOf(LoanSize size) =>
         new(loan.Terms, size.Amount, size.Duration) { DueDates = loan.DueDates };
 
+    /// <summary>Refuses a decision on an offer that another one has replaced.</summary>
+    /// <exception cref="RefusedError">CONFLICT.</exception>
+    public void RequireVersion(int? seen)
+    {
+        if ((seen ?? 0) != OfferVersion)
+            throw new RefusedError(Codes.Conflict,
+                $"Somebody has changed the offer to {Offer.Amount} meanwhile. Look at it again.");
+    }
+
+    /// <summary>What the guarantees and collateral lack for the present offer; null if they are enough.</summary>
+    public async Task<Refusal?> ShortfallAsync() =>
+        loan.Security is null ? null : (await call.Get<Guarantors>().OfAsync(call.Tenant, loan.Key))!.Shortfall;
+
     /// <summary>Why the caller cannot decide on an offer; null if they can.</summary>
     public async Task<Refusal?> BarAsync(LoanSize offer)
     {

@@ -9,8 +9,10 @@ namespace Growr.Features.Loans;
 /// </summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="Reason">For the minutes, up to 500 characters.</param>
+/// <param name="OfferVersion">That of `applicationReview` when you read it. CONFLICT if somebody has made another offer
+/// since.</param>
 [Needs(Act.DecideLoans), OnRepeat(Repeat.RunAgain)]
-internal sealed record VoteAgainstLoan(LoanKey Key, string Reason) : Command<LoanView>
+internal sealed record VoteAgainstLoan(LoanKey Key, string Reason, int? OfferVersion = null) : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)
     {
@@ -18,6 +20,7 @@ internal sealed record VoteAgainstLoan(LoanKey Key, string Reason) : Command<Loa
         var reason = await call.ReasonAsync(Key, Reason);
         if (!await hearing.IsAnsweredByLoanAsync())
         {
+            hearing.RequireVersion(OfferVersion);
             if (hearing.VotesFor(hearing.Offer) == 0)
                 throw new RefusedError(Hearing.NoVotes);
             if (await hearing.BarAsync(hearing.Offer) is { } bar)

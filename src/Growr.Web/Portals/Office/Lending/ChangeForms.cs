@@ -19,7 +19,7 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
     {
         "approve" => ApproveAsync(new ApproveLoan(Key)),
         "offer" => ApproveAsync(new(Key, form.Amount("amount", loan.ContractAmount.Currency), form.Number("duration"))),
-        "against" => DoAsync(new VoteAgainstLoan(Key, Reason), T["Your vote is recorded."]),
+        "against" => DoAsync(new VoteAgainstLoan(Key, Reason, OfferVersion), T["Your vote is recorded."]),
         "decline" => DoAsync(new DeclineLoan(Key, Reason), T["The application is declined."]),
         "cancel" => ChangeAsync(new CancelLoan(Key, Reason)),
         "plan" => PlanAsync(),
@@ -51,6 +51,8 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
 
     private string Reason => form.Text("reason");
 
+    private int? OfferVersion => form.Has("offerVersion") ? form.Number("offerVersion") : null;
+
     private async Task DoAsync(Command<LoanView> command, string said)
     {
         await visit.DoAsync(command);
@@ -59,16 +61,14 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
 
     private async Task ApproveAsync(ApproveLoan approve)
     {
-        var after = await visit.DoAsync(approve with
-        {
-            Reason = form.Optional("reason"),
-            OfferVersion = form.Has("offerVersion") ? form.Number("offerVersion") : null,
-        });
+        var after = await visit.DoAsync(approve with { Reason = form.Optional("reason"), OfferVersion = OfferVersion });
         if (after.Status != LoanStatus.Draft)
             visit.Done(said: T["The loan is approved. The borrower can sign it now."]);
         else if (form.Kind == "offer" && after.Security is not null
-            && await visit.AskAsync(new GetLoanSecurity(Key)) is { Shortfall: not null })
-            visit.Done(said: T["The offer is changed. The guarantors must sign before it can be approved."]);
+            && await visit.AskAsync(new GetLoanSecurity(Key)) is { Shortfall: { } shortfall } security)
+            visit.Done(said: security.Guarantees.Any(given => given.MustSignAgain())
+                ? T["The offer is changed. The guarantors must sign again before it can be approved."]
+                : $"{T["The offer is changed."]} {T.Say(shortfall.ToPhrase())}");
         else
             visit.Done(said: T["Your vote is recorded."]);
     }
