@@ -10,14 +10,21 @@ namespace Growr.Features.Projects;
 /// </summary>
 /// <param name="Key">Key of the project.</param>
 /// <param name="Terms">What is to change.</param>
+/// <param name="ExpectedVersion">`version` of the record when you read it. CONFLICT if it has changed since.</param>
 [Needs(Act.ManageProjects), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
-internal sealed record ChangeProjectTerms(ProjectKey Key, NewTerms Terms) : ApprovingCommand<ProjectShown>
+internal sealed record ChangeProjectTerms(ProjectKey Key, NewTerms Terms, int? ExpectedVersion = null)
+    : ApprovingCommand<ProjectShown>
 {
     protected override async Task<ProjectShown> RunAsync(Call call)
     {
-        var present = (await call.ProjectAsync(Key)).Offer.LoanTerms;
+        var (project, proposals) = (await call.ProjectAsync(Key), call.Get<Proposals>());
+        if (ExpectedVersion is { } read && read != project.Version
+            && !await proposals.IsRepeatAsync(call, TermsProposal.Kind))
+            throw new RefusedError(Codes.Conflict, $"This was changed since you read it: it has version "
+                + $"{project.Version} now, not {read}. Read it again, then repeat your change.");
+        var present = project.Offer.LoanTerms;
         var terms = Terms with { LoanTerms = Terms.LoanTerms?.Replacing(present, GivenFields?["terms"]!["loanTerms"]) };
-        await call.Get<Proposals>().SubmitAsync(call, TermsProposal.Kind, Key.Value, new TermsChange(Key, terms));
+        await proposals.SubmitAsync(call, TermsProposal.Kind, Key.Value, new TermsChange(Key, terms));
         return await RepeatAsync(call);
     }
 

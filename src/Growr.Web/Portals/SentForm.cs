@@ -17,6 +17,12 @@ internal sealed partial class SentForm(IFormCollection form, Words words)
     /// <summary>The button that asks for the form back, with an answer or more rows, and changes nothing.</summary>
     public const string TryOutField = "tryOut";
 
+    /// <summary>Begins the name of a hidden field with the value that another field was shown with.</summary>
+    public const string Before = "before.";
+
+    /// <summary>What others have saved since the form was shown. Its fields add to this when they are drawn.</summary>
+    public List<(string Label, string Text)> Changes { get; } = [];
+
     public string Name => this[NameField];
 
     public bool IsTryOut => this[TryOutField] == "yes";
@@ -33,7 +39,8 @@ internal sealed partial class SentForm(IFormCollection form, Words words)
     public string this[string field] => form[field].FirstOrDefault()?.Replace("\0", "", StringComparison.Ordinal) ?? "";
 
     /// <summary>The names of all that was sent. Browsers do not send a box without a tick.</summary>
-    public IEnumerable<string> Fields => form.Keys.Concat(form.Files.Select(file => file.Name));
+    public IEnumerable<string> Fields => form.Keys.Where(name => !name.StartsWith(Before, StringComparison.Ordinal))
+        .Concat(form.Files.Select(file => file.Name));
 
     public bool Has(string field) => Fields.Contains(field);
 
