@@ -34,7 +34,7 @@ internal sealed class FormFault(string? name, string text)
     private static string? FieldOf(RefusalReason reason, Refusal refusal, SentForm? form)
     {
         if (form is null)
-            return null;
+            return reason.Name ?? refusal.Field;
         // A reason about two fields is shown at the first.
         var path = (reason.Name ?? refusal.Field)?.Split(',')[0].Split('.') ?? [];
         var last = path.LastOrDefault();

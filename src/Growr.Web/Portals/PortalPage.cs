@@ -42,5 +42,18 @@ public abstract class PortalPage : PortalPart
 
     internal virtual Task LoadAsync() => Task.CompletedTask;
 
+    /// <summary>Loads what a filter asks for. A value that is refused is marked there, and the page stays.</summary>
+    internal async Task FilterAsync(Func<Task> load)
+    {
+        try
+        {
+            await load();
+        }
+        catch (RefusedError wrong) when (wrong.Refusal.Code == Codes.Validation)
+        {
+            Visit.Refuse(wrong);
+        }
+    }
+
     private bool IsShown => Visit is { GoesTo: null, File: null };
 }

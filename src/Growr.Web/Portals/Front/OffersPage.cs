@@ -24,16 +24,12 @@ public abstract class OffersPage : PortalPage
         Wish = Market.Examples.FirstOrDefault(one => one.Amount.Currency.Code == Visit.Asked("currency"), usual);
         var asked = new SentForm(
             new FormCollection(new() { ["amount"] = Visit.Asked("amount"), ["months"] = Visit.Asked("months") }), T);
-        try
+        await FilterAsync(async () =>
         {
             Wish = (asked["amount"] is "" ? Wish.Amount : asked.Amount("amount", Wish.Amount.Currency),
                 asked["months"] is "" ? Wish.Months : asked.Number("months"));
             Search = await Visit.AskAsync(
                 new SearchLoanOffers(Wish.Amount, Wish.Months, Visit.Asked("country")) { Only = only });
-        }
-        catch (RefusedError wrong) when (wrong.Refusal.Code == Codes.Validation)
-        {
-            Visit.Refuse(wrong);
-        }
+        });
     }
 }
