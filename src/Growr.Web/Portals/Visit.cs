@@ -298,6 +298,10 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <inheritdoc cref="BorrowerTexts.NumberAsync"/>
     public Task<string> NumberAsync(Actors.Lending.LoanView loan) => gate.Get<BorrowerTexts>().NumberAsync(loan);
 
+    /// <inheritdoc cref="LateTopUps.ObstacleAsync"/>
+    public Task<Refusal?> TopUpObstacleAsync(ProjectKey project, Actors.Lending.LoanView earlier) =>
+        gate.Get<LateTopUps>().ObstacleAsync(caller.Tenant, project, earlier.Key, Today);
+
     /// <summary>As <c>LoanProposal.reason</c> has it.</summary>
     public Task<string?> ReasonAsync(string box) =>
         gate.Get<BorrowerTexts>().OpenedAsync(caller.Tenant, box);

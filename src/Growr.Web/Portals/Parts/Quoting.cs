@@ -1,5 +1,6 @@
 using System.Globalization;
 using Growr.Actors.Lending;
+using Growr.Actors.Origination;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Features.Credentials;
@@ -10,8 +11,8 @@ using Growr.Features.Projects;
 namespace Growr.Web.Portals.Parts;
 
 /// <summary>
-/// The first two steps of an application. A form leads to an address with the wish, which shows its cost and has no
-/// field for the amount, so nobody applies for another loan than the one they see.
+/// The first two steps of an application. A form leads to an address with the wish, which shows its cost. The forms of
+/// that page carry the wish and its cost, so nobody applies for another loan than the one they see.
 /// </summary>
 public sealed class Quoting
 {
@@ -28,14 +29,36 @@ public sealed class Quoting
 
     internal ProjectShown Project { get; }
 
-    /// <summary>What the address has; null if that is no loan of this project.</summary>
+    /// <summary>What the form that was sent has, or else the address; null if neither has one.</summary>
     internal LoanWish? Wish { get; private set; }
 
     /// <summary>Null in the first step.</summary>
     internal LoanQuote? Quote { get; private set; }
 
-    /// <summary>The loans that a top-up could settle, the smallest first. The first step has them if it must.</summary>
+    /// <summary>Why there is no quote; null if there is one, or none was asked for.</summary>
+    internal string? Obstacle { get; private set; }
+
+    /// <summary>True if no other wish would get a quote either.</summary>
+    internal bool IsClosed { get; private set; }
+
+    /// <summary>For the first step without a wish: a tap is easier than typing.</summary>
+    internal List<LoanWish> Suggestions { get; } = [];
+
+    /// <summary>The loans of the applicant, the smallest first. The first step has them if it must.</summary>
     internal List<RunningLoan> Running { get; private set; } = [];
+
+    /// <summary>Those that the quoted loan can settle.</summary>
+    internal List<RunningLoan> Settleable => Running.FindAll(loan => Quote is not null && loan.IsSettledBy(Quote));
+
+    internal bool CanApply => Quote is not null && Next.IsPossible && IsEnough(Quote);
+
+    /// <summary>The hidden fields that <see cref="ShownIn"/> reads.</summary>
+    internal IEnumerable<(string Name, string Value)> Fields =>
+    [
+        (Shown + "amount", Wish!.Amount.ToDecimalString()), (Shown + "duration", $"{Wish.Duration}"),
+        (Shown + "first", $"{Wish.FirstDueOn:O}"),
+        (Shown + "payout", Quote!.Payout.ToDecimalString()), (Shown + "total", Quote.Total.ToDecimalString()),
+    ];
 
     internal ProjectOffer Offer => Project.Offer;
 
@@ -45,20 +68,41 @@ public sealed class Quoting
         var loans = await visit.AskAsync(
             new ListLoans(BorrowerId: borrower, OrderBy: LoanOrder.AppliedOn, Descending: true) { First = 100 });
         var made = new Quoting(visit, project, NextLoan.After(loans.Items(), project.Offer));
-        if (made.WishInAddress() is not { } wish)
-        {
-            if (made.Next.NeedsTopUp)
-                made.Running = await made.RunningAsync(loans.Items());
-            return made;
-        }
-        // An old address may name a day that is over; its form then asks for another one.
-        var isOpen = visit.Asked("change") is not null || wish.FirstDueOn <= visit.Today;
-        var quote = isOpen ? null : await made.QuoteAsync(wish);
-        if (quote is null || (quote.Amount, quote.Duration) == (wish.Amount, wish.Duration))
-            (made.Wish, made.Quote) = (wish, quote is { IsAboveCap: true } ? null : quote);
-        if (made.Quote is not null)
+        var sent = visit.Form?.Has(Shown + "amount") == true ? visit.Form : null;
+        made.Wish = made.WishIn(name => sent is null ? visit.Asked(name) : sent.Optional(Shown + name));
+        if (made.Wish is not null || made.Next.NeedsTopUp)
             made.Running = await made.RunningAsync(loans.Items());
+        try
+        {
+            if (made.Wish is null)
+                await made.SuggestAsync();
+            else if (sent is not null || visit.Asked("change") is null)
+                made.Quote = await made.OfferedAsync(made.Wish);
+        }
+        catch (RefusedError refused) when (!refused.Refusal.Retryable)
+        {
+            made.Obstacle = FormFault.Of(refused, form: null, visit.Words)[0].Text;
+            made.IsClosed = refused.Refusal.Code != Codes.Validation;
+        }
         return made;
+    }
+
+    /// <summary>The loan that a form of the second step has shown.</summary>
+    /// <exception cref="RefusedError">CONFLICT: it is no longer offered at that cost.</exception>
+    internal LoanWish ShownIn(SentForm form)
+    {
+        if (Wish is null || !Money.TryParse(form[Shown + "payout"], Offer.Amount.Currency, out var payout)
+            || !Money.TryParse(form[Shown + "total"], Offer.Amount.Currency, out var total))
+            throw form.Unknown;
+        // This very form may have applied already, and then its repeat must get the first answer.
+        if (!Next.IsPossible || (Quote?.Payout, Quote?.Total) == (payout, total))
+            return Wish;
+        var words = _visit.Words;
+        throw new RefusedError(Codes.Conflict, Quote is null
+            ? words["This loan is no longer offered, so nothing was done."]
+            : words["The cost has changed, so nothing was done."] + " "
+                + words["You now get {0} and pay back {1}, instead of {2} and {3}.",
+                    Quote.Payout, Quote.Total, payout, total]);
     }
 
     /// <summary>The loan that the form of a top-up names; null where there was nothing to choose.</summary>
@@ -74,15 +118,7 @@ public sealed class Quoting
             Duration = form.Number("duration"),
             FirstDueOn = form.Optional("firstDueOn") is null ? null : form.Day("firstDueOn"),
         };
-        // A quote takes the nearest loan that is offered.
-        var quote = await QuoteAsync(wish);
-        if ((quote.Amount, quote.Duration) != (wish.Amount, wish.Duration))
-            throw RefusedError.Invalid(
-                quote.Amount != wish.Amount ? "amount" : "duration",
-                _visit.Words["Stay within the limits that the field names."]);
-        if (quote.IsAboveCap)
-            throw RefusedError.Invalid("duration",
-                _visit.Words["This loan would cost more than the legal cap. Try another amount or duration."]);
+        await OfferedAsync(wish);
         _visit.GoTo(AddressOf(wish));
     }
 
@@ -92,47 +128,76 @@ public sealed class Quoting
         where ids?.Contains(wanted.Id) != false
         select _visit.Words.Credential(wanted.Types[0]));
 
-    /// <summary>The smallest loan, a round one in the middle, and the largest: a tap is easier than typing.</summary>
-    internal IEnumerable<LoanWish> Suggestions()
-    {
-        var (least, most) = (Offer.LoanMinAmount, Offer.LoanMaxAmount);
-        var middle = new Money(Math.Max(1, most.MinorUnits / least.MinorUnits / 2) * least.MinorUnits, least.Currency);
-        var payoff = Running.FirstOrDefault()?.Payoff;
-        var amounts = new[] { least, middle, most }.Distinct().Where(amount => payoff is null || amount > payoff);
-        return amounts.Select(amount => new LoanWish
-        {
-            Amount = amount,
-            Duration = amount == least && least != most ? Offer.LoanMinDuration : Offer.LoanMaxDuration,
-        });
-    }
-
     internal string AddressOf(LoanWish wish) =>
         $"{_visit.Path}?amount={wish.Amount.ToDecimalString()}&duration={wish.Duration}"
         + (wish.FirstDueOn is { } first ? $"&first={first:O}" : "");
+
+    /// <summary>The smallest loan, a round one in the middle, and the largest, each for a time that it can have.
+    /// </summary>
+    private async Task SuggestAsync()
+    {
+        var (least, most) = (Offer.LoanMinAmount, Offer.LoanMaxAmount);
+        var middle = new Money(Math.Max(1, most.MinorUnits / least.MinorUnits / 2) * least.MinorUnits, least.Currency);
+        int[] durations = [Offer.LoanMaxDuration, Offer.LoanMinDuration];
+        foreach (var amount in new[] { least, middle, most }.Distinct())
+            foreach (var duration in amount == least && least != most ? Enumerable.Reverse(durations) : durations)
+            {
+                var wish = new LoanWish { Amount = amount, Duration = duration };
+                if (await QuoteAsync(wish) is not { IsAboveCap: false } quote || !IsEnough(quote))
+                    continue;
+                Suggestions.Add(wish);
+                break;
+            }
+    }
+
+    private bool IsEnough(LoanQuote quote) =>
+        !Next.NeedsTopUp || Running is [] || Running.Exists(loan => loan.IsSettledBy(quote));
 
     private async Task<List<RunningLoan>> RunningAsync(IEnumerable<LoanView> loans)
     {
         var running = new List<RunningLoan>();
         foreach (var loan in loans.Where(loan => loan.AmountDue?.Currency == Offer.Amount.Currency))
             if (await _visit.AskAsync(new GetPayoff(loan.Key)) is { Amount: var payoff })
-                running.Add(
-                    new(loan.Key, await _visit.NumberAsync(loan), Settlement.AmountOf(payoff, PaymentRail.Cash)));
+                running.Add(new(
+                    loan.Key, await _visit.NumberAsync(loan), Settlement.AmountOf(payoff, PaymentRail.Cash),
+                    await _visit.TopUpObstacleAsync(Project.Key, loan)));
         return [.. running.OrderBy(loan => loan.Payoff.MinorUnits)];
+    }
+
+    /// <exception cref="RefusedError">VALIDATION: the project does not offer this loan.</exception>
+    private async Task<LoanQuote> OfferedAsync(LoanWish wish)
+    {
+        // A quote takes the nearest loan that is offered.
+        var quote = await QuoteAsync(wish);
+        if ((quote.Amount, quote.Duration) != (wish.Amount, wish.Duration))
+            throw RefusedError.Invalid(
+                quote.Amount != wish.Amount ? "amount" : "duration",
+                _visit.Words["Stay within the limits that the field names."]);
+        return quote.IsAboveCap
+            ? throw RefusedError.Invalid("duration",
+                _visit.Words["This loan would cost more than the legal cap. Try another amount or duration."])
+            : quote;
     }
 
     private Task<LoanQuote> QuoteAsync(LoanWish wish) =>
         _visit.AskAsync(new QuoteLoan(Project.Key, wish.Amount, wish.Duration, wish.FirstDueOn));
 
-    private LoanWish? WishInAddress()
+    private LoanWish? WishIn(Func<string, string?> value)
     {
         var plain = CultureInfo.InvariantCulture;
-        var isDated = DateOnly.TryParseExact(_visit.Asked("first"), "O", plain, default, out var first);
-        return Money.TryParse(_visit.Asked("amount"), Offer.Amount.Currency, out var amount)
-            && int.TryParse(_visit.Asked("duration"), NumberStyles.None, plain, out var duration)
+        var isDated = DateOnly.TryParseExact(value("first"), "O", plain, default, out var first);
+        return Money.TryParse(value("amount"), Offer.Amount.Currency, out var amount)
+            && int.TryParse(value("duration"), NumberStyles.None, plain, out var duration)
                 ? new() { Amount = amount, Duration = duration, FirstDueOn = isDated ? first : null }
                 : null;
     }
+
+    private const string Shown = "shown.";
 }
 
-/// <summary>A loan of the applicant, and what settles it today.</summary>
-internal sealed record RunningLoan(LoanKey Key, string Number, Money Payoff);
+/// <summary>A loan of the applicant, what settles it today, and what speaks against that.</summary>
+internal sealed record RunningLoan(LoanKey Key, string Number, Money Payoff, Refusal? Obstacle)
+{
+    public bool IsSettledBy(LoanQuote topUp) =>
+        OrganizationChecks.TopUpFailureOf(topUp.Payout, Payoff, Obstacle) is null;
+}

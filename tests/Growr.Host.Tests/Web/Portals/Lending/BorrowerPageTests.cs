@@ -13,7 +13,7 @@ public sealed class BorrowerPageTests(LendingHouse house) : IAsyncLifetime
     private Member _member = null!;
     private PageClient _pages = null!;
 
-    private string Wish => $"{_lender.Project}?amount=6000&duration=3";
+    private string Wish => $"{_lender.Project}?amount=9000&duration=3";
 
     public async ValueTask InitializeAsync()
     {
@@ -51,7 +51,7 @@ public sealed class BorrowerPageTests(LendingHouse house) : IAsyncLifetime
         Assert.DoesNotMatch("data-name=\"(apply|wallet|ask)", own.Html + helped.Html);
 
         await _lender.DoAsync(new CancelLoan(open.Key, "It is too little."), _member.Caller);
-        (await _pages.GetAsync($"my/offers/{Wish}")).Says("Apply for KES 6,000.00");
+        (await _pages.GetAsync($"my/offers/{Wish}")).Says("Apply for KES 9,000.00");
     }
 
     [Fact]
