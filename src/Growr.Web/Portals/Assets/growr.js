@@ -156,7 +156,8 @@
   addEventListener('online', resumeSigningOut)
 
   // Phones are shared, so a borrower's offline pages go when anybody else comes. Clear-Site-Data would delete wallets.
-  var person = role === 'Borrower' ? document.body.getAttribute('data-person') : ''
+  // They also go with their language.
+  var person = role === 'Borrower' ? document.body.getAttribute('data-person') + document.documentElement.lang : ''
   var isSame = person && localStorage.getItem('person') === person
   var emptied = isSame ? Promise.resolve() : caches.delete('growr').then(function () {
     localStorage.setItem('person', person)

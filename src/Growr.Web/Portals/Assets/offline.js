@@ -4,7 +4,7 @@
 var DEADLINE_MS = 3000
 var isOffice = /\/office$/.test(self.registration.scope)
 var sheets = self.registration.scope + '/sheets/'
-var isAfterForm = false
+var lastForm
 
 self.addEventListener('install', function () { self.skipWaiting() })
 self.addEventListener('activate', function (event) { event.waitUntil(self.clients.claim()) })
@@ -12,33 +12,36 @@ self.addEventListener('activate', function (event) { event.waitUntil(self.client
 self.addEventListener('fetch', function (event) {
   var request = event.request
   var isPage = request.mode === 'navigate'
-  // What a form has done must be seen, however slow the network is.
-  var isPatient = isAfterForm
-  if (isPage) isAfterForm = request.method !== 'GET'
+  var form = lastForm
+  if (isPage) lastForm = request.method !== 'GET' && keyOf(request)
   if (request.method !== 'GET') return
   // growr.js keeps this page from signing out until the node has ended the session.
   if (isPage) {
-    return event.respondWith(find('signed-out').then(function (locked) { return locked || page(event, isPatient) }))
+    return event.respondWith(find('signed-out').then(function (locked) { return locked || page(event, form) }))
   }
   // The address of a file changes with its content.
   if (!/\.(css|js|svg)\?/.test(request.url)) return
   event.respondWith(find(request.url).then(function (kept) { return kept || load(event, request.url) }))
 })
 
-function page (event, isPatient) {
-  // A page is kept once, whatever its query says.
-  var key = event.request.url.split(/[?#]/)[0].replace(/\/office\/sheets$/, '$&/')
+// The query belongs to the address: it can name an amount or a language.
+function keyOf (request) { return request.url.split('#')[0].replace(/\/office\/sheets$/, '$&/') }
+
+function page (event, form) {
+  var key = keyOf(event.request)
   var loaded = load(event, key)
   var found = sweep().then(function () { return find(key) })
   var answered = loaded.then(function (answer) {
-    if (answer.status < 502) return answer
-    return found.then(function (kept) { return kept ? marked(kept) : answer })
+    if (answer.status >= 502) return found.then(function (kept) { return kept ? marked(kept, 'down') : answer })
+    if (form && form !== key && !isOffice) event.waitUntil(renew(form))
+    return answer
   }, function (fault) {
-    return found.then(function (kept) { return kept ? marked(kept) : elsewhere(fault) })
+    return found.then(function (kept) { return kept ? marked(kept, 'away') : elsewhere(fault) })
   })
   var late = new Promise(function (resolve) {
     found.then(function (kept) {
-      if (kept && !isPatient) setTimeout(function () { resolve(marked(kept)) }, DEADLINE_MS)
+      // What a form has done must be seen, however slow the network is.
+      if (kept && !form) setTimeout(function () { resolve(marked(kept, 'slow')) }, DEADLINE_MS)
     })
   })
   event.waitUntil(found)
@@ -51,6 +54,13 @@ function load (event, key) {
     var copy = answer.clone()
     event.waitUntil(caches.open('growr').then(function (cache) { return cache.put(key, copy) }))
     return answer
+  })
+}
+
+// The form in a kept page works only once.
+function renew (key) {
+  return Promise.all([caches.open('growr'), fetch(key, { credentials: 'same-origin' })]).then(function (both) {
+    return both[1].ok && !both[1].redirected ? both[0].put(key, both[1]) : both[0].delete(key)
   })
 }
 
@@ -84,12 +94,11 @@ function sweepOne (cache) {
 }
 
 // An old amount must not look like today's.
-function marked (page) {
+function marked (page, why) {
   return page.clone().text().then(function (text) {
     var headers = { 'Content-Type': 'text/html; charset=utf-8' }
     headers['Content-Security-Policy'] = page.headers.get('Content-Security-Policy')
-    return new Response(text.replace('offline" hidden', 'offline"').replace(/<p class="notice done".*?<\/p>/, ''), {
-      headers: headers
-    })
+    text = text.replace('offline" hidden', 'offline"').replace('why="' + why + '" hidden', 'why="' + why + '"')
+    return new Response(text.replace(/<p class="notice done".*?<\/p>/, ''), { headers: headers })
   })
 }

@@ -209,7 +209,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
 
         await stays.GoAsync("my");
         Assert.Equal(due, await stays.ReadAsync("[data-due]"));
-        await stays.SeesAsync("No network. This is a copy from {0}.", node.Clock.Today);
+        await stays.SeesAsync("No network.");
         await Assert.ThrowsAsync<PlaywrightException>(() => leaves.GoAsync("my"));
     }
 

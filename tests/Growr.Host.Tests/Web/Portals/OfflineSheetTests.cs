@@ -125,7 +125,7 @@ public sealed class OfflineSheetTests(Chromium chromium, ITestOutputHelper outpu
         await Assertions.Expect(Page.Locator("[data-kept] li")).ToContainTextAsync("Tuesday");
         await _inspector.LookAsync(Page, _phone.Words, "offline");
         await _phone.FollowAsync("Tuesday");
-        await _phone.SeesAsync("No network. This is a copy from {0}.", _node.Clock.Today);
+        await _phone.SeesAsync("No network.");
         await PrintAsync("sheet", Box(Lines - 1));
         await Box(0).Locator("xpath=../..//button").ClickAsync();
         await Assertions.Expect(Box(0)).ToHaveValueAsync("550.00");
