@@ -23,6 +23,9 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     /// <summary>Why the application failed; then no loan ever exists under this key.</summary>
     public Refusal? Declined { get; init; }
 
+    /// <summary>True if the office has declined the draft, which cancels it.</summary>
+    public bool IsDraftDeclined { get; init; }
+
     public LoanStep Step { get; init; }
 
     /// <summary>The command that waits for the step, and how many steps there were.</summary>

@@ -42,8 +42,10 @@ internal static class LoanHistory
         LoanSigned e => loan with { Signature = new(e.ContractHash, e.Method, e.Meta.At) },
         AgreementRenewed e => loan with { PlannedOn = e.PlannedOn, Signature = null },
         // Funds that hold nothing are told, too, so that a question still on its way holds nothing later.
-        LoanCancelled => (Deciding.Ended(loan) with { Status = LoanStatus.Cancelled })
-            .Tell(NoticeKind.ReleaseFunds).Tell(NoticeKind.ReleaseAmount),
+        LoanCancelled e => (Deciding.Ended(loan) with
+        {
+            Status = LoanStatus.Cancelled, IsDraftDeclined = e.Cause == CancelCause.Declined,
+        }).Tell(NoticeKind.ReleaseFunds).Tell(NoticeKind.ReleaseAmount),
         PayoutBegun e => loan with { PayoutUnderWay = e.PaymentKey },
         PayoutEnded e => Without(loan, e.PaymentKey) with { VoidPayouts = loan.VoidPayouts.Add(e.PaymentKey) },
         LoanDisbursed e => Disburse(Without(loan, e.PaymentKey), e),

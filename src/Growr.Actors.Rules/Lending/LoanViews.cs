@@ -28,6 +28,7 @@ public static class LoanViews
             UserDid = application.SubjectDid,
             VerifierDid = application.Verification.VerifierDid,
             Status = loan.Status!.Value,
+            IsDeclined = loan.IsDraftDeclined,
             Terms = contract.Terms,
             PlanTerms = account?.NewPlan?.Terms,
             DueDates = account?.NewPlan is { } newPlan ? newPlan.DueDates : contract.DueDates,
@@ -150,6 +151,7 @@ public static class LoanViews
     {
         DaysPastDue = account?.DaysPastDue(one, account.AsOf) ?? 0,
         MovedFrom = one.Period.MovedFrom,
+        IsReplaced = one.IsReplaced,
     };
 
     private static PlanOffer OfferOf(LoanAccount account, OfferedPlan offer)

@@ -32,6 +32,10 @@ public sealed record LoanView : IWire
     /// <summary>Status of the loan.</summary>
     public required LoanStatus Status { get; init; }
 
+    /// <summary>True if the loan is CANCELLED because the office has declined the application.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsDeclined { get; init; }
+
     /// <summary>
     /// The terms that the borrower agreed to at first. Those of a later plan are in `planTerms`.
     /// </summary>

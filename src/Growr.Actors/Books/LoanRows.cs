@@ -19,8 +19,8 @@ internal static class LoanRows
     private static readonly RowForm Records = new(form =>
     {
         if (form.Type == typeof(LoanView)) Shape(form);
-        // It grows every day without an event, and rows that were signed before do not have it.
-        if (form.Type == typeof(ScheduleLine)) RowForm.Leave(form, "daysPastDue");
+        // Rows that were signed before have neither, and the days grow without an event.
+        if (form.Type == typeof(ScheduleLine)) RowForm.Leave(form, "daysPastDue", "isReplaced");
     });
 
     public static BookRow Record(LoanView loan) => Records.Row(BookKeys.Loan(loan.ProjectKey, loan.Key.Value), loan);
@@ -55,7 +55,7 @@ internal static class LoanRows
         // An old number can lead to a person, and an earlier loan to their other projects.
         RowForm.Leave(form, "reference", "settles");
         // The events have them, and rows that were signed before do not.
-        RowForm.Leave(form, "planOffer", "planTerms", "writtenOffPrincipal", "waivers", "version");
+        RowForm.Leave(form, "planOffer", "planTerms", "writtenOffPrincipal", "waivers", "version", "isDeclined");
 
         void Set<T>(string name, Func<LoanView, T> value) => RowForm.Set(form, name, value);
     }

@@ -12,7 +12,7 @@ public static class Tables
     /// <summary>
     /// Raise it when the same events would give other rows or sums. Other columns need tables with other names.
     /// </summary>
-    internal const long Form = 12;
+    internal const long Form = 13;
 
     internal const string Marks = "checkpoint_lists";
 

@@ -18,6 +18,10 @@ internal static class DebtWords
             : T["Late since {0}: {1}.", oldest.Due, payments];
     }
 
+    /// <summary>For how long the loan runs. A new plan makes its first duration untrue.</summary>
+    public static string Term(Words T, LoanView loan) =>
+        loan.PlanTerms is null ? T.Time(loan.Duration, loan.Terms) : T["rescheduled until {0}", loan.EndDate];
+
     /// <summary>What is left after a repayment.</summary>
     public static string Left(Words T, LoanView loan) => loan switch
     {

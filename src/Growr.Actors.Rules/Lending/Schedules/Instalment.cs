@@ -43,6 +43,9 @@ public sealed record Instalment
 
     public bool IsLateFeeCharged { get; init; }
 
+    /// <inheritdoc cref="ScheduleLine.IsReplaced"/>
+    public bool IsReplaced { get; init; }
+
     /// <summary>It lacks only money that went to late charges of earlier instalments, so it is not late.</summary>
     public bool IsCovered { get; init; }
 

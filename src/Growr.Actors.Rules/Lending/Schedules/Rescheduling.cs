@@ -20,7 +20,9 @@ internal static class Rescheduling
         var (fee, penalty) = (account.Sum(one => one.UnpaidFee), account.Sum(one => one.UnpaidPenalty));
         var keptCount = 1 + Enumerable.Range(0, account.Instalments.Length)
             .LastOrDefault(at => account.Instalments[at].Paid.IsPositive || account.Instalments[at].DueOn <= on, -1);
-        var kept = account.Instalments[..keptCount].Select(one => one.ReducedToPaid(on)).ToImmutableArray();
+        var kept = account.Instalments[..keptCount]
+            .Select(one => one.ReducedToPaid(on) with { IsReplaced = one.IsReplaced || !one.IsSettled })
+            .ToImmutableArray();
         // The fee for paying out was settled by the first plan.
         var terms = fact.Terms.AfterPayout();
         var (principal, hasEarlierRules) = (PrincipalOwed(account, on), account.Contract.HasEarlierRules);

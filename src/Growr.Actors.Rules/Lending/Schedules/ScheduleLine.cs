@@ -40,6 +40,11 @@ public sealed record ScheduleLine(
     /// </summary>
     public int DaysPastDue { get; init; }
 
+    /// <summary>True if a new plan has taken over what was unpaid of it. Its amounts are then those that were paid.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsReplaced { get; init; }
+
     public Money Total() => Principal + Interest + Fee + Penalty;
 
     public Money Unpaid() => Total() - PaidPrincipal - PaidInterest - PaidFee - PaidPenalty;
