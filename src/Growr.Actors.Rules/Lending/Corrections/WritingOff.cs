@@ -18,8 +18,11 @@ internal static class WritingOff
             return fault;
         var afterDays = Math.Max(loan.Contract!.Terms.WriteOffAfterDays, LoanTerms.WriteOffAfterDaysMin);
         var days = account.ArrearsOn(valueDate ?? account.AsOf).DaysPastDue;
-        return isEarly || (loan.Status == LoanStatus.Defaulted && days > afterDays)
-            ? null
+        if (isEarly || (loan.Status == LoanStatus.Defaulted && days > afterDays))
+            return null;
+        return valueDate is { } earlier && earlier < today
+            ? Refuse(Codes.IllegalState, $"On {earlier:yyyy-MM-dd} the loan was {days} days late. Choose a day on "
+                + $"which it was more than {afterDays} days late, or propose an early write-off.")
             : Refuse(Codes.IllegalState, $"The loan is {days} days late. It can be written off when it is more "
                 + $"than {afterDays} days late. If the loss is already certain, propose an early write-off.");
     }

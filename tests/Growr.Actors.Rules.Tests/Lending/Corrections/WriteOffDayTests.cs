@@ -16,7 +16,7 @@ public sealed class WriteOffDayTests
     public void The_loan_must_have_been_late_enough_on_that_day()
     {
         _loan.On(Day(8, 20));
-        Assert.Contains("is 180 days late", _loan.Refusal(Ordinary(Day(8, 14))).Message);
+        Assert.Contains("-08-14 the loan was 180 days late", _loan.Refusal(Ordinary(Day(8, 14))).Message);
         Assert.True(_loan.Try(Ordinary(Day(8, 15))));
 
         ILoanCommand Ordinary(DateOnly day) => _loan.EarlyWriteOff(day) with { IsEarly = false };
