@@ -95,7 +95,14 @@ internal sealed record CredentialDetails(CredentialView Credential, JsonObject C
 /// <param name="Uses">What was shown, and to whom, oldest first.</param>
 internal sealed record RecordOverview(string Did, Custodian Custodian, ImmutableArray<Consent> Consents, ImmutableArray<RecordUse> Uses)
 {
-    public static RecordOverview Of(CreditRecordView record) => new(record.Did, record.Custodian, record.Consents, record.Uses);
+    /// <summary>True if this CUSTODIAL record is linked to a wallet or a keeper elsewhere.</summary>
+    public bool IsLinked { get; private init; }
+
+    public static RecordOverview Of(CreditRecordView record) =>
+        new(record.Did, record.Custodian, record.Consents, record.Uses)
+        {
+            IsLinked = record is { Custodian: Custodian.Custodial, Wallet: not null },
+        };
 }
 
 /// <summary>A consent to give.</summary>

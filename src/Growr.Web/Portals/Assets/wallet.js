@@ -299,7 +299,8 @@ async function attempt (work, otherwise) {
 async function start () {
   display()
   const rows = await stored().catch(() => need(false, 'failed'))
-  const { me, record } = (await api('{ me { id organizationId } record: creditRecord { did custodian } }')).data ?? {}
+  const { me, record } =
+    (await api('{ me { id organizationId } record: creditRecord { did custodian isLinked } }')).data ?? {}
   const link = location.hash.includes('%') && new URL(decodeURIComponent(location.hash.slice(1))).searchParams
   let step = 'open'
   let asked
@@ -314,6 +315,8 @@ async function start () {
       ? asked.dcql_query.credentials.map(({ meta, claims = [] }) =>
         [meta.vct_values, claims.map(({ path }) => nameOf(path.filter(Boolean).join('.'))).join(', ')])
       : [[asked.credential_configuration_ids, '']])
+  } else if (record?.isLinked) {
+    if (!rows.length) step = 'elsewhere'
   } else if (record?.custodian === 'CUSTODIAL') {
     const empty = await emptyWalletOf(me)
     step = !empty ? 'prepare' : hasSurvived(empty) ? 'move' : 'trial'

@@ -140,7 +140,9 @@ public sealed class WalletStoryTests(Chromium chromium)
         await _phone.Visitor.SendAsync("out");
         await _phone.OpenAsync();
         await _phone.PressAsync("open", pin: "7351");
+        await _phone.Page.GetByText("I forgot this PIN").ClickAsync();
         await _phone.SeesAsync("This PIN opens no wallet", "locked");
+        await _phone.SeesAsync("ask the office to reset the wallet");
         await _phone.PressAsync("open");
         await _phone.SeesAsync("Two wallets on this phone have this PIN.");
         Assert.Equal(0, await _phone.Page.Locator("#held .card").CountAsync());
@@ -199,6 +201,11 @@ public sealed class WalletStoryTests(Chromium chromium)
         var loan = await _away.At.LoanAsync(ShownLoan);
         Assert.Equal(LoanStatus.Approved, loan.Status);
         Assert.Contains((await _home.AskAsync(new GetCreditRecord())).Uses, use => use.Audience == _away.At.Did);
+
+        await _phone.Page.GotoAsync($"{UrlOf(_away)}/wallet");
+        await _phone.Page.GetByText("Your credentials are kept elsewhere").WaitForAsync();
+        await _phone.SeesAsync($"My wallet at {_home.At.Name}", "elsewhere");
+        Assert.False(await _phone.Page.IsVisibleAsync("#prepare"));
     }
 
     private async Task ApplyWithoutPartnershipAsync()
