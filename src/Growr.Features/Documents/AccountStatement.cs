@@ -40,7 +40,7 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
         pdf.Row(words["Loan number"], LoanNumber);
         pdf.Row(words["Project"], Project);
         pdf.Row(words["Amount"], words.Of(loan.ContractAmount));
-        pdf.Heading(words["Total to repay: {0}", loan.OutstandingAmount]);
+        pdf.Heading(words["Left to repay: {0}", loan.OutstandingAmount]);
         foreach (var line in Standing())
             pdf.Paragraph(line);
         if (Movements.Count > 0)
@@ -108,10 +108,10 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
         string[] head =
         [
             words["Day and receipt"], words["Amount"], words["Principal"], words["Interest"], words["Fees"],
-            words["Kept"], words["Total to repay"],
+            words["Kept"], words["Left to repay"],
         ];
         pdf.Figures(head, rows, hasTotal: false);
-        pdf.Paragraph(words["The total to repay includes the agreed interest and fees. Fees include late charges."]);
+        pdf.Paragraph(words["What is left includes the agreed interest and fees. Fees include late charges."]);
         if (Movements.Any(movement => movement.Other?.IsPositive == true))
             pdf.Paragraph(Movements.Any(movement => movement.Kind == MovementKind.GuarantorPayment)
                 ? words["Money that we keep goes to your guarantors first. The rest is yours."]

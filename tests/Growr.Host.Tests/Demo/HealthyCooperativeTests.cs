@@ -64,7 +64,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
             : ShownTable.AmountIn(text));
         Assert.Equal(isDown ? values.OrderDescending() : values.Order(), values);
         Assert.Equal(("Total of all 63", 63), (loans.Total![0], loans.Column("Number").Distinct().Count()));
-        Assert.All(["Loan,", "Overdue", "Total to repay"], one => Assert.True(loans.SumOf(one) > 0));
+        Assert.All(["Loan,", "Overdue", "Left to repay"], one => Assert.True(loans.SumOf(one) > 0));
     }
 
     [Fact]

@@ -39,7 +39,7 @@ public sealed class AccountStatementTests
                 AccountMovement.Of(Payment(PaymentStatus.Confirmed))!,
             ]
         );
-        Assert.Contains("Total to repay: KES 20,800.00", text);
+        Assert.Contains("Left to repay: KES 20,800.00", text);
         Assert.Contains("2 Mar 2026 · Payout 20,000.00 22,000.00", text);
         Assert.Contains("1 Apr 2026 · Repayment 1,025.00 800.00 150.00 50.00 25.00 21,000.00", text);
         Assert.Contains("2 Apr 2026 · Recounted -200.00 20,800.00", text);

@@ -31,13 +31,13 @@ internal sealed class LoanRequests : IFeature
         {
             { Terms: not null } =>
             [
-                new(T["Total to repay"], left, after?.OutstandingAmount),
+                new(T["Left to repay"], left, after?.OutstandingAmount),
                 new(T["Next payment"], loan.NextDue?.Amount, after?.NextDue?.Amount),
             ],
             { Correction: null } => [new(T["Written off"], none, loan.OutstandingPrincipal)],
             { Correction.Kind: CorrectionKind.UndoWriteOff } => [new(T["Written off"], loan.WrittenOffPrincipal, none)],
-            { Correction.Kind: CorrectionKind.TakeBackImport } => [new(T["Total to repay"], left, none)],
-            { Correction.Amount: { } waived } => [AmountChange.Less(T["Total to repay"], left, waived)],
+            { Correction.Kind: CorrectionKind.TakeBackImport } => [new(T["Left to repay"], left, none)],
+            { Correction.Amount: { } waived } => [AmountChange.Less(T["Left to repay"], left, waived)],
             _ => [],
         };
         string[] said =

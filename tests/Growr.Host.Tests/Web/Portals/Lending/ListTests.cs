@@ -52,8 +52,8 @@ public sealed class ListTests(LendingHouse house) : IClassFixture<LendingHouse>
         var running = await ReadAsync(desk.Admin, "office/loans?show=running");
         Assert.Equal(sums["Principal outstanding"], running.SumOf("Principal outstanding"));
         var people = await ReadAsync(desk.Admin, "office/people");
-        Assert.Equal("Total to repay, KES", people.Head[^1]);
-        Assert.Equal(running.SumOf("Total to repay"), AmountIn(people.Total![^1]));
+        Assert.Equal("Left to repay, KES", people.Head[^1]);
+        Assert.Equal(running.SumOf("Left to repay"), AmountIn(people.Total![^1]));
         Assert.Equal(5, (await TodaysRows.AddUpAsync(desk.Agent)).Count(sum => sum.Value > 0));
         Assert.Equal(7_222 - 700 + 3_611, (await ReadAsync(desk.Admin, "office/loans?show=late")).SumOf("Overdue"));
         Assert.Equal(7_222 - 700, (await ReadAsync(desk.Admin, "office/loans?search=Chebet")).SumOf("Overdue"));
