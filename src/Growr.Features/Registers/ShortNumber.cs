@@ -7,7 +7,7 @@ namespace Growr.Features.Registers;
 /// the key, so nothing stores it, and no restore gives it to something else. <see cref="SearchText"/> finds it.
 /// </summary>
 /// <remarks>LIMIT: one in about 20 organizations with 20,000 loans has a pair with one number; a search shows both.
-/// So nothing books money by this number: a person chooses among what the search finds.</remarks>
+/// So money is booked by this number only if it fits nothing else.</remarks>
 internal static class ShortNumber
 {
     // A counter would be shorter and ordered. But after a restore it would repeat numbers that are on printed receipts,
