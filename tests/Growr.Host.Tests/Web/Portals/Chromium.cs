@@ -9,6 +9,9 @@ public sealed class Chromium : IAsyncLifetime
 
     public IBrowser Browser { get; private set; } = null!;
 
+    /// <summary>The size of ordinary text, as people choose it in the browser's settings.</summary>
+    public int TextPixels { get; init; } = 16;
+
     public async ValueTask InitializeAsync()
     {
         RequiresAttribute.Check(Need.Browser);
@@ -32,11 +35,12 @@ public sealed class Chromium : IAsyncLifetime
         select Path.Combine(folder, name)).FirstOrDefault(File.Exists)
         ?? throw new FileNotFoundException("Install Chromium for the tests of the portals.");
 
-    private static readonly string[] Arguments =
+    private string[] Arguments =>
     [
         "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
         "--disable-component-update", "--disable-sync", "--no-proxy-server",
         "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
+        $"--blink-settings=defaultFontSize={TextPixels}",
     ];
 }
 

@@ -97,7 +97,7 @@ internal sealed partial class Inspector(string typed)
             "links => links.some(link => link.offsetHeight > 2.8 * parseFloat(getComputedStyle(link).fontSize))");
     }
 
-    private static async Task PictureAsync(IPage page, string name)
+    public static async Task PictureAsync(IPage page, string name)
     {
         if (Environment.GetEnvironmentVariable("SCREENSHOTS") is { Length: > 0 } folder)
             await page.ScreenshotAsync(
