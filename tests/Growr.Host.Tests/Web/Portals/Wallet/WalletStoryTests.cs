@@ -202,10 +202,12 @@ public sealed class WalletStoryTests(Chromium chromium)
         Assert.Equal(LoanStatus.Approved, loan.Status);
         Assert.Contains((await _home.AskAsync(new GetCreditRecord())).Uses, use => use.Audience == _away.At.Did);
 
+        var loanPage = _phone.Page.Url;
         await _phone.Page.GotoAsync($"{UrlOf(_away)}/wallet");
         await _phone.Page.GetByText("Your credentials are kept elsewhere").WaitForAsync();
         await _phone.SeesAsync($"My wallet at {_home.At.Name}", "elsewhere");
         Assert.False(await _phone.Page.IsVisibleAsync("#prepare"));
+        await _phone.Page.GotoAsync(loanPage);
     }
 
     private async Task ApplyWithoutPartnershipAsync()
