@@ -343,7 +343,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
 
     [Fact]
     public async Task The_operator_finds_nothing_wrong() =>
-        (await (await AsAsync("Kofi")).GetAsync("node")).Omits("Waits for you");
+        (await (await AsAsync("Kofi")).GetAsync("node")).Omits("To do");
 
     [Fact]
     public async Task The_calendar_stands_still_from_the_first_visitor_on()
