@@ -1,11 +1,7 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Features.Loans;
-using Growr.Node.Jobs;
-using Growr.Node.Running;
 
 namespace Growr.Features.Guarantees;
 

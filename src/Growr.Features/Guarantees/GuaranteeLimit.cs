@@ -1,7 +1,5 @@
-using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core.Store;
 
 namespace Growr.Features.Guarantees;
 

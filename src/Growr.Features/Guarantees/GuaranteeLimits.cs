@@ -1,6 +1,4 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Loans;
 

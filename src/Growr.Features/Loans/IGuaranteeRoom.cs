@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 
 namespace Growr.Features.Loans;

@@ -1,8 +1,5 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Features.Core;
 using Growr.Features.Loans;
-using Growr.Node.Running;
 
 namespace Growr.Features.Sheets;
 

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
-using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;

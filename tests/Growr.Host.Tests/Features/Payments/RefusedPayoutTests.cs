@@ -1,5 +1,4 @@
 using Growr.Actors.Common;
-using Growr.Actors.Payments;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Web.Portals;

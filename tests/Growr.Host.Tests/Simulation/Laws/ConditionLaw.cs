@@ -1,5 +1,4 @@
 using Growr.Actors.Common;
-using Growr.Actors.Identity;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;

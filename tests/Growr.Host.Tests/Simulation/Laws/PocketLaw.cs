@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Growr.Actors.Funding;
-using Growr.Actors.Lending;
 using Growr.Features.Funding;
 using Growr.Features.Guarantees;
 using Growr.Features.Payments;

@@ -2,12 +2,9 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
-using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
-using Growr.Features.Documents;
 using Growr.Features.Loans;
 using Growr.Host.Run;
 
@@ -17,8 +14,9 @@ namespace Growr.Host.Tests.Simulation;
 /// <summary>A refusal changes nothing that any role can read, the audit log aside.</summary>
 internal static class RefusalLaw
 {
-    // The last differs at each call, and the others count the attempt.
-    private static readonly string[] Changing = ["auditLog", "monthlyUsage", "organizationUsage", "newRecoveryKey"];
+    // The last differs at each call, and the others note the attempt. Sole decisions hold the audit log's typed text.
+    private static readonly string[] Changing =
+        ["auditLog", "soleDecisions", "monthlyUsage", "organizationUsage", "newRecoveryKey"];
 
     private static readonly UseCaseInfo[] Queries =
     [
@@ -91,7 +89,7 @@ internal static class RefusalLaw
                     object? answer = null;
                     await Office.IsAcceptedAsync(
                         async () => answer = await office.Host.Gate.RunAsync(reader, query, arguments, null, default));
-                    foreach (var (path, value) in Leaves.Of(name, WithoutAttempts(answer)))
+                    foreach (var (path, value) in Leaves.Of(name, answer))
                         read[path] = $"{value}";
                 }
         var books = office.Host.Gate.Node.BooksOf(office.Tenant);
@@ -100,11 +98,6 @@ internal static class RefusalLaw
             read[$"the length of the books {kind.Key}"] = $"{kind.Sum(book => (long)book.Read().LengthBlocks)}";
         return read;
     }
-
-    // The reason of an admin who has tried to decide alone belongs to the audit log, which cannot hold typed text.
-    private static object? WithoutAttempts(object? answer) => answer is Page<SoleDecision> decisions
-        ? decisions.Edges.Select(edge => edge.Node).Where(decision => decision.IsDone)
-        : answer;
 
     /// <summary>One person of each role, with the keys that she asks about. The borrower is first, because her look
     /// at her record can renew a credential.</summary>

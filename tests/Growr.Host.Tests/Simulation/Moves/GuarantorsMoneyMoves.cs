@@ -1,5 +1,4 @@
 using Growr.Actors.Common;
-using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Features.Funding;
 using Growr.Features.Payments;

@@ -1,4 +1,3 @@
-using Growr.Actors.Payments;
 using Growr.Actors.Statements;
 using Growr.Features.Loans;
 using Growr.Features.Payments;

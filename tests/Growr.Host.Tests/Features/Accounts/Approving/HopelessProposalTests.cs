@@ -1,5 +1,4 @@
 using Growr.Actors.Common;
-using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;

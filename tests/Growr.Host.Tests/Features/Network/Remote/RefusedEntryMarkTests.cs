@@ -2,7 +2,6 @@ using Growr.Actors.Funding;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Ledgers;
 using Growr.Features.Ledgers;
-using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Features.Network.Remote;
 

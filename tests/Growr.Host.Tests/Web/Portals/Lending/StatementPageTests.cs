@@ -1,5 +1,4 @@
 using Growr.Host.Tests.Features.Loans;
-using Growr.Host.Tests.Features.Tenancy;
 using static Growr.Host.Tests.Web.Portals.Lending.LoanDesk;
 
 namespace Growr.Host.Tests.Web.Portals.Lending;
