@@ -7,7 +7,13 @@ namespace Growr.Features.Documents;
 internal enum MovementKind
 {
     Opening, Payout, Repayment, LateCharge, CashBack, DepositReturn, Refund, Lowered, Waived, Recounted,
-    Bounce, BounceFee, GuarantorPayment, GuarantorRefund,
+    Bounce, BounceFee, GuarantorPayment, GuarantorRefund, OwedAgain, OwedAgainPaid,
+}
+
+/// <summary>The other side of a payment. Only money of the first kind has changed hands.</summary>
+internal enum OtherSide
+{
+    Person, TopUp, HeldMoney, OtherLoan, Deposit, GuaranteedLoan,
 }
 
 /// <summary>Something that changed what a borrower owes or has.</summary>
@@ -32,6 +38,30 @@ internal sealed record AccountMovement(DateOnly On, MovementKind Kind, Money Amo
 
     /// <summary>Deposit and credit, which are not the lender's.</summary>
     public Money? Other { get; init; }
+
+    /// <summary>The part of <see cref="Other"/> that is deposit.</summary>
+    public Money? Deposited { get; init; }
+
+    /// <summary>Number of the guarantee whose guarantor has paid or got it; null for the borrower.</summary>
+    public int? Guarantee { get; init; }
+
+    public OtherSide Side { get; init; }
+
+    /// <summary>The two lines of a repayment that has bounced. What it had paid no longer matters.</summary>
+    public AccountMovement[] Bounced(DateOnly on, int order)
+    {
+        var change = (Other - Amount) ?? -Amount;
+        var paid = this with { Change = change, Principal = null, Interest = null, Charges = null };
+        return
+        [
+            paid,
+            paid with
+            {
+                On = on, Kind = MovementKind.Bounce, Change = -change, Other = -Other, Deposited = -Deposited,
+                Order = order,
+            },
+        ];
+    }
 
     /// <summary>
     /// What being late has cost as the loan counts it now, one line for each instalment, from its first late day on.
@@ -61,14 +91,14 @@ internal sealed record AccountMovement(DateOnly On, MovementKind Kind, Money Amo
     }
 
     /// <summary>A payment; null for one that never counted.</summary>
-    public static AccountMovement? Of(LedgerPayment payment, bool isGuarantors = false)
+    public static AccountMovement? Of(LedgerPayment payment, int? guarantee = null)
     {
         var none = Money.Zero(payment.Amount.Currency);
         var split = payment.Split;
         if (payment.Status != PaymentStatus.Confirmed)
             return null;
-        var paid = isGuarantors ? MovementKind.GuarantorPayment : MovementKind.Repayment;
-        var refund = isGuarantors ? MovementKind.GuarantorRefund : MovementKind.Refund;
+        var paid = guarantee is null ? MovementKind.Repayment : MovementKind.GuarantorPayment;
+        var refund = guarantee is null ? MovementKind.Refund : MovementKind.GuarantorRefund;
         return payment.Direction switch
         {
             PaymentDirection.Repayment => new(payment.On, paid, payment.Amount, -split.Allocated)
@@ -77,10 +107,12 @@ internal sealed record AccountMovement(DateOnly On, MovementKind Kind, Money Amo
                 Interest = split.Interest,
                 Charges = split.Fee + split.Penalty,
                 Other = split.Deposited + split.Credited,
+                Deposited = split.Deposited,
+                Guarantee = guarantee,
             },
             PaymentDirection.CashBack => new(payment.On, MovementKind.CashBack, payment.Amount, none),
             PaymentDirection.DepositReturn => new(payment.On, MovementKind.DepositReturn, payment.Amount, none),
-            PaymentDirection.Refund => new(payment.On, refund, payment.Amount, none),
+            PaymentDirection.Refund => new(payment.On, refund, payment.Amount, none) { Guarantee = guarantee },
             _ => null,
         };
     }

@@ -94,9 +94,12 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
     {
         var balance = Money.Zero(loan.OutstandingAmount.Currency);
         var rows = new List<string[]>();
-        foreach (var movement in Movements)
+        var movements = KeptMoney.WithOwedAgain(Movements, loan).ToList();
+        var wasBelowZero = false;
+        foreach (var movement in movements)
         {
             balance += movement.Change;
+            wasBelowZero |= balance.IsNegative;
             rows.Add(RowOf(movement, balance));
         }
         // Paying early lowers the interest, and paying late raises it. The loan counts it again at each payment.
@@ -116,18 +119,35 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
             pdf.Paragraph(Movements.Any(movement => movement.Kind == MovementKind.GuarantorPayment)
                 ? words["Money that we keep goes to your guarantors first. The rest is yours."]
                 : words["Money that we keep for you is a deposit, or more than was owed."]);
+        if (movements.Exists(movement => movement.Kind == MovementKind.OwedAgain))
+            pdf.Paragraph(
+                words["Money that we paid back to you or a guarantor is owed again if a payment no longer counts."]);
+        if (wasBelowZero)
+            pdf.Paragraph(words["The total is below zero only until a later line adds a bounced payment or interest."]);
         if (!recounted.IsZero)
             pdf.Paragraph(words["Interest is recounted after an early or late payment, a new plan or a write-off."]);
     }
 
     private string[] RowOf(AccountMovement movement, Money balance) =>
     [
-        $"{words.Of(movement.On)} · {movement.Receipt} {NameOf(movement.Kind)}", words.Number(movement.Amount),
+        $"{words.Of(movement.On)} · {movement.Receipt} {NameOf(movement)}", words.Number(movement.Amount),
         Part(movement.Principal), Part(movement.Interest), Part(movement.Charges), Part(movement.Other),
         balance.IsZero ? "0" : words.Number(balance),
     ];
 
     private string Part(Money? part) => part is { IsZero: false } ? words.Number(part) : "";
+
+    private string NameOf(AccountMovement movement) => (movement.Kind, movement.Side) switch
+    {
+        (MovementKind.Repayment, OtherSide.TopUp) => words["Kept back from a top-up"],
+        (MovementKind.Repayment, OtherSide.HeldMoney) => words["Paid from money that we held"],
+        (MovementKind.Repayment, OtherSide.OtherLoan) => words["Moved from another loan"],
+        (MovementKind.Repayment, OtherSide.Deposit) => words["Paid from your deposit"],
+        (MovementKind.Repayment, OtherSide.GuaranteedLoan) => words["Paid from your refund as a guarantor"],
+        (MovementKind.Refund, not OtherSide.Person) => words["Moved to another loan"],
+        (MovementKind.DepositReturn, not OtherSide.Person) => words["Taken from your deposit"],
+        _ => NameOf(movement.Kind),
+    };
 
     private string NameOf(MovementKind kind) => kind switch
     {
@@ -142,6 +162,8 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
         MovementKind.BounceFee => words["Bounce fee"],
         MovementKind.GuarantorPayment => words["Paid by a guarantor"],
         MovementKind.GuarantorRefund => words["Paid back to a guarantor"],
+        MovementKind.OwedAgain => words["Paid back and owed again"],
+        MovementKind.OwedAgainPaid => words["Used for what was owed again"],
         MovementKind.Lowered => words["Lowered"],
         MovementKind.Waived => words["Waived"],
         _ => words["Recounted"],

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Growr.Actors.Accounting;
 using Growr.Actors.Books;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
@@ -27,7 +26,7 @@ internal static class AccountStatements
         var events = books.Read("loans").Rows(BookKeys.LoanEvents(loan.Key)).Select(row => row.Value).ToList();
         var payments = new List<AccountMovement>();
         foreach (var row in books.Read("payments").Rows(BookKeys.PaymentsOf(loan.Key)).ToList())
-            payments.AddRange(await MovementsAsync(call, loan, LedgerRows.PaymentOf(row.Value), events));
+            payments.AddRange(await MovementsAsync(call, loan, row.Value, events));
         var movements = new List<AccountMovement>();
         var topUp = loan.Disbursement is null
             ? null
@@ -74,35 +73,43 @@ internal static class AccountStatements
 
     /// <summary>A payment that bounced has two lines. One that was entered wrongly has none.</summary>
     private static async Task<AccountMovement[]> MovementsAsync(
-        Call call, LoanView loan, LedgerPayment payment, List<JsonObject> events)
+        Call call, LoanView loan, JsonObject stored, List<JsonObject> events)
     {
+        var payment = LedgerRows.PaymentOf(stored);
         var last = events.FindLastIndex(row => row.Text("type") == "REVERSAL" && IsAboutIt(row));
         var reversedOn = last < 0 ? null : await DayOfReversalAsync(call, events[last]);
         // Releases that have not stored the day of a reversal have not always stored its cause either.
         var hasBounced = (reversedOn is not null
                 || loan.Payments.Any(paid => paid.PaymentKey == payment.Key && paid.BounceFee is not null))
             && ChargeBounceFee.HasBounced(await call.Node.Payments.Find(call.Tenant, payment.Key));
-        var isGuarantors = loan.Payments.Any(paid => paid.PaymentKey == payment.Key && paid.Guarantee is not null)
-            || loan.Returns.Any(back => back.PaymentKey == payment.Key && back.Guarantee is not null);
-        var counted = hasBounced
-            ? payment with { Status = PaymentStatus.Confirmed, Split = PaymentSplit.None(payment.Amount.Currency) }
-            : payment;
-        if (AccountMovement.Of(counted, isGuarantors) is not { } movement)
+        var guarantee = loan.Payments.FirstOrDefault(paid => paid.PaymentKey == payment.Key)?.Guarantee
+            ?? loan.Returns.FirstOrDefault(back => back.PaymentKey == payment.Key)?.Guarantee;
+        var counted = hasBounced ? payment with { Status = PaymentStatus.Confirmed } : payment;
+        if (AccountMovement.Of(counted, guarantee) is not { } movement)
             return [];
-        movement = movement with { Receipt = ShortNumber.Of(payment.Key.Value), Order = events.FindIndex(IsAboutIt) };
-        if (!hasBounced)
-            return [movement];
-        return
-        [
-            movement with { Change = -payment.Amount },
-            movement with
-            {
-                On = reversedOn ?? payment.On, Kind = MovementKind.Bounce, Change = payment.Amount, Order = last,
-            },
-        ];
+        movement = movement with
+        {
+            Receipt = ShortNumber.Of(payment.Key.Value),
+            Order = events.FindIndex(IsAboutIt),
+            Side = await OtherSideAsync(call, PaymentEntry.Of(stored)),
+        };
+        return hasBounced ? movement.Bounced(reversedOn ?? payment.On, last) : [movement];
 
         bool IsAboutIt(JsonObject row) => row["data"]!.AsObject().TextOrNull("paymentKey") == payment.Key.Value;
     }
+
+    private static async Task<OtherSide> OtherSideAsync(Call call, PaymentEntry payment) => payment.Method switch
+    {
+        ConfirmationMethod.TopUp => OtherSide.TopUp,
+        ConfirmationMethod.Moved => (await call.Node.Payments.Find(call.Tenant, payment.Key))!.Facts.Move switch
+        {
+            { HeldKey: not null } => OtherSide.HeldMoney,
+            { IsDeposit: true } => OtherSide.Deposit,
+            { Guarantee: not null } => OtherSide.GuaranteedLoan,
+            _ => OtherSide.OtherLoan,
+        },
+        _ => OtherSide.Person,
+    };
 
     /// <summary>Money that a provider takes back leaves on the day of that news.</summary>
     private static async Task<DateOnly?> DayOfReversalAsync(Call call, JsonObject row)

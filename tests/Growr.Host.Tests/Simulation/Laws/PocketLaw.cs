@@ -48,7 +48,7 @@ internal static partial class PocketLaw
             DateOnly.Parse(line.Groups["day"].Value, CultureInfo.InvariantCulture),
             decimal.Parse(line.Groups["amount"].Value, CultureInfo.InvariantCulture)
                 * (line.Groups["paid"].Success ? 1 : -1),
-            line.Value.Contains("guarantor", StringComparison.Ordinal)));
+            line.Groups["guarantor"].Success));
         var moved = borrower.Guarantors.Select(one => one.Pocket).Append(borrower.Pocket).SelectMany(pocket =>
             pocket.Lines.Select(line => Line(line.On, line.Amount, pocket != borrower.Pocket)).Concat(
                 from line in pocket.Lines
@@ -123,7 +123,9 @@ internal static partial class PocketLaw
             [.. missing.Select(line => $"{what} lacks {line}"), .. extra.Select(line => $"{what} has {line}")]);
     }
 
-    [GeneratedRegex(@"(?<day>\d+ \w+ \d{4}) · \S+ (?:(?<paid>Repayment|Paid by a guarantor)|Payout|Cash-back"
-        + @"|Deposit return|Refund|Payment that bounced|Paid back to a guarantor) (?<amount>[\d,.]+)")]
+    [GeneratedRegex(@"(?<day>\d+ \w+ \d{4}) · \S+ (?:(?<paid>Repayment|(?<guarantor>Paid by a guarantor)"
+        + @"|Kept back from a top-up|Moved from another loan|Paid from \D+)|Payout|Cash-back|Refund"
+        + @"|Return of the deposit|Taken from your deposit|Moved to another loan|Payment that bounced"
+        + @"|(?<guarantor>Paid back to a guarantor)) (?<amount>[\d,.]+)")]
     private static partial Regex StatementLine();
 }
