@@ -67,7 +67,7 @@ internal static class PayingOut
         if (loan.PayoutUnderWay is { } payment) return HandingOver.IsUnderWay(payment);
         if (!loan.Account.Allocations.IsEmpty || loan.Returns.Values.Any(returned => !returned.IsReversed))
             return Refuse(Codes.IllegalState, "The payout cannot be reversed: the borrower has already repaid "
-                + "something or got money back.");
+                + "something or got money back. Reverse those payments first.");
         var reversed = new DisbursementReversed(meta, loan.Key, reverse.PaymentKey, reverse.Reason)
         {
             On = reverse.On,

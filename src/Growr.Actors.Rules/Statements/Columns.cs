@@ -11,7 +11,7 @@ internal sealed class Columns
     private readonly Row _headings;
     private readonly int _sheet;
 
-    private Columns(Row headings, int sheet, IEnumerable<Told> columns, StatementLayout? layout)
+    private Columns(Row headings, int sheet, List<Told> columns, StatementLayout? layout)
     {
         (_headings, _sheet, Layout) = (headings, sheet, layout);
         var places = columns.ToLookup(column => column.Contains, column => column.Place);
@@ -19,6 +19,11 @@ internal sealed class Columns
         Dates = [.. All(StatementColumn.ValueDate), .. All(StatementColumn.Date)];
         Sums = [.. All(StatementColumn.Amount), .. All(StatementColumn.MoneyIn), .. All(StatementColumn.MoneyOut)];
         Figures = [.. Sums, .. All(StatementColumn.Fee), .. All(StatementColumn.Balance)];
+        PlainAmounts =
+        [
+            .. columns.Where(one => one is { Contains: StatementColumn.Amount, By: not Source.Heading })
+                .Select(one => one.Place),
+        ];
     }
 
     /// <summary>Of the headings.</summary>
@@ -40,6 +45,9 @@ internal sealed class Columns
     /// <summary>What moved.</summary>
     public int[] Sums { get; }
 
+    /// <summary>Amounts that can be nothing else, unlike "Total" or "Tax amount".</summary>
+    public int[] PlainAmounts { get; }
+
     /// <summary>All that is written like an amount.</summary>
     public int[] Figures { get; }
 
@@ -59,6 +67,9 @@ internal sealed class Columns
     public IEnumerable<int> Unknown => Enumerable.Range(0, Count).Except(_places.SelectMany(places => places));
 
     public string HeadingOf(int place) => _headings[place];
+
+    /// <summary>Refuses two columns for the same thing.</summary>
+    public StatementException BothMeant(int first, int second) => new(SentColumn.BothMeant(_headings, first, second));
 
     /// <summary>The currency that a heading names, such as "Montant (XAF)".</summary>
     public Currency? CurrencyOf(int place, Currency usual) => CurrencyNames.In(_headings[place], usual);
@@ -82,7 +93,7 @@ internal sealed class Columns
             && amounts.Length == columns.Sums.Length)
             throw new StatementException(
                 $"Line {row.Line}: \"{row[first]}\" and \"{row[second]}\" can both be "
-                    + "the amount. Save a layout that says which one counts: saveStatementLayout.")
+                    + "the amount. Say which one counts with `columns`, or once with `saveStatementLayout`.")
             {
                 Columns = columns.Over([]),
             };
@@ -97,7 +108,7 @@ internal sealed class Columns
             .Where(one => one.Columns.All(column => keys.Contains(Headings.Key(column.Heading))))
             .MaxBy(one => one.Columns.Length);
         var told = Enumerable.Range(0, keys.Count).Select(TellAt).OfType<Told>().ToList();
-        return new(row, sheet, told.Where(one => !told.Exists(other => other.Displaces(one))), layout);
+        return new(row, sheet, told.FindAll(one => !told.Exists(other => other.Displaces(one))), layout);
 
         Told? TellAt(int place) =>
             SentColumn.AnswerIn(hints, sheet, row, place) is { } answer ? new(place, MeaningOf(answer), Source.Sender)

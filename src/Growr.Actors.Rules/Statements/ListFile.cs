@@ -50,6 +50,7 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
         }
         if (headings.Count == 0)
             throw new StatementException(missing.Message, "file") { Columns = missing.Columns };
+        SentColumn.RequireNamed(hints, columns);
         return new ListFile([.. headings.Distinct()], all) { Questions = [.. questions], Columns = [.. columns] };
     }
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
 
 namespace Growr.Actors.Statements;
 
@@ -15,14 +14,9 @@ public sealed record ListHeading(string Heading, string? Contains, string Meanin
     internal string? ReasonForDisuse => Contains is null && Meaning != NotUsed ? Meaning : null;
 
     /// <summary>Asks which counts: this heading, or the one that was taken for a column.</summary>
-    public ListHeading RivalOf(string column, string taken) =>
-        this with { Rival = column, Question = BothMeant(taken, Heading) };
+    public ListHeading RivalOf(string column) => this with { Rival = column };
 
-    internal static string BothMeant(string first, string second) =>
-        $"The columns {TypedText.Quoted(first)} and {TypedText.Quoted(second)} can both be meant, and their values "
-        + "differ. Remove the one that does not count.";
-
-    /// <summary>Refuses the list, unless the column has nothing but zeros, or the values of its rival.</summary>
+    /// <summary>Refuses the list, unless the column has nothing but zeros.</summary>
     [JsonIgnore]
     public string? Question { get; init; }
 
@@ -30,7 +24,7 @@ public sealed record ListHeading(string Heading, string? Contains, string Meanin
     [JsonIgnore]
     public (int Place, string Column)? Doubt { get; init; }
 
-    /// <summary>The column that this one could be, too.</summary>
+    /// <summary>The column that this one could be, too. The list is refused if their values differ.</summary>
     [JsonIgnore]
     public string? Rival { get; init; }
 

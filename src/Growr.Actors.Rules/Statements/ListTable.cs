@@ -25,9 +25,8 @@ internal sealed class ListTable
         _hints = hints;
         Sheet = sheet;
         Take([.. reviewed.Select((one, place) =>
-            Array.FindIndex(reviewed, other => other.Contains == one.Contains) is var first
-            && one.Contains is not null && first < place
-                ? ListHeading.Unused(headings[place]).RivalOf(one.Contains, headings[first])
+            one.Contains is not null && Array.FindIndex(reviewed, other => other.Contains == one.Contains) < place
+                ? ListHeading.Unused(headings[place]).RivalOf(one.Contains)
                 : one)]);
         _amounts = new Amounts(hints.Currency, hints.DecimalSeparator, isCommaDecimal);
         _dates = new Dates(hints.DateOrder, Ever);
@@ -159,10 +158,15 @@ internal sealed class ListTable
             if (AnswerAt(place) is [_, ..] answer && (heading.Contains ?? _found[place].Contains) is null)
                 throw SentColumn.Unknown(answer, form.Meanings.Select(one => one.Heading));
         foreach (var (place, heading) in _reviewed.Index())
-            if (heading.Question is { } question && rows.FirstOrDefault(row => heading.Rival is { } rival
+        {
+            var question = heading.Rival is null
+                ? heading.Question
+                : SentColumn.BothMeant(_headings, PlaceOf(heading.Rival), place);
+            if (question is not null && rows.FirstOrDefault(row => heading.Rival is { } rival
                     ? row[place].Length > 0 && row[place] != row[PlaceOf(rival)]
                     : row[place].Any(c => char.IsDigit(c) && char.GetNumericValue(c) > 0)) is { } first)
                 throw new StatementException(question, "file") { Question = QuestionAt(place, first, form) };
+        }
         foreach (var group in form.Needed.Where(group => !group.Any(Has)))
         {
             var aside = _reviewed[Array.FindIndex(_found, one => one.Contains is { } name && group.Contains(name))];

@@ -15,6 +15,13 @@ public static class StatementFile
     /// <exception cref="StatementException">It cannot be read, or not before the sender says more about it.</exception>
     public static Statement Read(Stream file, StatementHints hints)
     {
+        var statement = OfAnyFormat(file, hints);
+        SentColumn.RequireNamed(hints, statement.Columns);
+        return statement;
+    }
+
+    private static Statement OfAnyFormat(Stream file, StatementHints hints)
+    {
         using var bytes = new WatchedFile(file, hints.Stop);
         if (SheetRows.IsWorkbook(bytes))
             return Workbook(bytes, hints);
@@ -134,7 +141,7 @@ public static class StatementFile
                         ? ""
                         : $" If line {likely.Line} is that line "
                             + $"({string.Join(", ", likely.Cells.Where(cell => cell.Length > 0).Take(HeadingsMax))}), "
-                            + "save once what its columns contain: saveStatementLayout."
+                            + "say what its columns contain with `columns`, or once with `saveStatementLayout`."
                 )
         )
         {

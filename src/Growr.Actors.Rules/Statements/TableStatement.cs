@@ -93,8 +93,13 @@ internal sealed class TableStatement
         foreach (var column in (StatementColumn[])[StatementColumn.MoneyIn, StatementColumn.MoneyOut, day])
             foreach (var place in _columns.All(column).Skip(1))
                 if (_rows.Exists(row => column == day ? IsOtherDay(row, place) : IsOtherAmount(row, place, column)))
-                    throw new StatementException(
-                        ListHeading.BothMeant(_columns.HeadingOf(_columns[column]), _columns.HeadingOf(place)));
+                    throw _columns.BothMeant(_columns[column], place);
+        // Money in and out is read, so an amount beside it may only repeat it.
+        foreach (var column in (StatementColumn[])[StatementColumn.MoneyIn, StatementColumn.MoneyOut])
+            foreach (var place in _columns.PlainAmounts)
+                if (_rows.Exists(row =>
+                        LooseFigure.SizeOf(row[_columns[column]], _currency) > 0 && IsOtherAmount(row, place, column)))
+                    throw _columns.BothMeant(place, _columns[column]);
 
         bool IsOtherDay(Row row, int place) => _dates.TryRead(row[_columns[day]], row.Line, out var first)
             && _dates.TryRead(row[place], row.Line, out var other) && first != other;

@@ -23,16 +23,16 @@ internal sealed partial class FurtherColumns(
             headings[count] = ListHeading.Unused(headings[count].Heading);
         // The next instalment may be partly paid, so the agreed one comes first.
         foreach (var place in Enumerable.Range(0, headings.Length).OrderBy(at => WordsAt(at).HasAny(LoanWord.Next)))
-            if (headings[place] is { Contains: null, Question: null, Heading: not "" }
+            if (headings[place] is { Contains: null, Question: null, Rival: null, Heading: not "" }
                 && SizesAt(place).Any(size => size > 0)
                 && ColumnAt(place) is { } column && PlaceOf(column) < 0)
                 headings[place] = LoanColumns.Taken(headings[place].Heading, column, WordsAt(place));
         if (PlaceOf("interest") is var interest and >= 0 && MayBeRate(interest))
             headings[interest] = headings[interest] with { IsGuessed = true };
-        if (PlaceOf("term") is var term and >= 0 && PlaceOf("duration") is var counted and >= 0 && !HasUnit(term))
-            headings[term] = ListHeading.Unused(headings[term].Heading).RivalOf("duration", headings[counted].Heading);
+        if (PlaceOf("term") is var term and >= 0 && PlaceOf("duration") >= 0 && !HasUnit(term))
+            headings[term] = ListHeading.Unused(headings[term].Heading).RivalOf("duration");
         foreach (var place in Enumerable.Range(0, headings.Length))
-            if (headings[place] is { Contains: null, Question: null, Heading: var heading }
+            if (headings[place] is { Contains: null, Question: null, Rival: null, Heading: var heading }
                 && ListedGuarantors.AreIn(heading, cellsAt(place)))
                 headings[place] = LoanColumns.Taken(heading, ListedGuarantors.Column);
         return headings;

@@ -104,7 +104,7 @@ internal sealed class LoanColumns
                 return new ListHeading(heading, column, MeaningOf(column, read.Words));
             return read.IsUnclear || read.Rank < _read[taken].Rank
                 ? unused
-                : unused.RivalOf(column, _found[taken].Heading);
+                : unused.RivalOf(column);
         }
         if (read.IsUnclear && !(read.Column is "capital" or "balance" or "total" && Has("principal")))
             return Asking(unused, place, read.Column!);

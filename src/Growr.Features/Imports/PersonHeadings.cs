@@ -16,7 +16,7 @@ internal static class PersonHeadings
             one.Contains != "name" || IsPlain(one) ? one
             : isNamed ? Unused(one)
             : one == names[0] ? one
-            : Unused(one).RivalOf("name", names[0].Heading));
+            : Unused(one).RivalOf("name"));
 
         bool IsPlain(ListHeading one) => Words.In(one.Heading, currency).All(word => word == Word.Own);
 

@@ -36,6 +36,46 @@ public sealed class ChosenColumnTests
     [InlineData("Date,Timestamp,Reference,Credit,Deposit\n2026-01-15,2026-01-15 10:30,a,880,0.00")]
     public void Two_that_agree_are_not(string text) => Assert.Equal(["+880.00 KES 2026-01-15 a"], Entries(text));
 
+    [Theory]
+    [InlineData("Amount,Paid In", "1220,999", "\"Amount\" and \"Paid In\"")]
+    [InlineData("Amount (KES),Paid In,Withdrawn", "-1220,,999", "\"Amount (KES)\" and \"Withdrawn\"")]
+    [InlineData("Credit,Credit", "1220,999", "\"C\" and \"D\"")]
+    [InlineData("Amount,Amount", "1220,999", "can both be the amount")]
+    public void Two_amounts_that_differ_are_refused_until_columns_says_which_counts(
+        string headings, string cells, string named)
+    {
+        var text = $"Date,Reference,{headings}\n2026-01-15,a,{cells}";
+        Assert.All([named, "`columns`"], part => Assert.Contains(part, Refused(text).Message));
+        Assert.Contains("1220.00", Entries(text, Hints with { Renamed = [new("C", "AMOUNT")] })[0]);
+    }
+
+    [Theory]
+    [InlineData("Amount", "880.00", "-500")]
+    [InlineData("Amount", "", "0.00")]
+    [InlineData("Total", "1880", "1380")]
+    [InlineData("Cheque amount", "12", "7")]
+    public void An_amount_beside_money_in_and_out_may_repeat_it_or_be_something_else(
+        string heading, string first, string second) => Assert.Equal(
+        ["+880.00 KES 2026-01-15 a", "-500.00 KES 2026-01-16 b"],
+        Entries($"Date,Reference,{heading},Paid In,Withdrawn\n2026-01-15,a,{first},880,0\n2026-01-16,b,{second},,500"));
+
+    [Theory]
+    [InlineData("Q9"), InlineData("D"), InlineData("amount")]
+    public void A_meaning_for_a_column_that_the_file_lacks_is_refused(string column)
+    {
+        var refusal = Refused("Date,Reference,Amount\n2026-01-15,a,1", Hints with { Renamed = [new(column, "FEE")] });
+        Assert.Equal("columns", refusal.Argument);
+        Assert.Contains($"has no column \"{column}\"", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void It_may_lack_one_that_is_left_out_or_that_a_page_or_a_layout_remembers() => Assert.Single(Entries(
+        "Date,Reference,Amount\n2026-01-15,a,1", Hints with
+        {
+            Renamed = [new("Notes", ""), new("2.1.7", "FEE")],
+            Layouts = [new("Bank", [new("Netto", StatementColumn.Amount)])],
+        }));
+
     [Fact]
     public void A_meaning_that_is_not_known_is_refused() => Assert.Equal("columns",
         Refused("Date,Reference,Amount\n2026-01-15,a,1", Hints with { Renamed = [new("Amount", "Amuont")] }).Argument);

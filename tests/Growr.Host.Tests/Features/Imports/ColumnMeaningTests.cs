@@ -47,6 +47,24 @@ public sealed class ColumnMeaningTests
         Assert.Equal("0722123412", members.Rows[0]["phone"]);
     }
 
+    [Theory]
+    [InlineData("Nope"), InlineData("ZZ")]
+    public void A_meaning_for_a_column_that_the_list_lacks_is_refused(string column)
+    {
+        var refusal = Assert.Throws<StatementException>(() => Read(LoanList.Form, $"{Head}\n{Row}", (column, "Phone")));
+        Assert.Equal("columns", refusal.Argument);
+        Assert.Contains($"has no column \"{column}\"", refusal.Message);
+    }
+
+    [Fact]
+    public void Two_columns_with_one_chosen_meaning_are_named_as_in_the_file()
+    {
+        var refusal = Assert.Throws<StatementException>(() => Read(LoanList.Form, $"Granted,{Head}\n700,{Row}",
+            ("Granted", "Loan amount"), ("Loan Amount", "Loan amount")));
+        Assert.StartsWith("The columns \"Granted\" and \"Loan Amount\" can both be meant", refusal.Message);
+        Assert.Contains("`columns`", refusal.Message);
+    }
+
     [Fact]
     public void Each_meaning_on_offer_is_the_one_that_the_column_gets()
     {

@@ -236,6 +236,7 @@ public sealed class HalfCorrectionTests : IAsyncLifetime
         var refusal = await Lender.RefusalAsync(reversal);
 
         Assert.Contains("the borrower has already repaid", refusal.Message);
+        Assert.EndsWith("Reverse those payments first.", refusal.Message);
         Assert.Empty((await Lender.AskAsync(new ListReversalRequests())).Edges);
         await Lender.ReverseAsync(paid.Key);
         Assert.True((await Lender.DoAsync(reversal)).WaitsForSecondPerson);

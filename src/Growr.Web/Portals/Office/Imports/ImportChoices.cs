@@ -47,6 +47,10 @@ internal sealed record ImportChoices(
         ("answers", string.Join('|', Answers.Select(one => $"{one.Key}={one.Value}"))),
     ];
 
+    /// <summary>The answers that are about columns.</summary>
+    public ImmutableDictionary<string, string> Renamed =>
+        Answers.RemoveRange(Answers.Keys.Where(hint => !SentColumn.IsHint(hint)));
+
     public ImportForm Preview => new()
     {
         IsDryRun = true,
@@ -56,7 +60,7 @@ internal sealed record ImportChoices(
         Locale = Features.Accounts.NewMember.LocaleDefault,
         DateOrder = Answered<DateOrder>("dateOrder"),
         DecimalSeparator = Answered<DecimalSeparator>("decimalSeparator"),
-        Renamed = Answers,
+        Renamed = Renamed,
         CanAnswer = true,
         ProjectKey = Project,
         On = On,
