@@ -12,7 +12,8 @@ namespace Growr.Features.Funding;
 /// their refund as its guarantor. Reversing the repayment puts the money back.
 /// </summary>
 /// <param name="LoanKey">Key of the loan that is repaid.</param>
-/// <param name="Amount">More than zero, and at most 10 % above the payoff.</param>
+/// <param name="Amount">More than zero, and at most 10 % above the payoff. With `guarantee`, it is at most that
+/// guarantee's `payable`.</param>
 /// <param name="HeldKey">Key of an entry in `heldMoney`. Give either this or `fromLoanKey`.</param>
 /// <param name="FromLoanKey">Key of the loan whose `creditBalance` or deposit is moved.</param>
 /// <param name="ValueDate">Only for held money: the day from which it counts. By default it is the day on which the

@@ -4,8 +4,9 @@ using Growr.Features.Accounts.Approving;
 namespace Growr.Features.Payments;
 
 /// <summary>
-/// Confirms a payment that waits: cash with the borrower's code, entered by the borrower or by the person who took the
-/// cash; a payment by BITCOIN, LIGHTNING or ROOTSTOCK with its proof, entered by a second admin.
+/// Confirms a repayment that waits. Cash needs the borrower's code, entered by the borrower or by the person who took
+/// the cash. A second admin gives the proof of any other: a transfer of an unusual amount, held money that `moveToLoan`
+/// has moved, or a payment by BITCOIN, LIGHTNING or ROOTSTOCK.
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Code">The borrower's code, for cash.</param>
