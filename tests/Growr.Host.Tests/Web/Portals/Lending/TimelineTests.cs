@@ -75,15 +75,20 @@ public sealed class TimelineTests(LendingHouse house, PostgresServer server)
     }
 
     [Fact]
-    public void Late_charges_of_days_in_a_row_are_one_entry()
+    public async Task Late_charges_of_days_in_a_row_are_one_entry()
     {
-        var id = LendingGateway.IdOf(new("coop"), new("loan"));
-        var events = Array.ConvertAll([1, 2, 3, 9], day => new StoredEvent(day, id, day, new LoanEvents.LoanAged(
-            EventMeta.OfStep(id, day, default), new("loan"), new(2026, 3, day), day, ArrearsBucket.UpTo30,
+        var lender = await Lender.FoundAsync(house.Gate, number: Lender.NextNumber());
+        var key = await lender.LendAsync(await lender.BorrowerAsync(), lender.Project);
+        var id = LendingGateway.IdOf(lender.Tenant, key);
+        var paidOut = house.Gate.Node.Journal.ReadOf([id], long.MaxValue);
+        var year = (await lender.LoanAsync(key)).StartDate!.Value.Year + 1;
+        var aged = Array.ConvertAll([1, 2, 3, 9], day => new StoredEvent(day, id, day, new LoanEvents.LoanAged(
+            EventMeta.OfStep(id, day, default), key, new(year, 3, day), day, ArrearsBucket.UpTo30,
             Lender.Kes("900"), Lender.Kes("2"))));
         Assert.Equal(
             ["1 3 6.00 KES", " 9 2.00 KES"],
-            new LoanTimeline(events, _ => default).Entries()
+            new LoanTimeline([.. paidOut, .. aged], _ => default).Entries()
+                .SkipWhile(one => one.Kind != TimelineKind.PaidOut).Skip(1)
                 .Select(one => $"{one.FromOn?.Day} {one.On.Day} {one.Amount}"));
     }
 
