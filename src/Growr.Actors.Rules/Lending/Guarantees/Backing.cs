@@ -27,7 +27,7 @@ internal static class Backing
     }
 
     /// <summary>The numbers of the instalments that have money of a guarantor.</summary>
-    public static HashSet<int> InstalmentsOf(LoanAccount account) =>
+    private static HashSet<int> InstalmentsOf(LoanAccount account) =>
     [
         .. PaymentsOf(account).SelectMany(payment => account.Allocations[payment.Payment].Lines)
             .Select(line => line.Instalment),

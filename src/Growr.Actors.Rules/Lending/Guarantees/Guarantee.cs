@@ -48,6 +48,9 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     /// <summary>The claim that her card has given up, until an admin confirms it.</summary>
     public Money? GivenUp { get; private init; }
 
+    /// <summary>What was untold when the payout was reversed.</summary>
+    private GuarantorNews? SuspendedNews { get; init; }
+
     public bool WaitsToReplace => IsBeforePayout && Named.Replaces is not null && Base is null;
 
     public bool IsBeforePayout =>
@@ -56,13 +59,22 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     /// <summary>The part of a loan that it covers. A lower offer keeps it.</summary>
     public Rational CoverOf(Money loan) => Named.Amount.Exact() / Money.Max(NamedFor, loan).Exact();
 
-    public Money AmountIn(Loan loan) =>
-        Liability.Part(Named.Amount, Money.Min(loan.Contract!.Amount, NamedFor), NamedFor);
+    /// <summary>After a lower offer, those who stand for the loan share the odd cents. Others may still get one.
+    /// </summary>
+    public Money AmountIn(Loan loan)
+    {
+        var lent = loan.Contract!.Amount;
+        if (lent >= NamedFor || !IsCover)
+            return ShrunkTo(lent, RoundingMode.Up);
+        var all = loan.Guarantees.FindAll(other => other.IsCover);
+        var parts = Liability.Shrunken([.. all.Select(one => (one.ExactlyOf(lent), one.Named.Amount))]);
+        return parts[all.FindIndex(one => one.Number == Number)];
+    }
+
+    public Money ShrunkTo(Money lent, RoundingMode mode) => ExactlyOf(lent).RoundTo(lent.Currency, mode);
 
     /// <summary>Its amount when she signed; null until then.</summary>
-    public Money? GivenFor => Signature is { Plan: var signed }
-        ? Liability.Part(Named.Amount, Money.Min(signed.LoanAmount, NamedFor), NamedFor)
-        : null;
+    public Money? GivenFor => Signature is { Plan: var signed } ? ShrunkTo(signed.LoanAmount, RoundingMode.Up) : null;
 
     /// <summary>Until the approval, the offer can go back up to the loan that she has signed for.</summary>
     public Money SignedAmountIn(Loan loan) =>
@@ -106,8 +118,20 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     /// <summary>After a reversed payout, the guarantees wait for the next one.</summary>
     public static ImmutableList<Guarantee> Suspended(Loan loan) => loan.Guarantees.ConvertAll(guarantee =>
         guarantee.Status == GuaranteeStatus.Running
-            ? guarantee with { Status = GuaranteeStatus.Signed, Untold = null, AwaitsConfirmation = false }
+            ? guarantee with
+            {
+                Status = GuaranteeStatus.Signed,
+                Untold = null,
+                SuspendedNews = guarantee.Untold?.News,
+                AwaitsConfirmation = false,
+            }
             : guarantee);
+
+    // It stays true after her release, so that no other amount changes.
+    private bool IsCover => Named.Replaces is null
+        && (Status == GuaranteeStatus.Signed || (Base is not null && Status != GuaranteeStatus.Withdrawn));
+
+    private Rational ExactlyOf(Money lent) => CoverOf(lent) * lent.Exact();
 
     private bool HasEverPaid(Loan loan) => loan.Receipts.Values.Any(receipt => receipt.Payment.Guarantee == Number);
 
@@ -133,6 +157,7 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             AwaitsConfirmation = false,
             IsOnPaper = false,
         },
+        GuaranteeBegun { IsResumed: true } e => Resumed(e, loan.Account!),
         GuaranteeBegun e => Telling(IsOnPaper ? GuarantorNews.Imported : GuarantorNews.PaidOut, e) with
         {
             Status = GuaranteeStatus.Running,
@@ -178,6 +203,19 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
         ClaimEnded e => this with { ForgivenMinorUnits = ForgivenMinorUnits + e.Amount.MinorUnits, GivenUp = null },
         _ => throw new UnreachableException(@event.GetType().Name),
     };
+
+    private Guarantee Resumed(GuaranteeBegun begun, LoanAccount account)
+    {
+        var kept = Demands.FindAll(demand => demand.On >= Demanding.FirstDayOf(account));
+        var news = kept.IsEmpty && !Demands.IsEmpty ? GuarantorNews.Lapsed : SuspendedNews;
+        return (news is null ? this : Telling(news.Value, begun)) with
+        {
+            Status = GuaranteeStatus.Running,
+            Base = begun.Base,
+            Demands = kept,
+            SuspendedNews = null,
+        };
+    }
 
     // A plan releases right after it has begun. Any other release has a proposal of its own, or follows a write-off.
     private AccountFact.Rescheduled? ReleasingPlanOf(GuaranteeEnded end, Loan loan) =>

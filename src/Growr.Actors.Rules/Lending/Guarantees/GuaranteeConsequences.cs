@@ -52,13 +52,15 @@ internal static class GuaranteeConsequences
            select new GuarantorWarned(meta, loan.Key, warning.Number, day),
     ];
 
-    /// <summary>She learns when the acts of others end her demand, or bring it back.</summary>
+    /// <summary>She learns when her demand ends or comes back without an act of hers.</summary>
     private static IEnumerable<IGuaranteeEvent> DemandNews(Loan before, Loan after, EventMeta meta)
     {
         var asked = before.Guarantees.FindAll(old => old is { Status: GuaranteeStatus.Running, Demands: [_, ..] });
         if (asked.IsEmpty || after.Account is not { } account || !account.Sum(row => row.Outstanding).IsPositive)
             yield break;
         var then = GuaranteeViews.FiguresOf(GuaranteeViews.On(before, account.AsOf));
+        // A demand that the money of other guarantors has laid to rest comes back by the date alone.
+        var last = account.BackedOn is null ? then : GuaranteeViews.FiguresOf(before);
         var now = GuaranteeViews.FiguresOf(after);
         foreach (var old in asked)
         {
@@ -70,7 +72,7 @@ internal static class GuaranteeConsequences
                 continue;
             if (then[at].Due.IsPositive && now[at].Due.IsZero)
                 yield return new DemandLapsed(meta, after.Key, old.Number);
-            else if (then[at].Due.IsZero && now[at].Due.IsPositive)
+            else if ((then[at].Due.IsZero || last[at].Due.IsZero) && now[at].Due.IsPositive)
                 yield return new GuarantorWarned(meta, after.Key, old.Number, account.AsOf);
         }
     }
@@ -107,7 +109,10 @@ internal static class GuaranteeConsequences
     {
         var contract = loan.Contract!;
         if (loan.Account is not null && guarantee.Status == GuaranteeStatus.Signed)
-            return new GuaranteeBegun(meta, loan.Key, guarantee.Number, BaseOf(loan, guarantee));
+            return new GuaranteeBegun(meta, loan.Key, guarantee.Number, BaseOf(loan, guarantee))
+            {
+                IsResumed = loan.MisenteredPayout is not null,
+            };
         if (loan.Account is not null || loan.Status == LoanStatus.Cancelled)
             return new GuaranteeEnded(meta, loan.Key, guarantee.Number, GuaranteeStatus.Withdrawn);
         return guarantee is { Status: not GuaranteeStatus.Asked, Base: null, Signature.Plan: var signed }
@@ -120,6 +125,7 @@ internal static class GuaranteeConsequences
     private static Money BaseOf(Loan loan, Guarantee guarantee) => Money.Max(
         guarantee.Base ?? loan.Contract!.Amount,
         loan.Guarantees.Where(other => other.Status is GuaranteeStatus.Signed or GuaranteeStatus.Running)
+            .Where(other => !other.WaitsToReplace)
             .Aggregate(loan.Account!.Zero, (sum, other) => sum + other.AmountIn(loan)));
 
     // News that waits is not replaced by a reminder, unless it says less.

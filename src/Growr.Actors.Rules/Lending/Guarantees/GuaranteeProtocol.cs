@@ -190,7 +190,11 @@ public static class GuaranteeEvents
     public sealed record GuaranteeConfirmed(EventMeta Meta, LoanKey LoanKey, int Number) : IGuaranteeEvent;
 
     /// <summary>The payout fixes her share, as her amount divided by the base.</summary>
-    public sealed record GuaranteeBegun(EventMeta Meta, LoanKey LoanKey, int Number, Money Base) : IGuaranteeEvent;
+    public sealed record GuaranteeBegun(EventMeta Meta, LoanKey LoanKey, int Number, Money Base) : IGuaranteeEvent
+    {
+        /// <summary>The payout is entered again, so her notices and demands stay.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsResumed { get; init; }
+    }
 
     public sealed record GuarantorWarned(EventMeta Meta, LoanKey LoanKey, int Number, DateOnly On) : IGuaranteeEvent;
 

@@ -30,23 +30,25 @@ internal sealed record GuaranteedDebt(Money Overdue, DateOnly? LateSince, int Da
         : Money.Min(PayoffOf(account), account.Sum(row => row.PayBy <= account.AsOf ? row.Outstanding : account.Zero));
 
     /// <summary>
-    /// <see cref="LateSince"/>, but an instalment that a guarantor has paid stays late until nothing is. So the money
-    /// of one guarantor ends no demand on another.
+    /// <see cref="LateSince"/>, had the borrower's own money paid the oldest instalments of the present plan. So the
+    /// money of one guarantor ends no demand on another.
     /// </summary>
     public DateOnly? BorrowerLateSince(LoanAccount account)
     {
-        if (LateSince is not { } since || account.BackedOn is null)
+        if (LateSince is null || account.BackedOn is null)
             return LateSince;
-        var backed = Backing.InstalmentsOf(account);
-        var nextDueOn = since;
-        foreach (var row in account.Instalments.Where(row => row.PayBy < LateSince && row.Total.IsPositive).Reverse())
+        var rows = account.Instalments[account.NumberOffset..];
+        var paid = (
+            from payment in account.Facts.OfType<AccountFact.Repaid>()
+            from line in account.Allocations[payment.Payment].Lines
+            select (line.Instalment, line.Total.MinorUnits, payment.IsByGuarantor)).ToLookup(part => part.Instalment);
+        var own = rows.SelectMany(row => paid[row.Number]).Sum(part => part.IsByGuarantor ? 0 : part.MinorUnits);
+        foreach (var row in rows.TakeWhile(row => row.PayBy < LateSince))
         {
-            if (row.PaidOn <= nextDueOn)
-                break;
-            nextDueOn = row.PayBy;
-            if (backed.Contains(row.Number))
-                since = row.PayBy;
+            own -= paid[row.Number].Sum(part => part.MinorUnits);
+            if (own < 0)
+                return row.PayBy;
         }
-        return since;
+        return LateSince;
     }
 }

@@ -18,8 +18,8 @@ public static class Liability
         var shares = stakes.Select(stake => stake.Amount.IsZero
             ? Rational.Zero
             : Money.Min(whole, stake.Base).Exact() * stake.Amount.Exact() / stake.Base.Exact());
-        var parts = Rounded(whole, [.. shares], coin)
-            .Zip(stakes, (share, stake) => Money.Min(stake.Amount, share) - stake.Paid - (stake.PaidBefore ?? none));
+        var parts = Rounded(whole, [.. shares.Zip(stakes.Select(stake => stake.Amount))], coin)
+            .Zip(stakes, (share, stake) => share - stake.Paid - (stake.PaidBefore ?? none));
         return Within(debt, [.. parts.Select(part => Money.Max(none, part))], coin);
     }
 
@@ -39,32 +39,39 @@ public static class Liability
         return Within(credit, [.. refunds.Select(refund => Money.Max(none, refund))], coin: 1);
     }
 
+    /// <summary>Amounts that have shrunk in proportion, rounded so that they add up to their whole.</summary>
+    internal static Money[] Shrunken((Rational Exact, Money Most)[] shares) =>
+        Rounded(SumOf(shares).RoundTo(shares[0].Most.Currency, RoundingMode.Down), shares, coin: 1);
+
     private static ImmutableArray<Money> Within(Money most, ImmutableArray<Money> parts, long coin) =>
         parts.Aggregate(most, (left, part) => left - part).MinorUnits >= 0 ? parts : Divided(most, parts, coin);
 
     private static ImmutableArray<Money> Divided(Money whole, ImmutableArray<Money> weights, long coin)
     {
         var all = weights.Aggregate(Money.Zero(whole.Currency), (sum, weight) => sum + weight);
-        return all.IsZero
-            ? weights
-            : [.. Rounded(whole, [.. weights.Select(weight => whole.Exact() * weight.Exact() / all.Exact())], coin)];
+        var shares = weights.Select(weight => (whole.Exact() * weight.Exact() / all.Exact(), weight));
+        return all.IsZero ? weights : [.. Rounded(whole, [.. shares], coin)];
     }
 
-    /// <summary>Rounds down. If the shares make up the whole, those that lose most by it get the odd coins.</summary>
-    private static Money[] Rounded(Money whole, Rational[] shares, long coin)
+    /// <summary>Rounds down. If the shares reach the whole, those that lose most by it get the odd coins.</summary>
+    private static Money[] Rounded(Money whole, (Rational Exact, Money Most)[] shares, long coin)
     {
-        var parts = Array.ConvertAll(shares, share => share.RoundTo(whole.Currency, RoundingMode.Down, coin));
-        if (shares.Aggregate(Rational.Zero, (sum, share) => sum + share) != whole.Exact())
+        var parts = Array.ConvertAll(shares, share => share.Exact.RoundTo(whole.Currency, RoundingMode.Down, coin));
+        if (SumOf(shares) < whole.Exact())
             return parts;
         var odd = parts.Aggregate(whole, (left, part) => left - part);
-        foreach (var at in Enumerable.Range(0, parts.Length).OrderBy(at => parts[at].Exact() - shares[at]).ToList())
+        var order = Enumerable.Range(0, parts.Length).OrderBy(at => parts[at].Exact() - shares[at].Exact).ToList();
+        foreach (var at in order)
         {
-            var more = Money.Min(odd, new(coin, whole.Currency));
+            var more = Money.Min(Money.Min(odd, new(coin, whole.Currency)), shares[at].Most - parts[at]);
             parts[at] += more;
             odd -= more;
         }
         return parts;
     }
+
+    private static Rational SumOf((Rational Exact, Money Most)[] shares) =>
+        shares.Aggregate(Rational.Zero, (sum, share) => sum + share.Exact);
 
     internal static Money Part(Money whole, Money share, Money all) => share.IsZero
         ? share

@@ -26,6 +26,8 @@ internal static class Replacing
     public static IGuaranteeEvent? Next(Loan loan, Guarantee waiting, bool hasNewPlan, EventMeta meta)
     {
         var earlier = Guaranteeing.Find(loan, waiting.Named.Replaces)!;
+        if (loan is { Status: LoanStatus.Approved, MisenteredPayout: not null })
+            return null;
         if (loan.Account?.Sum(row => row.Outstanding).IsPositive != true)
             return new GuaranteeEnded(meta, loan.Key, waiting.Number, GuaranteeStatus.Withdrawn);
         if (hasNewPlan && waiting.Status != GuaranteeStatus.Asked)

@@ -39,11 +39,44 @@ public sealed class FairDemandTests
     }
 
     [Fact]
-    public void A_demand_does_not_come_back_once_nothing_was_late()
+    public void Her_demand_rests_while_the_others_have_cleared_the_arrears_and_returns_with_its_day()
     {
-        var loan = Demanded();
-        loan.Pay("16503", Amina);
-        Assert.Equal((Kesh("0"), null), (loan.After(40)[Beth].Figures.Due, loan[Beth].Figures.DueSince));
+        var loan = ThreeAreAsked();
+        var askedOn = loan.Today;
+        loan.Pay("5501", Amina);
+        loan.Pay("5501", Beth);
+        Assert.Equal((Kesh("0"), GuarantorNews.Lapsed), (loan[Carol].Figures.Due, loan[Carol].Untold?.News));
+
+        var carol = loan.Tell().Until(new(2026, 4, 17), tells: false)[Carol];
+
+        Assert.Equal((Kesh("2200"), askedOn), (carol.Figures.Due, carol.Figures.DueSince));
+        Assert.Equal((GuarantorNews.Late, Kesh("0")), (carol.Untold?.News, loan[Amina].Figures.Due));
+    }
+
+    [Theory]
+    [InlineData(1, "2200")]
+    [InlineData(2, "0")]
+    public void It_ends_once_the_borrower_has_paid_as_much_as_was_late(int instalments, string due)
+    {
+        var loan = ThreeAreAsked();
+        loan.Pay("5501", Amina);
+        loan.Pay("5501", Beth);
+        for (var month = 0; month < instalments; month++)
+            loan.Until(new(2026, 4 + month, 15)).Pay("5501");
+        Assert.Equal(Kesh(due), loan.After(33)[Carol].Figures.Due);
+    }
+
+    [Fact]
+    public void It_ends_with_a_new_plan()
+    {
+        var loan = ThreeAreAsked();
+        loan.Pay("11002", Amina);
+        loan.Agree(loan.Story.Plan(Declining with { InterestRate = RateE4.Zero }, 3));
+        foreach (var asked in loan.Security.Guarantees.Where(guarantee => guarantee.ToSign is not null))
+            loan.Do(loan.Sign(asked.Number));
+        loan.Do(loan.Story.SignPlan(loan.Loan, loan.Today));
+        var carol = loan.After(40)[Carol].Figures;
+        Assert.Equal((true, Kesh("0")), (carol.Overdue.IsPositive, carol.Due));
     }
 
     [Fact]

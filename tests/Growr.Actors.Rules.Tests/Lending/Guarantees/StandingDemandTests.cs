@@ -34,13 +34,13 @@ public sealed class StandingDemandTests
     }
 
     [Theory]
-    [InlineData(15, "0")]
-    [InlineData(16, "3300")]
-    public void Aminas_money_ends_Beths_demand_only_if_it_comes_before_the_next_instalment_is_late(int day, string due)
+    [InlineData(15)]
+    [InlineData(16)]
+    public void Aminas_money_does_not_end_Beths_demand_whether_or_not_the_next_instalment_is_late(int day)
     {
         var loan = Running().Until(new(2026, 2, 15));
         loan.Pay("5501");
         loan.Until(new(2026, 4, 20)).Agree(loan.Demand).Until(new(2026, 5, day)).Pay("11002", Amina);
-        Assert.Equal(Kesh(due), loan.After(1)[Beth].Figures.Due);
+        Assert.Equal(Kesh("3300"), loan.After(1)[Beth].Figures.Due);
     }
 }

@@ -112,6 +112,7 @@ internal static class GuaranteeMoves
         await CheckAsync();
         await play.BothAsync(office => TellAsync(office, borrower));
         await DemandAsync(play, borrower);
+        await EnterPayoutAgainAsync(play, borrower);
         var all = (await SecurityAsync(play.Careful, borrower)).Guarantees;
         if (guarantors[0].Group is not null && all.Any(one => one.Figures.Due.IsPositive) && play.Dice.Next(4) > 0)
             await PledgeMoves.MeetAsync(play, borrower, guarantors);
@@ -162,6 +163,22 @@ internal static class GuaranteeMoves
             return;
         play.Tell($"Two admins ask the guarantors of {borrower.Name} for {parts[play.Careful].Sum():N2}.");
         await DecideAsync(play, borrower, loan => new DemandGuarantees(loan, "Does not answer"));
+    }
+
+    // What the guarantors were told and asked must outlast the correction.
+    private static async Task EnterPayoutAgainAsync(Play play, Borrower borrower)
+    {
+        var office = play.Careless;
+        var loan = await office.LoanAsync(borrower);
+        if (loan is not { Status: LoanStatus.Disbursed, IsTopUp: false, Payments: [], Disbursement: { } payout }
+            || payout.On < play.FirstOpenDay
+            || !(await SecurityAsync(office, borrower)).Guarantees.Any(one => one.WasDemanded))
+            return;
+        play.Tell($"The careless office reverses the payout of {borrower.Name}, and enters it again.");
+        var proof = (await office.Host.Gate.Node.Payments.Find(office.Tenant, payout.PaymentKey))!.Proof;
+        await RepaymentMoves.ReverseAsync(office, payout.PaymentKey);
+        var again = await office.DoAsync(new AddDisbursement(loan.Key, payout.On));
+        await MishapMoves.ConfirmAsync(office, again.Key, new(borrower.PaidOut, payout.On, proof!));
     }
 
     private static Task HelpAsync(Play play, Borrower borrower, Guarantor guarantor, decimal amount) =>

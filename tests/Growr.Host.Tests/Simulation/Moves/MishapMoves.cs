@@ -111,7 +111,7 @@ internal static class MishapMoves
     }
 
     // A late payout proposes the holidays that were entered late.
-    private static async Task ConfirmAsync(Office office, PaymentKey payout, Slip slip)
+    public static async Task ConfirmAsync(Office office, PaymentKey payout, Slip slip)
     {
         var confirm = new ConfirmDisbursement(payout, Proof: slip.Reference);
         foreach (var id in await office.ProposeAsync(confirm, office.Second))

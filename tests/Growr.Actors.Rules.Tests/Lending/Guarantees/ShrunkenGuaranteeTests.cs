@@ -1,0 +1,65 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using static Growr.Actors.Tests.Lending.GuaranteedLoan;
+using static Growr.Actors.Tests.Lending.LoanStories;
+
+namespace Growr.Actors.Tests.Lending;
+
+/// <summary>A lower offer loses no coin of the guarantees, or of the demands.</summary>
+public sealed class ShrunkenGuaranteeTests
+{
+    [Fact]
+    public void Three_thirds_cover_the_lower_loan_and_clear_its_arrears()
+    {
+        var loan = new GuaranteedLoan(security: new(3, RateE4.OneHundredPercent)).By("20000").By("20000").By("20000");
+        Lend(loan, Kesh("20000")).Until(new(2026, 3, 20)).Agree(loan.Demand);
+        Assert.Equal([Kesh("6666.67"), Kesh("6666.67"), Kesh("6666.66")], AmountsOf(loan));
+
+        foreach (var asked in loan.Security.Guarantees)
+            loan.Pay(asked.Figures.Due, asked.Number);
+
+        Assert.Equal((Kesh("0"), 0), (loan.View.AmountDue, loan.View.DaysPastDue));
+    }
+
+    [Fact]
+    public void Shrunken_guarantees_add_up_to_their_whole_and_their_parts_to_any_debt() => Worlds.Play(100, seed =>
+    {
+        var random = new Random(seed);
+        var loan = new GuaranteedLoan(security: new(1, RateE4.OneHundredPercent));
+        var total = 60_000 + (random.Next(2) * random.Next(30_000));
+        for (var left = total; left > 0;)
+        {
+            var part = Math.Min(left, random.Next(5_000, 40_000));
+            left -= part;
+            loan.By($"{part}");
+            if (random.Next(4) == 0)
+                loan.By($"{random.Next(1, 9_000)}").Do(loan.Withdraw(loan.Loan.Guarantees.Count));
+            else if (random.Next(4) == 0)
+                loan.Do(loan.Name($"{random.Next(1, 9_000)}"));
+        }
+        var lent = Kesh($"{random.Next(1_000, 60_000)}");
+        var running = Lend(loan, lent).Loan.Guarantees.FindAll(one => one.Status == GuaranteeStatus.Running);
+
+        var stakes = running.ConvertAll(one => new Stake(one.AmountIn(loan.Loan), one.Base!.Value, Kesh("0")));
+        Assert.Equal(lent.MinorUnits * total / 60_000, stakes.Sum(stake => stake.Amount.MinorUnits));
+        foreach (var debt in (Money[])[lent, lent with { MinorUnits = random.NextInt64(lent.MinorUnits) }])
+            Assert.Equal(debt.MinorUnits, Liability.PartsOf(debt, stakes).Sum(part => part.MinorUnits));
+        var amounts = AmountsOf(loan);
+        Assert.Equal(amounts, AmountsOf(loan.Agree(loan.Release(Amina))));
+    });
+
+    [Fact]
+    public void She_who_signs_after_the_lower_offer_reads_the_odd_cent_that_she_may_get()
+    {
+        var loan = new GuaranteedLoan(security: new(3, RateE4.OneHundredPercent));
+        loan.Do(loan.Name("20000")).By("20000").By("20000").Do(loan.Approval with { Amount = Kesh("20000") });
+        Assert.Equal(Kesh("6666.67"), loan[Amina].Figures.Amount);
+        Assert.Equal(Kesh("6666.67"), loan.Do(loan.Sign(Amina))[Amina].Figures.Amount);
+    }
+
+    private static GuaranteedLoan Lend(GuaranteedLoan loan, Money amount) =>
+        loan.Do(loan.Approval with { Amount = amount, Tally = new(2, [Admin]) }).Agreed().PaidOut();
+
+    private static List<Money> AmountsOf(GuaranteedLoan loan) =>
+        [.. loan.Security.Guarantees.Select(guarantee => guarantee.Figures.Amount)];
+}
