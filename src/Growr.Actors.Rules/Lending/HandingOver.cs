@@ -20,7 +20,7 @@ internal static class HandingOver
     };
 
     public static Refusal IsUnderWay(PaymentKey payment) =>
-        Refuse(Codes.IllegalState, $"Payment {payment} to the borrower is not finished. Confirm it or end it with "
+        Refuse(Codes.IllegalState, $"Payment {payment} of this loan is not finished. Confirm it or end it with "
             + $"failPayment first.");
 
     private static Decision<ILoanEvent> Begin(Loan loan, BeginPayout begin, EventMeta meta)

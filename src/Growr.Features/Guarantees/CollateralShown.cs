@@ -10,6 +10,9 @@ namespace Growr.Features.Guarantees;
 /// <param name="SecuresOtherLoan">True if it is TO_HAND_BACK here, but pledged again, as for a top-up.</param>
 internal sealed record CollateralShown(LoanKey LoanKey, CollateralItem Item, string? Identifier, bool SecuresOtherLoan)
 {
+    /// <summary>True if it is TO_HAND_BACK, but must stay while the borrower owes a guarantor of any loan.</summary>
+    public bool ServesGuarantors { get; init; }
+
     public override string ToString() => $"item {Item.Number} of {LoanKey}";
 
     public static async Task<List<CollateralShown>> OfAsync(Call call, LoanView loan)
@@ -20,7 +23,11 @@ internal sealed record CollateralShown(LoanKey LoanKey, CollateralItem Item, str
                 && identifier is not null
                 && await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is { } borrower
                 && (await UsesAsync(call, borrower.Id, identifier))
-                    .Exists(use => use.Status == CollateralStatus.Pledged)));
+                    .Exists(use => use.Status == CollateralStatus.Pledged))
+            {
+                ServesGuarantors = item.Status == CollateralStatus.ToHandBack
+                    && await call.Get<Guarantors>().ClaimsFaultAsync(loan) is not null,
+            });
         return shown;
     }
 

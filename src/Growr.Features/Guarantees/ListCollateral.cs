@@ -4,7 +4,7 @@ using Growr.Features.Loans;
 
 namespace Growr.Features.Guarantees;
 
-/// <summary>The collateral of a loan; without a key, the items of up to 100 loans that are TO_HAND_BACK.</summary>
+/// <summary>The collateral of a loan; without a key, the items of up to 100 loans that can be handed back.</summary>
 /// <param name="LoanKey">Key of the loan. Admins and auditors can leave it out.</param>
 [Named("collateral"), Needs(Act.ReadLoans), Essential]
 internal sealed record ListCollateral(LoanKey? LoanKey = null) : Query<IReadOnlyList<CollateralShown>>
@@ -18,7 +18,7 @@ internal sealed record ListCollateral(LoanKey? LoanKey = null) : Query<IReadOnly
         var shown = new List<CollateralShown>();
         foreach (var entry in (await call.Node.ListsAsync(call.OwnTenant)).Rows(Tables.Loans, waiting).ToList())
             shown.AddRange(await CollateralShown.OfAsync(call, await call.LoanAsync(entry.Key)));
-        return shown.FindAll(one => one.Item.Status == CollateralStatus.ToHandBack);
+        return shown.FindAll(one => one.Item.Status == CollateralStatus.ToHandBack && !one.ServesGuarantors);
     }
 
     private const int LoansMax = 100;

@@ -13,6 +13,7 @@ namespace Growr.Features.Loans;
 /// <param name="Amount">
 /// Makes a lower offer, which voids earlier votes. It is at most the amount applied for. The limits of the project, the
 /// rate cap, senior terms and the payoff of a top-up are checked again. Fees, charges and caps follow this amount.
+/// Guarantees shrink with it; if the cover is then short, the offer stands and the loan stays DRAFT.
 /// </param>
 /// <param name="Duration">
 /// The same with another number of instalment periods. No payment may be larger than the largest of the application.

@@ -90,14 +90,14 @@ internal sealed class Guarantors(
                 or { Status: LoanStatus.WrittenOff, OutstandingAmount.IsPositive: true });
 
     /// <summary>Why a loan must wait: somebody who has signed for it could not sign today. Null if all could.</summary>
+    /// <remarks>It tells of the guarantor's affairs, so the borrower and agents must not read it.</remarks>
     public async Task<Refusal?> LapseAsync(LoanView loan)
     {
         if (loan is not { Security: not null, Status: LoanStatus.Draft or LoanStatus.Approved, MisenteredPayout: null })
             return null;
         foreach (var guarantee in await SignedAsync(loan))
-            if (!await CanStandAsync(new(loan, guarantee)))
-                return new(Codes.IllegalState,
-                    $"Guarantor {guarantee.Number} can no longer stand for this loan. Remove that guarantor.");
+            if (await StandingFaultAsync(new(loan, guarantee)) is { } fault)
+                return fault;
         return null;
     }
 
@@ -110,12 +110,17 @@ internal sealed class Guarantors(
     }
 
     /// <summary>What the office holds for a borrower serves the guarantors of any of her loans first.</summary>
-    /// <exception cref="RefusedError">ILLEGAL_STATE.</exception>
+    public async Task<Refusal?> ClaimsFaultAsync(LoanView loan) =>
+        await lookup.BorrowerOfAsync(loan.OrganizationId, loan) is { } borrower
+        && await DebtAsync(loan.OrganizationId, borrower.Id) == GuaranteeDebt.ToGuarantors
+            ? Demanding.OwesGuarantor
+            : null;
+
+    /// <exception cref="RefusedError">As in <see cref="ClaimsFaultAsync"/>.</exception>
     public async Task RequireNoClaimsAsync(LoanView loan)
     {
-        if (await lookup.BorrowerOfAsync(loan.OrganizationId, loan) is { } borrower
-            && await DebtAsync(loan.OrganizationId, borrower.Id) == GuaranteeDebt.ToGuarantors)
-            throw new RefusedError(Demanding.OwesGuarantor);
+        if (await ClaimsFaultAsync(loan) is { } fault)
+            throw new RefusedError(fault);
     }
 
     /// <summary>Whether a guarantee of the person could still bind her, or money is owed for one either way.</summary>
@@ -133,15 +138,22 @@ internal sealed class Guarantors(
     private async Task<IEnumerable<GuaranteeView>> SignedAsync(LoanView loan) =>
         (await OfAsync(loan.OrganizationId, loan.Key))!.Guarantees.Where(one => one.Status == GuaranteeStatus.Signed);
 
-    private async Task<bool> CanStandAsync(GivenGuarantee given)
+    private async Task<Refusal?> StandingFaultAsync(GivenGuarantee given)
     {
         var tenant = given.Loan.OrganizationId;
-        if (await FindAsync(tenant, given.Guarantee) is not { Status: UserStatus.Active, IsRestricted: false } person)
-            return false;
+        var number = given.Guarantee.Number;
+        var person = await FindAsync(tenant, given.Guarantee);
+        if (person is not { Status: UserStatus.Active or UserStatus.Blocked, IsRestricted: false }
+            || await IsInDefaultAsync(tenant, person.Id))
+            return new(Codes.IllegalState,
+                $"Guarantor {number} can no longer stand for this loan. Remove that guarantor.");
+        if (person.Status == UserStatus.Blocked)
+            return new(Codes.IllegalState, $"Guarantor {number} is blocked. Unblock or remove that guarantor.");
         foreach (var room in Rooms)
             if (!await room.FitsAsync(person.Id, given))
-                return false;
-        return !await IsInDefaultAsync(tenant, person.Id);
+                return new(Codes.IllegalState,
+                    $"Guarantor {number} is above their limit or pledge. Have it raised, or remove that guarantor.");
+        return null;
     }
 
     private async Task<List<LoanView>> LoansAsync(TenantId tenant, ActorId person)

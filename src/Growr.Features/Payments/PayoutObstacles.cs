@@ -34,6 +34,7 @@ internal sealed class PayoutObstacles(
             { Direction: PaymentDirection.Disbursement } =>
                 await OfLoanAsync(loan) ?? await OfLatenessAsync(loan.OrganizationId, payment.Facts)
                     ?? await OfSettlementAsync(loan.OrganizationId, payment.Facts),
+            _ when loan.PayoutUnderWay == payment.Key && await OfReturnAsync(payment.Facts, loan) is { } gone => gone,
             { Rail: PaymentRail.Cash } or { Guarantee: not null } => null,
             _ => await OfBorrowerAsync(loan),
         };
@@ -54,6 +55,25 @@ internal sealed class PayoutObstacles(
             return new(Codes.IllegalState, "The borrower already has this money. Only confirm the payout.");
         return payout.Facts.WasNeverPaid ? null : new(Codes.IllegalState, "The borrower may already have this money. "
             + "If so, only confirm the payout. If not, stop it, and order it again as never paid.");
+    }
+
+    /// <summary>A payment may have bounced since the order, or a guarantor may have paid.</summary>
+    private async Task<Refusal?> OfReturnAsync(PaymentFacts facts, LoanView loan)
+    {
+        if (facts is { Guarantee: null, Direction: not PaymentDirection.CashBack }
+            && await guarantors.ClaimsFaultAsync(loan) is { } claimed)
+            return claimed;
+        var most = facts switch
+        {
+            { Guarantee: { } number } => (await guarantors.OfAsync(loan, number)).Figures.Refund,
+            { Direction: PaymentDirection.CashBack } => loan.CashBackDue,
+            { Direction: PaymentDirection.DepositReturn } => loan.RiskDeposit,
+            _ => loan.OwnCredit(),
+        };
+        return facts.Amount > most
+            ? new(Codes.IllegalState, $"Only {most} can be paid back now. If the money has not left yet, stop this "
+                + $"payment.")
+            : null;
     }
 
     private async Task<Refusal?> OfLatenessAsync(TenantId tenant, PaymentFacts payout) => payout.Settles is { } kept

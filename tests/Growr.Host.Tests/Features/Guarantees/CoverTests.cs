@@ -16,6 +16,7 @@ using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Host.Tests.Web.Portals.Lending;
 using Growr.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
 
@@ -70,7 +71,7 @@ public sealed class CoverTests : IAsyncLifetime
         await _lender.GuaranteeAsync(loan, _amina);
         await _lender.DoAsync(new BlockUser(_amina.Id, "Her phone was stolen."));
 
-        Assert.Contains("Guarantor 1 can no longer", (await _lender.RefusalAsync(new ApproveLoan(loan))).Message);
+        Assert.Contains("Unblock or remove", (await _lender.RefusalAsync(new ApproveLoan(loan))).Message);
     }
 
     [Fact]
@@ -83,9 +84,9 @@ public sealed class CoverTests : IAsyncLifetime
 
         await _lender.DoAsync(new BlockUser(_amina.Id, "Her phone was stolen."));
 
-        Assert.Contains("Guarantor 1 can no longer", (await _lender.AskAsync(new CheckPayment(payout.Key))).Obstacle);
+        Assert.Contains("Guarantor 1 is blocked", (await _lender.AskAsync(new CheckPayment(payout.Key))).Obstacle);
         await _lender.DoAsync(new FailPayment(payout.Key, "Not sent"));
-        Assert.Contains("Guarantor 1 can no longer", (await _lender.RefusalAsync(new AddDisbursement(loan))).Message);
+        Assert.Contains("Guarantor 1 is blocked", (await _lender.RefusalAsync(new AddDisbursement(loan))).Message);
     }
 
     [Fact]
@@ -97,7 +98,7 @@ public sealed class CoverTests : IAsyncLifetime
 
         await _lender.DoAsync(new SetGuaranteeLimit(Kes("2999"), _amina.Id));
 
-        Assert.Contains("Guarantor 1 can no longer", (await _lender.RefusalAsync(new AddDisbursement(loan))).Message);
+        Assert.Contains("above their limit", (await _lender.RefusalAsync(new AddDisbursement(loan))).Message);
         await _lender.DoAsync(new SetGuaranteeLimit(Kes("3000"), _amina.Id));
         await _lender.DoAsync(new AddDisbursement(loan));
     }
@@ -144,6 +145,54 @@ public sealed class CoverTests : IAsyncLifetime
 
         Assert.Equal(Kes("300"), (await _lender.FiguresAsync(loan)).Refund);
         await _lender.DoAsync(refund);
+    }
+
+    [Fact]
+    public async Task An_ordered_refund_and_free_collateral_must_stay_once_the_guarantor_of_another_loan_has_paid()
+    {
+        var other = await _lender.DraftAsync(_halima);
+        await _lender.DoAsync(new AddCollateral(other, CollateralKind.Land, "Nyeri/Gatitu/1/23", Kes("9000"),
+            _node.Clock.Today, RateE4.FromPercent(50)));
+        await _lender.GuaranteeAsync(other, _amina);
+        await _lender.PayOutAsync(other, _halima);
+        await _lender.PayOffAsync(other, more: "700");
+        var loan = await _lender.GuaranteedAsync(_halima, _amina);
+        await _node.PassAsync(34);
+        var refund = await _lender.DoAsync(new AddReturn(other, PaymentDirection.Refund, Kes("700")));
+        Assert.Null((await _lender.AskAsync(new CheckPayment(refund.Key))).Obstacle);
+        Assert.Single(await _lender.AskAsync(new ListCollateral()));
+
+        await _lender.DoAsync(new AddRepayment(loan, Kes("300"), PaymentRail.Bank, "QK1234", Guarantee: 1));
+
+        Assert.Contains("owes money to a guarantor", (await _lender.AskAsync(new CheckPayment(refund.Key))).Obstacle);
+        Assert.Empty(await _lender.AskAsync(new ListCollateral()));
+        var scene = await new Scene(new(), _node, _lender).OpenAsync();
+        var page = await (await scene.BrowserAsync()).GetAsync($"office/loans/{other}");
+        Assert.All(["Do not send this money.", "It stays until the guarantors are paid back."], page.Says);
+        page.Omits("Hand it back");
+        await _lender.DoAsync(new ConfirmReturn(refund.Key, Proof: "GONE99"), _lender.SecondAdmin);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(null)]
+    public async Task An_ordered_refund_must_stay_once_the_money_for_it_has_bounced(int? guarantee)
+    {
+        var loan = await _lender.GuaranteedAsync(_halima, _amina);
+        await _node.PassAsync(34);
+        if (guarantee is not null)
+            await _lender.DoAsync(new AddRepayment(loan, Kes("300"), PaymentRail.Bank, "QK1234", Guarantee: 1));
+        await _lender.PayOffAsync(loan, more: "300");
+        var order = new AddReturn(
+            loan, PaymentDirection.Refund, Kes("300"), Guarantee: guarantee, IsTransfer: guarantee is not null);
+        var refund = await _lender.DoAsync(order);
+        Assert.Null((await _lender.AskAsync(new CheckPayment(refund.Key))).Obstacle);
+        Assert.Contains("of this loan is not finished", (await _lender.RefusalAsync(order)).Message);
+
+        var cheque = (await _lender.LoanAsync(loan)).Payments.Single(payment => payment.Guarantee is null);
+        await _lender.ReverseAsync(cheque.PaymentKey, enteredWrongly: false);
+
+        Assert.Matches(@"Only \D*0\.00", (await _lender.AskAsync(new CheckPayment(refund.Key))).Obstacle);
     }
 
     [Fact]

@@ -88,7 +88,7 @@ public sealed class SecuredApplicationTests : IAsyncLifetime
         var review = (await _lender.AskAsync(new GetApplicationReview(loan)))!;
         Assert.Equal((await _lender.RefusalAsync(new ApproveLoan(loan), chege)).Message, review.Lapse?.Message);
         var page = await SeeAsync(Meeting, chege);
-        page.Reads("It cannot be approved now: Guarantor 1 can no longer stand");
+        page.Reads("It cannot be approved now: Guarantor 1 is blocked");
         page.Omits("Vote for");
     }
 
