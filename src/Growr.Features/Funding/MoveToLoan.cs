@@ -96,7 +96,7 @@ internal sealed record MoveToLoan(
         return source.PayoutUnderWay is null
             ? repayment with { Move = move }
             : throw new RefusedError(Codes.IllegalState,
-                "Money of this loan is on its way to the borrower. Confirm or stop that payment first.");
+                "Money of this loan is on its way out. Confirm or stop that payment first.");
     }
 
     private async Task<MoneyMove> MoveAsync(Call call, LoanView loan, LoanView source)
