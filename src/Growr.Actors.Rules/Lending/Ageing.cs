@@ -31,6 +31,20 @@ internal static class Ageing
         _ => AlreadyDone<ILoanEvent>(),
     };
 
+    /// <summary>What a reversal makes owed again gets its due day back, which otherwise waits for the day's end.
+    /// </summary>
+    public static LoanAged? OverdraftDueAgain(Loan loan, EventMeta meta)
+    {
+        var account = loan.Account!.WithOverdrawnDue(loan.Account.OverdrawnSince);
+        if (account.OverdrawnDueOn == loan.Account.OverdrawnDueOn)
+            return null;
+        var arrears = account.ArrearsOn(account.AsOf);
+        return new(meta, loan.Key, account.AsOf, arrears.DaysPastDue, arrears.Bucket, arrears.Total, account.Zero)
+        {
+            OverdrawnDueOn = account.OverdrawnDueOn,
+        };
+    }
+
     private static Decision<ILoanEvent>? Expire(Loan loan, DateOnly sinceOn, int daysMax, EndDay day, EventMeta meta) =>
         day.On >= sinceOn.AddDays(daysMax) && loan.PayoutUnderWay is null
             ? Accept<ILoanEvent>(new LoanCancelled(meta, loan.Key, CancelCause.Expired,

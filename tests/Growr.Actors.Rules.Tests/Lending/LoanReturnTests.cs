@@ -124,6 +124,18 @@ public sealed class LoanReturnTests
     }
 
     [Fact]
+    public void A_write_off_on_the_day_of_a_corrected_payment_keeps_the_days_for_what_is_owed_again()
+    {
+        var on = new DateOnly(2026, 6, 16);
+        var loan = _stories.Do(Overdrawn(_stories.Repaid, "more"), _stories.End(new DateOnly(2026, 6, 10)));
+        loan = _stories.Do(loan, _stories.Repay("typo", "3.00", on));
+        loan = _stories.Do(loan, new ReverseRepayment(Id, _stories.NextId, Admin, PaymentKey.From("typo"), "typed"));
+        loan = _stories.Do(loan, new ProposeWriteOff(Id, _stories.NextId, Admin, on, "gone") { IsEarly = true });
+        loan = _stories.Do(loan, new ConfirmProposal(Id, _stories.NextId, Other, on));
+        Assert.Equal((LoanStatus.WrittenOff, 6), Standing(loan));
+    }
+
+    [Fact]
     public void What_is_owed_again_is_due_after_the_instalments_as_money_reaches_it_last()
     {
         var loan = Overdrawn(_stories.Repaid, "all");

@@ -32,6 +32,8 @@ internal static class WritingOff
         var proposal = loan.Proposal!;
         if (Fault(loan, confirm.On, proposal.IsEarly, proposal.ValueDate) is { } fault)
             return fault;
+        if (Ageing.OverdraftDueAgain(loan, meta) is { } aged)
+            return loan.Then([aged], confirm, meta);
         var on = proposal.ValueDate ?? confirm.On;
         var lost = new LoanWrittenOff(meta, loan.Key, proposal.By, on, loan.Account!.Zero, proposal.Reason)
         {
