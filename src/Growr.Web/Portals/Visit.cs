@@ -144,7 +144,9 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             limit.MaxRequestBodySize = UploadedFile.RequestBytesFor(megabytes);
         if (hasForm)
         {
-            var fields = http.Request.HasFormContentType ? await ReadFormAsync(fileMegabytesMax) : FormCollection.Empty;
+            var fields = http.Request.HasFormContentType
+                ? await FormBody.ReadAsync(http, Words, fileMegabytesMax)
+                : FormCollection.Empty;
             Form = new(fields, Words);
             _command = tokens.CommandIn(Form[FormTokens.Field], _browser, caller.User);
         }
@@ -380,24 +382,6 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             : command;
 
     private Task<T> InTimeAsync<T>(Task<T> answer) => answer.WaitAsync(gate.Get<HttpSettings>().AnswerWithin, Stop);
-
-    private async Task<IFormCollection> ReadFormAsync(int? fileMegabytesMax)
-    {
-        try
-        {
-            return await http.Request.ReadFormAsync(Stop);
-        }
-        catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
-        {
-            throw new RefusedError(Codes.Validation, fileMegabytesMax is null
-                ? Words["This is too large."]
-                : Words["This is too large. A file can have {0} MB.", fileMegabytesMax]);
-        }
-        catch (Exception wrong) when (wrong is InvalidDataException or IOException && !Stop.IsCancellationRequested)
-        {
-            throw new RefusedError(Codes.Validation, Words["This form could not be read. Fill it in again."]);
-        }
-    }
 
     private const string DoneMark = "done";
 }
