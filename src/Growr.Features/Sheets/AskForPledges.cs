@@ -9,7 +9,7 @@ namespace Growr.Features.Sheets;
 
 /// <summary>
 /// Asks each member of a group to pledge for the loans of the others. A pledge keeps its total until its member signs
-/// again. Those who have declined are asked anew. Only loans whose project asks for guarantors take pledges.
+/// again. Those who have declined are asked again. Only loans whose project asks for guarantors take pledges.
 /// </summary>
 /// <param name="GroupId">ID of the group.</param>
 /// <param name="Total">The most that a member pays for all these loans. Without it, no new loan takes pledges.</param>

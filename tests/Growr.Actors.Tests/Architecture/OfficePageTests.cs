@@ -30,11 +30,11 @@ public sealed class OfficePageTests
     [Fact]
     public void No_list_of_records_stands_in_for_a_table()
     {
-        // Sentences, steps, links, the facts of one thing, and a loan's payments, which have only a narrow column.
+        // Sentences, steps, links, the facts of one thing, and a loan's payments and security in a narrow column.
         string[] others =
         [
             "AfterRestore", "CredentialsPage", "ImportPreview", "ImportTemplate", "Inbox", "IssueMany", "IssuedTo",
-            "LoanPayments", "PaymentList", "RetainedPage", "WalletPayoutPage",
+            "LoanPayments", "PaymentList", "RetainedPage", "SecuritySummary", "WalletPayoutPage",
         ];
         Assert.Equal(others, With("(?s)<ul class=\"rows(?:(?!</ul>).)*@foreach(?:(?!</ul>).)*<li"));
     }

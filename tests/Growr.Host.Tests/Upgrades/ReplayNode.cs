@@ -128,9 +128,13 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
         JsonValueKind.String when path.EndsWith(".meaning", StringComparison.Ordinal) => [path],
         JsonValueKind.Object => value.EnumerateObject().Where(part => !IsChanged(value, part.Name))
             .SelectMany(part => Values(part.Value, $"{path}.{part.Name}")),
-        JsonValueKind.Array => value.EnumerateArray().SelectMany((item, index) => Values(item, $"{path}[{index}]")),
+        JsonValueKind.Array => value.EnumerateArray().Where(item => !IsNewInTimeline(item))
+            .SelectMany((item, index) => Values(item, $"{path}[{index}]")),
         var kind => [$"{path}: {kind} {value}"],
     };
+
+    private static bool IsNewInTimeline(JsonElement edge) => edge.ValueKind == JsonValueKind.Object
+        && edge.TryGetProperty("node", out var entry) && Has(entry, "kind", "GUARANTOR_SIGNED");
 
     /// <summary>Whether the upgrade may have changed this field of a record.</summary>
     private static bool IsChanged(JsonElement record, string field) => field switch
