@@ -11,8 +11,11 @@ namespace Growr.Features.Payments;
 [Named("payoutObstacle"), Needs(Act.MoveLoans)]
 internal sealed record GetPayoutObstacle(LoanKey LoanKey) : Query<Refusal?>
 {
+    /// <summary>For the inbox, which must not wait for issuers.</summary>
+    internal bool SkipsCredentials { get; init; }
+
     protected override async Task<Refusal?> RunAsync(Call call) =>
         await call.LoanAsync(LoanKey) is { Status: LoanStatus.Approved } loan
-            ? await call.Get<PayoutObstacles>().OfLoanAsync(loan)
+            ? await call.Get<PayoutObstacles>().OfLoanAsync(SkipsCredentials ? loan with { ResultId = null } : loan)
             : null;
 }

@@ -53,8 +53,9 @@ internal sealed class DailyTasks : IFeature
         }
         if (asked.TotalCount > InboxItems.KindMax)
             inbox.Add(T["All {0} applications", asked.TotalCount], "office/loans?show=applied");
-        if (inbox.Figures.Sum(one => one.WaitingForPayout) is > 0 and var signed)
-            inbox.Add(T.Count(signed, "{0} loan to pay out", "{0} loans to pay out"), "office/loans?show=approved");
+        if (inbox.Figures.Sum(one => one.WaitingForPayout) is > 0 and var signed
+            && signed - await AddHeldPayoutsAsync(inbox) is > 0 and var ready)
+            inbox.Add(T.Count(ready, "{0} loan to pay out", "{0} loans to pay out"), "office/loans?show=approved");
         foreach (var key in inbox.Figures.SelectMany(figures => figures.MisenteredPayouts))
             if (await inbox.RowAsync(key) is { } row)
                 inbox.Add(T["Enter the payout to {0} again", row.Borrower], $"office/loans/{key}");
@@ -68,6 +69,28 @@ internal sealed class DailyTasks : IFeature
             if (await visit.AskAsync(new GetUser(wish.Borrower)) is { } person)
                 inbox.Add(T["{0} asks for a credential: {1}", person.Name, T.Name(wish.Category)],
                     $"office/people/{person.Id}/issue/{wish.Category}?wish={wish.Id}");
+    }
+
+    // LIMIT: a loan counts as ready if it is not among the oldest approved ones, or has only lost its credential.
+    /// <returns>How many signed loans cannot be paid out now.</returns>
+    private static async Task<int> AddHeldPayoutsAsync(InboxItems inbox)
+    {
+        var visit = inbox.Visit;
+        var T = visit.Words;
+        if (visit.Caller.IsSuspended)
+            return 0;
+        var approved = await visit.AskAsync(
+            new ListLoans(Status: LoanStatus.Approved, OrderBy: LoanOrder.AppliedOn) { First = ApprovedMax });
+        var held = 0;
+        foreach (var loan in approved.Items())
+            if (loan is { Signature: not null, PayoutUnderWay: null, MisenteredPayout: null }
+                && await visit.AskAsync(new GetPayoutObstacle(loan.Key) { SkipsCredentials = true }) is { } obstacle)
+            {
+                var reason = T.Say(obstacle.ToPhrase());
+                inbox.Add($"{T["It cannot be paid out now:"]} {reason}", $"office/loans/{loan.Key}");
+                held++;
+            }
+        return held;
     }
 
     private static async Task FindTransfersAsync(InboxItems inbox)
@@ -111,4 +134,6 @@ internal sealed class DailyTasks : IFeature
                 Kind = WorkKind.Money,
             });
     }
+
+    private const int ApprovedMax = 25;
 }
