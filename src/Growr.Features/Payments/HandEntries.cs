@@ -54,6 +54,15 @@ internal sealed class HandEntries(IEnumerable<IEntryGuard> guards)
     /// <summary>Checks and books in one turn for each loan, and for the capital of each project.</summary>
     public Task<T> InTurnAsync<T>(PlacePurpose? purpose, Func<Task<T>> work) => _turns.RunAsync(KeysOf(purpose), work);
 
+    /// <summary>Why a guard would refuse the entry now; null if none would.</summary>
+    public async Task<Refusal?> ObstacleAsync(Call call, HandEntry entry)
+    {
+        foreach (var guard in guards)
+            if (await guard.RefusalAsync(call, entry) is { } refused)
+                return refused.Refusal;
+        return null;
+    }
+
     private static string[] KeysOf(PlacePurpose? purpose) =>
         purpose is null ? [] : [purpose.LoanKey?.Value ?? purpose.ProjectKey.Value];
 

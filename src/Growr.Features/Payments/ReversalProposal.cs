@@ -13,6 +13,22 @@ namespace Growr.Features.Payments;
 internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
     : ProposalKind<AskedReversal>(ApprovalRule.ReversingPayment)
 {
+    public static readonly Access Right = Access.To(Act.MoveLoans);
+
+    /// <summary>Why a payment can be reversed neither as bounced nor as entered wrongly; otherwise null.</summary>
+    public static async Task<Refusal?> ObstacleAsync(Call call, PaymentKey key)
+    {
+        var (found, ofLoan) = await call.PaymentAsync(key);
+        var entry = new HandEntry.PaymentReversal(call.IdOf(key), found);
+        if (await call.Get<HandEntries>().ObstacleAsync(call, entry) is { } guarded)
+            return guarded;
+        var proposal = new ReversalProposal(found, ofLoan);
+        var trial = call with { ClientId = Ids.NewRandom() };
+        return await proposal.TryOutAsync(trial, wasWrong: true) is null
+            ? null
+            : await proposal.TryOutAsync(trial, wasWrong: false);
+    }
+
     public override TimeSpan? Lifetime => TimeSpan.FromDays(1);
 
     public override string IdOf(Call call, AskedReversal change) => change.Digest(payment.Key.Value, call.User);
@@ -62,6 +78,19 @@ internal sealed class ReversalProposal(PaymentView payment, LoanView loan)
     }
 
     /// <summary>What the payment will ask of its loan, which alone can refuse a reversal.</summary>
+    private async Task<Refusal?> TryOutAsync(Call call, bool wasWrong)
+    {
+        try
+        {
+            await CheckAsync(call, new AskedReversal("Trial", wasWrong, ValueDate: null));
+            return null;
+        }
+        catch (RefusedError refused)
+        {
+            return refused.Refusal;
+        }
+    }
+
     private ILoanCommand ReversalAtLoan(Call call, AskedReversal change, DateOnly day)
     {
         var (id, key, reason) = (call.IdOf(loan.Key), payment.Key, change.Reason);

@@ -6,6 +6,7 @@ using Growr.Features.Accounts.Social;
 using Growr.Features.Backups;
 using Growr.Features.Core.Wording;
 using Growr.Features.Loans;
+using Growr.Features.Payments;
 using Growr.Features.Registers;
 using Growr.Features.Tenancy;
 using Growr.Node.Jobs;
@@ -303,6 +304,10 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <inheritdoc cref="LateTopUps.ObstacleAsync"/>
     public Task<Refusal?> TopUpObstacleAsync(ProjectKey project, Actors.Lending.LoanView earlier) =>
         gate.Get<LateTopUps>().ObstacleAsync(caller.Tenant, project, earlier.Key, Today);
+
+    /// <inheritdoc cref="ReversalProposal.ObstacleAsync"/>
+    public Task<Refusal?> ReversalObstacleAsync(PaymentKey payment) =>
+        ReversalProposal.ObstacleAsync(gate.Admit(Caller, ReversalProposal.Right), payment);
 
     /// <summary>As <c>LoanProposal.reason</c> has it.</summary>
     public Task<string?> ReasonAsync(string box) =>
