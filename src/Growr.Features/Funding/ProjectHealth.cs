@@ -37,6 +37,9 @@ public sealed record ProjectHealth(
     /// <summary>What was paid out beyond the cash that is left, and is taken off the cover; null for none.</summary>
     public Money? Overdraft { get; init; }
 
+    /// <summary>True if the investor who asks can waive the breach.</summary>
+    internal bool HasVote { get; init; }
+
     /// <summary>As investors are told it. The project must have terms.</summary>
     internal StatedHealth Stated() => new(State, Reasons, Since!.Value, AtRiskPercent, Cash, SeniorPrincipal)
     {
@@ -64,6 +67,7 @@ public sealed record ProjectHealth(
             senior?.LeastRoom(), cash, account.SeniorInPlace, CapitalDues.Of(account, today))
         {
             WaivedUntil = own.Max(intent => senior?.WaivedUntil(intent.Value)),
+            HasVote = senior is { State: not HealthState.Good } && own.Any(intent => senior.VoteOf(intent.Value) > 0),
             MissingCash = missing.IsPositive ? missing : null,
             Costs = costs.IsPositive ? costs : null,
             Overdraft = overdraft.IsPositive ? overdraft : null,
