@@ -2,6 +2,7 @@ using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Core.Wording;
 using Growr.Features.Credentials;
 using Growr.Features.Funding;
 using Growr.Features.Help;
