@@ -227,8 +227,11 @@ internal sealed class TextQueue(
         var claimed = Now + Outbox.NowWithin + Outbox.ClaimedFor;
         // Without a key it counts as over, unless this try finds that it was not taken.
         var ends = messages.SendsRepeats ? Now : row.EndsAt;
+        // A gateway that may have the message gets the same words again, because a repeat has the same key.
         await Store.ChangeAsync(db => db.Texts.Where(one => one.Id == row.Id).ExecuteUpdateAsync(set =>
-            set.SetProperty(one => one.DueAt, claimed).SetProperty(one => one.EndsAt, ends)));
+            set.SetProperty(one => one.DueAt, claimed).SetProperty(one => one.EndsAt, ends)
+                .SetProperty(one => one.Text, keys.SealAlike(row.Id, "text", text))
+                .SetProperty(one => one.CauseType, (string?)null)));
         try
         {
             var letter = new Letter("", text) { IsNews = true, From = SmsSettings.AsksForReply(text) ? null : sender };
@@ -239,6 +242,9 @@ internal sealed class TextQueue(
         }
         catch (UndeliveredException fault)
         {
+            if (!fault.MayBeTaken)
+                await Store.ChangeAsync(db => db.Texts.Where(one => one.Id == row.Id).ExecuteUpdateAsync(set =>
+                    set.SetProperty(one => one.Text, row.Text).SetProperty(one => one.CauseType, row.CauseType)));
             var wait = fault.IsFinal || (fault.MayBeTaken && messages.SendsRepeats)
                 ? null
                 : RetryPlan.Pauses.After(++row.Tries, fault.NotBefore);

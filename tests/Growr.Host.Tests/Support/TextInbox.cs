@@ -26,6 +26,9 @@ internal sealed partial class TextInbox : IAsyncDisposable
     /// <summary>Whether messages are refused for now.</summary>
     public bool IsAway { get; set; }
 
+    /// <summary>Whether a message that is taken gets no clear answer.</summary>
+    public bool LosesAnswers { get; set; }
+
     /// <summary>All messages that were taken, with their Idempotency-Key.</summary>
     public ConcurrentQueue<(string Key, string Text)> Taken { get; } = [];
 
@@ -70,7 +73,8 @@ internal sealed partial class TextInbox : IAsyncDisposable
         using var message = await JsonDocument.ParseAsync(http.Request.Body);
         if (!IsAway)
             Taken.Enqueue(($"{http.Request.Headers["Idempotency-Key"]}", $"{message.RootElement.GetProperty("text")}"));
-        if (IsAway) http.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
+        if (LosesAnswers) http.Response.StatusCode = StatusCodes.Status500InternalServerError;
+        else if (IsAway) http.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
         else await Phone(message.RootElement.GetProperty("to").GetString()!).Writer.WriteAsync(message.RootElement.GetProperty("text").GetString()!);
     }
 

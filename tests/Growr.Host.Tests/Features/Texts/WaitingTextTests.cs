@@ -70,6 +70,22 @@ public sealed class WaitingTextTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_message_that_the_gateway_may_have_is_repeated_with_the_same_words()
+    {
+        var loan = await Lender.LendAsync(_halima);
+        await _house.IdleAsync();
+        _house.Inbox.LosesAnswers = true;
+        await Lender.DoAsync(new AddRepayment(loan, Kes("50"), PaymentRail.Bank, "FIRST1"));
+        await _house.IdleAsync();
+        _house.Inbox.LosesAnswers = false;
+        await Lender.DoAsync(new AddRepayment(loan, Kes("500"), PaymentRail.Bank, "SECOND1"));
+        await _house.PassAsync(TimeSpan.FromMinutes(10));
+
+        var tries = _house.Inbox.Taken.Where(one => one.Text.Contains("FIRST1", StringComparison.Ordinal)).ToList();
+        Assert.Equal((2, 1), (tries.Count, tries.Distinct().Count()));
+    }
+
+    [Fact]
     public async Task A_member_is_not_told_that_nothing_was_recorded_once_her_sheet_has_come()
     {
         var loan = await Lender.LendAsync(_halima);
