@@ -106,7 +106,7 @@ internal static class RefusalLaw
         .. play.Borrowers.TakeLast(1).Select(one => (one.Person[office].Caller, (object[])[one.Loan[office]])),
         (admin, [.. office.Projects, .. play.Borrowers.TakeLast(2).Select(borrower => borrower.Loan[office])]),
         .. office.Agents.Values.Take(1).Select(agent => (agent, Array.Empty<object>())),
-        .. play.Investors.Take(1).Select(one => one.Contract[office])
+        .. play.Investors.Where(one => one != play.Fund?.Investor).Take(1).Select(one => one.Contract[office])
             .Select(contract => (contract.Caller, (object[])[office.Project, contract.Id])),
     ];
 
