@@ -242,7 +242,7 @@ internal sealed class TextQueue(
         }
         catch (UndeliveredException fault)
         {
-            if (!fault.MayBeTaken)
+            if (!fault.MayHaveArrived)
                 await Store.ChangeAsync(db => db.Texts.Where(one => one.Id == row.Id).ExecuteUpdateAsync(set =>
                     set.SetProperty(one => one.Text, row.Text).SetProperty(one => one.CauseType, row.CauseType)));
             var wait = fault.IsFinal || (fault.MayBeTaken && messages.SendsRepeats)

@@ -29,4 +29,7 @@ internal sealed class UndeliveredException(string why, bool isFinal, Exception? 
 
     /// <summary>Whether no clear answer came in time: it may have been taken all the same.</summary>
     public bool MayBeTaken => Problem == MessageProblem.Unconfirmed;
+
+    /// <summary>The same, also for a gateway that drops repeats, so that it is simply tried again.</summary>
+    public bool MayHaveArrived { get => field || MayBeTaken; init; }
 }

@@ -31,12 +31,17 @@ internal sealed class SmsPost(SmsSettings settings) : IPost
             {
                 Problem = problem,
                 NotBefore = RetryAfter(answer),
+                MayHaveArrived = status is 409 or (>= 500 and not 503),
             };
         }
         catch (Exception fault) when (fault is HttpRequestException || fault is OperationCanceledException && !stop.IsCancellationRequested)
         {
             throw new UndeliveredException($"the SMS gateway could not be reached ({fault.GetType().Name})",
-                isFinal: false, fault);
+                isFinal: false, fault)
+            {
+                MayHaveArrived =
+                    fault is not HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError },
+            };
         }
     }
 

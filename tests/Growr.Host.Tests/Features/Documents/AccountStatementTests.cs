@@ -92,7 +92,7 @@ public sealed class AccountStatementTests
 
         var text = TextOf(Owing(800), [Payout, lines[0], own, back, lines[1]]);
 
-        Assert.Matches("that bounced 500.00 800.00 The total", text);
+        Assert.Matches("that bounced 500.00 800.00 What is left", text);
     }
 
     [Fact]

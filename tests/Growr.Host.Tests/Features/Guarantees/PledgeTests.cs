@@ -143,7 +143,7 @@ public sealed class PledgeTests : IAsyncLifetime
 
         await _lender.ReverseAsync((await _lender.LoanAsync(first)).Payments[0].PaymentKey, enteredWrongly: false);
 
-        Assert.Contains("Guarantor 1 can no longer", (await _lender.RefusalAsync(new ApproveLoan(next))).Message);
+        Assert.Contains("Guarantor 1 is above their limit", (await _lender.RefusalAsync(new ApproveLoan(next))).Message);
     }
 
     [Fact]

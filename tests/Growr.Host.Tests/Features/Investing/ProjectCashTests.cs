@@ -71,6 +71,7 @@ public sealed class ProjectCashTests : IAsyncLifetime
         await ShowsAsync(cash: "0", cover: 85);
         await Lender.DoAsync(new WithdrawCash(Kes("1"), "CHQ 1"));
         await RefusesAsync(Codes.Validation, Lender.DoAsync(new ConfirmCashEntry(waiting.Key), Lender.SecondAdmin));
+        await Lender.DoAsync(new RejectCashEntry(waiting.Key), Lender.SecondAdmin);
 
         var monthEnd = BookingCalendar.EndOfMonth(_scene.Today);
         await PassMonthAsync();

@@ -94,7 +94,7 @@ public sealed class LoanWordsTests(LendingHouse house)
         var page = await PageClient.Of(house.Admin)
             .GetAsync("office/committee/minutes?from=2026-02-01&until=2026-01-01");
 
-        page.Reads("Until: Give a period of one day to one year.", "From", "Show");
+        page.Reads("Last day: Give a period of one day to one year.", "First day", "Show");
         Assert.Contains("value=\"2026-02-01\"", page.Html, StringComparison.Ordinal);
     }
 
