@@ -43,7 +43,7 @@ public sealed class StatementLineTests : IAsyncLifetime
         var text = await TextAsync(loan);
 
         var owed = (await _lender.LoanAsync(loan)).OutstandingAmount.MinorUnits / 100m;
-        Assert.Matches($"Paid back to a guarantor .* that bounced .* owed again 300.00 {owed:N2} The total", text);
+        Assert.Matches($"Paid back to a guarantor .* that bounced .* owed again 300.00 {owed:N2} What is left", text);
         Assert.DoesNotContain("below zero", text);
         await _lender.PayOffAsync(loan);
         Assert.Contains("Used for what was owed again 300.00 -300.00", await TextAsync(loan));
