@@ -1,5 +1,3 @@
-using Growr.Actors.Lending;
-
 namespace Growr.Features.Loans;
 
 /// <summary>Something that bounds a member's guarantees together, such as her limit or her pledge.</summary>

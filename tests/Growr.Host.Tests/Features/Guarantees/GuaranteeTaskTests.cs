@@ -88,7 +88,7 @@ public sealed class GuaranteeTaskTests : IAsyncLifetime
 
         var receipt = await SeeAsync((await SeeAsync("my/guarantees", _amina)).LinkTo("receipts/"), _amina);
         receipt.Reads("KES 700.00", "Halima Njeri", "Amina Yusuf", "AMINA1");
-        receipt.Omits("Total to repay");
+        receipt.Omits("Left to repay");
         receipt.Omits($"loans/{_loan}");
         var shown = (await _lender.AskAsync(new GetPaymentReceipt(paid.Key), _amina.Caller))!;
         Assert.All(

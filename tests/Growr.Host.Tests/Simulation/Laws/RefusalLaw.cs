@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
-using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Loans;
