@@ -173,6 +173,7 @@ public sealed class DishonestAdminTests(PayingHouse house) : IClassFixture<Payin
             "ConfirmInvestorAccount", // NewAccountTests
             "EraseUser", // It only proposes, as in BouncingPaymentTests.
             "SetCreditCommittee", // CommitteeTests
+            "SetGuaranteeLimit", // It only proposes, as in GuaranteeTests.
             "SetFileRules", // It only proposes, as in Decisions.
             "ConfirmReturn", // It is one Confirmation with ConfirmDisbursement.
             "SendPayouts", // It is SendPayout for several.
