@@ -7,7 +7,6 @@ using Growr.Host.Tests.Features.Network;
 using Growr.Host.Tests.Support;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
-using Growr.Web.Http;
 
 namespace Growr.Host.Tests.Simulation;
 
@@ -23,8 +22,6 @@ internal sealed class FundNode(SimulatedNode lenders) : IAsyncDisposable
 
     public Gate Gate => _node.Get<Gate>();
 
-    public ApiServer? Api { get; private set; }
-
     public LendersDesk Desk { get; } = new(lenders);
 
     public async Task StartAsync()
@@ -38,7 +35,7 @@ internal sealed class FundNode(SimulatedNode lenders) : IAsyncDisposable
             Log = lenders.Log,
             Http = other.Settings.Http,
         }.In(Network with { Join = [other.Address()], Trusted = [other.Did()] }));
-        Api = await lenders.ServeAsync(_node);
+        await _node.ServeAsync();
     }
 
     /// <summary>Returns when the visit that the command has caused is over.</summary>
@@ -58,7 +55,6 @@ internal sealed class FundNode(SimulatedNode lenders) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await (Api?.DisposeAsync() ?? ValueTask.CompletedTask);
         await _node.DisposeAsync();
         _folder.Dispose();
     }
