@@ -208,7 +208,8 @@ internal sealed class BookingDays(BookingCalendar calendar, Func<PaymentKey, (Pa
 
         BookedEvent AsRepayment(BookedEvent one) => one.On >= lost.On && one.Event is RecoveryReceived paid
             ? new(one.On, new RepaymentRegistered(paid.Meta, paid.LoanKey, paid.PaymentKey, paid.Amount, paid.On,
-                paid.Allocation, paid.OutstandingAfter, []) { Guarantee = paid.Guarantee })
+                paid.Allocation, paid.OutstandingAfter, [])
+            { Guarantee = paid.Guarantee })
             : one;
     }
 
