@@ -71,8 +71,7 @@ public sealed class LayerTests
         // These end what has never counted, move money within one account, or finish what has passed the guards.
         string[] enterNothing =
         [
-            "CashCodes", "DepositUse", "MoveToLoan", "PaymentAccess", "RejectRefund", "ReversalProposal",
-            "UndatedRepayments",
+            "CashCodes", "DepositUse", "MoveToLoan", "PaymentAccess", "RejectRefund", "UndatedRepayments",
         ];
         var unguarded =
             from pair in References.Of(Named("Growr.Features"))
