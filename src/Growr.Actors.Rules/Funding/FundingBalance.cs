@@ -3,9 +3,10 @@ using Growr.Actors.Common;
 namespace Growr.Actors.Funding;
 
 /// <summary>
-/// The sums of one account. Whatever spends money is checked against <see cref="Available"/> and <see cref="Income"/> before it
-/// becomes an event. Money that bounces, and a loan that counts an old repayment otherwise, may still take principal or income away
-/// after it was spent: then the one covers what the other lacks, and nothing is free until both suffice again.
+/// The sums of one account. Whatever spends money is checked against <see cref="Available"/> and <see cref="Income"/>
+/// before it becomes an event. Money that bounces, and a loan that counts an old repayment otherwise, may still take
+/// principal or income away after it was spent: then the one covers what the other lacks, and nothing is free until
+/// both suffice again.
 /// </summary>
 /// <param name="Incoming">Confirmed capital and donations, less what was reverted.</param>
 /// <param name="PrincipalOut">Capital given back to investors.</param>

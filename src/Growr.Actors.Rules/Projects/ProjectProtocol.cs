@@ -103,8 +103,8 @@ public static class ProjectCommands
     public sealed record EndDay(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On) : IProjectCommand;
 
     /// <summary>
-    /// Holds a loan's amount against the project and its borrower against a second application. Repeating it for the same
-    /// loan is granted again. With <paramref name="DryRun"/> all checks run and nothing is held. Answered with
+    /// Holds a loan's amount against the project and its borrower against a second application. Repeating it for the
+    /// same loan is granted again. With <paramref name="DryRun"/> all checks run and nothing is held. Answered with
     /// <see cref="ProjectReplies.LoanReserved"/>, or refused with every failed check in <c>reasons</c>.
     /// </summary>
     public sealed record ReserveLoan(EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, Money Amount,

@@ -21,7 +21,8 @@ internal sealed record KeptMoney(
         var kept = new KeptMoney(loan.PremiumRefund ?? none, none, none, []);
         var lost = movements.Aggregate(kept, (before, movement) => before.After(movement)).CashBackLostOn(loan);
         var bouncing = movements.Where(one => one.Kind == MovementKind.Bounce).Select(one => one.Receipt).ToHashSet();
-        var (shown, toBounce) = (none, 0);
+        var shown = none;
+        var toBounce = 0;
         foreach (var movement in movements)
         {
             yield return movement;
@@ -57,7 +58,8 @@ internal sealed record KeptMoney(
 
     private KeptMoney After(AccountMovement movement)
     {
-        var (amount, deposited) = (movement.Amount, movement.Deposited ?? None);
+        var amount = movement.Amount;
+        var deposited = movement.Deposited ?? None;
         var after = movement.Kind switch
         {
             MovementKind.Refund or MovementKind.GuarantorRefund => this with { Credit = Credit - amount },

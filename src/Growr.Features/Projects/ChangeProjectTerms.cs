@@ -17,7 +17,8 @@ internal sealed record ChangeProjectTerms(ProjectKey Key, NewTerms Terms, int? E
 {
     protected override async Task<ProjectShown> RunAsync(Call call)
     {
-        var (project, proposals) = (await call.ProjectAsync(Key), call.Get<Proposals>());
+        var project = await call.ProjectAsync(Key);
+        var proposals = call.Get<Proposals>();
         if (ExpectedVersion is { } read && read != project.Version
             && !await proposals.IsRepeatAsync(call, TermsProposal.Kind))
             throw new RefusedError(Codes.Conflict, $"This was changed since you read it: it has version "

@@ -18,7 +18,8 @@ internal sealed class WarningLetters : IFeature
 
     private static async Task<string> ListAsync(GrowrNode node, NoticeReader reader)
     {
-        var (gate, user) = (node.Get<Gate>(), reader.User);
+        var gate = node.Get<Gate>();
+        var user = reader.User;
         var T = Words.Of(Translation.Find(Words.Catalog.In(user.Locale).Code)!);
         var caller = gate.Placed(new(UserLifecycle.RoleOf(user.Type), user.Id, user.Tenant, Session: "letter"));
         var here = await Lists.AllAsync<InvestorLedger>(

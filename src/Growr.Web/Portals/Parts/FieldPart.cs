@@ -67,7 +67,9 @@ public abstract class FieldPart : PortalPart
     // The form comes back with the newest version, so an old value in it would undo the other person's change.
     private void Merge(SentForm sent)
     {
-        var (before, typed, stored) = (Plain(sent[SentForm.Before + Name]), Plain(sent[Name]), Plain(Value));
+        var before = Plain(sent[SentForm.Before + Name]);
+        var typed = Plain(sent[Name]);
+        var stored = Plain(Value);
         if (stored == before || stored == typed)
             return;
         _takesStored = typed == before;

@@ -143,7 +143,8 @@ public sealed class PledgeTests : IAsyncLifetime
 
         await _lender.ReverseAsync((await _lender.LoanAsync(first)).Payments[0].PaymentKey, enteredWrongly: false);
 
-        Assert.Contains("Guarantor 1 is above their limit", (await _lender.RefusalAsync(new ApproveLoan(next))).Message);
+        var refusal = await _lender.RefusalAsync(new ApproveLoan(next));
+        Assert.Contains("Guarantor 1 is above their limit", refusal.Message);
     }
 
     [Fact]

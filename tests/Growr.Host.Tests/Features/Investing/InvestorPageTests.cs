@@ -26,7 +26,8 @@ public sealed class InvestorPageTests
     {
         await using var house = new LendingHouse();
         var intent = await house.ContractedAsync(house.Investor, house.Project);
-        var (investor, own) = (PageClient.Of(house.Investor), $"invest/projects/{house.Project}/intent");
+        var investor = PageClient.Of(house.Investor);
+        var own = $"invest/projects/{house.Project}/intent";
         (await investor.GetAsync("invest")).Omits("Send the money");
 
         await PageClient.Of(house.Admin).DoAsync($"office/projects/{house.Project}/investors", "sign:");
@@ -47,7 +48,8 @@ public sealed class InvestorPageTests
     {
         await using var house = new LendingHouse();
         var intent = await house.ContractedAsync(house.Investor, house.Project);
-        var (investor, own) = (PageClient.Of(house.Investor), $"invest/projects/{house.Project}/intent");
+        var investor = PageClient.Of(house.Investor);
+        var own = $"invest/projects/{house.Project}/intent";
         await house.PayInAsync(house.Project, intent);
         var funded = await investor.GetAsync(own);
         funded.Omits("Ask for an invitation");
@@ -90,7 +92,8 @@ public sealed class InvestorPageTests
     {
         await using var node = await PortalNode.StartAsync(clock: new TestClock());
         var (scene, investor, intent) = await UnderTermsAsync(node);
-        var (lender, own) = (scene.Lender, $"invest/projects/{scene.Lender.Project}/intent");
+        var lender = scene.Lender;
+        var own = $"invest/projects/{scene.Lender.Project}/intent";
         await node.PassAsync(days: 3);
         var browser = await scene.BrowserAsync(investor);
         (await browser.GetAsync(own)).Says("A payment is overdue");
@@ -138,7 +141,8 @@ public sealed class InvestorPageTests
     private static async Task<(Scene Scene, Caller Investor, IntentId Intent)> UnderTermsAsync(PortalNode node)
     {
         var scene = await new Scene(new FormWalk(), node, await FoundAsync(node.Api.Gate)).OpenAsync();
-        var (lender, investor) = (scene.Lender, await scene.JoinAsync(UserType.Investor));
+        var lender = scene.Lender;
+        var investor = await scene.JoinAsync(UserType.Investor);
         var own = (await lender.AskAsync(new GetProject(lender.Project)))!.Funding[0].Source;
         await lender.DoAsync(new AddProjectFunding(lender.Project, own with
         {

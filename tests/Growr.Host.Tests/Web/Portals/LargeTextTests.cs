@@ -31,7 +31,8 @@ public sealed class LargeTextTests : IAsyncLifetime
             "Dairy goats", terms => terms with { DisbursementFeeRate = RateE4.FromPercent(2) }, largest: "200000",
             security: new(1, RateE4.FromPercent(50)), approval: ApprovalMode.Manual);
         await _lender.DoAsync(new ModifyProjectParams(_lender.Project, new() { DecisionDays = 5 }));
-        (_halima, _amina) = (await _lender.BorrowerAsync(), await _lender.BorrowerAsync("Amina Yusuf"));
+        _halima = await _lender.BorrowerAsync();
+        _amina = await _lender.BorrowerAsync("Amina Yusuf");
     }
 
     public async ValueTask DisposeAsync()
@@ -45,7 +46,8 @@ public sealed class LargeTextTests : IAsyncLifetime
     [InlineData("sw")]
     public async Task No_word_or_amount_breaks_and_no_page_scrolls_sideways(string language)
     {
-        (_borrower, _guarantor) = (await ComeAsync(language), await ComeAsync(language));
+        _borrower = await ComeAsync(language);
+        _guarantor = await ComeAsync(language);
         await OpenAsync(_borrower, "sign-in", "forgot");
         await SignInAsync();
         await ApplyAsync();

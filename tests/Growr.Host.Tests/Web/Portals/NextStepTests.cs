@@ -57,7 +57,8 @@ public sealed class NextStepTests : IAsyncLifetime
         Assert.Contains("This account has only", refused.Refusal.Message, StringComparison.Ordinal);
         Assert.Equal(CashEntryStatus.Proposed, (await Desk.DoAsync(rent with { IsUnusual = true })).Status);
 
-        var (id, all) = (Ids.NewRandom(), rent with { Amount = Kes("100000000"), Reference = "Wages" });
+        var id = Ids.NewRandom();
+        var all = rent with { Amount = Kes("100000000"), Reference = "Wages" };
         var entry = await gate.DoAsync(Desk.Admin, id, all);
         await Desk.DoAsync(new ConfirmCashEntry(entry.Key), Desk.SecondAdmin);
         Assert.Equal(entry.Key, (await gate.DoAsync(Desk.Admin, id, all)).Key);
@@ -82,7 +83,8 @@ public sealed class NextStepTests : IAsyncLifetime
     [Fact]
     public async Task The_operator_reads_host_name_and_limits_without_opening_a_form()
     {
-        var (host, page) = (await _scene.OperatorAsync(), $"node/organizations/{Desk.Tenant}");
+        var host = await _scene.OperatorAsync();
+        var page = $"node/organizations/{Desk.Tenant}";
         var browser = await _scene.BrowserAsync(host);
         await browser.DoAsync(page, "names", "hostName=loans.ahero.example");
 

@@ -11,7 +11,8 @@ internal sealed class SuspensionTasks : IFeature
 
     private static async Task FindAsync(InboxItems inbox)
     {
-        var (visit, T) = (inbox.Visit, inbox.Visit.Words);
+        var visit = inbox.Visit;
+        var T = inbox.Visit.Words;
         if (visit.Caller.IsSuspended)
             return;
         inbox.Tasks.AddRange(

@@ -74,7 +74,8 @@ public sealed class SlowPhoneTests(Chromium chromium) : IAsyncLifetime
 
         await _phone.GoAsync(quote);
         await _phone.SeesAsync("No network.");
-        (_line.BeforeAnswer, _line.IsCut) = (null, false);
+        _line.BeforeAnswer = null;
+        _line.IsCut = false;
         await _phone.SendAsync("apply", "consent=yes");
 
         await _phone.SeesAsync("You have applied for {0}.", Kes("1000"));

@@ -10,7 +10,8 @@ public sealed class TwoWindowsTests(Chromium chromium)
     public async Task Saving_again_after_a_conflict_keeps_what_the_other_window_has_saved()
     {
         await using var node = await PortalNode.StartAsync(clock: new TestClock());
-        var (lender, inspector) = (await Lender.FoundAsync(node.Api.Gate), new Inspector(""));
+        var lender = await Lender.FoundAsync(node.Api.Gate);
+        var inspector = new Inspector("");
         await lender.KeepFilesAsync();
         var member = await lender.BorrowerAsync();
         var session = await (await new Scene(new(), node, lender).OpenAsync()).BrowserAsync();

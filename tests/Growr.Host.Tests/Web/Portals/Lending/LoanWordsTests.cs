@@ -78,7 +78,8 @@ public sealed class LoanWordsTests(LendingHouse house)
         var john = await lender.BorrowerAsync("John Kamau");
         var loan = await lender.LoanAsync(await lender.LendAsync(john));
         await lender.LendAsync(await lender.BorrowerAsync("Johnson Kamau"));
-        var (page, day) = ("office/money/statement", $"{loan.StartDate:O}");
+        var page = "office/money/statement";
+        var day = $"{loan.StartDate:O}";
         var found = await admin.UploadAsync(
             page, "upload", $"Date,Amount,Reference\n{day},900.00,WHO-1\n{day},800.00,WHO-2\n{day},700.00,WHO-3\n");
 
@@ -102,7 +103,8 @@ public sealed class LoanWordsTests(LendingHouse house)
     public async Task The_second_admins_form_for_an_import_has_the_proposed_day()
     {
         var (lender, admin) = await OpenAsync();
-        var (member, day) = (await lender.BorrowerAsync(), new DateOnly(2025, 12, 31));
+        var member = await lender.BorrowerAsync();
+        var day = new DateOnly(2025, 12, 31);
         var second = await house.BrowserAsync(await lender.AdminAsync(lender.Operator));
         await lender.ChooseAsync(ApprovalPolicy.Strict);
         var place = $"office/projects/{lender.Project}/import";
