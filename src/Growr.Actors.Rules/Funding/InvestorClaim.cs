@@ -30,7 +30,7 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
 
     public Money YieldPaid { get; private set; } = none;
 
-    /// <summary>By day. A refund that was shared among several claims has the amount of this one's part.</summary>
+    /// <summary>By day. A refund that was shared among several claims has this one's part and its tax.</summary>
     public IEnumerable<FundingRow> Entries => _entries.Where(row => row.Amount.IsPositive);
 
     /// <returns>Source by source, money without an intent first; that of imported loans last.</returns>
@@ -125,8 +125,12 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
         {
             if (_entries[at] is not { PaymentType: FundingDirection.Outgoing } row || row.Kind != kind) continue;
             var part = Money.Min(amount, row.Amount);
-            to._entries.Add(row with { Amount = part, IntentId = to.IntentId });
-            (_entries[at], amount) = (row with { Amount = row.Amount - part }, amount - part);
+            var tax = row.WithheldTax is { } whole && part.IsPositive
+                ? (whole.Exact() * part.Exact() / row.Amount.Exact()).RoundTo(whole.Currency, RoundingMode.Down)
+                : row.WithheldTax;
+            to._entries.Add(row with { Amount = part, IntentId = to.IntentId, WithheldTax = tax });
+            _entries[at] = row with { Amount = row.Amount - part, WithheldTax = row.WithheldTax - tax };
+            amount -= part;
         }
     }
 

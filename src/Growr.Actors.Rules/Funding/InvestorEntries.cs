@@ -58,14 +58,32 @@ public static class InvestorEntries
         {
             { InvestorRef: { } owner } => owner == investor ? entry : null,
             { IntentId: { } intent } => intents.Contains(intent) ? entry : null,
-            { Key: var key } when parts.Contains(key) =>
-                entry with { Row = parts[key].Aggregate((sum, one) => one with { Amount = sum.Amount + one.Amount }) },
+            { Key: var key } when parts.Contains(key) => entry with { Row = parts[key].Aggregate(Add) },
             _ => null,
         };
+
+        static FundingRow Add(FundingRow sum, FundingRow part) =>
+            part with { Amount = sum.Amount + part.Amount, WithheldTax = sum.WithheldTax + part.WithheldTax };
+    }
+
+    private static IEnumerable<FundingRow> WithoutIntent(InvestorClaim claim, string investor) =>
+        from part in RefundsTo(claim, investor)
+        select part.WithheldTax is null ? part : part with { WithheldTax = TaxOf(claim, investor, part.Key) };
+
+    /// <summary>The tax is divided like its refund. The rest of both belongs to the organization's own capital.
+    /// </summary>
+    private static Money TaxOf(InvestorClaim claim, string investor, FundingKey refund)
+    {
+        var whole = claim.Entries.First(row => row.Key == refund);
+        var investors = claim.Entries.Select(row => row.InvestorRef).OfType<string>().Distinct().ToList();
+        var parts = investors.ConvertAll(one =>
+            RefundsTo(claim, one).Where(part => part.Key == refund).Sum(part => part.Amount.MinorUnits));
+        var rest = Math.Max(0, whole.Amount.MinorUnits - parts.Sum());
+        return Shares.Split(whole.WithheldTax!.Value, [.. parts, rest])[investors.IndexOf(investor)];
     }
 
     /// <summary>Capital without an intent has one claim for all. A refund reaches the investor's money last.</summary>
-    private static IEnumerable<FundingRow> WithoutIntent(InvestorClaim claim, string investor)
+    private static IEnumerable<FundingRow> RefundsTo(InvestorClaim claim, string investor)
     {
         var none = Money.Zero(claim.Principal.Currency);
         var (own, all) = (none, none);

@@ -126,8 +126,7 @@ internal sealed class LocalLedgers(
                SourceId = Ids.IsValid(row.FundingId) ? row.FundingId : null,
                EarnsFrom = row.AssignedOn,
                Proof = row.Proof,
-               // LIMIT: the tax on a refund that names no investor is not divided, so each has to enter their part.
-               WithheldTax = (row.InvestorRef ?? row.IntentId) is null ? null : row.WithheldTax,
+               WithheldTax = row.WithheldTax,
                Receipt = entry.Receipt,
            },
     ];

@@ -25,6 +25,33 @@ public sealed class InvestorEntriesTests
             InvestorEntries.PartsOf(account, account.Rows[at].Row).Select(one => (one.Investor, one.Part.Amount));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void The_tax_on_yield_that_names_nobody_is_divided_like_the_yield(bool hasIntents)
+    {
+        string[] investors = ["s-ada", "s-ben", "s-cleo"];
+        var paidIn = investors.Aggregate(Funded(50_000), (before, investor) => before.After(
+            PayIn(investor, 10_000) with { InvestorRef = investor, IntentId = hasIntents ? investor : null }).Run());
+        var account = paidIn.View();
+        var paid = account.Rows[^1].Row with
+        {
+            Key = new("yield"),
+            PaymentType = FundingDirection.Outgoing,
+            Kind = FundingKind.Yield,
+            Amount = Kes(300),
+            WithheldTax = Kes(100),
+            IntentId = null,
+            InvestorRef = null,
+            ValueDate = Today.AddDays(360),
+        };
+
+        var parts = InvestorEntries.PartsOf(account, paid).ConvertAll(one => one.Part);
+
+        Assert.Equal([Kes(100), Kes(100), Kes(100)], parts.Select(part => part.Amount));
+        Assert.Equal([3333, 3333, 3334], parts.Select(part => part.WithheldTax!.Value.MinorUnits).Order());
+    }
+
     [Fact]
     public void A_refund_that_is_dated_before_its_capital_leaves_the_yield_of_the_rest() => Assert.Equal(
         Kes(500),
