@@ -59,22 +59,25 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     /// <summary>The part of a loan that it covers. A lower offer keeps it.</summary>
     public Rational CoverOf(Money loan) => Named.Amount.Exact() / Money.Max(NamedFor, loan).Exact();
 
-    /// <summary>After a lower offer, those who stand for the loan share the odd cents. Others may still get one.
+    /// <summary>
+    /// After a lower offer, those who stand for the loan share the odd cents, as far as their papers allow. Others may
+    /// still get one.
     /// </summary>
     public Money AmountIn(Loan loan)
     {
         var lent = loan.Contract!.Amount;
         if (lent >= NamedFor || !IsCover)
-            return ShrunkTo(lent, RoundingMode.Up);
+            return Money.Min(ShrunkTo(lent, RoundingMode.Up), Most);
         var all = loan.Guarantees.FindAll(other => other.IsCover);
-        var parts = Liability.Shrunken([.. all.Select(one => (one.ExactlyOf(lent), one.Named.Amount))]);
+        var parts = Liability.Shrunken([.. all.Select(one => (one.ExactlyOf(lent), one.Most))]);
         return parts[all.FindIndex(one => one.Number == Number)];
     }
 
     public Money ShrunkTo(Money lent, RoundingMode mode) => ExactlyOf(lent).RoundTo(lent.Currency, mode);
 
     /// <summary>Its amount when she signed; null until then.</summary>
-    public Money? GivenFor => Signature is { Plan: var signed } ? ShrunkTo(signed.LoanAmount, RoundingMode.Up) : null;
+    public Money? GivenFor =>
+        Signature is { } signed ? signed.Amount ?? ShrunkTo(signed.Plan.LoanAmount, RoundingMode.Down) : null;
 
     /// <summary>Until the approval, the offer can go back up to the loan that she has signed for.</summary>
     public Money SignedAmountIn(Loan loan) =>
@@ -130,6 +133,9 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     // It stays true after her release, so that no other amount changes.
     private bool IsCover => Named.Replaces is null
         && (Status == GuaranteeStatus.Signed || (Base is not null && Status != GuaranteeStatus.Withdrawn));
+
+    // Whoever is asked again gets a new paper.
+    private Money Most => Status != GuaranteeStatus.Asked && GivenFor is { } signed ? signed : Named.Amount;
 
     private Rational ExactlyOf(Money lent) => CoverOf(lent) * lent.Exact();
 

@@ -185,7 +185,11 @@ public static class GuaranteeEvents
 
     public sealed record GuaranteeSigned(
         EventMeta Meta, LoanKey LoanKey, int Number, string ContractHash, GuaranteedPlan Plan, bool IsByCard)
-        : IGuaranteeEvent;
+        : IGuaranteeEvent
+    {
+        /// <summary>What her paper says; null if that is her exact part of the plan's loan, rounded down.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? Amount { get; init; }
+    }
 
     public sealed record GuaranteeConfirmed(EventMeta Meta, LoanKey LoanKey, int Number) : IGuaranteeEvent;
 

@@ -130,10 +130,14 @@ public static class Guaranteeing
             return TooLate;
         if (guarantee.WaitsToReplace && Replacing.LoanFault(loan) is { } late)
             return late;
-        return plan == sign.Plan && Agreeing.IsHash(sign.ContractHash)
-            ? Accept<ILoanEvent>(
-                new GuaranteeSigned(meta, loan.Key, sign.Number, sign.ContractHash, plan, sign.IsByCard))
-            : NotCurrent;
+        if (plan != sign.Plan || !Agreeing.IsHash(sign.ContractHash))
+            return NotCurrent;
+        var amount = guarantee.AmountIn(loan);
+        var signed = new GuaranteeSigned(meta, loan.Key, sign.Number, sign.ContractHash, plan, sign.IsByCard)
+        {
+            Amount = amount == guarantee.ShrunkTo(plan.LoanAmount, RoundingMode.Down) ? null : amount,
+        };
+        return Accept<ILoanEvent>(signed);
     }
 
     private static Decision<ILoanEvent> Confirm(Loan loan, Guarantee guarantee, EventMeta meta) =>

@@ -145,6 +145,15 @@ internal sealed class GuaranteedLoan
         return this;
     }
 
+    /// <summary>Signs as release 1.5.0 did, whose papers rounded a shrunken amount down.</summary>
+    public GuaranteedLoan SignedEarlier(int number)
+    {
+        var meta = Loan.Guarantees[number - 1].Named.Meta;
+        Loan = Loan.Apply(new GuaranteeEvents.GuaranteeSigned(
+            meta, Loan.Key, number, Hash, this[number].ToSign!, IsByCard: false));
+        return this;
+    }
+
     public bool Try(ILoanCommand command)
     {
         var isGranted = Story.Decide(Loan, command, At) is Decision<ILoanEvent>.Accepted;

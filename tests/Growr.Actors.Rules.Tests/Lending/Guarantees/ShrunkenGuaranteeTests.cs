@@ -57,6 +57,43 @@ public sealed class ShrunkenGuaranteeTests
         Assert.Equal(Kesh("6666.67"), loan.Do(loan.Sign(Amina))[Amina].Figures.Amount);
     }
 
+    [Theory]
+    [InlineData(0, "6666.67 6666.67 6666.66")]
+    [InlineData(1, "6666.66 6666.67 6666.67")]
+    [InlineData(3, "6666.66 6666.66 6666.66")]
+    public void Nobody_gets_an_odd_cent_that_is_not_on_her_signed_paper(int earlierPapers, string amounts)
+    {
+        var loan = new GuaranteedLoan(security: new(3, RateE4.OneHundredPercent));
+        loan.Do(loan.Name("20000")).Do(loan.Name("20000")).Do(loan.Name("20000"));
+        loan.Do(loan.Approval with { Amount = Kesh("20000") });
+        foreach (var number in Enumerable.Range(1, 3))
+            _ = number <= earlierPapers ? loan.SignedEarlier(number) : loan.Do(loan.Sign(number));
+
+        var expected = amounts.Split(' ').Select(amount => Kesh(amount)).ToList();
+        Assert.Equal(expected, AmountsOf(loan));
+        Assert.Equal(expected, AmountsOf(loan.Agreed().PaidOut()));
+    }
+
+    [Fact]
+    public void A_withdrawn_guarantee_keeps_within_its_paper()
+    {
+        var loan = new GuaranteedLoan(security: new(3, RateE4.OneHundredPercent));
+        loan.Do(loan.Name("20000")).Do(loan.Approval with { Amount = Kesh("20000") }).SignedEarlier(Amina);
+        Assert.Equal(Kesh("6666.66"), loan.Do(loan.Withdraw(Amina))[Amina].Figures.Amount);
+    }
+
+    [Fact]
+    public void Signatures_under_a_new_plan_change_no_amount()
+    {
+        var loan = new GuaranteedLoan(security: new(3, RateE4.OneHundredPercent)).By("20000").By("20000").By("20000");
+        var amounts = AmountsOf(Lend(loan, Kesh("20000")));
+        loan.Agree(loan.Story.Plan(Declining, 24));
+
+        foreach (var number in Enumerable.Range(1, 3))
+            Assert.Equal(amounts, AmountsOf(loan.Do(loan.Sign(number))));
+        Assert.All(loan.Security.Guarantees, guarantee => Assert.Null(guarantee.GivenFor));
+    }
+
     private static GuaranteedLoan Lend(GuaranteedLoan loan, Money amount) =>
         loan.Do(loan.Approval with { Amount = amount, Tally = new(2, [Admin]) }).Agreed().PaidOut();
 
