@@ -61,6 +61,9 @@ internal sealed record GuaranteeShown(
     /// <summary>News that has not reached the guarantor; null if there is none.</summary>
     public UntoldNews? Untold { get; init; }
 
+    /// <summary>Earlier news that waits beside `untold`; one of the two is NEW_PLAN. Otherwise null.</summary>
+    public UntoldNews? AlsoUntold { get; init; }
+
     /// <summary>For admins and auditors, in `loanSecurity`: true if the borrower guarantees for this guarantor, too.
     /// </summary>
     public bool IsMutual { get; init; }
@@ -77,6 +80,9 @@ internal sealed record GuaranteeShown(
     public ImmutableArray<GuarantorPayment> Payments { get; init; } = [];
 
     internal ImmutableArray<GuaranteeTask> Tasks { get; init; } = [];
+
+    /// <summary>Oldest first.</summary>
+    internal ImmutableArray<GuarantorNews> News { get; init; } = [];
 
     public override string ToString() => $"guarantee {Number} of {LoanKey}";
 
@@ -103,9 +109,11 @@ internal sealed record GuaranteeShown(
             CanBeReplaced = guarantee.CanBeReplaced,
             IsGivingUp = guarantee.IsGivingUp,
             Untold = guarantee.Untold,
+            AlsoUntold = guarantee.AlsoUntold,
             GivenFor = guarantee.GivenFor,
             Payments = GuarantorPayment.AllOf(loan, guarantee.Number),
             Tasks = given.Tasks(),
+            News = [.. guarantee.AllUntold().Select(untold => untold.News)],
             OwnDaysPastDue = person is not null && loan.StartDate is null && SeesAll(call)
                 ? (await call.Get<LoanLookup>().LoansOfAsync(call.Tenant, person.Id)).Max(own => (int?)own.DaysPastDue)
                 : null,

@@ -26,8 +26,7 @@ internal sealed record ListGuaranteeTasks : Query<IReadOnlyList<GuaranteeShown>>
             var loan = await call.LoanAsync(key);
             foreach (var guarantee in (await guarantors.OfAsync(call.Tenant, loan.Key))!.Guarantees)
             {
-                var untold = await IsLeftToOfficeAsync(call, guarantee) ? guarantee.Untold : null;
-                var given = new GivenGuarantee(loan, guarantee with { Untold = untold });
+                var given = new GivenGuarantee(loan, guarantee.WithUntold(await LeftToOfficeAsync(call, guarantee)));
                 if (given.Tasks() is not [])
                     tasks.Add(await GuaranteeShown.OfAsync(call, given));
             }
@@ -35,11 +34,13 @@ internal sealed record ListGuaranteeTasks : Query<IReadOnlyList<GuaranteeShown>>
         return tasks;
     }
 
-    private static async Task<bool> IsLeftToOfficeAsync(Call call, GuaranteeView guarantee) =>
-        guarantee.Untold is { At: var since }
-        && (call.Now >= since + TextQueue.NewsFor
-            || await call.Get<Guarantors>().FindAsync(call.Tenant, guarantee) is not { } person
-            || !call.Get<TextQueue>().Reaches(person));
+    private static async Task<List<UntoldNews>> LeftToOfficeAsync(Call call, GuaranteeView guarantee)
+    {
+        var getsTexts = guarantee.Untold is not null
+            && await call.Get<Guarantors>().FindAsync(call.Tenant, guarantee) is { } person
+            && call.Get<TextQueue>().Reaches(person);
+        return guarantee.AllUntold().FindAll(untold => !getsTexts || call.Now >= untold.At + TextQueue.NewsFor);
+    }
 
     private const int LoansMax = 100;
 }

@@ -5,7 +5,7 @@ using Growr.Features.Loans;
 namespace Growr.Features.Guarantees;
 
 /// <summary>
-/// Notes that you have told a guarantor the news in `untold` today. CONFLICT if other news waits by now.
+/// Notes that you have told a guarantor the news in `untold` or `alsoUntold` today. CONFLICT if it no longer waits.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Number">Number of the guarantee.</param>
@@ -15,8 +15,8 @@ internal sealed record NoteGuarantorTold(LoanKey LoanKey, int Number, GuarantorN
 {
     protected override async Task<GuaranteeShown> RunAsync(Call call)
     {
-        var untold = (await call.GuaranteeAsync(LoanKey, Number)).Guarantee.Untold;
-        if (untold?.News != News && !await call.Node.Entities.HasDone(call.IdOf(LoanKey), call.Command))
+        var untold = (await call.GuaranteeAsync(LoanKey, Number)).Guarantee.AllUntold().Find(one => one.News == News);
+        if (untold is null && !await call.Node.Entities.HasDone(call.IdOf(LoanKey), call.Command))
             throw new RefusedError(Guaranteeing.NotCurrent);
         return await call.ChangeAsync(new GuaranteeCommands.NoteGuarantorTold(
             call.IdOf(LoanKey), call.Command, call.User, Number, untold, await call.TodayAsync()), Number);

@@ -48,7 +48,8 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
         foreach (var guarantee in (await guarantors.OnAsync(tenant, loan.Key, await TodayAsync(tenant)))!.Guarantees)
         {
             var untold = stored.Event is IGuaranteeEvent about && about.Number == guarantee.Number
-                && guarantee.Untold?.At == about.Meta.At ? guarantee.Untold : null;
+                ? guarantee.AllUntold().Find(news => IsFrom(about, news))
+                : null;
             if ((untold is null ? TextOf(stored.Event, loan, guarantee) : TextOf(untold.News, loan, guarantee))
                     is not var (id, amount, day)
                 || await guarantors.FindAsync(tenant, guarantee) is not { Phone: not null } to)
@@ -64,7 +65,7 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
                 guarantee.ToSign is not null && from.DialCode is not null ? "add.sign" : null);
             messages.Add((to, text, untold is null
                 ? $"{stored.Entity}:{stored.Seq}:{stored.Event.Meta.At.UtcTicks}"
-                : IdOf(loan, guarantee)));
+                : IdOf(loan, guarantee, untold)));
         }
         return messages;
     }
@@ -75,10 +76,10 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
     public async Task SentAsync(User to, Predicate<string> isThatMessage)
     {
         foreach (var (loan, guarantee) in await guarantors.GivenAsync(to.Tenant, to.Id))
-            if (guarantee.Untold is not null && isThatMessage(IdOf(loan, guarantee)))
+            if (guarantee.AllUntold().Find(news => isThatMessage(IdOf(loan, guarantee, news))) is { } told)
                 (await node.Lending.Send(new GuaranteeCommands.NoteGuarantorTold(
                     LendingGateway.IdOf(to.Tenant, loan.Key), new(Ids.NewRandom()), ActorId.System, guarantee.Number,
-                    guarantee.Untold, await node.TodayAsync(to.Tenant)))).OrThrow();
+                    told, await node.TodayAsync(to.Tenant)))).OrThrow();
     }
 
     // After downtime the missed days are closed one by one, so news arises while the business date is an old one.
@@ -91,8 +92,11 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
                 : businessDate;
     }
 
-    private static string IdOf(LoanView loan, GuaranteeView guarantee) =>
-        $"{loan.Key}:{guarantee.Number}:{guarantee.Untold!.News}:{guarantee.Untold.At.UtcTicks}";
+    private static bool IsFrom(IGuaranteeEvent cause, UntoldNews untold) => untold.At == cause.Meta.At
+        && (untold.News == GuarantorNews.NewPlan) == (cause is GuarantorAskedAgain { Proposal: not null });
+
+    private static string IdOf(LoanView loan, GuaranteeView guarantee, UntoldNews untold) =>
+        $"{loan.Key}:{guarantee.Number}:{untold.News}:{untold.At.UtcTicks}";
 
     private static (string, Money?, DateOnly?)? TextOf(GuarantorNews news, LoanView loan, GuaranteeView guarantee) =>
         (news, guarantee.Figures) switch

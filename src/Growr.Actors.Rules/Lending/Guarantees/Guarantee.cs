@@ -42,8 +42,14 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     public bool IsLate { get; private init; }
     public long ForgivenMinorUnits { get; private init; }
 
-    /// <summary>It may be outdated, so ask <see cref="GuaranteeViews.NewsOf"/>.</summary>
-    public UntoldNews? Untold { get; init; }
+    /// <summary>
+    /// What she has not been told, oldest first: <see cref="Untold"/>, and a request to sign a new plan. They may be
+    /// outdated, so ask <see cref="GuaranteeViews.NoticesOf"/>.
+    /// </summary>
+    public ImmutableList<UntoldNews> Notices { get; init; } = [];
+
+    /// <summary>The latest news of the loan and the guarantee.</summary>
+    public UntoldNews? Untold => Notices.Find(untold => !IsOfPlan(untold.News));
 
     /// <summary>The claim that her card has given up, until an admin confirms it.</summary>
     public Money? GivenUp { get; private init; }
@@ -109,7 +115,7 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             ? loan.Guarantees.RemoveAll(known => known.Number == named.Number)
                 .Insert(named.Number - 1, new(named, loan.Contract!.Amount)
                 {
-                    Untold = named.IsPledged ? new(GuarantorNews.Pledged, named.Meta.At) : null,
+                    Notices = named.IsPledged ? [new(GuarantorNews.Pledged, named.Meta.At)] : [],
                 })
             : loan.Guarantees.SetItem(@event.Number - 1, loan.Guarantees[@event.Number - 1].After(@event, loan)),
         Proposal = @event is GuaranteeDemanded
@@ -124,7 +130,7 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             ? guarantee with
             {
                 Status = GuaranteeStatus.Signed,
-                Untold = null,
+                Notices = [],
                 SuspendedNews = guarantee.Untold?.News,
                 AwaitsConfirmation = false,
             }
@@ -155,7 +161,7 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             Signature = e,
             AwaitsConfirmation = e.IsByCard,
             IsOnPaper = IsOnPaper && e.IsByCard,
-            Untold = Untold?.News is GuarantorNews.NewPlan or GuarantorNews.Imported ? null : Untold,
+            Notices = Notices.RemoveAll(untold => untold.News is GuarantorNews.NewPlan or GuarantorNews.Imported),
         },
         GuaranteeConfirmed => this with
         {
@@ -173,11 +179,7 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             Demands = [],
         },
         GuarantorWarned e => Telling(GuarantorNews.Late, e) with { WarnedOn = e.On },
-        GuarantorTold e => this with
-        {
-            Untold = null,
-            ToldOn = Untold!.News is GuarantorNews.Late or GuarantorNews.Demanded ? ToldOn.Add(e.On) : ToldOn,
-        },
+        GuarantorTold e => Told(e.IsEarlier ? Notices[0] : Notices[^1], e.On),
         GuaranteeDemanded e => Telling(GuarantorNews.Demanded, e) with
         {
             Demands = Demands.Add(new(e.On, StakeIn(loan) + e.Amount, loan.Account!.WriteOff?.On)),
@@ -192,10 +194,10 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             RevivesUntil = e.Status == GuaranteeStatus.Ended ? e.Meta.At + RevivesWithin
                 : ReleasingPlanOf(e, loan) is not null ? e.Meta.At.AddDays(Undoing.PlanDaysMax + 1)
                 : null,
-            Untold = e.Status == GuaranteeStatus.Released || (Signature is null && Base is null)
+            Notices = e.Status == GuaranteeStatus.Released || (Signature is null && Base is null)
                 || e.Meta.By == Guaranteeing.Guarantor
-                ? null
-                : new(GuarantorNews.Ended, e.Meta.At),
+                ? []
+                : [new(GuarantorNews.Ended, e.Meta.At)],
         },
         GuarantorListed => this with { Status = GuaranteeStatus.Listed, IsOnPaper = true },
         GuarantorLateNoted e => this with { IsLate = e.IsLate },
@@ -229,8 +231,18 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             ? loan.Account?.Facts.LastOrDefault() as AccountFact.Rescheduled
             : null;
 
-    private Guarantee Telling(GuarantorNews news, IGuaranteeEvent cause) =>
-        this with { Untold = new(news, cause.Meta.At) };
+    private Guarantee Telling(GuarantorNews news, IGuaranteeEvent cause) => this with
+    {
+        Notices = Notices.RemoveAll(untold => IsOfPlan(untold.News) == IsOfPlan(news)).Add(new(news, cause.Meta.At)),
+    };
+
+    private Guarantee Told(UntoldNews told, DateOnly on) => this with
+    {
+        Notices = Notices.Remove(told),
+        ToldOn = told.News is GuarantorNews.Late or GuarantorNews.Demanded ? ToldOn.Add(on) : ToldOn,
+    };
+
+    private static bool IsOfPlan(GuarantorNews news) => news == GuarantorNews.NewPlan;
 
     private static readonly TimeSpan RevivesWithin = TimeSpan.FromDays(30);
 }

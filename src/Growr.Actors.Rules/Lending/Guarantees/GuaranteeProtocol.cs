@@ -132,7 +132,7 @@ public static class GuaranteeCommands
     public sealed record WithdrawGuarantee(EntityId EntityId, CommandId CommandId, ActorId By, int Number)
         : IGuaranteeCommand;
 
-    /// <summary>Changes nothing if other news waits by now.</summary>
+    /// <summary>Changes nothing if this news no longer waits.</summary>
     public sealed record NoteGuarantorTold(
         EntityId EntityId, CommandId CommandId, ActorId By, int Number, UntoldNews? News, DateOnly On)
         : IGuaranteeCommand
@@ -202,7 +202,11 @@ public static class GuaranteeEvents
 
     public sealed record GuarantorWarned(EventMeta Meta, LoanKey LoanKey, int Number, DateOnly On) : IGuaranteeEvent;
 
-    public sealed record GuarantorTold(EventMeta Meta, LoanKey LoanKey, int Number, DateOnly On) : IGuaranteeEvent;
+    public sealed record GuarantorTold(EventMeta Meta, LoanKey LoanKey, int Number, DateOnly On) : IGuaranteeEvent
+    {
+        /// <summary>Two notices waited, and she was told the earlier one.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsEarlier { get; init; }
+    }
 
     public sealed record GuaranteeDemanded(
         EventMeta Meta, LoanKey LoanKey, int Number, ActorId ProposedBy, DateOnly On, Money Amount, string Reason)
@@ -259,6 +263,10 @@ public sealed record GuaranteeView(
     public string? ContractHash { get; init; }
 
     public UntoldNews? Untold { get; init; }
+
+    /// <summary>Earlier news that waits too. A request to sign a new plan and other news do not replace each other.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public UntoldNews? AlsoUntold { get; init; }
 
     /// <summary>Its amount when she signed, if a lower offer has made it smaller since.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? GivenFor { get; init; }

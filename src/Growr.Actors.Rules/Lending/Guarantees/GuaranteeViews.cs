@@ -16,7 +16,6 @@ public static class GuaranteeViews
             ToSign = Guaranteeing.ToSign(loan, guarantee),
             AwaitsConfirmation = Guaranteeing.AwaitsConfirmation(loan, guarantee),
             ContractHash = guarantee.Signature?.ContractHash,
-            Untold = NewsOf(loan, guarantee, figures),
             GivenFor = guarantee.GivenFor > figures.Amount ? guarantee.GivenFor : null,
             RevivesUntil = guarantee.RevivesUntil,
             IsOnPaper = guarantee.IsOnPaper,
@@ -30,12 +29,20 @@ public static class GuaranteeViews
             CanBeWithdrawn = Guaranteeing.CanBeWithdrawn(loan, guarantee),
             CanBeReplaced = Replacing.Fault(loan, guarantee) is null,
             IsGivingUp = guarantee.GivenUp == figures.Claim && figures.Refund.IsZero,
-        });
+        }.WithUntold(NoticesOf(loan, guarantee, figures)));
         return new([.. guarantees], Guaranteeing.Shortfall(loan), Demanding.Fault(loan, on))
         {
             Identifiers = [.. loan.Collateral.Select(item => item.Added.Identifier)],
         };
     }
+
+    /// <summary>Oldest first.</summary>
+    public static List<UntoldNews> AllUntold(this GuaranteeView guarantee) =>
+        [.. new[] { guarantee.AlsoUntold, guarantee.Untold }.OfType<UntoldNews>()];
+
+    /// <summary>The opposite of <see cref="AllUntold"/>.</summary>
+    public static GuaranteeView WithUntold(this GuaranteeView guarantee, IReadOnlyList<UntoldNews> all) =>
+        guarantee with { Untold = all is [.., var last] ? last : null, AlsoUntold = all.Count > 1 ? all[0] : null };
 
     /// <summary>Whether a day can change that a guarantor is late, although none of her own loans is.</summary>
     public static bool HasDoubtfulGuarantor(Loan loan) => loan.Guarantees.Exists(guarantee =>
@@ -43,7 +50,7 @@ public static class GuaranteeViews
 
     /// <summary>Whether a guarantor may wait for news, for a confirmation or for money.</summary>
     public static bool NeedsOffice(Loan loan) =>
-        NeedsMoreThanNews(loan) || loan.Guarantees.Exists(guarantee => NewsOf(loan, guarantee) is not null);
+        NeedsMoreThanNews(loan) || loan.Guarantees.Exists(guarantee => !NoticesOf(loan, guarantee).IsEmpty);
 
     /// <summary>The same without news, which can wait in hundreds of loans where no text messages are sent.</summary>
     public static bool NeedsMoreThanNews(Loan loan) =>
@@ -52,17 +59,21 @@ public static class GuaranteeViews
         || loan.Account?.Guarantors.Values.Any(refunds => refunds.Asked.IsPositive) == true
         || (ClaimsOf(loan) is not null && loan.Account!.CreditBalance.IsPositive);
 
+    /// <summary><see cref="Guarantee.Untold"/>, as long as it is true.</summary>
+    internal static UntoldNews? NewsOf(Loan loan, Guarantee guarantee, GuaranteeFigures? figures = null) =>
+        NoticesOf(loan, guarantee, figures).Find(notice => notice == guarantee.Untold);
+
     /// <summary>What a guarantor has not been told, as long as it is true.</summary>
-    internal static UntoldNews? NewsOf(Loan loan, Guarantee guarantee, GuaranteeFigures? figures = null)
+    internal static ImmutableList<UntoldNews> NoticesOf(
+        Loan loan, Guarantee guarantee, GuaranteeFigures? figures = null)
     {
-        var isTrue = guarantee.Untold?.News switch
+        return guarantee.Notices.FindAll(untold => untold.News switch
         {
             GuarantorNews.NewPlan => loan.Offer?.Plan is { } plan && Guaranteeing.IsBound(guarantee, plan),
             GuarantorNews.Demanded => IsAskedToPay(),
             GuarantorNews.Late => guarantee.WarnedOn >= GuaranteedDebt.Of(loan.Account!).LateSince || IsAskedToPay(),
             _ => true,
-        };
-        return isTrue ? guarantee.Untold : null;
+        });
 
         bool IsAskedToPay() => (figures ?? FiguresOf(loan, guarantee.Number)).Due.IsPositive;
     }

@@ -34,9 +34,7 @@ public static class Guaranteeing
                 guarantee.GivenUp == claim ? Forgive(loan, guarantee, claim, isByCard: false, meta) : NotCurrent),
             ConfirmGuarantee confirm => With(confirm.Number, guarantee => Confirm(loan, guarantee, meta)),
             WithdrawGuarantee withdraw => With(withdraw.Number, guarantee => Withdraw(loan, guarantee, meta)),
-            NoteGuarantorTold told => With(told.Number, guarantee => told.News is { } news && news == guarantee.Untold
-                ? Accept<ILoanEvent>(new GuarantorTold(meta, loan.Key, told.Number, told.On))
-                : AlreadyDone<ILoanEvent>()),
+            NoteGuarantorTold told => With(told.Number, guarantee => NoteTold(loan, guarantee, told, meta)),
             ListPaperGuarantors list => PaperGuarantors.List(loan, list, meta),
             NoteGuarantorLate note => With(note.Number, guarantee => guarantee.IsLate != note.IsLate
                 ? Accept<ILoanEvent>(new GuarantorLateNoted(meta, loan.Key, note.Number, note.IsLate))
@@ -151,6 +149,14 @@ public static class Guaranteeing
         : guarantee.GivenUp is not null ? Accept<ILoanEvent>(new ClaimEndSigned(meta, loan.Key, guarantee.Number, null))
         : !CanBeWithdrawn(loan, guarantee) ? TooLate
         : Accept<ILoanEvent>(new GuaranteeEnded(meta, loan.Key, guarantee.Number, GuaranteeStatus.Withdrawn));
+
+    private static Decision<ILoanEvent> NoteTold(Loan loan, Guarantee guarantee, NoteGuarantorTold note, EventMeta meta)
+    {
+        if (note.News is not { } news || !guarantee.Notices.Contains(news))
+            return AlreadyDone<ILoanEvent>();
+        var isEarlier = news != guarantee.Notices[^1];
+        return Accept<ILoanEvent>(new GuarantorTold(meta, loan.Key, note.Number, note.On) { IsEarlier = isEarlier });
+    }
 
     // A guarantee that has revived meanwhile stays, and stops the other loan's payout instead.
     private static Decision<ILoanEvent> Release(Loan loan, Guarantee guarantee, EventMeta meta) =>

@@ -49,7 +49,7 @@ public sealed class GuaranteeSignatureTests
     public void Her_confirmed_signature_under_a_new_plan_keeps_her_demand_and_leaves_nothing_to_tell()
     {
         var loan = Running().Until(new(2026, 3, 17));
-        loan.Agree(loan.Demand).Agree(loan.Story.Plan(Declining, 24));
+        loan.Agree(loan.Demand).Tell().Agree(loan.Story.Plan(Declining, 24));
         loan.Do(loan.Sign(Amina, isByCard: true)).Do(Confirm(loan, Amina));
         Assert.Equal((Kesh("5501"), null), (loan[Amina].Figures.Due, loan[Amina].Untold));
     }

@@ -98,8 +98,9 @@ internal sealed class GuaranteedLoan
 
     public GuaranteedLoan Tell()
     {
-        foreach (var guarantee in Loan.Guarantees.Where(guarantee => guarantee.Untold is not null))
-            Do(new NoteGuarantorTold(Id, NextId, Admin, guarantee.Number, guarantee.Untold, Today));
+        foreach (var guarantee in Loan.Guarantees)
+            foreach (var untold in guarantee.Notices)
+                Do(new NoteGuarantorTold(Id, NextId, Admin, guarantee.Number, untold, Today));
         return this;
     }
 

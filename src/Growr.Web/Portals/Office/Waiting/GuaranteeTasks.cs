@@ -54,7 +54,8 @@ internal sealed class GuaranteeTasks : IFeature
             GuaranteeTask.ConfirmGivingUp => T["Ask {0} whether they give up {1}", name, given.Figures.Claim],
             GuaranteeTask.PayBack => T["Pay {1} back to the guarantor {0}", name, given.Figures.Refund],
             GuaranteeTask.Collect => T["Collect {1} from the guarantor {0}", name, given.Figures.Due],
-            GuaranteeTask.Tell => $"{T["Tell the guarantor {0}:", name]} {GuaranteeWords.Of(T, given.Untold!.News)}",
+            GuaranteeTask.Tell => $"{T["Tell the guarantor {0}:", name]} "
+                + string.Join(' ', given.News.Select(news => GuaranteeWords.Of(T, news))),
             _ => throw new UnreachableException($"{task}"),
         };
     }
