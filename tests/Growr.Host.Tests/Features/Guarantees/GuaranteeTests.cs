@@ -105,6 +105,22 @@ public sealed class GuaranteeTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_guarantor_who_is_named_under_two_accounts_signs_only_once()
+    {
+        var loan = await _lender.DraftAsync(_halima);
+        var second = await _lender.BorrowerAsync("A. Yusuf");
+        foreach (var account in (Member[])[_amina, second])
+            await _lender.Gate.Get<Identities>().NoteAsync(account.Id, ["fedcba9876543210"]);
+        await _lender.GuaranteeAsync(loan, _amina);
+        var sign = await _lender.SignatureAsync(loan, await _lender.NameAsync(loan, second), second);
+
+        var refusal = await _lender.RefusalAsync(sign, second.Caller);
+
+        Assert.Equal(Codes.Duplicate, refusal.Code);
+        Assert.Contains("already signed a guarantee for this loan", refusal.Message);
+    }
+
+    [Fact]
     public async Task A_limit_counts_all_her_guarantees_and_only_two_admins_raise_the_default()
     {
         await _lender.ChooseAsync(ApprovalPolicy.Strict);

@@ -13,6 +13,7 @@ using Growr.Features.Network.Remote;
 using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Lending;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;
 
@@ -69,6 +70,29 @@ public sealed class RemoteLedgerTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         Assert.Equal(["NOT_BOOKED"], _deal.Warnings);
         (await PageAsync()).Says("Contract (PDF)");
         (await PageAsync("invest/portfolio")).Says("On its way");
+    }
+
+    [Fact]
+    public async Task The_pages_ask_for_the_rest_of_a_part_payment_and_for_nothing_once_all_is_settled()
+    {
+        _deal = await _nodes.UpToAsync(Move.Countersign);
+        await _deal.PayAsync("fund", 3000);
+        await _deal.ArrivesAsync(Move.Fund);
+        var partly = await PageAsync();
+        partly.Reads("Partly funded", "Send the money KES 2,000.00", Office.BankAccount, "I have sent money");
+        partly.Omits("Ask for an invitation");
+        (await PageAsync("invest/remote")).Reads("Partly funded");
+
+        await _deal.PayAsync("fund", 2000);
+        await _deal.UntilAsync(async () => (await ViewAsync()).Funded == Kes("5000"));
+        var funded = await PageAsync();
+        funded.Omits("Partly funded");
+        funded.Omits("Send the money");
+
+        await _deal.GoAsync(Move.RepayPart, Move.RepayRest);
+        var settled = await PageAsync();
+        settled.Reads("Settled");
+        settled.Omits("I have sent money");
     }
 
     [Fact]
