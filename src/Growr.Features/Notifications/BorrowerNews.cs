@@ -38,7 +38,7 @@ internal sealed class BorrowerNews(
         var person = stored.Event is ExpectedEvents.Announced { Facts.Guarantee: { } payer }
             ? await guarantors.PersonAsync(loan!, payer)
             : subject is null ? null : await lookup.BorrowerOfAsync(tenant, subject);
-        if (person is not { Phone: not null } to)
+        if (person is not { Phone: not null } to || stored.IsOutdated(node))
             return null;
         var (texts, from) = (PhoneTexts.Of(to.Locale), outbox.NameOf(tenant));
         var topUp = stored.Event is LoanApproved or LoanDisbursed ? await topUps.OfAsync(loan!) : null;

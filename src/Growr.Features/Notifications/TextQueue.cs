@@ -41,14 +41,16 @@ internal sealed class TextQueue(
 
     public bool Reaches(User person) => AreSent && person.Phone is not null;
 
-    /// <summary>Answers what somebody has just done, also at night. A message with the same ID is sent once.
+    /// <summary>
+    /// Answers what somebody has just done, also at night, in words that stay true however long they wait. A message
+    /// with the same ID is sent once.
     /// </summary>
     public Task AddAsync(User to, string id, MessageKind kind, string text) =>
         Reaches(to) ? AddAsync(to, RowOf(to, id, kind, text)) : Task.CompletedTask;
 
-    /// <summary>The same for a message that nobody awaits. It does not go out at night.</summary>
-    public Task AddAsync(User to, string id, MessageKind kind, TextCause cause) =>
-        Reaches(to) ? AddAsync(to, RowOf(to, id, kind, cause, isAwaited: false)) : Task.CompletedTask;
+    /// <summary>The same for a message that can become untrue. It goes out at night only if it is awaited.</summary>
+    public Task AddAsync(User to, string id, MessageKind kind, TextCause cause, bool isAwaited = false) =>
+        Reaches(to) ? AddAsync(to, RowOf(to, id, kind, cause, isAwaited)) : Task.CompletedTask;
 
     protected override IEnumerable<TenantId> WokenBy(TenantId tenant, IEnumerable<TenantId> waiting) => [tenant];
 

@@ -1,14 +1,16 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Rails;
 using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
 using Growr.Features.Loans;
+using Growr.Features.Notifications;
 using Growr.Features.Rails.Providers;
 
 namespace Growr.Features.Rails;
 
 /// <summary>Sends a prompt to a borrower's phone, once, and asks what became of it.</summary>
 internal sealed class PromptProcessor(
-    GrowrNode node, Guarantors guarantors, RailReports reports, RefusedPrompts refused)
+    GrowrNode node, Guarantors guarantors, RailReports reports, TextQueue texts)
 {
     /// <summary>A phone shows no prompt while its USSD dialogue is still open.</summary>
     private static readonly TimeSpan SentAfter = TimeSpan.FromSeconds(4);
@@ -57,7 +59,8 @@ internal sealed class PromptProcessor(
                 }
                 await reports.HearAsync(rail, id, OrderKind.Prompt, news);
                 if (news.Outcome is RailOutcome.NotSent or RailOutcome.Refused)
-                    await refused.TellAsync(borrower, expected, rail.Provider.Paybill);
+                    await texts.AddAsync(borrower, $"refused:{expected.Code}", MessageKind.News,
+                        new RefusedPromptText(expected.Code, rail.Provider.Paybill), isAwaited: true);
             }
         }
     }

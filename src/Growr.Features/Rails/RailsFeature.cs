@@ -24,7 +24,7 @@ internal sealed class RailsFeature : IFeature
         .Service<LoanFinder>()
         .Service<AlikeRepayments>().Service<DividedArrivals>().Service<IProviderChecks, CheckedArrivals>()
         .Service<IBorrowerData, ErasedPayers>().Service<ILedgerSource, UnmatchedPostings>()
-        .Service<RailRefusals>().Service<RefusedPrompts>().Service<ProviderConnections>()
+        .Service<RailRefusals>().Service<ProviderConnections>()
         .Job<MobileMoney>().Cursor(MobileMoney.Cursor).Job<RailMetrics>()
         .Service<IEntryGuard, MobileMoneyGuard>().Service<IPayoutMethod, MobilePayoutMethod>()
         .OnLeaving(RailAccounts.BlankSecrets)

@@ -5,7 +5,6 @@ using Growr.Features.Accounts.Delivery;
 using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 using Growr.Features.Notifications;
-using Growr.Features.Texts;
 using Growr.Node.Documents;
 
 namespace Growr.Features.Sheets;
@@ -42,9 +41,8 @@ internal sealed record SignPledge(string ContractHash, string Pin) : Command<Ple
         GuaranteePaper.Keep(call, paper, signer);
         var signed = new SignedPledge(total, today, paper.Hash, AwaitsConfirmation: person.CardNumber is not null);
         // Whoever has taken her PIN cannot pledge unnoticed.
-        var text = PhoneTexts.Of(person.Locale)
-            .Message("sms.pledge", call.Get<Outbox>().NameOf(call.Tenant), [("max", total), ("due", signed.Until())]);
-        await call.Get<TextQueue>().AddAsync(person, $"pledge:{call.Command}", MessageKind.News, text);
+        await call.Get<TextQueue>().AddAsync(
+            person, $"pledge:{call.Command}", MessageKind.News, new PledgeText(paper.Hash), isAwaited: true);
         return signed;
     }
 }

@@ -70,14 +70,19 @@ internal sealed class ReplyEndpoint(
 
     private async Task AnswerAsync(User user, string word)
     {
-        var texts = PhoneTexts.Of(user.Locale);
-        var id = word == "INFO" ? "sms.info" : Starts.Contains(word) ? "sms.started" : "sms.stopped";
-        if (word != "INFO")
-            await SetRemindersAsync(user, Starts.Contains(word));
-        var help = word == "INFO" ? gate.Node.FindOrganization(user.Tenant)?.HelpContact : null;
+        var kind = word == "INFO" ? "sms.info" : Starts.Contains(word) ? "sms.started" : "sms.stopped";
         // Once a day: each answer is paid for, and a machine may answer it again.
-        await messages.AddAsync(user, $"{id}:{gate.Node.Now:yyyyMMdd}", MessageKind.News,
-            $"{texts.Message(id, outbox.NameOf(user.Tenant), delivery.Sms!.ReplyWords)} {help}".TrimEnd());
+        var id = $"{kind}:{gate.Node.Now:yyyyMMdd}";
+        if (word == "INFO")
+        {
+            var info = PhoneTexts.Of(user.Locale).Message(kind, outbox.NameOf(user.Tenant), delivery.Sms!.ReplyWords);
+            var help = gate.Node.FindOrganization(user.Tenant)?.HelpContact;
+            await messages.AddAsync(user, id, MessageKind.News, $"{info} {help}".TrimEnd());
+            return;
+        }
+        var choice = new ReminderChoiceText(Starts.Contains(word));
+        await SetRemindersAsync(user, choice.AreWanted);
+        await messages.AddAsync(user, id, MessageKind.News, choice, isAwaited: true);
     }
 
     // All organizations send from one number, so a reply is meant for each of them.

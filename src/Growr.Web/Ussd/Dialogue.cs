@@ -209,7 +209,7 @@ internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial f
         {
             if (_mayHaveChanged && await gate.Get<UserAccounts>().FindAsync(_user) is { } user)
                 await gate.Get<TextQueue>().AddAsync(user, $"{_id}:late", MessageKind.News,
-                    $"{NameOf(_tenant)}: {text}");
+                    new PassingText($"{NameOf(_tenant)}: {text}", Now + LateAnswerFor), isAwaited: true);
         }
         catch (StorageException)
         {
@@ -218,4 +218,6 @@ internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial f
     }
 
     private const int WrongMax = 3;
+
+    private static readonly TimeSpan LateAnswerFor = TimeSpan.FromHours(1);
 }

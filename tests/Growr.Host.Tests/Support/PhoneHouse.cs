@@ -168,6 +168,19 @@ public class PhoneHouse : IAsyncLifetime
         await IdleAsync();
     }
 
+    /// <summary>The gateway refuses the texts of two steps, and takes what still waits ten minutes later.</summary>
+    internal async Task OutageAsync(Func<Task> first, Func<Task> second)
+    {
+        await IdleAsync();
+        Inbox.IsAway = true;
+        await first();
+        await IdleAsync();
+        await second();
+        await IdleAsync();
+        Inbox.IsAway = false;
+        await PassAsync(TimeSpan.FromMinutes(10));
+    }
+
     /// <summary>The next text message to somebody that has these words; earlier ones are passed over.</summary>
     internal async Task<string> TextAsync(Member member, string words)
     {

@@ -32,7 +32,9 @@ internal sealed class Disclosures(GrowrNode node, RecordNotes notes, UserAccount
                 throw new RefusedError(Codes.LimitExceeded, "You have asked about this borrower too often in 30 days.");
             await notes.PutAsync(record, Answered, [.. recent, now], name);
             var day = node.Dates.DayAt(node.FindOrganization(record.Tenant)!);
-            await TellAsync(record, $"{asker.Did}:{day:O}", "sms.asked", asker);
+            if (await users.FindAsync(new ActorId(record.Key)) is { } borrower)
+                await queue.AddAsync(borrower, $"{asker.Did}:{day:O}", MessageKind.News,
+                    TextOf(borrower, "sms.asked", asker));
             return true;
         });
 
@@ -41,14 +43,10 @@ internal sealed class Disclosures(GrowrNode node, RecordNotes notes, UserAccount
         (await node.Wallets.Send(new CreditRecordCommands.NoteUse(
             record, new(Ids.NewRandom()), ActorId.System, asker.Did, purpose, [], ConsentId: null))).OrThrow();
 
-    /// <summary>Sends the borrower a text message about a partner, once for each ID.</summary>
-    public async Task TellAsync(EntityId record, string id, string text, PartnerRow partner, string? code = null)
-    {
-        if (await users.FindAsync(new ActorId(record.Key)) is { } borrower)
-            await queue.AddAsync(borrower, id, MessageKind.News, PhoneTexts.Of(borrower.Locale).Message(
-                text, outbox.NameOf(record.Tenant),
-                [("partner", Gsm.Plain(partner.Name, PhoneTexts.ProjectMax)), ("otp", code)]));
-    }
+    /// <summary>A text message about a partner.</summary>
+    public string TextOf(User borrower, string id, PartnerRow partner, string? code = null) =>
+        PhoneTexts.Of(borrower.Locale).Message(id, outbox.NameOf(borrower.Tenant),
+            [("partner", Gsm.Plain(partner.Name, PhoneTexts.ProjectMax)), ("otp", code)]);
 
     public static string NameOf(string partner, string method, string holder) => $"{partner} {method} {holder}";
 

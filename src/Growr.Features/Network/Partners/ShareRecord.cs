@@ -3,7 +3,9 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
 using Growr.Features.Credentials;
+using Growr.Features.Notifications;
 
 namespace Growr.Features.Network.Partners;
 
@@ -41,9 +43,10 @@ internal sealed record ShareRecord(string OrganizationDid, ImmutableArray<string
         var consent = given.Find(one => one.Id == consentId) ?? throw RefusedError.CommandReused;
         foreach (var earlier in given.TakeWhile(one => one != consent))
             await shared.EndAsync(id, earlier, call.User);
-        var code = shared.CodeOf(id, consent);
-        await call.Get<Disclosures>().TellAsync(id, consentId, "sms.shared", partner, code);
-        return new(code, consentId, consent.Until);
+        if (await call.Get<UserAccounts>().FindAsync(call.User) is { } borrower)
+            await call.Get<TextQueue>().AddAsync(
+                borrower, consentId, MessageKind.News, new SharingCodeText(partner.Did, consentId), isAwaited: true);
+        return new(shared.CodeOf(id, consent), consentId, consent.Until);
     }
 
     private async Task<CreditRecordView> GrantAsync(Call call, string consentId)

@@ -1,7 +1,6 @@
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Loans;
 using Growr.Features.Notifications;
-using Growr.Features.Texts;
 
 namespace Growr.Features.Rails.Paying;
 
@@ -24,8 +23,7 @@ internal sealed record CreatePayLink(LoanKey LoanKey, Money Amount, bool Send = 
         if (!Send || url is null || !texts.AreSent
             || await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is not { Phone: not null } to)
             return new(code, url, IsSent: false);
-        await texts.AddAsync(to, $"link:{code}", MessageKind.News, PhoneTexts.Of(to.Locale)
-            .Message("sms.link", Sender.Of(call.Organization), [("inst", Amount), ("link", url)]));
+        await texts.AddAsync(to, $"link:{code}", MessageKind.News, new PayLinkText(code), isAwaited: true);
         return new(code, url, IsSent: true);
     }
 }

@@ -233,6 +233,29 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
         await _house.TextAsync(member, text);
     }
 
+    [Theory]
+    [InlineData(true, "60", false)]
+    [InlineData(false, "60", false)]
+    [InlineData(true, "59", true)]
+    public async Task After_an_outage_nobody_is_asked_to_pay_what_has_been_paid(bool prompt, string paid, bool isAsked)
+    {
+        var member = await Lender.BorrowerAsync();
+        var loan = await Lender.LendAsync(member);
+        await Lender.DoAsync(new AddRepayment(loan, Kes("70"), PaymentRail.Bank, "BEFORE1"));
+        await Sim.ModeAsync(new { refuse = new { processrequest = "passkey" } });
+
+        await _house.OutageAsync(AnnounceAsync,
+            () => Lender.DoAsync(new AddRepayment(loan, Kes(paid), PaymentRail.Bank, "AFTER1")));
+
+        Assert.Equal(isAsked, _house.Inbox.Unread(member.Phone).Exists(text => text.Contains("to paybill")));
+
+        async Task AnnounceAsync()
+        {
+            await Lender.DoAsync(new AnnouncePayment(loan, Kes("60"), prompt));
+            await _house.PassAsync(TimeSpan.FromSeconds(10));
+        }
+    }
+
     [Fact]
     public async Task A_masked_number_suggests_a_loan_and_books_only_with_a_code()
     {

@@ -1,12 +1,16 @@
+using System.Net.Http.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
+using Growr.Actors.Lending;
 using Growr.Features.Credentials;
 using Growr.Features.Guarantees;
 using Growr.Features.Loans;
+using Growr.Features.Network.Partners;
 using Growr.Features.Payments;
 using Growr.Features.Registers;
 using Growr.Features.Sheets;
 using Growr.Host.Tests.Features.Guarantees;
+using Growr.Host.Tests.Features.Network.Partners;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Growr.Web.Portals;
@@ -53,6 +57,23 @@ public sealed class WaitingTextTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_guarantor_gets_both_the_news_of_the_payout_and_the_request_to_sign_a_plan()
+    {
+        await Lender.WithGuaranteesAsync();
+        var amina = await Lender.BorrowerAsync("Amina Yusuf");
+        var loan = await Lender.DraftAsync(_halima);
+        await Lender.GuaranteeAsync(loan, amina);
+        await NightfallAsync(amina);
+        await Lender.PayOutAsync(loan, _halima);
+        await Lender.AgreeAsync(new RescheduleLoan(loan, (await Lender.LoanAsync(loan)).Terms, 6, "Drought"));
+
+        Assert.Collection(await MorningAsync(amina),
+            text => Assert.Contains("is paid out", text),
+            text => Assert.Contains("new plan", text));
+        Assert.Null(Assert.Single((await Lender.AskAsync(new GetLoanSecurity(loan)))!.Guarantees).Untold);
+    }
+
+    [Fact]
     public async Task The_news_of_a_reversal_has_the_balance_of_the_morning()
     {
         var loan = await Lender.LendAsync(_halima);
@@ -67,6 +88,68 @@ public sealed class WaitingTextTests : IAsyncLifetime
         var text = Assert.Single(await MorningAsync(_halima));
         var owed = (await Lender.LoanAsync(loan)).OutstandingAmount;
         Assert.Contains($"was taken back. To pay KES {owed.ToDecimalString()}", text.Replace(",", ""));
+    }
+
+    [Fact]
+    public async Task A_waiver_or_plan_that_is_undone_overnight_is_not_announced()
+    {
+        var loan = await Lender.LendAsync(_halima);
+        var free = (await Lender.LoanAsync(loan)).Terms with { InterestRate = default, Penalty = new() };
+        await NightfallAsync(_halima);
+        await Lender.AgreeAsync(new WaiveCharges(loan, WaivedCharge.Principal, Kes("100"), "Illness"));
+        await Lender.AgreeAsync(new WaiveCharges(loan, WaivedCharge.Principal, Kes("200"), "Fire"));
+        await _house.IdleAsync();
+        await Lender.AgreeAsync(new UndoWaiver(loan, 1, "Wrong loan"));
+        await Lender.AgreeAsync(new RescheduleLoan(loan, free, 6, "Drought"));
+        await _house.IdleAsync();
+        await Lender.AgreeAsync(new UndoPlan(loan, "Mistyped"));
+
+        Assert.Collection(await MorningAsync(_halima),
+            text => Assert.Contains("lowered by KES 200.00", text),
+            text => Assert.Contains("a waiver of KES 100.00 was taken back", text),
+            text => Assert.Contains("your earlier plan applies again", text));
+    }
+
+    [Fact]
+    public async Task After_an_outage_only_a_pledge_that_still_stands_is_confirmed()
+    {
+        var amina = await Lender.BorrowerAsync("Amina Yusuf");
+        await Lender.GroupAsync("6000", _halima, amina);
+        await _house.OutageAsync(() => Lender.PledgeAsync(_halima, amina),
+            () => Lender.DoAsync(new EndPledge(), amina.Caller));
+
+        Assert.Contains("you have pledged", string.Concat(_house.Inbox.Unread(_halima.Phone)));
+        Assert.DoesNotContain("you have pledged", string.Concat(_house.Inbox.Unread(amina.Phone)));
+    }
+
+    [Fact]
+    public async Task After_an_outage_only_the_code_for_a_partner_that_still_works_is_sent()
+    {
+        var partner = await Partnering.FoundAsync(_house.Gate, _house.Inbox.CodeAsync);
+        await Lender.DoAsync(new SetPartner(partner.Did));
+        var home = new Membership(Lender, _halima);
+        var code = "";
+        await _house.OutageAsync(() => home.ShareAsync(partner),
+            async () => code = (await home.ShareAsync(partner)).Code);
+
+        Assert.Contains(code, Assert.Single(_house.Inbox.Unread(_halima.Phone), text => text.Contains("Enter code")));
+    }
+
+    [Fact]
+    public async Task After_an_outage_only_the_last_choice_about_reminders_is_confirmed()
+    {
+        using var http = new HttpClient();
+        await _house.OutageAsync(() => ReplyAsync("STOP"), () => ReplyAsync("START"));
+
+        var texts = _house.Inbox.Unread(_halima.Phone).FindAll(text => text.Contains("reminders"));
+        Assert.Contains("reminders again", Assert.Single(texts));
+
+        async Task ReplyAsync(string text)
+        {
+            var url = new Uri(_house.Portal.Pages, $"sms/{Handset.Secret}");
+            using var answer = await http.PostAsJsonAsync(url, new { from = _halima.Phone, text });
+            answer.EnsureSuccessStatusCode();
+        }
     }
 
     [Fact]

@@ -5,8 +5,10 @@ using System.Text.Json;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Features.Help;
 using Growr.Features.Loans;
+using Growr.Features.Notifications;
 using Growr.Host.Cli;
 using Growr.Host.Run;
 using Growr.Host.Tests.Support;
@@ -14,6 +16,7 @@ using Growr.Node.Running;
 using Growr.Web.Portals;
 using Growr.Web.Ussd;
 using Growr.Web.Ussd.Gateways;
+using Microsoft.EntityFrameworkCore;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Web.Ussd;
@@ -22,6 +25,8 @@ namespace Growr.Host.Tests.Web.Ussd;
 [Requires(Need.Node)]
 public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
 {
+    private const string LateAnswer = "Ahero Growers: Approved: KES 2,000.00 from Dairy goats.";
+
     private static readonly HttpClient Http = new();
 
     [Fact]
@@ -126,6 +131,33 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
     public async Task A_change_that_takes_too_long_is_answered_by_text_message()
     {
         var member = await house.Lender.BorrowerAsync();
+        await ApplySlowlyAsync(house, member);
+        await house.TextAsync(member, LateAnswer);
+        Assert.Single((await house.Lender.AskAsync(new ListLoans(), member.Caller)).Items());
+    }
+
+    [Fact, Slow]
+    public async Task A_late_answer_is_dropped_after_an_hour()
+    {
+        await using var own = await PhoneHouse.StartAsync(new CashPhoneHouse());
+        var member = await own.Lender.BorrowerAsync();
+        await own.OutageAsync(ApplyAsync, () => own.PassAsync(TimeSpan.FromMinutes(55)));
+
+        var texts = string.Concat(own.Inbox.Unread(member.Phone));
+        Assert.Contains("approved", texts);
+        Assert.DoesNotContain(LateAnswer, texts);
+
+        // The answer is no job of the node, so idleness does not show that it waits.
+        async Task ApplyAsync()
+        {
+            await ApplySlowlyAsync(own, member);
+            await Wait.UntilAsync(async () =>
+                await own.Gate.Get<AccountsStore>().DoAsync(db => db.Texts.CountAsync()) == 2);
+        }
+    }
+
+    private static async Task ApplySlowlyAsync(PhoneHouse house, Member member)
+    {
         var dial = new Dial(new(house.Lender.Tenant, "dialogues", "slow"), member.Id,
             (await house.Gate.Get<DialIns>().FindAsync(member.Phone))[0].Stamp(), DialStep.Answer,
             "",
@@ -138,8 +170,6 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
             dialogue.AnswerAsync(dial with { WithinMilliseconds = 4_000 }, Pin));
         Assert.Equal(
             new("This takes longer. You get the answer by SMS. If none comes, dial again.", IsLast: true), screen);
-        await house.TextAsync(member, "Ahero Growers: Approved: KES 2,000.00 from Dairy goats.");
-        Assert.Single((await house.Lender.AskAsync(new ListLoans(), member.Caller)).Items());
     }
 
     [Fact]

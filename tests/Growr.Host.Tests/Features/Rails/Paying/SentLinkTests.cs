@@ -1,6 +1,8 @@
 using System.Net;
 using Growr.Actors.Common;
 using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
 using Growr.Features.Rails.Paying;
 using Growr.Host.Tests.Features.Rails.Lightning;
 using Growr.Host.Tests.Features.Rails.Watching;
@@ -48,6 +50,28 @@ public sealed class SentLinkTests(PostgresServer server)
             var link = new Uri((await house.TextAsync(member, $"http://{own}/pay/")).Split(' ')[^1]);
             (await new PageClient(house.Portal.Pages).DoAsync(link.AbsolutePath, "quote")).Says(asked);
         }
+    }
+
+    [Fact]
+    public async Task After_an_outage_a_link_that_takes_no_more_money_is_not_sent()
+    {
+        await using var peer = await WalletPeer.StartAsync();
+        await using var house = await PhoneHouse.StartAsync(new()
+        {
+            Provider = null,
+            Changed = usual => LightningHouse.WithLightning(usual) with { PublicUrl = "https://node.example" },
+        });
+        var office = await new WalletOffice(house.Lender, null!).WithProjectAsync();
+        var (loan, member) = await office.LoanAsync();
+        await ConnectAsync(office, peer);
+        var link = new CreatePayLink(loan, office.Of(700), Send: true);
+
+        await house.OutageAsync(() => office.DoAsync(link), () => Task.CompletedTask);
+        Assert.Contains("/pay/", string.Concat(house.Inbox.Unread(member.Phone)));
+        var owed = (await house.Lender.AskAsync(new GetPayoff(loan)))!.Amount;
+        await house.OutageAsync(() => office.DoAsync(link),
+            () => office.DoAsync(new AddRepayment(loan, owed, PaymentRail.Bank, "ALL1")));
+        Assert.DoesNotContain("/pay/", string.Concat(house.Inbox.Unread(member.Phone)));
     }
 
     [Fact, Requires(Need.PostgreSql, Need.Deep)]
