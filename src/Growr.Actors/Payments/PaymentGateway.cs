@@ -79,7 +79,8 @@ public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, Payme
     public Task<PaymentView?> Find(TenantId tenant, PaymentKey key) =>
         _gateway.Query<PaymentView>(new PaymentQueries.GetPayment(IdOf(tenant, key)));
 
-    private async Task<Refusal?> TryAsync(IPaymentCommand command)
+    /// <summary>Why a command would be refused now. Nothing is stored.</summary>
+    public async Task<Refusal?> TryAsync(IPaymentCommand command)
     {
         try { return await trial.RefusalAsync(command); }
         catch (AskTimeoutException) { return EntityGateway.TooLate; }

@@ -41,7 +41,7 @@ internal sealed class AssignmentProposal() : ProposalKind<Assignment>(ApprovalRu
             ValueDate = change.ValueDate,
             Guarantee = change.Guarantee,
         };
-        if (await call.Get<PaymentTrial>().RefusalAsync(repayment) is { } refusal)
+        if (await call.Node.Payments.TryAsync(repayment) is { } refusal)
             throw new RefusedError(refusal);
     }
 

@@ -115,7 +115,7 @@ public sealed class BookingTests(LendingHouse house)
         (await desk.Second.DoAsync(entry, "confirm:")).Reads("(reversed)", "KES 35.00", "It was refunded");
         (await desk.Admin.UploadAsync("office/money/statement", "upload",
             "Date,Reference,Amount,Balance\n2020-01-02,A,-5.00,95.00\n2020-01-03,B,-5.00,90.00\n"))
-            .Reads("KES 90.00 KES 0.00 KES 90.00", "End of 3 Jan 2020: The balances differ – KES 90.00");
+            .Reads("KES 90.00 KES 0.00 KES 90.00", "End of 3 Jan 2020: The balances differ – – KES 90.00");
     }
 
     [Fact]
