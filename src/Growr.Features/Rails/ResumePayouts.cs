@@ -18,17 +18,25 @@ namespace Growr.Features.Rails;
 /// <param name="DecimalSeparator">Decimal separator of amounts such as 10.000, if nothing in the file shows it.</param>
 /// <param name="IsComplete">True confirms that no payout is missing from a statement that does not show it by its days,
 /// its balances and a known payout. Otherwise such a statement is refused, under every policy.</param>
+/// <param name="Columns">What columns of this table contain, as for `reconcile`.</param>
 [Needs(Act.MoveLoans), OnRepeat(Repeat.KeptAnswer)]
 internal sealed record ResumePayouts(
     string Provider, string Statement, ImmutableArray<string>? NotForLoans = null, DateOrder? DateOrder = null,
-    DecimalSeparator? DecimalSeparator = null, bool? IsComplete = null) : Command<bool>
+    DecimalSeparator? DecimalSeparator = null, bool? IsComplete = null, IReadOnlyList<LayoutColumn>? Columns = null)
+    : Command<bool>
 {
     protected override Task<bool> RunAsync(Call call) => Statement.Length > CharactersMax
         ? throw RefusedError.Invalid("statement", $"At most {CharactersMax} characters are read from this argument. "
             + $"Send the file under Mobile money in the office.")
         : RestoreHold.EndAsync(call, Provider, hints => Task.FromResult(StatementFile.Read(Statement, hints)),
-            new StatementWishes { DateOrder = DateOrder, DecimalSeparator = DecimalSeparator }, NotForLoans ?? [],
-            IsComplete == true);
+            Wishes, NotForLoans ?? [], IsComplete == true);
+
+    private StatementWishes Wishes => new()
+    {
+        DateOrder = DateOrder,
+        DecimalSeparator = DecimalSeparator,
+        Renamed = StatementWishes.RenamedBy(Columns),
+    };
 
     private const int CharactersMax = 200_000;
 }

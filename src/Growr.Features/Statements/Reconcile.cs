@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 
@@ -35,8 +34,7 @@ internal sealed record Reconcile(
         {
             DateOrder = DateOrder,
             DecimalSeparator = DecimalSeparator,
-            Renamed = ImmutableDictionary<string, string>.Empty
-                .SetItems((Columns ?? []).Select(one => KeyValuePair.Create(one.Heading, $"{one.Contains}"))),
+            Renamed = StatementWishes.RenamedBy(Columns),
             Currency = Currency,
             Account = Account,
             ExpectsBounces = true,

@@ -26,6 +26,10 @@ internal sealed record StatementWishes
 
     public int EntriesMax { get; init; } = StatementHints.FileEntriesMax;
 
+    public static ImmutableDictionary<string, string> RenamedBy(IEnumerable<LayoutColumn>? columns) =>
+        ImmutableDictionary<string, string>.Empty
+            .SetItems((columns ?? []).Select(one => KeyValuePair.Create(one.Heading, $"{one.Contains}")));
+
     /// <exception cref="RefusedError">VALIDATION: no such currency.</exception>
     public static Currency CurrencyOf(string code) =>
         Currency.TryParse(code, out var currency)

@@ -1,14 +1,18 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
+using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
 using Growr.Features.Operating;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Forms;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Features.Rails.ArrivalTests;
@@ -105,6 +109,47 @@ public sealed class RestoredPayoutTests : IDisposable
         (await admin.GetAsync(page)).Says("No payouts are held.");
         await house.PayoutAsync(payment.Key, one => one.Status == PayoutStatus.Paid, seconds: 30);
         Assert.Single(await house.SimsAsync("payouts"));
+    }
+
+    [Fact]
+    public async Task The_page_reads_the_statement_again_with_the_meanings_that_were_chosen()
+    {
+        const string page = "office/money/held";
+        await using var house = await HeldAsync();
+        var admin = await (await new Scene(new(), house.Portal, house.Lender).OpenAsync()).BrowserAsync();
+        var refused = await admin.UploadAsync(page, "resume:", OddStatement);
+
+        refused = await admin.PostAsync(
+            page, refused.Form("resume:columns", "meaning-0=Date", "meaning-1=Amount", "meaning-2=Reference"));
+        refused.Says("the books do not have: RENT000001.");
+        refused = await admin.PostAsync(page, refused.Form("resume:columns", "notForLoans=RENT000001"));
+        refused.Says("I have checked with the provider");
+        await admin.PostAsync(page, refused.Form("resume:columns", "isComplete=yes", "notForLoans=RENT000001"));
+
+        Assert.Empty(await house.Lender.AskAsync(new ListRestoreHolds()));
+    }
+
+    [Fact]
+    public async Task The_command_takes_the_meanings_of_columns()
+    {
+        await using var house = await HeldAsync();
+        var resume = new ResumePayouts("MPESA", OddStatement, IsComplete: true, Columns:
+        [
+            new("Wann", StatementColumn.Date), new("B", StatementColumn.Amount), new("C", StatementColumn.Reference),
+        ]);
+
+        Assert.Contains("do not have: RENT000001.", (await house.Lender.RefusalAsync(resume)).Message);
+        Assert.True(await house.Lender.DoAsync(resume with { NotForLoans = ["RENT000001"] }));
+    }
+
+    private const string OddStatement = "Wann,Netto,Wofuer\n2026-01-12,-880,RENT000001";
+
+    private async Task<PhoneHouse> HeldAsync()
+    {
+        var house = await StartAsync("MPESA");
+        await house.Gate.Get<AccountsStore>().DoAsync(db =>
+            RestoreHolds.Of("MPESA").MoveAsync(db, house.Lender.Tenant, null, house.Portal.Clock.GetUtcNow()));
+        return house;
     }
 
     private static async Task IncompleteOnesAreRefusedAsync(Lender lender, string provider)

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Web.Api;
+using Growr.Web.Portals.Office;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
 namespace Growr.Host.Tests.Web.Portals;
@@ -91,6 +92,21 @@ public sealed class IssuePageTests(LendingHouse house)
         var asked = await Admin.UploadAsync(page, "issue", list);
         Assert.All(["but are not used: Shares.", "Leave these columns out"], asked.Says);
         (await Admin.UploadAsync(page, "issue", list, "leavesOut=yes")).Says("1 credential was issued.");
+    }
+
+    [Fact]
+    public async Task A_spreadsheet_is_read_again_with_the_meanings_that_were_chosen()
+    {
+        const string page = "office/credentials/community-membership";
+        var (rose, _) = await BorrowerAsync("+254714910094");
+        var refused =
+            await Admin.UploadAsync(page, "issue", "Draht,Seit,Role,Standing\n0714910094,2024-01-31,Member,good");
+
+        refused = await Admin.PostAsync(page, refused.Form("issue:columns", $"meaning-0={ClaimsList.Phone}"));
+        var done = await Admin.PostAsync(page, refused.Form("issue:columns", "meaning-1=member_since"));
+
+        done.Says("1 credential was issued.");
+        Assert.Equal("2024-01-31", TextOf((await HeldAsync(rose))["community-membership"], "member_since"));
     }
 
     [Fact]

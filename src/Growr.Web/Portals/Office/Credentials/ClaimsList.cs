@@ -15,11 +15,14 @@ internal static class ClaimsList
             .. category.Fields.Select(claim => new ListColumn(
                 claim.Name, claim.Kind == ClaimKind.Date ? ListValue.Day : ListValue.Text,
                 Headings(Words.KeyOf(claim.Name), words => words.Name(claim.Name)))),
-            new(Phone, ListValue.Text, Headings("Phone", words => words["Phone number"])),
+            new(Phone, ListValue.Text, $"={Phone}, {Headings("Phone", words => words["Phone number"])}"),
         ],
         [[Phone]],
         string.Join(", ", example),
         RowsMax: 500);
+
+    public static IEnumerable<(string Heading, string Text)> MeaningsOf(CredentialCategory category, Words words) =>
+        category.Fields.Select(claim => (claim.Name, words.Name(claim.Name))).Prepend((Phone, words["Phone number"]));
 
     /// <summary>A row as if it had been typed into the form.</summary>
     /// <exception cref="StatementException">A date can mean two days.</exception>

@@ -6,6 +6,9 @@ namespace Growr.Web.Portals.Office;
 /// <summary>What the pages call the columns of a statement.</summary>
 internal static class StatementLabels
 {
+    public static IEnumerable<(string Heading, string Text)> MeaningsIn(Words words) =>
+        In(words).Select(one => ($"{one.Column}", one.Label));
+
     public static (StatementColumn Column, string Label)[] In(Words words) =>
     [
         (StatementColumn.Date, words["Day"]), (StatementColumn.ValueDate, words["Value date"]),
