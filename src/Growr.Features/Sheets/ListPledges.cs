@@ -61,7 +61,8 @@ internal sealed record Pledge(
         var signed = member.ValidOn(today);
         var free = signed is null || member.UserId != call.User
             ? (Money?)null
-            : PledgeRoom.FreeOf(signed, await call.Get<Guarantors>().GivenAsync(call.Tenant, member.UserId), call.Now);
+            : await PledgeRoom.FreeOfAsync(
+                call.Node, signed, await call.Get<Guarantors>().GivenAsync(call.Tenant, member.UserId));
         return new(member.UserId, (await call.Get<UserAccounts>().FindAsync(member.UserId))!.Name, member.GroupId,
             member.GroupName, member.ToSignOn(today), signed?.Total, signed?.Until() ?? SignedPledge.UntilFrom(today),
             signed?.AwaitsConfirmation == true, free)

@@ -9,15 +9,25 @@ namespace Growr.Features.Sheets;
 /// </summary>
 internal sealed class PledgeRoom(GrowrNode node, Pledges pledges, Guarantors guarantors) : IGuaranteeRoom
 {
-    /// <summary>What is left of a pledge. A guarantee for which she was asked to pay never gives its amount back.
-    /// </summary>
-    public static Money FreeOf(SignedPledge pledge, IEnumerable<GivenGuarantee> all, DateTimeOffset now) => all
-        .Where(given => given.Guarantee.IsPledged && given.Loan.ContractAmount.Currency == pledge.Total.Currency
-            && (given.IsBinding || (given.Guarantee.RevivesUntil > now && !IsUntouched(given.Guarantee))
-                || (given.Guarantee.WasDemanded && given.Loan.StartDate >= pledge.SignedOn)))
-        .Select(given => given.Guarantee)
-        .Select(taken => taken.Status == GuaranteeStatus.Signed ? taken.Figures.Exposure : taken.Figures.Amount)
-        .Aggregate(pledge.Total, (free, taken) => free - Money.Min(free, taken));
+    /// <summary>What is left of a pledge, for a top-up without the loan that it settles. A guarantee for which she was
+    /// asked to pay never gives its amount back.</summary>
+    public static async Task<Money> FreeOfAsync(
+        GrowrNode node, SignedPledge pledge, IEnumerable<GivenGuarantee> all, LoanView? next = null)
+    {
+        var free = pledge.Total;
+        foreach (var given in all)
+        {
+            var (loan, taken) = given;
+            if (!taken.IsPledged || loan.ContractAmount.Currency != free.Currency
+                || (loan.Key == next?.Settles?.LoanKey && IsUntouched(taken, GuaranteeStatus.Running)))
+                continue;
+            if (given.IsBinding || (taken.WasDemanded && loan.StartDate >= pledge.SignedOn)
+                || await IsHeldAsync(node, given))
+                free -= Money.Min(
+                    free, taken.Status == GuaranteeStatus.Signed ? taken.Figures.Exposure : taken.Figures.Amount);
+        }
+        return free;
+    }
 
     // A pledge that she has ended since leaves its guarantees as they are.
     public async Task<bool> FitsAsync(ActorId guarantor, GivenGuarantee given) =>
@@ -31,18 +41,34 @@ internal sealed class PledgeRoom(GrowrNode node, Pledges pledges, Guarantors gua
             return;
         var others = await OthersAsync(guarantor, given.Loan);
         var left = await FreeAsync(guarantor, given.Loan, [given, .. others]);
-        foreach (var (loan, ended) in others.Where(other => other.Guarantee.IsPledged && IsUntouched(other.Guarantee)
-            && other.Guarantee.RevivesUntil > node.Now))
+        foreach (var other in others)
+        {
+            var (loan, ended) = other;
+            if (ended is not { IsPledged: true, Status: GuaranteeStatus.Ended, RevivesUntil: { } until }
+                || until <= node.Now || await IsHeldAsync(node, other))
+                continue;
             if (left is { } room && room.Currency == ended.Figures.Amount.Currency && ended.Figures.Amount <= room)
                 left = room - ended.Figures.Amount;
             else
                 (await node.Lending.Send(new GuaranteeCommands.EndRevival(
                     LendingGateway.IdOf(loan.OrganizationId, loan.Key), new(Ids.NewRandom()), ActorId.System,
                     ended.Number))).OrThrow();
+        }
     }
 
-    private static bool IsUntouched(GuaranteeView guarantee) =>
-        guarantee is { Status: GuaranteeStatus.Ended, WasDemanded: false, Figures.Paid.IsZero: true };
+    /// <summary>Whether a guarantee that is over keeps its room, for as many business days as it can revive.</summary>
+    private static async Task<bool> IsHeldAsync(GrowrNode node, GivenGuarantee given)
+    {
+        if (given.Guarantee is not { EndedAt: { } endedAt, RevivesUntil: { } until } || until <= node.Now
+            || IsUntouched(given.Guarantee, GuaranteeStatus.Ended))
+            return false;
+        var tenant = given.Loan.OrganizationId;
+        var dayOf = await node.Dates.DaysOfAsync(node.FindOrganization(tenant)!);
+        return await node.Dates.OfAsync(tenant) <= dayOf(endedAt).AddDays((until - endedAt).Days);
+    }
+
+    private static bool IsUntouched(GuaranteeView guarantee, GuaranteeStatus status) =>
+        guarantee is { WasDemanded: false, Figures.Paid.IsZero: true } && guarantee.Status == status;
 
     private async Task<List<GivenGuarantee>> OthersAsync(ActorId guarantor, LoanView loan) =>
         (await guarantors.GivenAsync(loan.OrganizationId, guarantor)).FindAll(other => other.Loan.Key != loan.Key);
@@ -51,6 +77,6 @@ internal sealed class PledgeRoom(GrowrNode node, Pledges pledges, Guarantors gua
     private async Task<Money?> FreeAsync(ActorId guarantor, LoanView loan, List<GivenGuarantee> taken) =>
         (await pledges.OfAsync(loan.OrganizationId, guarantor))?.Signed is { } pledge
         && pledge.Total.Currency == loan.ContractAmount.Currency
-            ? FreeOf(pledge, taken, node.Now)
+            ? await FreeOfAsync(node, pledge, taken, loan)
             : null;
 }

@@ -89,7 +89,7 @@ internal sealed class Pledges(AccountsStore store, UserAccounts users, LoanLooku
         var given = (await guarantors.GivenAsync(call.Tenant, member.UserId)).ToLookup(its => its.Loan.Key == loan.Key);
         var earlier = given[true].FirstOrDefault(its => its.Guarantee.IsPledged);
         var number = earlier?.Guarantee.Number;
-        var room = PledgeRoom.FreeOf(member.Signed!, given[false], call.Now);
+        var room = await PledgeRoom.FreeOfAsync(call.Node, member.Signed!, given[false], loan);
         if (room.Currency != loan.ContractAmount.Currency
             || given[true].Any(its => its.Guarantee.Status == GuaranteeStatus.Withdrawn)
             || await users.FindAsync(member.UserId) is not { Status: UserStatus.Active } person

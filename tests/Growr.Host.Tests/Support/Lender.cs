@@ -265,7 +265,9 @@ internal sealed class Lender(Gate gate, TenantId tenant)
             Duration = duration,
             RequestId = new(request.Id),
             Presentations = (await DoAsync(new CreateVCPresentation(request.Id), member.Caller)).Presentations,
-            PayoutTo = new(PaymentRail.MobileMoney, member.Phone),
+            PayoutTo = gate.Node.FindOrganization(tenant)!.IsSandbox
+                ? new(PaymentRail.Bank, "0110223344")
+                : new(PaymentRail.MobileMoney, member.Phone),
             IsTopUp = isTopUp,
         }), member.Caller);
     }

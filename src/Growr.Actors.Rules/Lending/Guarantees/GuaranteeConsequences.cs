@@ -98,12 +98,17 @@ internal static class GuaranteeConsequences
                 new GuarantorAskedAgain(meta, loan.Key, number, plan.Number),
             GuaranteeStatus.Running when NeedsWarning(guarantee, account) && MayRemind(loan, guarantee) =>
                 new GuarantorWarned(meta, loan.Key, number, account.AsOf),
-            GuaranteeStatus.Ended when isOwed && (meta.At < guarantee.RevivesUntil
+            GuaranteeStatus.Ended when isOwed && ((meta.At < guarantee.RevivesUntil && !HasGoneToTopUp(loan, guarantee))
                 || events.OfType<RepaymentReversed>().Any(reversed => reversed.Guarantee == number)) =>
                 new GuaranteeRevived(meta, loan.Key, number),
             _ => null,
         };
     }
+
+    // A top-up may have taken this part of her pledge, and both guarantees together could pass her total.
+    private static bool HasGoneToTopUp(Loan loan, Guarantee guarantee) =>
+        guarantee is { Named.IsPledged: true, Demands: [] } && !guarantee.PaymentsIn(loan).Any()
+        && loan.TopUps.Exists(topUp => !loan.Receipts[topUp.Settlement].Payment.IsReversed);
 
     private static IGuaranteeEvent? BeforePayout(Loan loan, Guarantee guarantee, EventMeta meta)
     {
