@@ -84,7 +84,12 @@ public sealed record CashFacts(
 /// <param name="By">ID of the admin who proposed it.</param>
 /// <param name="Reason">Why the entry is to be reversed; null for a proposal to post it.</param>
 /// <param name="DecidedBy">ID of the admin who confirmed or rejected it; null while it waits.</param>
-public sealed record CashProposal(string Id, ActorId By, string? Reason, ActorId? DecidedBy);
+public sealed record CashProposal(string Id, ActorId By, string? Reason, ActorId? DecidedBy)
+{
+    /// <summary>When the reversal was proposed with `enteredWrongly`; otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? MistakeAt { get; init; }
+}
 
 /// <summary>What an entry of the cash book records.</summary>
 [JsonConverter(typeof(CodeEnumConverter<CashEntryKind>))]

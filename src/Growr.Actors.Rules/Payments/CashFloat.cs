@@ -46,8 +46,10 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
             Status = CashEntryStatus.Proposed,
             Proposal = new(e.Key, e.Meta.By, null, null),
         }),
-        CashFloatEvents.ReversalProposed e =>
-            Changed(e.Key, entry => entry with { Proposal = new(e.ProposalId, e.Meta.By, e.Reason, null) }),
+        CashFloatEvents.ReversalProposed e => Changed(e.Key, entry => entry with
+        {
+            Proposal = new(e.ProposalId, e.Meta.By, e.Reason, null) { MistakeAt = e.EnteredWrongly ? e.Meta.At : null },
+        }),
         CashFloatEvents.ProposalDecided e => Changed(e.Key, entry => CashProposals.After(entry, e)),
         _ => throw new UnreachableException(@event.GetType().Name),
     };

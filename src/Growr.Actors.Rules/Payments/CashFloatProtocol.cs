@@ -110,7 +110,12 @@ public static class CashFloatCommands
     /// <summary>Proposes to reverse an entry that counts.</summary>
     public sealed record ProposeReversal(
         EntityId EntityId, CommandId CommandId, ActorId By, string Key, string ProposalId, string Reason)
-        : ICashFloatCommand;
+        : ICashFloatCommand
+    {
+        /// <summary>True if the entry is to be entered again.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool EnteredWrongly { get; init; }
+    }
 
     /// <summary>Confirms or rejects a proposal that waits. The sender has checked the approval.</summary>
     public sealed record DecideProposal(
@@ -128,7 +133,12 @@ public static class CashFloatEvents
     public sealed record EntryProposed(EventMeta Meta, string Key, CashFacts Facts) : ICashFloatEvent;
 
     public sealed record ReversalProposed(EventMeta Meta, string Key, string ProposalId, string Reason)
-        : ICashFloatEvent;
+        : ICashFloatEvent
+    {
+        /// <inheritdoc cref="CashFloatCommands.ProposeReversal.EnteredWrongly"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool EnteredWrongly { get; init; }
+    }
 
     public sealed record ProposalDecided(EventMeta Meta, string Key, bool IsConfirmed) : ICashFloatEvent;
 

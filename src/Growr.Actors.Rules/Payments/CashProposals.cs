@@ -27,7 +27,10 @@ public static class CashProposals
                 { Proposal.DecidedBy: null } => Refuse(Codes.IllegalState,
                     "The reversal of this entry is proposed already. Confirm or reject that proposal."),
                 var entry when HeldMoney.ReversalFault(book.Entries, entry) is { } fault => fault,
-                _ => Accept<ICashFloatEvent>(new ReversalProposed(meta, wanted.Key, wanted.ProposalId, wanted.Reason)),
+                _ => Accept<ICashFloatEvent>(new ReversalProposed(meta, wanted.Key, wanted.ProposalId, wanted.Reason)
+                {
+                    EnteredWrongly = wanted.EnteredWrongly,
+                }),
             },
             DecideProposal verdict => book.Entries.Find(entry => entry.Proposal?.Id == verdict.ProposalId) switch
             {

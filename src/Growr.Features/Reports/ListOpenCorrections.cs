@@ -78,4 +78,7 @@ internal enum CorrectionStep
     /// <summary>A person's cash is below zero. Enter the missing payment or the surplus, or correct the cash book.
     /// </summary>
     ExplainCash,
+
+    /// <summary>An entry of the cash book was reversed with `enteredWrongly`. Enter it again.</summary>
+    EnterCashEntry,
 }

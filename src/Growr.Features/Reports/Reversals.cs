@@ -20,7 +20,7 @@ internal sealed class Reversals(
     {
         var reversed = lists.Payments(new() { Status = PaymentStatus.Reversed }).Where(IsEnteredByHand);
         var byCause = call.WithLast<PaymentEvents.ReversalBegun>(reversed).ToLookup(one => one.Event.EnteredWrongly);
-        var open = new List<OpenCorrection>(CapitalToEnter());
+        var open = new List<OpenCorrection>(CapitalToEnter().Concat(CashEntriesToEnter()));
         // A part that was a mistake is in the rest of its transfer, which has a task of its own.
         foreach (var payment in PaymentsToEnter([.. byCause[true].Where(one => IsRecent(one.Event.Meta.At))]))
             if (payment.Direction != PaymentDirection.Repayment)
@@ -99,6 +99,21 @@ internal sealed class Reversals(
                 IntentId = row.IntentId,
             });
 
+    // The right entry is often proposed together with the reversal, so it counts from that very moment on.
+    private IEnumerable<OpenCorrection> CashEntriesToEnter()
+    {
+        var mistakes =
+            from entry in book
+            let at = entry.Proposal?.MistakeAt
+            where entry.Status == CashEntryStatus.Reversed && at is not null && IsRecent(at.Value)
+            select new Mistake(EntryOf(entry), at.Value.UtcTicks - 1, dayOf(at.Value));
+        var entered = book.Where(entry => entry.Status != CashEntryStatus.Rejected).Select(EntryOf);
+        return from mistake in Mistake.Uncorrected(mistakes, [.. entered])
+               let wrong = mistake.Entry
+               where !IsPayment(wrong) && !IsCapital(wrong)
+               select new OpenCorrection(CorrectionStep.EnterCashEntry, wrong.Key, wrong.Amount, wrong.On, wrong.Proof);
+    }
+
     private async Task<List<OpenCorrection>> PartsToReverseAsync(List<PaymentEntry> bounced)
     {
         var (keys, open) = (bounced.Select(payment => payment.Key).ToHashSet(), new List<OpenCorrection>());
@@ -149,6 +164,19 @@ internal sealed class Reversals(
         {
             IsReversed = payment.Status == PaymentStatus.Reversed,
             Replaces = added.Event.Facts.Reentry?.Replaces.Value,
+        };
+    }
+
+    // Each is matched as money that comes in, because another amount with another reference is only the next entry of
+    // its kind. A handover's reference is made up.
+    private static EnteredMoney EntryOf(CashEntry entry)
+    {
+        var facts = entry.Facts;
+        var owner = $"{facts.Kind}/{facts.Account}/{entry.AgentId}";
+        var proof = facts.Kind == CashEntryKind.Handover ? null : facts.Reference;
+        return new(entry.Key, owner, IsIncoming: true, facts.Amount, facts.On, proof, entry.At.UtcTicks)
+        {
+            IsReversed = entry.Status == CashEntryStatus.Reversed,
         };
     }
 

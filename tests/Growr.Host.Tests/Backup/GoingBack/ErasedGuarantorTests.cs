@@ -6,6 +6,9 @@ using Growr.Host.Tests.Backup.Moving;
 using Growr.Host.Tests.Features.Guarantees;
 using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Host.Tests.Web.Portals.Lending;
 
 namespace Growr.Host.Tests.Backup;
 
@@ -16,14 +19,16 @@ public sealed class ErasedGuarantorTests
     [Fact, Slow]
     public async Task Going_back_does_not_bring_back_the_guarantee_of_a_member_who_was_erased()
     {
-        await using var host = new TestHost();
-        var lender = await (await Lender.FoundAsync(await host.StartAsync(), hasProject: false)).WithGuaranteesAsync();
+        using var folder = new TestFolder();
+        await using var host =
+            await PortalNode.StartAsync(usual => usual with { DataFolder = folder.Path }, clock: new TestClock());
+        var lender = await (await Lender.FoundAsync(host.Api.Gate, hasProject: false)).WithGuaranteesAsync();
         var amina = await lender.BorrowerAsync("Amina Yusuf");
         var loan = await lender.DraftAsync(await lender.BorrowerAsync());
         await lender.GuaranteeAsync(loan, amina);
         await lender.GuaranteeAsync(loan, await lender.BorrowerAsync("Beth Akinyi"), "1000");
         await host.Node.AdvanceAsync(Minute);
-        var copy = TestMove.Copy(host.Place, lender.Tenant, host.Clock);
+        var copy = TestMove.Copy(new(folder.Path), lender.Tenant, host.Clock);
         await host.Node.AdvanceAsync(Minute);
         await lender.DoAsync(new WithdrawGuarantee(loan, 1), amina.Caller);
         await lender.DoAsync(new EraseUser(Secret: Lender.Pin), amina.Caller);
@@ -36,5 +41,10 @@ public sealed class ErasedGuarantorTests
         var cover = (await lender.AskAsync(new GetLoanSecurity(loan)))!;
         Assert.Equal([GuaranteeStatus.Withdrawn, GuaranteeStatus.Signed], cover.Guarantees.Select(one => one.Status));
         Assert.Contains("needs 2000.00 KES more", (await lender.RefusalAsync(new ApproveLoan(loan))).Message);
+        var admin = await (await new Scene(new(), host, lender).OpenAsync()).BrowserAsync();
+        (await admin.GetAsync("office/inbox"))
+            .Says("Halima Njeri needs a new guarantor in place of one who was erased");
+        await lender.GuaranteeAsync(loan, await lender.BorrowerAsync("Carol Wanjiku"), "2000");
+        (await admin.GetAsync("office/inbox")).Omits("needs a new guarantor");
     }
 }

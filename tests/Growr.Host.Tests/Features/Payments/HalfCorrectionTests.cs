@@ -149,6 +149,41 @@ public sealed class HalfCorrectionTests : IAsyncLifetime
         (await InboxAsync()).Omits("reversed capital");
     }
 
+    [Theory]
+    [InlineData("FEE1", "35")]
+    [InlineData("FEE2", "350")]
+    public async Task An_entry_of_the_cash_book_that_was_a_mistake_is_a_task_until_it_is_entered_again(
+        string reference, string amount)
+    {
+        var wrong = new ProposeManualEntry(CashEntryKind.Charge, PaymentRail.Bank, Kes("350"), "FEE1", _scene.Today);
+        var entry = await ApproveAsync(wrong);
+        var invented = await ApproveAsync(wrong with { Amount = Kes("90"), Reference = "FEE9" });
+        await ApproveAsync(new ReverseCashEntry(invented.Key, "The bank took nothing"));
+
+        await ReverseAsMistakeAsync(entry);
+        await _node.PassAsync(days: 2);
+        await ApproveAsync(wrong with { Amount = Kes("20"), Reference = "ANOTHER" });
+
+        var inbox = await InboxAsync();
+        inbox.Reads("Enter the reversed KES 350.00 in the cash book again", "FEE1");
+        inbox.Omits("KES 90.00");
+        Assert.Equal($"office/money/book/{entry.Key}", inbox.LinkTo("office/money/book/"));
+        await Lender.DoAsync(wrong with { Reference = reference, Amount = Kes(amount) });
+        (await InboxAsync()).Omits("in the cash book again");
+    }
+
+    [Fact]
+    public async Task Held_money_that_was_a_mistake_is_a_task_until_it_is_entered_as_a_repayment()
+    {
+        await ReverseAsMistakeAsync(await ApproveAsync(new ProposeManualEntry(
+            CashEntryKind.Held, PaymentRail.Bank, Kes("800"), "FT8", _scene.Today, HeldFor: HeldFor.Savings)));
+        (await InboxAsync()).Says("Enter the reversed KES 800.00 in the cash book again");
+
+        await Lender.DoAsync(new AddRepayment(_loan, Kes("800"), PaymentRail.Bank, "FT8"));
+
+        (await InboxAsync()).Omits("in the cash book again");
+    }
+
     [Fact]
     public async Task An_agent_whose_line_is_lowered_after_the_handover_is_a_task_until_the_cash_is_explained()
     {
@@ -252,6 +287,15 @@ public sealed class HalfCorrectionTests : IAsyncLifetime
 
     private async Task<CashEntry> ApproveAsync(Command<CashEntry> proposal) =>
         await Lender.DoAsync(new ConfirmCashEntry((await Lender.DoAsync(proposal)).Proposal!.Id), Lender.SecondAdmin);
+
+    private async Task ReverseAsMistakeAsync(CashEntry entry)
+    {
+        await (await _scene.BrowserAsync())
+            .DoAsync($"office/money/book/{entry.Key}", "reverse", "reason=Mistyped", "enteredWrongly=yes");
+        (await InboxAsync()).Omits("in the cash book again");
+        var proposed = (await Lender.AskAsync(new ListCashEntries(Key: entry.Key))).Edges.Single().Node;
+        await Lender.DoAsync(new ConfirmCashEntry(proposed.Proposal!.Id), Lender.SecondAdmin);
+    }
 
     private Task<PageClient.Shown> InboxAsync() => PageAsync("office/inbox");
 

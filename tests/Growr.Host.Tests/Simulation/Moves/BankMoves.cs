@@ -42,7 +42,7 @@ internal static class BankMoves
 
     public static async Task ReverseAsync(Office office, string key)
     {
-        var entry = await office.DoAsync(new ReverseCashEntry(key, "Mistyped"));
+        var entry = await office.DoAsync(new ReverseCashEntry(key, "Mistyped", EnteredWrongly: true));
         await office.DoAsync(new ConfirmCashEntry(entry.Proposal!.Id), office.Second);
     }
 }

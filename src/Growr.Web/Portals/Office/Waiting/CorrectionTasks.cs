@@ -23,6 +23,7 @@ internal sealed class CorrectionTasks : IFeature
                 CorrectionStep.ExplainCash => await OfCashAsync(inbox.Visit, open),
                 CorrectionStep.EnterCapital => await OfCapitalAsync(inbox.Visit, open),
                 CorrectionStep.ReverseHeld => OfHeldMoney(inbox.Visit, open),
+                CorrectionStep.EnterCashEntry => OfCashEntry(inbox.Visit, open),
                 _ => OfPayment(inbox.Visit, open, (await inbox.RowAsync(open.LoanKey!.Value))!),
             };
             inbox.Tasks.Add(task with { AgeDays = open.On is { } day ? inbox.DaysSince(day) : null });
@@ -48,6 +49,15 @@ internal sealed class CorrectionTasks : IFeature
         var T = visit.Words;
         return new(T["The transfer {0} has bounced. Reverse the {1} that are held for others", open.Proof, open.Amount],
             CashTable.PathOf(open.Key));
+    }
+
+    private static WorkItem OfCashEntry(Visit visit, OpenCorrection open)
+    {
+        var T = visit.Words;
+        return new(T["Enter the reversed {0} in the cash book again", open.Amount], CashTable.PathOf(open.Key))
+        {
+            Note = open.Proof,
+        };
     }
 
     private static async Task<WorkItem> OfCapitalAsync(Visit visit, OpenCorrection open)
