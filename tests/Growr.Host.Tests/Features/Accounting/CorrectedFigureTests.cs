@@ -119,6 +119,9 @@ public sealed class CorrectedFigureTests : IAsyncLifetime
                 "Repayment by a guarantor AMINA1 Halima Njeri 1 Amina Yusuf",
             ],
             await OfGuarantorsAsync("journal", Today, "Text"));
+        Assert.Equal(["AMINA1 700.00 KES", "BACK000700 700.00 KES"], await SumsOfGuarantorsAsync("payments", "Amount"));
+        foreach (var side in (string[])["Debit", "Credit"])
+            Assert.Equal(["AMINA1 700.00 KES", "BACK000700 700.00 KES"], await SumsOfGuarantorsAsync("journal", side));
     }
 
     private async Task<(Member, LoanKey)> LendAsync(Func<LoanTerms, LoanTerms> terms)
@@ -140,15 +143,23 @@ public sealed class CorrectedFigureTests : IAsyncLifetime
     private async Task<PageClient.Shown> PageAsync(string place) =>
         await (await (_scene ??= await new Scene(new(), _node, _lender).OpenAsync()).BrowserAsync()).GetAsync(place);
 
-    private async Task<IEnumerable<string>> OfGuarantorsAsync(string name, DateOnly from, string kind)
+    private async Task<IEnumerable<string>> OfGuarantorsAsync(string name, DateOnly from, string kind) =>
+        (await RowsOfGuarantorsAsync(name, from, kind, "Reference", "Borrower", "Guarantee", "Guarantor"))
+        .Select(cells => string.Join(' ', cells)).Distinct().Order(StringComparer.Ordinal);
+
+    private async Task<IEnumerable<string>> SumsOfGuarantorsAsync(string name, string column) =>
+        (await RowsOfGuarantorsAsync(name, Today, "Reference", column))
+        .GroupBy(cells => cells[0], cells => cells[1])
+        .Select(entry => $"{entry.Key} {entry.OfType<Money>().Aggregate((sum, amount) => sum + amount)}")
+        .Order(StringComparer.Ordinal);
+
+    private async Task<List<object?[]>> RowsOfGuarantorsAsync(string name, DateOnly from, params string[] headings)
     {
         var call = _lender.Gate.Admit(_lender.Admin, Access.To(Act.ReadLoans));
         var table = await ExportTables.ReadAsync(call, name, from, Today, default);
-        int[] columns = [.. ((string[])[kind, "Reference", "Borrower", "Guarantee", "Guarantor"])
-            .Select(column => table.Head.IndexOf(column))];
+        int[] columns = [.. headings.Select(heading => table.Head.IndexOf(heading))];
         Assert.DoesNotContain(-1, columns);
-        return (await table.Rows.ToListAsync()).Where(row => row[columns[3]] is not null)
-            .Select(row => string.Join(' ', columns.Select(column => row[column])))
-            .Distinct().Order(StringComparer.Ordinal);
+        return await table.Rows.Where(row => row[table.Head.IndexOf("Guarantee")] is not null)
+            .Select(row => Array.ConvertAll(columns, column => row[column])).ToListAsync();
     }
 }

@@ -10,6 +10,7 @@ using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Reports;
+using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Payments;
@@ -101,6 +102,36 @@ public sealed class CoverTests : IAsyncLifetime
         Assert.Contains("above their limit", (await _lender.RefusalAsync(new AddDisbursement(loan))).Message);
         await _lender.DoAsync(new SetGuaranteeLimit(Kes("3000"), _amina.Id));
         await _lender.DoAsync(new AddDisbursement(loan));
+    }
+
+    [Fact]
+    public async Task An_offer_that_falls_and_rises_again_does_not_take_her_above_her_limit()
+    {
+        var project = await _lender.ProjectAsync("Large", largest: "80000", security: new(1, RateE4.FromPercent(50)));
+        await _lender.DoAsync(new ModifyProjectParams(project, new() { DecisionDays = 14 }));
+        var first = await CommitteeDesk.VoterAsync(_lender, "Beth Wairimu");
+        var second = await CommitteeDesk.VoterAsync(_lender, "Chege Kamau");
+        var committee = new CommitteeDesk(_lender, project, first, second, second);
+        await _lender.DoAsync(new SetCreditCommittee(
+            new([new(Kes("40000"), 2)], [CommitteeDesk.SeatOf(first), CommitteeDesk.SeatOf(second)])));
+        await _lender.DoAsync(new SetGuaranteeLimit(Kes("40000"), _amina.Id));
+        var loan = await committee.ApplyAsync(_halima, "80000");
+        var other = await committee.ApplyAsync(amount: "40000");
+        await _lender.GuaranteeAsync(loan, _amina, "40000");
+
+        Assert.Equal(LoanStatus.Draft, await committee.VoteAsync(loan, first, "40000"));
+        Assert.Equal(Kes("20000"), (await _lender.FiguresAsync(loan)).Amount);
+        var sign = await _lender.SignatureAsync(other, await _lender.NameAsync(other, _amina, "20000"), _amina);
+        Assert.Contains("allows only 0.00 KES more", (await _lender.RefusalAsync(sign, _amina.Caller)).Message);
+        var version = (await committee.ReviewAsync(loan)).OfferVersion;
+        await _lender.DoAsync(new ApproveLoan(loan, Kes("80000"), OfferVersion: version), first);
+        Assert.Equal(LoanStatus.Approved, await committee.VoteAsync(loan, second, "80000"));
+        await committee.SignAsync(loan, _halima);
+        await committee.PayOutAsync(loan);
+
+        Assert.Equal(Kes("40000"), (await _lender.FiguresAsync(loan)).Amount);
+        Assert.Equal(Codes.LimitExceeded, (await _lender.RefusalAsync(sign, _amina.Caller)).Code);
+        Assert.Contains("0 of 1 have signed", (await SecurityAsync(other)).Shortfall!.Message);
     }
 
     [Fact]
@@ -298,13 +329,35 @@ public sealed class CoverTests : IAsyncLifetime
             new AddReturn(loan, PaymentDirection.Refund, Kes("2500"), Guarantee: 1, IsTransfer: true));
         await _lender.DoAsync(new ConfirmReturn(refund.Key, Proof: "BACK99"), _lender.SecondAdmin);
 
-        var paper = (await _lender.AskAsync(new GetAccountStatement(loan), _halima.Caller))!;
-        var text = DocumentSamples.TextOf(new(paper.Title, Convert.FromBase64String(paper.Content)));
+        var text = await StatementAsync(loan);
 
         Assert.Contains("A fee of KES 120.00 was deducted", text);
         Assert.Matches(@"Payout .* Repayment .* Late charge 200\.00 .* that bounced .* Bounce fee 300\.00 "
             + ".* Paid by a guarantor .* Repayment .* Paid back to a guarantor", text);
         Assert.DoesNotContain("777.00", text);
+        Assert.Contains("Money that we keep goes to your guarantors first.", text);
+    }
+
+    [Fact]
+    public async Task The_statement_of_account_names_the_fee_the_tax_and_the_premium_that_the_payout_lacks()
+    {
+        var project = await _lender.ProjectAsync("Charged", _ => ChargeTests.Terms, largest: "60000",
+            security: new(1, RateE4.FromPercent(50)));
+        var loan = (await _lender.ApplyAsync(_halima, project, "60000", duration: 12)).Key;
+        await _lender.GuaranteeAsync(loan, _amina, "30000");
+        await _lender.PayOutAsync(loan, _halima);
+
+        var text = await StatementAsync(loan);
+
+        Assert.Contains("A fee of KES 1,200.00 was deducted from the payout.", text);
+        Assert.Contains("KES 240.00 of tax and KES 600.00 for insurance were deducted from the payout.", text);
+        Assert.Matches(@"Payout 57,960\.00", text);
+    }
+
+    private async Task<string> StatementAsync(LoanKey loan)
+    {
+        var paper = (await _lender.AskAsync(new GetAccountStatement(loan), _halima.Caller))!;
+        return DocumentSamples.TextOf(new(paper.Title, Convert.FromBase64String(paper.Content)));
     }
 
     private async Task AgreeAsync(LoanKey loan)

@@ -6,6 +6,7 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Features.Credentials;
 using Growr.Features.Erasures;
+using Growr.Features.Guarantees;
 using Growr.Features.Network.Partners;
 using Growr.Features.OpenId;
 using Growr.Features.Payments;
@@ -16,6 +17,7 @@ using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Jobs;
+using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Guarantees;
@@ -40,18 +42,53 @@ public sealed class GuaranteeHistoryTests : IAsyncLifetime
     [Fact]
     public async Task Her_record_counts_a_guarantee_as_given_then_unpaid_and_then_honoured()
     {
-        Assert.Null(await CountsAsync());
+        Assert.Null(await CountsAsync(_amina));
         var loan = await _lender.GuaranteedAsync(_halima, _amina);
         await _lender.DemandAsync(loan, _node);
         await _node.PassAsync(29);
-        Assert.Equal("1 0 0", await CountsAsync());
+        Assert.Equal("1 0 0", await CountsAsync(_amina));
         await PassAsync(1);
-        Assert.Equal("1 0 1", await CountsAsync());
+        Assert.Equal("1 0 1", await CountsAsync(_amina));
         await _lender.DoAsync(new AddRepayment(loan, Kes("2060"), PaymentRail.Bank, "AMINA1", Guarantee: 1));
-        Assert.Equal("1 1 0", await CountsAsync());
+        Assert.Equal("1 1 0", await CountsAsync(_amina));
 
         Assert.Equal(9, (await _lender.AskAsync(new ListVCOffers())).Count);
         Assert.Equal(Codes.Forbidden, (await _lender.RefusalAsync(new SetVCOffer(Category, true))).Code);
+    }
+
+    [Fact]
+    public async Task Her_demand_stays_unpaid_and_bars_her_when_the_other_guarantors_pay()
+    {
+        var project = await _lender.ProjectAsync("Large", terms => terms with { CurrencyMultiple = 100 },
+            largest: "60000", security: new(3, RateE4.OneHundredPercent));
+        var loan = (await _lender.ApplyAsync(_halima, project, "60000", duration: 12)).Key;
+        var carol = await _lender.BorrowerAsync("Carol Wanjiku");
+        await _lender.GuaranteeAsync(loan, _amina, "24000");
+        await _lender.GuaranteeAsync(loan, await _lender.BorrowerAsync("Beth Akinyi"), "24000");
+        await _lender.GuaranteeAsync(loan, carol, "12000");
+        await _lender.PayOutAsync(loan, _halima);
+        await _node.PassAsync(45);
+        foreach (var days in (int[])[18, 28])
+        {
+            await _lender.TellAllAsync(loan);
+            await _node.PassAsync(days);
+            await _lender.AgreeAsync(new DemandGuarantees(loan, "Does not answer"));
+        }
+        await PassAsync(6);
+
+        foreach (var number in (int[])[1, 2])
+        {
+            Assert.Equal(Kes("6601"), (await _lender.FiguresAsync(loan, number)).Due);
+            await _lender.DoAsync(
+                new AddRepayment(loan, Kes("6601"), PaymentRail.Bank, $"PAID{number}", Guarantee: number));
+        }
+        await PassAsync(1);
+
+        Assert.Equal(Kes("3301"), (await _lender.FiguresAsync(loan, 3)).Due);
+        var refused = await Assert.ThrowsAsync<RefusedError>(() => _lender.DraftAsync(carol));
+        Assert.Contains("has not paid a demand", string.Concat(refused.Refusal.Reasons));
+        Assert.Equal("1 0 1", await CountsAsync(carol));
+        Assert.Equal("1 1 0", await CountsAsync(_amina));
     }
 
     [Fact]
@@ -105,7 +142,7 @@ public sealed class GuaranteeHistoryTests : IAsyncLifetime
         await _lender.PayOffAsync(loan);
         var endedOn = _node.Clock.Today;
         await PassAsync(31);
-        Assert.Equal("1 0 0", await CountsAsync());
+        Assert.Equal("1 0 0", await CountsAsync(_amina));
 
         await _lender.DoAsync(new EraseUser(_amina.Id));
         Assert.Equal(endedOn.AddYears(5), (await _lender.RetainedAsync(_amina.Id)).RetainedUntil);
@@ -125,12 +162,12 @@ public sealed class GuaranteeHistoryTests : IAsyncLifetime
            select edge.Node.Id,
     ];
 
-    private async Task<string?> CountsAsync()
+    private async Task<string?> CountsAsync(Member member)
     {
-        if ((await _lender.AskAsync(new ListVC(), _amina.Caller)).SingleOrDefault(one => one.Category == Category)
+        if ((await _lender.AskAsync(new ListVC(), member.Caller)).SingleOrDefault(one => one.Category == Category)
             is not { } held)
             return null;
-        var claims = (await _lender.AskAsync(new GetVCDetails(held.Id), _amina.Caller))!.Claims;
+        var claims = (await _lender.AskAsync(new GetVCDetails(held.Id), member.Caller))!.Claims;
         return $"{claims["guarantees_given"]} {claims["guarantees_honoured"]} {claims["guarantees_unpaid"]}";
     }
 
