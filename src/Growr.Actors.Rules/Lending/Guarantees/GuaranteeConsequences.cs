@@ -67,7 +67,6 @@ internal static class GuaranteeConsequences
             var at = old.Number - 1;
             var guarantee = after.Guarantees[at];
             if (guarantee.Status != GuaranteeStatus.Running
-                || GuaranteeViews.NewsOf(after, guarantee, now[at])?.News == GuarantorNews.NewPlan
                 || guarantee.Demands.Count != old.Demands.Count || now[at].Paid != then[at].Paid)
                 continue;
             if (then[at].Due.IsPositive && now[at].Due.IsZero)

@@ -60,8 +60,8 @@ public static class GuaranteeViews
         || (ClaimsOf(loan) is not null && loan.Account!.CreditBalance.IsPositive);
 
     /// <summary><see cref="Guarantee.Untold"/>, as long as it is true.</summary>
-    internal static UntoldNews? NewsOf(Loan loan, Guarantee guarantee, GuaranteeFigures? figures = null) =>
-        NoticesOf(loan, guarantee, figures).Find(notice => notice == guarantee.Untold);
+    internal static UntoldNews? NewsOf(Loan loan, Guarantee guarantee) =>
+        NoticesOf(loan, guarantee).Find(notice => notice == guarantee.Untold);
 
     /// <summary>What a guarantor has not been told, as long as it is true.</summary>
     internal static ImmutableList<UntoldNews> NoticesOf(
