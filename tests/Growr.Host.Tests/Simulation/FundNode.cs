@@ -7,6 +7,7 @@ using Growr.Host.Tests.Features.Network;
 using Growr.Host.Tests.Support;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
+using Growr.Web.Http;
 
 namespace Growr.Host.Tests.Simulation;
 
@@ -22,6 +23,8 @@ internal sealed class FundNode(SimulatedNode lenders) : IAsyncDisposable
 
     public Gate Gate => _node.Get<Gate>();
 
+    public ApiServer? Api { get; private set; }
+
     public LendersDesk Desk { get; } = new(lenders);
 
     public async Task StartAsync()
@@ -35,7 +38,7 @@ internal sealed class FundNode(SimulatedNode lenders) : IAsyncDisposable
             Log = lenders.Log,
             Http = other.Settings.Http,
         }.In(Network with { Join = [other.Address()], Trusted = [other.Did()] }));
-        await _node.ServeAsync();
+        Api = await lenders.ServeAsync(_node);
     }
 
     /// <summary>Returns when the visit that the command has caused is over.</summary>
@@ -55,6 +58,7 @@ internal sealed class FundNode(SimulatedNode lenders) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        await (Api?.DisposeAsync() ?? ValueTask.CompletedTask);
         await _node.DisposeAsync();
         _folder.Dispose();
     }

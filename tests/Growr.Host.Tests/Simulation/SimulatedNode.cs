@@ -15,6 +15,7 @@ using Growr.Node.Hosting;
 using Growr.Node.Jobs;
 using Growr.Node.Outbound;
 using Growr.Node.Running;
+using Growr.Web.Http;
 using Npgsql;
 
 namespace Growr.Host.Tests.Simulation;
@@ -41,6 +42,11 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
     public MpesaStandIn Mpesa { get; } = new();
     public TestLog Log { get; } = new();
 
+    /// <summary>True if this node and that of the funds listen for HTTP.</summary>
+    public bool HasPages { get; init; }
+
+    public ApiServer? Api { get; private set; }
+
     /// <summary>The node of all funds. It runs only if a story has one.</summary>
     public FundNode Funds => _funds!;
 
@@ -64,9 +70,7 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
         {
             if (!plays.Exists(play => play.Failure is null && play.Days.Contains(day)))
                 continue;
-            await IdleAsync();
-            _clock.Advance(TimeSpan.FromDays(day.DayNumber - _clock.Today.DayNumber));
-            await IdleAsync();
+            await GoToAsync(day);
             foreach (var play in plays)
                 await play.LiveAsync(day);
         }
@@ -79,6 +83,22 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
                 FailedCheckException.ThrowIfAny("the audit", [.. Audit(play.Careful), .. Audit(play.Careless)]);
             });
         return plays;
+    }
+
+    /// <returns>Null without <see cref="HasPages"/>.</returns>
+    public async Task<ApiServer?> ServeAsync(GrowrNode node)
+    {
+        if (HasPages)
+            return await ApiServer.StartAsync(node, node.Settings.Http!);
+        await node.ServeAsync();
+        return null;
+    }
+
+    public async Task GoToAsync(DateOnly day)
+    {
+        await IdleAsync();
+        _clock.Advance(TimeSpan.FromDays(day.DayNumber - _clock.Today.DayNumber));
+        await IdleAsync();
     }
 
     public string NewPhone() => $"+25471{++_phones:D7}";
@@ -136,6 +156,7 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await (_funds?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await (Api?.DisposeAsync() ?? ValueTask.CompletedTask);
         await _node.DisposeAsync();
         await Mpesa.DisposeAsync();
         await Bitcoin.DisposeAsync();
@@ -165,7 +186,7 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
             settings = settings.With(FundNode.Network);
         var bitcoin = new BitcoinSettings(new(Bitcoin.Url), BitcoinNetwork.Regtest);
         _node = await OwnNode.StartAsync(settings.With(new MemoryRails(Chain, Lightning)).With(bitcoin), WithRails);
-        await _node.ServeAsync();
+        Api = await ServeAsync(_node);
     }
 
     private async Task<Office> FoundAsync(ApprovalPolicy policy)

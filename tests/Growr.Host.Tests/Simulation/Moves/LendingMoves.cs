@@ -78,17 +78,23 @@ internal static class LendingMoves
 
             // Every second borrower has signed an instalment that leaves a large last one.
             var instalment = owed % 200 == 0 ? $"{Math.Floor(balance / 14)}" : "";
-            using var list = new MemoryStream(Encoding.UTF8.GetBytes(
+            var list =
                 "Phone,Loan amount,Date issued,Term,Principal balance,Interest owed,Next due date,Instalment amount\n"
-                + $"{person.Phone},12000,{today.AddDays(-45):O},12,{balance},0,{today.AddDays(6):O},{instalment}"));
-            using var turn = new SemaphoreSlim(1);
-            var form = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = office.Project, On = today };
-            var answer = await office.Host.Gate.HandleFileAsync(by, LoanImport.Use,
-                call => call.Get<LoanImport>().RunAsync(by, new(list, turn, Timeout.InfiniteTimeSpan, default), form));
+                + $"{person.Phone},12000,{today.AddDays(-45):O},12,{balance},0,{today.AddDays(6):O},{instalment}";
+            var answer = await SendListAsync(office, list, today, by);
             var loans = await office.AskAsync(new ListLoans(BorrowerId: person.Id, Status: LoanStatus.Disbursed));
             Assert.True(loans.Edges.Any(), System.Text.Json.JsonSerializer.Serialize(answer.Rows));
             return loans.Edges[0].Node.Key;
         }
+    }
+
+    public static async Task<ImportAnswer> SendListAsync(Office office, string csv, DateOnly on, Caller by)
+    {
+        using var list = new MemoryStream(Encoding.UTF8.GetBytes(csv));
+        using var turn = new SemaphoreSlim(1);
+        var form = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = office.Project, On = on };
+        return await office.Host.Gate.HandleFileAsync(by, LoanImport.Use,
+            call => call.Get<LoanImport>().RunAsync(by, new(list, turn, Timeout.InfiniteTimeSpan, default), form));
     }
 
     /// <summary>A new member signs a loan, and the first admin orders its payout. Null if money is short.</summary>

@@ -1,6 +1,10 @@
 using System.Net;
 using System.Text.RegularExpressions;
+using Growr.Actors.Common;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
 using Growr.Host.Tests.Web.Api;
+using Growr.Web.Http;
 
 namespace Growr.Host.Tests.Web.Portals;
 
@@ -26,6 +30,13 @@ internal sealed partial class PageClient(Uri node)
             ? []
             : new() { ["__Host-growr"] = person.Token, ["__Secure-growr-refresh"] = person.Refresh },
     };
+
+    /// <summary>With a new session, as after registering.</summary>
+    public static async Task<PageClient> OfAsync(ApiServer server, ActorId person)
+    {
+        var session = (await server.Gate.Get<Logins>().BeginAsync(person, Proof.Registration, Attempt.New())).Shown();
+        return Of(new(server.Endpoint, session.AccessToken, session.RefreshToken));
+    }
 
     public Task<Shown> GetAsync(string place) => SendAsync(place, null);
 

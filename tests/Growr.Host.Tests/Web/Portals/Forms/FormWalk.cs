@@ -37,9 +37,8 @@ internal sealed partial class FormWalk
     {
         List<(string Place, string? Page)> found = [(start, null)];
         for (var next = 0; next < found.Count; next++)
-            foreach (Match link in Link().Matches((await AtAsync(person, found[next].Place)).Html))
-                if (WebUtility.HtmlDecode(link.Groups[1].Value) is var place
-                    && PortalPages.Find($"/{place.Split('?')[0]}")?.Template is { } page
+            foreach (var place in LinksIn(await AtAsync(person, found[next].Place)))
+                if (PortalPages.Find($"/{place.Split('?')[0]}")?.Template is { } page
                     && !found.Contains((place, page)) && found.Count(one => one.Page == page) < 3)
                     found.Add((place, page));
     }
@@ -127,6 +126,9 @@ internal sealed partial class FormWalk
             foreach (var word in Jargon.In(TextOf(ToCopy().Replace(page.Html, " "))))
                 _faults.TryAdd($"shows {word}", where);
     }
+
+    public static IEnumerable<string> LinksIn(PageClient.Shown page) =>
+        Link().Matches(page.Html).Select(link => WebUtility.HtmlDecode(link.Groups[1].Value));
 
     public static string ProblemIn(PageClient.Shown page) => TextOf(Problem().Match(page.Html).Value).Trim();
 

@@ -38,8 +38,7 @@ internal sealed class Scene(FormWalk walk, PortalNode node, Lender lender)
         var key = ((person ?? Admin).User, Today);
         if (_browsers.TryGetValue(key, out var known))
             return known;
-        var session = (await lender.Gate.Get<Logins>().BeginAsync(key.User, Proof.Registration, Attempt.New())).Shown();
-        return _browsers[key] = PageClient.Of(new(node.Api.Endpoint, session.AccessToken, session.RefreshToken));
+        return _browsers[key] = await PageClient.OfAsync(node.Api, key.User);
     }
 
     public async Task SeeAsync(string place, Caller? person = null) =>
