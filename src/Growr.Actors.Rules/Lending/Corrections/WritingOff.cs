@@ -7,7 +7,7 @@ using static Growr.Actors.Lending.LoanEvents;
 namespace Growr.Actors.Lending;
 
 /// <summary>Gives a loan up, today or from an earlier day. Payments after that day are recoveries.</summary>
-internal static class WritingOff
+public static class WritingOff
 {
     public static Refusal? Fault(Loan loan, DateOnly today, bool isEarly, DateOnly? valueDate)
     {
@@ -16,16 +16,16 @@ internal static class WritingOff
         var account = loan.Account!.AdvanceTo(today);
         if (valueDate is { } day && DayFault(account, day, today) is { } fault)
             return fault;
-        var afterDays = Math.Max(loan.Contract!.Terms.WriteOffAfterDays, LoanTerms.WriteOffAfterDaysMin);
         var days = account.ArrearsOn(valueDate ?? account.AsOf).DaysPastDue;
-        if (isEarly || (loan.Status == LoanStatus.Defaulted && days > afterDays))
-            return null;
-        return valueDate is { } earlier && earlier < today
-            ? Refuse(Codes.IllegalState, $"On {earlier:yyyy-MM-dd} the loan was {days} days late. Choose a day on "
-                + $"which it was more than {afterDays} days late, or propose an early write-off.")
-            : Refuse(Codes.IllegalState, $"The loan is {days} days late. It can be written off when it is more "
-                + $"than {afterDays} days late. If the loss is already certain, propose an early write-off.");
+        return isEarly
+            ? null
+            : LatenessFault(loan.Status == LoanStatus.Defaulted, loan.Contract!.Terms, days,
+                valueDate < today ? valueDate : null);
     }
+
+    /// <summary>Why a running loan can only be written off early; null if it is late enough.</summary>
+    public static Refusal? LatenessFault(LoanView loan) =>
+        LatenessFault(loan.Status == LoanStatus.Defaulted, loan.Terms, loan.DaysPastDue, earlierOn: null);
 
     public static Decision<ILoanEvent> Confirm(Loan loan, ConfirmProposal confirm, EventMeta meta)
     {
@@ -76,6 +76,18 @@ internal static class WritingOff
 
     private static LoanWrittenOff WithPrincipal(LoanWrittenOff lost, Loan after) =>
         lost with { Principal = LoanViews.Of(after).WrittenOffPrincipal!.Value - after.Account!.WaivedPrincipal };
+
+    private static Refusal? LatenessFault(bool isInDefault, LoanTerms terms, int days, DateOnly? earlierOn)
+    {
+        var afterDays = Math.Max(terms.WriteOffAfterDays, LoanTerms.WriteOffAfterDaysMin);
+        if (isInDefault && days > afterDays)
+            return null;
+        return earlierOn is { } earlier
+            ? Refuse(Codes.IllegalState, $"On {earlier:yyyy-MM-dd} the loan was {days} days late. Choose a day on "
+                + $"which it was more than {afterDays} days late, or propose an early write-off.")
+            : Refuse(Codes.IllegalState, $"The loan is {days} days late. It can be written off when it is more "
+                + $"than {afterDays} days late. If the loss is already certain, propose an early write-off.");
+    }
 
     private static Refusal? DayFault(LoanAccount account, DateOnly day, DateOnly today) =>
         day > today ? ValueDate.ToCome(day, today)

@@ -3,11 +3,41 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Tenancy;
+using Growr.Host.Tests.Web.Portals.Forms;
 
 namespace Growr.Host.Tests.Web.Portals.Lending;
 
 public sealed class LateLoanTests(LendingHouse house)
 {
+    [Fact]
+    public async Task A_waiver_and_a_write_off_are_offered_as_the_lateness_allows_them()
+    {
+        var desk = await LoanDesk.OpenAsync(house);
+        var punctual = await desk.Admin.GetAsync(desk.Loan);
+        punctual.Omits("Late fees and extra interest");
+        punctual.Omits("Interest that is due");
+        punctual.Says("The loan is 0 days late. It can be written off when it is more than");
+        Assert.Equal(("Principal", "", true), await OfferedAsync());
+
+        await desk.Sandbox.MoveAsync(new(2026, 2, 13));
+        Assert.Equal(("Interest", "300.00", true), await OfferedAsync());
+
+        await desk.Sandbox.MoveAsync(new(2026, 2, 20));
+        Assert.Equal(("Penalty", "100.00", true), await OfferedAsync());
+
+        await desk.Sandbox.MoveAsync(new(2026, 9, 1));
+        Assert.False((await OfferedAsync()).NeedsTick);
+
+        async Task<(string? Charge, string? Amount, bool NeedsTick)> OfferedAsync()
+        {
+            var inputs = ShownForm.In((await desk.Admin.GetAsync(desk.Loan)).Html)
+                .Where(form => form.Name is "waive" or "writeOff").SelectMany(form => form.Inputs)
+                .ToLookup(input => input.Name);
+            return (inputs["charge"].Single().Value, inputs["amount"].Single().Value,
+                inputs["isEarly"].Single().IsRequired);
+        }
+    }
+
     [Fact]
     public async Task Both_sides_read_since_when_what_is_late()
     {
