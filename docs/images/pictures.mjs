@@ -79,7 +79,7 @@ async function lend (admin, member) {
   const agreement = await member.downTo('main')
   await member.fill({ 'I have read the agreement': true, PIN })
   await member.press('Sign the agreement')
-  await admin.press('Today', /loan to pay out/, /Halima Njeri/)
+  await admin.press('Today', /loan is not paid out yet/, /Halima Njeri/)
   await admin.fill({ 'Reference of the bank': 'CASH-1' })
   await admin.press(/Pay out/)
   await member.press('Loan', 'Or confirm it here')

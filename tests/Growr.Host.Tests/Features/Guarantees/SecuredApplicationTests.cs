@@ -111,6 +111,9 @@ public sealed class SecuredApplicationTests : IAsyncLifetime
         var shown = await SeeAsync(page);
         shown.Omits("data-name=\"payout\"");
         shown.Reads("It cannot be paid out now: This loan needs more guarantors");
+        var today = await SeeAsync("office");
+        today.Reads("The loan of Halima", "cannot be paid out now: This loan needs more guarantors");
+        today.Omits("not paid out yet");
     }
 
     [Fact]

@@ -49,7 +49,7 @@ public sealed class SetupTests(ITestOutputHelper output)
         var largest = (await member.GetAsync(offer)).LinkTo($"{offer}?amount=12000");
         var sign = (await SendAsync(member, largest, "apply", "consent=yes")).LinkTo("my/sign/");
         await SendAsync(member, sign, "sign", "read=yes", "pin=739154");
-        (await admin.GetAsync("office")).Says("1 loan to pay out");
+        (await admin.GetAsync("office")).Says("1 signed loan is not paid out yet");
         var loan = $"office/loans/{NewOffice.KeyOf(sign)}";
         await SendAsync(admin, loan, "payout", $"reference={Typed("Reference of the bank")}");
         (await SendAsync(member, "my", "confirm:")).Reads("you got KES 12,000.00", "Next payment KES 4,161.00");

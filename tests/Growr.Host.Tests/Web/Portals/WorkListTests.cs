@@ -27,7 +27,7 @@ public sealed class WorkListTests(LendingHouse house)
 
         await desk.Admin.DoAsync($"office/loans/{loan}", "approve");
         await house.AgreedAsync(other, loan);
-        await HasAsync(desk.Admin, "1 loan to pay out", "1 payment to confirm");
+        await HasAsync(desk.Admin, "1 signed loan is not paid out yet", "1 payment to confirm");
 
         // The payout waits for the second admin, so it is no work for the one who has ordered it.
         Assert.Equal(1, CountIn(await desk.Admin.DoAsync($"office/loans/{loan}", "payout"), Inbox));

@@ -55,8 +55,9 @@ internal sealed class DailyTasks : IFeature
         if (asked.TotalCount > InboxItems.KindMax)
             inbox.Add(T["All {0} applications", asked.TotalCount], "office/loans?show=applied");
         if (inbox.Figures.Sum(one => one.WaitingForPayout) is > 0 and var signed
-            && signed - await AddHeldPayoutsAsync(inbox) is > 0 and var ready)
-            inbox.Add(T.Count(ready, "{0} loan to pay out", "{0} loans to pay out"), "office/loans?show=approved");
+            && signed - await AddHeldPayoutsAsync(inbox) is > 0 and var others)
+            inbox.Add(T.Count(others, "{0} signed loan is not paid out yet", "{0} signed loans are not paid out yet"),
+                "office/loans?show=approved");
         foreach (var key in inbox.Figures.SelectMany(figures => figures.MisenteredPayouts))
             if (await inbox.RowAsync(key) is { } row)
                 inbox.Add(T["Enter the payout to {0} again", row.Borrower], $"office/loans/{key}");
@@ -72,8 +73,8 @@ internal sealed class DailyTasks : IFeature
                     $"office/people/{person.Id}/issue/{wish.Category}?wish={wish.Id}");
     }
 
-    // LIMIT: a loan counts as ready if it is not among the oldest approved ones, or has only lost its credential.
-    /// <returns>How many signed loans cannot be paid out now.</returns>
+    // To stay quick, this looks only at the oldest loans and asks no issuer. So the others are not called ready.
+    /// <returns>How many signed loans have got a task of their own.</returns>
     private static async Task<int> AddHeldPayoutsAsync(InboxItems inbox)
     {
         var visit = inbox.Visit;
@@ -85,10 +86,11 @@ internal sealed class DailyTasks : IFeature
         var held = 0;
         foreach (var loan in approved.Items())
             if (loan is { Signature: not null, PayoutUnderWay: null, MisenteredPayout: null }
-                && await visit.AskAsync(new GetPayoutObstacle(loan.Key) { SkipsCredentials = true }) is { } obstacle)
+                && await visit.AskAsync(new GetPayoutObstacle(loan.Key) { SkipsCredentials = true }) is { } obstacle
+                && await inbox.RowAsync(loan.Key) is { } row)
             {
-                var reason = T.Say(obstacle.ToPhrase());
-                inbox.Add($"{T["It cannot be paid out now:"]} {reason}", $"office/loans/{loan.Key}");
+                var title = T["The loan of {0} cannot be paid out now:", row.Borrower];
+                inbox.Add($"{title} {T.Say(obstacle.ToPhrase())}", $"office/loans/{loan.Key}");
                 held++;
             }
         return held;
