@@ -10,8 +10,13 @@ namespace Growr.Features.Payments;
 internal sealed class RefundGuard(RecentRepayments recent) : IEntryGuard
 {
     public async Task<RefusedError?> RefusalAsync(Call call, HandEntry entry) =>
-        entry is HandEntry.PaymentConfirmation { Payment: { Status: PaymentStatus.Pending } payment }
-        && !call.May(Act.MoveLoans) && await CanBounceAsync(call, payment.Facts)
+        entry is HandEntry.PaymentConfirmation { Payment: { } payment }
+        && await ObstacleAsync(call, payment) is { } obstacle
+            ? new(obstacle)
+            : null;
+
+    public async Task<Refusal?> ObstacleAsync(Call call, PaymentView payment) =>
+        payment.Status == PaymentStatus.Pending && !call.May(Act.MoveLoans) && await CanBounceAsync(call, payment.Facts)
             ? new(Codes.Forbidden, "A repayment of this loan can still bounce, so an admin must approve this refund.")
             : null;
 

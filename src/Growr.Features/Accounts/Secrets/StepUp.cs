@@ -17,18 +17,25 @@ internal static class StepUp
         (await factors.ProveAsync(call.User, code)).OrThrow();
     }
 
+    /// <exception cref="RefusedError">As <see cref="SettledFactorFaultAsync"/> says, or as above.</exception>
+    public static async Task ProveSettledFactorAsync(this Call call, string? secondFactor)
+    {
+        if (await call.SettledFactorFaultAsync() is { } fault)
+            throw new RefusedError(fault);
+        await call.ProveSecondFactorAsync(secondFactor);
+    }
+
     /// <summary>
     /// For investors, who can sign in without an authenticator. A thief with the password could set up the first one,
     /// so it counts only after a day, in which the owner is told.
     /// </summary>
-    /// <exception cref="RefusedError">FORBIDDEN, or as above.</exception>
-    public static async Task ProveSettledFactorAsync(this Call call, string? secondFactor)
+    public static async Task<Refusal?> SettledFactorFaultAsync(this Call call)
     {
         var factors = call.Get<SecondFactors>();
-        if (!await factors.HasAsync(call.User)
-            || await factors.IsNewerThanAsync(call.User, call.Now - PayoutHold.Length))
-            throw new RefusedError(Codes.Forbidden, "A new account for repayments needs an authenticator that is at "
-                + "least a day old. Set one up in your account, and ask again a day later.");
-        await call.ProveSecondFactorAsync(secondFactor);
+        return !await factors.HasAsync(call.User)
+            || await factors.IsNewerThanAsync(call.User, call.Now - PayoutHold.Length)
+            ? new Refusal(Codes.Forbidden, "A new account for repayments needs an authenticator that is at "
+                + "least a day old. Set one up in your account, and ask again a day later.")
+            : null;
     }
 }

@@ -3,11 +3,13 @@ using Growr.Actors.Funding;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 using Growr.Features.Erasures;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
+using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;
@@ -20,14 +22,8 @@ internal static class MoneyScenes
     public static async Task CapitalAsync(Scene scene)
     {
         var (lender, admin, investor) = (scene.Lender, scene.Admin, await scene.JoinAsync(UserType.Investor));
-        var key = await ProjectAsync(scene, "Laying hens");
-        var (office, own) = ($"office/projects/{key}", $"invest/projects/{key}/intent");
-        await scene.SendAsync(investor, own, "request", "message=We fund hens");
-        await scene.SendAsync(admin, $"{office}/investors", "approve");
-        await scene.SendAsync(investor, own, "accept", "amount=5000", "investorAddress=0110 2233");
-        await scene.SendAsync(investor, own, "sign", $"password={ApiClient.Password}");
-        await scene.SendAsync(admin, $"{office}/investors", "sign");
-        await scene.SendAsync(admin, $"{office}/investors", "fund", "amount=5000", "proof=HENS-1");
+        await lender.Gate.SecondFactorAsync(investor);
+        var key = await InvestAsync(scene, investor);
         await scene.Walk.FromAsync(await scene.BrowserAsync(investor), "invest");
         await lender.DoAsync(new Fund(key, new() { Amount = Kes("700"), Proof = "HENS-2", ValueDate = scene.Today }));
         await lender.DoAsync(new ProposeRefund(key,
@@ -39,7 +35,21 @@ internal static class MoneyScenes
                 Proof = "HENS-3",
                 ValueDate = scene.Today,
             }, "It has left"));
-        await scene.SendAsync(admin, $"{office}/capital", "shut");
+        await scene.SendAsync(admin, $"office/projects/{key}/capital", "shut");
+    }
+
+    /// <returns>A new project, which the investor has funded through the pages.</returns>
+    public static async Task<ProjectKey> InvestAsync(Scene scene, Caller investor)
+    {
+        var key = await ProjectAsync(scene, "Laying hens");
+        var (office, own) = ($"office/projects/{key}", $"invest/projects/{key}/intent");
+        await scene.SendAsync(investor, own, "request", "message=We fund hens");
+        await scene.SendAsync(scene.Admin, $"{office}/investors", "approve");
+        await scene.SendAsync(investor, own, "accept", "amount=5000", "investorAddress=0110 2233");
+        await scene.SendAsync(investor, own, "sign", $"password={ApiClient.Password}");
+        await scene.SendAsync(scene.Admin, $"{office}/investors", "sign");
+        await scene.SendAsync(scene.Admin, $"{office}/investors", "fund", "amount=5000", "proof=HENS-1");
+        return key;
     }
 
     /// <summary>Approved by hand, paid out in cash, and with a deposit that comes back.</summary>

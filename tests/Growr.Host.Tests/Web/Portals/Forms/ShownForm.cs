@@ -46,6 +46,7 @@ internal sealed partial record ShownForm(string Name, string? Action, List<Shown
             })
         {
             FirstChoice = options.Select(option => Attribute(option, "value")).FirstOrDefault(value => value is not ""),
+            LastChoice = options.Select(option => Attribute(option, "value")).LastOrDefault(),
         };
     }
 
@@ -69,6 +70,8 @@ internal sealed partial record ShownForm(string Name, string? Action, List<Shown
     {
         /// <summary>For a list that begins empty; null for other fields.</summary>
         public string? FirstChoice { get; init; }
+
+        public string? LastChoice { get; init; }
 
         public bool IsTyped => Type is not ("hidden" or "select" or "checkbox" or "radio");
     }
