@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Backups.Archives;
 using Growr.Features.Core;
+using Growr.Features.Network.Following;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Host.Demo;
 using Growr.Host.Run;
@@ -99,6 +100,16 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
         await IdleAsync();
         _clock.Advance(TimeSpan.FromDays(day.DayNumber - _clock.Today.DayNumber));
         await IdleAsync();
+    }
+
+    /// <summary>
+    /// A fund's node stays connected for some seconds after each look at an investment. It is not idle until they have
+    /// passed, and this clock does not move by itself.
+    /// </summary>
+    public Task CloseFundsPagesAsync()
+    {
+        _clock.Advance(Funds.Gate.Get<LiveLoans>().KeptFor);
+        return IdleAsync();
     }
 
     public string NewPhone() => $"+25471{++_phones:D7}";

@@ -69,11 +69,15 @@ internal sealed class LooseEnds(Office office)
         await _lender.DoAsync(new DeclineLoan(await LendAsync(await JoinAsync(), steps: 0), "Too new"));
         await _lender.DoAsync(new CancelLoan(await LendAsync(await JoinAsync(), steps: 1), "Not needed"));
         await _lender.DoAsync(new WriteOffLoan(await LendAsync(await JoinAsync()), "Gone", IsEarly: true));
-        await OfferPlanAsync(await LendAsync(await JoinAsync()));
+        foreach (var borrower in (Member[])[await JoinAsync(), await JoinAsync()])
+            await OfferPlanAsync(await LendAsync(borrower));
         await _lender.PayOffAsync(await LendAsync(await JoinAsync()), more: "300");
 
-        var repayment = new AddRepayment(await LendAsync(await JoinAsync()), Kes("500"), PaymentRail.Bank, "TYPO7001");
-        await _lender.DoAsync(new ReversePayment((await _lender.PostAsync(repayment)).Key, "Typo", true));
+        foreach (var proof in (string[])["TYPO7001", "SLIP4820", "MISS9356"])
+        {
+            var repayment = new AddRepayment(await LendAsync(await JoinAsync()), Kes("500"), PaymentRail.Bank, proof);
+            await _lender.DoAsync(new ReversePayment((await _lender.PostAsync(repayment)).Key, "Typo", true));
+        }
     }
 
     private async Task LeaveGuaranteesAsync()

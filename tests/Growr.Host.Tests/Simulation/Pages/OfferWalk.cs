@@ -9,7 +9,7 @@ namespace Growr.Host.Tests.Simulation;
 /// <param name="settleAsync">Waits for what a form has set off.</param>
 internal sealed class OfferWalk(Func<Task> settleAsync)
 {
-    private readonly HashSet<string> _offered = [];
+    private readonly List<Offer> _offered = [];
     private int _typed;
 
     public List<string> Faults { get; } = [];
@@ -21,7 +21,7 @@ internal sealed class OfferWalk(Func<Task> settleAsync)
     public Dictionary<string, int> Sent { get; } = [];
 
     /// <summary>The kinds of forms that another form has always taken away before their turn.</summary>
-    public IEnumerable<string> Unsent => _offered.Except(Sent.Keys).Order();
+    public IEnumerable<string> Unsent => _offered.Select(offer => offer.Kind).Except(Sent.Keys).Order();
 
     public int Pages { get; private set; }
 
@@ -43,7 +43,7 @@ internal sealed class OfferWalk(Func<Task> settleAsync)
             var page = await OpenAsync(reader, place);
             if (!IsSubject(place))
                 continue;
-            _offered.UnionWith(FormsOn(page).Select(form => KindOf(place, form)));
+            _offered.AddRange(FormsOn(page).Select(form => new Offer(KindOf(place, form), reader, place)));
             if (FormsOn(page).Any())
                 withForms.Add(place);
             var links = FormWalk.LinksIn(page).Where(link => !link.Contains(':')).Distinct().ToList();
@@ -53,13 +53,29 @@ internal sealed class OfferWalk(Func<Task> settleAsync)
         return withForms;
     }
 
+    /// <summary>Sends one form of each new kind, the rarest first, because one form can take another away.</summary>
+    public async Task SendEachKindAsync()
+    {
+        var kinds = _offered.Where(offer => !Sent.ContainsKey(offer.Kind)).GroupBy(offer => offer.Kind);
+        foreach (var offers in kinds.OrderBy(offers => offers.Count()).ToList())
+            foreach (var (kind, reader, place) in offers)
+            {
+                var page = await OpenAsync(reader, place);
+                if (FormsOn(page).FirstOrDefault(one => KindOf(place, one) == kind) is not { } form)
+                    continue;
+                if (await SendAsync(reader, place, form) is { } led)
+                    await OpenAsync(reader, led);
+                break;
+            }
+    }
+
     /// <summary>The page is read again before each form, because the one before has changed what it offers.</summary>
     public async Task ActAsync(Reader reader, string place)
     {
         var tried = new HashSet<string>();
         var page = await OpenAsync(reader, place);
         var atFirst = FormsOn(page).Select(form => form.Name).ToHashSet();
-        while (FormsOn(page).Where(form => !tried.Contains(IdOf(form))).MinBy(TurnOf) is { } next)
+        while (FormsOn(page).Where(form => !tried.Contains(IdOf(form))).MinBy(IsEnding) is { } next)
         {
             tried.Add(IdOf(next));
             var led = await SendAsync(reader, place, next);
@@ -68,9 +84,8 @@ internal sealed class OfferWalk(Func<Task> settleAsync)
             page = await OpenAsync(reader, place);
         }
 
-        // A form that ends something comes last, except on the first page that has it.
-        int TurnOf(ShownForm form) =>
-            !Endings.Contains(form.Kind) ? 1 : Sent.ContainsKey(KindOf(place, form)) ? 2 : 0;
+        // A form that ends something comes last.
+        static bool IsEnding(ShownForm form) => Endings.Contains(form.Kind);
 
         // Each proposal is rejected, so that the next can be made. A corrected note would be corrected for ever.
         string IdOf(ShownForm form) =>
@@ -95,7 +110,7 @@ internal sealed class OfferWalk(Func<Task> settleAsync)
     {
         var values = new Dictionary<ShownForm.Input, string?>();
         foreach (var input in form.Inputs)
-            values[input] = input is { IsRequired: true, Value: null or "" } ? await TypeAsync(input) : input.Value;
+            values[input] = MustType(input) ? await TypeAsync(reader, input) : input.Value;
         var answer = await reader.Browser.SendAsync(form.Action ?? place, form.Filled(input => values[input]));
         await settleAsync();
         var kind = KindOf(place, form);
@@ -110,8 +125,15 @@ internal sealed class OfferWalk(Func<Task> settleAsync)
         return answer.Location;
     }
 
-    private async Task<string?> TypeAsync(ShownForm.Input input) => input switch
+    // The form for a new account or contact needs one of the two.
+    private static bool MustType(ShownForm.Input input) =>
+        input.Value is null or "" && (input.IsRequired || input is { Name: "contact", IsTyped: true });
+
+    private async Task<string?> TypeAsync(Reader reader, ShownForm.Input input) => input switch
     {
+        { Name: "secondFactor" } => reader.RecoveryCode,
+        // Capital where it is offered, because few stories have earned a yield.
+        { Name: "kind", Type: "select" } => input.LastChoice,
         { Type: "select" } => input.FirstChoice,
         { Name: "pin" } => Lender.Pin,
         { Type: "password" } => Office.Password,
@@ -119,7 +141,7 @@ internal sealed class OfferWalk(Func<Task> settleAsync)
         { Type: "email" } => $"typed{++_typed}@funds.example",
         { Name: "until" or "untilOn" } => $"{Today.AddDays(9):O}",
         { Type: "date" } => $"{Today:O}",
-        { Name: "code" } => "123456",
+        { Name: "code" or "otp" } => "123456",
         { Name: "cover" } => "50",
         { Type: "decimal" } => "100",
         { Type: "numeric" } => "6",
@@ -149,7 +171,13 @@ internal sealed class OfferWalk(Func<Task> settleAsync)
         "cancel", "decline", "reject", "withdraw", "fail", "keep", "erase", "leave", "handover", "withdrawGuarantee",
         "removeGuarantor", "endPledge",
     ];
+
+    private sealed record Offer(string Kind, Reader Reader, string Place);
 }
 
 /// <summary>A person who is signed in, and the pages at which they begin.</summary>
-internal sealed record Reader(string Role, PageClient Browser, List<string> Starts);
+internal sealed record Reader(string Role, PageClient Browser, List<string> Starts)
+{
+    /// <summary>Null for a person without an authenticator.</summary>
+    public string? RecoveryCode { get; init; }
+}

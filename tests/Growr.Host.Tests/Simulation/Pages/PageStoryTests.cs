@@ -46,14 +46,16 @@ public sealed class PageStoryTests(ITestOutputHelper output) : IAsyncDisposable
 
         var walk = new OfferWalk(_node.StepsDoneAsync) { Today = today };
         await UseAsync(walk, play.Careless, await OutsidersAsync(play, play.Careless));
+        await _node.CloseFundsPagesAsync();
         await UseAsync(walk, play.Careful, await StaffAsync(play.Careful));
         await _node.IdleAsync();
         await CheckReasonsAsync(play);
 
         Say($"{walk.Pages} pages opened, {walk.Links} links, {walk.Sent.Values.Sum()} forms of {walk.Sent.Count} kinds "
-            + $"sent, {walk.Refusals.Count} refused; never sent: {string.Join(", ", walk.Unsent)}");
+            + $"sent, {walk.Refusals.Count} refused");
         Say($"{_reasons.Tasks.Values.Sum()} tasks of {_reasons.Tasks.Count} kinds and {_reasons.Texts.Values.Sum()} "
             + $"texts of {_reasons.Texts.Count} kinds checked");
+        _faults.AddRange(walk.Unsent.Select(kind => $"{kind} was never sent: leave its state once more in LooseEnds"));
         _faults.AddRange([.. walk.Faults, .. Unexcused(walk), .. _reasons.Faults]);
         Assert.True(_faults is [] && _node.Log.Errors is "", string.Join('\n', [.. _faults, _node.Log.Errors]));
     }
@@ -155,11 +157,15 @@ public sealed class PageStoryTests(ITestOutputHelper output) : IAsyncDisposable
         }
         var investors = play.Investors.Select(one => (Person: one.Contract[office].Caller, office.Project))
             .Where(one => !one.Person.IsGuest).Concat(_ends[office].Investors);
-        foreach (var (investor, project) in investors)
+        foreach (var (number, (investor, project)) in investors.Index())
         {
+            var code = number % 2 == 0 ? await _node.Gate.SecondFactorAsync(investor) : null;
             var browser = await BrowserAsync(investor);
             await _reasons.InvestorAsync(office, investor.User, browser);
-            readers.Add(new("investor", browser, [$"invest/projects/{project}/intent", "invest", "invest/portfolio"]));
+            readers.Add(new("investor", browser, [$"invest/projects/{project}/intent", "invest", "invest/portfolio"])
+            {
+                RecoveryCode = code,
+            });
         }
         foreach (var person in play.Fund!.Staff)
             readers.Add(new("fund", await PageClient.OfAsync(_node.Funds.Api!, person.User), ["invest/remote"]));
@@ -176,6 +182,8 @@ public sealed class PageStoryTests(ITestOutputHelper output) : IAsyncDisposable
             places.AddRange((await walk.LookAsync(reader)).Select(place => (reader, place)));
         var roles = readers.CountBy(reader => reader.Role).Select(role => $"{role.Key} ({role.Value})");
         Say($"looked as {string.Join(", ", roles)}");
+        await walk.SendEachKindAsync();
+        await CheckReasonsAsync(office);
         foreach (var some in places.Chunk(PagesPerCheck))
         {
             foreach (var (reader, place) in some)
@@ -185,10 +193,12 @@ public sealed class PageStoryTests(ITestOutputHelper output) : IAsyncDisposable
         Say("they have sent their forms");
     }
 
-    private static IEnumerable<string> Unexcused(OfferWalk walk)
+    private IEnumerable<string> Unexcused(OfferWalk walk)
     {
         var file = Path.Combine(Sources.Root, "tests/Growr.Host.Tests/Simulation/Pages/excused-refusals.txt");
         var excuses = File.ReadAllLines(file).Where(line => line is [not '#', ..]).ToList();
+        foreach (var excuse in excuses)
+            Say($"{walk.Refusals.Count(one => Regex.IsMatch(one.Said, excuse))} excused by {excuse}");
         return walk.Refusals.Where(one => !excuses.Exists(excuse => Regex.IsMatch(one.Said, excuse)))
             .Select(one => $"{one.Said} ({one.Details})").Order();
     }

@@ -39,7 +39,7 @@ internal sealed partial class ReasonCheck
             else if (path.EndsWith("/investors", StringComparison.Ordinal)
                 && intents.FindAll(intent => IsNamed(words, intent.Investor)) is [_, ..] named)
                 Judge(Reasons.OfTasks, Tasks, new(words) { Intents = named });
-            else if (words.EndsWith(" to pay out", StringComparison.Ordinal))
+            else if (words.EndsWith(" not paid out yet", StringComparison.Ordinal))
                 await CountPayoutsAsync(office, words);
 
         static Func<GuaranteeShown, bool> Named(string words) => given => IsNamed(words, given.Guarantor?.Name);
@@ -93,7 +93,7 @@ internal sealed partial class ReasonCheck
             if (loan is { Status: LoanStatus.Approved, Signature: not null, PayoutUnderWay: null }
                 && loan.MisenteredPayout is null && await office.AskAsync(new GetPayoutObstacle(loan.Key)) is null)
                 ready++;
-        Judge([("to pay out", _ => words.StartsWith($"{ready} ", StringComparison.Ordinal))], Tasks, new(words));
+        Judge([("not paid out", _ => words.StartsWith($"{ready} ", StringComparison.Ordinal))], Tasks, new(words));
     }
 
     private static async Task<Claim> ClaimAsync(

@@ -40,6 +40,8 @@ internal static class Reasons
         (" asks for KES", claim => claim.Loan.Status == LoanStatus.Draft),
         ("cannot be paid out now", claim => claim.Loan is { Status: LoanStatus.Approved, Signature: not null }),
         ("Enter the payout to", claim => claim.Loan is { Status: LoanStatus.Approved, MisenteredPayout: not null }),
+        ("^Enter the KES .* again$",
+            claim => claim.Loan.Payments.Any(payment => payment.IsReversed && claim.Names(payment.Amount))),
         ("too much$|back for settling early", claim => claim.Asks(claim.Loan.OwnCredit())),
         ("A change to the loan", claim => claim.Loan.Proposal is not null),
         ("A payment of .* reversed", claim => claim.Loan.Payments.Any(payment => !payment.IsReversed)),
