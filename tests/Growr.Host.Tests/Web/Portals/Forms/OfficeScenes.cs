@@ -29,7 +29,6 @@ internal static class OfficeScenes
         await PeopleAsync(scene);
         await RecordAsync(scene);
         await ListsAsync(scene);
-        await MoneyScenes.CapitalAsync(scene);
         await MoneyScenes.CashLoanAsync(scene);
         await MoneyScenes.OverpaidLoanAsync(scene);
         await MoneyScenes.LateLoanAsync(scene);
@@ -37,6 +36,8 @@ internal static class OfficeScenes
         await ChargeTests.PlayAsync(scene);
         await FilePageTests.PlayAsync(scene);
         await LenderPictureTests.PlayAsync(scene);
+        // These two leave entries waiting, which in an earlier month would keep it from being closed.
+        await MoneyScenes.CapitalAsync(scene);
         await MoneyScenes.CashBookAsync(scene);
         await MoneyScenes.MonthAsync(scene);
         await walk.FromAsync(await scene.BrowserAsync(), "office");
