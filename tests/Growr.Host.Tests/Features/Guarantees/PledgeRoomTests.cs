@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Actors.Payments;
 using Growr.Features.Core;
 using Growr.Features.Guarantees;
 using Growr.Features.Loans;
