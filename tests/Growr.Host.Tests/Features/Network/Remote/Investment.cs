@@ -64,7 +64,9 @@ internal sealed record Investment(Office Office, Account Investor, string Lender
     public Task ArrivesAsync(Move move) => UntilAsync(async () =>
         Seen.Text("status") == StatusAfter(move) && Seen.Text("waitingStep") is null && move switch
         {
-            Move.Countersign => (await ContractAsync()).GetProperty("signatures").GetArrayLength() == 2,
+            // The status does not change, so the look before the contract may be from before the signature.
+            Move.Countersign =>
+                (await ContractAsync()).GetProperty("signatures").GetArrayLength() == 2 && await LookAsync(),
             Move.Fund => Seen.GetProperty("receipts").GetArrayLength() > 0,
             Move.RepayPart => Seen.GetProperty("repaidPrincipal").Text("amount") == "2000.00",
             _ => true,
