@@ -33,13 +33,19 @@ internal sealed record DatabaseHealth
         var server = standby is null ? null : report.HostInUse?.Name;
         var standbyProblem = standby switch
         {
+            { Impostors: [var client, ..] } =>
+                $"{client} is not a standby, but can confirm the commits of {server}, so a failover can lose data. "
+                + "Name only standbys in synchronous_standby_names there, and leave out the star.",
             { IsSynchronous: true } when awaitsStandby || standby.Names.IsEmpty =>
                 $"No standby confirms the commits of {server}, so nothing can be stored. Start or repair the standby.",
             { IsSynchronous: false } when report.Hosts.Length > 1 =>
                 $"{server} waits for no standby, so a failover can lose data. Set synchronous_standby_names there.",
             _ => null,
         };
-        var problems = new[] { DatabaseAdvice.OfHosts(report), standbyProblem }.OfType<string>().ToList();
+        var settings = (report.InUse?.UnsafeSettings ?? []).Select(setting =>
+            $"{server} can lose data that it has confirmed. Set {setting.Name} = {setting.SafeValue} there.");
+        var problems = new[] { DatabaseAdvice.OfHosts(report), standbyProblem }.OfType<string>().Concat(settings)
+            .ToList();
         return new DatabaseHealth
         {
             IsOfKeys = isOfKeys,

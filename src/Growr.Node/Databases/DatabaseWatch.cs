@@ -39,6 +39,9 @@ internal sealed class DatabaseWatch : IDisposable
         _database.Primary.Report.InUse is { IsWritable: true, Standby: { IsSynchronous: true } standby }
         && (_database.AwaitsStandby || standby.Names.IsEmpty);
 
+    /// <summary>Whether the server in use has a setting under which it can lose what it has confirmed.</summary>
+    public bool IsUnsafe => _database.Primary.Report.InUse?.KeepsCommits == false;
+
     /// <summary>Fails with a <see cref="UserError"/> when the database has gone back.</summary>
     public Task Lost => _lost.Task;
 

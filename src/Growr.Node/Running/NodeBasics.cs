@@ -28,7 +28,9 @@ internal sealed class NodeBasics : IFeature
     [
         new NodePart("the database", () => AskDatabasesAsync(node))
         {
-            Cause = () => node.Folder.Databases.Any(watch => watch.AwaitsStandby) ? "the database's standby" : null,
+            Cause = () => node.Folder.Databases.Any(watch => watch.IsUnsafe) ? "a database with safe settings"
+                : node.Folder.Databases.Any(watch => watch.AwaitsStandby) ? "the database's standby"
+                : null,
         },
         node.Homes is { } homes
             ? new NodePart("the cluster", homes.AnswerAsync)

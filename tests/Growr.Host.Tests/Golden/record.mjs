@@ -382,7 +382,7 @@ function startDatabase() {
     fs.writeFileSync(`${work}/shared.key`, randomBytes(32), { mode: 0o600 });
   }
   stopDatabase();
-  postgres('pg_ctl', '-l', 'log', '-o', `-h 127.0.0.1 -p ${databasePort} -k '' -c fsync=off`, 'start');
+  postgres('pg_ctl', '-l', 'log', '-o', `-h 127.0.0.1 -p ${databasePort} -k ''`, 'start');
   if (isNew) postgres('createdb', 'growr');
   const member = storage === 'cluster' ? ['--member', 'one', '--cluster', memberHost] : [];
   return ['--database', database, ...member, ...sharedKey];

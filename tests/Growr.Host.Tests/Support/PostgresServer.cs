@@ -131,13 +131,16 @@ public sealed class PostgresServer : IAsyncDisposable
         _turn.Dispose();
     }
 
+    // A node is not ready with fsync = off, so the server's calls are made to do nothing instead.
+    private string Wrapper => IsDurable ? "env" : "eatmydata";
+
     private string To(string database) => $"Host=127.0.0.1;Port={_port};Username=growr;Database={database}";
 
     private async Task StartAsync()
     {
         _folder = Directory.CreateTempSubdirectory("growr-postgres-");
         _port = FreePort.Find();
-        string[] arguments = [Programs, _folder.FullName, $"{_port}", IsDurable ? "on" : "off", $"{_primaryPort}"];
+        string[] arguments = [Programs, _folder.FullName, $"{_port}", Wrapper, $"{_primaryPort}"];
         _shell = Process.Start(new ProcessStartInfo("sh", ["-c", Script, "sh", .. arguments])
         {
             RedirectStandardInput = true, RedirectStandardError = true, WorkingDirectory = "/",
@@ -174,8 +177,8 @@ public sealed class PostgresServer : IAsyncDisposable
         if [ "$(id -u)" = 0 ]; then as="setpriv --reuid=postgres --regid=postgres --clear-groups"; chown postgres "$2"; chmod o+x "${2%/*}"; fi
         if [ -n "$5" ]; then $as "$1/pg_basebackup" -D "$2/data" -h 127.0.0.1 -p "$5" -U growr -R -N -c fast || exit 1
         else $as "$1/initdb" -D "$2/data" -U growr -A trust --no-sync -E UTF8 --locale=C >/dev/null || exit 1; fi
-        start() { $as "$1/postgres" -D "$2/data" -p "$3" -k "$2" -c listen_addresses=127.0.0.1 -c fsync=$4 -c max_connections=800 \
-          -c shared_preload_libraries=pg_stat_statements </dev/null & }
+        start() { $as $4 "$1/postgres" -D "$2/data" -p "$3" -k "$2" -c listen_addresses=127.0.0.1 \
+          -c max_connections=800 -c shared_preload_libraries=pg_stat_statements </dev/null & }
         start "$@"
         while read -r word; do
           if [ "$word" = start ]; then start "$@"

@@ -29,9 +29,14 @@ public sealed class PostgresDatabase : Database
     /// <summary>Reads which process holds the database. No other can take it until the transaction ends.</summary>
     public const string HolderQuery = "SELECT holder AS \"Value\" FROM growr_node FOR SHARE";
 
-    /// <summary>Makes commits wait for the disk on a server that is tuned not to. A stricter setting stays.</summary>
-    public const string DurableCommits =
-        "SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') = 'off'";
+    /// <summary>
+    /// Makes commits wait for the disks of the server and its synchronous standby, and lets <see cref="StandbyWait"/>
+    /// hear warnings. Values that are right are set too, or the session would follow a later change of the server's.
+    /// </summary>
+    public const string DurableCommits = """
+        SELECT set_config('client_min_messages', 'warning', false), set_config('synchronous_commit',
+            CASE current_setting('synchronous_commit') WHEN 'remote_apply' THEN 'remote_apply' ELSE 'on' END, false)
+        """;
 
     /// <summary>Turns off those of the server's time limits that its version has, as <c>pg_dump</c> does.</summary>
     public const string NoTimeLimits = """
@@ -57,7 +62,7 @@ public sealed class PostgresDatabase : Database
             Options.TimeoutSeconds is { } seconds ? $"Command Timeout={seconds}" : "");
         _readers = new(parameters);
         _writers = new(Join(parameters, KeepAlive));
-        _batches = new(Join(parameters, BatchPool), Join(ByIndex, Durability, Options.Setup));
+        _batches = new(Join(parameters, BatchPool), Join(ByIndex, ReadCommitted, Durability, Setup));
     }
 
     public override string ConnectionString { get; }
@@ -88,7 +93,7 @@ public sealed class PostgresDatabase : Database
     public override async Task RequireWritableAsync()
     {
         var link = await Primary.LinkAsync(failed: null, default);
-        if (Primary.Report.InUse is not { IsWritable: true } server || AwaitsStandby)
+        if (Primary.Report.InUse is not { IsWritable: true, KeepsCommits: true } server || AwaitsStandby)
             throw new NoPrimaryException(Primary.Report);
         if (server.Standby.IsSynchronous) await link.CommitNothingAsync();
     }
@@ -207,6 +212,9 @@ public sealed class PostgresDatabase : Database
     // A plan that was made for a small table is kept while the table grows. A scan that is still needed then
     // counts as so costly that the server would compile it at each run.
     private const string ByIndex = "SET enable_seqscan = off; SET jit = off";
+
+    // A batch has no BEGIN that could name its isolation, and under a stricter one writers would fail each other.
+    private const string ReadCommitted = "SET default_transaction_isolation = 'read committed'";
 
     // Only an error keeps the rest of a batch from being stored.
     private const string RequireHolder = $"""SELECT 1 / count(*) FROM ({HolderQuery}) node WHERE "Value" = @p1""";

@@ -56,6 +56,7 @@ public sealed class DialectTests(PostgresServer server) : IDisposable
     }
 
     [Theory, Requires(Need.PostgreSql)]
+    [InlineData("local", true, "on"), InlineData("remote_write", true, "on")]
     [InlineData("off", true, "on"), InlineData("remote_apply", true, "remote_apply"), InlineData("on", false, "off")]
     public async Task A_server_commits_as_durably_as_asked(string tuned, bool isDurable, string expected)
     {

@@ -103,12 +103,14 @@ internal sealed class HostProbe(DatabaseHost host, PostgresPrimary owner)
     {
         var receipts = owner.Receipts;
         var facts = ServerFacts.Read(connection, receipts);
+        var isWatched = facts.IsWritable && receipts is not null;
         return facts with
         {
             History = _last.Facts is { } before && before.Run == facts.Run && before.IsStandby == facts.IsStandby
                 ? before.History
                 : ServerHistory.Read(connection),
-            Standby = facts.IsWritable && receipts is not null ? StandbyFacts.Read(connection) : new(),
+            Standby = isWatched ? StandbyFacts.Read(connection) : new(),
+            UnsafeSettings = isWatched ? UnsafeSetting.Read(connection) : [],
         };
     }
 

@@ -27,7 +27,12 @@ public sealed record ServerFacts
 
     public StandbyFacts Standby { get; init; } = new();
 
-    /// <summary>Reads all but <see cref="History"/> and <see cref="Standby"/>.</summary>
+    public ImmutableArray<UnsafeSetting> UnsafeSettings { get; init; } = [];
+
+    /// <summary>Whether a commit that the server confirms survives a crash and a failover.</summary>
+    public bool KeepsCommits => UnsafeSettings.IsEmpty && Standby.Impostors.IsEmpty;
+
+    /// <summary>Reads all but <see cref="History"/>, <see cref="Standby"/> and <see cref="UnsafeSettings"/>.</summary>
     internal static ServerFacts Read(DbConnection connection, Receipts? receipts)
     {
         var facts = connection.Rows(Query, row => new ServerFacts
@@ -73,46 +78,5 @@ public sealed record ServerHistory(string Installation, long Timeline)
         SELECT system_identifier::text, CASE WHEN pg_is_in_recovery() THEN 0
             ELSE ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint END
         FROM pg_control_system()
-        """;
-}
-
-/// <summary>What a primary says about its standbys.</summary>
-public sealed record StandbyFacts
-{
-    /// <summary>Whether its commits wait for a standby.</summary>
-    public bool IsSynchronous { get; init; }
-
-    /// <summary>The application names of those that are connected.</summary>
-    public ImmutableArray<string> Names { get; init; } = [];
-
-    /// <summary>Whether one of our commits has waited for seconds.</summary>
-    public bool IsStalled { get; init; }
-
-    internal static StandbyFacts Read(DbConnection connection)
-    {
-        try
-        {
-            return connection.Rows(Query, row => new StandbyFacts
-            {
-                IsSynchronous = row.GetBoolean(0),
-                Names = [.. row.GetString(1).Split('\n', StringSplitOptions.RemoveEmptyEntries)],
-                IsStalled = row.GetBoolean(2),
-            })[0];
-        }
-        catch (PostgresException hidden) when (hidden.SqlState == PostgresErrorCodes.InsufficientPrivilege)
-        {
-            return new();
-        }
-    }
-
-    // An ordinary role sees the names of standbys, but not their states.
-    private const string Query = """
-        SELECT is_synchronous, (
-            SELECT coalesce(string_agg(application_name, E'\n' ORDER BY application_name), '') FROM pg_stat_replication
-            WHERE coalesce(state, 'streaming') = 'streaming' AND application_name <> 'pg_basebackup'),
-            is_synchronous AND EXISTS (
-                SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'SyncRep'
-                AND query_start < clock_timestamp() - interval '3s' AND usename = current_user)
-        FROM (SELECT current_setting('synchronous_standby_names') <> '' AS is_synchronous) setting
         """;
 }

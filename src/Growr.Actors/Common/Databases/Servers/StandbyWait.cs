@@ -11,10 +11,11 @@ namespace Growr.Actors.Common;
 public sealed class StandbyWait : IDisposable
 {
     /// <summary>It writes to the log, without which a commit waits for nobody, and waits as the node's writers do.
-    /// </summary>
-    public const string EmptyCommit = """
-        SELECT pg_logical_emit_message(true, 'growr', ''::text)::text,
-            CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) END
+    /// Its row is the session's own, so it waits for no lock.</summary>
+    public const string EmptyCommit = $"""
+        BEGIN ISOLATION LEVEL READ COMMITTED; {PostgresDatabase.DurableCommits};
+        INSERT INTO {Receipts.Table} VALUES (pg_backend_pid()::text, 0, now());
+        DELETE FROM {Receipts.Table} WHERE lane = pg_backend_pid()::text; COMMIT
         """;
 
     private readonly NpgsqlConnection _connection;

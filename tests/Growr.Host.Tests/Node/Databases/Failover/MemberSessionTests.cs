@@ -66,6 +66,7 @@ public sealed class MemberSessionTests
     {
         Ask(primary, "CREATE TABLE journal (ordering bigserial, persistence_id text DEFAULT 'ahero/loans/1')");
         Ask(primary, "INSERT INTO journal DEFAULT VALUES");
+        new PostgresDatabase(database).Change(Receipts.MakeTable);
         var back = new Signal();
         var lease = new MemberLease(database, new HomeFence("kisumu", () => true), () => true, TimeProvider.System)
         {
