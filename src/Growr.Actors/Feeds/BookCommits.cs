@@ -65,7 +65,7 @@ public sealed class BookCommits(Database database, HomeFence homes) : IDisposabl
                     return false;
                 (length, hash) = (commit.LengthBlocks, commit.TreeHash);
             }
-            StandbyWait.Commit(transaction);
+            StandbyWait.Commit(transaction, _database.Options.TimeoutSeconds);
             return true;
         });
 

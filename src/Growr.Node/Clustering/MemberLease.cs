@@ -21,8 +21,8 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
 {
     private readonly PostgresDatabase _database = new(database, DatabaseOptions.Unpooled with
     {
-        TimeoutSeconds = 3,
-        Parameters = "Timeout=3;Cancellation Timeout=-1;Max Auto Prepare=8",
+        TimeoutSeconds = (int)ValidFor.TotalSeconds,
+        Parameters = "Timeout=3;Max Auto Prepare=16",
     });
 
     private volatile Confirmation? _last;
@@ -89,6 +89,8 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
 
     private void Renew(NpgsqlConnection connection)
     {
+        // A later answer would confirm nothing.
+        using var late = DriverSockets.CutAfter(connection, ValidFor);
         var asked = new Confirmation(Stopwatch.GetTimestamp(), clock.GetUtcNow());
         var (now, numbered, hasStandby) = connection.Rows(
             Look, row => (new DateTimeOffset(row.GetDateTime(0)), row.GetInt64(1), row.GetBoolean(2)))[0];
@@ -130,6 +132,8 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
     {
         try
         {
+            // Each commit that is given up keeps one of the server's connections until the standby is back.
+            if (_database.AwaitsStandby) throw new NpgsqlException("The synchronous standby does not confirm commits.");
             using var wait = new StandbyWait(connection);
             connection.Run(StandbyWait.EmptyCommit);
             wait.RequireConfirmed();

@@ -59,7 +59,7 @@ public sealed class PostgresDatabase : Database
         Primary = PostgresPrimary.Of(connectionString);
         var parameters = Join(
             Options.Parameters, Options.Pooling == Pooling.Driver ? "" : "Pooling=false",
-            Options.TimeoutSeconds is { } seconds ? $"Command Timeout={seconds}" : "");
+            Options.TimeoutSeconds == 0 ? "Command Timeout=0" : "");
         _readers = new(parameters);
         _writers = new(Join(parameters, KeepAlive));
         _batches = new(Join(parameters, BatchPool), Join(ByIndex, ReadCommitted, Durability, Setup));
@@ -71,7 +71,16 @@ public sealed class PostgresDatabase : Database
 
     public override bool AwaitsStandby => Primary.AwaitsStandby;
 
+    private protected override string Setup =>
+        Join(Options.TimeoutSeconds is > 0 and var seconds ? TimeLimit(seconds) : "", Options.Setup);
+
     private string Durability => Options.IsDurable ? DurableCommits : "SET synchronous_commit = off";
+
+    /// <summary>
+    /// Lets the server end a session's slow statements. A short limit in the driver would pass before the link to a
+    /// silent server is cut, and <see cref="DriverSockets"/> could then not free the thread.
+    /// </summary>
+    public static string TimeLimit(int seconds) => $"SET statement_timeout = '{seconds}s'";
 
     public override PostgresDatabase With(DatabaseOptions others) => new(ConnectionString, others);
 
@@ -109,7 +118,7 @@ public sealed class PostgresDatabase : Database
         using var transaction = connection.BeginTransaction();
         if (first != "") connection.Run(first, turn?.Key ?? "");
         var done = change(connection);
-        StandbyWait.Commit(transaction);
+        StandbyWait.Commit(transaction, Options.TimeoutSeconds);
         receipt?.Confirm();
         return done;
     }

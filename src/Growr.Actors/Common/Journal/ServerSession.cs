@@ -49,6 +49,7 @@ internal sealed class ServerSession(DbConnection connection, PostgresDatabase se
     private void GetReady()
     {
         if (homes is not null) Connection.Run(HomeFence.Guard);
+        Connection.Run(PostgresDatabase.TimeLimit(TimeoutSeconds));
         // A plan is kept, and one that was made for an empty journal would read all rows.
         Connection.Run("""
             SET enable_seqscan = off; SET enable_sort = off; SET jit = off; SET plan_cache_mode = force_generic_plan
@@ -59,7 +60,6 @@ internal sealed class ServerSession(DbConnection connection, PostgresDatabase se
     {
         if (!_commands.TryGetValue(text, out var command))
             command = _commands[text] = PlainSql.Command(Connection, text, values);
-        command.CommandTimeout = TimeoutSeconds;
         for (var i = 0; i < values.Length; i++) command.Parameters[i].Value = values[i];
         command.Prepare();
         using var reader = command.ExecuteReader();

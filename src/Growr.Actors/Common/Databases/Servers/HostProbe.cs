@@ -80,7 +80,8 @@ internal sealed class HostProbe(DatabaseHost host, PostgresPrimary owner)
         {
             var ageMax = owner.Report.InUse is null ? SearchingAgeMax : ConnectionAgeMax;
             if (_connection is null || isNameInDoubt || Stopwatch.GetElapsedTime(_connectedAt) > ageMax) Connect();
-            return new(host) { LookedAt = began, AnsweredAt = Stopwatch.GetTimestamp(), Facts = Read(_connection!) };
+            var facts = _isPatient ? Read(_connection!) : ReadInTime(_connection!);
+            return new(host) { LookedAt = began, AnsweredAt = Stopwatch.GetTimestamp(), Facts = facts };
         }
         catch (Exception fault)     // whatever it is, those who wait for a server are told
         {
@@ -96,6 +97,18 @@ internal sealed class HostProbe(DatabaseHost host, PostgresPrimary owner)
                 IsSilent = isSilent,
                 IsGone = misses > 1 && (!isSilent || Stopwatch.GetElapsedTime(_last.AnsweredAt) > SilenceMax),
             };
+        }
+    }
+
+    private ServerFacts ReadInTime(NpgsqlConnection connection)
+    {
+        var began = Environment.TickCount64;
+        using var late = DriverSockets.CutAfter(connection, AnswerMax);
+        try { return Read(connection); }
+        // The timer counts by the same coarse clock.
+        catch (NpgsqlException cut) when (Environment.TickCount64 - began >= AnswerMax.TotalMilliseconds)
+        {
+            throw new NpgsqlException("The server does not answer.", new TimeoutException(null, cut));
         }
     }
 
@@ -144,10 +157,7 @@ internal sealed class HostProbe(DatabaseHost host, PostgresPrimary owner)
             .ConfigureTypeLoading(types => types.EnableTypeLoading(false));
         var settings = source.ConnectionStringBuilder;
         settings.Pooling = false;
-        settings.CancellationTimeout = -1;
-        if (isPatient) return source.Build();
-        settings.CommandTimeout = AnswerSecondsMax;
-        if (!settings.ShouldSerialize("Timeout")) settings.Timeout = ConnectSecondsMax;
+        if (!isPatient && !settings.ShouldSerialize("Timeout")) settings.Timeout = ConnectSecondsMax;
         return source.Build();
     }
 
@@ -162,14 +172,15 @@ internal sealed class HostProbe(DatabaseHost host, PostgresPrimary owner)
             or SocketException { SocketErrorCode: SocketError.TimedOut or SocketError.HostUnreachable }
         || fault?.InnerException is { } cause && IsTimeout(cause);
 
-    private const int AnswerSecondsMax = 2, ConnectSecondsMax = 3;
+    private const int ConnectSecondsMax = 3;
+    private static readonly TimeSpan AnswerMax = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan ConnectionAgeMax = TimeSpan.FromSeconds(10);
 
     // While there is no primary, a name is about to be moved.
     private static readonly TimeSpan SearchingAgeMax = TimeSpan.FromSeconds(1);
 
-    // Long enough for a server that is only overloaded, and shorter than a statement's limit.
+    // Long enough for a server that is only overloaded, and shorter than the driver's limit for a statement.
     private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(10);
 }
 

@@ -1,5 +1,4 @@
 using System.Data.Common;
-using System.Net.Sockets;
 using Npgsql;
 
 namespace Growr.Actors.Common;
@@ -32,14 +31,16 @@ public sealed class StandbyWait : IDisposable
     /// Commits, and cuts the connection if that takes longer than a statement may. The driver would cancel the wait
     /// instead. The server then shows the transaction, and books would be built on what a failover loses.
     /// </summary>
+    /// <param name="transaction">Of a connection to PostgreSQL.</param>
+    /// <param name="timeoutSeconds">As in <see cref="DatabaseOptions.TimeoutSeconds"/>.</param>
     /// <exception cref="NpgsqlException">Nobody knows whether it is stored.</exception>
-    public static void Commit(DbTransaction transaction)
+    public static void Commit(DbTransaction transaction, int? timeoutSeconds = null)
     {
         var connection = (NpgsqlConnection)transaction.Connection!;
-        var limit = connection.CommandTimeout == 0 ? Timeout.Infinite : connection.CommandTimeout * 1000;
+        var seconds = timeoutSeconds ?? connection.CommandTimeout;
+        var limit = seconds == 0 ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(seconds);
         using var wait = new StandbyWait(connection);
-        using var late = new Timer(
-            static socket => DriverSockets.Cut((Socket)socket!), DriverSockets.Of(connection), limit, Timeout.Infinite);
+        using var late = DriverSockets.CutAfter(connection, limit);
         using var commit = new NpgsqlCommand("COMMIT", connection) { CommandTimeout = 0 };
         commit.ExecuteNonQuery();
         wait.RequireConfirmed();

@@ -74,6 +74,22 @@ public sealed class ChangeOfServerTests
         Assert.Equal(3L, Ask(pair.Second, Events));
     }
 
+    // The driver would ask the silent host to cancel a statement, over a connection that no change of server can cut.
+    [Fact]
+    public async Task The_journal_is_free_when_a_standby_is_promoted_after_a_write_has_run_out_of_time()
+    {
+        await using var pair = await StartAsync();
+        using var host = new HostRelay(pair.First.Port);
+        await using var node = await pair.StartNodeAsync($"{At(host.Port, pair.Second.Port)};Timeout=1000");
+        await pair.WriteAsync(node);
+        host.FallSilent();
+        Assert.IsType<Replies.Refused>(await node.Entities.Send(pair.NextCommand()));
+
+        await pair.PromoteAsync();
+
+        await pair.WriteAsync(node);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
