@@ -17,6 +17,8 @@ spec:
     parameters:
       # Each member needs 100.
       max_connections: "320"
+      # The log that is kept for an absent standby grows by 4.5 GB a day, and a full disk stops all lending.
+      max_slot_wal_keep_size: 4GB
     synchronous:
       # Each commit waits for either standby.
       method: any

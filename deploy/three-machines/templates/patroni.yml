@@ -24,6 +24,8 @@ bootstrap:
         wal_sender_timeout: 10s
         # A machine that has missed more than this needs "patronictl reinit".
         wal_keep_size: 2GB
+        # Otherwise the slot of a broken standby keeps the log until the disk is full.
+        max_slot_wal_keep_size: 2GB
   initdb:
     - encoding: UTF8
     - locale: C.UTF-8
@@ -52,6 +54,12 @@ restapi:
   authentication:
     username: patroni
     password: "@PATRONI_PASSWORD@"
+
+# The certificate with which patronictl and the other machines ask. Since 3.1, Patroni does not take that of restapi.
+ctl:
+  cacert: /etc/patroni/machines-ca.pem
+  certfile: /etc/patroni/patroni.pem
+  keyfile: /etc/patroni/patroni.key
 
 postgresql:
   listen: "@ADDRESS@:5432"
