@@ -8,6 +8,8 @@ internal sealed class SentFile(Stream content, SemaphoreSlim readers, TimeSpan r
     /// <summary>Nobody waits for the answer any more.</summary>
     public CancellationToken Stop => stop;
 
+    public long Bytes => content.Length;
+
     /// <inheritdoc cref="StatementFile.Read(Stream, StatementHints)"/>
     public Task<Statement> ReadStatementAsync(StatementHints hints) =>
         ReadAsync(until => StatementFile.Read(content, hints with { Stop = until }));

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Threading.RateLimiting;
 using Growr.Actors.Identity.Custody;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
@@ -22,6 +23,7 @@ internal sealed class Attachments(GrowrNode node, AccountsStore store, FileStore
     public async Task<Attachment> AddAsync(Call call, ActorId memberId, AttachmentKind kind, SentFile sent)
     {
         var member = await call.MemberToChangeAsync(memberId);
+        using var turn = await TurnForAsync(sent.Bytes);
         var upload = await Upload.ReadAsync(sent);
         var hash = Convert.ToHexStringLower(SHA256.HashData(upload.Content));
         return await files.InTurnAsync(memberId, async () =>
@@ -48,8 +50,9 @@ internal sealed class Attachments(GrowrNode node, AccountsStore store, FileStore
     }
 
     /// <summary>An attachment of a member's own file, or for admins and auditors of a retained one.</summary>
+    /// <returns>The caller disposes the content, and may take any time to read it.</returns>
     /// <exception cref="RefusedError">NOT_FOUND; VALIDATION if staff give no reason.</exception>
-    public async Task<(Attachment Shown, byte[] Content)> ReadAsync(
+    public async Task<(Attachment Shown, Stream Content)> ReadAsync(
         Call call, ActorId memberId, string id, ProfileReason? reason)
     {
         await call.MemberInReachAsync(memberId, orErased: call.Scope == Scope.OwnOrganization);
@@ -59,13 +62,22 @@ internal sealed class Attachments(GrowrNode node, AccountsStore store, FileStore
             ?? (call.Scope == Scope.OwnOrganization ? await files.OpenAsync(FileRow.RetainedId(memberId)) : null);
         var found = file?.Attachments.FirstOrDefault(one => one.Shown.Id == id)
             ?? throw RefusedError.NotFound("No such attachment.");
-        return (found.Shown, await ContentAsync(found) ?? throw new RefusedError(
-            Codes.IllegalState, "This attachment is damaged. Remove it and upload it again, and tell the operator."));
+        using var turn = await TurnForAsync(found.Shown.Bytes);
+        var content = await ContentAsync(found) ?? throw new RefusedError(
+            Codes.IllegalState, "This attachment is damaged. Remove it and upload it again, and tell the operator.");
+        var waiting = new ScratchFile();
+        waiting.Append(content);
+        return (found.Shown, waiting);
     }
 
     /// <summary>Null if it is missing or damaged.</summary>
     public async Task<byte[]?> ContentAsync(StoredAttachment attachment) =>
         (await store.DoAsync(async db => await db.Attachments.FindAsync(attachment.Shown.Id)))?.Decrypt(attachment.Key);
+
+    /// <summary>A file is encrypted as a whole, so large ones take turns in memory. No turn waits for a client.
+    /// </summary>
+    private static async Task<RateLimitLease?> TurnForAsync(long bytes) =>
+        bytes > SmallBytesMax ? await LargeFiles.AcquireAsync() : null;
 
     private async Task RequireRoomAsync(Organization organization, FileContent file, int bytes)
     {
@@ -78,4 +90,8 @@ internal sealed class Attachments(GrowrNode node, AccountsStore store, FileStore
                 "Your organization has no room for this file. Remove old attachments, or ask the operator of this node "
                 + "for more storage."));
     }
+
+    private const int SmallBytesMax = 256 * 1024;
+
+    private static readonly ConcurrencyLimiter LargeFiles = new(new() { PermitLimit = 3, QueueLimit = int.MaxValue });
 }

@@ -10,7 +10,8 @@ namespace Growr.Web.Endpoints;
 
 /// <summary>POST /files/USER?kind= adds an attachment to a member's file, and GET /files/USER/ID?reason= serves one.
 /// </summary>
-internal sealed class AttachmentEndpoint(Attachments attachments, Gate gate, CallerReader callers, FileTurns files)
+internal sealed class AttachmentEndpoint(
+    Attachments attachments, Gate gate, CallerReader callers, Uploads uploads, FileTurns files)
     : IEndpoint
 {
     public IEnumerable<HttpRoute> Routes =>
@@ -37,14 +38,13 @@ internal sealed class AttachmentEndpoint(Attachments attachments, Gate gate, Cal
     private async Task AddAsync(HttpContext http, Caller caller, ActorId member)
     {
         var stop = http.RequestAborted;
-        var added = await gate.HandleFileAsync(caller, Attachments.Adding with { Target = member.Value }, call =>
-            files.ReceiveAsync(caller.Tenant, async () =>
-            {
-                await using var sent = await ReceiveAsync(http);
-                var kind = CodeOf<AttachmentKind>("kind", sent.Field("kind") ?? "");
-                return await files.WorkAsync(
-                    caller.Tenant, sent.Content, file => attachments.AddAsync(call, member, kind, file), stop);
-            }, stop));
+        var added = await gate.HandleFileAsync(caller, Attachments.Adding with { Target = member.Value }, async call =>
+        {
+            var sent = await ReceiveAsync(http, caller);
+            var kind = CodeOf<AttachmentKind>("kind", sent.Field("kind") ?? "");
+            return await files.WorkAsync(
+                caller.Tenant, sent.Content, file => attachments.AddAsync(call, member, kind, file), stop);
+        });
         await http.Response.WriteAsJsonAsync(added, Wire, stop);
     }
 
@@ -59,11 +59,12 @@ internal sealed class AttachmentEndpoint(Attachments attachments, Gate gate, Cal
         await file.WriteAsync(http);
     }
 
-    private static async Task<UploadedFile> ReceiveAsync(HttpContext http)
+    private async Task<UploadedFile> ReceiveAsync(HttpContext http, Caller caller)
     {
         try
         {
-            return await UploadedFile.ReadAsync(http, "file", UploadedFile.RequestBytesFor(Picture.SentMegabytesMax));
+            await uploads.ReceiveAsync(http, caller, UploadedFile.RequestBytesFor(Picture.SentMegabytesMax));
+            return await UploadedFile.ReadAsync(http, "file");
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {

@@ -9,7 +9,7 @@ namespace Growr.Web.Endpoints;
 /// body or as the file of a form. They tell what would become of each row: only dryRun=false takes them.
 /// </summary>
 internal sealed class ImportEndpoint(
-    MemberImport members, LoanImport loans, Gate gate, CallerReader callers, FileTurns files)
+    MemberImport members, LoanImport loans, Gate gate, CallerReader callers, Uploads uploads, FileTurns files)
     : IEndpoint
 {
     public IEnumerable<HttpRoute> Routes => [At(MembersPath, isOfLoans: false), At(LoansPath, isOfLoans: true)];
@@ -28,7 +28,7 @@ internal sealed class ImportEndpoint(
         var answer = await gate.HandleFileAsync(
             caller,
             isOfLoans ? LoanImport.Use : MemberImport.Use,
-            call => AnswerAsync(http, caller.Tenant, (file, form) =>
+            call => AnswerAsync(http, caller, (file, form) =>
                 isOfLoans ? loans.RunAsync(caller, file, form) : members.RunAsync(caller, call.Scope, file, form)),
             done => done.IsDone);
         http.Response.ContentType = "application/json; charset=utf-8";
@@ -36,19 +36,17 @@ internal sealed class ImportEndpoint(
     }
 
     private async Task<ImportAnswer> AnswerAsync(
-        HttpContext http, TenantId tenant, Func<SentFile, ImportForm, Task<ImportAnswer>> run)
+        HttpContext http, Caller caller, Func<SentFile, ImportForm, Task<ImportAnswer>> run)
     {
         if (http.Request.ContentLength > BytesMax)
             throw TooLarge;
         var stop = http.RequestAborted;
         try
         {
-            return await files.ReceiveAsync(tenant, async () =>
-            {
-                await using var sent = await UploadedFile.ReadAsync(http, "file", BytesMax);
-                var form = ImportForm.Of(sent.Field);
-                return await files.WorkAsync(tenant, sent.Content, file => run(file, form), stop);
-            }, stop);
+            await uploads.ReceiveAsync(http, caller, BytesMax);
+            var sent = await UploadedFile.ReadAsync(http, "file");
+            var form = ImportForm.Of(sent.Field);
+            return await files.WorkAsync(caller.Tenant, sent.Content, file => run(file, form), stop);
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {

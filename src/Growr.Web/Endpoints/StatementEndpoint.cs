@@ -10,7 +10,7 @@ namespace Growr.Web.Endpoints;
 /// <c>reconcile</c>. The file waits in a temporary one that is deleted with the request; the answer is written entry by
 /// entry.
 /// </summary>
-internal sealed class StatementEndpoint(Gate gate, CallerReader callers, FileTurns files) : IEndpoint
+internal sealed class StatementEndpoint(Gate gate, CallerReader callers, Uploads uploads, FileTurns files) : IEndpoint
 {
     public const string Path = "/statements";
 
@@ -35,15 +35,14 @@ internal sealed class StatementEndpoint(Gate gate, CallerReader callers, FileTur
         var stop = http.RequestAborted;
         try
         {
-            return await files.ReceiveAsync(caller.Tenant, async () =>
-            {
-                await using var sent = await UploadedFile.ReadAsync(http, StatementException.File, BytesMax);
-                var (form, desk) = (StatementForm.Of(sent.Field), new StatementDesk(gate.Node));
-                Statement? read = null;
-                var found = await files.WorkAsync(caller.Tenant, sent.Content, file => desk.ReconcileAsync(
-                    caller, async hints => read = await file.ReadStatementAsync(hints), form.Wishes, stop), stop);
-                return new StatementAnswer(found, form, read!.Columns);
-            }, stop);
+            await uploads.ReceiveAsync(http, caller, BytesMax);
+            var sent = await UploadedFile.ReadAsync(http, StatementException.File);
+            var form = StatementForm.Of(sent.Field);
+            var desk = new StatementDesk(gate.Node);
+            Statement? read = null;
+            var found = await files.WorkAsync(caller.Tenant, sent.Content, file => desk.ReconcileAsync(
+                caller, async hints => read = await file.ReadStatementAsync(hints), form.Wishes, stop), stop);
+            return new StatementAnswer(found, form, read!.Columns);
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {

@@ -12,7 +12,7 @@ internal sealed class HttpFeature : IFeature
         .Settings(HttpSettings.Plain)
         .Made(on => new AddressLimit(on.Get<HttpSettings>().RequestsPerSecond))
         .Made(on => RatesOf(on.Get<HttpSettings>()))
-        .Made(CallersOf)
+        .Made(CallersOf).Service<Uploads>()
         .Service<SessionEndpoint>(on => [on.Settings.PublicUrl]).Routes<SessionEndpoint>()
         .Endpoint<HealthEndpoint>().Endpoint<HostNameFront>();
 

@@ -28,6 +28,9 @@ public sealed record HttpSettings(TlsFiles? Tls, int RequestsPerSecond)
     /// <summary>How long a client may take before a body, or its reading of an answer, has to be as fast as <see cref="BytesPerSecondMin"/>; above a second.</summary>
     public TimeSpan SlowFor { get; init; } = TimeSpan.FromSeconds(5);
 
+    /// <summary>How long the sender of a file may send nothing.</summary>
+    public TimeSpan StalledAfter { get; init; } = TimeSpan.FromSeconds(30);
+
     /// <summary>How long a document may take.</summary>
     public TimeSpan AnswerWithin { get; init; } = TimeSpan.FromSeconds(30);
 

@@ -10,13 +10,13 @@ namespace Growr.Web.Portals;
 /// <summary>A file that a page answers with.</summary>
 /// <param name="Name">Made by the page, never of what somebody typed.</param>
 /// <param name="MediaType">Of its content.</param>
-/// <param name="Content">All of it, unless it is a table.</param>
+/// <param name="Content">All of it, unless it is a table or an upload.</param>
 internal sealed record Download(string Name, string MediaType, byte[] Content)
 {
     private ExportTable? Table { get; init; }
 
-    /// <summary>True for an upload. If a browser shows it anyway, it can run and load nothing.</summary>
-    private bool IsUntrusted { get; init; }
+    /// <summary>What somebody has uploaded. If a browser shows it anyway, it can run and load nothing.</summary>
+    private Stream? Upload { get; init; }
 
     public bool IsMadeWhileSent => Table is not null;
 
@@ -27,7 +27,7 @@ internal sealed record Download(string Name, string MediaType, byte[] Content)
     public static async Task<Download> OfAttachmentAsync(Call call, ActorId member, string id, ProfileReason? reason)
     {
         var (shown, content) = await call.Get<Attachments>().ReadAsync(call, member, id, reason);
-        return new(shown.FileName, shown.MediaType, content) { IsUntrusted = true };
+        return new(shown.FileName, shown.MediaType, []) { Upload = content };
     }
 
     /// <summary>Texts that a spreadsheet would run as formulas stay texts.</summary>
@@ -54,11 +54,16 @@ internal sealed record Download(string Name, string MediaType, byte[] Content)
     public async Task WriteAsync(HttpContext http)
     {
         http.Response.Headers.ContentDisposition = $"attachment; filename=\"{Name}\"";
-        if (IsUntrusted)
-            http.Response.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'; frame-ancestors 'none'";
-        (http.Response.ContentType, http.Response.ContentLength) = (MediaType, Table is null ? Content.Length : null);
+        http.Response.ContentType = MediaType;
+        http.Response.ContentLength = Table is null ? Upload?.Length ?? Content.Length : null;
         if (Table is not null)
             await CsvExport.WriteAsync(Table, http.Response.Body, http.RequestAborted);
+        else if (Upload is not null)
+        {
+            http.Response.RegisterForDispose(Upload);
+            http.Response.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'; frame-ancestors 'none'";
+            await Upload.CopyToAsync(http.Response.Body, ScratchFile.ChunkBytes, http.RequestAborted);
+        }
         else
             await http.Response.Body.WriteAsync(Content, http.RequestAborted);
     }

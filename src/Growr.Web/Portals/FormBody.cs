@@ -1,4 +1,6 @@
 using Growr.Features.Core.Wording;
+using Growr.Web.Api;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Portals;
@@ -7,11 +9,15 @@ namespace Growr.Web.Portals;
 internal static class FormBody
 {
     /// <exception cref="RefusedError">It is too large, or cannot be read.</exception>
-    public static async Task<IFormCollection> ReadAsync(HttpContext http, Words words, int? fileMegabytesMax)
+    public static async Task<IFormCollection> ReadAsync(
+        HttpContext http, Uploads uploads, Caller sender, Words words, int? fileMegabytesMax)
     {
         var stop = http.RequestAborted;
+        var bytesMax = fileMegabytesMax is { } size ? UploadedFile.RequestBytesFor(size) : GraphQLRequest.BodyBytesMax;
         try
         {
+            if (fileMegabytesMax is not null || UploadedFile.IsInParts(http.Request))
+                await uploads.ReceiveAsync(http, sender, bytesMax);
             return await http.Request.ReadFormAsync(stop);
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)

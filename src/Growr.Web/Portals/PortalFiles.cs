@@ -18,6 +18,7 @@ internal static class PortalFiles
         ["wallet.js"] = "text/javascript; charset=utf-8",
         ["ed25519.min.js"] = "text/javascript; charset=utf-8",
         ["offline.js"] = "text/javascript; charset=utf-8",
+        ["photo.js"] = "text/javascript; charset=utf-8",
         ["sheets.js"] = "text/javascript; charset=utf-8",
         ["leaf.svg"] = "image/svg+xml",
     }.ToFrozenDictionary(file => $"/{file.Key}", file => new Lazy<Asset>(() => Read(file.Key, file.Value)));

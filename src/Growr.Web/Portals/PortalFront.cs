@@ -122,9 +122,11 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         var values = route.Values.ToDictionary(name => name, name => (object?)http.Value(name));
         try
         {
+            // A slow sender must hold no turn of the organization.
+            if (HttpMethods.IsPost(http.Request.Method))
+                await visit.ReadFormAsync(Places.IsOffice(visit) ? route.FileMegabytesMax : null);
             turn.Taken = await gate.Node.Tenancy.Quotas.AdmitAsync(visit.Caller, route.IsEssential, visit.Stop);
-            await visit.BeginAsync(
-                HttpMethods.IsPost(http.Request.Method), Places.IsOffice(visit) ? route.FileMegabytesMax : null);
+            await visit.BeginAsync();
             if (visit.Me is null && !route.IsPayLink
                 && (HostNameFront.OwnerOf(http) ?? gate.Get<Market>().OnlyLender()) is { } lender)
                 visit.OnlyLender = ShownLender.Of(lender);

@@ -13,7 +13,6 @@ using Growr.Node.Jobs;
 using Growr.Web.Api;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 
 namespace Growr.Web.Portals;
 
@@ -138,21 +137,20 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         _ => null,
     };
 
-    public async Task BeginAsync(bool hasForm, int? fileMegabytesMax)
+    public async Task ReadFormAsync(int? fileMegabytesMax)
     {
-        if (fileMegabytesMax is { } megabytes
-            && http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
-            limit.MaxRequestBodySize = UploadedFile.RequestBytesFor(megabytes);
-        if (hasForm)
-        {
-            var fields = http.Request.HasFormContentType
-                ? await FormBody.ReadAsync(http, Words, fileMegabytesMax)
-                : FormCollection.Empty;
-            Form = new(fields, Words);
-            _command = tokens.CommandIn(Form[FormTokens.Field], _browser, caller.User);
-        }
+        var fields = http.Request.HasFormContentType
+            ? await FormBody.ReadAsync(http, gate.Get<Uploads>(), caller, Words, fileMegabytesMax)
+            : FormCollection.Empty;
+        Form = new(fields, Words);
+        _command = tokens.CommandIn(Form[FormTokens.Field], _browser, caller.User);
+    }
+
+    public async Task BeginAsync()
+    {
         // A script that keeps a page fresh must not take the news from the page that the person is about to see.
-        else if (http.Request.Headers["Sec-Fetch-Mode"] != "cors" && (Said = Notes.Read(DoneMark, Path)) is not null)
+        if (Form is null && http.Request.Headers["Sec-Fetch-Mode"] != "cors"
+            && (Said = Notes.Read(DoneMark, Path)) is not null)
             Notes.Drop(DoneMark);
         var hasMoved = caller.IsSignedIn && gate.Node.MoveOf(caller.Tenant) is not null;
         Me = caller.IsSignedIn && !(hasMoved && Path == "sign-out") ? await AskAsync(new GetMe()) : null;

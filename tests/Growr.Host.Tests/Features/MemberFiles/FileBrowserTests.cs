@@ -74,6 +74,28 @@ public sealed class FileBrowserTests(Chromium chromium)
         await agent.SeesAsync("PDF haiwezi kuzidi MB 5.");
     }
 
+    [Fact]
+    public async Task A_phone_shrinks_a_large_photo_before_it_sends_it()
+    {
+        await using var node = await PortalNode.StartAsync();
+        var lender = await RetentionTests.FoundAsync(node.Api.Gate, years: 7);
+        var member = await lender.BorrowerAsync();
+        var inspector = new Inspector("Halima Njeri Juma Omondi Demo Cooperative Ahero JPEG PNG PDF");
+        await using var agent = await SignInAsync(node, inspector, lender.Agent.Phone);
+        await agent.GoAsync($"office/people/{member.Id}/file?reason=Visit");
+        using var folder = new TestFolder();
+        var photo = Path.Combine(folder.Path, "IMG_1.jpg");
+        await File.WriteAllBytesAsync(photo, Camera.MotionPhoto());
+
+        await agent.Page.SetInputFilesAsync("[name=file]", photo);
+        await Wait.UntilAsync(async () =>
+            await agent.Page.Locator("[name=file]").EvaluateAsync<int>("input => input.files[0].size") < 5_000_000);
+        await agent.SendAsync("attach");
+
+        var stored = await lender.ContentAsync(member.Id, (await lender.FileAsync(member.Id)).Attachments.Single());
+        Assert.Equal(new(3072, 2304), SkiaSharp.SKBitmap.DecodeBounds(stored).Size);
+    }
+
     // The inspector needs scripts.
     private async Task<Visitor> SignInAsync(PortalNode node, Inspector? inspector, string phone)
     {

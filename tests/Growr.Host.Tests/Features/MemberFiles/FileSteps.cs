@@ -48,10 +48,15 @@ internal static class FileSteps
                 call.Get<FileTurns>().WorkAsync(lender.Tenant, new MemoryStream(file),
                     sent => call.Get<Attachments>().AddAsync(call, member, kind, sent), CancellationToken.None));
 
-        public async Task<byte[]> ContentAsync(ActorId member, Attachment attachment, Caller? by = null) =>
-            (await lender.Gate.HandleFileAsync(
+        public async Task<byte[]> ContentAsync(ActorId member, Attachment attachment, Caller? by = null)
+        {
+            await using var file = (await lender.Gate.HandleFileAsync(
                 by ?? lender.Admin, Attachments.Reading with { Target = member.Value, Reason = ProfileReason.Legal },
                 call => call.Get<Attachments>().ReadAsync(call, member, attachment.Id, ProfileReason.Legal))).Content;
+            var content = new byte[file.Length];
+            await file.ReadExactlyAsync(content);
+            return content;
+        }
 
         public Task<MemberFile> FileAsync(ActorId member, Caller? by = null) =>
             lender.DoAsync(new ShowMemberFile(member, ProfileReason.Visit), by);
