@@ -12,7 +12,8 @@ namespace Growr.Features.Tenancy;
 /// the node or another organization has gets DUPLICATE. The organization's DID and credentials stay as they are.
 /// </summary>
 /// <param name="Id">The organization.</param>
-/// <param name="SmsSender">Up to 11 letters, digits and spaces. Register it with the SMS gateway first.</param>
+/// <param name="SmsSender">Up to 11 letters, digits, spaces, hyphens, underscores, plus signs and ampersands. Register
+/// it with the SMS gateway first.</param>
 /// <param name="MailName">Up to 60 characters.</param>
 /// <param name="HostName">Such as loans.example.org.</param>
 [Needs(Act.ManageNode), OnRepeat(Repeat.OwnAnswer)]
@@ -41,7 +42,7 @@ internal sealed record SetOrganizationNames(
     private string? CheckedSender() => Given(SmsSender) is not { } sender ? null
         : NameRules.IsSmsSender(sender) ? sender
         : throw RefusedError.Invalid("smsSender",
-            "Give up to 11 letters, digits and spaces, with at least one letter and no accents.");
+            "Give up to 11 letters, digits, spaces and the signs - _ + &, with at least one letter and no accents.");
 
     private string? CheckedMailName() => Given(MailName) is not { } name ? null
         : NameRules.IsMailName(name) ? name

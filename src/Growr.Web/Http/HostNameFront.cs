@@ -12,7 +12,15 @@ internal sealed class HostNameFront(HostNames names, GrowrNode node) : IEndpoint
 {
     public const string Path = "/host-names";
 
-    public IEnumerable<HttpRoute> Routes => [new(Path, TellKnownAsync) { AnsweredBy = AnsweredBy.Gateway }];
+    // The proxy asks from one address for every name that a scanner tries, and drops a certificate that is refused.
+    public IEnumerable<HttpRoute> Routes =>
+    [
+        new(Path, TellKnownAsync)
+        {
+            AnsweredBy = AnsweredBy.Gateway,
+            IsCounted = async http => !await IsKnownAsync(http),
+        },
+    ];
 
     /// <summary>Null for a request under any other name.</summary>
     public static Organization? OwnerOf(HttpContext http) => http.Features.Get<Organization>();
@@ -40,10 +48,13 @@ internal sealed class HostNameFront(HostNames names, GrowrNode node) : IEndpoint
     /// <remarks>Source: Caddy's option on_demand_tls, whose ask takes any status of 2xx as permission.</remarks>
     private async Task TellKnownAsync(HttpContext http)
     {
-        if ((await names.FindAsync(http.Request.Query["domain"].ToString())).Owner is null)
+        if (!await IsKnownAsync(http))
             throw HttpProblem.NothingHere;
         await http.Response.WriteAsync("ok\n");
     }
+
+    private async Task<bool> IsKnownAsync(HttpContext http) =>
+        (await names.FindAsync(http.Request.Query["domain"].ToString())).Owner is not null;
 }
 
 /// <summary>What a route does under an organization's own host name.</summary>

@@ -3,9 +3,9 @@ namespace Growr.Features.Accounts.Naming;
 /// <summary>What an organization's own names can look like.</summary>
 internal static class NameRules
 {
-    /// <remarks>Source: twilio.com/docs/glossary/what-alphanumeric-sender-id.</remarks>
+    /// <remarks>Source: Twilio's API reference for alphanumeric senders.</remarks>
     public static bool IsSmsSender(string name) => name.Length <= 11 && name.Any(char.IsAsciiLetter)
-        && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == ' ');
+        && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is ' ' or '-' or '_' or '+' or '&');
 
     /// <summary>Mail programs show it in place of the address, so it must not look like one.</summary>
     public static bool IsMailName(string name) => name.Length <= 60 && name.Any(char.IsLetter)

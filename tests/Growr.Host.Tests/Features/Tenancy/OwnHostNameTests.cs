@@ -11,6 +11,7 @@ using Growr.Features.Tenancy;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Running;
+using Growr.Web.Http;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Tests.Features.Tenancy;
@@ -156,6 +157,21 @@ public sealed class OwnHostNameTests(OwnHostNameTests.House house) : IClassFixtu
     [InlineData("127.0.0.1")]
     public async Task The_nodes_usual_name_needs_no_database(string host) =>
         Assert.False((await new HostNames(house.Portal.Node, store: null!).FindAsync(host)).IsUsed);
+
+    [Fact]
+    public async Task A_proxy_that_has_asked_for_many_unknown_names_still_hears_of_a_known_one()
+    {
+        await using var portal = await PortalNode.StartAsync(usual =>
+            usual.With(HttpSettings.Plain with { RequestsPerSecond = 1 }) with { PublicUrl = $"https://{Usual}" });
+        await NameAsync(await Lender.FoundAsync(portal.Api.Gate, hasProject: false), Own);
+        var proxy = new PageClient(portal.Pages);
+
+        var answers = await Task.WhenAll(Enumerable.Range(0, 60).Select(async number =>
+            (await proxy.GetAsync($"host-names?domain={(number % 2 == 0 ? Own : "scanned.example")}")).Status));
+
+        Assert.Contains(429, answers);
+        Assert.Equal(30, answers.Count(status => status == 200));
+    }
 
     [Fact]
     public void No_copy_has_the_names() => Assert.DoesNotContain(

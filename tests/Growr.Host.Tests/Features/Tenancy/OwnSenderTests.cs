@@ -17,6 +17,8 @@ public sealed class OwnSenderTests
 {
     [Theory]
     [InlineData("Ahero SACCO", true)]
+    [InlineData("AHERO-SACCO", true), InlineData("AHERO_SACCO", true), InlineData("A&B CREDIT+", true)]
+    [InlineData("AHERO<SACCO", false)]
     [InlineData("Ahero SACCO2", false)]
     [InlineData("22384", false)]
     [InlineData("Crédit", false)]
