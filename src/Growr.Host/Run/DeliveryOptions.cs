@@ -29,6 +29,17 @@ internal sealed class DeliveryOptions
             + "sends nothing; off never checks.",
         HelpName = "when-reachable|required|off",
     };
+    private readonly Option<string?> _tokenUrl = new("--smtp-token-url")
+    {
+        Description = "With --smtp: signs in to Microsoft 365 by OAuth, with tokens from this address. "
+            + $"{SmtpPasswordVariable} then has the client secret.",
+        HelpName = "URL",
+    };
+    private readonly Option<string?> _clientId = new("--smtp-client-id")
+    {
+        Description = "With --smtp-token-url: the ID of the application that may send mail.",
+        HelpName = "ID",
+    };
 
     private readonly Option<bool> _onlyCodes = new("--sms-only-codes")
     {
@@ -45,6 +56,8 @@ internal sealed class DeliveryOptions
         command.Options.Add(_smtp);
         command.Options.Add(_from);
         command.Options.Add(_revocation);
+        command.Options.Add(_tokenUrl);
+        command.Options.Add(_clientId);
         SmsOptions.AddTo(command);
         command.Options.Add(_onlyCodes);
         command.Options.Add(_keyword);
@@ -68,8 +81,9 @@ internal sealed class DeliveryOptions
             || !keyword.All(char.IsAsciiLetterOrDigit)))
             throw new UserError($"--sms-keyword needs --sms-replies, and one word of at most {KeywordLengthMax} "
                 + "letters and digits.", UserError.Usage);
+        var server = smtp is null ? null : Smtp(smtp, from!) with { Revocation = Revocation(revocation) };
         return new DeliverySettings(
-            smtp is null ? null : Smtp(smtp, from!) with { Revocation = Revocation(revocation) },
+            WithOAuth(server, arguments.GetValue(_tokenUrl), arguments.GetValue(_clientId)),
             sms is null ? null : sms with { SendsNews = !onlyCodes, Keyword = keyword?.ToUpperInvariant() });
     }
 
@@ -87,6 +101,18 @@ internal sealed class DeliveryOptions
         var user = Uri.UnescapeDataString(url.UserInfo);
         var port = url.Port > 0 ? url.Port : url.Scheme == "smtps" ? 465 : 587;
         return new SmtpSettings(url.Host, port, url.Scheme == "smtps", user.Length == 0 ? null : user, SecretVariable.Read(SmtpPasswordVariable), sender.Address);
+    }
+
+    internal static SmtpSettings? WithOAuth(SmtpSettings? server, string? tokenUrl, string? clientId)
+    {
+        if (tokenUrl is null && clientId is null)
+            return server;
+        if (server is not { Password.Length: > 0 } || tokenUrl is null || clientId is null)
+            throw new UserError("OAuth needs --smtp, --smtp-token-url, --smtp-client-id, and the client secret in "
+                + $"{SmtpPasswordVariable}.", UserError.Usage);
+        var url = SmsOptions.SafeUrl(tokenUrl) ?? throw new UserError("--smtp-token-url needs an address with HTTPS, "
+            + "such as https://login.microsoftonline.com/TENANT_ID/oauth2/v2.0/token.", UserError.Usage);
+        return server with { OAuth = new(url, clientId) };
     }
 
     internal static RevocationCheck Revocation(string? text) => text switch

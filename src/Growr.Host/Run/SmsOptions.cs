@@ -87,7 +87,8 @@ internal static class SmsOptions
         };
     }
 
-    private static Uri? SafeUrl(string? text) =>
+    /// <summary>Null unless secrets can be sent there.</summary>
+    internal static Uri? SafeUrl(string? text) =>
         Uri.TryCreate(text, UriKind.Absolute, out var url) && url.UserInfo.Length == 0
         && (url.Scheme == "https" || (url.Scheme == "http" && url.IsLoopback)) ? url : null;
 

@@ -26,6 +26,19 @@ public sealed class DeliveryOptionsTests
     }
 
     [Theory]
+    [InlineData("https://login.example/token", null, "a secret", "OAuth needs")]
+    [InlineData(null, "growr", "a secret", "OAuth needs")]
+    [InlineData("https://login.example/token", "growr", null, "OAuth needs")]
+    [InlineData("http://login.example/token", "growr", "a secret", "needs an address with HTTPS")]
+    public void OAuth_needs_all_its_parts_and_sends_no_secret_in_plain(
+        string? tokenUrl, string? clientId, string? secret, string message)
+    {
+        var server = DeliveryOptions.Smtp("smtp://mail.example.org", "node@example.org") with { Password = secret };
+        var refused = Assert.Throws<UserError>(() => DeliveryOptions.WithOAuth(server, tokenUrl, clientId));
+        Assert.Contains(message, refused.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("http://sms.example.org/send")]
     [InlineData("ftp://127.0.0.1/send")]
     [InlineData("https://user:secret@sms.example.org/")]

@@ -71,5 +71,6 @@ public sealed class InvitationTests
     }
 
     /// <summary>A mail's text with its soft line ends taken away.</summary>
-    private static string Plain(string mail) => mail.Replace("=\r\n", "", StringComparison.Ordinal).ReplaceLineEndings(" ");
+    internal static string Plain(string mail) =>
+        mail.Replace("=\r\n", "", StringComparison.Ordinal).ReplaceLineEndings(" ");
 }

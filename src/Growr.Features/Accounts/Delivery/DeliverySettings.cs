@@ -23,10 +23,18 @@ public sealed record SmtpSettings(string Host, int Port, bool IsTls, string? Use
     /// <summary>Whether the server's certificate must be known not to be revoked.</summary>
     public RevocationCheck Revocation { get; init; }
 
+    /// <summary>Null for a server that takes the password itself. With it, the password is the client secret.</summary>
+    public SmtpOAuth? OAuth { get; init; }
+
     public bool IsLoopback => Host == "localhost" || System.Net.IPAddress.TryParse(Host, out var address) && System.Net.IPAddress.IsLoopback(address);
 
     public override string ToString() => $"mail server {Host}:{Port}";
 }
+
+/// <summary>An application of Microsoft Entra that may send mail.</summary>
+/// <param name="TokenUrl">Where it gets access tokens.</param>
+/// <param name="ClientId">Its ID.</param>
+public sealed record SmtpOAuth(Uri TokenUrl, string ClientId);
 
 /// <summary>A gateway of text messages.</summary>
 /// <param name="Url">Takes messages by POST; for a named gateway, where its API begins.</param>

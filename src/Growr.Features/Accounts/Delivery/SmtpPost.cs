@@ -17,6 +17,9 @@ namespace Growr.Features.Accounts.Delivery;
 /// <param name="patience">How long it is waited for.</param>
 internal sealed class SmtpPost(SmtpSettings settings, SmtpPatience patience) : IPost
 {
+    private readonly SmtpTokens? _tokens =
+        settings.OAuth is { } application ? new(application, settings.Password ?? "") : null;
+
     public Channel Channel => Channel.Email;
 
     public async Task<string?> SendAsync(Contact to, Letter letter, string id, CancellationToken stop)
@@ -26,7 +29,7 @@ internal sealed class SmtpPost(SmtpSettings settings, SmtpPatience patience) : I
         try
         {
             await server.ConnectAsync(await ReachAsync(stop), settings.Host, settings.Port, Security, stop);
-            if (settings.User is { } user) await server.AuthenticateAsync(user, settings.Password ?? "", stop);
+            await SignInAsync(server, stop);
             await server.SendAsync(message, stop, new DataBegun(() => server.Timeout = (int)patience.Taken.TotalMilliseconds));
         }
         catch (SmtpCommandException refused)
@@ -44,7 +47,23 @@ internal sealed class SmtpPost(SmtpSettings settings, SmtpPatience patience) : I
         return null;
     }
 
-    public void Dispose() { }
+    public void Dispose() => _tokens?.Dispose();
+
+    private async Task SignInAsync(CheckedSmtpClient server, CancellationToken stop)
+    {
+        if (_tokens is not null)
+        {
+            var token = new SaslMechanismOAuth2(settings.User ?? settings.From, await _tokens.GetAsync(stop));
+            try { await server.AuthenticateAsync(token, stop); }
+            catch (AuthenticationException refused)
+            {
+                _tokens.Forget();
+                throw new UndeliveredException("the mail server refused this node's token; let the application send "
+                    + "from the mailbox, and turn on its authenticated SMTP", isFinal: false, refused);
+            }
+        }
+        else if (settings.User is { } user) await server.AuthenticateAsync(user, settings.Password ?? "", stop);
+    }
 
     private MimeMessage MessageOf(Contact to, Letter letter, string id)
     {
@@ -78,7 +97,7 @@ internal sealed class SmtpPost(SmtpSettings settings, SmtpPatience patience) : I
             + "required could not check it",
         NotSupportedException => $"the mail server cannot be used ({fault.Message.TrimEnd('.')})",
         AuthenticationException or ServiceNotAuthenticatedException =>
-            "the mail server refused this node's user name and password",
+            "the mail server refused this node's user name and password; Microsoft 365 needs --smtp-token-url",
         _ => $"the mail server could not be reached ({fault.GetType().Name})",
     };
 
