@@ -43,6 +43,9 @@ internal sealed class FileRow
 
     public static string RetainedId(ActorId member) => $"retained:{member}";
 
+    /// <summary>Whether a name in custody is that of a retained file's key.</summary>
+    public static bool IsRetained(ActorId holder) => holder.Value.StartsWith("retained:", StringComparison.Ordinal);
+
     /// <summary>Null once its key is destroyed.</summary>
     public PersonKey? KeyIn(IPersonKeys keys) => keys.Find(new(TenantId), new(Id), Sealed().KeyId);
 

@@ -16,7 +16,7 @@ internal sealed class MemberFilesFeature : IFeature
         .Add(new ClosingStep(FileStore.CloseAsync))
         .Carried(FileStore.Carry)
         .Exported<ExportedMemberFiles>()
-        .Travels(FileRow.Table, AttachmentRow.Table)
+        .Travels(FileRow.Table, AttachmentRow.Table).OnGoingBack(RetainedFiles.CarryOver)
         .Table<FileRow>(FileRow.Table, TableOwner.Organization, file =>
         {
             file.Property(row => row.Version).IsConcurrencyToken();

@@ -30,6 +30,23 @@ internal sealed class RetainedFiles(
                 .AddYears(years)
             : null;
 
+    /// <summary>
+    /// Keeps what is retained when the organization goes back. An erased member's own file does not return, because
+    /// the repeated erasure would retain its older details. Their account stays, also if they joined after the backup.
+    /// </summary>
+    public static void CarryOver(MovingData data) => data.Tables.Run("""
+        CREATE TEMP TABLE retained AS SELECT "Id", "UserId" FROM present.member_files WHERE "RetainedUntil" IS NOT NULL;
+        CREATE TEMP TABLE erased AS
+            SELECT "Id" FROM present.users WHERE "Status" = 'ERASED' AND "Id" IN (SELECT "UserId" FROM retained);
+        CREATE TEMP TABLE replaced AS
+            SELECT "Id" FROM main.member_files WHERE "UserId" IN erased OR "Id" IN (SELECT "Id" FROM retained);
+        DELETE FROM main.attachments WHERE "FileId" IN replaced;
+        DELETE FROM main.member_files WHERE "Id" IN replaced;
+        INSERT OR IGNORE INTO main.users SELECT * FROM present.users WHERE "Id" IN erased;
+        INSERT INTO main.member_files SELECT * FROM present.member_files WHERE "Id" IN (SELECT "Id" FROM retained);
+        INSERT INTO main.attachments SELECT * FROM present.attachments WHERE "FileId" IN (SELECT "Id" FROM retained);
+        """);
+
     public Task EraseAsync(User borrower) => files.InTurnAsync(borrower.Id, async () =>
     {
         await SealAsync(borrower, takesScans: true);
@@ -88,7 +105,8 @@ internal sealed class RetainedFiles(
             loans.Where(WasPaidOut).Select(async loan => new RetainedLoan(loan.Key, await texts.NumberAsync(loan))));
         var content = new FileContent
         {
-            Name = borrower.Name,
+            // The name belongs to the loans. After going back, an erased member has neither.
+            Name = loans is [] ? kept.Name : borrower.Name,
             Details = new FileDetails { IdNumber = own.Details.IdNumber, Address = own.Details.Address }
                 .Or(kept.Details),
             Attachments = [.. kept.Attachments.UnionBy(scans, one => one.Shown.Id)],

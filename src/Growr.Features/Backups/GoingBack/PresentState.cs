@@ -4,6 +4,7 @@ using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Trust;
 using Growr.Actors.Tenancy;
+using Growr.Features.MemberFiles;
 using Growr.Features.Operating;
 using Growr.Node.Custody;
 using Growr.Node.Hosting;
@@ -69,7 +70,8 @@ internal sealed class PresentState : IDisposable
         keys.Ring.Complete(Keys.Ring, Tenant);
         var people = keys.PeopleOf(Tenant).ToHashSet();
         foreach (var person in people.Where(destroyed.Contains)) keys.DestroyOf(Tenant, person);
-        keys.AdoptPeople(Keys, Tenant, person => people.Contains(person) && Keys.AreSound(Tenant, person));
+        keys.AdoptPeople(Keys, Tenant,
+            person => (people.Contains(person) || FileRow.IsRetained(person)) && Keys.AreSound(Tenant, person));
         return updated;
     }
 
