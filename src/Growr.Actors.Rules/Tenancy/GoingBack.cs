@@ -62,6 +62,11 @@ public sealed record GoingBack(string Id, DateTimeOffset BackupAt, DateTimeOffse
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LostTime? Lost { get; init; }
 
+    /// <summary>Whether the node has stopped trying while the data is half replaced. It then needs another backup.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasGivenUp { get; init; }
+
     [JsonIgnore]
     public bool Holds => Stage is >= GoingBackStage.Stopping and <= GoingBackStage.Opening;
 
@@ -106,12 +111,14 @@ public sealed record GoingBack(string Id, DateTimeOffset BackupAt, DateTimeOffse
         GoingBackStep.Close => stage == GoingBackStage.Stopping,
         GoingBackStep.Store or GoingBackStep.Load => stage is GoingBackStage.Keeping or GoingBackStage.Storing,
         GoingBackStep.Open => stage == GoingBackStage.Opening,
+        GoingBackStep.Fail => stage <= GoingBackStage.Storing,
         _ => stage <= GoingBackStage.Keeping,
     };
 
     private static GoingBack After(GoingBack? last, GoingBackStep step, DateTimeOffset now) => step switch
     {
-        GoingBackStep.Ask ask when last is { Holds: true } => last with { Id = ask.Id, BackupAt = ask.BackupAt },
+        GoingBackStep.Ask ask when last is { Holds: true } =>
+            last with { Id = ask.Id, BackupAt = ask.BackupAt, HasGivenUp = false },
         GoingBackStep.Ask ask =>
             new(ask.Id, ask.BackupAt, now) { Counts = last?.Counts ?? new(0, 0), Lost = last?.Lost },
         GoingBackStep.Allow => last! with { IsAllowed = true },
@@ -122,13 +129,15 @@ public sealed record GoingBack(string Id, DateTimeOffset BackupAt, DateTimeOffse
         GoingBackStep.Load load => last! with
         {
             Stage = GoingBackStage.Opening,
+            HasGivenUp = false,
             KeptIn = load.KeptIn,
             Counts = last.Counts with { Loads = last.Counts.Loads + 1 },
             Lost = new(last.BackupAt, now),
         },
         GoingBackStep.Open => last! with { Stage = GoingBackStage.Done },
         GoingBackStep.Cancel => last! with { Stage = GoingBackStage.Cancelled },
-        _ => last! with { Stage = GoingBackStage.Failed },
+        _ when last!.Stage == GoingBackStage.Storing => last with { HasGivenUp = true },
+        _ => last with { Stage = GoingBackStage.Failed },
     };
 }
 

@@ -93,7 +93,8 @@ internal sealed class DatabaseClaim : IDisposable
         connection.Run("INSERT INTO growr_node (id, key) SELECT 1, @p1 WHERE NOT EXISTS (TABLE growr_node)", nodeKey);
     }
 
-    internal static UserError Unusable(NpgsqlException fault) => new(DatabaseAdvice.Of(fault));
+    internal static UserError Unusable(NpgsqlException fault) =>
+        new(DatabaseAdvice.Of(fault)) { MayPass = StorageFaults.Of(fault) is StorageFault.Gap or StorageFault.Failure };
 
     /// <summary>Lets others in.</summary>
     public void Dispose() => _stopping.Cancel();

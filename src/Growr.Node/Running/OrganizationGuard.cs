@@ -20,6 +20,9 @@ internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILog
 {
     public const string GoingBackReason = "It is going back to a backup.";
 
+    private const string GivenUpReason = "Going back has failed, and its data is half replaced. Run growr restore "
+        + "--organization again, with a backup or with the kept state.";
+
     private readonly ConcurrentDictionary<TenantId, string> _stopped = [];
     private readonly ConcurrentDictionary<TenantId, GoingBackCounts> _followed = [];
     private volatile string? _arriving;
@@ -29,7 +32,13 @@ internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILog
 
     /// <summary>What is wrong and what to do, for the operator; null unless it was stopped here.</summary>
     public string? WhyStopped(TenantId tenant) => _stopped.GetValueOrDefault(tenant)
-        ?? (IsArriving(tenant) ? "It is being taken in." : IsGoingBack(tenant) ? GoingBackReason : null);
+        ?? (IsArriving(tenant) ? "It is being taken in."
+            : !IsGoingBack(tenant) ? null
+            : HasGivenUp(tenant) ? GivenUpReason
+            : GoingBackReason);
+
+    /// <summary>Whether waiting for it to go back is in vain.</summary>
+    public bool HasGivenUp(TenantId tenant) => find(tenant)?.GoingBack?.HasGivenUp == true;
 
     public bool HasStopped(TenantId tenant) => WhyStopped(tenant) is not null;
 
@@ -76,8 +85,9 @@ internal sealed class OrganizationGuard(Func<TenantId, Organization?> find, ILog
     }
 
     /// <summary>What the clients of a stopped organization are told.</summary>
-    public Refusal RefusalOf(TenantId tenant) =>
-        IsGoingBack(tenant) ? GoingBack.Busy with { Code = Codes.OrgStopped, Retryable = true } : StoppedRouter.Told;
+    public Refusal RefusalOf(TenantId tenant) => IsGoingBack(tenant) && !HasGivenUp(tenant)
+        ? GoingBack.Busy with { Code = Codes.OrgStopped, Retryable = true }
+        : StoppedRouter.Told;
 
     /// <summary>Hears a fault of reading the journal. Only an event that cannot be decoded is damage there.</summary>
     public void StopIfDamaged(TenantId tenant, Exception fault)

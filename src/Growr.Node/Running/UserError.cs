@@ -13,4 +13,7 @@ public sealed class UserError(string message, int exitCode = UserError.Failure) 
     public const int Usage = 2;
 
     public int ExitCode { get; } = exitCode;
+
+    /// <summary>Whether its cause can end by itself, as a failover does.</summary>
+    public bool MayPass { get; init; }
 }

@@ -142,7 +142,8 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
                 visit.Status = StatusCodes.Status410Gone;
                 return await RenderAsync(visit, typeof(Departed), new() { [nameof(Departed.Departure)] = departure });
             }
-            var goesBack = gate.Node.Guard.IsGoingBack(visit.Caller.Tenant);
+            var tenant = visit.Caller.Tenant;
+            var goesBack = gate.Node.Guard.IsGoingBack(tenant) && !gate.Node.Guard.HasGivenUp(tenant);
             if (!goesBack || HttpMethods.IsPost(http.Request.Method))
                 visit.Refuse(route.OwnRefusalOf(refusal, http.Request.ContentLength) ?? fault);
             visit.Status = HttpProblem.Of(refusal).Status;

@@ -72,8 +72,10 @@ public sealed class GoingBackRuleTests
     {
         Take(Ask, Allow, Stop, Close, Store);
         Assert.Equal(GoingBack.NotWaiting, Try(Cancel));
-        Assert.Equal(GoingBack.NotWaiting, Try(new GoingBackStep.Fail("a") { Command = Any }));
+        Take(new GoingBackStep.Fail("a") { Command = Any });
+        Assert.True(_organization.GoingBack is { Holds: true, HasGivenUp: true });
         Take(Another);
+        Assert.False(_organization.GoingBack!.HasGivenUp);
         Assert.True(_organization.GoingBack is { Id: "b", Stage: GoingBackStage.Storing, KeptIn: "kept" });
     }
 

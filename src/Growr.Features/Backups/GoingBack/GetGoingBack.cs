@@ -13,7 +13,7 @@ internal sealed record GetGoingBack(TenantId OrganizationId) : Query<GoingBackVi
     protected override Task<GoingBackView?> RunAsync(Call call) => Task.FromResult(
         call.Governed(OrganizationId).GoingBack is { } back
             ? new GoingBackView(back.Id, back.BackupAt, back.NoticeEndsAt, back.Stage, back.IsAllowed,
-                call.Scope == Scope.AdminsOfAnyOrganization ? back.KeptIn : null)
+                call.Scope == Scope.AdminsOfAnyOrganization ? back.KeptIn : null, back.HasGivenUp)
             : null);
 }
 
@@ -24,6 +24,8 @@ internal sealed record GetGoingBack(TenantId OrganizationId) : Query<GoingBackVi
 /// <param name="Stage">The step that the node has reached.</param>
 /// <param name="IsAllowed">Whether its admins have approved it, or damage has stopped the organization.</param>
 /// <param name="KeptIn">For operators: the folder with the state from before, which is kept for 30 days.</param>
+/// <param name="HasGivenUp">Whether the node has stopped trying while the data is half replaced. The organization stays
+/// stopped until an operator hands over a backup again.</param>
 internal sealed record GoingBackView(
     string Id, DateTimeOffset BackupAt, DateTimeOffset NoticeEndsAt, GoingBackStage Stage, bool IsAllowed,
-    string? KeptIn);
+    string? KeptIn, bool HasGivenUp);

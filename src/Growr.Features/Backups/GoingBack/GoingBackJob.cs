@@ -24,10 +24,16 @@ internal sealed class GoingBackJob : Job<TenantId>
     // A backup that kills the process must not keep the node down.
     private const int TriesMax = 3;
 
+    // An organization whose data is still whole must not stand still for long.
+    private static readonly TimeSpan OutageMax = TimeSpan.FromMinutes(10);
+
     private readonly GrowrNode _node;
     private readonly StoppedOrganizations _stopped;
     private readonly ILogger _log;
     private readonly ConcurrentDictionary<TenantId, bool> _reopened = [];
+
+    // By the ID of the request.
+    private readonly ConcurrentDictionary<string, DateTimeOffset> _firstOutages = [];
 
     public GoingBackJob(GrowrNode node, StoppedOrganizations stopped, ILogger<GoingBackJob> log) : base("going-back")
     {
@@ -148,16 +154,26 @@ internal sealed class GoingBackJob : Job<TenantId>
             await Task.Factory.StartNew(load.Run, stop, TaskCreationOptions.LongRunning, TaskScheduler.Default);
             return Next.Now;
         }
-        catch (UserError refused) when (!stop.IsCancellationRequested)
+        catch (UserError refused) when (!stop.IsCancellationRequested && !refused.MayPass)
         {
             return GiveUp(organization.Id, asked, refused.Message);
         }
         catch (Exception fault) when (!stop.IsCancellationRequested)
         {
             _log.LogWarning("{Organization} has not gone back yet: {Fault}", organization.Label, FaultName.Of(fault));
+            if (IsOutage(fault) && IsWorthWaiting(organization.Id)) File.Delete(Path.Combine(asked, $"try-{tries}"));
             return Next.After(AfterFault);
         }
     }
+
+    /// <summary>A full disk or a failover says nothing against the backup, so it uses up no try.</summary>
+    private static bool IsOutage(Exception? fault) => fault is not null
+        && (fault is IOException or UserError { MayPass: true }
+            || StorageFaults.Of(fault) is StorageFault.Gap or StorageFault.Failure
+            || IsOutage(fault.InnerException));
+
+    private bool IsWorthWaiting(TenantId tenant) => _node.FindOrganization(tenant)?.GoingBack is { } back
+        && (back.Stage == GoingBackStage.Storing || _node.Now - _firstOutages.GetOrAdd(back.Id, _node.Now) < OutageMax);
 
     private Next GiveUp(TenantId tenant, string asked, string reason)
     {

@@ -117,6 +117,7 @@ public sealed class GoingBackFaultTests : IAsyncLifetime
         await _lender.ApproveAsync();
         for (var tries = 0; tries < 3; tries++) await Node.AdvanceAsync(TimeSpan.FromSeconds(5));
         Assert.Contains("It stays stopped until you repeat the command", _host.Log.Faults);
+        Assert.Contains("Going back has failed", Node.WhyStopped(Tenant));
         Node.Tenancy.Tables.Accounts.Change(tables => tables.Run("DROP TRIGGER refuse"));
 
         var kept = _lender.GoingBack().KeptIn!;
@@ -124,6 +125,22 @@ public sealed class GoingBackFaultTests : IAsyncLifetime
         await Node.AdvanceAsync(TimeSpan.FromMinutes(1));
 
         Assert.Equal([_early, _late], await _lender.LoansAsync());
+    }
+
+    [Theory, InlineData(1, GoingBackStage.Done), InlineData(11, GoingBackStage.Failed)]
+    public async Task A_disk_that_fails_for_a_short_time_uses_up_no_try(int minutes, GoingBackStage end)
+    {
+        await _lender.AskToGoBackAsync(_backup);
+        var scratch = new GoingBackFolder(_host.Place, Tenant).Scratch;
+        await File.WriteAllTextAsync(scratch, "No folder can be made here.", TestContext.Current.CancellationToken);
+        await _lender.ApproveAsync();
+        for (var seconds = 0; seconds < 60 * minutes; seconds += 15) await Node.AdvanceAsync(TimeSpan.FromSeconds(15));
+
+        File.Delete(scratch);
+        await Node.AdvanceAsync(TimeSpan.FromSeconds(15));
+
+        Assert.Equal(end, _lender.GoingBack().Stage);
+        Assert.True(Node.Serves(Tenant));
     }
 
     [Fact]
