@@ -11,22 +11,21 @@ namespace Growr.Actors.Payments;
 /// <param name="MovedBy">The last day that the right entry can have. Money of a later day is other money.</param>
 public sealed record Mistake(EnteredMoney Entry, long ReversedAt, DateOnly MovedBy)
 {
-    /// <summary>Those that no entry has replaced. Only by its reference can an entry replace several.</summary>
+    /// <summary>Those that no entry has replaced.</summary>
     public static List<Mistake> Uncorrected(IEnumerable<Mistake> mistakes, IReadOnlyCollection<EnteredMoney> entries)
     {
-        var byProof = entries.ToLookup(entry => entry.Sought);
         var byOwner = entries.ToLookup(entry => entry.Owner);
         var byMoney = entries.ToLookup(entry => (entry.Amount, entry.On));
         var byReplaced = entries.ToLookup(entry => entry.Replaces);
-        var (open, used) = (new List<Mistake>(), new HashSet<EnteredMoney>());
-        foreach (var mistake in mistakes)
-        {
-            var alike = mistake.Entry.Sought is { } proof ? byProof[proof] : [];
-            List<EnteredMoney> naming = [.. byReplaced[mistake.Entry.Key], .. alike.Where(mistake.HasLeftProofTo)];
-            used.UnionWith(naming);
-            if (naming is [])
-                open.Add(mistake);
-        }
+        var open = mistakes.ToList();
+        var byProof = open.ToLookup(mistake => mistake.Entry.Sought);
+        var used = open.SelectMany(mistake => byReplaced[mistake.Entry.Key]).ToHashSet();
+        var replaced = open.Where(mistake => byReplaced.Contains(mistake.Entry.Key)).ToHashSet();
+        foreach (var entry in entries.Where(entry => entry.Proof is not null).OrderBy(entry => entry.EnteredAt))
+            if (byProof[entry.Sought].Where(mistake => mistake.HasLeftProofTo(entry)).ToList() is [_, ..] named
+                && used.Add(entry))
+                replaced.UnionWith(ReplacedBy(entry, [.. named.Except(replaced)]));
+        open.RemoveAll(replaced.Contains);
         // The reference was wrong, or the money was entered twice.
         Replace(wrong => byMoney[(wrong.Entry.Amount, wrong.Entry.On)].Where(one => one.Owner == wrong.Entry.Owner));
         // The amount or the day was wrong.
@@ -38,6 +37,13 @@ public sealed record Mistake(EnteredMoney Entry, long ReversedAt, DateOnly Moved
         void Replace(Func<Mistake, IEnumerable<EnteredMoney>> fitting) =>
             open.RemoveAll(wrong => fitting(wrong).Where(wrong.MayBe).Any(used.Add));
     }
+
+    // Several can have one reference: the months of a standing order, or the yield and principal of one transfer.
+    private static IEnumerable<Mistake> ReplacedBy(EnteredMoney entry, List<Mistake> named) =>
+        named.Sum(mistake => mistake.Entry.Amount.MinorUnits) == entry.Amount.MinorUnits
+            ? named
+            : named.OrderBy(mistake => mistake.Entry.Amount != entry.Amount)
+                .ThenBy(mistake => Math.Abs(mistake.Entry.On.DayNumber - entry.On.DayNumber)).Take(1);
 
     private bool HasLeftProofTo(EnteredMoney other) =>
         MayBe(other) && Precedes(other) && Entry.HasReference(other.Proof);

@@ -81,4 +81,7 @@ internal enum CorrectionStep
 
     /// <summary>An entry of the cash book was reversed with `enteredWrongly`. Enter it again.</summary>
     EnterCashEntry,
+
+    /// <summary>The yield or the principal of this entry's transfer has bounced. Reverse this entry too.</summary>
+    ReverseCapital,
 }

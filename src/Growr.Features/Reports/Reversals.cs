@@ -29,7 +29,7 @@ internal sealed class Reversals(
                 open.Add(StepOf(payment, CorrectionStep.EnterRepayment));
         var bounced = byCause[false].Select(one => one.Payment)
             .Where(payment => payment is { Direction: PaymentDirection.Repayment, Proof: not null }).ToList();
-        return [.. open, .. await PartsToReverseAsync(bounced), .. HeldToReverse(bounced)];
+        return [.. open, .. await PartsToReverseAsync(bounced), .. HeldToReverse(bounced), .. CapitalToReverse()];
     }
 
     private bool IsRecent(DateTimeOffset reversedAt) => dayOf(reversedAt) >= firstOpenOn;
@@ -93,11 +93,21 @@ internal sealed class Reversals(
         where IsRecent(reversal.Item.RecordedAt) && Arrival.Behind(call.Tenant, row.Key) is null
         select (
             new Mistake(EntryOf(account, row, PlaceOf(wrong)), PlaceOf(reversal), dayOf(reversal.Item.RecordedAt)),
-            new OpenCorrection(CorrectionStep.EnterCapital, row.Key.Value, row.Amount, row.ValueDate, row.Proof)
-            {
-                ProjectKey = account.ProjectKey,
-                IntentId = row.IntentId,
-            });
+            StepOf(account, row, CorrectionStep.EnterCapital));
+
+    private IEnumerable<OpenCorrection> CapitalToReverse() =>
+        from account in accounts
+        from proposal in account.Proposed ?? []
+        where proposal is { Row.Reverts: not null, Note.EnteredWrongly: false }
+        from reversal in account.Rows.Index().Where(one => one.Item.Row.Key == proposal.Row.Key)
+        from bounced in account.Rows.Where(one => one.Row.Key == reversal.Item.Row.Reverts)
+        from part in account.Rows.Take(reversal.Index)
+        where part is { Status: FundingRowStatus.Confirmed, Row.Reverts: null } && IsOneTransfer(part.Row, bounced.Row)
+        select StepOf(account, part.Row, CorrectionStep.ReverseCapital);
+
+    private static bool IsOneTransfer(FundingRow one, FundingRow other) =>
+        one is { Proof: { } proof } && other.Proof is not null && Reference.IsSame(proof, other.Proof)
+        && (one.FundingId, one.IntentId, one.ValueDate) == (other.FundingId, other.IntentId, other.ValueDate);
 
     // The right entry is often proposed together with the reversal, so it counts from that very moment on.
     private IEnumerable<OpenCorrection> CashEntriesToEnter()
@@ -154,6 +164,13 @@ internal sealed class Reversals(
 
     private static OpenCorrection StepOf(PaymentEntry payment, CorrectionStep step) =>
         new(step, payment.Key.Value, payment.Amount, payment.On, payment.Proof) { LoanKey = payment.LoanKey };
+
+    private static OpenCorrection StepOf(FundingView account, FundingRow row, CorrectionStep step) =>
+        new(step, row.Key.Value, row.Amount, row.ValueDate, row.Proof)
+        {
+            ProjectKey = account.ProjectKey,
+            IntentId = row.IntentId,
+        };
 
     private static EnteredMoney EntryOf(PaymentWith<PaymentEvents.PaymentAdded> added)
     {

@@ -67,6 +67,26 @@ public sealed class MistakeTests
         Assert.Equal([Reversed], Mistake.Uncorrected([Reversed, bens], [Wrong, bens.Entry, again]));
     }
 
+    [Theory]
+    [InlineData(550, 0, 550, 0, "second")]
+    [InlineData(550, 30, 550, 30, "wrong")]
+    [InlineData(2000, 0, 2000, 0, "wrong")]
+    [InlineData(45, 30, 35, 0, "second")]
+    [InlineData(2000, 0, 2550, 0, "")]
+    public void Of_two_mistakes_with_one_reference_an_entry_replaces_the_one_that_it_is_most_like_or_their_sum(
+        int secondAmount, int secondDaysLater, int amount, int daysLater, string left)
+    {
+        var second = Reversed with
+        {
+            Entry = Wrong with { Key = "second", Amount = Kes(secondAmount), On = Today.AddDays(secondDaysLater) },
+        };
+        var again = new EnteredMoney("again", "ann", true, Kes(amount), Today.AddDays(daysLater), "FT1", 30);
+
+        var open = Mistake.Uncorrected([Reversed, second], [Wrong, second.Entry, again]);
+
+        Assert.Equal(left, string.Concat(open.Select(mistake => mistake.Entry.Key)));
+    }
+
     [Fact]
     public void A_second_mistake_takes_the_place_of_the_first()
     {

@@ -10,6 +10,7 @@ using Growr.Features.Payments;
 using Growr.Features.Statements;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Lending;
 using static Growr.Host.Tests.Features.Accounting.LedgerHouse;
 using static Growr.Host.Tests.Support.Lender;
 
@@ -50,6 +51,29 @@ public sealed class RefusedCapitalTests : IAsyncLifetime
 
         Assert.Equal(Codes.Duplicate, Assert.IsType<Replies.Refused>(reply).Refusal.Code);
         Assert.Equal(before, await SeenAsync());
+    }
+
+    [Fact]
+    public async Task The_other_part_of_a_bounced_transfer_of_yield_and_principal_is_a_task()
+    {
+        await _node.PassAsync(14);
+        await Lender.PostAsync(_project.PayBack(FundingKind.Yield, "1550", "SWIFT-7"));
+        await Lender.PostAsync(_project.PayBack(FundingKind.Principal, "75000", "SWIFT-7"));
+        var admin = await _project.Scene.BrowserAsync();
+
+        await ReverseAsync("75000");
+        (await admin.GetAsync("office/inbox")).Says("SWIFT-7 has bounced. Reverse the KES 1,550.00 of Kofi");
+
+        await ReverseAsync("1550");
+        (await admin.GetAsync("office/inbox")).Omits("has bounced");
+
+        async Task ReverseAsync(string amount)
+        {
+            var rows = (await _node.Node.Funding.Find(Lender.Tenant, _project.Key))!.Rows;
+            var key = rows.First(one => one.Row.Amount == Kes(amount)).Row.Key;
+            var proposed = await Lender.DoAsync(new RevertFunding(_project.Key, key, "Bounced", EnteredWrongly: false));
+            await Lender.DoAsync(new ConfirmFunding(_project.Key, proposed.Row.Key), Lender.SecondAdmin);
+        }
     }
 
     [Fact]

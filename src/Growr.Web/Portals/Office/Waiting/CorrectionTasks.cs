@@ -21,7 +21,7 @@ internal sealed class CorrectionTasks : IFeature
             var task = open.Step switch
             {
                 CorrectionStep.ExplainCash => await OfCashAsync(inbox.Visit, open),
-                CorrectionStep.EnterCapital => await OfCapitalAsync(inbox.Visit, open),
+                CorrectionStep.EnterCapital or CorrectionStep.ReverseCapital => await OfCapitalAsync(inbox.Visit, open),
                 CorrectionStep.ReverseHeld => OfHeldMoney(inbox.Visit, open),
                 CorrectionStep.EnterCashEntry => OfCashEntry(inbox.Visit, open),
                 _ => OfPayment(inbox.Visit, open, (await inbox.RowAsync(open.LoanKey!.Value))!),
@@ -65,7 +65,11 @@ internal sealed class CorrectionTasks : IFeature
         var (T, key) = (visit.Words, open.ProjectKey!.Value);
         var project = (await visit.AskAsync(new GetProject(key)))!.Offer.Name;
         var intent = (await visit.AllAsync(new ListIntents(key))).Find(one => one.Id.Value == open.IntentId);
-        return new(T["Enter the reversed capital of {0} again", open.Amount], $"office/projects/{key}/capital")
+        var owner = intent?.Investor ?? project;
+        var title = open.Step == CorrectionStep.EnterCapital
+            ? T["Enter the reversed capital of {0} again", open.Amount]
+            : T["The transfer {0} has bounced. Reverse the {1} of {2}", open.Proof, open.Amount, owner];
+        return new(title, $"office/projects/{key}/capital")
         {
             Kind = WorkKind.Capital,
             Note = intent is null ? project : $"{intent.Investor}, {project}",
