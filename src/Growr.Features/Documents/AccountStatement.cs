@@ -58,7 +58,9 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
                 : words["This loan was entered by mistake. Nothing is owed on it."];
         if (Settled is var (payoff, number, rest))
             yield return words["{0} are kept back to settle loan {1}, so {2} are paid out.", payoff, number, rest];
-        if (loan.Status == LoanStatus.Repaid)
+        if (loan.OwedToGuarantors().IsPositive)
+            yield return words["You owe your guarantors {0}. Pay it to us after the loan.", loan.OwedToGuarantors()];
+        else if (loan.Status == LoanStatus.Repaid)
             yield return words["The loan is repaid. Thank you."];
         if (loan.WrittenOffOn is { } on)
             yield return words["Written off on {0}", on];
@@ -78,8 +80,6 @@ internal sealed class AccountStatement(Words words, Organization lender, LoanVie
             yield return words["We owe you {0}. Ask the office for it.", loan.OwnCredit()];
         else if (loan.OwnCredit().IsPositive)
             yield return words["You have paid {0} more than was owed. It is yours.", loan.OwnCredit()];
-        if (loan.OwedToGuarantors().IsPositive)
-            yield return words["You owe your guarantors {0}. Pay it to us after the loan.", loan.OwedToGuarantors()];
         if (loan.RiskDeposit.IsPositive)
             yield return words["We keep a deposit of {0} for you.", loan.RiskDeposit];
         if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted))

@@ -50,6 +50,18 @@ public sealed class StatementLineTests : IAsyncLifetime
     }
 
     [Fact, Slow]
+    public async Task A_borrower_who_still_owes_her_guarantor_reads_that_first_and_no_thanks()
+    {
+        var loan = await PaidByGuarantorAsync();
+        await _lender.PayOffAsync(loan);
+
+        var text = await TextAsync(loan);
+
+        Assert.Matches(@"Left to repay: KES.0\.00 You owe your guarantors KES.300\.00", text);
+        Assert.DoesNotContain("Thank you", text);
+    }
+
+    [Fact, Slow]
     public async Task Money_that_has_not_changed_hands_is_no_refund_and_no_repayment()
     {
         var plain = await _lender.ProjectAsync("Plain");
