@@ -1,9 +1,11 @@
 using System.Globalization;
+using System.Text.Json;
 using Growr.Actors.Lending;
 using Growr.Actors.Origination;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Features.Credentials;
+using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 using Growr.Features.Origination;
 using Growr.Features.Projects;
@@ -50,7 +52,10 @@ public sealed class Quoting
     /// <summary>Those that the quoted loan can settle.</summary>
     internal List<RunningLoan> Settleable => Running.FindAll(loan => Quote is not null && loan.IsSettledBy(Quote));
 
-    internal bool CanApply => Quote is not null && Next.IsPossible && IsEnough(Quote);
+    /// <summary>What the applicant owes for a guarantee, which rules out a new loan; null for nothing.</summary>
+    internal GuaranteeDebt? Debt { get; private set; }
+
+    internal bool CanApply => Quote is not null && Next.IsPossible && Debt is null && IsEnough(Quote);
 
     /// <summary>The hidden fields that <see cref="ShownIn"/> reads.</summary>
     internal IEnumerable<(string Name, string Value)> Fields =>
@@ -58,9 +63,14 @@ public sealed class Quoting
         (Shown + "amount", Wish!.Amount.ToDecimalString()), (Shown + "duration", $"{Wish.Duration}"),
         (Shown + "first", $"{Wish.FirstDueOn:O}"),
         (Shown + "payout", Quote!.Payout.ToDecimalString()), (Shown + "total", Quote.Total.ToDecimalString()),
+        (Shown + "terms", TermsHash), (Shown + "checks", ChecksHash),
     ];
 
     internal ProjectOffer Offer => Project.Offer;
+
+    private string TermsHash => HashOf(JsonSerializer.Serialize(new { Offer.LoanTerms, Offer.Security }, Wire));
+
+    private string ChecksHash => HashOf(Offer.EligibilityCriteria);
 
     internal static async Task<Quoting> OpenAsync(Visit visit, string key, ActorId? borrower = null)
     {
@@ -68,6 +78,7 @@ public sealed class Quoting
         var loans = await visit.AskAsync(
             new ListLoans(BorrowerId: borrower, OrderBy: LoanOrder.AppliedOn, Descending: true) { First = 100 });
         var made = new Quoting(visit, project, NextLoan.After(loans.Items(), project.Offer));
+        made.Debt = await DebtAsync(visit, loans.Items(), isOwn: borrower is null);
         var sent = visit.Form?.Has(Shown + "amount") == true ? visit.Form : null;
         made.Wish = made.WishIn(name => sent is null ? visit.Asked(name) : sent.Optional(Shown + name));
         if (made.Wish is not null || made.Next.NeedsTopUp)
@@ -88,21 +99,16 @@ public sealed class Quoting
     }
 
     /// <summary>The loan that a form of the second step has shown.</summary>
-    /// <exception cref="RefusedError">CONFLICT: it is no longer offered at that cost.</exception>
+    /// <exception cref="RefusedError">CONFLICT: it is no longer offered at that cost, or on those terms.</exception>
     internal LoanWish ShownIn(SentForm form)
     {
         if (Wish is null || !Money.TryParse(form[Shown + "payout"], Offer.Amount.Currency, out var payout)
             || !Money.TryParse(form[Shown + "total"], Offer.Amount.Currency, out var total))
             throw form.Unknown;
         // This very form may have applied already, and then its repeat must get the first answer.
-        if (!Next.IsPossible || (Quote?.Payout, Quote?.Total) == (payout, total))
-            return Wish;
-        var words = _visit.Words;
-        throw new RefusedError(Codes.Conflict, Quote is null
-            ? words["This loan is no longer offered, so nothing was done."]
-            : words["The cost has changed, so nothing was done."] + " "
-                + words["You now get {0} and pay back {1}, instead of {2} and {3}.",
-                    Quote.Payout, Quote.Total, payout, total]);
+        return Next.IsPossible && ChangeSince(form, payout, total) is { } change
+            ? throw new RefusedError(Codes.Conflict, change)
+            : Wish;
     }
 
     /// <summary>The loan that the form of a top-up names; null where there was nothing to choose.</summary>
@@ -131,6 +137,36 @@ public sealed class Quoting
     internal string AddressOf(LoanWish wish) =>
         $"{_visit.Path}?amount={wish.Amount.ToDecimalString()}&duration={wish.Duration}"
         + (wish.FirstDueOn is { } first ? $"&first={first:O}" : "");
+
+    private string? ChangeSince(SentForm form, Money payout, Money total)
+    {
+        var words = _visit.Words;
+        if (Quote is null)
+            return words["This loan is no longer offered, so nothing was done."];
+        if ((Quote.Payout, Quote.Total) != (payout, total))
+            return words["The cost has changed, so nothing was done."] + " "
+                + words["You now get {0} and pay back {1}, instead of {2} and {3}.",
+                    Quote.Payout, Quote.Total, payout, total];
+        if (form[Shown + "checks"] != ChecksHash)
+            return words["The lender has changed what it checks, so nothing was done. It now checks: {0}.",
+                Credentials()];
+        return form[Shown + "terms"] == TermsHash
+            ? null
+            : words["The terms have changed, so nothing was done. Read them again on this page."];
+    }
+
+    // An agent may not read the guarantees that a member has given.
+    private static async Task<GuaranteeDebt?> DebtAsync(Visit visit, IEnumerable<LoanView> loans, bool isOwn)
+    {
+        if (loans.Any(loan => loan.OwedToGuarantors().IsPositive))
+            return GuaranteeDebt.ToGuarantors;
+        var given = isOwn ? await visit.AskAsync(new ListGuarantees()) : [];
+        return given.Any(one => !one.IsOnPaper && one.Figures.IsUnpaidOn(visit.Today))
+            ? GuaranteeDebt.UnpaidDemand
+            : null;
+    }
+
+    private static string HashOf(string text) => Convert.ToHexStringLower(ShortHashes.Sha256(text).AsSpan(0, 8));
 
     /// <summary>The smallest loan, a round one in the middle, and the largest, each for a time that it can have.
     /// </summary>
@@ -193,6 +229,8 @@ public sealed class Quoting
     }
 
     private const string Shown = "shown.";
+
+    private static readonly JsonSerializerOptions Wire = WireTypes.JsonOptions();
 }
 
 /// <summary>A loan of the applicant, what settles it today, and what speaks against that.</summary>

@@ -168,6 +168,10 @@ public sealed class GuaranteePageTests
 
         await lender.PayOffAsync(loan, more: "1000");
         await SaysAsync("my", "You owe your guarantors KES 236.00", halima);
+        var quote = await (await scene.BrowserAsync(halima.Caller))
+            .GetAsync($"my/offers/{lender.Project}?amount=5000&duration=3");
+        quote.Says("A new loan is possible once the guarantors are paid back.");
+        Assert.DoesNotContain("Apply for", quote.Text, StringComparison.Ordinal);
         await SaysAsync("office/inbox", "Pay KES 1,000.00 back to the guarantor Beth Akinyi");
         await scene.SendAsync(scene.Admin, page, "guarantorRefund");
         var refund = Assert.Single(await lender.AskAsync(new ListMyCodes(), beth.Caller));

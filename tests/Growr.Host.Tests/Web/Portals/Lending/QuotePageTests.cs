@@ -53,6 +53,30 @@ public sealed class QuotePageTests(LendingHouse house) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_old_page_applies_neither_on_other_terms_nor_with_other_credentials()
+    {
+        _lender.Project = await _lender.ProjectAsync("Goats");
+        var quote = $"{Offer}?amount=1000&duration=3";
+        var form = await _pages.FillAsync(quote, "apply", "consent=yes");
+        var offer = (await _lender.AskAsync(new GetProject(_lender.Project)))!.Offer;
+        var dearer = offer.LoanTerms with { Penalty = offer.LoanTerms.Penalty with { LateFee = Kes("900") } };
+        await _lender.PostAsync(new ChangeProjectTerms(_lender.Project,
+            NewTerms.Of(offer with { LoanTerms = dearer, Security = new(1, RateE4.FromPercent(50)) })));
+
+        var refused = await _pages.PostAsync(quote, form);
+        refused.Reads("The terms have changed", "Guarantors for each loan: 1", "costs KES 900.00 more");
+
+        var admin = await house.BrowserAsync(await _lender.AdminAsync(_lender.Operator));
+        var criteria = $"office/projects/{_lender.Project}/edit/eligibility";
+        var kinds = NewOffice.Whole(await admin.GetAsync(criteria), "kinds", "kyc=yes");
+        Assert.Equal(303, (await admin.PostAsync(criteria, kinds)).Status);
+
+        (await _pages.PostAsync(quote, refused.Form("apply", "consent=yes"))).Says("has changed what it checks");
+        Assert.Empty((await _lender.AskAsync(new ListLoans())).Edges);
+        (await _pages.GetAsync(quote)).Says("You still need: Identity");
+    }
+
+    [Fact]
     public async Task A_top_up_that_is_too_small_is_not_offered()
     {
         _lender.Project = await _lender.ProjectAsync("Goats");
