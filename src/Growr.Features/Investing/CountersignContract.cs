@@ -20,8 +20,9 @@ internal sealed record CountersignContract(IntentId IntentId, string ContractHas
         var contract = Contracts.Current(intent, ContractHash);
         if (contract.Originator is null)
             await call.RequireNoResetAsync();
-        if (contract.Originator is null && call.Organization.ApprovalPolicy == ApprovalPolicy.Strict)
-            await RequireSecondPersonAsync(call, intent.ProjectKey, contract.Commitment.SourceId);
+        if (contract.Originator is null
+            && await ObstacleAsync(call, intent.ProjectKey, contract.Commitment.SourceId) is { } obstacle)
+            throw new RefusedError(obstacle);
         var signature = contract.Originator
             ?? call.Sign(call.Node.Verifiers.SignerOf(id.Tenant), call.DocumentOf(id.Tenant, contract).Content);
         return await call.Get<IntentDesk>().DoAsync(
@@ -29,24 +30,27 @@ internal sealed record CountersignContract(IntentId IntentId, string ContractHas
                 signature));
     }
 
-    /// <summary>A connected wallet was approved by two, so only a typed account or address needs this. The terms of
-    /// a source can name one too.</summary>
-    private static async Task RequireSecondPersonAsync(Call call, ProjectKey key, string sourceId)
+    /// <summary>Why another admin must sign; null if the caller can. A connected wallet was approved by two, so only a
+    /// typed account or address needs a second person. The terms of a source can name one too.</summary>
+    public static async Task<Refusal?> ObstacleAsync(Call call, ProjectKey key, string sourceId)
     {
+        if (call.Organization.ApprovalPolicy != ApprovalPolicy.Strict)
+            return null;
         var projects = call.Node.Projects;
         var source = (await projects.Find(call.Tenant, key))!.Funding.Single(one => one.Source.Id == sourceId).Source;
         if (source.Bank is null && string.IsNullOrEmpty(source.FundingAddress) && source.Terms is "")
-            return;
+            return null;
         var author = (await projects.AuthorOf(call.Tenant, key, sourceId))!.Value;
         var entry = FirstAct.Last<ProjectEvents.FundingAdded>(
             author, ProjectGateway.IdOf(call.Tenant, key), added => added.Source.Id == sourceId);
         var refusal = await call.Get<Approvals>().RefusalAsync(call, entry);
         if (refusal == ApprovalRule.BegunAsOnePerson)
-            throw new RefusedError(Codes.Forbidden, "The account in this contract was entered while its admin and you "
+            return new Refusal(Codes.Forbidden, "The account in this contract was entered while its admin and you "
                 + "counted as one person. Ask a third admin to sign, or add the source again for a new contract, at "
                 + "least a day after any reset.");
-        if (refusal is not null)
-            throw new RefusedError(Codes.Forbidden, "The account in this contract was entered by you, or by an admin "
+        return refusal is null
+            ? null
+            : new Refusal(Codes.Forbidden, "The account in this contract was entered by you, or by an admin "
                 + "who is not confirmed as a separate person. Another admin must check it and sign.");
     }
 }

@@ -10,7 +10,8 @@ namespace Growr.Features.Projects;
 /// </summary>
 /// <param name="Key">Key of the project.</param>
 /// <param name="Terms">What is to change.</param>
-/// <param name="ExpectedVersion">`version` of the record when you read it. CONFLICT if it has changed since.</param>
+/// <param name="ExpectedVersion">`version` of the record when you read it. CONFLICT if it has changed since, or if
+/// another admin has proposed other terms. Without it, your proposal replaces theirs.</param>
 [Needs(Act.ManageProjects), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record ChangeProjectTerms(ProjectKey Key, NewTerms Terms, int? ExpectedVersion = null)
     : ApprovingCommand<ProjectShown>
@@ -25,7 +26,13 @@ internal sealed record ChangeProjectTerms(ProjectKey Key, NewTerms Terms, int? E
                 + $"{project.Version} now, not {read}. Read it again, then repeat your change.");
         var present = project.Offer.LoanTerms;
         var terms = Terms with { LoanTerms = Terms.LoanTerms?.Replacing(present, GivenFields?["terms"]!["loanTerms"]) };
-        await proposals.SubmitAsync(call, TermsProposal.Kind, Key.Value, new TermsChange(Key, terms));
+        var change = new TermsChange(Key, terms);
+        if (ExpectedVersion is not null && await proposals.FindAsync(call, TermsProposal.Kind, Key.Value) is { } open
+            && open.By != call.User && TermsProposal.Kind.Combine(open.Change, change) is null
+            && !await proposals.IsRepeatAsync(call, TermsProposal.Kind))
+            throw new RefusedError(
+                Codes.Conflict, "Another admin has proposed other terms. Approve or reject them in the inbox first.");
+        await proposals.SubmitAsync(call, TermsProposal.Kind, Key.Value, change);
         return await RepeatAsync(call);
     }
 

@@ -5,6 +5,7 @@ using Growr.Features.Accounts.Approving;
 using Growr.Features.Accounts.Social;
 using Growr.Features.Backups;
 using Growr.Features.Core.Wording;
+using Growr.Features.Investing;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Registers;
@@ -302,6 +303,12 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <inheritdoc cref="LateTopUps.ObstacleAsync"/>
     public Task<Refusal?> TopUpObstacleAsync(ProjectKey project, Actors.Lending.LoanView earlier) =>
         gate.Get<LateTopUps>().ObstacleAsync(caller.Tenant, project, earlier.Key, Today);
+
+    /// <inheritdoc cref="CountersignContract.ObstacleAsync"/>
+    public async Task<Refusal?> CountersigningObstacleAsync(IntentView intent) => May(Act.HandleIntents)
+        ? await CountersignContract.ObstacleAsync(
+            gate.Admit(Caller, Features.Core.Access.To(Act.HandleIntents)), intent.ProjectKey, intent.SourceId!)
+        : null;
 
     /// <inheritdoc cref="ReversalProposal.ObstacleAsync"/>
     public Task<Refusal?> ReversalObstacleAsync(PaymentKey payment) =>

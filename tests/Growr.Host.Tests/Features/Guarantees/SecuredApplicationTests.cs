@@ -158,6 +158,10 @@ public sealed class SecuredApplicationTests : IAsyncLifetime
     public async Task A_member_declines_to_pledge_until_she_is_asked_again_and_withdraws_only_on_purpose()
     {
         var group = await _lender.GroupAsync("6000", _halima, _amina);
+        var browser = await _scene.BrowserAsync(_amina.Caller);
+        var old = await browser.PostAsync(Mine, "declinePledge", "total=1.00");
+        Assert.Equal(422, old.Status);
+        old.Says("Your group asks you to pledge up to");
         await _scene.SendAsync(_amina.Caller, Mine, "declinePledge");
         (await SeeAsync("my", _amina.Caller)).Omits("asks you to pledge");
         (await SeeAsync($"office/groups/{group.Id}")).Reads("Amina Yusuf", "Does not want to pledge", "Halima");

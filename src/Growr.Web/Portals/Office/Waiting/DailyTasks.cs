@@ -115,7 +115,8 @@ internal sealed class DailyTasks : IFeature
             if (intent.Status == IntentStatus.Requested)
                 inbox.Add(T["{0} would like to invest", intent.Investor], investors);
             else if (intent.Status is IntentStatus.Signed or IntentStatus.Funded
-                && intent.Contracts is [.., { OriginatorSignedAt: null }])
+                && intent.Contracts is [.., { OriginatorSignedAt: null }]
+                && await visit.CountersigningObstacleAsync(intent) is null)
                 inbox.Add(T["Sign the contract with {0}", intent.Investor], investors);
         }
         foreach (var entry in inbox.Some(await visit.AskAsync(new ListUnmatched { First = InboxItems.KindMax })))
