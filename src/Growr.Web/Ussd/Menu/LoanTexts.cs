@@ -19,6 +19,8 @@ internal static class LoanTexts
     public static string PurposeOf(this PhoneTexts texts, WaitingCode code) => Gsm.Plain(code.Purpose switch
     {
         CodePurpose.MoneyReceived => texts.Words["Say this code only when you have {0} in your hand.", code.Amount],
+        CodePurpose.MoneyPaid when code.Guarantee is not null =>
+            texts.Words["Say this code if you have paid {0} as a guarantor.", code.Amount],
         CodePurpose.MoneyPaid => texts.Words["Say this code if you have paid {0}.", code.Amount],
         CodePurpose.ServiceReceived =>
             texts.Words["Say this code only if you have received: {0}.", Gsm.Plain(code.Service!, PhoneTexts.ItemMax)],

@@ -152,7 +152,7 @@ public sealed class GuaranteePageTests
         await scene.SendAsync(amina.Caller, Mine, "payGuarantee");
         await scene.SendAsync(scene.Admin, page, "guarantorTransfer", "rail=Bank", "amount=64", "proof=BETH000064");
         await scene.SendAsync(scene.Admin, page, "guarantorCash");
-        await SaysAsync(Mine, "Say this code if you have paid KES 1,172.00", beth);
+        await SaysAsync(Mine, "Say this code if you have paid KES 1,172.00 as a guarantor", beth);
         await scene.SendAsync(scene.Admin, page, "confirm", $"code={await lender.WaitingCodeAsync(beth)}");
         await lender.DoAsync(new AddRepayment(loan, Kes("700"), PaymentRail.Bank, "AMINA1", Guarantee: 4));
 

@@ -148,7 +148,7 @@ public sealed class SecuredApplicationTests : IAsyncLifetime
         var lower = await admin.DoAsync(page, "offer", "amount=4000", "duration=3");
         lower.Says("The offer is changed. This loan needs KES 1,000.00 more in guarantees");
         (await SeeAsync(Mine, _amina.Caller))
-            .Reads("was given for KES 1,500.00", "Guaranteed at most KES 1,000.00");
+            .Reads("was given for KES 1,500.00", "can grow back to KES 1,500.00", "at most KES 1,000.00");
 
         var longer = await admin.DoAsync(page, "offer", "amount=4000", "duration=4");
         longer.Reads("The guarantors must sign again", "The offer has changed, so it must be signed again");

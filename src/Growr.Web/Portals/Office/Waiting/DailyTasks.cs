@@ -49,6 +49,7 @@ internal sealed class DailyTasks : IFeature
                 AgeDays = inbox.DaysSince(row.Loan.AppliedOn),
                 Note = review is { VotesNeeded: > 0 }
                     ? $"{T["Votes in favour"]}: {T["{0} of {1}", review.VotesCounted, review.VotesNeeded]}"
+                        + (row.Loan.Asked is null ? "" : $" ({T.Of(row.Loan.ContractAmount)})")
                     : null,
             });
         }

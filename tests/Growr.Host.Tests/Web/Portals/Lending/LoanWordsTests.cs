@@ -27,7 +27,7 @@ public sealed class LoanWordsTests(LendingHouse house)
         await lender.DoAsync(new DeclineLoan(declined.Key, "No harvest yet"));
 
         (await (await house.BrowserAsync(member.Caller)).GetAsync($"my/loans/{declined.Key}"))
-            .Reads("Declined KES 6,000.00", "KES 7,000.00", "Cancelled");
+            .Reads("Declined KES 6,000.00", "can tell you why", "See what you can borrow", "KES 7,000.00", "Cancelled");
         (await admin.GetAsync($"office/loans/{declined.Key}")).Reads("Halima Njeri Declined");
         var list = await admin.GetAsync("office/loans/declined");
         list.Reads("Halima Njeri", "No harvest yet", "KES 6,000.00");
