@@ -40,6 +40,36 @@ public sealed class OpenDayTests
     }
 
     [Fact]
+    public void A_wrong_payout_on_the_first_day_after_the_months_of_an_earlier_release_leaves_no_trace()
+    {
+        var loan = AfterFebruary();
+        PayOut(loan, "wrong", Day(3, 1));
+        Assert.True(loan.Try(PayoutReversal(loan, "wrong", Day(3, 1)) with { EnteredWrongly = true }));
+
+        PayOut(loan, "right", Day(3, 2));
+
+        Assert.Equal([(Day(3, 2), -12_000m)], MoneyOf(loan));
+    }
+
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 3)]
+    public void A_cheque_that_is_entered_again_has_never_bounced_unless_an_earlier_release_has_closed_its_month(
+        bool isClosed, int lines)
+    {
+        var loan = AfterFebruary();
+        PayOut(loan, "out", Day(3, 1));
+        loan.Pay("cheque", "100", Day(3, 1));
+        Assert.True(loan.Try(loan.Reversal("cheque") with { On = Day(3, 3) }));
+        loan.Pay("again", "100", Day(3, 1));
+
+        if (isClosed)
+            loan.On(Day(4, 2)).CloseBeforeUpgrade(Day(3, 31));
+
+        Assert.Equal(lines, MoneyOf(loan).Count(money => Math.Abs(money.Item2) == 100));
+    }
+
+    [Fact]
     public void A_payout_comes_back_no_earlier_than_the_last_money_of_its_loan()
     {
         var loan = ThreeMonths();

@@ -101,6 +101,59 @@ public sealed class PostedLossTests
         Assert.Equal(("Recovery from a guarantor", GuaranteedLoan.Beth), (posting.Text, posting.Guarantee));
     }
 
+    [Fact]
+    public void A_guarantors_recovery_becomes_her_repayment_when_the_write_off_is_undone()
+    {
+        var demanded = GuaranteedLoan.Demanded();
+        var loan = new BookedLoan(demanded.Today) { Story = demanded.Story, Loan = demanded.Loan };
+        WriteOff(loan);
+        loan.On(loan.Today.AddDays(1));
+        Assert.True(loan.Try(loan.Story.Repay("found", "1000", loan.Today) with { Guarantee = GuaranteedLoan.Beth }));
+        Assert.Equal(-1000, loan.Of(Recoveries));
+
+        Undo(loan);
+
+        var posting = loan.Postings(default, loan.Today).Single(one => one.Document == "found");
+        Assert.Equal((0, GuaranteedLoan.Beth), (loan.Of(Recoveries), posting.Guarantee));
+        Assert.DoesNotContain(loan.Past().Events, booked => booked.Event is LoanEvents.RecoveryReceived);
+    }
+
+    [Fact]
+    public void A_month_of_an_earlier_release_lacks_a_backdated_write_off_that_was_undone_before_it_closed()
+    {
+        var loan = ThreeMonths().On(Day(10, 2));
+        WriteOff(loan, Day(9, 10));
+        Undo(loan.On(Day(10, 3)));
+
+        loan.CloseBeforeUpgrade(Day(9, 30));
+
+        Assert.Equal(0, loan.Of(Losses, Day(9, 30)));
+    }
+
+    [Fact]
+    public void A_forgotten_payment_of_the_day_of_an_undone_write_off_is_no_recovery()
+    {
+        var loan = ThreeMonths().On(Day(9, 15));
+        WriteOff(loan);
+        loan.On(Day(10, 2)).Close(Day(9, 30));
+        Undo(loan.On(Day(11, 2)));
+
+        loan.Pay("found", "4120", Day(9, 15));
+
+        Assert.DoesNotContain(loan.Past().Events, booked => booked.Event is LoanEvents.RecoveryReceived);
+    }
+
+    [Fact]
+    public void A_write_off_that_is_too_early_names_a_day_only_if_that_is_past()
+    {
+        var loan = ThreeMonths().On(Day(3, 5));
+        Assert.StartsWith("The loan is 18 days late.", FaultOn(Day(3, 5)));
+        Assert.StartsWith("On 2027-03-04 the loan was 17 days late.", FaultOn(Day(3, 4)));
+        Assert.Null(WritingOff.LatenessFault(LoanViews.On(loan.On(Day(12, 1)).Loan, loan.Today)));
+
+        string? FaultOn(DateOnly day) => WritingOff.Fault(loan.Loan, loan.Today, isEarly: false, day)?.Message;
+    }
+
     private static void WriteOff(BookedLoan loan, DateOnly? day = null) => Assert.True(loan.Try(
         new LoanCommands.ProposeWriteOff(Id, loan.Story.NextId, Admin, loan.Today, "gone")
         {

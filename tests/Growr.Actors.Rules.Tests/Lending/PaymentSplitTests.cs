@@ -39,6 +39,14 @@ public sealed class PaymentSplitTests
     }
 
     [Fact]
+    public void Money_that_a_waiver_frees_joins_the_credit_of_its_payment()
+    {
+        var account = Opened(WithLateFee).Paid("p", "13120", Day(2, 25));
+        account = account.Waiving(WaivedCharge.Penalty, "300", Day(2, 26));
+        Assert.Equal(Kesh("400"), account.Allocations[new("p")].Credited);
+    }
+
+    [Fact]
     public void Money_that_a_waiver_frees_pays_the_rest_of_the_fee_first()
     {
         var terms = WithLateFee with { FeeMode = FeeMode.Add, DisbursementFeeFixed = Kesh("360") };

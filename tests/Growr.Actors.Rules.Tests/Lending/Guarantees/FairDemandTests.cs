@@ -90,6 +90,25 @@ public sealed class FairDemandTests
         Assert.Equal(0, loan.View.DaysPastDue);
     }
 
+    [Theory]
+    [InlineData("100")]
+    [InlineData("101")]
+    public void Their_payments_end_a_loan_whose_last_instalment_is_missed(string paidOfIt)
+    {
+        var loan = new GuaranteedLoan().By("30000").By("30000").Agreed().PaidOut();
+        for (var month = 1; month <= 11; month++)
+            loan.Until(PaidOutOn.AddMonths(month)).Pay("5501");
+        loan.Until(PaidOutOn.AddMonths(12)).Pay(paidOfIt);
+        loan.After(31);
+        loan.Agree(loan.Demand);
+        var (aminas, beths) = (loan[Amina].Figures.Due, loan[Beth].Figures.Due);
+
+        loan.Pay(aminas, Amina);
+        loan.Pay(beths, Beth);
+
+        Assert.Equal(LoanStatus.Repaid, loan.After(90).View.Status);
+    }
+
     [Fact]
     public void The_parts_of_a_covered_debt_and_of_a_refund_add_up() => Worlds.Play(500, seed =>
     {

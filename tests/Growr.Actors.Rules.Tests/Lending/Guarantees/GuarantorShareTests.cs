@@ -69,4 +69,30 @@ public sealed class GuarantorShareTests
         loan.Agree(new ProposeWriteOff(Id, loan.NextId, Admin, loan.Today, "gone") { IsEarly = true });
         Assert.Equal((Kesh("30000"), Kesh("0")), (loan[Amina].Figures.Payable, loan[Beth].Figures.Payable));
     }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void The_odd_cent_of_a_lower_offer_goes_to_somebody_who_stands_for_the_loan(bool hasAminaWithdrawn)
+    {
+        var loan = new GuaranteedLoan();
+        loan.Do(loan.Name("20000"));
+        if (hasAminaWithdrawn)
+            loan.Do(loan.Sign(Amina)).Do(loan.Withdraw(Amina));
+
+        loan.By("20000").By("20000").By("20000").Do(loan.Approval with { Amount = Kesh("10000") });
+
+        Assert.Equal([Kesh("3333.34"), Kesh("3333.33"), Kesh("3333.33")],
+            loan.Security.Guarantees.Skip(1).Select(guarantee => guarantee.Figures.Amount));
+        Assert.Equal(Kesh("20000"), loan[Beth].GivenFor);
+    }
+
+    [Fact]
+    public void A_refund_that_the_borrower_owes_again_is_not_overdue_for_her()
+    {
+        var loan = Running().After(5);
+        var cheque = loan.Payment(loan.Payoff + Kesh("500")) with { AllowCredit = true };
+        loan.Do(cheque).Do(loan.Refund(Kesh("500"), guarantee: null)).Bounce(cheque.PaymentKey);
+        Assert.Equal(Kesh("2750"), loan.Until(new(2026, 2, 20))[Amina].Figures.Overdue);
+    }
 }

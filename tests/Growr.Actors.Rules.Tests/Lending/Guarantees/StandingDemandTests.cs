@@ -1,3 +1,4 @@
+using Growr.Actors.Lending;
 using static Growr.Actors.Tests.Lending.GuaranteedLoan;
 using static Growr.Actors.Tests.Lending.LoanStories;
 
@@ -42,5 +43,30 @@ public sealed class StandingDemandTests
         loan.Pay("5501");
         loan.Until(new(2026, 4, 20)).Agree(loan.Demand).Until(new(2026, 5, day)).Pay("11002", Amina);
         Assert.Equal(Kesh("3300"), loan.After(1)[Beth].Figures.Due);
+    }
+
+    [Fact]
+    public void Beths_demand_stands_although_the_borrower_has_paid_most_of_each_late_instalment()
+    {
+        var loan = Running().Until(new(2026, 3, 17));
+        loan.Agree(loan.Demand);
+        for (var instalment = 1; instalment <= 2; instalment++)
+        {
+            loan.Pay("2000", Amina);
+            loan.Pay("3501");
+        }
+        Assert.Equal(new DateOnly(2026, 3, 17), loan.Until(new(2026, 4, 17))[Beth].Figures.DueSince);
+    }
+
+    [Fact]
+    public void A_demand_of_the_first_possible_day_outlasts_a_payout_that_is_entered_again()
+    {
+        var loan = Running().Until(new(2026, 3, 17));
+        var reversal = new LoanCommands.ReverseDisbursement(Id, loan.NextId, Admin, new("out"), "wrong");
+        loan.Agree(loan.Demand).Do(reversal with { EnteredWrongly = true });
+
+        loan.Do(loan.Story.PayOut("again") with { Amount = loan.Loan.Contract!.Payout });
+
+        Assert.Equal(Kesh("5501"), loan[Amina].Figures.Due);
     }
 }
