@@ -134,6 +134,8 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
         var end = new EndOfDay(_node, tenant);
         await end.CloseAsync(day);
         Assert.Empty(end.Late);
+        // As the node's own job does. Otherwise the office whose lists are read first has newer sums.
+        await end.AgeListsAsync(CancellationToken.None);
     }
 
     /// <summary>Starts again without books and checkpoints, so that everything is rebuilt from the journal.</summary>
