@@ -111,7 +111,7 @@ internal static class ReputationCommand
         if (record.HighestLate is (var from, > 0 and var to))
             print.Say($"Portfolio at risk (PAR 30) in one project: {(from == to ? "" : $"{from} to ")}{to} %");
         if (record.HighestAtRisk is (var least, > 0 and var most))
-            print.Say($"Share at risk in one project: {(least == most ? "" : $"{least} to ")}{most} %");
+            print.Say($"Principal at risk in one project: {(least == most ? "" : $"{least} to ")}{most} %");
         if (record.Book is not null) print.Say($"Book of loans: {record.Book}, {record.Length} blocks");
         print.Say("These are the lender's own figures. Witnesses show that they were not changed afterwards, "
             + "not that the loans exist.");

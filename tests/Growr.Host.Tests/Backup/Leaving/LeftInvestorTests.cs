@@ -66,7 +66,8 @@ public sealed class LeftInvestorTests
         LeadsOn(await guest.GetAsync($"lenders/{lender.Tenant}"));
         var emptied = await browser.GetAsync("invest/portfolio");
         emptied.Says($"A lender has moved from this node to {LeavingSteps.NewHost}");
-        emptied.Omits("You have not invested yet.");
+        foreach (var place in (string[])["invest/portfolio", "invest/statements", "invest/remote"])
+            (await browser.GetAsync(place)).Omits("You have not invested yet.");
         Assert.Empty(node.Log.Errors);
 
         static void LeadsOn(PageClient.Shown page)

@@ -64,6 +64,15 @@ public sealed class WordsTests
         Assert.DoesNotMatch(@"(?i)\b(booked|due days?|alarms?|to recover|owed to us)\b", text));
 
     [Fact]
+    public void Swahili_tells_the_signature_from_the_payout_and_a_code_from_a_PIN()
+    {
+        var texts = In("sw").Texts;
+        Assert.Contains("saini", texts["Waits for the signature"]);
+        Assert.DoesNotContain("saini", texts["Waits for the payout"]);
+        Assert.All(texts.Values, text => Assert.DoesNotMatch("(?i)namba(ri)? ya siri", text));
+    }
+
+    [Fact]
     public void An_unknown_country_keeps_its_code() => Assert.Equal("QQ", In("sw").Country("QQ"));
 
     internal static Words In(string code) => Words.Of(Translation.Find(code)!);
