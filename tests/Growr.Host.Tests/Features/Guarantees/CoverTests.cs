@@ -66,6 +66,22 @@ public sealed class CoverTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task No_loan_is_approved_on_a_guarantor_who_has_defaulted_and_the_review_says_so()
+    {
+        await _lender.DoAsync(new ModifyProjectParams(_lender.Project, new() { DecisionDays = 14 }));
+        await _lender.LendAsync(_amina, await _lender.ProjectAsync("Plain"));
+        await _node.PassAsync(31 + 86);
+        var loan = await _lender.DraftAsync(_halima);
+        await _lender.GuaranteeAsync(loan, _amina);
+
+        await _node.PassAsync(6);
+
+        var refusal = await _lender.RefusalAsync(new ApproveLoan(loan));
+        Assert.Contains("Guarantor 1 can no longer", refusal.Message);
+        Assert.Equal(refusal.Message, (await _lender.AskAsync(new GetApplicationReview(loan)))!.Lapse?.Message);
+    }
+
+    [Fact]
     public async Task No_loan_is_approved_on_a_guarantor_who_is_blocked()
     {
         var loan = await _lender.DraftAsync(_halima);
@@ -201,6 +217,7 @@ public sealed class CoverTests : IAsyncLifetime
         var page = await (await scene.BrowserAsync()).GetAsync($"office/loans/{other}");
         Assert.All(["Do not send this money.", "It stays until the guarantors are paid back."], page.Says);
         page.Omits("Hand it back");
+        (await (await scene.BrowserAsync()).GetAsync("office/inbox")).Omits("Hand back the collateral");
         await _lender.DoAsync(new ConfirmReturn(refund.Key, Proof: "GONE99"), _lender.SecondAdmin);
     }
 
@@ -268,6 +285,38 @@ public sealed class CoverTests : IAsyncLifetime
         await _lender.DoAsync(new ConfirmRepayment(waiting.Key, Proof: "FT77"), _lender.SecondAdmin);
 
         Assert.Equal((due, 0), ((await _lender.FiguresAsync(loan)).Claim, (await _lender.LoanAsync(loan)).DaysPastDue));
+    }
+
+    [Fact, Slow]
+    public async Task The_borrowers_record_does_not_count_her_money_as_repaid_by_the_borrower()
+    {
+        var loan = await _lender.GuaranteedAsync(_halima, _amina);
+        await _node.PassAsync(34);
+        await _lender.DoAsync(new AddRepayment(loan, Kes("300"), PaymentRail.Bank, "QK1234", Guarantee: 1));
+        await _lender.DoAsync(new AddRepayment(loan, Kes("1000"), PaymentRail.Bank, "QK5678"));
+
+        var scene = await new Scene(new(), _node, _lender).OpenAsync();
+
+        (await (await scene.BrowserAsync(_halima.Caller)).GetAsync("my/record")).Reads("You have repaid KES 1,000.00");
+    }
+
+    [Fact]
+    public async Task Her_savings_pay_what_she_was_asked_for()
+    {
+        var loan = await _lender.GuaranteedAsync(_halima, _amina);
+        var savings = await _lender.DoAsync(new ProposeManualEntry(
+            CashEntryKind.Held, PaymentRail.Bank, Kes("20000"), "FT77", _node.Clock.Today, HeldFor: HeldFor.Savings));
+        await _lender.DoAsync(new ConfirmCashEntry(savings.Key), _lender.SecondAdmin);
+        await _lender.DemandAsync(loan, _node);
+        var asked = (await _lender.FiguresAsync(loan)).Due;
+        Assert.True(asked.IsPositive);
+
+        await _lender.DoAsync(new MoveToLoan(loan, asked, savings.Key, Guarantee: 1));
+        var waiting = (await _lender.AskAsync(new ListPayments(Waiting: true))).Items().Single();
+        await _lender.DoAsync(new ConfirmRepayment(waiting.Key, Proof: "FT77"), _lender.SecondAdmin);
+
+        var hers = await _lender.FiguresAsync(loan);
+        Assert.Equal((Kes("0"), asked), (hers.Due, hers.Claim));
     }
 
     [Fact]
