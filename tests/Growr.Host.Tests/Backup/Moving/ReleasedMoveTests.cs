@@ -39,8 +39,8 @@ public sealed class ReleasedMoveTests(PostgresServer server)
     [
         // The keys of the books, the organization's version and the cursors of messages are new.
         "books", "myOrganizations", "messages",
-        // Sessions, webhooks, old PINs and an investor's own profile stay behind.
-        "sessions", "webhooks", "secretsToReset", "me",
+        // Sessions, webhooks, old PINs, and an investor's own profile and authenticator stay behind.
+        "sessions", "webhooks", "secretsToReset", "me", "newAccountObstacle",
         // Any restore pauses providers and wallets, holds payouts and drops proposed rates.
         "rails", "paymentWays", "payoutRails", "walletWays", "restoreChecklist", "restoreHolds",
         "exchangeRates", "ratesToConfirm",
