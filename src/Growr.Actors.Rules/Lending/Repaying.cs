@@ -105,6 +105,9 @@ internal static class Repaying
             return Recounting.Before(loan, reverse, known.Payment.On, meta, givesRebate: true);
         var reversed = new RepaymentReversed(meta, loan.Key, reverse.PaymentKey, known.Payment.Amount, reverse.Reason, after.Outstanding,
             Reallocated(account, after)) { On = reverse.On, Guarantee = known.Payment.Guarantee };
+        // No day's end ages a loan that is written off.
+        if (loan.Status == LoanStatus.WrittenOff && Ageing.OverdraftDueAgain(loan.Apply(reversed), meta) is { } aged)
+            return Accept<ILoanEvent>(reversed, aged);
         if (loan.Status != LoanStatus.Repaid) return Accept<ILoanEvent>(reversed);
         if (WritingOff.Again(loan, reversed, meta) is { } lostAgain)
             return Accept(lostAgain);

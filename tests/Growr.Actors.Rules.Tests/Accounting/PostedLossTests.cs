@@ -1,4 +1,5 @@
 using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 using Growr.Actors.Tests.Lending;
 using static Growr.Actors.Accounting.LedgerAccount;
 using static Growr.Actors.Tests.Accounting.AccrualTests;
@@ -141,6 +142,24 @@ public sealed class PostedLossTests
         loan.Pay("found", "4120", Day(9, 15));
 
         Assert.DoesNotContain(loan.Past().Events, booked => booked.Event is LoanEvents.RecoveryReceived);
+    }
+
+    [Theory]
+    [InlineData(16)]
+    [InlineData(17)]
+    public void A_refund_that_is_written_off_is_as_late_as_before_once_a_mistyped_payment_is_reversed(int day)
+    {
+        var loan = ThreeMonths().On(Day(2, 15));
+        loan.Pay("all", "12360");
+        Assert.True(loan.Try(loan.Story.Repay("cheque", "500", loan.Today) with { AllowCredit = true }));
+        Assert.True(loan.Try(loan.Story.Return("back", PaymentDirection.Refund, "500") with { On = loan.Today }));
+        Assert.True(loan.On(Day(3, 1)).Try(loan.Reversal("cheque") with { On = loan.Today }));
+        WriteOff(loan.On(Day(3, 2)).On(Day(3, 16)));
+        Assert.True(loan.On(Day(3, day)).Try(loan.Story.Repay("typo", "1000", loan.Today) with { AllowCredit = true }));
+
+        Assert.True(loan.Try(loan.Reversal("typo") with { On = loan.Today }));
+
+        Assert.Equal(17, LoanViews.On(loan.On(Day(3, 18)).Loan, loan.Today).DaysPastDue);
     }
 
     [Fact]

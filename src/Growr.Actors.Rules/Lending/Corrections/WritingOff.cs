@@ -57,11 +57,15 @@ public static class WritingOff
             return null;
         var account = loan.Account!.Reverse(reversed.PaymentKey);
         ILoanEvent[] reopened = [reversed, .. Curing.Reopen(loan, account, meta)];
+        if (Ageing.OverdraftDueAgain(Reopened(), meta) is { } aged)
+            reopened = [.. reopened, aged];
         var lost = decided with { Meta = meta, DecidedOn = decided.DecidedOn ?? decided.On };
-        var after = reopened.Aggregate(loan, (before, @event) => before.Apply(@event)).Apply(lost);
+        var after = Reopened().Apply(lost);
         lost = WithPrincipal(lost, after);
         var wasOwed = lost.Principal.IsPositive || !account.IsRepaid;
         return wasOwed && !Recounting.IsNeeded(after.Account!) ? [.. reopened, lost] : null;
+
+        Loan Reopened() => reopened.Aggregate(loan, (before, @event) => before.Apply(@event));
     }
 
     /// <summary>After a backdated write-off, the day of a payment decides whether it is a recovery.</summary>
