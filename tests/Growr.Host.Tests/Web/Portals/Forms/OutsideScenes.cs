@@ -70,7 +70,10 @@ internal static class OutsideScenes
         await walk.AtAsync(investor, $"invest/remote/ask/{deal.Lender}/{deal.Project}");
         await deal.GoAsync(Move.Request, Move.Accept);
         await walk.AtAsync(investor, $"invest/remote/{deal.Id}");
-        await deal.GoAsync(Move.Sign, Move.RepayRest);
+        await deal.GoAsync(Move.Sign, Move.Fund);
+        await investor.DoAsync($"invest/remote/{deal.Id}", "paid", "amount=70", "on=2026-01-05", "reference=FT 1");
+        await walk.AtAsync(investor, $"invest/remote/{deal.Id}");
+        await deal.GoAsync(Move.RepayPart, Move.RepayRest);
         await DisagreeAsync(walk, deal, investor, admin);
         await walk.FromAsync(investor, "invest");
         await walk.AtAsync(admin, $"office/projects/{deal.Project}/investors");
@@ -88,7 +91,6 @@ internal static class OutsideScenes
     private static async Task DisagreeAsync(FormWalk walk, Investment deal, PageClient investor, PageClient admin)
     {
         var (own, office) = ($"invest/remote/{deal.Id}", $"office/projects/{deal.Project}/investors");
-        await investor.DoAsync(own, "paid", "amount=70", "on=2026-01-05", "reference=FT 1");
         var payment = (await deal.Investor.ListAsync("cashFlows(network: true)", "key"))[0].GetProperty("key");
         await investor.DoAsync(own, $"dispute:{payment}", "reason=Another day");
         await walk.AtAsync(investor, own);
