@@ -170,10 +170,9 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _investor.IsRefusedAsync();
         await _investor.SendAsync("sign", $"password={Password}");
         await _investor.SeesAsync("Do not pay yet. {0} must sign the contract first.", "Ahero Growers");
-        await _admin.GoAsync("office");
-        await _admin.FollowAsync("Sign the contract with {0}", "Lakeside Fund");
         await AddSecondAdminAsync();
-        await _secondAdmin.GoAsync($"{_project}/investors");
+        await _secondAdmin.GoAsync("office");
+        await _secondAdmin.FollowAsync("Sign the contract with {0}", "Lakeside Fund");
         await _secondAdmin.SendAsync("sign:");
         await _admin.GoAsync($"{_project}/investors");
         await _admin.SendAsync("fund:", "proof=FUND 1");

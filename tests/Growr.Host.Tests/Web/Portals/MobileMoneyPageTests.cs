@@ -69,13 +69,12 @@ public sealed class MobileMoneyPageTests(Chromium chromium)
         Assert.Contains("<b>mbuzi</b>", await admin.TextAsync());
         await admin.Page.Locator("[name=search]").FillAsync(member.Phone);
         await admin.LeaveByAsync(admin.Page.Locator("form[method=get] button"), "found");
-        await admin.SendAsync("assign:", "valueDate=2020-01-01");
-        await lender.DoAsync(await lender.ConfirmationAsync(), lender.SecondAdmin);
-        // The loan cannot take money of that day, and is now the suggested one.
-        await admin.GoAsync(Mobile);
+        // The loan cannot take money of that day, so no second admin is asked.
         await admin.SendAsync("assign:", "valueDate=2020-01-01");
         await admin.IsRefusedAsync();
         await admin.SendAsync("assign:", $"valueDate={house.Portal.Clock.Today:O}");
+        await lender.DoAsync(await lender.ConfirmationAsync(), lender.SecondAdmin);
+        await admin.GoAsync(Mobile);
         await admin.SeesAsync("All money that has arrived has found its loan.");
         Assert.Equal(loan, (await house.ArrivalAsync(proof, ArrivalStatus.Booked)).LoanKey);
 
