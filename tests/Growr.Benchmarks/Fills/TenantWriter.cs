@@ -29,12 +29,12 @@ internal static class TenantWriter
 {
     public const int LoansEach = 3;
 
-    /// <summary>The admins of every fifth organization and the last, in order. They are signed in.</summary>
+    /// <summary>The admins who are signed in, in order: by default every fifth, and the last.</summary>
     public static FilledAdmin[] AdminsIn(string folder) =>
         JsonSerializer.Deserialize<FilledAdmin[]>(File.ReadAllText(AdminsFile(folder)))!;
 
     public static async Task WriteAsync(
-        NodeSettings place, int organizations, StandIns standIns, CancellationToken stop)
+        NodeSettings place, int organizations, StandIns standIns, CancellationToken stop, int signedInEvery = 5)
     {
         var began = Stopwatch.StartNew();
         var at = new IPEndPoint(IPAddress.Loopback, 0);
@@ -48,7 +48,7 @@ internal static class TenantWriter
         await Parallel.ForAsync(0, organizations, some, async (number, _) =>
         {
             var lender = await FoundAsync(gate, number, standIns).WaitAsync(stop);
-            if (number % 5 == 0 || number == organizations - 1)
+            if (number % signedInEvery == 0 || number == organizations - 1)
             {
                 var admin = await FillWriter.SignInAsync(gate, lender.Tenant, number);
                 admins[number] = new FilledAdmin(admin.Refresh.Reveal(), lender.Project.Value);

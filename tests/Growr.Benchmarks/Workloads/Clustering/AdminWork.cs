@@ -59,9 +59,9 @@ internal static class AdminWork
             .GetProperty("key").GetString()!;
 
     /// <summary>Enters more of the organization's own capital.</summary>
-    public static async Task FundAsync(this Client admin, string key, DateOnly valueDate)
+    public static async Task FundAsync(this Client admin, string key, DateOnly valueDate, string amount = "100000")
     {
-        var funding = new { sourceId = "own", amount = Kes("100000"), proof = Ids.NewRandom(), valueDate };
+        var funding = new { sourceId = "own", amount = Kes(amount), proof = Ids.NewRandom(), valueDate };
         var entry = await admin.AskAsync(Fund, new { id = Ids.NewRandom(), key, funding });
         if (entry.GetProperty("status").GetString() != "CONFIRMED")
             throw new InvalidOperationException($"An entry of capital is {entry}.");
