@@ -84,9 +84,11 @@ public sealed record Organization
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public GoingBack? GoingBack { get; init; }
 
-    /// <summary>When it came to this node from a copy; null if it was founded here.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public DateTimeOffset? ArrivedAt { get; init; }
+    /// <summary>
+    /// When it came to this node from a copy; null if it was founded here. Going back to a backup does not change it.
+    /// </summary>
+    [JsonPropertyName("arrivedAt"), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? MovedAt { get; init; }
 
     /// <summary>
     /// Whether it is there to try things out: without real money or public books, and on a day that its admin moves.
@@ -209,7 +211,7 @@ public sealed record Organization
         StatusReason = null,
         Move = null,
         GoingBack = null,
-        ArrivedAt = now,
+        MovedAt = now,
     };
 }
 

@@ -47,7 +47,7 @@ internal sealed record SignContract(
                 : throw RefusedError.Invalid(
                     "signature", "This is not a detached signature (JWS) of the contract by the key that it names.");
         var kept = call.Get<IntentDesk>().KeptKeyOf(IntentId);
-        if (did != kept.Did() && call.Node.FindOrganization(lender)!.ArrivedAt is not null)
+        if (did != kept.Did() && call.Node.FindOrganization(lender)!.MovedAt is not null)
             throw RefusedError.Invalid("signature", "This node does not have the key that the contract names. Sign "
                 + "with it if it is your own. Otherwise accept the invitation again.");
         if (did != kept.Did())

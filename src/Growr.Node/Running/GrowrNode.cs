@@ -323,7 +323,7 @@ public sealed class GrowrNode : IAsyncDisposable
     {
         var books = NewBooks(organization);
         await (Homes?.Books.OpenAsync(organization.Id, books.Cores) ?? books.Cores.OpenAsync());
-        books.IsTakenIn = organization.ArrivedAt is not null;
+        books.IsTakenIn = organization.MovedAt is not null;
         if (books.IsTakenIn) Homes?.ResumeSteps();
         return Homes is null ? books.Write(this) : books;
     }

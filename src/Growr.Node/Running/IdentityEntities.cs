@@ -19,7 +19,7 @@ internal sealed class IdentityEntities : IFeature
         .Entity<Issuer, IIssuerCommand, IIssuerEvent>(EntityKinds.Issuers).Messages(IssuerWire.Types)
         .Entity<TrustList, ITrustCommand, ITrustEvent>(EntityKinds.Trust).Messages(TrustWire.Types)
         .Made(on => new IssuerIdentities(
-            on.Keys, on.Settings.PublicUrl, tenant => on.FindOrganization(tenant)?.ArrivedAt is not null)
+            on.Keys, on.Settings.PublicUrl, tenant => on.FindOrganization(tenant)?.MovedAt is not null)
         {
             HasMoved = tenant => on.MoveOf(tenant) is not null,
         })

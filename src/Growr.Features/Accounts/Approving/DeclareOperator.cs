@@ -19,7 +19,7 @@ internal sealed record DeclareOperator(ActorId UserId) : Command<User>
         if (UserId != call.User)
             call.Needs(Scope.AdminsOfAnyOrganization);
         return await call.Get<AdminAccounts>()
-            .DeclareOperatorAsync(UserId, call.Node.FindOrganization(admin.Tenant)?.ArrivedAt);
+            .DeclareOperatorAsync(UserId, call.Node.FindOrganization(admin.Tenant)?.MovedAt);
     }
 
     protected override async Task<User> RepeatAsync(Call call) =>

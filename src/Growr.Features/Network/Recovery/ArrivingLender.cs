@@ -31,7 +31,7 @@ internal static class ArrivingLender
             """SELECT "Witness", "Month" FROM network_cosignatures WHERE "Organization" = @p1 AND "TenantId" IS NULL""",
             row => (row.GetString(0), row.GetInt32(1)), did).ToHashSet();
         foreach (var row in db.Set<Witnessing.CosignatureRow>().ToList())
-            if (!Cosignature.TryRead(row.Text, data.Organization.ArrivedAt!.Value, out var signed)
+            if (!Cosignature.TryRead(row.Text, data.Organization.MovedAt!.Value, out var signed)
                 || signed.Witness != row.Witness || signed.Organization != did || row.Organization != did)
                 throw new InvalidDataException("It has a cosignature that is forged, postdated or about others.");
             else if (held.Contains((row.Witness, row.Month)))

@@ -62,6 +62,7 @@ public sealed class GoingBackTests(PostgresServer server)
         await lender.ApproveAsync();
 
         Assert.Equal(GoingBackStage.Done, lender.GoingBack().Stage);
+        Assert.Null(node.FindOrganization(lender.Tenant)!.MovedAt);
         Assert.Equal([early], await lender.LoansAsync());
         Assert.Null(await lender.AskAsync(new GetLoan(late)));
         Assert.Equal([others], await neighbour.LoansAsync());
