@@ -54,7 +54,11 @@ internal sealed class DatabaseWatch : IDisposable
         try
         {
             var mark = ServerMark.Read(markPath);
-            database.Change(Locks.Tables, Receipts.MakeTable);
+            database.Change(Locks.Tables, connection =>
+            {
+                DatabaseClaim.RequireSearchPath(connection);
+                Receipts.MakeTable(connection);
+            });
             if (mark is not null && HasLost(database, mark))
                 throw new UserError(DatabaseAdvice.OfLoss(database.Primary.Report.HostInUse?.Name));
             watch = new DatabaseWatch(database, markPath, mark);

@@ -39,6 +39,14 @@ internal sealed class DatabaseClaim : IDisposable
                     + "database.");
     }
 
+    /// <exception cref="UserError">New tables would hide those that the database has.</exception>
+    public static void RequireSearchPath(DbConnection connection)
+    {
+        if (UnsafeSetting.OfSearchPath(connection) is { } path)
+            throw new UserError("The database's search path has another schema before the one with Growr's tables. "
+                + $"Set {path.Name} = {path.SafeValue} for Growr's role.");
+    }
+
     /// <exception cref="UserError">It is not reached, used by another process, another node's, or behind a pool that
     /// mixes sessions.</exception>
     public static DatabaseClaim Take(string database, string nodeKey, bool isMember = false)
@@ -51,6 +59,7 @@ internal sealed class DatabaseClaim : IDisposable
             if (!KeepsSessions(connection, server))
                 throw new UserError("The database is behind a connection pool that mixes sessions, such as PgBouncer with pool_mode = transaction. "
                     + "Name PostgreSQL itself, or set pool_mode = session for this database.");
+            RequireSearchPath(connection);
             if (!TryLock(connection, isMember))
                 throw new UserError(isMember
                     ? "The database is used by a node that runs without a cluster. Stop it first."

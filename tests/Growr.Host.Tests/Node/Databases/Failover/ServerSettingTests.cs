@@ -49,13 +49,39 @@ public sealed class ServerSettingTests
         await using var node = await OwnNode.StartAsync(settings);
         foreach (var (name, wrong, right) in Unsafe)
         {
-            await server.SetAsync(name, wrong);
+            await ChangeAsync(server, name, wrong);
             await Wait.UntilAsync(() => ProblemOf(node).Contains($"Set {name} = {right}", StringComparison.Ordinal));
             await Wait.UntilAsync(async () => await node.Readiness.FindSilentAsync() == NotReady);
-            await server.SetAsync(name, right);
+            await ChangeAsync(server, name, right);
         }
         await Wait.UntilAsync(async () => await node.Readiness.FindSilentAsync() is null);
         Assert.Equal("", ProblemOf(node));
+    }
+
+    [Fact]
+    public async Task A_schema_that_would_hide_the_tables_is_named_and_refused_at_the_start()
+    {
+        await using var server = new PostgresServer();
+        using var folder = new TestFolder();
+        var database = await server.NewDatabaseAsync();
+        var settings = new NodeSettings { DataFolder = folder.Path, Database = database };
+        await using (var node = await OwnNode.StartAsync(settings))
+        {
+            // The default search path begins with a schema that is named like the role.
+            Ask(server, "CREATE SCHEMA growr");
+            await Wait.UntilAsync(() => ProblemOf(node).Contains(RightPath, StringComparison.Ordinal));
+            await Wait.UntilAsync(async () => await node.Readiness.FindSilentAsync() == NotReady);
+        }
+
+        var start = await Assert.ThrowsAsync<UserError>(() => OwnNode.StartAsync(settings));
+        Assert.Contains(RightPath, start.Message, StringComparison.Ordinal);
+
+        await server.RunAsync("ALTER ROLE growr SET search_path = public");
+        // Sessions that this process has kept still have the former path.
+        await server.StopAsync();
+        await server.ContinueAsync();
+        await using var again = await OwnNode.StartAsync(settings);
+        await Wait.UntilAsync(async () => await again.Readiness.FindSilentAsync() is null);
     }
 
     [Fact]
@@ -106,13 +132,26 @@ public sealed class ServerSettingTests
 
     private static string ProblemOf(GrowrNode node) => node.Folder.Databases[0].Health.Problem ?? "";
 
-    // data_sync_retry changes only with a restart.
+    private static async Task ChangeAsync(PostgresServer server, string name, string value)
+    {
+        if (await server.RunAsync($"SELECT context FROM pg_settings WHERE name = '{name}'") is "postmaster")
+        {
+            await server.RunAsync($"ALTER SYSTEM SET {name} = '{value}'");
+            await server.StopAsync();
+            await server.ContinueAsync();
+        }
+        await server.SetAsync(name, value);
+    }
+
     private static readonly (string Name, string Wrong, string Right)[] Unsafe =
     [
         ("fsync", "off", "on"), ("full_page_writes", "off", "on"),
         ("zero_damaged_pages", "on", "off"), ("ignore_checksum_failure", "on", "off"),
+        ("data_sync_retry", "on", "off"), ("ignore_invalid_pages", "on", "off"),
+        ("session_replication_role", "replica", "origin"),
     ];
 
+    private const string RightPath = "Set search_path = public";
     private const string NotReady = "a database with safe settings";
 
     private const string CancelWait =
