@@ -46,6 +46,8 @@ services:
       # Only this file and the proxy read it.
       GROWR_HOST: ""
       GROWR_HTTP: 0.0.0.0:8080
+      # Slow uploads and downloads wait in temporary files, which in /tmp would take memory.
+      TMPDIR: /data
       # Without TLS the node listens to this network alone.
       GROWR_HTTP_PROXY: 10.73.50.0/24
       GROWR_DATABASE: Host=/var/run/postgresql;Database=growr;Username=growr

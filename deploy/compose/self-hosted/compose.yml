@@ -42,6 +42,8 @@ services:
       # Written into credentials, so choose it once.
       GROWR_PUBLIC_URL: ${GROWR_PUBLIC_URL:?is missing in .env}
       GROWR_HTTP: 0.0.0.0:8080
+      # Slow uploads and downloads wait in temporary files, which in /tmp would take memory.
+      TMPDIR: /data
       # Without TLS the node listens to this network alone, in which the machine itself is, too.
       GROWR_HTTP_PROXY: 10.73.49.0/24
     ports:

@@ -39,6 +39,8 @@ services:
       GROWR_HTTP: 0.0.0.0:8443
       GROWR_TLS_CERTIFICATE: /tls/tls.crt
       GROWR_TLS_KEY: /tls/tls.key
+      # Slow uploads and downloads wait in temporary files, which in /tmp would take memory.
+      TMPDIR: /data
     ports:
       - "4974:8443"
       # Where peers copy the public books.

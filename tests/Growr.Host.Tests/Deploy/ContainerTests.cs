@@ -33,6 +33,7 @@ public sealed partial class ContainerTests(ServedStory originator) : IDisposable
         var settings = Settings(file);
         settings.Remove("GROWR_JOIN");      // It names another machine.
         settings["GROWR_DATA"] = Path.Combine(_folder.Path, "data");
+        settings["TMPDIR"] = _folder.Path;
         if (file == Cloud)
         {
             settings["GROWR_SMTP_PASSWORD_FILE"] = _folder.Write("password", "secret\n");
