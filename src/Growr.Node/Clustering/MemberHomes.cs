@@ -100,9 +100,6 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     {
         var system = node.Actors;
         (_system, _region) = (system, new EntityRouter(system).Region);
-        // A take-over keeps many threads waiting for the database at once, and the pool adds only two a second.
-        ThreadPool.GetMinThreads(out var threads, out var ports);
-        ThreadPool.SetMinThreads(Math.Max(threads, ThreadsMin), ports);
         await _cluster.JoinAsync(system, node.Stopping);
         Books = new KeptBooks(node, this, _disk);
         Run(Lease.KeepAsync);
@@ -335,6 +332,5 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     }
 
     private const int OpenedBeforeCollecting = 100;
-    private const int ThreadsMin = 16;
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(5);
 }

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Node.Clustering;
 using Growr.Node.Running;
 using Microsoft.Extensions.Logging;
 using Npgsql;
@@ -14,10 +15,11 @@ internal sealed class DatabaseWatch : IDisposable
     private readonly PostgresDatabase _database;
     private readonly string _markPath;
     private readonly TaskCompletionSource _lost = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Signal _serverFound = new();
     private readonly IDisposable _watching;
     private volatile ILogger? _log;
     private ServerMark? _mark;
-    private string? _server, _problem;
+    private string? _server, _problem, _run;
     private bool _isLossRenewed;
 
     private DatabaseWatch(PostgresDatabase database, string markPath, ServerMark? mark)
@@ -45,10 +47,16 @@ internal sealed class DatabaseWatch : IDisposable
     /// <summary>Fails with a <see cref="UserError"/> when the database has gone back.</summary>
     public Task Lost => _lost.Task;
 
+    /// <summary>Ends when a server can be used after a gap, or another one than before.</summary>
+    public Task NextServer => _serverFound.Next;
+
     /// <summary>Call it once the database is known to be this node's.</summary>
     /// <exception cref="UserError">The database cannot be written, or still lacks what it has lost.</exception>
     public static DatabaseWatch Begin(string connectionString, string markPath)
     {
+        // A failover keeps many threads waiting for the database at once, and the pool adds only two a second.
+        ThreadPool.GetMinThreads(out var threads, out var ports);
+        ThreadPool.SetMinThreads(Math.Max(threads, ThreadsMin), ports);
         var database = new PostgresDatabase(connectionString);
         DatabaseWatch? watch = null;
         try
@@ -115,6 +123,8 @@ internal sealed class DatabaseWatch : IDisposable
         }
         if (report.InUse is { } server) Store(new ServerMark(server.History) { Loss = KeptLoss(server) });
         if (_log is { } log) Tell(log, DatabaseHealth.Of(report, _database.AwaitsStandby, IsOfKeys));
+        if (report.InUse is { } found && found.Run != _run) _serverFound.Raise();
+        _run = report.InUse?.Run;
     }
 
     private void Store(ServerMark mark)
@@ -142,4 +152,6 @@ internal sealed class DatabaseWatch : IDisposable
         _server = health.Server ?? _server;
         _problem = health.Problem;
     }
+
+    private const int ThreadsMin = 16;
 }

@@ -49,6 +49,9 @@ internal sealed class Scheduler
     /// <summary>The jobs search that have waited for <see cref="JobPlace.IsOpening"/> to end.</summary>
     public void EndOpening() => _actor.Tell(new SchedulerActor.AllOpen(), ActorRefs.NoSender);
 
+    /// <summary>Ends the pauses after faults, because their cause may have passed.</summary>
+    public void RetryFailed() => _actor.Tell(new SchedulerActor.RetryFailed(), ActorRefs.NoSender);
+
     /// <summary>Ends when no key is running or due.</summary>
     public Task IdleAsync() => _actor.Ask(new SchedulerActor.AwaitIdle());
 

@@ -31,6 +31,7 @@ internal sealed class SchedulerActor : ReceiveActor
         On<EntitiesGrew>(WakeFor);
         On<Ran>(GoOn);
         On<Due>(EndPause);
+        On<RetryFailed>(_ => EndPausesAfterFaults());
         On<Remove>(remove => Drop(remove.Job));
         On<AwaitIdle>(_ => _awaitingIdle.Add(Sender));
         On<AllOpen>(_ => _jobs.Keys.Where(job => job.WaitsForOpening).ToList().ForEach(job => WakeUp(job, Search.Key)));
@@ -171,6 +172,9 @@ internal sealed class SchedulerActor : ReceiveActor
             Enqueue(entry);
     }
 
+    private void EndPausesAfterFaults() => _jobs.Values.SelectMany(agenda => agenda.Entries.Values)
+        .Where(entry => entry is { Faults: > 0, Stage: Stage.Paused }).ToList().ForEach(Enqueue);
+
     // A lasting fault is logged less and less often, so that it does not crowd out others.
     private void Count(Entry entry, Exception? fault)
     {
@@ -203,6 +207,8 @@ internal sealed class SchedulerActor : ReceiveActor
     internal sealed record RunNow(Job Job, object Key) : INoSerializationVerificationNeeded;
 
     internal sealed record Prioritize(Job Job, object Key) : INoSerializationVerificationNeeded;
+
+    internal sealed record RetryFailed : INoSerializationVerificationNeeded;
 
     internal sealed record Remove(Job Job) : INoSerializationVerificationNeeded;
 

@@ -148,6 +148,27 @@ public sealed class AggregateActorTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Waking_an_entity_ends_the_pause_of_its_step()
+    {
+        var hour = TimeSpan.FromHours(1);
+        _entities.Settings = _entities.Settings with { StepBackoffMin = hour, StepBackoffMax = hour };
+        await _entities.Ask<Replies.Done>(Add("c1", 3));
+        var tries = 0;
+        _entities.Intercept = message => message.EntityId == B && tries++ == 0 ? LocalEntities.Lost : null;
+
+        var carried = _entities.Ask<Replies.Done>(new TallyCommands.Carry(A, new CommandId("c2"), User, B));
+
+        // Nothing shows when the pause begins.
+        await Wait.UntilAsync("the step is done", () =>
+        {
+            _entities.Tell(new WakeEntity(A));
+            return carried.IsCompleted;
+        });
+        await carried;
+        Assert.Equal(2, tries);
+    }
+
+    [Fact]
     public async Task A_process_cut_short_by_a_crash_resumes_when_the_entity_is_back()
     {
         await _entities.Ask<Replies.Done>(Add("c1", 3));

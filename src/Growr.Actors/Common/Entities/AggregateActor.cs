@@ -138,7 +138,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
                 Refuse(caller, command, Codes.NotFound, "This command was sent to the wrong record.");
                 break;
             case IEntityQuery query: Answer(query, caller, _entity.Answer(query, _settings.Clock.GetUtcNow())); break;
-            case WakeEntity: break;   // recovery has taken up what was open
+            case WakeEntity: EndPause(); break;
             case StepAnswered answered: OnStepAnswered(answered); break;
             case StepFailed failed when EndFlight(failed.Step): TryLater(failed.Cause); break;
             case StepFailed: break;
@@ -360,6 +360,13 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         var wait = Backoff(_failedTries++);
         Log.Warning("{Entity}: {Step} not answered ({Cause}), again in {Wait}", PersistenceId, step.Name, cause, wait);
         Timers.StartSingleTimer(RetryStep.Instance, RetryStep.Instance, wait);
+    }
+
+    private void EndPause()
+    {
+        Timers.Cancel(RetryStep.Instance);
+        _failedTries = 0;
+        RunProcess();
     }
 
     private TimeSpan Backoff(int failedTries) => TimeSpan.FromTicks(Math.Min(

@@ -24,8 +24,10 @@ public static class ProcessResumer
         {
             // Any answer says that it is in memory, and has taken up its step.
             try { await router.Ask(new FindCommand(id, new CommandId("wake")), AnswerTime); }
-            catch (AskTimeoutException) { router.Tell(new WakeEntity(id)); }
+            catch (AskTimeoutException) { /* It is slow to read, and gets the message below afterwards. */ }
             catch (UnknownKindException) { return; }
+            // One that was in memory already may be pausing between two tries.
+            router.Tell(new WakeEntity(id));
             Interlocked.Increment(ref woken);
         });
         return woken;

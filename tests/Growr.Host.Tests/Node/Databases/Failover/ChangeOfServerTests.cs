@@ -4,6 +4,7 @@ using Growr.Features.Backups.Archives;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Npgsql;
 using static Growr.Host.Tests.Node.Databases.Failover.ServerPair;
@@ -90,6 +91,22 @@ public sealed class ChangeOfServerTests
         await pair.WriteAsync(node);
     }
 
+    [Fact]
+    public async Task A_job_that_has_failed_without_a_server_runs_as_soon_as_there_is_one()
+    {
+        await using var pair = await StartAsync();
+        await using var node = await pair.StartNodeAsync();
+        await pair.WriteAsync(node);
+        await pair.First.KillAsync();
+        var job = new HourlyReader(node.Folder.Journal);
+        await using var started = node.Get<Scheduler>().Start(job);
+        await pair.ToldAsync("The job reader failed");
+
+        await pair.PromoteAsync();
+
+        await Wait.UntilAsync("the job has run", () => job.HasRead);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -154,6 +171,21 @@ public sealed class ChangeOfServerTests
 
     private static int PortOf(DbConnection connection) =>
         (int)connection.Scalar("SELECT inet_server_port()")!;
+
+    private sealed class HourlyReader(Database journal) : Job<WholeNode>("reader")
+    {
+        public bool HasRead { get; private set; }
+
+        public override TimeSpan FindEvery => TimeSpan.FromHours(1);
+
+        public override TimeSpan AfterFault => FindEvery;
+
+        public override Task<Next> RunAsync(WholeNode key, CancellationToken stop)
+        {
+            HasRead = journal.NewestOffset() > 0;
+            return Task.FromResult(Next.Done);
+        }
+    }
 
     private const string Events = "SELECT count(*) FROM journal";
     private const string Users = "SELECT count(*) FROM users";
