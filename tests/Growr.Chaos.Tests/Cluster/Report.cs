@@ -77,12 +77,14 @@ internal sealed class Report(ITestOutputHelper output, LogFile log)
         if (kinds.Count == 0)
             return;
         Print($"Resumed: {Failover.Definition}.");
-        Print("kind              faults  resumed: median   worst  later stall: median   worst");
+        Print("kind              faults  first: median   worst  resumed: median   worst  later stall: median   worst");
         foreach (var kind in kinds.OrderBy(kind => kind.Key))
         {
+            var first = kind.Select(failover => failover.First).Order().ToList();
             var resumed = kind.Select(failover => failover.Resumed).Order().ToList();
             var stalls = kind.Select(failover => failover.LaterStall).Order().ToList();
-            Print($"{kind.Key,-17} {resumed.Count,6} {Time(Median(resumed)),16} {Time(resumed[^1]),7} "
+            Print($"{kind.Key,-17} {resumed.Count,6} {Time(Median(first)),14} {Time(first[^1]),7} "
+                + $"{Time(Median(resumed)),16} {Time(resumed[^1]),7} "
                 + $"{Time(Median(stalls)),20} {Time(stalls[^1]),7}");
         }
     }

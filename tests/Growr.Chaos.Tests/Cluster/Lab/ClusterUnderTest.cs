@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 namespace Growr.Chaos.Tests.Cluster;
 
 /// <summary>Members on machines of their own, with mutual TLS and a pair of PostgreSQL servers.</summary>
+/// <remarks>In a room with one machine, the process is in no cluster.</remarks>
 internal sealed class ClusterUnderTest : IAsyncDisposable
 {
     public const string Network = "chaos";
@@ -15,7 +16,7 @@ internal sealed class ClusterUnderTest : IAsyncDisposable
             machine,
             [.. OptionsOf(Names[index]), "--public-url", publicUrl, "--network-address", RemoteFund.AddressOf(index)],
             movesClocks ? new MovableClock($"{room.Folder}/{Names[index]}.clock") : null,
-            new LogFile(logs, Names[index])) { Collector = room.Hub.Address })];
+            new LogFile(logs, Names[index])) { Collector = room.Hub.Address, IsAlone = IsAlone })];
         NameDatabase(usesOneName: false);
     }
 
@@ -95,13 +96,21 @@ internal sealed class ClusterUnderTest : IAsyncDisposable
         await Database.DisposeAsync();
     }
 
+    private bool IsAlone => Room.Machines.Count == 1;
+
     private string[] OptionsOf(string name) =>
     [
-        "--key-file", KeyFile, "--share-full-books", "--sms", SmsInbox.Url,
+        "--share-full-books", "--sms", SmsInbox.Url,
         "--ask-loopback", "--http-proxy", Room.Hub.Address, "--http-rate", "0",
+        .. IsAlone ? [] : ClusterOptionsOf(name),
+        "--network", Network, "--visit-every", "5", "--backup-to", BackupFolder, "--backup-every", "2m",
+    ];
+
+    private string[] ClusterOptionsOf(string name) =>
+    [
+        "--key-file", KeyFile,
         "--cluster-certificate", $"{Room.Folder}/tls/{name}.pem", "--cluster-key", $"{Room.Folder}/tls/{name}.key",
         "--cluster-authority", $"{Room.Folder}/tls/members-ca.pem",
-        "--network", Network, "--visit-every", "5", "--backup-to", BackupFolder, "--backup-every", "2m",
     ];
 
     private const string OneName = "10.77.0.30";

@@ -29,16 +29,23 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
         await Task.WhenAll(Offices.Select(office => office.OpenAsync(Operator)));
     }
 
-    public void Start(RemoteFund fund)
+    /// <summary>Starts the pulses, and repeats only this work beside them.</summary>
+    public void Start(IEnumerable<Func<Task>> work)
     {
         balancer.AgainAfter = TimeSpan.FromSeconds(1);
         // Different paces, so that a fault finds each organization at another step.
         foreach (var (index, office) in Offices.Index())
             office.Pace = TimeSpan.FromMilliseconds(400 + (200 * index));
+        _working = [.. Pulses.Select(pulse => RepeatAsync(pulse.BeatAsync)), .. work.Select(RepeatAsync)];
+    }
+
+    public void Start(RemoteFund fund)
+    {
+        Start(work: []);
         _payouts = [.. Offices.Select(office => new WaitingPayouts(office, recorder))];
         _working =
         [
-            .. Pulses.Select(pulse => RepeatAsync(pulse.BeatAsync)),
+            .. _working,
             .. Offices.Select(office => RepeatAsync(office, office.LendAsync, rest: 20)),
             .. Offices.Select(office => RepeatAsync(office, office.AddPersonAsync, rest: 6)),
             .. _payouts.Select(payouts => RepeatAsync(() => payouts.PayAsync(balancer.Stopping))),
