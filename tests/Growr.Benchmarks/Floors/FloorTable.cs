@@ -114,6 +114,7 @@ internal static class FloorTable
         ["tenants-cluster"] = TenantRows.OfClusterAsync,
         ["tenants-idle"] = TenantRows.OfIdleNodesAsync,
         ["tenants-sleep"] = SleepRows.HeapAsync,
+        ["tenants-slow-lines"] = SlowLineRows.BesideUsualAsync,
         [BlockRows.Group] = BlockRows.ByAddressesAsync,
         [OfferRows.Group] = OfferRows.ByProjectsAsync,
         [FundRows.Group] = FundRows.BesideYoungAsync,

@@ -28,6 +28,8 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
     /// <summary>Whether a request is also repeated if its member is down, or ends before it answers.</summary>
     public bool RepeatsLostRequests { get; set; }
 
+    public string AccessToken => _access!;
+
     public string RefreshToken => _refresh!;
 
     public TenantId Tenant => new(_refresh!.Split('~')[0]);

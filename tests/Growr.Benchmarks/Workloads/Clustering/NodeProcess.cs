@@ -17,12 +17,14 @@ internal sealed class NodeProcess : IDisposable
     private bool _isKilled;
 
     /// <summary>Starts it. With a folder for that, the runtime lists each method that it compiles.</summary>
-    public NodeProcess(string program, string folder, string[] options, string? methodsFolder, int httpPort)
+    public NodeProcess(
+        string program, string folder, string[] options, string? methodsFolder, int httpPort,
+        Dictionary<string, string> variables)
     {
         Endpoint = new($"http://127.0.0.1:{httpPort}/graphql");
         string[] arguments = ["run", "--data", folder, "--http", Endpoint.Authority, .. Always, .. options];
         (Program, Folder, Options, _methodsFolder) = (program, folder, options, methodsFolder);
-        _process = Process.Start(new ProcessStartInfo(program, arguments)
+        var start = new ProcessStartInfo(program, arguments)
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
@@ -31,7 +33,9 @@ internal sealed class NodeProcess : IDisposable
                 ["DOTNET_PerfMapEnabled"] = methodsFolder is null ? "0" : "3",
                 ["DOTNET_PerfMapJitDumpPath"] = methodsFolder,
             },
-        })!;
+        };
+        foreach (var (name, value) in variables) start.Environment[name] = value;
+        _process = Process.Start(start)!;
         _process.ErrorDataReceived += (_, line) =>
         {
             if (line.Data is null) _closed.Writer.TryComplete();

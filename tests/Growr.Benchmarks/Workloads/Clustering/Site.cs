@@ -26,6 +26,9 @@ internal sealed class Site : IAsyncDisposable
     /// <summary>Whether nodes that start from now on list the methods that they compile. It slows a start.</summary>
     public bool CountsMethods { get; set; }
 
+    /// <summary>Further variables of the nodes that start from now on.</summary>
+    public Dictionary<string, string> Variables { get; } = [];
+
     /// <summary>Prints a figure from which a row is computed.</summary>
     public static void Note(string text) => Console.WriteLine($"  {text}");
 
@@ -63,7 +66,7 @@ internal sealed class Site : IAsyncDisposable
     public NodeProcess Launch(string folder, string[] options, string? program, int httpPort = 0)
     {
         program ??= Path.Combine(AppContext.BaseDirectory, "growr");
-        var node = new NodeProcess(program, folder, options, CountsMethods ? NewFolder() : null, httpPort);
+        var node = new NodeProcess(program, folder, options, CountsMethods ? NewFolder() : null, httpPort, Variables);
         lock (_processes) _processes.Add(node);
         return node;
     }
