@@ -19,11 +19,6 @@ internal sealed class Columns
         Dates = [.. All(StatementColumn.ValueDate), .. All(StatementColumn.Date)];
         Sums = [.. All(StatementColumn.Amount), .. All(StatementColumn.MoneyIn), .. All(StatementColumn.MoneyOut)];
         Figures = [.. Sums, .. All(StatementColumn.Fee), .. All(StatementColumn.Balance)];
-        PlainAmounts =
-        [
-            .. columns.Where(one => one is { Contains: StatementColumn.Amount, By: not Source.Heading })
-                .Select(one => one.Place),
-        ];
     }
 
     /// <summary>Of the headings.</summary>
@@ -44,9 +39,6 @@ internal sealed class Columns
 
     /// <summary>What moved.</summary>
     public int[] Sums { get; }
-
-    /// <summary>Amounts that can be nothing else, unlike "Total" or "Tax amount".</summary>
-    public int[] PlainAmounts { get; }
 
     /// <summary>All that is written like an amount.</summary>
     public int[] Figures { get; }
@@ -84,21 +76,8 @@ internal sealed class Columns
             : ListHeading.Unused(""));
 
     /// <summary>What a row of headings says; null when this row is none.</summary>
-    /// <exception cref="StatementException">Two columns can be the amount.</exception>
-    public static Columns? Of(Row row, int sheet, StatementHints hints)
-    {
-        if (row.Cells.Any(IsValue) || In(row, sheet, hints) is not { Dates: [_, ..], Sums: [_, ..] } columns)
-            return null;
-        if (columns.All(StatementColumn.Amount) is [var first, var second, ..] amounts
-            && amounts.Length == columns.Sums.Length)
-            throw new StatementException(
-                $"Line {row.Line}: \"{row[first]}\" and \"{row[second]}\" can both be "
-                    + "the amount. Say which one counts with `columns`, or once with `saveStatementLayout`.")
-            {
-                Columns = columns.Over([]),
-            };
-        return columns;
-    }
+    public static Columns? Of(Row row, int sheet, StatementHints hints) =>
+        !row.Cells.Any(IsValue) && In(row, sheet, hints) is { Dates: [_, ..], Sums: [_, ..] } columns ? columns : null;
 
     /// <summary>The same for any row, even if it lacks what a statement needs.</summary>
     public static Columns In(Row row, int sheet, StatementHints hints)
@@ -114,16 +93,13 @@ internal sealed class Columns
             SentColumn.AnswerIn(hints, sheet, row, place) is { } answer ? new(place, MeaningOf(answer), Source.Sender)
             : layout?.Columns.FirstOrDefault(column => Headings.Key(column.Heading) == keys[place]) is { } saved
                 ? new(place, saved.Contains, Source.Layout)
-            : Headings.Of(row[place], out var isPlain) is { } found
-                ? new(place, found, found == StatementColumn.Amount && isPlain && !Vague.Contains(keys[place])
-                    ? Source.PlainAmount
-                    : Source.Heading)
+            : Headings.Of(row[place]) is { } found ? new(place, found, Source.Heading)
             : null;
     }
 
     private static StatementColumn MeaningOf(string answer) => Headings.Key(answer) is "" or "ignored"
         ? StatementColumn.Ignored
-        : Headings.Of(answer, out _)
+        : Headings.Of(answer)
             ?? throw SentColumn.Unknown(
                 answer, Enum.GetNames<StatementColumn>().Select(JsonNamingPolicy.SnakeCaseUpper.ConvertName));
 
@@ -132,11 +108,8 @@ internal sealed class Columns
         cell.Any(char.IsAsciiDigit)
         && cell.All(c => char.IsAsciiDigit(c) || c is '.' or ',' or '/' or '-' or ':' or ' ' or '+');
 
-    // Names of an amount that are also names of something else.
-    private static readonly string[] Vague = ["valor", "value", "total", "sum"];
-
     /// <summary>Who says what a column contains. A later one overrules an earlier one.</summary>
-    private enum Source { Heading, PlainAmount, Layout, Sender }
+    private enum Source { Heading, Layout, Sender }
 
     private sealed record Told(int Place, StatementColumn Contains, Source By)
     {
@@ -145,7 +118,7 @@ internal sealed class Columns
         public bool Displaces(Told other) => By > other.By && (Contains, other.Contains) switch
         {
             (StatementColumn.Amount, StatementColumn.MoneyIn or StatementColumn.MoneyOut)
-                or (StatementColumn.MoneyIn or StatementColumn.MoneyOut, StatementColumn.Amount) => By >= Source.Layout,
+                or (StatementColumn.MoneyIn or StatementColumn.MoneyOut, StatementColumn.Amount) => true,
             (StatementColumn.Reference or StatementColumn.TransactionId or StatementColumn.Description
                 or StatementColumn.Fee or StatementColumn.Ignored, _) => false,
             _ => Contains == other.Contains,

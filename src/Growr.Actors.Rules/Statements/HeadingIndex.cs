@@ -38,16 +38,14 @@ internal sealed class HeadingIndex<T>
 
     /// <param name="heading">As the file has it.</param>
     /// <param name="found">What the column contains.</param>
-    /// <param name="isPlain">Whether the phrase is all there is: "Amount" rather than "Amount sent on".</param>
-    public bool TryFind(string heading, out T? found, out bool isPlain)
+    public bool TryFind(string heading, out T? found)
     {
-        (found, isPlain) = (default, true);
+        found = default;
         var words = heading.Length > Headings.LengthMax ? [] : Headings.Words(CurrencyNames.Without(heading));
         if (words.Length == 0 || words.Length > _wordsMax)
             return false;
         if (_whole.TryGetValue(string.Concat(words), out found))
             return true;
-        isPlain = false;
         for (var length = Math.Min(words.Length, _longest); length > 0; length--)
         {
             var all = Enumerable

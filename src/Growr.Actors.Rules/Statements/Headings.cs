@@ -10,9 +10,7 @@ namespace Growr.Actors.Statements;
 internal static partial class Headings
 {
     /// <summary>What a column with this heading contains; null for an unknown one.</summary>
-    /// <inheritdoc cref="HeadingIndex{T}.TryFind"/>
-    public static StatementColumn? Of(string heading, out bool isPlain) =>
-        Index.TryFind(heading, out var found, out isPlain) ? found : null;
+    public static StatementColumn? Of(string heading) => Index.TryFind(heading, out var found) ? found : null;
 
     /// <summary>What headings are compared by.</summary>
     public static string Key(string heading) => string.Concat(Words(heading));

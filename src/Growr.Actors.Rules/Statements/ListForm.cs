@@ -75,7 +75,7 @@ public sealed record ListForm(
 
     /// <summary>Takes a heading for the column whose phrase it has.</summary>
     internal ListHeading Find(string heading) =>
-        Index.TryFind(heading.Replace("#", " no ", StringComparison.Ordinal), out var place, out _)
+        Index.TryFind(heading.Replace("#", " no ", StringComparison.Ordinal), out var place)
         && Columns[place] is { Name: not null } column
             ? new ListHeading(heading, column.Name, column.Meaning)
             : ListHeading.Unused(heading);

@@ -284,7 +284,7 @@ public sealed record Reconciliation(
         && !one.Entry.IsCredit
         && one.Entry.Amount.Currency == one.Booked!.Amount.Currency
         && one.Entry.Amount < one.Booked.Amount
-        && Headings.Words(one.Entry.Text).Any(word => Headings.Of(word, out _) == StatementColumn.Fee);
+        && Headings.Words(one.Entry.Text).Any(word => Headings.Of(word) == StatementColumn.Fee);
 
     private const int NearDaysMax = 4;
 }

@@ -43,7 +43,7 @@ internal sealed class TableStatement
     {
         var statement = new TableStatement(table, hints, isCommaDecimal);
         statement.Learn();
-        statement.RequireClear();
+        new RivalColumns(table.Columns, statement._dates, statement._currency).RequireClear(statement._rows);
         statement.ReadRows();
         return statement.Result();
     }
@@ -84,29 +84,6 @@ internal sealed class TableStatement
         _dates.Settle();
         if (_amounts.IsOpen && _columns[StatementColumn.Balance] >= 0)
             SettleAmounts();
-    }
-
-    /// <summary>Of two columns for the same money or day, only the sender knows which one counts.</summary>
-    private void RequireClear()
-    {
-        var day = _columns[StatementColumn.ValueDate] >= 0 ? StatementColumn.ValueDate : StatementColumn.Date;
-        foreach (var column in (StatementColumn[])[StatementColumn.MoneyIn, StatementColumn.MoneyOut, day])
-            foreach (var place in _columns.All(column).Skip(1))
-                if (_rows.Exists(row => column == day ? IsOtherDay(row, place) : IsOtherAmount(row, place, column)))
-                    throw _columns.BothMeant(_columns[column], place);
-        // Money in and out is read, so an amount beside it may only repeat it.
-        foreach (var column in (StatementColumn[])[StatementColumn.MoneyIn, StatementColumn.MoneyOut])
-            foreach (var place in _columns.PlainAmounts)
-                if (_rows.Exists(row =>
-                        LooseFigure.SizeOf(row[_columns[column]], _currency) > 0 && IsOtherAmount(row, place, column)))
-                    throw _columns.BothMeant(place, _columns[column]);
-
-        bool IsOtherDay(Row row, int place) => _dates.TryRead(row[_columns[day]], row.Line, out var first)
-            && _dates.TryRead(row[place], row.Line, out var other) && first != other;
-
-        bool IsOtherAmount(Row row, int place, StatementColumn column) =>
-            LooseFigure.SizeOf(row[place], _currency) is > 0 and var size
-            && size != LooseFigure.SizeOf(row[_columns[column]], _currency);
     }
 
     private void RequireRoom()
@@ -245,7 +222,7 @@ internal sealed class TableStatement
     private Currency? TitleCurrency() =>
         _table
             .Titles.Select(row => string.Join(' ', row.Cells))
-            .Where(title => Headings.Words(title).Any(word => Headings.Of(word, out _) == StatementColumn.Currency))
+            .Where(title => Headings.Words(title).Any(word => Headings.Of(word) == StatementColumn.Currency))
             .Select(title => CurrencyNames.In(title, _hints.Currency))
             .FirstOrDefault(found => found is not null);
 

@@ -32,6 +32,24 @@ public sealed class ChosenColumnTests
         Assert.Contains("can both be meant", Refused(text).Message, StringComparison.Ordinal);
 
     [Theory]
+    [InlineData("Currency,Account currency", "KES,USD")]
+    [InlineData("Status,Payment status", "Completed,Failed")]
+    [InlineData("Status,Payment status", ",Failed")]
+    [InlineData("Type,Dr/Cr", "Transfer,DR")]
+    [InlineData("Dr/Cr,Direction", "CR,Out")]
+    [InlineData("Balance,Running balance", "900,1780")]
+    public void So_are_two_that_differ_in_currency_status_direction_or_balance(string headings, string cells)
+    {
+        var text = $"Date,Reference,Amount,{headings}\n2026-01-15,a,880,{cells}";
+        Assert.Contains("can both be meant", Refused(text).Message, StringComparison.Ordinal);
+        Assert.Equal(["+880.00 KES 2026-01-15 a"], Entries(text, Hints with { Renamed = [new("E", "")] }));
+    }
+
+    [Theory]
+    [InlineData("Date,Reference,Amount,Transaction amount\n2026-01-15,a,880,880.00")]
+    [InlineData("Date,Reference,Amount,Status,Payment status,Dr/Cr,Type\n2026-01-15,a,880,OK,Completed,CR,Transfer")]
+    [InlineData("Date,Reference,Amount,Currency,Account currency\n2026-01-15,a,880,KES,Ksh")]
+    [InlineData("Date,Reference,Amount,Dr/Cr,Balance,Dr/Cr\n2026-01-15,a,880,CR,20,DR")]
     [InlineData("Date,Time,Reference,Credit,Deposit\n2026-01-15,10:30,a,880,880")]
     [InlineData("Date,Timestamp,Reference,Credit,Deposit\n2026-01-15,2026-01-15 10:30,a,880,0.00")]
     public void Two_that_agree_are_not(string text) => Assert.Equal(["+880.00 KES 2026-01-15 a"], Entries(text));
@@ -40,7 +58,13 @@ public sealed class ChosenColumnTests
     [InlineData("Amount,Paid In", "1220,999", "\"Amount\" and \"Paid In\"")]
     [InlineData("Amount (KES),Paid In,Withdrawn", "-1220,,999", "\"Amount (KES)\" and \"Withdrawn\"")]
     [InlineData("Credit,Credit", "1220,999", "\"C\" and \"D\"")]
-    [InlineData("Amount,Amount", "1220,999", "can both be the amount")]
+    [InlineData("Amount,Amount", "1220,999", "\"C\" and \"D\"")]
+    [InlineData("Amount,Transaction amount", "1220,999", "\"Amount\" and \"Transaction amount\"")]
+    [InlineData("Transaction amount,Amount", "1220,999", "\"Transaction amount\" and \"Amount\"")]
+    [InlineData("Transaction amount,Paid In", "1220,999", "\"Transaction amount\" and \"Paid In\"")]
+    [InlineData("Total,Paid In,Withdrawn", "1220,999,", "\"Total\" and \"Paid In\"")]
+    [InlineData("Montant,Total", "1220,999", "\"Montant\" and \"Total\"")]
+    [InlineData("Amount,Transaction amount", "1220,-1220", "\"Amount\" and \"Transaction amount\"")]
     public void Two_amounts_that_differ_are_refused_until_columns_says_which_counts(
         string headings, string cells, string named)
     {
@@ -52,9 +76,8 @@ public sealed class ChosenColumnTests
     [Theory]
     [InlineData("Amount", "880.00", "-500")]
     [InlineData("Amount", "", "0.00")]
-    [InlineData("Total", "1880", "1380")]
-    [InlineData("Cheque amount", "12", "7")]
-    public void An_amount_beside_money_in_and_out_may_repeat_it_or_be_something_else(
+    [InlineData("Cheque amount", "880", "")]
+    public void An_amount_beside_money_in_and_out_may_repeat_it(
         string heading, string first, string second) => Assert.Equal(
         ["+880.00 KES 2026-01-15 a", "-500.00 KES 2026-01-16 b"],
         Entries($"Date,Reference,{heading},Paid In,Withdrawn\n2026-01-15,a,{first},880,0\n2026-01-16,b,{second},,500"));

@@ -268,7 +268,7 @@ public sealed class TableStatementTests
     [Theory]
     [InlineData("amount,currency,reference\n1,KES,a", "date column")]
     [InlineData("date,amount,currency\n2026-01-15,1,KES", "reference")]
-    [InlineData("date,amount one,amount two,reference\n2026-01-15,1,2,a", "can both be the amount")]
+    [InlineData("date,amount one,amount two,reference\n2026-01-15,1,2,a", "can both be meant")]
     public void A_table_without_what_is_needed_says_what_that_is(string text, string says) =>
         Assert.Contains(says, Refused(text).Message, StringComparison.Ordinal);
 }

@@ -72,6 +72,21 @@ public sealed class ReconcileApiTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task Two_columns_that_could_be_the_amount_are_asked_about()
+    {
+        const string ask = "query($statement: String!, $columns: [LayoutColumnInput!]) { reconcile("
+            + "statement: $statement, columns: $columns) { entries { entry { amount { amount } } } } }";
+        const string statement = "Date,Reference,Amount,Transaction amount\n2025-01-15,a,900,880";
+        var refused = (await house.Admin.AskAsync(ask, new { statement })).GetProperty("errors")[0];
+        Assert.Contains("can both be meant", LendingHouse.TextOf(refused, "message"), StringComparison.Ordinal);
+
+        object[] columns = [new { heading = "Transaction amount", contains = "AMOUNT" }];
+        var read = await house.Admin.DataAsync(ask, new { statement, columns });
+
+        Assert.Contains("\"880.00\"", read.GetRawText(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task What_a_file_does_not_say_is_asked_for_by_the_argument_that_says_it()
     {
         const string ask =
