@@ -42,7 +42,7 @@ internal sealed class BookingDays(BookingCalendar calendar, Func<PaymentKey, (Pa
     /// </summary>
     private bool IsRecoveryOn(DateOnly day, RepaymentRegistered paid)
     {
-        if (day >= _statusOn || paid is not { TopUp: null, IsCorrected: false })
+        if (paid is not { TopUp: null, IsCorrected: false })
             return false;
         var losses = Booked.FindAll(one => one.Event is LoanWrittenOff or WriteOffUndone);
         return losses.FindLast(one => one.On <= day)?.Event is LoanWrittenOff lost && paid.On > lost.On
@@ -128,7 +128,7 @@ internal sealed class BookingDays(BookingCalendar calendar, Func<PaymentKey, (Pa
     {
         if (day < calendar.PresentJournalFrom || !_countedUntil.ContainsKey(ValueDateOf(again)!.Value))
             return;
-        var bounce = Booked.FindLast(one => one.On > day && one.Event is RepaymentReversed or ReturnReversed
+        var bounce = Booked.FindLast(one => one.Event is RepaymentReversed or ReturnReversed
             && EntryOf(one, Booked) is var entry && entry.On == day && IsSameMoney(entry.Event, again));
         if (bounce is null)
             return;

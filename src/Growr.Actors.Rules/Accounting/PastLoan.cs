@@ -7,6 +7,7 @@ namespace Growr.Actors.Accounting;
 public sealed class PastLoan(EntityId id, IReadOnlyList<BookedEvent> events)
 {
     private Loan _loan = Loan.Empty(id) with { IsReordered = true };
+    private readonly Dictionary<PaymentKey, (DateOnly On, RepaymentAllocation Allocation)> _reversed = [];
     private int _next;
     private int _daysLateBeforePlan;
 
@@ -39,6 +40,24 @@ public sealed class PastLoan(EntityId id, IReadOnlyList<BookedEvent> events)
         return ended.HasEnded && !(state.Application?.On >= day) && state.Account?.NextCapitalisedOn(lastOn) is null
             && Exposure.Of(state.Account).All(exposure => exposure.From <= day);
     }
+
+    /// <summary>
+    /// With the default that its money shows at the end of that day, whenever it was declared. Today has not ended,
+    /// and the months of earlier releases keep what was declared.
+    /// </summary>
+    public Loan StateIn(BookingCalendar calendar) =>
+        !IsRunning || On < calendar.PresentJournalFrom || On >= calendar.Today ? State
+        : _loan with
+        {
+            Status = Defaulting.StandsAfter(_loan, _loan.Account!, On) ? LoanStatus.Defaulted : LoanStatus.Disbursed,
+        };
+
+    /// <summary>What a repayment pays on that day, or paid just before its reversal; null for other payments.</summary>
+    public RepaymentAllocation? AllocationOf(PaymentKey payment, BookingCalendar calendar) =>
+        _reversed.TryGetValue(payment, out var last) && last.On >= calendar.PresentJournalFrom
+            ? last.Allocation
+            : _loan.Account?.Allocations.GetValueOrDefault(payment)
+                ?? _loan.Receipts.GetValueOrDefault(payment)?.Allocation;
 
     /// <summary>The days by which it is classed.</summary>
     public int DaysLateIn(BookingCalendar calendar) => On < calendar.PresentRulesFrom
@@ -75,6 +94,9 @@ public sealed class PastLoan(EntityId id, IReadOnlyList<BookedEvent> events)
     {
         if (next.Event is LoanEvents.LoanRescheduled plan)
             _daysLateBeforePlan = EarlierDaysLateOn(plan.On);
+        if (next.Event is LoanEvents.RepaymentReversed { PaymentKey: var payment }
+            && _loan.Account!.Allocations.TryGetValue(payment, out var allocation))
+            _reversed[payment] = (next.On, allocation);
         (_loan, On, _next) = (LoanHistory.After(_loan, next.Event), next.On, _next + 1);
     }
 

@@ -74,8 +74,8 @@ internal static class Ageing
         if (aged.StrandedRest(day.On).IsPositive) return Waive(loan, account, meta);
         var arrears = aged.ArrearsOn(day.On);
         var posted = aged.Penalties - account.Penalties;
-        var defaults =
-            loan.Status == LoanStatus.Disbursed && arrears.DaysPastDue > loan.Contract!.Terms.DefaultAfterDays;
+        var defaults = loan.Status == LoanStatus.Disbursed && arrears.DaysPastDue > 0
+            && (arrears.DaysPastDue > loan.Contract!.Terms.DefaultAfterDays || Defaulting.WasHidden(loan, aged));
         var keptOn = Curing.DueOn(loan);
         var cures = keptOn <= day.On && Curing.EndsDefault(loan, aged);
         var keepsPlan = cures || (keptOn <= day.On && keptOn > account.AsOf);

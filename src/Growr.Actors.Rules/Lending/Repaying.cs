@@ -24,9 +24,11 @@ internal static class Repaying
         if (loan.Status == LoanStatus.Repaid && after.IsRepaid && after.CashBack != loan.CashBack)
             yield return new CashBackRecounted(meta, loan.Key, after.CashBack);
         if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted)) yield break;
-        var isUndone = on < loan.DefaultedOn && !Curing.IsReplanned(loan, after)
-            && Arrears.DaysPastDueMax(after) <= loan.Contract!.Terms.DefaultAfterDays;
-        if (isUndone || Curing.EndsDefault(loan, after))
+        var isUndone =
+            on <= loan.DefaultedOn && !Curing.IsReplanned(loan, after) && !Defaulting.HasEverBegun(loan, after);
+        var isBaseless = loan.Status == LoanStatus.Defaulted && !after.IsRepaid && !Curing.IsReplanned(loan, after)
+            && !Defaulting.StandsAfter(loan, after, after.AsOf);
+        if (isUndone || isBaseless || Curing.EndsDefault(loan, after))
             yield return new LoanCured(meta, loan.Key, on) { IsDefaultUndone = isUndone };
         if (after.IsRepaid) yield return new LoanRepaid(meta, loan.Key, on, after.CashBack);
     }

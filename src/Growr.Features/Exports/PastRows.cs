@@ -26,7 +26,7 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
     public IEnumerable<ExportedLoan> Loans() => from > _last ? [] : loans.All(stop)
         .Where(loan => loan.GoTo(_last).State is { Status: not null } state
             && (loan.IsRunning || IsIn(state.Application!.On) || loan.Events.Any(IsChange)))
-        .Select(loan => loan.State)
+        .Select(loan => loan.StateIn(loans.Calendar))
         .Select(loan => new ExportedLoan(
             LoanEntry.Of(loan, _last)!, loan.Disbursement?.On, loan.Disbursement?.Amount, loan.WrittenOffOn,
             loan.Account?.Waived));
@@ -103,8 +103,11 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
     private IEnumerable<ExportedPayment> WithoutMistakes(ExportedPayment[] rows)
     {
         var booked = loans.Of(rows.Where(row => row.IsReversed).Select(row => row.Entry.LoanKey).Distinct(), stop)
-            .SelectMany(loan => loan.Events).Select(one => BookedEvent.PaymentOf(one.Event)).ToHashSet();
-        return rows.Where(row => !row.IsReversed || booked.Contains(row.Entry.Key));
+            .SelectMany(loan => loan.Events, (loan, one) => (Payment: BookedEvent.PaymentOf(one.Event), Loan: loan))
+            .ToLookup(one => one.Payment, one => one.Loan);
+        return rows.Where(row => !row.IsReversed || booked.Contains(row.Entry.Key)).Select(row => row.IsReversed
+            ? row with { Split = SplitOf(booked[row.Entry.Key].First(), row.Entry.Key) ?? row.Split }
+            : row);
     }
 
     private IEnumerable<ExportedPayment> AsTheyStood(ExportedPayment[] rows)
@@ -123,14 +126,13 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
                     yield return row with
                     {
                         Status = takenBack.Exists(IsIn) ? "REVERSED" : "CONFIRMED",
-                        Split = SplitOf(loan.GoTo(_last).State, row.Entry.Key),
+                        Split = SplitOf(loan, row.Entry.Key),
                     };
         }
     }
 
-    private static PaymentSplit? SplitOf(Loan loan, PaymentKey payment) =>
-        (loan.Account?.Allocations.GetValueOrDefault(payment) ?? loan.Receipts.GetValueOrDefault(payment)?.Allocation)
-            is { } allocation ? PaymentSplit.Of(allocation) : null;
+    private PaymentSplit? SplitOf(PastLoan loan, PaymentKey payment) =>
+        loan.GoTo(_last).AllocationOf(payment, loans.Calendar) is { } allocation ? PaymentSplit.Of(allocation) : null;
 }
 
 internal sealed record ExportedLoan(

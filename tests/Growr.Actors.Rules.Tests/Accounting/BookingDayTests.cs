@@ -171,7 +171,7 @@ public sealed class BookingDayTests
         loan.On(Day(5, 20)).Pay("next", "2500");
         Assert.True(loan.On(Day(5, 21)).Try(loan.Reversal("mistyped")));
         var position = LoanPosition.Of(LoanViews.Of(loan.On(Day(5, 22)).Loan));
-        Assert.Equal((LoanStatus.Disbursed, 0), (position.Status, position.CashBack.MinorUnits));
+        Assert.Equal((LoanStatus.Defaulted, 0), (position.Status, position.CashBack.MinorUnits));
         Assert.Equal([12_000, 0],
             LoanFunds.On([Day(5, 1), Day(5, 31)], loan.Past(), loan.Calendar).Select(funds => funds.SetAside));
     }

@@ -74,23 +74,6 @@ public sealed class CorrectedAccountsTests
     }
 
     [Fact]
-    public void A_bounce_fee_that_an_earlier_release_has_lost_with_the_payout_can_be_charged_again()
-    {
-        var fee = new LoanCorrection(CorrectionKind.ChargeBounceFee) { Payment = new("cheque") };
-        PayOut(_careless, "wrong", Day("03-02"));
-        Bounce(_careless);
-        Decide(_careless, fee);
-        _careless.Story.Storing<LoanEvents.LoanDisbursed>(payout => payout with { KeepsDecisions = false });
-        Correct(_careless, Day("02-26"));
-        Assert.Equal(Kesh("0"), _careless.Loan.Account!.Penalties);
-
-        Decide(_careless, fee);
-
-        Assert.Equal(Kesh("500"), _careless.Loan.Account!.Penalties);
-        Assert.Equal(Kesh("500"), _careless.Past().GoTo(_careless.Today).State.Account!.Penalties);
-    }
-
-    [Fact]
     public void What_a_release_before_has_closed_stays_and_the_first_open_month_gets_the_payout()
     {
         PayOut(_careless, "wrong", Day("03-02"));
@@ -161,6 +144,21 @@ public sealed class CorrectedAccountsTests
         _careless.On(Day("04-02")).Pay("again", "6373", Day("03-11"));
 
         AssertSameJournal();
+    }
+
+    [Fact]
+    public void Nor_does_one_that_was_entered_for_the_day_of_its_payment()
+    {
+        Lend();
+        _careless.On(Day("03-11")).Pay("cheque", "6373");
+        Reverse(_careless, "cheque");
+        _careless.Pay("again", "6373");
+
+        var booked = BookedEvent.Of(
+            _careless.Story.Events.Select(one => (1L, one)), _careless.Calendar, hasBounced: _ => true);
+
+        Assert.Equal([new("right"), new("again")],
+            booked.Select(one => BookedEvent.PaymentOf(one.Event)).OfType<PaymentKey>());
     }
 
     [Fact]

@@ -157,6 +157,21 @@ public sealed class OpenDayTests
     }
 
     [Fact]
+    public void In_a_month_of_an_earlier_release_money_is_a_recovery_on_the_day_that_gets_the_write_off()
+    {
+        var loan = ThreeMonths().On(Day(9, 30)).Begin(Day(10, 2));
+        loan.Close(Day(9, 30));
+        loan.Loan = loan.Story.WriteOff(loan.Loan, Day(9, 30));
+        Assert.True(loan.On(Day(11, 2)).Try(loan.Story.Correct(new(CorrectionKind.UndoWriteOff), loan.Today)));
+        loan.Pay("found", "4400", Day(10, 2));
+
+        loan.CloseBeforeUpgrade(Day(10, 31));
+
+        Assert.Equal(Day(10, 2), loan.Past().Events.Single(booked => booked.Event is RecoveryReceived).On);
+        Assert.Equal(-4400, loan.Of(Recoveries, Day(10, 2)));
+    }
+
+    [Fact]
     public void A_refund_whose_payment_has_bounced_is_late_in_the_accounts_too()
     {
         var loan = ThreeMonths().On(Day(2, 15));

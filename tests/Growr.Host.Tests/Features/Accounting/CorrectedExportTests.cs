@@ -77,6 +77,55 @@ public sealed class CorrectedExportTests(LedgerHouse house)
     }
 
     [Fact]
+    public async Task A_bounced_cheque_is_divided_as_the_corrected_payout_would_have_divided_it()
+    {
+        await house.FoundAsync();
+        var (began, careful, careless) = (house.Today, await Lender.SignedAsync(), await Lender.SignedAsync());
+        await PayOutAsync(careful, began, "OUT2");
+        await house.PassMonthEndAsync();
+        var wrong = await PayOutAsync(careless, house.Today);
+        await house.PassDayAsync();
+        foreach (var (loan, cheque) in new[] { (careful, "CHEQUE17"), (careless, "DRAFT952") })
+            await ReverseAsync(
+                (await Lender.PostAsync(new AddRepayment(loan, Kes("900"), PaymentRail.Bank, cheque))).Key, false);
+
+        await ReverseAsync(wrong, isMistake: true);
+        await PayOutAsync(careless, began);
+
+        foreach (var from in (DateOnly[])[began, default])
+        {
+            var cheques = (await RowsAsync("payments", from, house.Today)).FindAll(row => row[4] is "REVERSED");
+            Assert.Equal(2, cheques.Count);
+            Assert.Equal(cheques[0].Take(6..13), cheques[1].Take(6..13));
+        }
+    }
+
+    [Fact]
+    public async Task A_forgotten_payment_that_only_postpones_a_default_postpones_it_in_the_export()
+    {
+        await house.FoundAsync();
+        var (began, careful) = (house.Today, await Lender.LendAsync(await Lender.BorrowerAsync()));
+        var careless = await Lender.LendAsync(await Lender.BorrowerAsync());
+        var schedule = (await Lender.LoanAsync(careful)).Schedule;
+        var first = new AddRepayment(careful, Kes("2100"), PaymentRail.Bank, "CHEQUE17", schedule[0].Due);
+        var defaultsOn = schedule[1].Due.AddDays(91);
+        while (house.Today <= defaultsOn)
+        {
+            await house.PassDayAsync();
+            if (house.Today == schedule[0].Due)
+                await Lender.PostAsync(first);
+        }
+
+        await Lender.PostAsync(first with { LoanKey = careless, Proof = "DRAFT952" });
+
+        Assert.Equal(["DISBURSED", "DISBURSED"], await StatusesAsync(defaultsOn.AddDays(-1)));
+        Assert.Equal(["DEFAULTED", "DEFAULTED"], await StatusesAsync(defaultsOn));
+
+        async Task<IEnumerable<object?>> StatusesAsync(DateOnly day) =>
+            (await RowsAsync("loans", began, day)).Select(row => row[3]);
+    }
+
+    [Fact]
     public async Task Capital_of_a_closed_month_keeps_its_files_and_is_reversed_in_the_next()
     {
         await house.FoundAsync();
@@ -96,10 +145,10 @@ public sealed class CorrectedExportTests(LedgerHouse house)
     private Task<FundingRowView> FundAsync(string proof, DateOnly on) => Lender.DoAsync(
         new Fund(Lender.Project, new() { SourceId = "own", Amount = Kes("900"), Proof = proof, ValueDate = on }));
 
-    private async Task<PaymentKey> PayOutAsync(LoanKey loan, DateOnly on)
+    private async Task<PaymentKey> PayOutAsync(LoanKey loan, DateOnly on, string proof = "OUT1")
     {
         var payout = await Lender.DoAsync(new AddDisbursement(loan, on));
-        return (await Lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: "OUT1"), Lender.SecondAdmin)).Key;
+        return (await Lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: proof), Lender.SecondAdmin)).Key;
     }
 
     private async Task ReverseAsync(PaymentKey payment, bool isMistake)
@@ -110,11 +159,15 @@ public sealed class CorrectedExportTests(LedgerHouse house)
 
     private async Task<List<string>> ExportsAsync(DateOnly from, DateOnly until, string? only = null)
     {
-        var call = Lender.Gate.Admit(Lender.Admin, Access.To(Act.ReadLoans));
         var lines = new List<string>();
         foreach (var name in only is null ? Tables : [only])
-            await foreach (var row in (await ExportTables.ReadAsync(call, name, from, until, default)).Rows)
-                lines.Add(string.Join('|', row));
+            lines.AddRange((await RowsAsync(name, from, until)).Select(row => string.Join('|', row)));
         return lines;
+    }
+
+    private async Task<List<IReadOnlyList<object?>>> RowsAsync(string name, DateOnly from, DateOnly until)
+    {
+        var call = Lender.Gate.Admit(Lender.Admin, Access.To(Act.ReadLoans));
+        return await (await ExportTables.ReadAsync(call, name, from, until, default)).Rows.ToListAsync();
     }
 }
