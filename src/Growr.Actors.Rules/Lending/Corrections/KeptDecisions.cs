@@ -25,6 +25,18 @@ internal static class KeptDecisions
             (opened, payment) => BounceFees.Noted(opened, payment, fee: null));
     }
 
+    /// <summary>What an account of the wrong payout would have been with the right one, with all its money.</summary>
+    public static LoanAccount AsPaidOutWith(LoanAccount right, LoanAccount wrong)
+    {
+        var opened = LoanAccount.Open(right.Contract, right.DisbursedOn) with
+        {
+            Pauses = wrong.Pauses,
+            Meetings = wrong.Meetings,
+            Facts = wrong.Facts.RemoveAll(fact => fact.On < right.DisbursedOn || fact is AccountFact.Rescheduled),
+        };
+        return opened.WithMeetings(wrong.CancelledMeetings, wrong.InsertedMeetings);
+    }
+
     private static IEnumerable<AccountFact> FactsOf(LoanAccount wrong, DateOnly paidOutOn) =>
         wrong.Facts.Where(fact => fact is AccountFact.Charged or AccountFact.Waived && fact.On >= paidOutOn);
 }

@@ -118,9 +118,6 @@ public static class Demanding
     internal static bool MayAsk(Guarantee guarantee, GuaranteedDebt debt, DateOnly on) => debt.DaysLate >= LateDaysMin
         && guarantee.ToldOn.Exists(day => day > debt.LateSince && day.AddDays(ToldDaysMin) <= on);
 
-    /// <summary>Before this day, no demand was possible even if the borrower has paid nothing.</summary>
-    internal static DateOnly FirstDayOf(LoanAccount account) => account.Instalments[0].PayBy.AddDays(LateDaysMin);
-
-    private const int LateDaysMin = 30;
+    internal const int LateDaysMin = 30;
     private const int ToldDaysMin = 14;
 }

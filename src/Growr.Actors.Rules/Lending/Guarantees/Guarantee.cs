@@ -182,7 +182,10 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
         GuarantorTold e => Told(e.IsEarlier ? Notices[0] : Notices[^1], e.On),
         GuaranteeDemanded e => Telling(GuarantorNews.Demanded, e) with
         {
-            Demands = Demands.Add(new(e.On, StakeIn(loan) + e.Amount, loan.Account!.WriteOff?.On)),
+            Demands = Demands.Add(new(e.On, StakeIn(loan) + e.Amount, loan.Account!.WriteOff?.On)
+            {
+                Basis = (loan.Account, GuaranteeViews.StakesOf(loan)),
+            }),
         },
         DemandLapsed e => Telling(GuarantorNews.Lapsed, e),
         GuaranteeEnded e => this with
@@ -214,8 +217,10 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
 
     private Guarantee Resumed(GuaranteeBegun begun, LoanAccount account)
     {
-        var kept = Demands.FindAll(demand => demand.On >= Demanding.FirstDayOf(account));
-        var news = kept.IsEmpty && !Demands.IsEmpty ? GuarantorNews.Lapsed : SuspendedNews;
+        ImmutableList<Demand> kept = [.. Demands.Select(demand => demand.Recounted(account, Number)).OfType<Demand>()];
+        var news = kept.SequenceEqual(Demands) ? SuspendedNews
+            : kept.IsEmpty ? GuarantorNews.Lapsed
+            : GuarantorNews.Demanded;
         return (news is null ? this : Telling(news.Value, begun)) with
         {
             Status = GuaranteeStatus.Running,

@@ -108,9 +108,7 @@ public static class GuaranteeViews
                    select new GuaranteeFigures(guarantee.AmountIn(loan), exposure, none, none, null, none, none, none),
             ];
         var debt = GuaranteedDebt.Of(account);
-        var stakes = loan.Guarantees.ConvertAll(guarantee => new Stake(
-            guarantee.Status == GuaranteeStatus.Running ? guarantee.AmountIn(loan) : none, guarantee.Base ?? none,
-            guarantee.StakeIn(loan), Replacing.PaidBefore(loan, guarantee)));
+        var stakes = StakesOf(loan);
         var claims = loan.Guarantees.ConvertAll(guarantee => RecourseOf(loan, guarantee));
         var overdue = Liability.PartsOf(debt.Overdue, stakes);
         // A meeting gives the borrower time. It holds a new demand back, and takes nothing from one that stands.
@@ -142,6 +140,10 @@ public static class GuaranteeViews
             };
         }
     }
+
+    internal static ImmutableList<Stake> StakesOf(Loan loan) => loan.Guarantees.ConvertAll(guarantee => new Stake(
+        guarantee.Status == GuaranteeStatus.Running ? guarantee.AmountIn(loan) : loan.Account!.Zero,
+        guarantee.Base ?? loan.Account!.Zero, guarantee.StakeIn(loan), Replacing.PaidBefore(loan, guarantee)));
 
     /// <summary>She owes a refund back since her last demand, or if she had paid unasked, since that refund.</summary>
     private static Demand RefundDemand(Loan loan, Guarantee guarantee) => guarantee.Demands.LastOrDefault() ?? new(

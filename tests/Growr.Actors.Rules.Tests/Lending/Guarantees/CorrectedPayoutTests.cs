@@ -25,6 +25,40 @@ public sealed class CorrectedPayoutTests
         Assert.Equal(Kesh("8252"), loan.Agree(loan.Demand)[Amina].Figures.Due);
     }
 
+    [Theory]
+    [InlineData(0, 10, "5501")]
+    [InlineData(10, 0, "8252")]
+    public void A_demand_asks_for_what_was_overdue_on_its_day_after_the_right_payout(int wrong, int right, string due)
+    {
+        var askedOn = PaidOutOn.AddMonths(3).AddDays(5);
+        var (careful, careless) = (PaidOutAfter(right), PaidOutAfter(wrong));
+        foreach (var loan in (GuaranteedLoan[])[careful, careless])
+            loan.Until(askedOn).Agree(loan.Demand).Tell().After(10);
+
+        Correct(careless, PaidOutOn.AddDays(right));
+
+        Assert.Equal(Kesh(due), careless[Amina].Figures.Due);
+        Assert.Equal(GuarantorNews.Demanded, careless[Amina].Untold?.News);
+        Assert.All([Amina, Beth], number => Assert.Equal(careful[number].Figures, careless[number].Figures));
+    }
+
+    [Fact]
+    public void A_demand_counts_the_money_that_had_come_before_it_even_if_that_has_bounced_since()
+    {
+        var (careful, careless) = (PaidOutAfter(0), PaidOutAfter(10));
+        var (paidOn, askedOn) = (PaidOutOn.AddDays(20), PaidOutOn.AddMonths(3).AddDays(5));
+        foreach (var loan in (GuaranteedLoan[])[careful, careless])
+        {
+            var cheque = loan.Until(paidOn).Pay("1000");
+            loan.Until(askedOn).Agree(loan.Demand).After(5).Bounce(cheque);
+        }
+
+        Correct(careless, PaidOutOn);
+
+        Assert.Equal(careful[Amina].Figures, careless[Amina].Figures);
+        Assert.True(careless[Amina].Figures.Due < careless[Amina].Figures.Overdue);
+    }
+
     [Fact]
     public void News_that_was_not_told_still_waits()
     {
@@ -62,6 +96,9 @@ public sealed class CorrectedPayoutTests
 
     private static GuaranteedLoan Late() =>
         new GuaranteedLoan().By("30000").By("30000").Agreed().PaidOut().Until(AskedOn);
+
+    private static GuaranteedLoan PaidOutAfter(int days) =>
+        new GuaranteedLoan().By("30000").By("30000").Agreed().After(days).PaidOut();
 
     private static GuaranteedLoan Asked()
     {
