@@ -62,6 +62,9 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     /// <summary>The account of that payout, until the next one has taken its <see cref="KeptDecisions"/>.</summary>
     internal LoanAccount? MisenteredAccount { get; init; }
 
+    /// <summary>The bounce fees that were not taken back, whether or not the account has them.</summary>
+    internal ImmutableList<BounceFeeCharged> ApprovedFees { get; init; } = [];
+
     /// <summary>The payment that hands money to the borrower now.</summary>
     public PaymentKey? PayoutUnderWay { get; init; }
 
@@ -156,6 +159,8 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         ConfirmProposal confirm when HasMissedRebate =>
             Recounting.Before(this, confirm, confirm.On, meta, givesRebate: true),
         EndDay day when RaisedInstalments.MustEnd(this) => RaisedInstalments.End(this, day, day.On, meta),
+        EndDay day when BounceFees.Lost(this, day.On) is { } fee && day.On >= Account!.AsOf =>
+            Then([BounceFees.Charge(this, fee.Bounced, fee.ProposedBy, fee.Reason, day.On, meta)], day, meta),
         RegisterRepayment paid when RaisedInstalments.ArePossible(this) =>
             RaisedInstalments.End(this, paid, paid.On, meta),
         RegisterRepayment paid when BounceFees.RemovedBy(this, paid, meta) is { } removed =>

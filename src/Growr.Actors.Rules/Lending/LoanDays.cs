@@ -14,7 +14,7 @@ public static class LoanDays
         LoanStatus.Draft or LoanStatus.Approved => AnyDay,
         _ when loan.Services.Exists(request => request.CodeHash is not null) => AnyDay,
         _ when loan.IsPyramiding || loan.HasMissedRebate => AnyDay,
-        _ when RaisedInstalments.MustEnd(loan) => AnyDay,
+        _ when RaisedInstalments.MustEnd(loan) || BounceFees.Lost(loan) is not null => AnyDay,
         LoanStatus.WrittenOff => GuaranteeConsequences.MonthlyWarnings(loan).Min(warning => (DateOnly?)warning.On),
         _ when Recounting.IsNeeded(loan.Account!) => AnyDay,
         _ => OfRunning(loan, loan.Account!),

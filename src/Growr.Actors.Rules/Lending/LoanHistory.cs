@@ -57,6 +57,7 @@ internal static class LoanHistory
             ApprovedOn = loan.Disbursement!.On,
             MisenteredPayout = e.EnteredWrongly ? loan.Disbursement : null,
             MisenteredAccount = e.EnteredWrongly ? loan.Account : null,
+            ApprovedFees = e.EnteredWrongly ? loan.ApprovedFees : [],
             Guarantees = Guarantee.Suspended(loan),
         }).Tell(NoticeKind.Reserved),
         RepaymentRegistered e => Repay(
@@ -123,10 +124,10 @@ internal static class LoanHistory
             With(loan with { Proposal = null }, loan.Account!.UndoPause(new(e.FromOn, e.UntilOn)), e.OutstandingAfter),
         ChargeWaived e => Waive(loan, e),
         WaiverUndone e => With(loan with { Proposal = null }, loan.Account!.UndoWaiver(e.Number), e.OutstandingAfter),
-        BounceFeeCharged e => With(BounceFees.Noted(loan with { Proposal = null }, e.Bounced, e.Amount),
+        BounceFeeCharged e => With(BounceFees.Charged(loan, e),
             loan.Account!.Add(new AccountFact.Charged(e.On, e.Bounced, e.Amount)), e.OutstandingAfter),
         BounceFeeRemoved e =>
-            With(BounceFees.Noted(loan, e.Bounced, null), loan.Account!.WithoutFee(e.Bounced), e.OutstandingAfter),
+            With(BounceFees.Removed(loan, e.Bounced), loan.Account!.WithoutFee(e.Bounced), e.OutstandingAfter),
         WriteOffUndone e => Resume(loan, e),
         // A project releases only a loan that it holds, and holds only one that was running.
         ImportTakenBack => (loan with

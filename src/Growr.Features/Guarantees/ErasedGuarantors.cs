@@ -2,6 +2,7 @@ using Growr.Actors.Lending;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Features.Loans;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Guarantees;
 
@@ -15,6 +16,14 @@ internal sealed class ErasedGuarantors(GrowrNode node, AccountsStore store, Guar
     public override int KeysAtOnceMax => 1;
 
     public Task MarkAsync(TenantId tenant) => store.WriteAsync(Unchecked.Adding(tenant, node.Now));
+
+    /// <summary>The restores of releases before 2.0.0 have left no mark.</summary>
+    public static async Task MarkEarlierAsync(GrowrNode node, TenantId tenant)
+    {
+        var store = node.Get<AccountsStore>();
+        if (await store.DoAsync(db => db.Set<GuaranteeLoanRow>().AnyAsync(row => row.TenantId == tenant.Value)))
+            await store.WriteAsync(Unchecked.Adding(tenant, node.Now));
+    }
 
     public override async Task<IEnumerable<TenantId>> FindAsync() => await Unchecked.OwnersAsync(store);
 

@@ -29,6 +29,7 @@ internal sealed class GuaranteesFeature : IFeature
         .Job<LateGuarantors>().Job<ErasedGuarantors>()
         .Service<AlikeCollateral>().Job<EarlierCollateral>()
         .UpgradeStep("alike-collateral", EarlierCollateral.MarkAsync)
+        .UpgradeStep("erased-guarantors", ErasedGuarantors.MarkEarlierAsync)
         .Exported<GuarantorsFile>();
 }
 

@@ -42,12 +42,19 @@ public static class BounceFees
     public static Refusal NotBounced =>
         Refuse(Codes.Validation, "This is not a repayment of this loan that has bounced.") with { Field = "payment" };
 
-    internal static BounceFeeCharged Charge(Loan loan, LoanProposal proposal, DateOnly on, EventMeta meta)
+    internal static BounceFeeCharged Charge(
+        Loan loan, PaymentKey bounced, ActorId by, string reason, DateOnly on, EventMeta meta)
     {
-        var fee = new AccountFact.Charged(on, proposal.Correction!.Payment!.Value, AmountOn(loan.Account!, on));
-        var after = loan.Account!.Add(fee);
-        return new(meta, loan.Key, proposal.By, on, fee.Payment, fee.Amount, proposal.Reason, after.Outstanding);
+        var fee = new AccountFact.Charged(on, bounced, AmountOn(loan.Account!, on));
+        return new(meta, loan.Key, by, on, bounced, fee.Amount, reason, loan.Account!.Add(fee).Outstanding);
     }
+
+    /// <summary>
+    /// Releases before 2.0.0 lost an approved fee with a payout that was entered again. It comes back on a later day,
+    /// because on its own it would make instalments late that the borrower has paid as they were asked.
+    /// </summary>
+    internal static BounceFeeCharged? Lost(Loan loan, DateOnly? on = null) => loan.ApprovedFees.Find(fee =>
+        fee.On >= loan.Account?.DisbursedOn && Fault(loan, fee.Bounced, on ?? loan.Account.AsOf) is null);
 
     /// <returns>Null unless the repayment is one that had bounced, and was charged for.</returns>
     internal static BounceFeeRemoved? RemovedBy(Loan loan, RegisterRepayment paid, EventMeta meta) =>
@@ -56,6 +63,15 @@ public static class BounceFees
             ? new(meta, loan.Key, charged.On, charged.Payment, charged.Amount,
                 loan.Account.WithoutFee(charged.Payment).Outstanding)
             : null;
+
+    internal static Loan Charged(Loan loan, BounceFeeCharged fee) => Noted(loan, fee.Bounced, fee.Amount) with
+    {
+        ApprovedFees = loan.ApprovedFees.Add(fee),
+        Proposal = loan.Proposal?.Correction?.Payment == fee.Bounced ? null : loan.Proposal,
+    };
+
+    internal static Loan Removed(Loan loan, PaymentKey bounced) =>
+        Noted(loan, bounced, null) with { ApprovedFees = loan.ApprovedFees.RemoveAll(fee => fee.Bounced == bounced) };
 
     /// <summary>The accounts lack a payment that dates from before the corrected payout, but keep its fee.</summary>
     internal static Loan Noted(Loan loan, PaymentKey payment, Money? fee)

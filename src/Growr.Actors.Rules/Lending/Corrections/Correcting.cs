@@ -54,7 +54,7 @@ internal static class Correcting
             case CorrectionKind.UndoPause:
                 return Undoing.Pause(loan, proposal, new(correction.FromOn!.Value, correction.UntilOn!.Value), meta);
             case CorrectionKind.ChargeBounceFee:
-                return [BounceFees.Charge(loan, proposal, on, meta)];
+                return [BounceFees.Charge(loan, correction.Payment!.Value, proposal.By, proposal.Reason, on, meta)];
             case CorrectionKind.AddPaperGuarantors:
                 return PaperGuarantors.Begun(loan, meta);
             case CorrectionKind.ReleaseCollateral:
