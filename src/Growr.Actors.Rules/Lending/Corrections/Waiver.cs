@@ -26,8 +26,7 @@ internal static class Waiver
                 ? OfLaterPrincipal(account, fact.On, ref left)
                 : OfPaid(account, fact, ref left);
         // A waiver that settles a fixed plan early earns the rebate, as a payment would.
-        if (!fact.IsOfUnpaidOnly && !account.IsRecalculating && !account.IsStopped
-            && !Payoff.Of(account, fact.On).IsPositive)
+        if (!fact.IsOfUnpaidOnly && !account.IsRecalculating && !Payoff.Of(account, fact.On).IsPositive)
             account = Payoff.WaiveRebate(account, fact.On);
         return account with
         {

@@ -44,6 +44,17 @@ public sealed class WaivedInstalmentTests
         Assert.Equal((Kesh("0"), Kesh("10000")), (account.Outstanding, account.WaivedPrincipal));
     }
 
+    [Theory]
+    [InlineData(false, "0")]
+    [InlineData(true, "600")]
+    public void A_waiver_of_release_1_2_earns_none(bool isOfThatRelease, string left)
+    {
+        var account = Opened(Flat with { EarlySettlementRebate = EarlySettlementRebate.ProRata })
+            .Waiving(WaivedCharge.Principal, "12000", Day(2, 15));
+        var last = new AccountFact.Waived(Day(2, 15), WaivedCharge.Interest, Kesh("120"), 2);
+        Assert.Equal(Kesh(left), account.Add(last with { IsOfUnpaidOnly = isOfThatRelease }).Outstanding);
+    }
+
     [Fact]
     public void Waived_interest_lowers_the_payoff_by_its_amount_and_leaves_the_rebate_alone()
     {
