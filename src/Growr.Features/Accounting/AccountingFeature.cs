@@ -9,7 +9,7 @@ internal sealed class AccountingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<Ledger>().Service<Months>().Service<MonthCheckpoints>().Job<MonthHashes>().Exported<MonthsFile>()
-        .Travels("closed_months", "provision_tables")
+        .Travels(Fate.GoesBack, "closed_months").Travels(Fate.Stays, "provision_tables")
         .OffsetColumn("closed_months", "Offset")
         .Service<IMoneyAccounts, MoneyAccounts>()
         .Table<MonthRow>("closed_months", TableOwner.Organization, months =>

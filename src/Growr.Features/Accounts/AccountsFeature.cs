@@ -27,10 +27,11 @@ internal sealed class AccountsFeature : IFeature
             [(TenantId id) => on.Gossip?.IsSuspendedNow(id) ?? on.IsSuspended(id), (TenantId id) => on.MoveOf(id)])
         .Service<Borrowers>().Service<PeopleChanges>()
         .StoredByName<UserType>().StoredByName<UserStatus>().StoredByName<SessionEnd>()
-        .OnArrival(data => new ArrivingAccounts(data).Run()).OnGoingBack(PresentAccounts.CarryOver)
+        .OnArrival(data => new ArrivingAccounts(data).Run())
         .OnLeaving(SharedSecrets.Drop).Carried(CarriedAccounts.Carry).Made(CarriedAccounts.FormerNamesAt)
-        .Travels("users", "recovery_codes", "identities", "subjects")
-        .StaysBehind("sessions", "refresh_tokens")
+        .Travels(Fate.Split(PresentAccounts.CarryOver), "users", "recovery_codes")
+        .Travels(Fate.GoesBack, "identities", "subjects")
+        .StaysBehind(Fate.GoesBack, "sessions", "refresh_tokens")
         .Table<UserRow>("users", TableOwner.Organization, user =>
         {
             user.HasIndex(row => row.ContactHash).IsUnique();

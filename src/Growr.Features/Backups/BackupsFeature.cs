@@ -24,7 +24,7 @@ internal sealed class BackupsFeature : IFeature
             table.Property(row => row.State).IsConcurrencyToken();
             table.Property(row => row.Requests).IsConcurrencyToken();
         })
-        .StaysBehind(CopyRow.Table).OutlastsGoingBack(CopyRow.Table).OnNewOrganizationKey(CopyStore.EncryptAgainAsync)
+        .StaysBehind(Fate.Stays, CopyRow.Table).OnNewOrganizationKey(CopyStore.EncryptAgainAsync)
         .Table<BackupRow>(BackupRow.Table, TableOwner.Nobody, table =>
         {
             table.HasKey(row => row.Id);

@@ -21,9 +21,11 @@ internal sealed class CoreFeature : IFeature
         // The feature of HTTP adds its own rates in place of these.
         .Made(_ => new RequestRates(0, 0))
         .Carried(CarriedAudit.Rehash).CarriedAnywhere(OfficeReasons.Carry)
-        .OnGoingBack(data => data.Tables.Run("INSERT OR IGNORE INTO carried SELECT * FROM present.carried"))
         .Forgets<AccountKeys>((keys, tenant) => keys.Forget(tenant)).Forgets<AuditLog>((log, _) => log.ForgetEnds())
-        .Travels(CarriedAnswers.Table, "audit", Mark.Table)
+        .Travels(Fate.Split(KeepBoth), CarriedAnswers.Table)
+        .Travels(Fate.Stays, "audit").Travels(Fate.GoesBack, Mark.Table)
+        // A paper is the evidence of what was signed, also for a loan that is lost. The export has it.
+        .Documents(Fate.Stays)
         .Table<AuditRow>("audit", Entries, entry => entry.HasKey(row => new { row.TenantId, row.Seq }))
         .Table<CommandReceipt>(CommandReceipts.Table, TableOwner.Nobody, receipt => receipt.HasKey(row => row.Id))
         .AfterRestore(CommandReceipts.Table, (tables, _) => CommandReceipts.ForgetNewest(tables))
@@ -34,6 +36,9 @@ internal sealed class CoreFeature : IFeature
             follower.HasKey(row => new { row.TenantId, row.Name });
             follower.Property(row => row.Offset).IsConcurrencyToken();
         });
+
+    private static void KeepBoth(MovingData data) =>
+        data.Tables.Run("INSERT OR IGNORE INTO carried SELECT * FROM present.carried");
 
     private static AccountsStore StoreOf(GrowrNode node)
     {

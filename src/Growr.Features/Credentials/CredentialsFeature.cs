@@ -12,7 +12,11 @@ internal sealed class CredentialsFeature : IFeature
         .Service<CreditHistories>().Service<PassphraseWork>().Service<WaitingCredentials>().Service<IdentityNotes>()
         .Table<WaitingCredentialRow>(
             "waiting_credentials", TableOwner.Organization, table => table.HasKey(row => new { row.UserId, row.Id }))
-        .Travels("waiting_credentials")
+        .Travels(Fate.Stays, "waiting_credentials")
+        // Others hold its credentials and status lists, so nothing that it has issued or revoked can go back.
+        .Events(Fate.Stays, EntityKinds.Issuers, EntityKinds.Trust)
+        .Events(Fate.Split(RecordWithdrawals.CarryOver), EntityKinds.Records).Keys(Fate.GoesBack, StoredKind.RecordKeys)
+        .Events(Fate.GoesBack, EntityKinds.Sessions, EntityKinds.Holders)
         .DeletedWithAccount(WaitingCredentials.RowsOf)
         .DeletedAfter(TimeSpan.Zero, (db, now) => db.Set<WaitingCredentialRow>().Where(row => row.ExpiresAt < now))
         .Carried(CreditHistories.Carry)

@@ -20,7 +20,7 @@ internal sealed class EscrowFeature : IFeature
         .Service<EscrowExits>().Service<EscrowClaims>()
         .Job<EscrowWatcher>()
         .Carried(Escrows.Carry)
-        .Travels("escrows", "escrow_lines")
+        .Travels(Fate.GoesBack, "escrows", "escrow_lines")
         .Table<EscrowRow>("escrows", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.IntentId });

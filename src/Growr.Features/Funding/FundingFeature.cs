@@ -8,6 +8,7 @@ namespace Growr.Features.Funding;
 internal sealed class FundingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
+        .Events(Fate.GoesBack, EntityKinds.Funding)
         .Service<FundedLoans>().Made<IFundedLoans>(running => running.Get<FundedLoans>())
         .Service<JuniorSharing>().Service<SharingHistory>().Add(CostDebtProposal.Kind)
         .Forgets<SharingHistory>((history, tenant) => history.Forget(tenant))

@@ -18,7 +18,7 @@ internal sealed class GuaranteesFeature : IFeature
         .DeletedWithAccount((db, user) => db.Set<GuaranteeLimitRow>().Where(row => row.UserId == user))
         .DeletedWithAccount((db, user) => db.Set<CollateralRow>().Where(row => row.UserId == user))
         .Service<CollateralRegister>().Carried(CollateralRegister.Carry)
-        .Travels("guarantee_loans", "guarantee_limits", CollateralRow.Table)
+        .Travels(Fate.GoesBack, "guarantee_loans", CollateralRow.Table).Travels(Fate.Stays, "guarantee_limits")
         .Table<CollateralRow>(
             CollateralRow.Table, TableOwner.Organization, table => table.HasKey(row => new { row.Hash, row.UserId }))
         .Table<GuaranteeLoanRow>(

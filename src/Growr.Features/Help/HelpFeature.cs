@@ -10,7 +10,7 @@ internal sealed class HelpFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .DeletedWithAccount((db, user) => db.HelpRequests.Where(row => row.UserId == user))
-        .Travels("help_requests")
+        .Travels(Fate.Stays, "help_requests")
         .Table<HelpRow>("help_requests", TableOwner.Organization, help =>
         {
             help.HasIndex(row => new { row.TenantId, row.AnsweredAt });

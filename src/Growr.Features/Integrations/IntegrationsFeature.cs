@@ -11,8 +11,8 @@ internal sealed class IntegrationsFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Service<ApiKeys>()
         .Service<Webhooks>().Job<WebhookCourier>()
-        .StaysBehind("api_keys", "webhooks", "webhook_messages")
-        .OutlastsGoingBack("api_keys", "webhooks").OffsetColumn("webhooks", "Offset")
+        .StaysBehind(Fate.Stays, "api_keys", "webhooks").StaysBehind(Fate.GoesBack, "webhook_messages")
+        .OffsetColumn("webhooks", "Offset")
         .Table<ApiKeyRow>("api_keys", TableOwner.Organization, key => key.HasIndex(row => row.TenantId))
         .Table<WebhookRow>("webhooks", TableOwner.Organization, webhook =>
         {

@@ -13,7 +13,8 @@ internal sealed class InvestingFeature : IFeature
         .DeletedWithAccount((db, user) => db.Set<InviteeRow>().Where(row => row.UserId == user))
         .OnLeaving(MovingInvestors.TakeAlong).OnArrival(MovingInvestors.RequireOwnIds)
         .Carried(CarriedInvesting.Carry)
-        .Travels("invitees", "public_contacts", "guests")
+        .Travels(Fate.GoesBack, "invitees", "guests").Travels(Fate.Stays, "public_contacts")
+        .Events(Fate.GoesBack, EntityKinds.Intents)
         .Table<InviteeRow>("invitees", TableOwner.Organization,
             table => table.HasKey(row => new { row.UserId, row.TenantId }))
         .Table<PublicContactRow>("public_contacts", TableOwner.Organization, table => table.HasKey(row => row.TenantId))

@@ -10,5 +10,6 @@ internal sealed class LedgersFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Carried(LocalLedgers.Carry)
         .Entity<ToldWarnings, ReviewWarnings, IWarningEvent>(ToldWarnings.Kind).Messages(WarningWire.Types)
+        .Events(Fate.GoesBack, ToldWarnings.Kind)
         .Service<LocalLedgers>().Service<WarningPost>().Job<WarningJob>().Exported<NotesFile>();
 }

@@ -7,6 +7,7 @@ namespace Growr.Features.Loans;
 internal sealed class LoansFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
+        .Events(Fate.GoesBack, EntityKinds.Days, EntityKinds.Loans, EntityKinds.Behalf)
         .CarriedAnywhere(BorrowerTexts.Carry).Carried(ImportedKeys.Carry)
         .Service<LoanLookup>().Service<ApplicantLocks>().Service<PendingCodes>()
         .Service<FreeCapital>().Service<LateTopUps>().Service<TopUpQuotes>().Add(CancellationProposal.Kind)

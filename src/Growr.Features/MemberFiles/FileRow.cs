@@ -12,6 +12,7 @@ namespace Growr.Features.MemberFiles;
 internal sealed class FileRow
 {
     public const string Table = "member_files";
+    public const string OwnKind = "file:", RetainedKind = "retained:";
 
     /// <summary>Also the name under which custody has its key.</summary>
     public required string Id { get; init; }
@@ -39,12 +40,9 @@ internal sealed class FileRow
 
     private string Place => Envelope.Place("file", TenantId, Id);
 
-    public static string OwnId(ActorId member) => $"file:{member}";
+    public static string OwnId(ActorId member) => $"{OwnKind}{member}";
 
-    public static string RetainedId(ActorId member) => $"retained:{member}";
-
-    /// <summary>Whether a name in custody is that of a retained file's key.</summary>
-    public static bool IsRetained(ActorId holder) => holder.Value.StartsWith("retained:", StringComparison.Ordinal);
+    public static string RetainedId(ActorId member) => $"{RetainedKind}{member}";
 
     /// <summary>Null once its key is destroyed.</summary>
     public PersonKey? KeyIn(IPersonKeys keys) => keys.Find(new(TenantId), new(Id), Sealed().KeyId);

@@ -16,7 +16,8 @@ internal sealed class MemberFilesFeature : IFeature
         .Add(new ClosingStep(FileStore.CloseAsync))
         .Carried(FileStore.Carry)
         .Exported<ExportedMemberFiles>()
-        .Travels(FileRow.Table, AttachmentRow.Table).OnGoingBack(RetainedFiles.CarryOver)
+        .Travels(Fate.Split(RetainedFiles.CarryOver), FileRow.Table, AttachmentRow.Table)
+        .Keys(Fate.GoesBack, FileRow.OwnKind).Keys(Fate.Stays, FileRow.RetainedKind)
         .Table<FileRow>(FileRow.Table, TableOwner.Organization, file =>
         {
             file.Property(row => row.Version).IsConcurrencyToken();

@@ -17,7 +17,7 @@ internal sealed class NetworkFeature : IFeature
         .Service<Visits>().Service<RegularVisit>().Service<Neighbourhood>()
         .Service<PeerCalls>().Hosted<PeerCalls>().Job<RoundJob>().Job<DomainChecks>()
         .StoredByName<NodeTrust>()
-        .Travels("network_listings").OutlastsGoingBack("network_listings")
+        .Travels(Fate.Stays, "network_listings")
         .Table<DirectoryRow>("network_directory", TableOwner.Nobody, directory =>
         {
             directory.HasKey(row => row.Network);

@@ -22,7 +22,7 @@ internal sealed class NewcomersFeature : IFeature
         .Carried(JoinRequests.Rehash)
         .Forgets<ProjectDueDates>((dates, tenant) => dates.Forget(tenant))
         .Service<LenderPictures>()
-        .Travels("join_requests", LenderPictureRow.Table)
+        .Travels(Fate.GoesBack, "join_requests").Travels(Fate.Stays, LenderPictureRow.Table)
         .Table<LenderPictureRow>(LenderPictureRow.Table, TableOwner.Organization,
             table => table.HasKey(row => new { row.TenantId, row.Kind }))
         .Table<JoinRow>("join_requests", TableOwner.Organization, table =>

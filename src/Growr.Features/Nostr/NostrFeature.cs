@@ -20,7 +20,7 @@ internal sealed class NostrFeature : IFeature
         .SightingListener<GiftPlaces>().CapitalListener<GiftReceipts>()
         .StoredByName<NostrProblem>()
         .Carried(ProjectIdentities.Carry)
-        .Travels("nostr_profiles", "nostr_events", "gifts")
+        .Travels(Fate.Split(KeepPublished), "nostr_profiles", "nostr_events").Travels(Fate.GoesBack, "gifts")
         .Table<ProfileRow>("nostr_profiles", TableOwner.Organization, profile =>
         {
             profile.HasKey(row => new { row.TenantId, row.ProjectKey });
@@ -39,6 +39,18 @@ internal sealed class NostrFeature : IFeature
         })
         .AfterRestore("nostr_events", DropWaitingPosts)
         .Exported<NostrFile>();
+
+    // Relays and givers have them. A project that is lost takes its rows along.
+    private static void KeepPublished(MovingData data)
+    {
+        foreach (var project in data.Entities(EntityKinds.Projects))
+            data.Tables.Run("""
+                INSERT OR REPLACE INTO main.nostr_profiles SELECT * FROM present.nostr_profiles
+                    WHERE "ProjectKey" = @p1;
+                INSERT OR REPLACE INTO main.nostr_events SELECT * FROM present.nostr_events
+                    WHERE "ProjectKey" = @p1 AND ("Kind" <> 1 OR "DueAt" IS NULL);
+                """, project.Key);
+    }
 
     // The project may have become private since the backup. Profiles and receipts do no harm when they come twice.
     private static void DropWaitingPosts(DbConnection tables, long events)

@@ -13,7 +13,7 @@ internal sealed class NotificationsFeature : IFeature
         .Service<BorrowerNews>().Service<AgentNews>().Service<GuarantorTexts>()
         .Job<TextQueue>()
         .DeletedWithAccount((db, user) => db.Texts.Where(row => row.UserId == user))
-        .StaysBehind("texts")
+        .StaysBehind(Fate.GoesBack, "texts")
         .Table<TextRow>("texts", TableOwner.Organization, text =>
         {
             text.HasIndex(row => new { row.TenantId, row.DueAt });

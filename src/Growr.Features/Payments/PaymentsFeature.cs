@@ -16,7 +16,8 @@ internal sealed class PaymentsFeature : IFeature
         .Service<RecentRepayments>().Service<IEntryGuard, RefundGuard>()
         .Service<IDeletionGuard, HeldMoneyGuard>()
         .Carried(carrying => carrying.NewKeys<PaymentEvents.PaymentAdded>("payment"))
-        .Travels("undivided_transfers", "undated_repayments")
+        .Travels(Fate.GoesBack, "undivided_transfers", "undated_repayments")
+        .Events(Fate.GoesBack, EntityKinds.Payments, EntityKinds.Proofs, EntityKinds.Floats)
         .Table<UndividedRow>("undivided_transfers", TableOwner.Organization, table => table.HasKey(row => row.Id))
         .Job<UndatedRepayments>()
         .Table<UndatedRow>("undated_repayments", TableOwner.Organization, table => table.HasKey(row => row.Id));

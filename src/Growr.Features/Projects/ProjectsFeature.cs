@@ -5,5 +5,6 @@ namespace Growr.Features.Projects;
 /// <summary>Lending projects and their offers.</summary>
 internal sealed class ProjectsFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Service<FundingAddresses>().Add(TermsProposal.Kind);
+    public void AddTo(NodeBuilder node) => node.Service<FundingAddresses>().Add(TermsProposal.Kind)
+        .Events(Fate.GoesBack, EntityKinds.Projects);
 }

@@ -30,7 +30,9 @@ internal sealed class RailsFeature : IFeature
         .OnLeaving(RailAccounts.BlankSecrets)
         .Forgets<RailAccounts>((rails, tenant) => rails.Forget(tenant))
         .Carried(CarriedOrders.Carry)
-        .Travels("rails", "rail_items")
+        .Travels(Fate.GoesBack, "rails", "rail_items")
+        // Money that has left is not sent twice, because payouts are held until a statement explains it.
+        .Events(Fate.GoesBack, EntityKinds.Arrivals, EntityKinds.Expected, EntityKinds.Payouts)
         .Table<RailRow>("rails", TableOwner.Organization, rail =>
         {
             rail.HasKey(row => new { row.TenantId, row.Provider });

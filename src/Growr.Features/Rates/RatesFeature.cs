@@ -9,7 +9,7 @@ internal sealed class RatesFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Settings(new RateSettings([])).Service<PriceCache>().Service<ExchangeRates>().Exported<RatesFile>()
         .Service<DollarPegs>()
-        .Travels("exchange_rates")
+        .Travels(Fate.GoesBack, "exchange_rates")
         .Table<RateRow>("exchange_rates", TableOwner.Organization, rate =>
         {
             rate.HasKey(row => new { row.TenantId, row.Token, row.CurrencyCode });

@@ -73,6 +73,15 @@ internal sealed class Pledges(AccountsStore store, UserAccounts users, LoanLooku
             new GuaranteeCommands.TakePledges(call.IdOf(loan.Key), command, call.ActorAs(loan.UserDid), [.. offered]));
     }
 
+    /// <summary>Groups go back, but each member keeps their present answer. A pledge has ended with its membership.
+    /// </summary>
+    public static void CarryOver(MovingData data) => data.Tables.Run("""
+        UPDATE main.group_members AS old SET ("Pledge", "HasDeclined") = (
+            SELECT max("Pledge"), coalesce(max("HasDeclined"), false) FROM present.group_members kept
+            WHERE (kept."UserId", kept."GroupId") = (old."UserId", old."GroupId"))
+        WHERE "UserId" IN (SELECT "Id" FROM present.users)
+        """);
+
     public static T? Read<T>(string? json) => json is null ? default : JsonSerializer.Deserialize<T>(json, Json);
 
     public static string? Write(object? value) => value is null ? null : JsonSerializer.Serialize(value, Json);

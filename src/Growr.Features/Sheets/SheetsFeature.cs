@@ -27,7 +27,8 @@ internal sealed class SheetsFeature : IFeature
         .Service<IGuaranteeRoom, PledgeRoom>()
         .Service<ICashLimit, AgentCashLimit>().Job<SheetJob>().Add(MeetingProposal.Kind)
         .Carried(OpenSheet.Carry)
-        .Travels("groups", "group_members", "sheets", "member_visits")
+        .Travels(Fate.GoesBack, "groups", "sheets", "member_visits").Events(Fate.GoesBack, Sheet.Kind)
+        .Travels(Fate.Split(Pledges.CarryOver), "group_members")
         .Table<GroupRow>("groups", TableOwner.Organization, table => table.HasKey(row => new { row.TenantId, row.Id }))
         .Table<GroupMemberRow>("group_members", TableOwner.Organization, table =>
         {

@@ -15,7 +15,7 @@ internal sealed class TimelinesFeature : IFeature
             foreach (var note in await db.Notes.Where(row => users.Contains(row.UserId)).ToListAsync())
                 note.Seal(keys, note.Open(keys));
         })
-        .Travels("notes")
+        .Travels(Fate.GoesBack, "notes")
         .Table<NoteRow>("notes", TableOwner.Organization, note => note.HasIndex(row => row.UserId))
         .Exported<NotesFile>();
 }

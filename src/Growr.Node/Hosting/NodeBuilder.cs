@@ -29,7 +29,8 @@ internal sealed class NodeBuilder
         where TState : class, IAggregate<TState, TCommand, TEvent>
         where TCommand : class, IEntityCommand
         where TEvent : class, IDomainEvent =>
-        Add(new EntityKind((entities, node) => entities.Add<TState, TCommand, TEvent>(kind, node.Settings.Clock)));
+        Add(new EntityKind((entities, node) => entities.Add<TState, TCommand, TEvent>(kind, node.Settings.Clock),
+            Journaled: kind));
 
     /// <summary>A kind of actor that lives with its organization and stores nothing.</summary>
     public NodeBuilder Actor(string kind, Func<GrowrNode, EntityId, Props> props, Func<GrowrNode, bool>? when = null) =>
@@ -73,6 +74,8 @@ internal sealed class NodeBuilder
         Add(new RestoreStep(table, prepare));
 }
 
-internal sealed record EntityKind(Action<EntityActors, GrowrNode> AddTo);
+/// <param name="AddTo">Registers its actors.</param>
+/// <param name="Journaled">Its name; null if it stores nothing.</param>
+internal sealed record EntityKind(Action<EntityActors, GrowrNode> AddTo, string? Journaled = null);
 
 internal sealed record HostedEntry(Func<GrowrNode, IHostedService> Find, bool IsFirst = false);

@@ -13,7 +13,7 @@ internal sealed class ApprovingFeature : IFeature
         .OnLeaving(data => data.Tables.Run("""DELETE FROM proposal_agreements WHERE "Unfinished" IS NOT NULL"""))
         .OnLeaving(data => data.Tables.Run(DropProposals))
         .Carried(SoleDecisions.Carry).Carried(ProposalJson.Carry)
-        .Travels("proposals", "proposal_agreements", "sole_decisions")
+        .Travels(Fate.GoesBack, "proposals", "proposal_agreements").Travels(Fate.Stays, "sole_decisions")
         .Table<ProposalRow>("proposals", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.Decision, row.Subject });

@@ -13,8 +13,8 @@ internal sealed class DeliveryFeature : IFeature
         .Service<Outbox>(OutboxOf).Scheduled<Outbox>().BeforeServing(on => on.Get<Outbox>().ResumeAsync())
         .Service<TextMessages>().Service<SmsMetrics>().Job<UndeliveredMailJob>()
         .StoredByName<Notice>().StoredByName<Channel>()
-        .Travels("sent_messages")
-        .StaysBehind("dispatches")
+        .Travels(Fate.Stays, "sent_messages")
+        .StaysBehind(Fate.GoesBack, "dispatches")
         .Table<DispatchRow>("dispatches", OfLetters, dispatch =>
         {
             dispatch.HasKey(row => row.UserId);

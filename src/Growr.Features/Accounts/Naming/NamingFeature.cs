@@ -9,7 +9,7 @@ internal sealed class NamingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<HostNames>()
-        .StaysBehind("organization_names").OutlastsGoingBack("organization_names")
+        .StaysBehind(Fate.Stays, "organization_names")
         .Table<NamesRow>("organization_names", TableOwner.Organization, table =>
         {
             table.HasKey(row => row.TenantId);

@@ -11,7 +11,7 @@ internal sealed class SocialFeature : IFeature
         .Settings(new SocialSettings([]))
         .Service<SocialLogins>(on =>
             [on.Settings.Find<SocialSettings>()?.Providers ?? [], (TenantId id) => on.IsSuspended(id)])
-        .StaysBehind("social_accounts").OutlastsGoingBack("social_accounts")
+        .StaysBehind(Fate.Stays, "social_accounts")
         .Table<SocialRow>("social_accounts", AccountsFeature.OfPeople, account =>
         {
             account.HasKey(row => row.Hash);

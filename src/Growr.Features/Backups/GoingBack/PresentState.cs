@@ -1,12 +1,10 @@
 using System.Data.Common;
 using System.Runtime.Serialization;
 using Growr.Actors.Feeds;
-using Growr.Actors.Identity.Issuing;
-using Growr.Actors.Identity.Trust;
 using Growr.Actors.Tenancy;
-using Growr.Features.MemberFiles;
 using Growr.Features.Operating;
 using Growr.Node.Custody;
+using Growr.Node.Documents;
 using Growr.Node.Hosting;
 using Growr.Node.Tenancy;
 
@@ -34,7 +32,9 @@ internal sealed class PresentState : IDisposable
         using var file = new BackupFile(HandedCopy.ArchiveIn(kept));
         using var loader = new NodeLoader(_features, _scratch, file.Note);
         loader.Begin();
-        foreach (var part in file.Parts().Where(part => part.Table != RowBatch.Documents)) loader.Add(part);
+        var documentsStay = _features.Staying(Storage.Documents) is not [];
+        foreach (var part in file.Parts().Where(part => documentsStay || part.Table != RowBatch.Documents))
+            loader.Add(part);
         loader.Commit();
         IsDamaged = file.Note.IsDamaged;
         _secret = _keys.OpenSecret();
@@ -70,24 +70,27 @@ internal sealed class PresentState : IDisposable
         keys.Ring.Complete(Keys.Ring, Tenant);
         var people = keys.PeopleOf(Tenant).ToHashSet();
         foreach (var person in people.Where(destroyed.Contains)) keys.DestroyOf(Tenant, person);
-        keys.AdoptPeople(Keys, Tenant,
-            person => (people.Contains(person) || FileRow.IsRetained(person)) && Keys.AreSound(Tenant, person));
+        var staying = _features.Staying(Storage.Keys);
+        keys.AdoptPeople(Keys, Tenant, holder =>
+            (people.Contains(holder) || staying.Contains(StoredKind.OfKey(holder))) && Keys.AreSound(Tenant, holder));
         return updated;
     }
 
-    /// <param name="copy">Gets the present issuer, trust and outlasting tables.</param>
+    /// <param name="copy">Gets the events and tables that stay.</param>
     /// <param name="host">Has the tables that no copy contains.</param>
-    /// <returns>The names of the outlasting tables.</returns>
+    /// <returns>The names of those tables.</returns>
     public IReadOnlyList<string> CarryInto(StagedCopy copy, DbConnection host)
     {
         copy.Journal.Run("ATTACH @p1 AS present", _scratch.In(NodeFolder.JournalName));
         copy.Tables.Run("ATTACH @p1 AS present", _scratch.In(TenantTables.AccountsFile));
-        // Others hold its credentials and status lists, so nothing that it has issued or revoked can go back.
-        CarryEvents(copy.Journal, $"{IssuingGateway.IdOf(Tenant)}");
-        CarryEvents(copy.Journal, $"{TrustList.IdOf(Tenant)}");
-        var names = _features.All<OutlastingTables>().SelectMany(said => said.Names).ToList();
+        foreach (var kind in _features.Staying(Storage.Events))
+            foreach (var entity in copy.Journal.Rows(
+                "SELECT DISTINCT persistence_id FROM present.journal WHERE persistence_id GLOB @p1",
+                row => row.GetString(0), $"{Tenant}/{kind}/*"))
+                CarryEvents(copy.Journal, entity);
+        var names = _features.Staying(Storage.Table);
         var travelling = _features.TravellingTables().Select(table => table.Name).Intersect(names).ToList();
-        foreach (var table in travelling) Replace(copy.Tables, table);
+        foreach (var table in travelling.Except([GrowingTable.Audit])) Replace(copy.Tables, table);
         var staying = _features.All<FeatureTable>().IntersectBy(names.Except(travelling), table => table.Name);
         var loader = new TableLoader(copy.Tables);
         foreach (var part in new TableSnapshot(host, new()).RowsOf(Tenant, staying)) loader.Add(RowBatch.In(part)!);
@@ -100,10 +103,40 @@ internal sealed class PresentState : IDisposable
         if (UntouchedTable is null) Replace(copy.Tables, GrowingTable.Audit);
     }
 
+    /// <summary>The sound documents that stay, and that a backup lacks.</summary>
+    public IEnumerable<ArchivePart> DocumentsBeyond(DocumentSnapshot backup)
+    {
+        var kept = new DocumentStore(_scratch.In(NodeFolder.DocumentsName));
+        return RowBatch.Parts(RowBatch.Documents, ["hash", "file"],
+            from hash in kept.HashesOf(Tenant)
+            where !backup.Sizes.ContainsKey($"{Tenant}/{hash}")
+            let document = FindSound(hash)
+            where document is not null
+            select (Tenant.Value, new object?[] { hash, DocumentStore.BytesOf(document) }));
+
+        // Going back is the remedy for damage, so it must leave that behind.
+        SignedDocument? FindSound(string hash)
+        {
+            try { return kept.Find(Tenant, hash); }
+            catch (InvalidDataException) { return null; }
+        }
+    }
+
     public void Dispose() => _secret.Dispose();
 
-    private static void Replace(DbConnection tables, string table) =>
-        tables.Run($"DELETE FROM main.{table}; INSERT INTO main.{table} SELECT * FROM present.{table}");
+    private static void Replace(DbConnection tables, string table)
+    {
+        var isOfPeople = tables.Rows(
+            "SELECT 1 FROM pragma_table_info(@p1) WHERE name = 'UserId'", _ => true, table) is not [];
+        tables.Run($"""
+            DELETE FROM main.{table} {Unless("main", "present")};
+            INSERT OR REPLACE INTO main.{table} SELECT * FROM present.{table} {Unless("present", "main")};
+            """);
+
+        string Unless(string has, string lacks) => isOfPeople
+            ? $"""WHERE "UserId" NOT IN (SELECT "Id" FROM {has}.users EXCEPT SELECT "Id" FROM {lacks}.users)"""
+            : "";
+    }
 
     // The backup stands in for a damaged event. If it is too old for that, all later events are lost too.
     private void CarryEvents(DbConnection journal, string entity)
@@ -143,6 +176,5 @@ internal sealed class PresentState : IDisposable
         catch (SerializationException) { return false; }
     }
 
-    private const string EventColumns =
-        "created, deleted, persistence_id, sequence_number, message, tags, manifest, identifier, writer_uuid";
+    private const string EventColumns = $"sequence_number, {MovingData.EventColumns}";
 }

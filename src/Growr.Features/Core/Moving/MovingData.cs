@@ -17,6 +17,10 @@ namespace Growr.Features.Core;
 /// </summary>
 internal sealed class MovingData(NodeFeatures features, KeyStore secret, PersonKeyFiles custody, DbConnection journal)
 {
+    /// <summary>What is copied of an event, besides its number.</summary>
+    public const string EventColumns =
+        "created, deleted, persistence_id, message, tags, manifest, identifier, writer_uuid";
+
     private const int EventsPerRead = 500;
 
     private readonly List<string> _clashes = [];
@@ -100,6 +104,35 @@ internal sealed class MovingData(NodeFeatures features, KeyStore secret, PersonK
     public IEnumerable<string> EventTexts() => Pages(
         after => journal.MessagesWhere(Next("true"), Tenant.Value, after),
         stored => stored.Offset).Select(stored => Encoding.UTF8.GetString(stored.Json));
+
+    /// <summary>
+    /// When it goes back, adds the present events of one type that the backup lacks to the end of their entities.
+    /// </summary>
+    public void Repeat<T>(Func<EntityId, T, bool> isMeant) where T : IDomainEvent
+    {
+        var type = features.Messages.Of(typeof(T));
+        var lost = journal.Rows("""
+            SELECT ordering, persistence_id, message FROM present.journal WHERE manifest = @p1
+                AND (persistence_id, message) NOT IN
+                    (SELECT persistence_id, message FROM main.journal WHERE manifest = @p1)
+            ORDER BY ordering
+            """, row => (row.GetInt64(0), row.GetString(1), (byte[])row.GetValue(2)), type.Manifest);
+        foreach (var (offset, id, json) in lost)
+            if (EntityId.TryParse(id, out var entity) && ReadIfSound(type.Manifest, json) is T happened
+                && isMeant(entity, happened))
+                journal.Run($"""
+                    INSERT INTO main.journal (sequence_number, {EventColumns})
+                    SELECT (SELECT max(sequence_number) + 1 FROM main.journal WHERE persistence_id = @p2),
+                        {EventColumns} FROM present.journal WHERE ordering = @p1
+                    """, offset, id);
+    }
+
+    /// <summary>Null for an event that is damaged.</summary>
+    private IDomainEvent? ReadIfSound(string manifest, byte[] json)
+    {
+        try { return features.Messages.Named(manifest).Read(json) as IDomainEvent; }
+        catch (SerializationException) { return null; }
+    }
 
     private static string IsOfKind(string kind) => $"persistence_id LIKE '%/{kind}/%'";
 

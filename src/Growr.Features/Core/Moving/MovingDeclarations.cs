@@ -2,16 +2,34 @@ using Growr.Node.Hosting;
 
 namespace Growr.Features.Core;
 
-/// <summary>How a feature says what becomes of its data when an organization moves to another node.</summary>
+/// <summary>How a feature says what becomes of its data when an organization moves, or goes back to a backup.
+/// </summary>
 internal static class MovingDeclarations
 {
     extension(NodeBuilder node)
     {
         /// <summary>An organization's copy contains its rows of these tables.</summary>
-        public NodeBuilder Travels(params string[] tables) => node.Add(new TableTravel(tables, Travels: true));
+        public NodeBuilder Travels(Fate fate, params string[] tables) =>
+            node.Add(new StoredKind(Storage.Table, tables, fate));
 
-        /// <summary>No copy contains these tables. Those of <see cref="TableOwner.Nobody"/> always stay.</summary>
-        public NodeBuilder StaysBehind(params string[] tables) => node.Add(new TableTravel(tables, Travels: false));
+        /// <summary>
+        /// No copy contains these tables, so going back empties them unless they stay. Neither a move nor going back
+        /// touches the tables of <see cref="TableOwner.Nobody"/>.
+        /// </summary>
+        public NodeBuilder StaysBehind(Fate fate, params string[] tables) =>
+            node.Add(new StoredKind(Storage.Table, tables, fate, Travels: false));
+
+        /// <summary>The events of these kinds of entity.</summary>
+        public NodeBuilder Events(Fate fate, params string[] kinds) =>
+            node.Add(new StoredKind(Storage.Events, kinds, fate));
+
+        /// <summary>
+        /// The keys in custody whose names begin with this, up to the colon. No destroyed key returns, and an
+        /// organization's seeds and data keys always stay.
+        /// </summary>
+        public NodeBuilder Keys(Fate fate, string kind) => node.Add(new StoredKind(Storage.Keys, [kind], fate));
+
+        public NodeBuilder Documents(Fate fate) => node.Add(new StoredKind(Storage.Documents, ["documents"], fate));
 
         /// <summary>A column with offsets of the journal, which change when the organization arrives.</summary>
         public NodeBuilder OffsetColumn(string table, string column, string where = "true") =>
@@ -23,12 +41,6 @@ internal static class MovingDeclarations
         /// <summary>Checks or changes the rows of a copy, after the steps of a restore and before any is stored.
         /// </summary>
         public NodeBuilder OnArrival(Action<MovingData> step) => node.Add(new ArrivalStep(step));
-
-        /// <summary>An organization that goes back to a backup keeps its present rows of these tables.</summary>
-        public NodeBuilder OutlastsGoingBack(params string[] tables) => node.Add(new OutlastingTables(tables));
-
-        /// <summary>Takes other things over from the schema <c>present</c>, before the steps of an arrival.</summary>
-        public NodeBuilder OnGoingBack(Action<MovingData> step) => node.Add(new CarryOverStep(step));
 
         /// <summary>Drops what a service remembers of an organization that has gone back. Every process does it.
         /// </summary>
@@ -42,21 +54,49 @@ internal static class MovingDeclarations
 
     public static IEnumerable<FeatureTable> TravellingTables(this NodeFeatures features) =>
         features.All<FeatureTable>().IntersectBy(
-            features.All<TableTravel>().Where(said => said.Travels).SelectMany(said => said.Tables),
-            table => table.Name);
+            features.NamesOf(Storage.Table, said => said.Travels), table => table.Name);
+
+    /// <summary>What stays as it is when an organization goes back.</summary>
+    public static List<string> Staying(this NodeFeatures features, Storage storage) =>
+        features.NamesOf(storage, said => said.Fate == Fate.Stays);
+
+    private static List<string> NamesOf(this NodeFeatures features, Storage storage, Func<StoredKind, bool> isMeant) =>
+        [.. features.All<StoredKind>().Where(said => said.Storage == storage && isMeant(said))
+            .SelectMany(said => said.Names)];
 }
 
-internal sealed record TableTravel(string[] Tables, bool Travels);
+/// <summary>What becomes of one kind of stored thing when its organization goes back to a backup.</summary>
+internal sealed class Fate
+{
+    private Fate() { }
+
+    public static Fate GoesBack { get; } = new();
+
+    /// <summary>Rows of a copy that have a <c>UserId</c> are still lost with their account, and return with it.
+    /// </summary>
+    public static Fate Stays { get; } = new();
+
+    public Action<MovingData>? CarryOver { get; private init; }
+
+    /// <summary>It goes back, except for what a step takes from the schema <c>present</c> before the arrival.</summary>
+    public static Fate Split(Action<MovingData> carryOver) => new() { CarryOver = carryOver };
+}
+
+internal enum Storage { Table, Events, Keys, Documents }
+
+internal sealed record StoredKind(Storage Storage, string[] Names, Fate Fate, bool Travels = true)
+{
+    /// <summary>The key of a credit record has only its person's ID as a name.</summary>
+    public const string RecordKeys = "";
+
+    public static string OfKey(ActorId holder) => holder.Value[..(holder.Value.IndexOf(':') + 1)];
+}
 
 internal sealed record OffsetColumn(string Table, string Column, string Where);
 
 internal sealed record LeavingStep(Action<MovingData> Run);
 
 internal sealed record ArrivalStep(Action<MovingData> Run);
-
-internal sealed record OutlastingTables(string[] Names);
-
-internal sealed record CarryOverStep(Action<MovingData> Run);
 
 internal sealed record ForgettingStep(Action<GrowrNode, TenantId> Run);
 

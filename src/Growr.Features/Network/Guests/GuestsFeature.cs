@@ -10,8 +10,8 @@ internal sealed class GuestsFeature : IFeature
         .Messages(GuestWire.Types).Service<GuestRelay>().Hosted<GuestRelay>()
         .Service<GuestDesk>().Service<GuestSteps>().Service<GuestLimits>().Service<GuestStatements>()
         .Service<InvestorsBooks>().Service<BookGrants>().Service<LongAnswers>()
-        .Travels("guest_requests")
-        .StaysBehind("investors_books")
+        .Travels(Fate.GoesBack, "guest_requests")
+        .StaysBehind(Fate.Stays, "investors_books")
         .Table<GuestRequestRow>("guest_requests", TableOwner.Organization,
             table => table.HasKey(row => new { row.TenantId, row.Place, row.CommandId }))
         .Table<InvestorsBookRow>("investors_books", TableOwner.Organization,

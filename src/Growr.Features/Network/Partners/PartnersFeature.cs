@@ -20,7 +20,7 @@ internal sealed class PartnersFeature : IFeature
         .DeletedAfter(TimeSpan.Zero, (db, now) => db.RecordNotes.Where(row => row.EndsAt <= now))
         .DeletedWithAccount((db, user) => db.RecordNotes.Where(row => row.UserId == user))
         .Carried(RecordNotes.Carry)
-        .Travels("partners", "record_notes").OutlastsGoingBack("partners")
+        .Travels(Fate.Stays, "partners").Travels(Fate.GoesBack, "record_notes")
         .Table<PartnerRow>("partners", TableOwner.Organization, table =>
             table.HasKey(row => new { row.TenantId, row.Did }))
         .Table<RecordNoteRow>("record_notes", TableOwner.Organization, table => table.HasIndex(row => row.UserId));

@@ -18,7 +18,7 @@ internal static class ArrivingLender
             data.Clash("This node lists as many organizations as it can. Choose another node.");
         data.Tables.Run("""UPDATE network_listings SET "Did" = @p1, "Manifest" = NULL""", did);
         KeepCosignatures(data, did);
-        KeepInvestorsBooks(data);
+        if (!data.GoesBack) KeepInvestorsBooks(data);
 
         bool HostHas(string table, string column) =>
             data.Host.Rows($"""SELECT 1 FROM {table} WHERE "{column}" = @p1 LIMIT 1""", _ => true, did) is not [];

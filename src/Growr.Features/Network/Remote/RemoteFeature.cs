@@ -14,7 +14,7 @@ internal sealed class RemoteFeature : IFeature
     // A fund's papers are found through its intents, so their table comes first and is emptied first.
     public void AddTo(NodeBuilder node) => node
         .Entity<RemoteIntent, IRemoteIntentCommand, IRemoteIntentEvent>(RemoteIntent.Kind)
-        .Messages(RemoteIntentWire.Types)
+        .Messages(RemoteIntentWire.Types).Events(Fate.Stays, RemoteIntent.Kind)
         .Service<Holders>().Service<RemoteIntents>().Service<RemotePapers>().Service<RemoteViews>()
         .Service<MetLenders>().Service<LenderCalls>().Service<StatementIntake>().Service<ContractIntake>()
         .Service<PostedRates>()
@@ -24,7 +24,7 @@ internal sealed class RemoteFeature : IFeature
         .Job<RemoteJob>()
         .Service<FundProposals>().Exported<FundInvestments>()
         .Service<IFundInvestments, FundInvestments>().Service<IDeletionGuard, FundInvestments>()
-        .StaysBehind("remote_papers", "remote_lenders", "remote_intents", "remote_hand_overs")
+        .StaysBehind(Fate.Stays, "remote_papers", "remote_lenders", "remote_intents", "remote_hand_overs")
         .Table<RemotePaperRow>("remote_papers", FundInvestments.OfIntents,
             table => table.HasKey(row => new { row.IntentId, row.IsContract, row.Hash }))
         .Table<MetLenderRow>("remote_lenders", FundInvestments.OfHolders,

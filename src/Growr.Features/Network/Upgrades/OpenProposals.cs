@@ -21,8 +21,8 @@ internal sealed class OpenProposals : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .UpgradeStep("proposals-into-inbox", ConvertAsync)
-        .Travels("reversal_requests", "provision_proposals", "import_proposals")
-        .StaysBehind("wallet_proposals", "remote_proposals")
+        .Travels(Fate.GoesBack, "reversal_requests", "provision_proposals", "import_proposals")
+        .StaysBehind(Fate.GoesBack, "wallet_proposals", "remote_proposals")
         .Table<OldReversal>("reversal_requests", TableOwner.Organization, table => table.HasIndex(row => row.TenantId))
         .Table<OldProvisions>("provision_proposals", TableOwner.Organization, table => table.HasKey("TenantId"))
         .Table<OldImport>("import_proposals", TableOwner.Organization, table => table.HasKey("TenantId", "ProjectKey"))

@@ -13,7 +13,7 @@ internal sealed class WitnessingFeature : IFeature
         .VisitStep<MirrorVisit>()
         .Job<Keeping>().Job<WitnessAsking>().Job<HeadChecks>().Job<ConflictReports>()
         .Job<WitnessingUpkeep>().Hosted<WitnessingUpkeep>()
-        .Travels("network_cosignatures").OutlastsGoingBack("network_cosignatures")
+        .Travels(Fate.Stays, "network_cosignatures")
         .Table<MirroredBookRow>("network_mirrored_books", TableOwner.Nobody, books =>
         {
             books.HasKey(row => new { row.Organization, row.Key });

@@ -8,7 +8,7 @@ internal sealed class BalancesFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<ListedMoney>().Service<ProviderBalances>().Job<BalanceJob>()
-        .Travels("wallet_balances")
+        .Travels(Fate.GoesBack, "wallet_balances")
         .Table<BalanceRow>("wallet_balances", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.Provider, row.Token });

@@ -11,7 +11,7 @@ internal sealed class PayingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<PayLinks>().Service<FundingProgresses>().Service<IPaymentsUnderWay, FundingProgresses>()
-        .Travels("pay_links")
+        .Travels(Fate.GoesBack, "pay_links")
         .Table<PayLinkRow>("pay_links", TableOwner.Organization, table =>
         {
             table.HasKey(row => row.Code);

@@ -23,7 +23,7 @@ internal sealed class SpendingFeature : IFeature
         .SightingListener<SpendListener>()
         .Job<PayoutJob>().Exported<SpendsFile>()
         .Carried(CarriedSpending.Carry)
-        .Travels("wallet_payouts", "wallet_spends")
+        .Travels(Fate.GoesBack, "wallet_payouts", "wallet_spends").Events(Fate.GoesBack, WalletPayout.Kind)
         .Table<PayoutRow>("wallet_payouts", TableOwner.Organization,
             table => table.HasKey(row => new { row.TenantId, row.Key }))
         .Table<SpendRow>("wallet_spends", TableOwner.Organization, table =>

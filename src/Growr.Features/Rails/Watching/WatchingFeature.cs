@@ -26,7 +26,8 @@ internal sealed class WatchingFeature : IFeature
         .BeforeServingAndAfterArrival(on => on.Get<Wallets>().FindUseAsync()).Exported<WalletsFile>()
         .Carried(MovedWalletKeys.Carry).OnArrival(MovedWalletKeys.Arrive)
         .Forgets<Wallets>((wallets, tenant) => wallets.Forget(one => one == tenant))
-        .Travels("wallets", "wallet_places", "wallet_codes", "wallet_sightings")
+        .Travels(Fate.GoesBack, "wallets", "wallet_places", "wallet_codes", "wallet_sightings")
+        .Events(Fate.GoesBack, AddressCounter.Kind)
         .Table<WalletRow>("wallets", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.Provider, row.Number });

@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Features.Backups.Archives;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
+using Growr.Features.MemberFiles;
 using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 using Growr.Node.Custody;
@@ -10,7 +11,7 @@ using Growr.Node.Hosting;
 
 namespace Growr.Host.Tests.Backup.Moving;
 
-/// <summary>Each table, offset and key says what becomes of it when an organization moves.</summary>
+/// <summary>Each stored thing says what becomes of it when an organization moves or goes back.</summary>
 public sealed class WhatTravelsTests
 {
     private static readonly string[] StayingKeys =
@@ -33,21 +34,43 @@ public sealed class WhatTravelsTests
     private static NodeFeatures Features => Composition.Features;
 
     [Fact]
-    public void Every_table_with_an_owner_says_once_whether_it_travels()
+    public void Every_table_with_an_owner_has_one_fate() => AssertOneFateEach(Storage.Table, "Travels or StaysBehind",
+        Features.All<FeatureTable>().Where(table => table.Owner != TableOwner.Nobody).Select(table => table.Name));
+
+    [Fact]
+    public void Every_kind_of_entity_in_the_journal_has_one_fate() => AssertOneFateEach(
+        Storage.Events, "Events", Features.All<EntityKind>().Select(kind => kind.Journaled).OfType<string>());
+
+    [Fact]
+    public void Documents_have_one_fate() => AssertOneFateEach(Storage.Documents, "Documents", ["documents"]);
+
+    [Fact]
+    public void Every_kind_of_key_in_custody_has_one_fate()
     {
-        var owned = Features.All<FeatureTable>().Where(table => table.Owner != TableOwner.Nobody)
-            .Select(table => table.Name).ToList();
-        var declared = Features.All<TableTravel>().SelectMany(said => said.Tables).ToList();
-        Assert.All(owned, table => Assert.True(declared.Contains(table), $"Say Travels or StaysBehind for {table}."));
-        Assert.Equal(owned.Order(), declared.Order());
+        var kindsByMaker = new Dictionary<string, string[]>
+        {
+            ["FileStore"] = [FileRow.OwnKind, FileRow.RetainedKind],
+            ["WalletGateway"] = [StoredKind.RecordKeys],
+            ["WalletMoves"] = [StoredKind.RecordKeys],
+        };
+        Assert.Equal(kindsByMaker.Keys.Order(),
+            Directory.GetFiles(Path.Combine(Sources.Root, "src"), "*.cs", SearchOption.AllDirectories)
+                .Where(path => Regex.IsMatch(File.ReadAllText(path), @"[kK]eys\.Add\([\w.]*[tT]enant,"))
+                .Select(path => Path.GetFileNameWithoutExtension(path)).Order());
+        AssertOneFateEach(Storage.Keys, "Keys", kindsByMaker.Values.SelectMany(kinds => kinds).Distinct());
     }
+
+    [Fact]
+    public void Only_what_the_present_state_has_as_rows_or_events_can_be_split() => Assert.All(
+        Features.All<StoredKind>().Where(said => said.Fate.CarryOver is not null),
+        said => Assert.True(said is { Storage: Storage.Table or Storage.Events, Travels: true }));
 
     [Fact]
     public void Every_offset_that_travels_is_declared() => Assert.Equal(
         Features.All<OffsetColumn>().Select(column => (column.Table, column.Column)).Distinct().Order(),
         (from table in AccountsDb.TablesOf(Features)
          where Features.TravellingTables().Any(travelling => travelling.Name == table.Name)
-             || Features.All<OutlastingTables>().Any(outlasting => outlasting.Names.Contains(table.Name))
+             || Features.Staying(Storage.Table).Contains(table.Name)
          from column in table.Columns
          where column.Name.Contains("Offset", StringComparison.Ordinal)
          select (table.Name, column.Name)).Order());
@@ -98,5 +121,14 @@ public sealed class WhatTravelsTests
         Assert.All(staying, key => Assert.True(StayingKeys.Concat(ComputedNames).Contains(key),
             $"Add the key of {key} to {nameof(OrganizationSeeds)}, or say here that it stays behind."));
         Assert.Empty(StayingKeys.Except(staying));
+    }
+
+    private static void AssertOneFateEach(Storage storage, string verb, IEnumerable<string> names)
+    {
+        var stored = names.Order().ToList();
+        var declared = Features.All<StoredKind>().Where(said => said.Storage == storage)
+            .SelectMany(said => said.Names).Order().ToList();
+        Assert.All(stored, name => Assert.True(declared.Contains(name), $"Give {name} a fate with {verb}."));
+        Assert.Equal(stored, declared);
     }
 }

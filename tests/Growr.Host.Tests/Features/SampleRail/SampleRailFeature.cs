@@ -24,7 +24,7 @@ internal sealed class SampleRailFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Entity<Voucher, ReportVoucher, VoucherReported>(Kind)
         .Messages([new("vouchers.report", typeof(ReportVoucher)), new("vouchers.reported", typeof(VoucherReported))])
-        .Travels("vouchers")
+        .Travels(Fate.GoesBack, "vouchers").Events(Fate.GoesBack, Kind)
         .Table<VoucherRow>("vouchers", TableOwner.Organization,
             row => row.HasKey(one => new { one.TenantId, one.Code }))
         .Job<VoucherJob>().Cursor(VoucherJob.Cursor)

@@ -107,7 +107,7 @@ internal sealed class StagedCopy : IDisposable
                 IsPresentDamaged = Present is { IsDamaged: true },
                 Erased = [.. RepeatedErasures.In(_check.Restored).Select(erasure => erasure.Person)],
             };
-            foreach (var step in data.GoesBack ? _features.All<CarryOverStep>() : []) step.Run(data);
+            foreach (var kind in data.GoesBack ? _features.All<StoredKind>() : []) kind.Fate.CarryOver?.Invoke(data);
             foreach (var step in _features.All<ArrivalStep>()) step.Run(data);
             Present?.CarryAuditInto(this);
             Organization = data.Organization;
@@ -144,7 +144,8 @@ internal sealed class StagedCopy : IDisposable
             .Select(table => table.Name == "users" ? table with { Owner = TableOwner.Nobody } : table))
         .Select(part => RowBatch.In(part)!);
 
-    public IEnumerable<RowBatch> Documents() => Snapshot.Documents.Parts(full: null).Select(part => RowBatch.In(part)!);
+    public IEnumerable<RowBatch> Documents() => Snapshot.Documents.Parts(full: null)
+        .Concat(Present?.DocumentsBeyond(Snapshot.Documents) ?? []).Select(part => RowBatch.In(part)!);
 
     public void Dispose()
     {

@@ -14,7 +14,7 @@ internal sealed class BitcoinFeature : IFeature
         .Settings(new BitcoinSettings())
         .Made(on => new Lazy<Wallets>(on.Get<Wallets>))
         .WatchedRail<BitcoinRail>()
-        .Travels("bitcoin_positions", "bitcoin_transactions", "bitcoin_coins")
+        .Travels(Fate.GoesBack, "bitcoin_positions", "bitcoin_transactions", "bitcoin_coins")
         .Table<ChainPositionRow>("bitcoin_positions", TableOwner.Organization, position =>
         {
             position.HasKey(row => new { row.TenantId, row.Follower });
