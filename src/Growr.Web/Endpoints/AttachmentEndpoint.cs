@@ -63,7 +63,7 @@ internal sealed class AttachmentEndpoint(
     {
         try
         {
-            await uploads.ReceiveAsync(http, caller, UploadedFile.RequestBytesFor(Picture.SentMegabytesMax));
+            await uploads.ReceiveAsync(http, caller, UploadedFile.RequestBytesFor(Picture.SentBytesMax));
             return await UploadedFile.ReadAsync(http, "file");
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)

@@ -8,6 +8,8 @@ namespace Growr.Web.Http;
 /// <param name="Field">What is said of it, by name: in the form beside it, or in the address. Null for nothing.</param>
 internal sealed record UploadedFile(Stream Content, Func<string, string?> Field)
 {
+    public const int Megabyte = 1024 * 1024;
+
     /// <param name="http">A request that <see cref="Uploads"/> has received.</param>
     /// <param name="name">What the file is called in refusals.</param>
     /// <exception cref="RefusedError">VALIDATION: there is not one file.</exception>
@@ -29,7 +31,7 @@ internal sealed record UploadedFile(Stream Content, Func<string, string?> Field)
         request.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true;
 
     /// <summary>The size of a request with such a file, and with the other fields of its form.</summary>
-    public static long RequestBytesFor(int fileMegabytes) => (fileMegabytes * 1024L + 64) * 1024;
+    public static long RequestBytesFor(int fileBytes) => fileBytes + 64L * 1024;
 
     private static async Task<IFormCollection> FormAsync(HttpContext http)
     {

@@ -8,23 +8,23 @@ namespace Growr.Web.Portals;
 /// <summary>Reads what a browser has posted.</summary>
 internal static class FormBody
 {
-    /// <exception cref="RefusedError">It is too large, or cannot be read.</exception>
-    public static async Task<IFormCollection> ReadAsync(
-        HttpContext http, Uploads uploads, Caller sender, Words words, int? fileMegabytesMax)
+    /// <returns>Null if it is too large. A browser announces the size, so nothing is then received.</returns>
+    /// <exception cref="RefusedError">It cannot be read.</exception>
+    public static async Task<IFormCollection?> ReadAsync(
+        HttpContext http, Uploads uploads, Caller sender, Words words, int? fileBytesMax)
     {
         var stop = http.RequestAborted;
-        var bytesMax = fileMegabytesMax is { } size ? UploadedFile.RequestBytesFor(size) : GraphQLRequest.BodyBytesMax;
+        var bytesMax = fileBytesMax is { } size ? UploadedFile.RequestBytesFor(size) : GraphQLRequest.BodyBytesMax;
         try
         {
-            if (fileMegabytesMax is not null || UploadedFile.IsInParts(http.Request))
+            if (fileBytesMax is not null || UploadedFile.IsInParts(http.Request))
                 await uploads.ReceiveAsync(http, sender, bytesMax);
-            return await http.Request.ReadFormAsync(stop);
+            var form = await http.Request.ReadFormAsync(stop);
+            return form.Files.Any(file => file.Length > fileBytesMax) ? null : form;
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
-            throw new RefusedError(Codes.Validation, fileMegabytesMax is null
-                ? words["This is too large."]
-                : words["This is too large. A file can have {0} MB.", fileMegabytesMax]);
+            return null;
         }
         catch (Exception wrong) when (wrong is InvalidDataException or IOException && !stop.IsCancellationRequested)
         {

@@ -124,7 +124,7 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         {
             // A slow sender must hold no turn of the organization.
             if (HttpMethods.IsPost(http.Request.Method))
-                await visit.ReadFormAsync(Places.IsOffice(visit) ? route.FileMegabytesMax : null);
+                await ReadFormAsync(visit, route);
             turn.Taken = await gate.Node.Tenancy.Quotas.AdmitAsync(visit.Caller, route.IsEssential, visit.Stop);
             await visit.BeginAsync();
             if (visit.Me is null && !route.IsPayLink
@@ -145,10 +145,20 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
             var tenant = visit.Caller.Tenant;
             var goesBack = gate.Node.Guard.IsGoingBack(tenant) && !gate.Node.Guard.HasGivenUp(tenant);
             if (!goesBack || HttpMethods.IsPost(http.Request.Method))
-                visit.Refuse(route.OwnRefusalOf(refusal, http.Request.ContentLength) ?? fault);
+                visit.Refuse(fault);
             visit.Status = HttpProblem.Of(refusal).Status;
             return await RenderAsync(visit, goesBack ? typeof(GoesBack) : typeof(Trouble), []);
         }
+    }
+
+    /// <summary>After a file that is too large, its page is shown again, so that another can be chosen.</summary>
+    private static async Task ReadFormAsync(Visit visit, PortalRoute route)
+    {
+        var fileBytesMax = route.FileBytesMax(visit);
+        if (await visit.ReadFormAsync(fileBytesMax))
+            return;
+        var refused = route.TooLarge(fileBytesMax, visit.Words);
+        visit.Refuse(fileBytesMax is null ? throw refused : refused);
     }
 
     private Departure? DepartureOf(

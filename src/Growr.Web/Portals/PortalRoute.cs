@@ -1,4 +1,5 @@
 using System.Reflection;
+using Growr.Features.Core.Wording;
 using Growr.Features.MemberFiles;
 using Growr.Node.Hosting;
 using Growr.Web.Http;
@@ -45,15 +46,21 @@ internal sealed record PortalRoute(string Template, Type Page)
 
     public bool IsEssential => Page.IsDefined(typeof(EssentialPageAttribute));
 
-    /// <summary>Null if the page takes no file.</summary>
-    public int? FileMegabytesMax => Page.GetCustomAttribute<TakesFileAttribute>()?.MegabytesMax;
+    /// <summary>Null if the page takes no file from this person.</summary>
+    public int? FileBytesMax(Visit visit) => Places.IsOffice(visit) || Page == typeof(Borrowing.Wallet)
+        ? Page.GetCustomAttribute<TakesFileAttribute>()?.BytesMax
+        : null;
 
     /// <summary>A scan that is too large to be read may be a picture or a PDF, so it is told both limits.</summary>
-    public RefusedError? OwnRefusalOf(Refusal refusal, long? requestBytes) =>
-        Page == typeof(Office.FilePage) && refusal.Code == Codes.Validation
-        && requestBytes > UploadedFile.RequestBytesFor(FileMegabytesMax!.Value)
-            ? Upload.TooLarge
-            : null;
+    public RefusedError TooLarge(int? fileBytesMax, Words words) => fileBytesMax switch
+    {
+        null => new(Codes.Validation, words["This is too large."]),
+        _ when Page == typeof(Office.FilePage) => Upload.TooLarge,
+        int bytes and < UploadedFile.Megabyte =>
+            new(Codes.Validation, words["This is too large. A file can have {0} kB.", bytes / 1024]),
+        int bytes =>
+            new(Codes.Validation, words["This is too large. A file can have {0} MB.", bytes / UploadedFile.Megabyte]),
+    };
 }
 
 /// <summary>Marks a page that is shown without a session, too.</summary>
@@ -62,9 +69,9 @@ internal sealed class OpenToAllAttribute : Attribute;
 
 /// <summary>Marks a page whose form may come with a file.</summary>
 [AttributeUsage(AttributeTargets.Class)]
-internal sealed class TakesFileAttribute(int megabytesMax = 20) : Attribute
+internal sealed class TakesFileAttribute(int bytesMax = 20 * UploadedFile.Megabyte) : Attribute
 {
-    public int MegabytesMax => megabytesMax;
+    public int BytesMax => bytesMax;
 }
 
 /// <summary>

@@ -138,13 +138,17 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         _ => null,
     };
 
-    public async Task ReadFormAsync(int? fileMegabytesMax)
+    /// <returns>False if it is too large.</returns>
+    public async Task<bool> ReadFormAsync(int? fileBytesMax)
     {
         var fields = http.Request.HasFormContentType
-            ? await FormBody.ReadAsync(http, gate.Get<Uploads>(), caller, Words, fileMegabytesMax)
+            ? await FormBody.ReadAsync(http, gate.Get<Uploads>(), caller, Words, fileBytesMax)
             : FormCollection.Empty;
+        if (fields is null)
+            return false;
         Form = new(fields, Words);
         _command = tokens.CommandIn(Form[FormTokens.Field], _browser, caller.User);
+        return true;
     }
 
     public async Task BeginAsync()

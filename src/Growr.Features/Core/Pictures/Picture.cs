@@ -7,7 +7,7 @@ internal sealed record Picture(string MediaType, byte[] Bytes)
     public const string Png = "image/png";
 
     /// <summary>The limit before cleaning. Phones write up to 25 MB, with a film behind the photo.</summary>
-    public const int SentMegabytesMax = 30;
+    public const int SentMegabytesMax = 30, SentBytesMax = SentMegabytesMax * 1024 * 1024;
 
     // Cameras that are sold with 50 megapixels take up to 8192 by 6144.
     public const long SentPixelsMax = 8192 * 6144;
@@ -29,7 +29,7 @@ internal sealed record Picture(string MediaType, byte[] Bytes)
         await Turn.WaitAsync(sent.Stop);
         try
         {
-            var file = await sent.ReadBytesAsync(SentMegabytesMax * 1024 * 1024) ?? throw RefusedError.Invalid(
+            var file = await sent.ReadBytesAsync(SentBytesMax) ?? throw RefusedError.Invalid(
                 "file", $"This picture is larger than {SentMegabytesMax} MB. Take it at a lower resolution.");
             return new(mediaType, PictureCodec.Redraw(new(mediaType, file), limits));
         }

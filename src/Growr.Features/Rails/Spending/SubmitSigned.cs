@@ -13,7 +13,7 @@ namespace Growr.Features.Rails.Spending;
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record SubmitSigned(PaymentKey Key, string Psbt) : Command<SentMoney>
 {
-    public const int CharactersMax = 2_000_000;
+    public const int FileBytesMax = 2 * 1024 * 1024, CharactersMax = (FileBytesMax + 2) / 3 * 4;
 
     protected override Task<SentMoney> RunAsync(Call call) => call.ChangePayoutAsync(Key, async (rail, payout) =>
     {
