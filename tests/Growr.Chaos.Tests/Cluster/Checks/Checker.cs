@@ -19,7 +19,7 @@ internal static class Checker
         .. Fund(evidence), .. Backups(evidence),
     ];
 
-    private static IEnumerable<Finding> Journal(Evidence evidence)
+    public static IEnumerable<Finding> Journal(Evidence evidence)
     {
         var manifests = Traces.Values.Select(trace => trace.Event).ToHashSet();
         var byClients = evidence.Events.ToLookup(stored =>

@@ -46,14 +46,16 @@ internal static class EvidenceReader
             Balances = [.. balances],
             Heads = [.. followers.Heads, .. agreed],
             Books = books,
-            Events = await database.RowsAsync(Events, row => new StoredEvent(
-                row.GetString(0), row.GetInt64(1), row.GetString(2), row.GetString(3), row.GetDecimal(4))),
+            Events = await EventsAsync(database),
             Sessions = await database.RowsAsync(
                 Sessions, row => new Session(row.GetString(0), row.GetInt64(1), row.GetInt64(2))),
             Users = await database.RowsAsync("""SELECT "Id" FROM users""", row => row.GetString(0)),
             Backups = await verifying,
         };
     }
+
+    public static Task<List<StoredEvent>> EventsAsync(Postgres database) => database.RowsAsync(Events, row =>
+        new StoredEvent(row.GetString(0), row.GetInt64(1), row.GetString(2), row.GetString(3), row.GetDecimal(4)));
 
     private const string Events = """
         SELECT persistence_id, sequence_number, manifest, body #>> '{meta,commandId}', coalesce(

@@ -8,6 +8,9 @@ internal sealed class Person(LoadBalancer balancer, Recorder recorder)
 {
     private readonly SemaphoreSlim _renewing = new(1);
     private string? _refreshToken;
+    private string _email = "";
+    private Func<long, string>? _codeAt;
+    private long _usedStep;
 
     public string Id { get; private set; } = "";
 
@@ -46,14 +49,27 @@ internal sealed class Person(LoadBalancer balancer, Recorder recorder)
 
     public async Task RegisterAdminAsync(string email, string otp)
     {
+        _email = email;
         await RegisterAsync("registerOriginator", $"{email}, otp: \"{otp}\", {Office.Password}");
         await AddSecondFactorAsync();
     }
 
+    /// <summary>For an admin whose session has ended.</summary>
+    public async Task SignInAsync()
+    {
+        await Wait.UntilAsync("the authenticator shows another code", () => Step > _usedStep);
+        Token = null;
+        var code = _codeAt!(_usedStep = Step);
+        Take(await ChangeAsync("loginByEmail", $"{_email}, {Office.Password}, secondFactor: \"{code}\"", SignedIn));
+    }
+
+    private static long Step => Totp.StepAt(TimeProvider.System.GetUtcNow());
+
     private async Task AddSecondFactorAsync()
     {
         var secret = Totp.Secret((await ChangeAsync("beginSecondFactor", "", "secret")).Text("secret"));
-        var code = Totp.Code(secret, Totp.StepAt(TimeProvider.System.GetUtcNow()));
+        _codeAt = step => Totp.Code(secret, step);
+        var code = _codeAt(_usedStep = Step);
         var confirmed = await ChangeAsync("confirmSecondFactor", $"code: \"{code}\"", $"signedIn {{ {SignedIn} }}");
         Tokens = 0;
         Take(confirmed.GetProperty("signedIn"));
