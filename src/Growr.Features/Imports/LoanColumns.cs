@@ -102,7 +102,8 @@ internal sealed class LoanColumns
         {
             if (taken == place)
                 return new ListHeading(heading, column, MeaningOf(column, read.Words));
-            return read.IsUnclear || read.Rank < _read[taken].Rank
+            // A column of figures that is not used is asked about anyway.
+            return read.IsUnclear || (read.Rank < _read[taken].Rank && column is not ("paidOutOn" or "nextDueOn"))
                 ? unused
                 : unused.RivalOf(column);
         }

@@ -27,6 +27,8 @@ public sealed class ColumnMeaningTests
     [InlineData("Member no,Client ID", "M-1,M-2")]
     [InlineData("Phone,Mobile", "0722123411,0722123412")]
     [InlineData("Loan no,Reference", "L-1,L-2")]
+    [InlineData("Date", "2026-06-10")]
+    [InlineData("Due date", "2027-06-15")]
     public void Two_columns_of_loans_that_could_be_the_same_are_asked_about(string headings, string cells) =>
         AssertAsked(LoanList.Form, $"{headings},{Head}\n{cells},{Row}");
 

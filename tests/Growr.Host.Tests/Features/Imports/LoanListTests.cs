@@ -191,10 +191,10 @@ public sealed class LoanListTests
     [Fact]
     public void Days_and_people_of_other_kinds_are_not_taken_for_those_of_the_loan()
     {
-        var list = List("Guarantor member no;First due date;Date;Repayment start date;Term;Balance",
-            "M-009;2026-07-15;2026-12-27;2026-07-15;12;12500");
+        var list = List("Guarantor member no;First due date;Repayment start date;Term;Balance",
+            "M-009;2026-07-15;2026-07-15;12;12500");
         Assert.Equal(
-            [null, null, null, null, "duration", "balance", "member", "amount", "paidOutOn", "nextDueOn"],
+            [null, null, null, "duration", "balance", "member", "amount", "paidOutOn", "nextDueOn"],
             list.Headings.Select(one => one.Contains));
     }
 
