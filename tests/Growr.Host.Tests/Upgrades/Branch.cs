@@ -9,16 +9,21 @@ namespace Growr.Host.Tests.Upgrades;
 internal sealed class Branch
 {
     private readonly Dictionary<string, ApiClient> _borrowers = [];
+    private ApiClient _operator = null!;
     private ApiClient _admin = null!;
     private ApiClient? _secondAdmin;
     private ApiClient _agent = null!;
     private string _project = "";
+    private int _members;
 
-    public static async Task<Branch> OpenAsync(Uri endpoint, string setupCode, Staffing staffing = Staffing.Sole)
+    public string Organization { get; private set; } = "";
+
+    public static async Task<Branch> OpenAsync(
+        Uri endpoint, string setupCode, Staffing staffing = Staffing.Sole, string terms = Terms)
     {
         var branch = new Branch();
         await branch.RegisterAsync(new ApiClient(endpoint), setupCode, staffing);
-        await branch.OpenProjectAsync();
+        await branch.OpenProjectAsync(terms);
         return branch;
     }
 
@@ -86,8 +91,61 @@ internal sealed class Branch
         await DoAsync(_agent, "confirmRepayment", await WithCodeAsync(_borrowers[loan], payment));
     }
 
-    public Task TransferAsync(string loan, int amount, string proof) =>
+    public Task<JsonElement> TransferAsync(string loan, int amount, string proof) =>
         DoAsync(_admin, "addRepayment", $"loanKey: \"{loan}\", amount: {Kes(amount)}, rail: BANK, proof: \"{proof}\"");
+
+    /// <summary>A new member guarantees the whole loan.</summary>
+    public async Task<ApiClient> GuaranteeAsync(string loan)
+    {
+        var (phone, guarantor) = (NextPhone, await NewBorrowerAsync());
+        await DoAsync(_borrowers[loan], "nameGuarantor",
+            $"loanKey: \"{loan}\", phone: \"{phone}\", amount: {Kes(20_000)}", "hasPledges");
+        var which = $"loanKey: \"{loan}\", number: 1";
+        var hash = Only(Only(await guarantor.DataAsync($$"""{ guaranteePaper({{which}}) { hash } }""")));
+        await DoAsync(guarantor, "signGuarantee", $"{which}, contractHash: \"{hash}\", {Pin}", "status");
+        return guarantor;
+    }
+
+    public static async Task WithdrawAndEraseAsync(ApiClient guarantor, string loan)
+    {
+        await DoAsync(guarantor, "withdrawGuarantee", $"loanKey: \"{loan}\", number: 1", "status");
+        await DoAsync(guarantor, "eraseUser", $"secret: \"{ApiClient.Pin}\"", "__typename");
+    }
+
+    /// <summary>A cheque is entered, bounces, and costs the fee of the agreement.</summary>
+    public async Task BounceAsync(string loan)
+    {
+        var cheque = await TransferAsync(loan, 3_000, "CHEQUE1");
+        await ReverseAsync(cheque, isMistake: false);
+        var fee = await DoAsync(_admin, "chargeBounceFee",
+            $"key: \"{loan}\", payment: \"{cheque}\", reason: \"No funds\"", "proposal { number }");
+        await DoAsync(_admin, "confirmLoanChange", $"key: \"{loan}\", proposal: {Only(fee)}, {Sole}");
+    }
+
+    public async Task EnterPayoutAgainAsync(string loan)
+    {
+        await ReverseAsync(Only(await LoanAsync(loan, "disbursement { paymentKey }")), isMistake: true);
+        await HandOverAsync(await OrderPayoutAsync(loan));
+    }
+
+    /// <summary>Waits for the operator's backup, approves it, and waits until the organization has gone back.</summary>
+    public async Task GoBackAsync()
+    {
+        var waiting = await Wait.ForAsync(() => AskAsync("id"), id => id is not null);
+        await _admin.DataAsync(
+            $$"""mutation { approveGoingBack(commandId: "{{Ids.NewRandom()}}", id: "{{waiting}}", {{Sole}}) }""");
+        await Wait.ForAsync(() => AskAsync("stage"), stage => stage == "DONE");
+
+        async Task<string?> AskAsync(string part) =>
+            (await _operator.AskAsync($$"""{ goingBack(organizationId: "{{Organization}}") { {{part}} } }"""))
+                .TryGetProperty("data", out var data) && data.ValueKind == JsonValueKind.Object
+            && Only(data) is { ValueKind: JsonValueKind.Object } found
+                ? Only(found).GetString()
+                : null;
+    }
+
+    public async Task<string> OutstandingAsync(string loan) =>
+        $"{Only(await LoanAsync(loan, "outstandingAmount { amount }"))}";
 
     /// <summary>Status and repaid amount of each loan, as the books list them.</summary>
     public async Task<string> LoansAsync()
@@ -98,23 +156,33 @@ internal sealed class Branch
             .Order(StringComparer.Ordinal));
     }
 
+    private string NextPhone => $"+25471100010{_members}";
+
+    private async Task<JsonElement> LoanAsync(string loan, string part) =>
+        Only(Only(await _admin.DataAsync($$"""{ loan(key: "{{loan}}") { {{part}} } }""")));
+
+    private Task<JsonElement> ReverseAsync(JsonElement payment, bool isMistake) => DoAsync(_admin, "reversePayment",
+        $"key: \"{payment}\", reason: \"Not so\", enteredWrongly: {JsonSerializer.Serialize(isMistake)}, {Sole}",
+        "waitsForSecondPerson");
+
     private async Task RegisterAsync(ApiClient anybody, string setupCode, Staffing staffing)
     {
-        var @operator = await anybody.SignedInAsync(
+        _operator = await anybody.SignedInAsync(
             "registerOperator",
             $"setupCode: \"{setupCode}\", name: \"Olive\", email: \"olive@node.example\", {Password}");
         var zone = NoonZone.Name;
         var policy = staffing == Staffing.Sole ? "approvalPolicy: SOLE" : "";
-        var organization = await DoAsync(@operator, "createOrganization", $$"""
+        var organization = await DoAsync(_operator, "createOrganization", $$"""
             organization: { name: "Ahero", legalName: "Ahero Growers", kind: COOPERATIVE, country: "KE",
               timeZone: "{{zone}}", currency: "KES" {{policy}} }
             """, "id");
+        Organization = $"{organization}";
         var type = $"ORIGINATOR_ADMIN, organizationId: \"{organization}\"";
-        var admin = await JoinAsync(@operator, type, "email: \"amina@ahero.example\"", Password);
+        var admin = await JoinAsync(_operator, type, "email: \"amina@ahero.example\"", Password);
         _admin = (await admin.WithSecondFactorAsync(TimeProvider.System)).Client;
         if (staffing is Staffing.TwoAdmins or Staffing.TwoAccounts)
         {
-            var inviter = staffing == Staffing.TwoAdmins ? @operator : _admin;
+            var inviter = staffing == Staffing.TwoAdmins ? _operator : _admin;
             var second = await JoinAsync(inviter, type, "email: \"baraka@ahero.example\"", Password);
             _secondAdmin = (await second.WithSecondFactorAsync(TimeProvider.System)).Client;
         }
@@ -123,7 +191,8 @@ internal sealed class Branch
 
     private async Task<ApiClient> NewBorrowerAsync()
     {
-        var borrower = await JoinAsync(_agent, "BORROWER", $"phone: \"+25471100010{_borrowers.Count}\"", Pin);
+        var borrower = await JoinAsync(_agent, "BORROWER", $"phone: \"{NextPhone}\"", Pin);
+        _members++;
         await DoAsync(_admin, "issueVC", $$"""
             credential: { category: "community-membership",
               borrowerId: "{{Only(Only(await borrower.DataAsync("{ me { id } }")))}}", claims: {
@@ -133,13 +202,13 @@ internal sealed class Branch
         return borrower;
     }
 
-    private async Task OpenProjectAsync()
+    private async Task OpenProjectAsync(string terms)
     {
         _project = (await DoAsync(_admin, "createProject", $$"""
             offer: { name: "Dairy goats", isPublic: true, startDate: "2020-01-01", endDate: "2099-12-31",
               amount: {{Kes(900_000)}}, eligibilityCriteria: {{JsonSerializer.Serialize(Criteria)}},
               loanMinDuration: 3, loanMaxDuration: 12, loanMinAmount: {{Kes(5_000)}}, loanMaxAmount: {{Kes(50_000)}},
-              approvalMode: MANUAL, loanTerms: { type: DECLINING, interestRate: "18" } }
+              approvalMode: MANUAL, {{terms}} }
             """)).GetString()!;
         await DoAsync(_admin, "addProjectFunding", $$"""
             key: "{{_project}}", source: { id: "own", type: BANK, networkName: BANK, tokenName: "KES", tranche: JUNIOR,
@@ -180,6 +249,8 @@ internal sealed class Branch
 
     private static string Kes(int amount) => $$"""{ amount: "{{amount}}", currency: "KES" }""";
 
+    private const string Terms = "loanTerms: { type: DECLINING, interestRate: \"18\" }";
+    private const string Sole = $$"""approval: { {{Password}}, reason: "I work alone." }""";
     private const string Password = $"password: \"{ApiClient.Password}\"";
     private const string Pin = $"pin: \"{ApiClient.Pin}\"";
 

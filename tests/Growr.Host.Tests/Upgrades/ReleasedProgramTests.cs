@@ -1,5 +1,10 @@
 using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Features.Loans;
+using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
+using Growr.Node.Jobs;
+using Growr.Web.Http;
 
 namespace Growr.Host.Tests.Upgrades;
 
@@ -86,6 +91,52 @@ public sealed class ReleasedProgramTests(PostgresServer server) : IAsyncLifetime
 
         static string Policy(string name, bool mayChoose) =>
             $$"""{"approvalPolicy":"{{name}}","mayChooseSole":{{(mayChoose ? "true" : "false")}}}""";
+    }
+
+    [Fact, Slow]
+    public async Task The_upgrade_charges_a_lost_bounce_fee_and_withdraws_the_guarantee_of_an_erased_member()
+    {
+        _running = Run(_released, "data");
+        var ready = await _running.JsonAsync();
+        _branch = await Branch.OpenAsync(new($"{ready.GetProperty("http")}"), $"{ready.GetProperty("setupCode")}",
+            terms: """
+                security: { guarantors: 1, cover: "100" },
+                loanTerms: { type: FLAT, interestRate: "12",
+                  penalty: { bounceFee: { amount: "500", currency: "KES" } } }
+                """);
+        await Branch.FundAsync("BANK1");
+        var (running, draft) = (await Branch.ApplyAsync(), await Branch.ApplyAsync());
+        await Branch.GuaranteeAsync(running);
+        await Branch.ApproveAndSignAsync(running);
+        await Branch.HandOverAsync(await Branch.OrderPayoutAsync(running));
+        await Branch.BounceAsync(running);
+        Assert.Equal("21700.00", await Branch.OutstandingAsync(running));
+        await Branch.EnterPayoutAgainAsync(running);
+        Assert.Equal("21200.00", await Branch.OutstandingAsync(running));
+        var guarantor = await Branch.GuaranteeAsync(draft);
+        string[] data = ["--data", In("data"), "--passphrase-file", _folder.Write("secret", "four random words here")];
+        await DoAsync(_released, ["backup", "--to", In("before"), .. data]);
+        await Branch.WithdrawAndEraseAsync(guarantor, draft);
+        await DoAsync(_released, ["restore", In("before"), "--organization", Branch.Organization, .. data]);
+        await Branch.GoBackAsync();
+        await StopAsync();
+
+        var stoppedAt = TimeProvider.System.GetUtcNow();
+        var clock = new TestClock(stoppedAt.AddMinutes(1));
+        var settings = KilledTests.SettingsIn(_folder) with { DataFolder = In("data"), Clock = clock };
+        await using var node = await OwnNode.StartAsync(settings);
+        await using var api = await ApiServer.StartAsync(node, settings.Http!);
+        var lender = new Lender(api.Gate, new(Branch.Organization));
+        await node.IdleAsync();
+
+        var revived = await GuaranteeOfAsync(draft);
+        Assert.Equal((GuaranteeStatus.Withdrawn, true), (revived.Status, revived.EndedAt > stoppedAt));
+        await node.AdvanceAsync(TimeSpan.FromDays(1));
+        Assert.Equal(Lender.Kes("21700"), (await lender.LoanAsync(new(running))).OutstandingAmount);
+        Assert.Equal(GuaranteeStatus.Running, (await GuaranteeOfAsync(running)).Status);
+
+        async Task<GuaranteeView> GuaranteeOfAsync(string loan) =>
+            (await node.Get<Guarantors>().OfAsync(lender.Tenant, new LoanKey(loan)))!.Guarantees.Single();
     }
 
     public async ValueTask InitializeAsync() => _released = await ReleasedProgram.FindAsync();
