@@ -10,6 +10,7 @@ internal sealed class Deployment(MachineRoom room, string publicUrl, string logs
     public const string Primary = "leader";
     public const string SynchronousStandby = "sync_standby";
     public const string OtherStandby = "replica";
+    public const string Patronictl = "patronictl -c /etc/patroni/config.yml";
 
     public IReadOnlyList<Server> Servers { get; } =
     [
@@ -117,6 +118,4 @@ internal sealed class Deployment(MachineRoom room, string publicUrl, string logs
 
     private static string RoleOf(JsonElement member) =>
         member.Text("state") is "running" or "streaming" ? member.Text("role") : member.Text("state");
-
-    private const string Patronictl = "patronictl -c /etc/patroni/config.yml";
 }

@@ -8,6 +8,9 @@ namespace Growr.Chaos.Tests.Machines;
 /// <summary>A machine of the example with its power switch. The script "boot" runs its services.</summary>
 internal sealed class Server(string name, Machine machine, LogFile log)
 {
+    private static readonly string PatroniFolder =
+        Environment.GetEnvironmentVariable("GROWR_CHAOS_PATRONI") ?? "/usr/bin";
+
     private Process? _process;
 
     public string Name => name;
@@ -27,7 +30,7 @@ internal sealed class Server(string name, Machine machine, LogFile log)
         _process = Shell.Start([
             .. machine.Enter, "unshare", "--mount", "--ipc", "--pid", "--mount-proc", "--kill-child",
             $"{Repository.Root}/tests/Growr.Chaos.Tests/Machines/boot", machine.Disk,
-            Path.GetDirectoryName(Shell.Growr)!, script]);
+            Path.GetDirectoryName(Shell.Growr)!, PatroniFolder, script]);
         _process.OutputDataReceived += (_, line) => Hear(line.Data);
         _process.ErrorDataReceived += (_, line) => log.Write(line.Data);
         _process.BeginOutputReadLine();
@@ -51,6 +54,11 @@ internal sealed class Server(string name, Machine machine, LogFile log)
     public Task<string> RunAsync(string script) => Shell.RunAsync(
         "nsenter", $"--target={_process!.Id}", "--net", "--mount", $"--pid=/proc/{_process.Id}/ns/pid_for_children",
         "env", "-i", "PATH=/usr/sbin:/usr/bin", "sh", "-ec", script);
+
+    /// <summary>Runs statements on its PostgreSQL, each in a transaction of its own, and returns their rows.</summary>
+    public async Task<string> SqlAsync(params string[] statements) => (await RunAsync(
+        "setpriv --reuid postgres --regid postgres --init-groups /etc/patroni/bin/psql -XAtq -v ON_ERROR_STOP=1 "
+        + string.Join(' ', statements.Select(statement => $"-c \"{statement}\"")))).Trim();
 
     private void Hear(string? line)
     {

@@ -13,6 +13,13 @@ public sealed class TemporaryFileTests
         AssertInVolume(ContainerTests.Yaml($"compose/{example}/compose.yml")["services"]![service]!);
 
     [Fact]
+    public void Umbrel_keeps_them_in_a_volume()
+    {
+        var given = new Dictionary<string, string> { ["APP_DATA_DIR"] = "/app" };
+        AssertInVolume(DeployFile.Yaml("umbrel/growr/docker-compose.yml", given)["services"]!["node"]!);
+    }
+
+    [Fact]
     public void Kubernetes_keeps_them_on_the_disk_of_the_machine()
     {
         var volumes = DeployFile.Yaml("kubernetes/node.yaml")["spec"]!["template"]!["spec"]!["volumes"]!.AsArray();
