@@ -63,7 +63,8 @@ internal sealed class AttachmentEndpoint(
     {
         try
         {
-            await uploads.ReceiveAsync(http, caller, UploadedFile.RequestBytesFor(Picture.SentBytesMax));
+            await uploads.ReceiveAsync(
+                http, caller, UploadedFile.RequestBytesFor(Picture.SentBytesMax), pdfBytesMax: Upload.BytesMax);
             return await UploadedFile.ReadAsync(http, "file");
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)

@@ -65,6 +65,11 @@ internal sealed class HttpFront(AddressLimit addresses, ApiMetrics metrics, ILog
         }
         catch (HttpProblem problem) { await TellAsync(http, problem); }
         catch (RefusedError refused) { await TellAsync(http, HttpProblem.Of(refused.Refusal)); }
+        catch (BadHttpRequestException slow) when (slow.StatusCode == StatusCodes.Status408RequestTimeout)
+        {
+            await TellAsync(http,
+                new HttpProblem(slow.StatusCode, Codes.Timeout, "The request has stopped arriving. Send it again."));
+        }
         catch (BadHttpRequestException wrong)
         {
             var isLarge = wrong.StatusCode == StatusCodes.Status413PayloadTooLarge;

@@ -59,7 +59,8 @@ internal sealed class HttpProblem(int status, string code, string message) : Exc
             field = Field,
             message = said,
             traceId = http.TraceIdentifier,
-            retryable = status is StatusCodes.Status429TooManyRequests or StatusCodes.Status503ServiceUnavailable,
+            retryable = status is StatusCodes.Status408RequestTimeout or StatusCodes.Status429TooManyRequests
+                or StatusCodes.Status503ServiceUnavailable,
         }, Options, http.RequestAborted);
     }
 

@@ -13,21 +13,25 @@ internal sealed class Uploads(HttpSettings settings)
     private readonly Dictionary<(TenantId Tenant, ActorId Actor), long> _sending = [];
 
     /// <summary>Afterwards the request's body can be read in any order, until the request ends.</summary>
+    /// <remarks>A lower limit for a PDF applies as soon as its first bytes have shown what it is.</remarks>
     /// <exception cref="RefusedError">TIMEOUT: this person or key is sending too much.</exception>
     /// <exception cref="BadHttpRequestException">It is too large, or its sender has stalled.</exception>
-    public async Task ReceiveAsync(HttpContext http, Caller sender, long bytesMax)
+    public async Task ReceiveAsync(HttpContext http, Caller sender, long bytesMax, int? pdfBytesMax = null)
     {
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
             limit.MaxRequestBodySize = bytesMax;
         Reserve(http, (sender.Tenant, sender.Actor), Math.Min(http.Request.ContentLength ?? bytesMax, bytesMax));
         var file = new ScratchFile();
         http.Response.RegisterForDispose(file);
-        await CopyAsync(http, file);
+        await CopyAsync(http, file, until: ScratchFile.ChunkBytes);
+        if (pdfBytesMax is { } size && http.Request.ContentLength > UploadedFile.RequestBytesFor(size) && IsPdf(file))
+            throw new BadHttpRequestException("The PDF is too large.", StatusCodes.Status413PayloadTooLarge);
+        await CopyAsync(http, file, until: long.MaxValue);
         http.Request.Body = file;
     }
 
     // The server's lowest rate is an average, so a sender who began fast could stand still for hours.
-    private async Task CopyAsync(HttpContext http, ScratchFile file)
+    private async Task CopyAsync(HttpContext http, ScratchFile file, long until)
     {
         using var stalled = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
         var buffer = new byte[ScratchFile.ChunkBytes];
@@ -40,12 +44,21 @@ internal sealed class Uploads(HttpSettings settings)
                 count = await http.Request.Body.ReadAsync(buffer, stalled.Token);
                 file.Append(buffer.AsSpan(0, count));
             }
-            while (count > 0);
+            while (count > 0 && file.Length < until);
         }
         catch (OperationCanceledException) when (!http.RequestAborted.IsCancellationRequested)
         {
-            throw new BadHttpRequestException("The request could not be read.", StatusCodes.Status408RequestTimeout);
+            throw new BadHttpRequestException("The sender has stalled.", StatusCodes.Status408RequestTimeout);
         }
+    }
+
+    // In a form, the file follows the headers of its part.
+    private static bool IsPdf(ScratchFile file)
+    {
+        var start = new byte[Math.Min(file.Length, ScratchFile.ChunkBytes)];
+        file.ReadExactly(start);
+        file.Position = 0;
+        return start.AsSpan().StartsWith("%PDF-"u8) || start.AsSpan().IndexOf("\r\n\r\n%PDF-"u8) >= 0;
     }
 
     private void Reserve(HttpContext http, (TenantId, ActorId) sender, long bytes)

@@ -155,7 +155,7 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
     private static async Task ReadFormAsync(Visit visit, PortalRoute route)
     {
         var fileBytesMax = route.FileBytesMax(visit);
-        if (await visit.ReadFormAsync(fileBytesMax))
+        if (await visit.ReadFormAsync(fileBytesMax, route.PdfBytesMax))
             return;
         var refused = route.TooLarge(fileBytesMax, visit.Words);
         visit.Refuse(fileBytesMax is null ? throw refused : refused);

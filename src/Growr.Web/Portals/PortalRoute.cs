@@ -51,6 +51,9 @@ internal sealed record PortalRoute(string Template, Type Page)
         ? Page.GetCustomAttribute<TakesFileAttribute>()?.BytesMax
         : null;
 
+    /// <summary>Null unless the page has a lower limit for a PDF.</summary>
+    public int? PdfBytesMax => Page == typeof(Office.FilePage) ? Upload.BytesMax : null;
+
     /// <summary>A scan that is too large to be read may be a picture or a PDF, so it is told both limits.</summary>
     public RefusedError TooLarge(int? fileBytesMax, Words words) => fileBytesMax switch
     {

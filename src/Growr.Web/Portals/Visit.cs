@@ -139,13 +139,12 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     };
 
     /// <returns>False if it is too large.</returns>
-    public async Task<bool> ReadFormAsync(int? fileBytesMax)
+    public async Task<bool> ReadFormAsync(int? fileBytesMax, int? pdfBytesMax)
     {
         var fields = http.Request.HasFormContentType
-            ? await FormBody.ReadAsync(http, gate.Get<Uploads>(), caller, Words, fileBytesMax)
+            ? await FormBody.ReadAsync(http, gate.Get<Uploads>(), caller, Words, fileBytesMax, pdfBytesMax)
             : FormCollection.Empty;
-        if (fields is null)
-            return false;
+        if (fields is null) return false;
         Form = new(fields, Words);
         _command = tokens.CommandIn(Form[FormTokens.Field], _browser, caller.User);
         return true;

@@ -21,9 +21,11 @@ internal sealed record Picture(string MediaType, byte[] Bytes)
     public static async Task<Picture?> CleanAsync(SentFile sent, PictureLimits limits)
     {
         var start = await sent.ReadStartAsync(SignatureBytes);
-        if (IsHeic(start))
+        if (start is [])
+            throw RefusedError.Invalid("file", "This file is empty.");
+        if (OtherFormatOf(start) is { } format)
             throw RefusedError.Invalid(
-                "file", "This photo is in the HEIC format. Save it as a JPEG, or set the camera to take JPEG.");
+                "file", $"This photo is in the {format} format. Save it as a JPEG, or set the camera to take JPEG.");
         if (MediaTypeOf(start) is not { } mediaType)
             return null;
         await Turn.WaitAsync(sent.Stop);
@@ -57,8 +59,16 @@ internal sealed record Picture(string MediaType, byte[] Bytes)
         _ => null,
     };
 
-    private static bool IsHeic(ReadOnlySpan<byte> start) =>
-        start is [_, _, _, _, .. var box] && (box.StartsWith("ftyphei"u8) || box.StartsWith("ftypmif1"u8));
+    private static string? OtherFormatOf(ReadOnlySpan<byte> start) => start switch
+    {
+        [_, _, _, _, .. var box] when box.StartsWith("ftyphei"u8) || box.StartsWith("ftypmif1"u8) => "HEIC",
+        [_, _, _, _, .. var box] when box.StartsWith("ftypavi"u8) => "AVIF",
+        _ when start.StartsWith("RIFF"u8) && start.EndsWith("WEBP"u8) => "WebP",
+        _ when start.StartsWith("II*\0"u8) || start.StartsWith("MM\0*"u8) => "TIFF",
+        _ when start.StartsWith("GIF8"u8) => "GIF",
+        [(byte)'B', (byte)'M', _, _, _, _, 0, 0, 0, 0, ..] => "BMP",
+        _ => null,
+    };
 
     private const int SignatureBytes = 12;
 }

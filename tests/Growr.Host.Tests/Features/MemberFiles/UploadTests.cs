@@ -8,13 +8,18 @@ namespace Growr.Host.Tests.Features.MemberFiles;
 public sealed class UploadTests
 {
     [Theory]
-    [InlineData("", "not a JPEG, PNG or PDF")]
+    [InlineData("", "is empty")]
     [InlineData("<svg xmlns=\"http://www.w3.org/2000/svg\"><script/></svg>", "not a JPEG, PNG or PDF")]
     [InlineData("<html>%PDF-1.4 %%EOF", "not a JPEG, PNG or PDF")]
     [InlineData("PK\u0003\u0004word/document.xml", "not a JPEG, PNG or PDF")]
     [InlineData("\0\0\0 ftypheic", "HEIC format")]
     [InlineData("\0\0\0 ftypmif1", "HEIC format")]
-    [InlineData("GIF89a", "not a JPEG, PNG or PDF")]
+    [InlineData("\0\0\0 ftypavif", "AVIF format")]
+    [InlineData("RIFF\0\0\0\0WEBPVP8 ", "WebP format")]
+    [InlineData("II*\0", "TIFF format")]
+    [InlineData("MM\0*", "TIFF format")]
+    [InlineData("GIF89a", "GIF format")]
+    [InlineData("BM6\0\0\0\0\0\0\06", "BMP format")]
     [InlineData("%PDF-1.7 and the connection broke", "damaged or incomplete")]
     [InlineData("\u00ff\u00d8\u00ff<html>", "damaged or incomplete")]
     public async Task Only_the_content_says_what_a_file_is(string content, string refusal) =>

@@ -69,6 +69,17 @@ public sealed class SlowLineTests : IAsyncDisposable
         var line = await BeginUploadAsync(admin, Files);
 
         Assert.Equal("HTTP/1.1 408 Request Timeout", await NextLineAsync(line));
+        Assert.Contains("has stopped arriving", await LineWithAsync(line, "\"retryable\":true"));
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task A_large_PDF_is_refused_after_its_first_bytes(bool isOfPage)
+    {
+        var admin = await StartAsync();
+
+        var line = await BeginUploadAsync(admin, isOfPage ? Page : Files, announcedBytes: 20_000_000);
+
+        Assert.Contains("and a PDF 5 MB", await LineWithAsync(line, "This file is too large"));
     }
 
     [Fact]
@@ -122,7 +133,7 @@ public sealed class SlowLineTests : IAsyncDisposable
         Assert.Equal(("HTTP/1.1 100 Continue", ""), (await NextLineAsync(line), await NextLineAsync(line)));
         var head = "--end\r\nContent-Disposition: form-data; name=\"file\"; filename=\"card.pdf\"\r\n\r\n";
         var scan = string.Concat(Enumerable.Repeat(_secret, SentBytes / _secret.Length));
-        await line.BaseStream.WriteAsync(Encoding.ASCII.GetBytes(head + scan), Stop);
+        await line.BaseStream.WriteAsync(Encoding.ASCII.GetBytes($"{head}%PDF-1.4 {scan}"), Stop);
         return line;
     }
 
@@ -141,6 +152,15 @@ public sealed class SlowLineTests : IAsyncDisposable
 
     private static Task<string?> NextLineAsync(StreamReader line) =>
         line.ReadLineAsync(Stop).AsTask().WaitAsync(Wait.Patience, Stop);
+
+    /// <summary>Null if the answer ends without such a line.</summary>
+    private static async Task<string?> LineWithAsync(StreamReader answer, string words)
+    {
+        while (await NextLineAsync(answer) is { } line)
+            if (line.Contains(words, StringComparison.Ordinal))
+                return line;
+        return null;
+    }
 
     /// <summary>What the framework or the node has buffered in this process, by the name that the system shows.
     /// </summary>
