@@ -89,7 +89,7 @@ internal sealed class RetainedFiles(
         if (node.FindOrganization(borrower.Tenant)?.FileRules is null)
             return;
         var earlier = await OpenAsync(borrower.Id);
-        var loans = await LoansOfAsync(borrower);
+        var loans = await LoansOfAsync(borrower, isRetained: earlier is not null);
         var today = await node.Dates.OfAsync(borrower.Tenant) ?? DateOnly.FromDateTime(node.Now.UtcDateTime);
         var end = EndOf(loans, loans is [] ? [] : await guarantors.GivenAsync(borrower.Tenant, borrower.Id), today);
         if (((DateOnly?[])[end, earlier?.RetainedUntil]).Max() is not { } until || until <= today)
@@ -122,7 +122,7 @@ internal sealed class RetainedFiles(
         }
     }
 
-    private async Task<IReadOnlyList<LoanView>> LoansOfAsync(User borrower)
+    private async Task<IReadOnlyList<LoanView>> LoansOfAsync(User borrower, bool isRetained)
     {
         try
         {
@@ -132,7 +132,9 @@ internal sealed class RetainedFiles(
         // guards have read these loans just before.
         catch (CryptographicException lost)
         {
-            log.LogWarning(lost, "{Person} is erased again, and nothing of their loans can be retained.", borrower.Id);
+            if (!isRetained)
+                log.LogWarning(lost, "{Person} is erased again, and nothing of their loans can be retained. If the law "
+                    + "demands that, restore again with the archive's own key file beside it.", borrower.Id);
             return [];
         }
     }

@@ -28,6 +28,7 @@ public sealed class RetainedFileTests
 
         Assert.Equivalent(before, await lender.RetainedAsync(member.Id), strict: true);
         Assert.Equal(scan, await lender.ContentAsync(member.Id, card));
+        Assert.DoesNotContain("nothing of their loans", $"{host.Log}");
         await RefusalAsync(() => lender.ContentAsync(member.Id, payslip));
         await host.Node.BackUpAsync();
     }
