@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using Growr.Node.Outbound;
 
@@ -38,12 +39,15 @@ internal sealed class SmtpTokens(SmtpOAuth application, string secret) : IDispos
             ["scope"] = Scope,
         });
         using var response = await _http.PostAsync(application.TokenUrl, request, stop);
+        if (response.StatusCode >= HttpStatusCode.InternalServerError)
+            throw new UndeliveredException($"the token service has failed ({response.StatusCode:D})", isFinal: false);
         var answer = JsonSerializer.Deserialize<Answer>(await response.Content.ReadAsByteArrayAsync(stop), Names);
         if (answer is { AccessToken: { Length: > 0 } token })
             return new(token, TimeProvider.System.GetUtcNow() + TimeSpan.FromSeconds(answer.ExpiresIn) - Margin);
         var code = answer?.ErrorCodes is [var first, ..] ? $"AADSTS{first}" : $"{(int)response.StatusCode}";
         throw new UndeliveredException(
-            $"the token service answered {code}; check --smtp-client-id, and whether the client secret has expired",
+            $"the token service answered {code}; check the tenant in --smtp-token-url, --smtp-client-id, and whether "
+                + "the client secret has expired",
             isFinal: false);
     }
 
