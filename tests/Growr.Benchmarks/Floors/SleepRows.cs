@@ -1,7 +1,6 @@
 using System.Globalization;
 using Growr.Benchmarks.Fills;
 using Growr.Benchmarks.Workloads.Clustering;
-using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 
 namespace Growr.Benchmarks.Floors;

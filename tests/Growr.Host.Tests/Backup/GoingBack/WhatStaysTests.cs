@@ -1,9 +1,7 @@
 using Growr.Actors.Accounting;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
-using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Backups;
