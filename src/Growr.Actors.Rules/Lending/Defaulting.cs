@@ -12,10 +12,10 @@ internal static class Defaulting
     public static bool HasEverBegun(Loan loan, LoanAccount account) =>
         Course(loan, account, account.AsOf).Any(since => since is not null);
 
-    // LIMIT: a default that only an undone waiver or pause had hidden is declared only if the loan is still too late.
-    /// <summary>Whether money that was reversed has hidden a default of the plan in force, or ended it.</summary>
+    /// <summary>Whether an entry that was taken back has hidden a default of the plan in force, or ended it.</summary>
     public static bool WasHidden(Loan loan, LoanAccount account) =>
-        (loan.MisenteredPayout is not null || loan.Receipts.Values.Any(receipt => receipt.Payment.IsReversed))
+        (loan.MisenteredPayout is not null || loan.HasLostRelief
+            || loan.Receipts.Values.Any(receipt => receipt.Payment.IsReversed))
         && Course(loan, account, account.AsOf).LastOrDefault() is { } since && !(since <= account.NewPlan?.On);
 
     /// <returns>For each day that matters, the first of those days in the default that stands; null for none.</returns>

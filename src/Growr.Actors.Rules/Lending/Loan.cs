@@ -62,6 +62,9 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     /// <summary>The account of that payout, until the next one has taken its <see cref="KeptDecisions"/>.</summary>
     internal LoanAccount? MisenteredAccount { get; init; }
 
+    /// <summary>Whether a waiver or a pause was ever undone.</summary>
+    internal bool HasLostRelief { get; init; }
+
     /// <summary>The bounce fees that were not taken back, whether or not the account has them.</summary>
     internal ImmutableList<BounceFeeCharged> ApprovedFees { get; init; } = [];
 

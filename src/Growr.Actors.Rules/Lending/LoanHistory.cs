@@ -120,10 +120,11 @@ internal static class LoanHistory
         },
         PlanUndone e => With(loan with { Proposal = null, RescheduledCount = loan.RescheduledCount - 1 },
             loan.Account!.UndoPlan(), e.OutstandingAfter),
-        PauseUndone e =>
-            With(loan with { Proposal = null }, loan.Account!.UndoPause(new(e.FromOn, e.UntilOn)), e.OutstandingAfter),
+        PauseUndone e => With(loan with { Proposal = null, HasLostRelief = true },
+            loan.Account!.UndoPause(new(e.FromOn, e.UntilOn)), e.OutstandingAfter),
         ChargeWaived e => Waive(loan, e),
-        WaiverUndone e => With(loan with { Proposal = null }, loan.Account!.UndoWaiver(e.Number), e.OutstandingAfter),
+        WaiverUndone e => With(loan with { Proposal = null, HasLostRelief = true },
+            loan.Account!.UndoWaiver(e.Number), e.OutstandingAfter),
         BounceFeeCharged e => With(BounceFees.Charged(loan, e),
             loan.Account!.Add(new AccountFact.Charged(e.On, e.Bounced, e.Amount)), e.OutstandingAfter),
         BounceFeeRemoved e =>

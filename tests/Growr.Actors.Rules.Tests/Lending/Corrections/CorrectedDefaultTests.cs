@@ -1,5 +1,6 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Tests.Accounting;
+using static Growr.Actors.Tests.Lending.LoanStories;
 using static Growr.Actors.Tests.Lending.SixInstalments;
 
 namespace Growr.Actors.Tests.Lending;
@@ -58,6 +59,27 @@ public sealed class CorrectedDefaultTests
         foreach (var loan in Both)
             Assert.True(loan.Try(loan.Story.Pause(Day(3, 1), Day(4, 1))));
         Assert.All(Both, loan => Assert.Equal(LoanStatus.Disbursed, Until(loan, Day(5, 21)).Loan.Status));
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public void A_mistaken_pause_or_waiver_hides_no_default(bool isWaiver)
+    {
+        var pause = new LoanCorrection(CorrectionKind.Pause) { FromOn = Day(5, 10), UntilOn = Day(6, 10) };
+        LoanCorrection interest = new(CorrectionKind.Waive) { Charge = WaivedCharge.Interest, Amount = Kesh("120") };
+        var principal = interest with { Charge = WaivedCharge.Principal, Amount = Kesh("2000") };
+        LoanCorrection[] mistakes = isWaiver ? [interest, principal] : [pause];
+        foreach (var mistake in mistakes)
+            Assert.True(Until(_careless, Day(5, 10)).Try(_careless.Story.Correct(mistake, Day(5, 10))));
+        foreach (var loan in Both)
+            Until(loan, Day(5, 25)).Pay("paid", "2120");
+
+        LoanCorrection[] undoings = isWaiver
+            ? [new(CorrectionKind.UndoWaiver) { Waiver = 2 }, new(CorrectionKind.UndoWaiver) { Waiver = 1 }]
+            : [pause with { Kind = CorrectionKind.UndoPause }];
+        foreach (var undoing in undoings)
+            Assert.True(_careless.Try(_careless.Story.Correct(undoing, Day(5, 25))));
+
+        Assert.All(Both, loan => Assert.Equal(LoanStatus.Defaulted, Until(loan, Day(5, 26)).Loan.Status));
     }
 
     private static BookedLoan Until(BookedLoan loan, DateOnly day)
