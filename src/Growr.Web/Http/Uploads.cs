@@ -25,7 +25,7 @@ internal sealed class Uploads(HttpSettings settings)
         http.Response.RegisterForDispose(file);
         await CopyAsync(http, file, until: ScratchFile.ChunkBytes);
         if (pdfBytesMax is { } size && http.Request.ContentLength > UploadedFile.RequestBytesFor(size) && IsPdf(file))
-            throw new BadHttpRequestException("The PDF is too large.", StatusCodes.Status413PayloadTooLarge);
+            throw new BadHttpRequestException("large PDF", StatusCodes.Status413PayloadTooLarge);
         await CopyAsync(http, file, until: long.MaxValue);
         http.Request.Body = file;
     }
@@ -48,7 +48,7 @@ internal sealed class Uploads(HttpSettings settings)
         }
         catch (OperationCanceledException) when (!http.RequestAborted.IsCancellationRequested)
         {
-            throw new BadHttpRequestException("The sender has stalled.", StatusCodes.Status408RequestTimeout);
+            throw new BadHttpRequestException("stalled sender", StatusCodes.Status408RequestTimeout);
         }
     }
 
