@@ -4,6 +4,7 @@ using Growr.Features.Loans;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
 using Growr.Node.Jobs;
+using Growr.Node.Running;
 using Growr.Web.Http;
 
 namespace Growr.Host.Tests.Upgrades;
@@ -126,6 +127,7 @@ public sealed class ReleasedProgramTests(PostgresServer server) : IAsyncLifetime
         var settings = KilledTests.SettingsIn(_folder) with { DataFolder = In("data"), Clock = clock };
         await using var node = await OwnNode.StartAsync(settings);
         await using var api = await ApiServer.StartAsync(node, settings.Http!);
+        await using var days = DayJob.StartAll(node);
         var lender = new Lender(api.Gate, new(Branch.Organization));
         await node.IdleAsync();
 
