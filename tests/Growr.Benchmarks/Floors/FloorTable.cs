@@ -21,7 +21,7 @@ internal static class FloorTable
         Its groups: {string.Join(' ', Groups.Keys)}
         The groups backup and copy need GNU time. The groups waits and slow-disk need cc, because they preload a library
         that gives each sync a fixed time. The groups whose names begin with tenants need Node.js, and
-        tenants-sleep also needs dotnet-gcdump and two hours.
+        those with tenants-sleep also need dotnet-gcdump and two hours.
         """;
 
     /// <returns>The exit code: 1 if a row could not be measured. A floor that is missed is only printed.</returns>
@@ -113,7 +113,8 @@ internal static class FloorTable
         ["tenants"] = TenantRows.OfOneProcessAsync,
         ["tenants-cluster"] = TenantRows.OfClusterAsync,
         ["tenants-idle"] = TenantRows.OfIdleNodesAsync,
-        ["tenants-sleep"] = SleepRows.HeapAsync,
+        ["tenants-sleep"] = SleepRows.PostingAsync,
+        ["tenants-sleep-reading"] = SleepRows.ReadingAsync,
         ["tenants-slow-lines"] = SlowLineRows.BesideUsualAsync,
         [BlockRows.Group] = BlockRows.ByAddressesAsync,
         [OfferRows.Group] = OfferRows.ByProjectsAsync,

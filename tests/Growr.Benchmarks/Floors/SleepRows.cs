@@ -9,7 +9,14 @@ namespace Growr.Benchmarks.Floors;
 /// <remarks>They work in turn at an even pace, so the same number is awake at each measurement.</remarks>
 internal static class SleepRows
 {
-    public static async Task HeapAsync(Bench bench)
+    /// <summary>Their data grows, and fills the cache of new blocks.</summary>
+    public static Task PostingAsync(Bench bench) => HeapAsync(bench, (admin, project) => admin.FundAsync(
+        project, DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().ToOffset(Fill.ZoneOffset).Date), "1000"));
+
+    public static Task ReadingAsync(Bench bench) => HeapAsync(bench, (admin, project) => admin.AskAsync(
+        "query($key: ID!) { funding(projectKey: $key) { available { amount } } }", new { key = project }));
+
+    private static async Task HeapAsync(Bench bench, Func<Client, string, Task> work)
     {
         var standIns = await StandIns.StartAsync(bench.Site.Kept!);
         await using var tenants = new TenantBench(bench, standIns);
@@ -29,21 +36,15 @@ internal static class SleepRows
                 foreach (var (admin, project) in offices)
                 {
                     await pace.WaitForNextTickAsync(bench.Stop);
-                    await WorkAsync(admin, project);
+                    await admin.RenewAsync();
+                    await admin.GetAsync("/office");
+                    await work(admin, project);
                 }
             heaps.Add(await LiveMegabytesAsync(node, bench.Stop));
             Site.Note($"after {node.Age.TotalMinutes:0} minutes: {heaps[^1]:0.0} MB live, "
                 + $"{node.AnonymousMegabytes:0} MB anonymous, {await SleepsAsync(metrics, bench.Stop)} sleeps");
         }
         new Floor(Worst: 1.1, Aim: 1).Print("live heap: the last quarter beside the first", heaps[^1], heaps[0], "MB");
-    }
-
-    private static async Task WorkAsync(Client admin, string project)
-    {
-        var today = DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().ToOffset(Fill.ZoneOffset).Date);
-        await admin.RenewAsync();
-        await admin.GetAsync("/office");
-        await admin.FundAsync(project, today, amount: "1000");
     }
 
     // The tool makes a full collection, and adds up the objects that are left.
