@@ -38,6 +38,9 @@ public sealed class PatroniTests(ITestOutputHelper output)
         var dead = await deployment.ServerAsync(Deployment.OtherStandby);
         await ScaleDownAsync(primary);
         await dead.SwitchOffAsync();
+        // The real cap takes far longer to fill. A checkpoint would hang while it ends a sender whose line is full.
+        await Wait.UntilAsync("the primary has given up the dead standby", async () =>
+            await primary.SqlAsync("SELECT count(*) FROM pg_stat_replication") == "1");
 
         await primary.SqlAsync("CREATE TABLE payout ()");
         for (var file = 0; file < FilesWritten; file++)
