@@ -14,7 +14,13 @@ public sealed class PaymentTrial(
     private readonly EntityGateway _entities = new(router, deadline);
 
     /// <summary>How a command that adds or confirms a payment would be refused now. Null for a repeat.</summary>
-    public async Task<Refusal?> RefusalAsync(IPaymentCommand command)
+    /// <remarks>A twin of the command can be carried out meanwhile, and then it is what stands in the way.</remarks>
+    public async Task<Refusal?> RefusalAsync(IPaymentCommand command) =>
+        await WalkAsync(command) is { } refusal && !await _entities.HasDone(command.EntityId, command.CommandId)
+            ? refusal
+            : null;
+
+    private async Task<Refusal?> WalkAsync(IPaymentCommand command)
     {
         if (await StateBeforeAsync(command) is not PaymentState payment)
             return null;

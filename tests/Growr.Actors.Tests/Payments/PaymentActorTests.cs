@@ -151,6 +151,18 @@ public sealed class PaymentActorTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_trial_does_not_refuse_a_command_whose_twin_is_carried_out_meanwhile()
+    {
+        await OpenProject();
+        var request = Request();
+        var overtaken = new Overtaken(_entities, request);
+        var trial = new PaymentTrial(overtaken, AwakeEntities.In(_entities.System), null!, _clock, Answers.Within);
+
+        Assert.Null(await trial.RefusalAsync(request));
+        Assert.NotNull(await trial.RefusalAsync(Request()));
+    }
+
+    [Fact]
     public async Task A_project_is_closed_when_its_account_is()
     {
         await OpenProject();
@@ -183,4 +195,17 @@ public sealed class PaymentActorTests : IAsyncDisposable
     }
 
     private static readonly EntityId Second = EntityId.Parse("coop/payments/x2");
+
+    /// <summary>Lets a command get ahead of each answer.</summary>
+    private sealed class Overtaken(LocalEntities entities, IEntityCommand twin) : IEntityRouter
+    {
+        public void Tell(IEntityMessage message) => entities.Tell(message);
+
+        public async Task<object> Ask(IEntityMessage message, TimeSpan deadline)
+        {
+            var answer = await entities.Ask(message, deadline);
+            await entities.Ask<Replies.Done>(twin);
+            return answer;
+        }
+    }
 }
