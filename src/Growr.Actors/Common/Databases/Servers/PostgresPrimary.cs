@@ -239,6 +239,8 @@ public sealed class PostgresPrimary
             _receipts = null;
             _wentBack = false;
             _report = _report with { WentBack = false };
+            // The looks until now have judged the servers by those receipts.
+            if (_link is null) BeginSearch();
         }
         foreach (var probe in _probes) probe.Rest();
     }

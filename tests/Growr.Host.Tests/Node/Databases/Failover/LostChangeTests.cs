@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
@@ -48,6 +50,30 @@ public sealed class LostChangeTests
         Assert.Equal(0, (await InProcess.RunAsync("database", "accept-loss", "--data", pair.Folder)).ExitCode);
         await using var again = await pair.StartNodeAsync();
         await pair.WriteAsync(again);
+    }
+
+    [Fact]
+    public async Task A_look_that_ends_after_the_node_has_stopped_does_not_bring_the_loss_back()
+    {
+        await using var pair = await StartAsync(isSynchronous: false);
+        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        silent.Start();
+        var hosts = $"{At(pair.First.Port, pair.Second.Port, ((IPEndPoint)silent.LocalEndpoint).Port)};Timeout=600";
+        await using (var node = await pair.StartNodeAsync(hosts))
+        {
+            await pair.CatchUpAsync();
+            await pair.Second.StopAsync();
+            await pair.WriteAsync(node);
+            await pair.First.KillAsync();
+            await pair.Second.ContinueAsync();
+            await pair.PromoteAsync();
+            await Assert.ThrowsAsync<UserError>(() => node.DatabaseLost.WaitAsync(Wait.Patience));
+        }
+        silent.Stop();
+
+        var primary = PostgresPrimary.Of(hosts);
+        await Wait.UntilAsync(() => primary.Report.Hosts[2].Sight.Fault is not null);
+        Assert.False(primary.Report.WentBack);
     }
 
     [Fact]
